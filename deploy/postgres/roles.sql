@@ -61,6 +61,7 @@ GRANT SELECT, INSERT (conversation_id, told_seq), UPDATE (
 ) ON customer_reach TO chat_api;
 GRANT SELECT, INSERT, DELETE ON visitor_keys TO chat_api;
 GRANT SELECT, INSERT ON chat_calls TO chat_api, admin_api;
+GRANT SELECT, INSERT, UPDATE ON chat_handling TO chat_api, admin_api;
 GRANT SELECT, DELETE ON customer_texts TO chat_api;
 GRANT SELECT, INSERT, UPDATE (reason, since) ON silenced TO chat_api, admin_api, sms_notifier;
 GRANT SELECT ON blocked_numbers TO chat_api, sms_notifier;
@@ -88,6 +89,7 @@ GRANT SELECT (
     id, status, waiting_since, seen_by_visitor, seen_by_agent, told_seq, unreached_seq, hand_over_id, closed_at, last_message_at, is_blocked
 ) ON conversations TO sms_notifier;
 GRANT SELECT (conversation_id, notice_id) ON follow_ups TO sms_notifier;
+GRANT SELECT (conversation_id, handled_at, claimed_seq) ON chat_handling TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (started_at, ended_at, outcome, sid, status, code) ON attempts TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE ON sender_budgets TO sms_notifier;
 GRANT INSERT, SELECT (attempt_id) ON links TO sms_notifier;
@@ -120,7 +122,7 @@ GRANT INSERT (
     id, start_client_message_id, token_hash, status, name, phone, locale, created_at, last_seq, last_message_at, unassigned_repeat
 ) ON conversations TO admin_api;
 GRANT SELECT (phone, due_at) ON customer_texts TO admin_api;
-GRANT SELECT (auto_due_at), UPDATE (auto_due_at) ON conversations TO admin_api;
+GRANT SELECT (auto_due_at, told_seq), UPDATE (auto_due_at, told_seq) ON conversations TO admin_api;
 GRANT SELECT, INSERT, DELETE ON blocked_numbers TO admin_api;
 GRANT SELECT, INSERT ON messages, notes TO admin_api;
 GRANT UPDATE (files) ON messages TO admin_api;
@@ -164,7 +166,9 @@ GRANT SELECT, INSERT, DELETE ON setup_codes, recovery_codes, passkey_challenges 
 GRANT SELECT, INSERT, UPDATE (used_at), DELETE ON invitations TO admin_api;
 GRANT SELECT, INSERT, UPDATE (confirmed_at, last_step), DELETE ON totp TO admin_api;
 GRANT SELECT, INSERT, UPDATE (credential, last_used_at), DELETE ON passkeys TO admin_api;
-GRANT SELECT, INSERT (conversation_id), UPDATE (asked_at, is_question_over, safety_seq, source) ON conversation_extras TO admin_api;
+GRANT SELECT, INSERT (conversation_id), UPDATE (
+    asked_at, is_question_over, safety_seq, source, was_urgent
+) ON conversation_extras TO admin_api;
 GRANT SELECT, INSERT, UPDATE, DELETE ON hooks, outgoing TO admin_api;
 GRANT SELECT, INSERT, UPDATE (last_used_at), DELETE ON api_tokens TO admin_api;
 GRANT SELECT, DELETE ON search_queue TO admin_api;

@@ -4,6 +4,7 @@ pub mod auto_replies;
 pub mod files;
 pub mod message_input;
 pub mod no_reply_needed;
+pub mod owner;
 pub mod quick_reply;
 pub mod rating;
 pub mod search;

@@ -82,7 +82,7 @@ macro_rules! ids {
 }
 
 ids! {
-    ApiTokenId WebhookId OutboundJobId
+    ApiTokenId WebhookId TeammateId OutboundJobId
     TimeOffId AttemptId AuditId ChallengeId ClientMessageId ClientNoteId ConversationId DeadLetterId DeliveryId
     DeviceId EventId FileId GroupId InvitationId MessageId NoteId PasskeyId RecipientId UserId
 }

@@ -66,6 +66,8 @@ macro_rules! ids {
 ids! {
     /// The ID of a chat between a customer and the business.
     ConversationId
+    /// A recipient's ID, or the ID of a user who has no phone.
+    TeammateId
     /// The ID of a chat message.
     MessageId
     /// A client-generated ID that prevents a duplicate message when a request is retried.
@@ -110,6 +112,18 @@ ids! {
     OutboundJobId = OutgoingId
     /// The ID of an admin API token.
     ApiTokenId
+}
+
+impl From<RecipientId> for TeammateId {
+    fn from(id: RecipientId) -> Self {
+        Self(id.0)
+    }
+}
+
+impl From<UserId> for TeammateId {
+    fn from(id: UserId) -> Self {
+        Self(id.0)
+    }
 }
 
 #[cfg(test)]

@@ -28,6 +28,6 @@ pub mod time;
 pub use ids::{
     ApiTokenId, AttemptId, AuditId, ChallengeId, ClientMessageId, ClientNoteId, ConversationId, DeadLetterId,
     DeliveryId, DeviceId, EventId, FileId, GroupId, InvitationId, MessageId, NoteId, OutboundJobId,
-    PasskeyId, QuickReplyId, RecipientId, TimeOffId, UserId, WebhookId,
+    PasskeyId, QuickReplyId, RecipientId, TeammateId, TimeOffId, UserId, WebhookId,
 };
 pub use time::{Clock, ManualClock, SystemClock, Timestamp};

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::auto_replies::AutoReplyRules;
+use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::conversations::search::{SearchDocument, SearchMatch};
 use deskbell_domain::notices::network_hash::{DailySecret, UrgentQuotaUsage};
 use deskbell_domain::phone::Country;
@@ -16,15 +17,15 @@ use crate::error::{StoreError, StoreResult};
 use crate::ingest::{Batch, CommittedBatch};
 use crate::model::chat_call::ChatCall;
 use crate::model::conversation::{
-    AddedPlan, Assignee, Assignment, ChangeOutcome, ChatPart, Contact, Conversation, ConversationChange,
+    Assignee, Assignment, ChangeOutcome, ChatPart, Contact, Conversation, ConversationChange,
     ConversationCounts, ConversationFilter, FollowUp, Message, MessagePage, NewReply, NewUrgentMark, Preview,
-    ReplyOutcome, WaitPlan,
+    ReplyOutcome,
 };
-use crate::model::event::OutboxEvent;
 use crate::model::note::{Note, NoteOutcome};
 use crate::model::offline_reply::{ContactAuthor, ContactChange, ContactChangeOutcome};
 use crate::model::offline_reply::{InboundText, TextedChat};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::model::wait::{BuildWaitEvent, CheckedWaits};
 use crate::model::widget_state::{FirstReply, LiveView};
 
 /// Erasing can deadlock with sms-notifier, which may lock the same rows in another order.
@@ -120,7 +121,7 @@ methods! {
     /// `None` unless the customer is waiting and may make their chat urgent.
     pub read urgent_offer_at(chat: &Conversation, settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> => urgent_offer;
     /// The customer's messages in the current wait: the first one and the latest few.
-    pub read unanswered_messages(chat: &Conversation) -> Vec<Message> => wait_reminders;
+    pub read unanswered_messages(chat: &Conversation, now: Timestamp) -> Vec<Message> => unanswered;
 
     /// `None` unless the token grants access to the conversation.
     pub read live_view(id: ConversationId, token: TokenHash) -> Option<LiveView> => widget_state;
@@ -153,12 +154,11 @@ methods! {
 
     /// Checks the waits that are due. Returns the events written, leased until `lease_until`.
     pub change check_waits(
-        now: Timestamp, lease_until: Timestamp, limit: i64, plan: &WaitPlan<'_>,
-    ) -> Vec<OutboxEvent> => wait_reminders;
-    /// Like [`Self::check_waits`], for messages added during a wait.
-    pub change check_added_messages(
-        now: Timestamp, lease_until: Timestamp, limit: i64, plan: &AddedPlan<'_>,
-    ) -> Vec<OutboxEvent> => wait_reminders;
+        now: Timestamp, lease_until: Timestamp, limit: i64, build_event: &BuildWaitEvent<'_>,
+    ) -> CheckedWaits => wait_reminders;
+    pub read owner(chat: &Conversation, now: Timestamp) -> Owner => handling;
+    /// Whether the chat is an emergency that anyone may claim, whoever it's assigned to.
+    pub read is_escalating(chat: &Conversation, now: Timestamp) -> bool => handling;
 }
 
 impl Store {

@@ -25,5 +25,6 @@ pub mod settings_and_audit;
 pub(crate) mod settings_json;
 pub mod sms_reply;
 pub mod user;
+pub mod wait;
 pub mod widget_settings;
 pub mod widget_state;

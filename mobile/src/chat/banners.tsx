@@ -63,8 +63,8 @@ export function Banners({ chat, actions }: Props) {
         </Notice>
       )}
       <ReplyWarnings chat={chat} />
-      {chat.status !== "closed" && !assigneeName(chat) && !isAfterCall && (
-        <Notice text="Unassigned">
+      {chat.status !== "closed" && (!assigneeName(chat) || chat.escalating) && !isAfterCall && (
+        <Notice text={assigneeName(chat) ? "This emergency needs a response" : "Unassigned"}>
           <Button label="Claim chat" busy={running === "claim"} onPress={() => run({ do: "claim" })} />
         </Notice>
       )}

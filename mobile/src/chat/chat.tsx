@@ -85,9 +85,10 @@ function useFollow(chat: Conversation, isVisible: boolean): void {
   }, [engine, conversationId, isVisible]);
 }
 
-/** Claims an assigned chat when the assignee views it, so they aren't texted about it. */
+/** Viewing an assigned chat claims it, so the assignee isn't texted. An emergency needs a deliberate claim. */
 function useClaimOnView(chat: Conversation, isVisible: boolean, actions: ChatActions): void {
-  const assignment = unseenAssignment(useSession().account.userId, chat)?.id;
+  const { userId } = useSession().account;
+  const assignment = chat.escalating ? undefined : unseenAssignment(userId, chat)?.id;
   const isLoaded = useLive(({ threads }) => threads[chat.id]?.isCached === false);
   const claim = useEffectEvent(() => actions.run({ do: "claim" }));
   useEffect(() => {

@@ -65,7 +65,9 @@ pub(crate) fn conversation_entry(
 ) -> AuditEntry {
     let action = match change {
         ConversationChange::Claim(_) | ConversationChange::ClaimByLink(_) => "conversation.claim",
-        ConversationChange::Assign(_) | ConversationChange::Release => "conversation.assign",
+        ConversationChange::Assign(_) | ConversationChange::TakeOver(_) | ConversationChange::Release => {
+            "conversation.assign"
+        }
         ConversationChange::EndWait { .. } => "conversation.end_wait",
         ConversationChange::Close { .. } => "conversation.close",
         ConversationChange::Reopen => "conversation.reopen",

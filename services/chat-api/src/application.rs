@@ -50,7 +50,7 @@ impl Application {
             .context("couldn't load notification settings from the database")?;
         let probes = probes(&store, &bus);
         let (mut background, ingest) =
-            Background::spawn(settings, &store, &bus, &clock, (&watch, refresher), &shutdown);
+            Background::spawn(settings, &store, &bus, &clock, refresher, &shutdown);
         let hours = BusinessHours::new(watch.clone(), Arc::clone(&clock));
         let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
         let (live, updater) = Live::open(&settings.chat_api, &store, &bus, hours.clone(), &files)

@@ -14,7 +14,7 @@ use deskbell_store::{IngestLimits, IngestWriter, Store};
 use crate::business_hours::BusinessHours;
 use crate::customer_texts;
 use crate::live::{Live, VisitorPresence};
-use crate::settings_watch::{SettingsRefresher, SettingsWatch};
+use crate::settings_watch::SettingsRefresher;
 use crate::state::AppState;
 use crate::wait_reminders::{self, WaitReminders};
 use crate::widget_installations::InstallationRecorder;
@@ -36,7 +36,7 @@ impl Background {
         store: &Store,
         bus: &Bus,
         clock: &Arc<dyn Clock>,
-        (watch, refresher): (&SettingsWatch, SettingsRefresher),
+        refresher: SettingsRefresher,
         shutdown: &CancellationToken,
     ) -> (Self, IngestWriter) {
         // Requests in flight still raise events during shutdown, so the relay has its own token.
@@ -51,13 +51,8 @@ impl Background {
         let lease = settings.outbox.lease();
         let limits = IngestLimits { publish_lease: lease, ..IngestLimits::default() };
         let (ingest, writer) = IngestWriter::spawn(store.clone(), limits, events.clone());
-        let waits = WaitReminders {
-            store: store.clone(),
-            clock: Arc::clone(clock),
-            settings: watch.clone(),
-            events,
-            publish_lease: lease,
-        };
+        let waits =
+            WaitReminders { store: store.clone(), clock: Arc::clone(clock), events, publish_lease: lease };
         let mut tasks = Tasks::new(shutdown.clone()).slower_while_idle(store.last_change());
         tasks.watch("storing messages", writer);
         tasks.spawn("reloading settings", refresher.run(shutdown.clone()));

@@ -34,12 +34,13 @@ mod typical_reply_time;
 mod urgent_chat_limits;
 mod verified_customer;
 mod visitor_auth;
-pub mod wait_reminders;
+mod wait_reminders;
 mod widget_installations;
 mod widget_loader;
 
 #[cfg(not(test))]
 pub use application::Application;
 pub use openapi::document as openapi_document;
+pub use outbox_events::wait_event;
 #[cfg(not(test))]
 pub use standalone::run;

@@ -3,18 +3,19 @@
 use std::sync::Arc;
 
 use deskbell_domain::conversations::message_input::preview;
-use deskbell_domain::conversations::urgency::{UrgentKeywords, is_hazard};
+use deskbell_domain::conversations::urgency::is_hazard;
 use deskbell_domain::conversations::urgent_offer::is_acceptance;
 use deskbell_domain::notices::first_message::{MessageNotice, Urgency};
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
-use deskbell_domain::notices::reminders::WaitNotice;
+use deskbell_domain::notices::policy::{Audience, Occasion};
 use deskbell_domain::{Clock, ConversationId, EventId, MessageId, Timestamp};
 use deskbell_events::v1;
 use deskbell_events::v1::{ChatEvent, Envelope, Event, UrgentReason};
 use deskbell_http::RequestTrace;
-use deskbell_store::model::conversation::{Assignee, Conversation, Message, WaitingCustomer};
+use deskbell_store::model::conversation::{Assignee, Conversation, Message};
 use deskbell_store::model::event::OutboxEvent;
+use deskbell_store::model::wait::DueNotice;
 use deskbell_store::{PendingEvent, Visitor};
 use prost::Message as _;
 
@@ -70,63 +71,69 @@ pub(crate) fn urgent_message_event(
     PendingEvent { event_id, name: NoticeType::UrgentChat.as_str(), encode: Arc::new(encode) }
 }
 
-/// Builds the event for a customer who has been waiting since message `first`.
-pub(crate) fn wait_event(
-    clock: &dyn Clock,
-    WaitingCustomer { conversation, unanswered, urgent_message, callback, .. }: &WaitingCustomer,
-    first: &Message,
-    notice: WaitNotice,
-    urgent_keywords: &UrgentKeywords,
-    now: Timestamp,
-) -> OutboxEvent {
-    let id = EventId::mint(clock);
-    let bodies: Vec<String> = unanswered.iter().map(Message::body_with_file_labels).collect();
-    let bodies: Vec<&str> = bodies.iter().map(String::as_str).collect();
-    let latest = combined_preview(&bodies);
-    let cause =
-        urgent_message.as_ref().map(|message| preview(&message.body_with_file_labels(), CAUSE_MAX_CHARS));
-    let chat = ChatEvent {
-        seq: first.seq.unsigned_abs(),
+/// Builds the event for an announcement, reminder, digest, or escalation step.
+pub fn wait_event(due: &DueNotice<'_>, clock: &dyn Clock) -> OutboxEvent {
+    let DueNotice { conversation, notice, now, .. } = *due;
+    let bodies: Vec<String> = due.quoted.iter().map(Message::body_with_file_labels).collect();
+    let latest = combined_preview(&bodies.iter().map(String::as_str).collect::<Vec<_>>());
+    let cause = due.urgent_message.map(|message| preview(&message.body_with_file_labels(), CAUSE_MAX_CHARS));
+    let mut chat = ChatEvent {
+        seq: due.trigger.seq.unsigned_abs(),
         urgent_preview: cause
             .filter(|cause| !latest.contains(cause.trim_end_matches(['…', '.'])))
             .unwrap_or_default(),
-        callback: callback.clone().map(|to| v1::Callback { phone: to.phone, can_text: to.can_text }),
-        only_recipient_id: notice.only.map(|id| id.to_string()).unwrap_or_default(),
-        ..chat_event(conversation, first.id, latest)
+        callback: due.callback.clone().map(|to| v1::Callback { phone: to.phone, can_text: to.can_text }),
+        handler: Some(v1::Handler {
+            id: due.owner.handler().map(|id| id.to_string()).unwrap_or_default(),
+            has_claimed: due.owner.is_claimed(),
+            notify_alone: notice.audience != Audience::Team,
+        }),
+        occasion: encode_occasion(notice.occasion).into(),
+        ..chat_event(conversation, due.trigger.id, latest)
     };
-    let is_reminder = notice.kind == NoticeType::UnassignedChat;
-    let chat = if is_reminder {
-        let waiting_since = conversation.waiting_since.unwrap_or(first.created_at);
-        let repeat = conversation.unassigned_repeat.unsigned_abs() + 1;
-        ChatEvent { waiting_seconds: now.since(waiting_since).as_secs(), repeat, ..chat }
-    } else {
-        chat
+    if let Audience::ActivePhone(phone) = notice.audience {
+        chat.only_recipient_id = phone.to_string();
+    }
+    if notice.occasion != Occasion::Message {
+        chat.waiting_seconds = now.since(due.trigger.created_at).as_secs().max(1);
+        chat.repeat = conversation.unassigned_repeat.unsigned_abs() + 1;
+    }
+    let event = match notice.occasion {
+        _ if notice.is_urgent => urgent_wait_event(due, chat),
+        Occasion::Message => Event::CustomerReply(chat),
+        _ => Event::UnassignedChat(chat),
     };
-    let event = match (notice.is_urgent, is_reminder) {
-        (true, _) => {
-            // With no reply yet and no urgent keyword, the customer must have marked the chat urgent.
-            let is_only_marked = first.seq.unsigned_abs() == FIRST_SEQ
-                && !bodies.iter().any(|body| urgent_keywords.matches(body).is_some());
-            let reason = if is_only_marked { UrgentReason::Visitor } else { UrgentReason::Unspecified };
-            let emergency_share = encode_quota_usage(UrgentQuotaUsage::Begun);
-            let urgent_seconds =
-                conversation.urgent_since.map_or(0, |since| now.since(since).as_secs().max(1));
-            let urgent_seconds = urgent_seconds.min(chat.waiting_seconds);
-            Event::UrgentChat(ChatEvent {
-                urgent_reason: reason.into(),
-                emergency_share,
-                urgent_seconds,
-                hazard: unanswered.iter().chain(urgent_message).any(|message| is_hazard(&message.body)),
-                ..chat
-            })
-        }
-        (false, true) => Event::UnassignedChat(chat),
-        (false, false) => Event::CustomerReply(chat),
-    };
+    let id = EventId::mint(clock);
     OutboxEvent {
         id,
         name: event.name().as_str().to_owned(),
         payload: Envelope::new(id.as_uuid(), now.as_micros(), event).encode_to_vec(),
+    }
+}
+
+fn urgent_wait_event(due: &DueNotice<'_>, chat: ChatEvent) -> Event {
+    // With no reply yet and no urgent keyword, the customer must have marked the chat urgent.
+    let has_keyword = |message: &Message| due.settings.urgent_words.matches(&message.body).is_some();
+    let is_only_marked = chat.seq == FIRST_SEQ && !due.quoted.iter().any(has_keyword);
+    let reason = if is_only_marked { UrgentReason::Visitor } else { UrgentReason::Unspecified };
+    Event::UrgentChat(ChatEvent {
+        urgent_reason: reason.into(),
+        emergency_share: encode_quota_usage(UrgentQuotaUsage::Begun),
+        urgent_seconds: due.notice.escalates_from.map_or(0, |from| due.now.since(from).as_secs()),
+        hazard: due.quoted.iter().chain(due.urgent_message).any(|message| is_hazard(&message.body)),
+        ..chat
+    })
+}
+
+const fn encode_occasion(occasion: Occasion) -> v1::Occasion {
+    match occasion {
+        Occasion::Message => v1::Occasion::Message,
+        Occasion::Digest => v1::Occasion::Digest,
+        Occasion::HandlerReminder => v1::Occasion::HandlerReminder,
+        Occasion::TeamReminder => v1::Occasion::TeamReminder,
+        Occasion::ClaimCheck => v1::Occasion::ClaimCheck,
+        Occasion::Escalation => v1::Occasion::Escalation,
+        Occasion::HourlyRepeat => v1::Occasion::HourlyRepeat,
     }
 }
 

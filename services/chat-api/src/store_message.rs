@@ -4,16 +4,16 @@ use actix_web::ResponseError as _;
 use actix_web::http::StatusCode;
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::message_input::MessageBody;
-use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, is_all_clear, needs_no_reply};
+use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
 use deskbell_domain::conversations::urgency::is_hazard;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
 use deskbell_domain::integrations::contact_form::FORM_PREFIX;
 use deskbell_domain::notices::first_message::{Urgency, detect_urgency};
 use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
-use deskbell_domain::notices::reminders::should_raise_urgent;
+use deskbell_domain::notices::policy::should_raise_urgent;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
-use deskbell_events::v1::{Callback, ChatEvent};
+use deskbell_events::v1::{Callback, ChatEvent, Handler};
 use deskbell_http::{NetworkKey, Problem, RequestTrace};
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
@@ -26,8 +26,6 @@ use crate::outbox_events::EventContext;
 use crate::problems::{STORAGE_TIMEOUT, conversation_not_found, ingest_problem, run_query, storage_timeout};
 use crate::state::AppState;
 use crate::urgent_chat_limits::Source;
-
-const SHORT_MESSAGE_CHARS: usize = 50;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Sender {
@@ -120,7 +118,6 @@ pub(crate) async fn append(
         needs_reply: urgent_event.is_some()
             || !(message.is_silent || (message.files.is_empty() && needs_no_reply(text))),
         is_acknowledgment: message.is_reaction || (!message.is_silent && is_acknowledgment(text)),
-        ends_urgency: urgent_event.is_none() && !message.is_silent && is_all_clear(text),
         body: message.body.into_string(),
         files: message.files,
         urgent_event,
@@ -177,7 +174,14 @@ async fn build_urgent_event(
     };
     let preview_text = urgent_preview(state, &conversation, message).await?;
     let chat = outbox_events::chat_event(&conversation, message_id, preview_text);
+    // No one has claimed a new emergency, and a chat that it reopens has no handler.
+    let handler =
+        run_query(state.store.owner(&conversation, context.now)).await?.handler().filter(|_| !is_closed);
     let chat = ChatEvent {
+        handler: Some(Handler {
+            id: handler.map(|id| id.to_string()).unwrap_or_default(),
+            ..Handler::default()
+        }),
         emergency_share: outbox_events::encode_quota_usage(usage),
         callback: message.callback.clone(),
         ..chat
@@ -185,15 +189,14 @@ async fn build_urgent_event(
     Ok((Some(outbox_events::urgent_message_event(context, urgency, chat)), raises_priority))
 }
 
-/// A short message, such as "Yes, it's urgent", needs the ones before it to say what's wrong.
+/// Also announces the messages before it, which may be the ones that say what's wrong.
 async fn urgent_preview(
     state: &AppState,
     chat: &Conversation,
     message: &IncomingMessage,
 ) -> Result<String, Problem> {
     let text = message.files.with_label(message.body.as_str());
-    let is_short = text.chars().count() <= SHORT_MESSAGE_CHARS;
-    let earlier = if is_short { run_query(state.store.unanswered_messages(chat)).await? } else { Vec::new() };
+    let earlier = run_query(state.store.unanswered_messages(chat, state.clock.now())).await?;
     let bodies: Vec<String> = earlier.iter().map(Message::body_with_file_labels).chain([text]).collect();
     Ok(outbox_events::combined_preview(&bodies.iter().map(String::as_str).collect::<Vec<_>>()))
 }

@@ -4,11 +4,13 @@
 
 use std::str::FromStr;
 
+use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::conversations::urgency::is_hazard;
 use deskbell_domain::integrations::webhooks::WebhookEvent;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::notices::network_hash::{NetworkHash, UrgentQuotaUsage};
 use deskbell_domain::notices::planner::Notification;
+use deskbell_domain::notices::policy::Occasion;
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_domain::notices::template_facts::{Callback, NoticeFacts};
 use deskbell_domain::{EventId, Timestamp};
@@ -121,12 +123,14 @@ fn notification(event: &Event) -> Result<Option<Notification>, InvalidField> {
 fn chat_notification(kind: NoticeType, chat: &ChatEvent) -> Result<Notification, InvalidField> {
     let conversation_id = Some(parse_id(&chat.conversation_id, "conversation_id")?);
     let only = parse_optional_id(&chat.only_recipient_id, "only_recipient_id")?;
+    let occasion = occasion(chat);
     let fallback_type = (kind == NoticeType::UrgentChat).then(|| non_urgent_type(chat));
     let facts = NoticeFacts {
         customer_name: optional_text(&chat.customer_name),
         preview: labeled_preview(chat),
         urgent_preview: optional_text(&chat.urgent_preview),
         waiting_s: chat.waiting_seconds,
+        occasion,
         is_hazard: chat.hazard,
         callback: chat
             .callback
@@ -134,6 +138,7 @@ fn chat_notification(kind: NoticeType, chat: &ChatEvent) -> Result<Notification,
             .map(|to| Callback { phone: truncate_for_storage(&to.phone), can_text: to.can_text }),
         is_in_conversation: only.is_some(),
         hook_event: match non_urgent_type(chat) {
+            _ if occasion.is_some_and(|occasion| !occasion.is_reminder()) => None,
             _ if kind == NoticeType::UnassignedChat => Some(WebhookEvent::Waiting),
             NoticeType::UnassignedChat if kind == NoticeType::UrgentChat => Some(WebhookEvent::Waiting),
             NoticeType::NewChat if chat.waiting_seconds == 0 && !chat.passed_on => {
@@ -156,11 +161,35 @@ fn chat_notification(kind: NoticeType, chat: &ChatEvent) -> Result<Notification,
             fallback_type,
             only,
             group: chat.group_id.parse().ok(),
-            assignee: chat.assignee_id.parse().ok(),
+            owner: owner(chat),
+            is_for_handler: chat.handler.as_ref().is_some_and(|handler| handler.notify_alone),
+            occasion,
             waited_s: if chat.urgent_seconds > 0 { chat.urgent_seconds } else { chat.waiting_seconds },
         },
         conversation_id,
         facts,
+    })
+}
+
+fn owner(chat: &ChatEvent) -> Owner {
+    let owner = match &chat.handler {
+        Some(handler) if handler.has_claimed => handler.id.parse().map(Owner::Claimed),
+        Some(handler) => handler.id.parse().map(Owner::Assigned),
+        None => chat.assignee_id.parse().map(Owner::Claimed),
+    };
+    owner.unwrap_or(Owner::None)
+}
+
+fn occasion(chat: &ChatEvent) -> Option<Occasion> {
+    Some(match chat.occasion() {
+        v1::Occasion::Unspecified => return None,
+        v1::Occasion::Message => Occasion::Message,
+        v1::Occasion::Digest => Occasion::Digest,
+        v1::Occasion::HandlerReminder => Occasion::HandlerReminder,
+        v1::Occasion::TeamReminder => Occasion::TeamReminder,
+        v1::Occasion::ClaimCheck => Occasion::ClaimCheck,
+        v1::Occasion::Escalation => Occasion::Escalation,
+        v1::Occasion::HourlyRepeat => Occasion::HourlyRepeat,
     })
 }
 

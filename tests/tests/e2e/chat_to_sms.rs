@@ -174,8 +174,11 @@ async fn backdate_wait(deskbell: &Deployment, minutes: u32) {
     assert_eq!(database.count(DUE).await, 1);
     let (due, since) = (database.seconds_ago(1), database.seconds_ago(60 * minutes));
     let urgent = format!("CASE WHEN urgent_since IS NULL THEN NULL ELSE {since} END");
-    let change = format!("SET unassigned_due_at = {due}, waiting_since = {since}, urgent_since = {urgent}");
-    database.execute(&format!("UPDATE conversations {change} WHERE unassigned_due_at IS NOT NULL")).await;
+    // A check between these statements must still find the messages within the wait.
+    database.execute(&format!("UPDATE conversations SET waiting_since = {since}")).await;
+    database.execute(&format!("UPDATE messages SET created_at = {since}")).await;
+    let change = format!("SET unassigned_due_at = {due}, urgent_since = {urgent}");
+    database.execute(&format!("UPDATE conversations {change}")).await;
 }
 
 async fn reply(deskbell: &Deployment, chat: &Chat, text: &str) {

@@ -14,7 +14,7 @@ pub use settings::{AutoReplySettings, AutoReplyTemplate, InvalidAutoReply};
 use crate::business::business_hours::is_open;
 use crate::business::widget_settings::WidgetSettings;
 use crate::notices::kind::NoticeType;
-use crate::notices::reminders::ACTIVE_CHAT_WINDOW;
+use crate::notices::policy::ACTIVE_CHAT_WINDOW;
 use crate::phone::Country;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;

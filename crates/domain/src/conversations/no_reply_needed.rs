@@ -66,38 +66,6 @@ fn consists_of(text: &str, phrases: &[&[&str]]) -> bool {
     true
 }
 
-/// Phrases meaning an emergency is over, normalized like [`ACKNOWLEDGMENTS`].
-#[rustfmt::skip]
-const ALL_CLEAR_PHRASES: &[&str] = &[
-    "no need to come", "do not come", "don t come", "no longer needed", "not needed any more", "not needed anymore", "false alarm",
-    "all good now", "all sorted", "is sorted", "it stopped", "it has stopped", "is fixed now",
-    "ya no hace falta", "falsa alarma", "ya esta arreglado", "ya paso",
-    "fausse alerte", "plus besoin", "pas besoin de venir", "c est regle", "c est arrange",
-    "fehlalarm", "hat sich erledigt", "nicht mehr notig", "nicht mehr kommen", "alles wieder gut",
-    "alarme falso", "falso alarme", "ja nao e preciso", "ja esta resolvido",
-    "لا داعي", "انذار كاذب", "تم حل",
-];
-const THANKS: &[&str] = &["thank you", "thanks", "gracias", "merci", "danke", "obrigado", "obrigada", "شكرا"];
-/// Words that suggest the emergency is not over after all.
-const UNRESOLVED_CUES: &[&str] =
-    &["but", "still", "pero", "todavia", "mais", "encore", "aber", "noch", "mas", "ainda", "لكن"];
-
-/// A longer thank-you may contain an address or new information.
-const THANKS_WORDS_MAX: usize = 6;
-
-/// Whether a message says the emergency is over, or only says thanks. Such messages don't wake anyone.
-pub fn is_all_clear(text: &str) -> bool {
-    let text = super::vcard::without_summaries(text);
-    let simplified = simplify(text);
-    let contains_any =
-        |phrases: &[&str]| phrases.iter().any(|phrase| simplified.contains(&format!(" {phrase} ")));
-    let is_short =
-        simplified.split_whitespace().count() <= THANKS_WORDS_MAX && !simplified.contains(char::is_numeric);
-    (contains_any(ALL_CLEAR_PHRASES) || (contains_any(THANKS) && is_short))
-        && !contains_any(UNRESOLVED_CUES)
-        && !text.contains(['?', '؟'])
-}
-
 fn is_mark(c: char) -> bool {
     unicode_normalization::char::is_combining_mark(c)
 }
@@ -150,27 +118,6 @@ mod tests {
         for text in ["Thanks!", "Thank you, good bye 😊", "Have a great day", "🙏", "Merci, à bientôt", "OK?"]
         {
             assert!(!is_acknowledgment(text), "{text}");
-        }
-    }
-
-    #[test]
-    fn all_clear_excludes_questions_and_ongoing_problems() {
-        for text in [
-            "you are here, thank you!",
-            "all good now, the neighbour turned it off, no need to come",
-            "police opened it, no need to come",
-            "Fehlalarm, tut mir leid",
-            "Ya no hace falta, gracias",
-        ] {
-            assert!(is_all_clear(text), "{text}");
-        }
-        for text in [
-            "Thanks, but it is still leaking",
-            "thank you, when do you come?",
-            "12 Elm Street, thank you",
-            "It stopped but now there is smoke",
-        ] {
-            assert!(!is_all_clear(text), "{text}");
         }
     }
 

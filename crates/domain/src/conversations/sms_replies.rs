@@ -43,7 +43,7 @@ pub struct NotifiedChat {
     /// Whether no one has replied to the customer's latest message, even if that needs no reply.
     pub is_unanswered: bool,
     pub is_waiting: bool,
-    /// Whether the chat became urgent after the last reply.
+    /// Whether the chat is escalating, or became urgent after the last reply.
     pub is_newly_urgent: bool,
     pub is_closed: bool,
     pub is_claimed_by_sender: bool,

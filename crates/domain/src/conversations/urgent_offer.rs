@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use crate::business::business_hours::is_open;
 use crate::incoming_calls::WORDLESS_EMERGENCY;
+use crate::notices::policy::ACTIVE_CHAT_WINDOW;
 use crate::notices::quiet_hours::is_business_quiet;
-use crate::notices::reminders::ACTIVE_CHAT_WINDOW;
 use crate::settings::NotificationSettings;
 use crate::text::simplify::simplify;
 use crate::time::Timestamp;

@@ -360,7 +360,7 @@ impl DeliveryReason {
                 "If this happens again, check Settings > Health.",
             ),
             Self::NotInTurn => {
-                ("The recipient isn't on call, or the chat belongs to another group.", NOTHING)
+                ("The recipient isn't on call, or another teammate or group has the chat.", NOTHING)
             }
             Self::Away => ("The recipient is taking time off.", NOTHING),
             Self::CallLimit => ("The hourly or daily call limit was reached.", NOTHING),

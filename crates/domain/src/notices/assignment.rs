@@ -15,7 +15,7 @@ const MAX_PREVIEW_CHARS: usize = 160;
 
 #[derive(Clone, Copy, Debug)]
 pub enum AssignmentNotice<'a> {
-    Assigned { assigner: &'a str },
+    Assigned { assigner: &'a str, is_urgent: bool },
     FollowUp,
 }
 
@@ -27,8 +27,12 @@ impl AssignmentNotice<'_> {
         }
     }
 
-    pub fn not_before(is_online: bool, now: Timestamp) -> Timestamp {
-        if is_online { now.plus(ONLINE_GRACE_PERIOD) } else { now }
+    const fn is_urgent(self) -> bool {
+        matches!(self, Self::Assigned { is_urgent: true, .. })
+    }
+
+    pub fn not_before(self, is_online: bool, now: Timestamp) -> Timestamp {
+        if is_online && !self.is_urgent() { now.plus(ONLINE_GRACE_PERIOD) } else { now }
     }
 
     /// The customer's first message provides the topic and replaces a missing name.
@@ -44,9 +48,13 @@ impl AssignmentNotice<'_> {
             business_name: settings.business_name.clone(),
             customer_name: Some(customer.map_or_else(|| quote_excerpt(first_message), str::to_owned)),
             preview: match self {
-                Self::Assigned { assigner } => format!("{assigner} assigned it to you.{topic}"),
+                Self::Assigned { assigner, is_urgent: true } => {
+                    format!("URGENT. {assigner} assigned it to you. Text 1 to claim it.{topic}")
+                }
+                Self::Assigned { assigner, .. } => format!("{assigner} assigned it to you.{topic}"),
                 Self::FollowUp => format!("Reminder to follow up.{topic}"),
             },
+            is_in_conversation: self.is_urgent(),
             ..NoticeFacts::default()
         }
     }

@@ -3,8 +3,8 @@
 //! count as one, so spam can't crowd out customers.
 //!
 //! Emergencies have a separate, higher limit, plus one per network; beyond it they wait a minute at most.
-//! Reminders have their own limit too. Customer replies are never held back, since staff replies already
-//! bound their number.
+//! Reminders and later messages have their own limits too. Messages to a phone that just replied are never held
+//! back, since staff replies already bound their number.
 
 use std::time::Duration;
 
@@ -30,7 +30,7 @@ impl FloodLane {
     /// The interval between bundles once the limit is exceeded.
     const fn bundle_interval(self) -> Duration {
         match self {
-            Self::NewChats | Self::Reminders => Duration::from_secs(120),
+            Self::NewChats | Self::Messages | Self::Reminders => Duration::from_secs(120),
             Self::Urgent => Duration::from_secs(60),
         }
     }
@@ -51,7 +51,7 @@ pub struct FloodFingerprint {
 impl FloodFingerprint {
     /// `None` for kinds that are exempt from flood control.
     pub fn for_notice(kind: NoticeKind, facts: &NoticeFacts) -> Option<Self> {
-        let lane = kind.rules().lane?;
+        let lane = kind.rules().lane.filter(|_| kind.is_urgent() || !facts.is_in_conversation)?;
         Some(Self {
             lane,
             text: simplify_phrase(&facts.preview),
@@ -105,7 +105,7 @@ impl FloodRules {
         earlier: impl Iterator<Item = &'a FloodFingerprint>,
     ) -> bool {
         let limit = match notice.lane {
-            FloodLane::NewChats | FloodLane::Reminders => self.texts_max,
+            FloodLane::NewChats | FloodLane::Messages | FloodLane::Reminders => self.texts_max,
             FloodLane::Urgent => self.texts_max * URGENT_LIMIT_MULTIPLIER,
         };
         if limit == 0 || notice.is_over_quota {

@@ -5,6 +5,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize};
 
+use super::policy::Occasion;
 use super::priority::{Priority, Reserve};
 use super::template_facts::NoticeFacts;
 use crate::delivery::DeliveryReason;
@@ -21,9 +22,9 @@ pub enum NoticeType {
     UrgentChat,
     /// A customer started a chat outside business hours. Sent instead of `new_chat`.
     OfflineHours,
-    /// A customer's message, sent after a reply or a pause, is unread. Sent once per waiting period.
+    /// A customer wrote again, and no one has read it. Messages in quick succession are sent together.
     CustomerReply,
-    /// No one has replied to or claimed a chat. Repeats at increasing intervals.
+    /// A customer is still waiting. Sent as up to two reminders, and at opening and closing.
     UnassignedChat,
 }
 
@@ -45,6 +46,7 @@ pub fn known_types<'de, D: Deserializer<'de>>(stored: D) -> Result<BTreeSet<Noti
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum FloodLane {
     NewChats,
+    Messages,
     Reminders,
     Urgent,
 }
@@ -161,7 +163,10 @@ kinds! {
             lane: Some(FloodLane::NewChats),
             ..chat("After-hours chat", " from ", " in ")
         },
-        CustomerReply => chat("New message", " from ", " in "),
+        CustomerReply => KindRules {
+            lane: Some(FloodLane::Messages),
+            ..chat("New message", " from ", " in ")
+        },
         UnassignedChat => KindRules {
             lane: Some(FloodLane::Reminders),
             ..chat("Still waiting ({wait})", ": ", ", in ")
@@ -250,6 +255,7 @@ impl NoticeKind {
     pub const fn reserve(self, facts: &NoticeFacts) -> Reserve {
         match self.priority(facts) {
             Priority::Normal => self.rules().reserve,
+            _ if matches!(facts.occasion, Some(Occasion::HourlyRepeat)) => Reserve::NOTHING,
             urgent => urgent.reserve(facts.emergency_share.is_untouched()),
         }
     }

@@ -1,8 +1,10 @@
 //! A notice before its recipients are chosen.
 
 use super::kind::{NoticeKind, NoticeType};
+use super::policy::Occasion;
 use super::template_facts::NoticeFacts;
-use crate::ids::{GroupId, RecipientId, UserId};
+use crate::conversations::owner::Owner;
+use crate::ids::{GroupId, RecipientId};
 use crate::team::recipient::Recipient;
 
 #[derive(Clone, Copy, Debug)]
@@ -14,36 +16,52 @@ pub struct Notice {
     pub only: Option<RecipientId>,
     /// The chat's routing group.
     pub group: Option<GroupId>,
-    /// The user or recipient the chat is assigned to.
-    pub assignee: Option<uuid::Uuid>,
+    pub owner: Owner,
+    /// Whether routing applies only if the handler can't be reached.
+    pub is_for_handler: bool,
+    /// `None` for the message that began the chat or its emergency.
+    pub occasion: Option<Occasion>,
     /// Time since the wait began or the chat became urgent; 0 except for reminders.
     pub waited_s: u64,
 }
 
 impl Notice {
     pub const fn new(kind: NoticeKind) -> Self {
-        Self { kind, fallback_type: None, only: None, group: None, assignee: None, waited_s: 0 }
+        Self {
+            kind,
+            fallback_type: None,
+            only: None,
+            group: None,
+            owner: Owner::None,
+            is_for_handler: false,
+            occasion: None,
+            waited_s: 0,
+        }
     }
 
-    pub(crate) fn is_assigned_to(&self, person: &Recipient) -> bool {
-        self.assignee
-            .is_some_and(|id| id == person.id.as_uuid() || Some(id) == person.user_id.map(UserId::as_uuid))
+    pub(crate) fn is_handled_by(&self, person: &Recipient) -> bool {
+        self.owner.handler().is_some_and(|id| person.is_teammate(id))
     }
 }
 
 impl NoticeFacts {
-    /// Adds what made the chat urgent and who has it, unless the recipient is the one handling it.
+    /// Adds what made the chat urgent and who claimed it, unless the recipient is the one talking to the customer.
     pub fn recap_for(&mut self, to: &Recipient, notice: &Notice, recipients: &[Recipient]) {
-        if notice.is_assigned_to(to) || notice.only == Some(to.id) {
+        let is_claimant = notice.owner.is_claimed() && notice.is_handled_by(to);
+        // A teammate who stands in for an unreachable phone keeps their quiet hours.
+        self.is_in_conversation &= notice.only == Some(to.id);
+        self.asks_to_confirm =
+            is_claimant && matches!(notice.occasion, Some(Occasion::ClaimCheck | Occasion::Escalation));
+        if is_claimant || notice.only == Some(to.id) {
             self.urgent_preview = None;
             return;
         }
         if let Some(cause) = &self.urgent_preview {
             self.preview = format!("{cause} / {}", self.preview);
         }
-        if notice.assignee.is_some() && (notice.kind.is_urgent() || self.urgent_preview.is_some()) {
-            let assignee = recipients.iter().find(|person| notice.is_assigned_to(person));
-            self.claimed_by = Some(assignee.map_or("a teammate", |person| &person.name).to_owned());
+        if notice.owner.is_claimed() && (notice.kind.is_urgent() || self.urgent_preview.is_some()) {
+            let claimant = recipients.iter().find(|person| notice.is_handled_by(person));
+            self.claimed_by = Some(claimant.map_or("a teammate", |person| &person.name).to_owned());
         }
     }
 }

@@ -4,7 +4,6 @@
 //! |---|---|---|
 //! | Planning a notice | the recipient's, else the business's | a customer reply to whoever is in the chat |
 //! | Claiming a delayed notice | the same | any notice to someone active in that chat |
-//! | Additional messages during a wait | the business's | notices to someone active in that chat |
 //! | Reminders | the business's, plus closed hours | nothing |
 //!
 //! Texts to customers wait overnight instead; see `offline_replies/timing.rs`.

@@ -7,6 +7,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 pub use super::notice::Notice;
+use super::policy::Occasion;
 use super::quiet_hours;
 use crate::business::business_hours::is_open;
 use crate::delivery::DeliveryReason;
@@ -192,7 +193,9 @@ fn decide(
     }
     let kind = match notice.kind {
         NoticeKind::Chat(kind) => {
-            let effective = effective_type(kind, notice.fallback_type, settings, recipient, now);
+            let fallback_type =
+                notice.fallback_type.filter(|_| notice.occasion != Some(Occasion::HourlyRepeat));
+            let effective = effective_type(kind, fallback_type, settings, recipient, now);
             let Some(kind) = effective else { return Disposition::Suppress(DeliveryReason::TypeOff) };
             NoticeKind::Chat(kind)
         }

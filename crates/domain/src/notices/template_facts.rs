@@ -5,6 +5,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::network_hash::{NetworkHash, UrgentQuotaUsage};
+use super::policy::Occasion;
 use crate::integrations::webhooks::WebhookEvent;
 use crate::phone::{Country, PhoneNumber};
 
@@ -18,6 +19,12 @@ pub struct NoticeFacts {
     pub preview: String,
     /// How long the customer had waited when this was planned; 0 for an immediate notice.
     pub waiting_s: u64,
+    /// `None` for the message that began the chat or its emergency.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub occasion: Option<Occasion>,
+    /// Whether the recipient claimed this emergency, which escalates unless they respond.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub asks_to_confirm: bool,
     /// For an urgent chat: whether it reports gas, carbon monoxide, or fire.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_hazard: bool,
@@ -115,6 +122,13 @@ impl Callback {
 }
 
 impl NoticeFacts {
+    /// What a text asks its recipient to do, if anything.
+    pub fn instructions(&self, country: Country) -> Option<String> {
+        let confirm = self.asks_to_confirm.then(|| "Text 1 if you're on it.".to_owned());
+        let callback = self.callback.as_ref().and_then(|to| to.instructions(country));
+        confirm.into_iter().chain(callback).reduce(|first, second| format!("{first} {second}"))
+    }
+
     pub fn is_text_only(&self) -> bool {
         self.answer.as_ref().is_some_and(|answer| answer.is_text_only)
     }

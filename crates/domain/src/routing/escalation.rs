@@ -1,21 +1,24 @@
-//! Escalates a chat notice: first the on-call person and the assignee, then also the owner, then everyone.
+//! Escalates a chat notice: first the handler, then also the on-call person, then the owner, then everyone.
 
 use super::on_call::Rotation;
 use crate::delivery::DeliveryReason;
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::notice::Notice;
+use crate::notices::policy::Occasion;
 use crate::settings::NotificationSettings;
 use crate::team::recipient::{Recipient, RecipientRole};
 use crate::time::Timestamp;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Step {
+    Handler,
     OnCall,
     Owner,
     Everyone,
 }
 
 pub(crate) struct EscalationSteps<'a> {
+    handler: Option<&'a Recipient>,
     /// Empty if there are no groups.
     first: Vec<&'a Recipient>,
     /// How far the notice has escalated; `None` notifies everyone, including people who are away.
@@ -35,7 +38,9 @@ impl<'a> EscalationSteps<'a> {
         is_texted: &dyn Fn(&Recipient) -> bool,
         now: Timestamp,
     ) -> Self {
-        let mut steps = Self { first: Vec::new(), notify_step: None, call_step: None, on_call: None, now };
+        let handler = recipients.iter().find(|person| notice.is_handled_by(person));
+        let mut steps =
+            Self { handler, first: Vec::new(), notify_step: None, call_step: None, on_call: None, now };
         let (NoticeKind::Chat(kind), None) = (notice.kind, notice.only) else { return steps };
         let (group, urgent) = (settings.routing.group(notice.group), settings.routing.urgent);
         if let Some(group) = group {
@@ -43,10 +48,10 @@ impl<'a> EscalationSteps<'a> {
             steps.on_call = rotation.as_ref().and_then(|rotation| rotation.at(now).recipient);
             steps.first =
                 rotation.map_or_else(|| group.members_among(recipients), |_| Vec::from_iter(steps.on_call));
-            steps.first.extend(recipients.iter().find(|person| notice.is_assigned_to(person)));
         }
         let is_reached = |minutes: Option<u8>, round| minutes.is_some_and(|minutes| minutes <= round);
         let wanted = |round| match kind {
+            _ if notice.is_for_handler => Step::Handler,
             NoticeType::UrgentChat if is_reached(urgent.everybody_after_min, round) => Step::Everyone,
             NoticeType::UrgentChat if is_reached(urgent.owner_after_min, round) => Step::Owner,
             NoticeType::UnassignedChat => Step::Everyone,
@@ -59,13 +64,16 @@ impl<'a> EscalationSteps<'a> {
             })
         };
         let step_for = |round| {
-            let from_here =
-                [Step::OnCall, Step::Owner, Step::Everyone].into_iter().filter(|step| *step >= wanted(round));
-            from_here.filter(|_| group.is_some()).find(reaches)
+            let from_here = [Step::Handler, Step::OnCall, Step::Owner, Step::Everyone]
+                .into_iter()
+                .filter(|step| *step >= wanted(round));
+            from_here.filter(|step| group.is_some() || *step == Step::Handler).find(reaches)
         };
         let (round, before) = rounds(notice.waited_s);
-        let calls = kind == NoticeType::UrgentChat && is_reached(urgent.call_after_min, round);
+        let may_call = matches!(notice.occasion, None | Some(Occasion::Escalation));
+        let calls = kind == NoticeType::UrgentChat && may_call && is_reached(urgent.call_after_min, round);
         (steps.notify_step, steps.call_step) = (step_for(round), calls.then(|| step_for(before)));
+        steps.on_call.take_if(|_| steps.notify_step == Some(Step::Handler));
         steps
     }
 
@@ -81,9 +89,10 @@ impl<'a> EscalationSteps<'a> {
 
     fn includes(&self, step: Option<Step>, person: &Recipient) -> bool {
         let Some(step) = step else { return true };
-        let is_first = self.first.iter().any(|first| first.id == person.id);
+        let is_handler = self.handler.is_some_and(|handler| handler.id == person.id);
+        let is_first = step >= Step::OnCall && self.first.iter().any(|first| first.id == person.id);
         let is_owner = step >= Step::Owner && person.role == RecipientRole::Owner;
-        (is_first || is_owner || step == Step::Everyone) && !person.is_away(self.now)
+        (is_handler || is_first || is_owner || step == Step::Everyone) && !person.is_away(self.now)
     }
 }
 

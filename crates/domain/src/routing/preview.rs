@@ -9,16 +9,13 @@ use crate::notices::bundling::BATCH_DELAY;
 use crate::notices::call_limits::{RecentCalls, UrgentCall};
 use crate::notices::first_message::{MessageNotice, detect_urgency, notice_for_first_message};
 use crate::notices::kind::{NoticeKind, NoticeType};
+use crate::notices::policy::{Audience, Wait};
 use crate::notices::priority::Priority;
 use crate::notices::recipients::{ChatChanges, Disposition, Notice, RecipientPlan, plan, recheck};
-use crate::notices::reminders::Wait;
 use crate::notices::template_facts::NoticeFacts;
 use crate::settings::NotificationSettings;
 use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
-
-/// A wait raises at most nine notices, but with reminders off it's rechecked forever.
-const MAX_CHECKS: usize = 40;
 
 #[derive(Clone, Copy, Debug)]
 pub struct PreviewInput<'a> {
@@ -87,27 +84,21 @@ fn notices(
     let is_urgent = first.urgency.is_some();
     let mut raised =
         vec![(since, notice(is_urgent, if is_urgent { NoticeType::NewChat } else { first.kind }))];
-    let mut wait = Wait {
-        since,
-        is_first: true,
-        urgent_since: is_urgent.then_some(since),
-        is_claimed: false,
-        claimed_by_phone: None,
-        is_read: false,
-        replied_by_phone: None,
-        last_message_at: since,
-        notice_count: 0,
-    };
+    let mut wait = Wait::new_chat(since, is_urgent);
     let mut due = settings.new_chat_reminder_at(is_urgent, since);
-    for _ in 0..MAX_CHECKS {
-        let Some(now) = due else { break };
+    while let Some(now) = due {
         let check = wait.check(settings, now);
-        if let Some(reminder) = check.notice {
-            wait.notice_count += 1;
-            let waited_s = now.since(since).as_secs();
-            raised.push((now, Notice { waited_s, ..notice(reminder.is_urgent, reminder.kind) }));
+        if let Some(repeat) = check.notice {
+            wait.handling.repeated_at = Some(now);
+            let notice = Notice {
+                waited_s: now.since(since).as_secs(),
+                occasion: Some(repeat.occasion),
+                is_for_handler: repeat.audience == Audience::Handler,
+                ..notice(repeat.is_urgent, NoticeType::UnassignedChat)
+            };
+            raised.push((now, notice));
         }
-        due = check.next_check_at;
+        due = check.repeat_at;
     }
     raised
 }

@@ -6,6 +6,7 @@ use super::auto_assignment::{AvailableAgent, UnclaimedChat};
 use super::on_call::Rotation;
 use super::preview::{PreviewInput, preview_routing};
 use super::*;
+use crate::conversations::owner::Owner;
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::recipients::tests::{NOW, recipient, time_off};
 use crate::notices::recipients::{Disposition, Notice, plan};
@@ -88,10 +89,7 @@ fn urgent_chat_escalates_each_round_and_always_reaches_someone() {
     let (mut settings, mut people) = business();
     let burst = |settings: &_, people: &[_]| notified(settings, people, "Burst pipe");
     assert_eq!(burst(&settings, &people), "0 Sam, 3 Ana Sam+, 10 Ana+ Sam+ Ben, 30 Ana+ Sam+ Ben+");
-    assert_eq!(
-        notified(&settings, &people, "A new tap"),
-        "0 Sam, 5 Ana Sam Ben, 15 Ana Sam Ben, 35 Ana Sam Ben"
-    );
+    assert_eq!(notified(&settings, &people, "A new tap"), "0 Sam, 5 Ana Sam Ben, 35 Ana Sam Ben, 300 Sam");
 
     people[1].disabled_reason = Some(DisabledReason::OptedOut);
     assert_eq!(burst(&settings, &people), "0 Ana, 3 Ana+, 10 Ana+ Ben, 30 Ana+ Ben+");
@@ -118,8 +116,9 @@ fn assignee_and_on_call_are_both_notified() {
     let (settings, mut people) = business();
     let ben = uuid::Uuid::from_u128(1);
     people[2].user_id = Some(UserId::from_uuid(ben));
-    let notified = |assignee| {
-        let reply = Notice { assignee, ..Notice::new(NoticeKind::Chat(NoticeType::CustomerReply)) };
+    let notified = |assignee: Option<uuid::Uuid>| {
+        let owner = assignee.map(crate::TeammateId::from_uuid).map_or(Owner::None, Owner::Assigned);
+        let reply = Notice { owner, ..Notice::new(NoticeKind::Chat(NoticeType::CustomerReply)) };
         let planned = plan(&reply, &settings, &people, at(SUNDAY_NIGHT)).into_iter();
         let sent = planned.filter(|planned| matches!(planned.disposition, Disposition::Send { .. }));
         sent.map(|planned| planned.recipient.unwrap().name.as_str()).collect::<Vec<_>>().join(" ")

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::time_off::TimeOff;
 use crate::business::business_hours::QuietHours;
-use crate::ids::{RecipientId, UserId};
+use crate::ids::{RecipientId, TeammateId, UserId};
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::phone::PhoneNumber;
 use crate::time::{Clock, Timestamp};
@@ -124,6 +124,10 @@ impl Recipient {
             time_off: Vec::new(),
             created_at: clock.now(),
         }
+    }
+
+    pub fn is_teammate(&self, id: TeammateId) -> bool {
+        id.as_uuid() == self.id.as_uuid() || Some(id.as_uuid()) == self.user_id.map(UserId::as_uuid)
     }
 
     pub const fn is_textable(&self) -> bool {

@@ -6,7 +6,7 @@ use deskbell_domain::conversations::auto_replies;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
-use deskbell_domain::notices::reminders::{should_raise_urgent, stays_urgent};
+use deskbell_domain::notices::policy::{should_raise_urgent, stays_urgent};
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, EventId, GroupId, MessageId, Timestamp};
@@ -94,7 +94,6 @@ pub struct AppendMessage {
     pub needs_reply: bool,
     /// Whether a message that needs no reply should still notify staff, like "OK".
     pub is_acknowledgment: bool,
-    pub ends_urgency: bool,
     /// Set for an urgent message. Not raised if the conversation recently triggered an urgent notice.
     pub urgent_event: Option<PendingEvent>,
     /// Raises the event regardless, because an emergency has become a safety hazard.
@@ -232,17 +231,14 @@ fn plan_append(
         auto: None,
     };
     state.last_message_at = state.last_message_at.max(command.now);
-    // An unclaimed urgent chat stays urgent, so staff are still notified.
-    let ends_urgency = command.ends_urgency && state.status == ConversationStatus::Open;
-    state.urgent_since = state.urgent_since.filter(|_| !ends_urgency);
-    let is_waiting = state.waiting_since.is_some() && state.status != ConversationStatus::Closed;
-    let added_before = state.added_due_at.filter(|_| is_waiting);
     let auto_due_at = auto_due_at(command.by_text, command.now);
     if command.needs_reply && !state.is_blocked {
-        state.added_due_at = added_before;
         start_wait(state, command.now, auto_due_at);
-    } else if command.is_acknowledgment && !is_waiting && !state.is_blocked {
-        state.added_due_at.get_or_insert(command.now);
+    }
+    if (command.needs_reply || command.is_acknowledgment) && !state.is_blocked {
+        // The message joins a pending announcement, but an emergency's schedule can't wait for that.
+        state.added_due_at =
+            state.added_due_at.filter(|_| state.urgent_since.is_none()).or(Some(command.now));
     }
     if command.urgent_event.is_some() && !state.is_blocked {
         // The message may need safety advice, even if it raises no event.
@@ -254,8 +250,6 @@ fn plan_append(
     }) {
         state.urgent_since = Some(command.now);
         state.unassigned_due_at = Some(command.now);
-        // This message gets a notice of its own.
-        state.added_due_at = added_before;
         plan.events.push(event.into_event(message.seq));
     }
     known.insert(key, message.clone());
@@ -268,7 +262,7 @@ fn auto_due_at(by_text: Option<TextPrivacy>, now: Timestamp) -> Option<Timestamp
     by_text.is_none().then(|| now.plus(auto_replies::POLL_INTERVAL))
 }
 
-/// Starts a wait, or schedules a check of the running one. Reopens a closed conversation.
+/// Starts a wait, unless one is running. Reopens a closed conversation.
 fn start_wait(state: &mut ConversationState, now: Timestamp, auto_due_at: Option<Timestamp>) {
     if state.status == ConversationStatus::Closed {
         state.status = ConversationStatus::Waiting;
@@ -280,9 +274,6 @@ fn start_wait(state: &mut ConversationState, now: Timestamp, auto_due_at: Option
         state.waiting_since = Some(now);
         state.unassigned_due_at = Some(now);
         state.auto_due_at = auto_due_at;
-    } else if state.status == ConversationStatus::Open || state.unassigned_due_at.is_none() {
-        // The chat is claimed or no reminder is due, so the added message may need its own notice.
-        state.added_due_at.get_or_insert(now);
     }
 }
 

@@ -1,20 +1,17 @@
 use deskbell_domain::conversations::auto_replies::AutoReplyKind;
 use deskbell_domain::conversations::files::{Attachment, Attachments};
-use deskbell_domain::conversations::no_reply_needed::is_acknowledgment;
+use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
 use deskbell_domain::conversations::sms_replies::should_ignore;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, Via};
 use deskbell_domain::incoming_calls::{ANSWERED_CALL, MISSED_CALL_PREFIX};
 use deskbell_domain::notices::network_hash::NetworkQuota;
-use deskbell_domain::notices::reminders::extra_messages::ExtraMessagesCheck;
-use deskbell_domain::notices::reminders::stays_urgent;
-use deskbell_domain::notices::template_facts::Callback;
+use deskbell_domain::notices::policy::{Intent, stays_urgent};
 use deskbell_domain::reports::ReportFilter;
 use deskbell_domain::{
-    ClientMessageId, ConversationId, EventId, GroupId, MessageId, RecipientId, Timestamp, UserId,
+    ClientMessageId, ConversationId, EventId, GroupId, MessageId, RecipientId, TeammateId, Timestamp, UserId,
 };
 use diesel::prelude::*;
 
-use super::event::OutboxEvent;
 use crate::schema::{conversations, follow_ups, messages};
 
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
@@ -93,28 +90,6 @@ pub struct Contact {
     pub phone: Option<String>,
 }
 
-/// A wait that is due to be checked for a notice.
-#[derive(Clone, Debug)]
-pub struct WaitingCustomer {
-    pub conversation: Conversation,
-    pub last_reply: Option<Message>,
-    /// The message that made the chat urgent.
-    pub urgent_message: Option<Message>,
-    /// The customer's messages during this wait; only the first and the latest few if there are many.
-    pub unanswered: Vec<Message>,
-    /// Set if one of them is a missed call.
-    pub callback: Option<Callback>,
-}
-
-/// Messages added during a wait that are due to be checked for a notice.
-#[derive(Clone, Debug)]
-pub struct AddedMessages {
-    pub waiting: WaitingCustomer,
-    /// Unread messages that a notice has already covered, excluding auto-replies.
-    pub notified_unread: u32,
-    pub is_reminder_due: bool,
-}
-
 /// The start of a conversation's last message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Preview {
@@ -168,9 +143,26 @@ impl Message {
         self.by_text.map(|_| Via::Text)
     }
 
-    /// Whether it's an "OK" or a reaction.
-    pub(crate) fn is_acknowledgment(&self) -> bool {
-        is_acknowledgment(&self.body) || should_ignore(&self.body, "")
+    /// What a customer's message asks for; `None` for a bare thanks.
+    pub(crate) fn intent(&self) -> Option<Intent> {
+        let body = &*self.body;
+        // The first message and a file always start a wait.
+        let may_be_courtesy = self.seq > 1 && self.files.is_empty();
+        if may_be_courtesy && needs_no_reply(body) {
+            is_acknowledgment(body).then_some(Intent::Acknowledgment)
+        } else if may_be_courtesy && self.by_text.is_some() && should_ignore(body, "") {
+            Some(Intent::Acknowledgment)
+        } else if self.is_call() && body == MISSED_CALL_PREFIX {
+            Some(Intent::WordlessCall)
+        } else if body.contains(['?', '؟', '？']) {
+            Some(Intent::Question)
+        } else {
+            Some(Intent::Statement)
+        }
+    }
+
+    pub(crate) fn is_request(&self) -> bool {
+        self.intent().is_some_and(|intent| intent != Intent::Acknowledgment)
     }
 
     pub fn is_call(&self) -> bool {
@@ -251,6 +243,15 @@ pub enum Assignee {
     Recipient(RecipientId),
 }
 
+impl From<Assignee> for TeammateId {
+    fn from(person: Assignee) -> Self {
+        match person {
+            Assignee::User(id) => id.into(),
+            Assignee::Recipient(id) => id.into(),
+        }
+    }
+}
+
 impl Assignee {
     pub const fn claim(self) -> ConversationChange {
         match self {
@@ -262,10 +263,12 @@ impl Assignee {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConversationChange {
-    /// Claims the chat unless it is assigned to someone else.
+    /// Claims the chat, unless a teammate is handling it.
     Claim(UserId),
     /// Like `Claim`, through a link.
     ClaimByLink(RecipientId),
+    /// Claims the chat, even if a teammate is handling it.
+    TakeOver(UserId),
     /// Assigns the chat, replacing any current assignee.
     Assign(Assignee),
     /// Unassigns the chat; reminders resume if the customer is waiting.
@@ -350,14 +353,6 @@ pub struct NewUrgentMark {
     pub per_hour: u32,
     pub now: Timestamp,
 }
-
-/// Returns the event for a waiting customer (`None` if nobody is to be notified) and the time of the next check.
-pub type WaitPlan<'a> =
-    dyn Fn(&WaitingCustomer) -> (Option<OutboxEvent>, Option<Timestamp>) + Send + Sync + 'a;
-
-/// Like [`WaitPlan`], for added messages that no notice has covered.
-pub type AddedPlan<'a> =
-    dyn Fn(&AddedMessages) -> (Option<OutboxEvent>, ExtraMessagesCheck) + Send + Sync + 'a;
 
 /// The unit of search indexing: up to 200 messages of a chat. Part 0 also has the customer's details and the notes.
 #[derive(Debug)]

@@ -49,3 +49,17 @@ diesel::table! {
         ends_at -> Instant,
     }
 }
+
+diesel::table! {
+    use crate::sql::{BigInt, Bool, Id, Instant, Nullable};
+    chat_handling (conversation_id) {
+        conversation_id -> Id,
+        handler_id -> Nullable<Id>,
+        handled_at -> Instant,
+        claimed_seq -> Nullable<BigInt>,
+        is_confirmed -> Bool,
+        restarted_at -> Nullable<Instant>,
+        repeated_at -> Nullable<Instant>,
+        updated_at -> Instant,
+    }
+}

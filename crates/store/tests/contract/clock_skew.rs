@@ -11,6 +11,7 @@ use crate::delivery_transitions::send_result;
 use crate::fixtures::{
     NEW_CHAT, URGENT_CHAT, event, expect_created, plan_notices, recipient, start, urgent_append,
 };
+use crate::reminders::due_after_s;
 use crate::test_database::{Db, START};
 
 on_both_databases![
@@ -71,25 +72,18 @@ async fn clock_correction_does_not_delay_reminders(db: Db) {
         expect_created(db.store.append_message(urgent_append(&db, &chat, "It smells of gas")).await);
 
         db.clock.set(correct_time);
-        let timestamps = std::sync::Mutex::new(Vec::new());
-        let plan = |waiting: &deskbell_store::model::conversation::WaitingCustomer| {
-            timestamps
-                .lock()
-                .unwrap()
-                .push((waiting.conversation.waiting_since, waiting.conversation.urgent_since));
-            (None, Some(db.in_s(180)))
-        };
-        for _ in 0..2 {
-            db.store.check_waits(db.now(), db.in_s(30), 10, &plan).await.unwrap();
-        }
-        assert_eq!(
-            timestamps.into_inner().unwrap(),
-            [(Some(correct_time), Some(correct_time))],
-            "{ahead_s} s ahead"
-        );
-        let no_event = |_: &_| (None, None);
-        db.advance_s(180);
-        db.store.check_waits(db.now(), db.in_s(30), 10, &no_event).await.unwrap();
+        due_after_s(&db, 0).await;
+        let corrected = db.store.conversation(chat.conversation_id).await.unwrap().unwrap();
+        assert_eq!(corrected.waiting_since, Some(correct_time), "{ahead_s} s ahead");
+        assert_eq!(corrected.urgent_since, Some(correct_time), "{ahead_s} s ahead");
+        let repeat = ["Escalation: Hello? It smells of gas"];
+        assert_eq!(due_after_s(&db, 180).await, repeat);
+
+        // A check while the clock is a year ahead uses up every repeat.
+        due_after_s(&db, 365 * 24 * HOUR_S).await;
+        db.clock.set(correct_time);
+        assert_eq!(due_after_s(&db, 600).await, repeat);
+        db.execute("DELETE FROM conversations").await;
     }
 }
 

@@ -65,7 +65,6 @@ pub fn append(db: &Db, to: &StartConversation, body: &str) -> AppendMessage {
         needs_reply: true,
         is_acknowledgment: false,
         raises_priority: false,
-        ends_urgency: false,
         by_text: None,
         urgent_event: None,
     }

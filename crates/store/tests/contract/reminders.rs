@@ -1,13 +1,13 @@
 //! Reminders about waiting customers: each due reminder is processed exactly once.
 
-use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::UserId;
+use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::notices::kind::NoticeType;
-use deskbell_domain::notices::reminders::extra_messages::ExtraMessagesCheck;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::{DisabledReason, Recipient, RecipientRole};
-use deskbell_domain::{Timestamp, UserId};
-use deskbell_store::model::conversation::{AddedMessages, ConversationChange, WaitingCustomer};
+use deskbell_store::model::conversation::ConversationChange;
 use deskbell_store::model::event::OutboxEvent;
+use deskbell_store::model::wait::DueNotice;
 use deskbell_store::{AppendMessage, StartConversation, Store};
 use futures_util::future::join_all;
 
@@ -17,7 +17,7 @@ use crate::test_database::Db;
 on_both_databases![
     reminder_fires_when_due,
     concurrent_polls_fire_each_reminder_once,
-    empty_plan_ends_reminders,
+    timer_stops_after_last_reminder,
     reply_or_close_cancels_reminder,
     claim_postpones_reminder,
     reenabling_notifications_restarts_reminders,
@@ -28,50 +28,53 @@ on_both_databases![
     added_messages_notify_once,
 ];
 
+const REMINDER: [&str; 1] = ["TeamReminder: Hello?"];
+
 async fn start_waiting_chat(db: &Db) -> StartConversation {
-    let command = StartConversation { unassigned_due_at: Some(db.in_s(60)), ..start(db, "Hello?") };
+    let command = StartConversation { unassigned_due_at: Some(db.in_s(300)), ..start(db, "Hello?") };
     expect_created(db.store.start_conversation(command.clone()).await);
     command
 }
 
-/// Fires due reminders and reschedules them ten minutes out. Returns the events and each chat's repeat count.
-async fn poll_reminders(db: &Db, store: &Store) -> (Vec<OutboxEvent>, Vec<i32>) {
-    let repeats = std::sync::Mutex::new(Vec::new());
-    let plan = |waiting: &WaitingCustomer| {
-        assert!(waiting.unanswered.iter().all(|message| message.author == Author::Visitor), "{waiting:?}");
-        repeats.lock().unwrap().push(waiting.conversation.unassigned_repeat);
-        (Some(event(db, "unassigned_chat")), Some(db.in_s(600)))
+/// Returns the events that were due, and a summary of each: its occasion and the messages that it quotes.
+async fn poll_reminders(db: &Db, store: &Store) -> (Vec<OutboxEvent>, Vec<String>) {
+    let summaries = std::sync::Mutex::new(Vec::new());
+    let build = |due: &DueNotice<'_>| {
+        let bodies: Vec<_> = due.quoted.iter().map(|message| &*message.body).collect();
+        summaries.lock().unwrap().push(format!("{:?}: {}", due.notice.occasion, bodies.join(" ")));
+        event(db, "unassigned_chat")
     };
-    let events = store.check_waits(db.now(), db.in_s(30), 5, &plan).await.unwrap();
-    (events, repeats.into_inner().unwrap())
+    let checked = store.check_waits(db.now(), db.in_s(30), 5, &build).await.unwrap();
+    (checked.events, summaries.into_inner().unwrap())
+}
+
+pub async fn due_after_s(db: &Db, seconds: u64) -> Vec<String> {
+    db.advance_s(seconds);
+    poll_reminders(db, &db.store).await.1
 }
 
 async fn reminder_fires_when_due(db: Db) {
-    let chat = start_waiting_chat(&db).await;
-    expect_created(db.store.append_message(append(&db, &chat, "Anybody there?")).await);
+    start_waiting_chat(&db).await;
     let poll = async || poll_reminders(&db, &db.store).await;
     assert_eq!(poll().await, (vec![], vec![]));
-    db.advance_s(60);
+    db.advance_s(300);
     let (events, repeats) = poll().await;
-    assert_eq!((events.len(), repeats), (1, vec![0]));
+    assert_eq!(repeats, REMINDER);
     // The event is leased to the caller; the sweeper gets it only after the lease.
     let free = db.store.claim_outbox(db.now(), db.in_s(30), 10).await.unwrap();
     assert!(!free.contains(&events[0]));
     let in_the_outbox = db.store.claim_outbox(db.in_s(30), db.in_s(60), 10).await.unwrap();
     assert!(in_the_outbox.contains(&events[0]));
 
-    db.advance_s(599);
-    assert_eq!(poll().await, (vec![], vec![]));
-    db.advance_s(1);
-    let (events, repeats) = poll().await;
-    assert_eq!((events.len(), repeats), (1, vec![1]));
+    assert!(due_after_s(&db, 29 * 60).await.is_empty());
+    assert_eq!(due_after_s(&db, 60).await, REMINDER);
 }
 
 async fn concurrent_polls_fire_each_reminder_once(db: Db) {
     for _ in 0..12 {
         start_waiting_chat(&db).await;
     }
-    db.advance_s(60);
+    db.advance_s(300);
     let other = db.open_second_store();
     let poll = async |number: usize| {
         let store = if number.is_multiple_of(2) { &db.store } else { &other };
@@ -86,56 +89,24 @@ async fn concurrent_polls_fire_each_reminder_once(db: Db) {
     assert_eq!(db.count("conversations WHERE unassigned_repeat = 1").await, 12);
 }
 
-async fn empty_plan_ends_reminders(db: Db) {
+async fn timer_stops_after_last_reminder(db: Db) {
     start_waiting_chat(&db).await;
-    db.advance_s(60);
-    let no_event = |_: &WaitingCustomer| (None, None);
-    let events = db.store.check_waits(db.now(), db.in_s(30), 10, &no_event).await.unwrap();
-    assert_eq!(events, []);
+    assert_eq!(due_after_s(&db, 3_600).await, REMINDER, "missed reminders are sent as one");
     assert_eq!(db.count("conversations WHERE unassigned_due_at IS NOT NULL").await, 0);
-    assert_eq!(poll_reminders(&db, &db.store).await.0, []);
-}
-
-/// Consumes messages that staff haven't been notified about. Returns their text and whether a reminder is
-/// due.
-async fn poll_added_messages(db: &Db, remind_at: Option<Timestamp>) -> Vec<(String, bool)> {
-    let seen = std::sync::Mutex::new(Vec::new());
-    let plan = |added: &AddedMessages| {
-        let bodies = added.waiting.unanswered.iter().map(|message| message.body.clone()).collect::<Vec<_>>();
-        seen.lock().unwrap().push((bodies.join(" "), added.is_reminder_due));
-        let event = (!bodies.is_empty()).then(|| event(db, "customer_reply"));
-        (event, ExtraMessagesCheck { remind_at, ..ExtraMessagesCheck::default() })
-    };
-    db.store.check_added_messages(db.now(), db.in_s(30), 10, &plan).await.unwrap();
-    seen.into_inner().unwrap()
 }
 
 async fn added_messages_notify_once(db: Db) {
-    let owner = recipient(&db, RecipientRole::Owner, 1);
     let chat = start_waiting_chat(&db).await;
     let customer_sends = async |text| expect_created(db.store.append_message(append(&db, &chat, text)).await);
     customer_sends("I live at").await;
-    assert_eq!(poll_added_messages(&db, None).await, [], "unclaimed chats rely on reminders");
-
-    let claim = ConversationChange::ClaimByLink(owner.id);
-    db.store.change_conversation(chat.conversation_id, claim, &db.audit_entry("conversation")).await.unwrap();
+    assert!(due_after_s(&db, 29).await.is_empty());
     customer_sends("12 Elm Street.").await;
-    customer_sends("There is smoke!").await;
-    let bodies = "I live at 12 Elm Street. There is smoke!".to_owned();
-    assert_eq!(poll_added_messages(&db, Some(db.in_s(180))).await, [(bodies, true)]);
-    assert_eq!(poll_added_messages(&db, None).await, []);
-    db.advance_s(180);
-    assert_eq!(
-        poll_reminders(&db, &db.store).await.1,
-        [0],
-        "fires before the usual 30 minutes after a claim"
-    );
-    customer_sends("Are you coming?").await;
-    assert_eq!(poll_added_messages(&db, None).await, [("Are you coming?".to_owned(), true)]);
+    assert_eq!(due_after_s(&db, 1).await, ["Message: Hello? I live at 12 Elm Street."]);
+    assert!(due_after_s(&db, 60).await.is_empty());
 
     customer_sends("Hello?").await;
     db.store.create_reply(&reply(&db, &chat, None, "I am here")).await.unwrap();
-    assert_eq!(poll_added_messages(&db, None).await, [], "already replied");
+    assert!(due_after_s(&db, 3_600).await.is_empty(), "already replied");
 }
 
 async fn reply_or_close_cancels_reminder(db: Db) {
@@ -152,23 +123,22 @@ async fn reply_or_close_cancels_reminder(db: Db) {
 
 async fn claim_postpones_reminder(db: Db) {
     let chat = start_waiting_chat(&db).await;
-    db.advance_s(60);
+    db.advance_s(300);
     poll_reminders(&db, &db.store).await;
     let claim = ConversationChange::Claim(UserId::mint(&db.clock));
     db.store.change_conversation(chat.conversation_id, claim, &db.audit_entry("conversation")).await.unwrap();
     db.advance_s(29 * 60);
     assert_eq!(poll_reminders(&db, &db.store).await.0, []);
-    db.advance_s(60);
-    assert_eq!(poll_reminders(&db, &db.store).await.1, [0], "the reminder fires 30 minutes after the claim");
+    assert_eq!(due_after_s(&db, 60).await, REMINDER, "the reminder fires 30 minutes after the claim");
 }
 
 async fn reenabling_notifications_restarts_reminders(db: Db) {
     let owner = recipient(&db, RecipientRole::Owner, 1);
     db.store.add_recipient(&owner, &db.audit_entry("recipient.add")).await.unwrap();
     start_waiting_chat(&db).await;
-    db.advance_s(60);
+    db.advance_s(300);
     let due = async || poll_reminders(&db, &db.store).await.1;
-    assert_eq!(due().await, [0]);
+    assert_eq!(due().await, REMINDER);
 
     let settings = |enabled| NotificationSettings { enabled, ..NotificationSettings::default() };
     let disable = async |disabled_reason| {
@@ -181,36 +151,28 @@ async fn reenabling_notifications_restarts_reminders(db: Db) {
     db.save_settings(&settings(false), 0).await.unwrap();
     assert!(due().await.is_empty(), "notifications are off");
     db.save_settings(&settings(true), 1).await.unwrap();
-    assert_eq!(due().await, [0], "the repeat count resets");
+    assert_eq!(due().await, REMINDER);
     db.save_settings(&settings(true), 2).await.unwrap();
     assert!(due().await.is_empty(), "already notified");
     disable(Some(DisabledReason::BadNumber)).await;
     assert!(due().await.is_empty());
     disable(None).await;
-    assert_eq!(due().await, [0]);
+    assert_eq!(due().await, REMINDER);
 }
 
 async fn message_after_reply_starts_new_wait(db: Db) {
     let chat = start_waiting_chat(&db).await;
-    db.advance_s(60);
+    db.advance_s(300);
     poll_reminders(&db, &db.store).await;
     db.store.create_reply(&reply(&db, &chat, None, "When are you at home?")).await.unwrap();
     for text in ["After five.", "Or at noon."] {
         expect_created(db.store.append_message(append(&db, &chat, text)).await);
         db.advance_s(1);
     }
-    let seen = std::sync::Mutex::new(Vec::new());
-    let plan = |waiting: &WaitingCustomer| {
-        let last_reply = waiting.last_reply.as_ref().map(|last_reply| last_reply.body.clone());
-        let bodies = waiting.unanswered.iter().map(|message| message.body.clone()).collect::<Vec<_>>();
-        seen.lock().unwrap().push((waiting.conversation.waiting_since, bodies.join(" "), last_reply));
-        (None, None)
-    };
-    db.store.check_waits(db.now(), db.in_s(30), 10, &plan).await.unwrap();
     let since = db.now().minus(std::time::Duration::from_secs(2));
-    let expected =
-        (Some(since), "After five. Or at noon.".to_owned(), Some("When are you at home?".to_owned()));
-    assert_eq!(seen.into_inner().unwrap(), [expected], "the wait starts at the first unanswered message");
+    let waiting = db.store.conversation(chat.conversation_id).await.unwrap().unwrap();
+    assert_eq!(waiting.waiting_since, Some(since), "the wait starts at the first unanswered message");
+    assert_eq!(due_after_s(&db, 28).await, ["Message: After five. Or at noon."]);
 }
 
 async fn thank_you_does_not_start_wait(db: Db) {
@@ -230,7 +192,7 @@ async fn thank_you_does_not_start_wait(db: Db) {
             (status, if status == ConversationStatus::Open { 3 } else { 2 })
         );
     }
-    db.advance_s(60);
+    db.advance_s(300);
     assert_eq!(poll_reminders(&db, &db.store).await.0, []);
 }
 
@@ -243,7 +205,8 @@ async fn reopening_restarts_reminders(db: Db) {
     let close = ConversationChange::Close { seen: None, request_rating: true };
     db.store.change_conversation(chat.conversation_id, close, &db.audit_entry("conversation")).await.unwrap();
     expect_created(db.store.append_message(append(&db, &chat, "One more thing")).await);
-    assert_eq!(poll_reminders(&db, &db.store).await.1, [0], "the repeat count resets");
+    assert_eq!(due_after_s(&db, 30).await.len(), 1);
+    assert_eq!(due_after_s(&db, 270).await, ["TeamReminder: One more thing"]);
 }
 
 /// Reruns the `customer_reply` migration on data stored by an earlier release.

@@ -9,7 +9,6 @@ use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
-use deskbell_store::model::conversation::WaitingCustomer;
 use deskbell_store::model::sms_reply::{InboundSms, SettleSmsReply, SmsReply, SmsReplyOutcome};
 use deskbell_store::{StartConversation, Store};
 use futures_util::future::join_all;
@@ -18,6 +17,7 @@ use crate::delivery_claims::claim_due;
 use crate::fixtures::{
     NEW_CHAT, append, create_chat, delivery, event, expect_created, plan_deliveries, recipient,
 };
+use crate::reminders::due_after_s;
 use crate::test_database::Db;
 
 on_both_databases![
@@ -188,13 +188,7 @@ async fn messages_not_texted_to_recipient_still_need_reply(db: Db) {
         (still_waiting.waiting_since, still_waiting.seen_by_agent),
         (Some(db.now().minus(Duration::from_secs(61))), 1)
     );
-    let seen = std::sync::Mutex::new(Vec::new());
-    let plan = |waiting: &WaitingCustomer| {
-        seen.lock().unwrap().extend(waiting.unanswered.iter().map(|message| message.body.clone()));
-        (None, None)
-    };
-    db.store.check_waits(db.now(), db.in_s(30), 10, &plan).await.unwrap();
-    assert_eq!(seen.into_inner().unwrap(), ["Can you come at nine?", "Thank you!"]);
+    assert_eq!(due_after_s(&db, 0).await, ["Message: Can you come at nine?"]);
 
     notify(&db, &person, &chat, NEW_CHAT).await;
     receive_reply(&db, &db.store, &person, "SM2", "I can").await;

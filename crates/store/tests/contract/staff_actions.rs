@@ -170,6 +170,8 @@ async fn conversation_can_be_assigned_and_released(db: Db) {
     assert_eq!(db.count("conversations WHERE unassigned_due_at IS NOT NULL").await, 1);
 
     db.store.create_reply(&reply(&db, &chat, Some(ann), "Hello")).await.unwrap();
+    // Until the emergency expires, releasing it restarts its escalation.
+    db.advance_s(12 * 3_600);
     expect_done(change(&db, &chat, ConversationChange::Claim(ann)).await);
     let released = expect_done(change(&db, &chat, ConversationChange::Release).await);
     assert_eq!(
@@ -177,6 +179,7 @@ async fn conversation_can_be_assigned_and_released(db: Db) {
         (None, ConversationStatus::Open),
         "answered chat stays open"
     );
+    assert_eq!(released.urgent_since, None, "expired urgency stays expired");
     assert_eq!(db.count("conversations WHERE unassigned_due_at IS NOT NULL").await, 0);
 }
 

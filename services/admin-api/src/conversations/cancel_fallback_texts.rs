@@ -13,7 +13,7 @@ pub(crate) async fn on_view(state: &AppState, id: ConversationId, by: Assignee, 
 }
 
 /// Call when someone has claimed or replied to the chat.
-pub(super) async fn on_claim(state: &AppState, id: ConversationId, by: Assignee) {
+pub(crate) async fn on_claim(state: &AppState, id: ConversationId, by: Assignee) {
     log_failure(state.store.record_chat_claimed(id, by, state.now()).await);
 }
 

@@ -36,16 +36,14 @@ pub(crate) async fn broadcast(
 ) {
     hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
     match change {
-        ConversationChange::Release | ConversationChange::Reopen => {}
-        ConversationChange::Assign(to) => notify_teammates(state, id, to).await,
+        ConversationChange::Release | ConversationChange::Reopen | ConversationChange::Assign(_) => {}
         _ => notify_teammates(state, id, by).await,
     }
-    match change {
-        ConversationChange::Claim(_) | ConversationChange::ClaimByLink(_) => {
-            cancel_fallback_texts::on_claim(state, id, by).await;
-        }
-        ConversationChange::Assign(to) => cancel_fallback_texts::on_claim(state, id, to).await,
-        _ => {}
+    if matches!(
+        change,
+        ConversationChange::Claim(_) | ConversationChange::ClaimByLink(_) | ConversationChange::TakeOver(_)
+    ) {
+        cancel_fallback_texts::on_claim(state, id, by).await;
     }
     if matches!(change, ConversationChange::Close { .. } | ConversationChange::EndWait { .. }) {
         follow_up::settle(state, id, by).await;

@@ -31,6 +31,11 @@ async fn try_notify(state: &AppState, id: ConversationId, claimer: Assignee) -> 
     let names = Names::load(&state.store).await?;
     let conversation = state.store.conversation(id).await?;
     let conversation = conversation.ok_or_else(no_such_conversation)?;
+    // A reply that crossed the urgent message took no responsibility for it.
+    let owner = state.store.owner(&conversation, state.now()).await?;
+    if conversation.needs_reply_since().is_some() && !owner.is_claimed() {
+        return Ok(());
+    }
     // A teammate's reply doesn't reassign the chat.
     let assignee = conversation.assignee().filter(|_| conversation.status != ConversationStatus::Closed);
     if assignee

@@ -19,7 +19,7 @@ pub const EXCLUDED: [(&str, &str); 8] = [
     ),
     (
         "Texts and notifications that were still being processed.",
-        "outbox inbox inbound_sms customer_texts sms_answers sms_choices sms_threads reply_topics offers",
+        "outbox inbox inbound_sms customer_texts sms_answers sms_choices sms_threads reply_topics offers chat_handling",
     ),
     (
         "Usage counters, status information, and the search index, which Deskbell rebuilds.",

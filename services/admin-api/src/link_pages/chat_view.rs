@@ -69,6 +69,7 @@ pub(super) async fn show(
         texted = texted_summary(&deliveries, holder.recipient_id);
     }
     let chat = ChatPage {
+        is_escalating: store.is_escalating(&conversation, state.now()).await?,
         texted,
         calls: store.chat_calls(&[id]).await?.remove(&id).unwrap_or_default(),
         files: &state.files,
@@ -130,6 +131,7 @@ struct ChatPage<'a> {
     presence: Presence,
     reach: ReachabilityView,
     conversation: Conversation,
+    is_escalating: bool,
     messages: Vec<Message>,
     calls: Vec<ChatCall>,
 }
@@ -185,7 +187,7 @@ impl ChatPage<'_> {
                 }
                 div {
                     h1 { bdi { (chat.name.as_deref().or(chat.phone.as_deref()).unwrap_or("Customer")) } }
-                    @if chat.status == ConversationStatus::Waiting && chat.assignee().is_none() {
+                    @if chat.status == ConversationStatus::Waiting || self.is_escalating {
                         (self.action("take", "Claim chat"))
                     }
                     @if let Some(number) = self.number() {

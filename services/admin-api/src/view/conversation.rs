@@ -48,6 +48,9 @@ pub(crate) struct ConversationView {
     waiting_since: Option<Timestamp>,
     /// When the chat last triggered an urgent notification, if the customer is still waiting.
     urgent_since: Option<Timestamp>,
+    /// Whether the chat is an emergency that anyone can claim, whoever it's assigned to. Omitted if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    escalating: bool,
     /// Whether the chat is blocked. New customer messages don't reopen a blocked chat or trigger
     /// notifications.
     blocked: bool,
@@ -175,6 +178,10 @@ impl ConversationView {
         let mut extras = store.extras_by_conversation(&ids).await?;
         let calls = store.chat_calls(&ids).await?;
         let reach = store.customer_reachability(&conversations, default_country, now).await?;
+        let mut escalating = Vec::new();
+        for chat in conversations.iter().filter(|chat| chat.is_urgent(now)) {
+            escalating.extend(store.is_escalating(chat, now).await?.then_some(chat.id));
+        }
         let views = conversations.into_iter().zip(reach).map(|(conversation, reach)| {
             let preview = previews.remove(&conversation.id);
             let presence = Presence::at(now, online_until.get(&conversation.id).copied());
@@ -195,6 +202,7 @@ impl ConversationView {
                     .flatten()
                     .find(|call| call.is_first_response)
                     .map(|call| call.called_at),
+                escalating: escalating.contains(&conversation.id),
                 was_asked: extras.asked_at.is_some(),
                 offer: offer
                     .map(|(to, at)| Offer { to: names.person(*to), until: routing.share.offer_ends_at(*at) }),
@@ -248,6 +256,7 @@ impl ConversationView {
             assignee,
             taker,
             hand_over: hand_over.map(|(id, by)| AssignmentView { id, by: names.person(by) }),
+            escalating: false,
             offer: None,
             rating: None,
             known_customer: None,

@@ -1,11 +1,10 @@
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_domain::Clock as _;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::team::bearer_token::VisitorToken;
 use deskbell_store::Visitor;
-use deskbell_store::model::conversation::WaitingCustomer;
 use deskbell_testkit::in_process_service::Database;
 use deskbell_testkit::wait_until;
 use serde_json::{Value, json};
@@ -92,13 +91,8 @@ async fn auto_reply_does_not_count_as_reply(app: TestApp) {
     assert_eq!(app.store.previews(&[chat.id]).await.unwrap()[&chat.id].body, "Hello?");
     assert!(app.store.search_hit(chat.id, "tomorrow").await.unwrap().is_none());
 
-    let (has_reply, later) = (Mutex::new(Vec::new()), app.clock.now().plus(Duration::from_secs(3_600)));
-    let remind = |waiting: &WaitingCustomer| {
-        has_reply.lock().unwrap().push(waiting.last_reply.is_some());
-        (None, None)
-    };
-    app.store.check_waits(later, later, 10, &remind).await.unwrap();
-    assert_eq!(has_reply.into_inner().unwrap(), [false], "reminders must ignore auto-replies");
+    app.clock.advance(Duration::from_hours(12));
+    assert_eq!(app.due_messages().await, ["Hello?"], "reminders must ignore auto-replies");
 }
 
 async fn auto_reply_does_not_count_as_unread(app: TestApp) {

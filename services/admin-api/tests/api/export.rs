@@ -137,7 +137,7 @@ async fn import_is_complete_idempotent_and_sends_no_notices(new: TestApp) {
             .check_waits(later, later, 9, &|_| panic!("an imported chat must not trigger a reminder"))
             .await
             .unwrap()
-            .len(),
+            .chats,
         0
     );
 }

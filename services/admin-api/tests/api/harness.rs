@@ -202,7 +202,6 @@ impl TestApp {
             needs_reply: true,
             is_acknowledgment: false,
             raises_priority: false,
-            ends_urgency: false,
             by_text: None,
             urgent_event: None,
         };

@@ -1,8 +1,6 @@
-use std::sync::Mutex;
 use std::time::Duration;
 
 use deskbell_domain::Clock as _;
-use deskbell_store::model::conversation::WaitingCustomer;
 use deskbell_testkit::wait_until;
 use serde_json::{Value, json};
 use uuid::Uuid;
@@ -150,22 +148,6 @@ async fn claim_and_reply(client: &Client<'_>, chat: &Chat) {
         .ok(201);
 }
 
-/// Returns the unanswered messages that chat-api would notify staff about now.
-async fn due_messages(app: &TestApp) -> Vec<String> {
-    let (bodies, now) = (Mutex::new(Vec::new()), app.clock.now());
-    let record = |waiting: &WaitingCustomer| {
-        bodies.lock().unwrap().extend(waiting.unanswered.iter().map(|message| message.body.clone()));
-        (None, None)
-    };
-    // Retry, because a poll skips chats that the service has locked.
-    wait_until("a wait is due", Duration::from_secs(15), async || {
-        app.store.check_waits(now, now, 10, &record).await.unwrap();
-        !bodies.lock().unwrap().is_empty()
-    })
-    .await;
-    bodies.into_inner().unwrap()
-}
-
 async fn returning_customer_with_offline_assignee_is_reoffered_and_triggers_notice(app: TestApp) {
     let (admin, ben) = (app.admin().await, app.agent("Ben").await);
     let chat = app.chat("Maria", "Hello").await;
@@ -176,7 +158,7 @@ async fn returning_customer_with_offline_assignee_is_reoffered_and_triggers_noti
     let mut panel = app.connect_panel(&admin).await;
     app.send_as_visitor(&chat, "One more thing").await;
     wait_for_frame(&mut panel, "conversation", |frame| frame["conversation"]["offer"].is_object()).await;
-    assert_eq!(due_messages(&app).await, ["One more thing"]);
+    assert_eq!(app.due_messages().await, ["One more thing"]);
 }
 
 async fn transfer_after_reply_restarts_wait(app: TestApp) {
@@ -190,7 +172,7 @@ async fn transfer_after_reply_restarts_wait(app: TestApp) {
     let transferred = admin.post(&chat.path("/transfer"), json!({ "group_id": electricians })).await.ok(200);
     assert_eq!((&transferred["status"], &transferred["assignee"]), (&json!("waiting"), &Value::Null));
     app.clock.advance(Duration::from_secs(5 * 60));
-    assert_eq!(due_messages(&app).await, ["A socket, please"]);
+    assert_eq!(app.due_messages().await, ["A socket, please"]);
 }
 
 async fn offers_skip_other_groups_and_users_on_time_off(app: TestApp) {

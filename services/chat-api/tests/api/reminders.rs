@@ -1,7 +1,7 @@
 use std::time::Duration;
 
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::{Clock as _, EventId, Timestamp};
+use deskbell_domain::{Clock as _, EventId};
 use deskbell_events::EventName;
 use deskbell_events::v1::{ChatEvent, Envelope, Event, SettingsChanged};
 use deskbell_store::SettingsChange;
@@ -33,7 +33,7 @@ async fn unanswered_chat_raises_repeated_reminders(app: TestApp) {
     let chat = app.start_chat(&first).await;
     app.send(&chat, &message("Anybody?")).await;
 
-    for (repeat, wait) in [(1, 5), (2, 10), (3, 20)] {
+    for (repeat, wait) in [(1, 5), (2, 30)] {
         app.clock.advance(MINUTE * wait);
         let mut reminder = self::next_reminder(&mut events).await;
         while reminder.repeat < repeat {
@@ -41,7 +41,7 @@ async fn unanswered_chat_raises_repeated_reminders(app: TestApp) {
             reminder = self::next_reminder(&mut events).await;
         }
         assert_eq!((reminder.conversation_id.as_str(), reminder.repeat), (chat.id.as_str(), repeat));
-        assert_eq!(reminder.waiting_seconds, [0, 300, 900, 2_100][repeat as usize]);
+        assert_eq!(reminder.waiting_seconds, [0, 300, 2_100][repeat as usize]);
         assert_eq!((reminder.preview.as_str(), reminder.seq), ("Hello / Anybody?", 1));
         assert_eq!(reminder.customer_name, "Maria");
     }
@@ -52,11 +52,10 @@ async fn disabled_reminder_resumes_when_reenabled(app: TestApp) {
     app.start_chat(&message("Hello")).await;
     save_types(&app, &["new_chat"], 0).await;
     app.clock.advance(MINUTE * 5);
-    // Waits are checked every second; the check has run once nothing is due.
-    wait_until("the chat has been checked", Duration::from_secs(20), || async { !is_due(&app).await }).await;
-
-    save_types(&app, &["new_chat", "unassigned_chat"], 1).await;
+    let now = app.clock.now();
+    app.store.check_waits(now, now, 10, &|_| panic!("reminders are off")).await.unwrap();
     app.clock.advance(MINUTE * 5);
+    save_types(&app, &["new_chat", "unassigned_chat"], 1).await;
     let reminder = next_reminder(&mut events).await;
     assert_eq!((reminder.repeat, reminder.waiting_seconds), (1, 600));
 }
@@ -81,18 +80,6 @@ async fn save_types(app: &TestApp, types: &[&str], version: i64) {
         app.get("/api/v1/widget").await.text.contains(&format!("\"urgent_allowed\":{marker}"))
     })
     .await;
-}
-
-/// Whether any conversation is due; changes nothing.
-async fn is_due(app: &TestApp) -> bool {
-    let seen = std::sync::Mutex::new(false);
-    let due_since: Timestamp = app.clock.now();
-    let plan = |_: &_| {
-        *seen.lock().unwrap() = true;
-        (None, Some(due_since))
-    };
-    app.store.check_waits(due_since, due_since, 10, &plan).await.unwrap();
-    *seen.lock().unwrap()
 }
 
 on_each_database!(unanswered_chat_raises_repeated_reminders, disabled_reminder_resumes_when_reenabled,);

@@ -96,10 +96,9 @@ impl Engine {
             && delivery.recipient_id.is_some()
             && (delivery.is_text() || delivery.is_email());
         let link = format!("{}/{}", self.options.admin_url, self.link_path(delivery, summary, &token));
-        let callback = delivery.facts.callback.as_ref().filter(|_| delivery.is_text() && summary.is_none());
-        let link = match callback
-            .and_then(|to| to.instructions(settings.country.unwrap_or(self.options.default_country)))
-        {
+        let instructions =
+            delivery.facts.instructions(settings.country.unwrap_or(self.options.default_country));
+        let link = match instructions.filter(|_| delivery.is_text() && summary.is_none()) {
             Some(instructions) => format!("- {instructions} {link}"),
             None => link,
         };

@@ -30,6 +30,7 @@ mod flaky_broker;
 mod flaky_provider;
 mod flaky_push_service;
 mod invariants;
+mod promises;
 mod reply_routing;
 mod routing_preview;
 mod world;

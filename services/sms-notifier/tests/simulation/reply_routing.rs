@@ -4,9 +4,9 @@
 mod customers;
 mod intent;
 mod owner;
-mod recording_providers;
+pub mod recording_providers;
 mod reference_model;
-mod system_under_test;
+pub mod system_under_test;
 
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom as _;
@@ -22,10 +22,10 @@ const SEEDS_PER_DATABASE: usize = 20;
 const STEPS: usize = 12;
 
 /// In rotation order. Sam has the app and gets a text five minutes after an unopened push notification.
-const STAFF: [(&str, &str); 3] =
+pub const STAFF: [(&str, &str); 3] =
     [("Sam", "+447400120000"), ("Mia", "+447400120001"), ("Leo", "+447400120002")];
 /// Ada and Bob have mobile numbers, Cyd has a landline, and Dee has none.
-const CUSTOMERS: [(&str, Option<&str>); 4] = [
+pub const CUSTOMERS: [(&str, Option<&str>); 4] = [
     ("Ada", Some("+447400123450")),
     ("Bob", Some("+447400123451")),
     ("Cyd", Some("+442079460018")),

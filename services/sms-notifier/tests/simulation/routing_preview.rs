@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use async_trait::async_trait;
-use deskbell_chat_api::wait_reminders::check_wait;
+use deskbell_chat_api::wait_event;
 use deskbell_domain::delivery::{CALL, ProviderStatus, SendOutcome, TWILIO};
 use deskbell_domain::notices::first_message::{Urgency, detect_urgency, notice_for_first_message};
 use deskbell_domain::notices::kind::NoticeType;
@@ -168,19 +168,14 @@ async fn simulate_notices(
     let calls = texts.with_provider(provider(CALL));
     let start = first_message(clock, settings, scenario);
     let (id, mut events) = (start.conversation_id, vec![(start.event.encode)(1)]);
-    let next_wait_check = Mutex::new(start.unassigned_due_at);
+    let mut next_check_at = start.unassigned_due_at;
     store.start_conversation(start).await.unwrap();
     while clock.now().since(scenario.at) < COMPARISON_WINDOW {
         let now = clock.now();
-        if next_wait_check.lock().unwrap().is_some_and(|at| at <= now) {
-            let plan = |waiting: &_| {
-                let (event, again_at) = check_wait(waiting, settings, &**clock, now);
-                *next_wait_check.lock().unwrap() = again_at;
-                (event, again_at)
-            };
-            events.extend(
-                store.check_waits(now, now, 1, &plan).await.unwrap().into_iter().map(|event| event.payload),
-            );
+        if next_check_at.is_some_and(|at| at <= now) {
+            let checked = store.check_waits(now, now, 1, &|due| wait_event(due, &**clock)).await.unwrap();
+            next_check_at = checked.next_at;
+            events.extend(checked.events.into_iter().map(|event| event.payload));
         }
         for body in std::mem::take(&mut events) {
             texts.consume(&[RawEvent { name: "", body: &body }], 0).await.unwrap();
@@ -189,8 +184,8 @@ async fn simulate_notices(
             send_due(&texts).await;
             send_due(&calls).await;
         }
-        let wait = *next_wait_check.lock().unwrap();
-        let Some(next) = store.next_due_at(now, false).await.unwrap().into_iter().chain(wait).min() else {
+        let Some(next) = store.next_due_at(now, false).await.unwrap().into_iter().chain(next_check_at).min()
+        else {
             break;
         };
         clock.set(next.min(scenario.at.plus(COMPARISON_WINDOW)));

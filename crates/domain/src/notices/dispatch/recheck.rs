@@ -8,6 +8,7 @@ use crate::delivery::{Delivery, DeliveryReason};
 use crate::ids::{ConversationId, DeliveryId, EventId, RecipientId};
 use crate::notices::call_limits::RecentCalls;
 use crate::notices::kind::{NoticeKind, NoticeType};
+use crate::notices::policy::Occasion;
 use crate::notices::recipients::{ChatChanges, recheck};
 use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
@@ -22,6 +23,8 @@ pub struct RecheckContext {
     pub settled: HashSet<ConversationId>,
     /// Chats whose last notice no one has read. An "OK" starts no wait, but its notice is still due.
     pub unread: Vec<ConversationId>,
+    /// When each claimed chat was last claimed or replied to.
+    pub claimed_at: HashMap<ConversationId, Timestamp>,
     /// Emails whose corresponding text was delivered.
     pub delivered_by_text: Vec<DeliveryId>,
     /// Undelivered replies that no one has followed up on.
@@ -56,6 +59,11 @@ impl LatestNotices {
 }
 
 impl RecheckContext {
+    fn is_reminder_before_claim(&self, delivery: &Delivery) -> bool {
+        let claimed_at = delivery.conversation_id.and_then(|chat| self.claimed_at.get(&chat));
+        delivery.facts.occasion.is_some_and(Occasion::is_reminder) && claimed_at > Some(&delivery.created_at)
+    }
+
     /// Updates the notice to its recipient's current number or address. Returns when it may be sent.
     pub(super) fn recheck(
         &self,
@@ -94,7 +102,8 @@ impl RecheckContext {
             ((delivery.kind, &delivery.facts), (non_sms.as_ref().or(person), &**recipients));
         // Evaluate a text that follows a push as of the push, so quiet hours that began since don't delay it.
         let (to, not_before) = recheck(notice, settings, people, chat, now.minus(delivery.text_after()))?;
-        if (delivery.text_after_s > 0 || delivery.is_call()) && delivery.seen_at.is_some() {
+        let was_seen = (delivery.text_after_s > 0 || delivery.is_call()) && delivery.seen_at.is_some();
+        if was_seen || self.is_reminder_before_claim(delivery) {
             return Err(DeliveryReason::TakenUp);
         }
         if self.delivered_by_text.contains(&delivery.id) && to.uses_email_as_fallback(delivery.kind) {

@@ -1,5 +1,6 @@
 use super::*;
 use crate::business::business_hours::QuietHours;
+use crate::conversations::owner;
 use crate::phone::{Country, PhoneNumber};
 use crate::team::recipient::{DisabledReason, RecipientRole};
 use crate::time::{Clock, ManualClock};
@@ -269,7 +270,7 @@ fn recap_goes_to_teammates_but_not_assignee() {
 
     let sam = Recipient { name: "Sam".to_owned(), ..recipient("+14155552671", RecipientRole::Manager) };
     let people = [sam, recipient("+14155552672", RecipientRole::Owner)];
-    let notice = Notice { assignee: Some(people[0].id.as_uuid()), ..chat(NoticeType::UrgentChat) };
+    let notice = Notice { owner: owner::Owner::Claimed(people[0].id.into()), ..chat(NoticeType::UrgentChat) };
     for (to, has_recap) in people.iter().zip([false, true]) {
         let mut facts = NoticeFacts {
             preview: "Side door".to_owned(),

@@ -7,7 +7,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use super::conversations::{customer_matching, wait_reminders};
+use super::conversations::{customer_matching, wait_timers};
 use super::team::recipients;
 use super::{Conn, PipelinedConn, audit, events};
 use crate::model::settings_and_audit::{AuditEntry, SettingsChange, VersionedSettings};
@@ -130,6 +130,7 @@ pub(crate) async fn update_settings(
         let country = settings(conn).await?.settings.country;
         let saved = save_settings(conn, change.settings, change.version, change.now).await?;
         if saved.is_some() {
+            wait_timers::recheck_all(conn, change.now).await?;
             notify_waiting_if_newly_enabled(conn, was_notifying, change.now).await?;
             if change.settings.country != country {
                 customer_matching::reset_national_numbers(conn).await?;
@@ -154,7 +155,8 @@ pub(crate) async fn notify_waiting_if_newly_enabled(
     now: Timestamp,
 ) -> QueryResult<()> {
     if !was_notifying && is_anyone_notified(conn).await? {
-        wait_reminders::recheck_all(conn, now).await?;
+        let waiting = wait_timers::recheck_all(conn, now).await?;
+        wait_timers::forget_repeats(conn, &waiting).await?;
     }
     Ok(())
 }

@@ -8,7 +8,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::notices::enqueue::{enqueue, planning_context};
-use super::{Conn, audit, conversation, lifecycle};
+use super::{Conn, audit, conversation, handling, lifecycle};
 use crate::model::conversation::{Assignee, Assignment, ChangeOutcome, Conversation, ConversationChange};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
@@ -23,8 +23,12 @@ pub(crate) async fn assign_conversation(
     default_country: Country,
 ) -> QueryResult<Option<Conversation>> {
     in_transaction!(conn, async |conn| {
-        if lifecycle::is_assigned_to(conn, id, assignment.to).await? {
-            return conversation::conversation(conn, id).await;
+        // Assigning the chat to a previous owner makes them its handler again.
+        if lifecycle::is_assigned_to(conn, id, assignment.to).await?
+            && let Some(chat) = conversation::conversation(conn, id).await?
+            && handling::owner(conn, &chat, entry.at).await?.handler().is_some()
+        {
+            return Ok(Some(chat));
         }
         let changed =
             lifecycle::change(conn, id, ConversationChange::Assign(assignment.to), entry.at).await?;
@@ -38,7 +42,8 @@ pub(crate) async fn assign_conversation(
             .execute(conn)
             .await?;
         audit::write_audit(conn, entry).await?;
-        let occasion = AssignmentNotice::Assigned { assigner: assignment.by.1 };
+        let is_urgent = chat.is_urgent(entry.at) && chat.open_wait().is_some();
+        let occasion = AssignmentNotice::Assigned { assigner: assignment.by.1, is_urgent };
         let notice = DirectNotice { to: assignment.to, is_online: assignment.is_online, occasion, event_id };
         notify(conn, &chat, notice, clock, default_country).await?;
         conversation::conversation(conn, id).await
@@ -73,7 +78,7 @@ pub(super) async fn notify(
     let preview = &first.map(|first| first.body_with_file_labels()).unwrap_or_default();
     let now = clock.now();
     let facts = occasion.facts(chat.name.as_deref(), preview, &setup.settings);
-    let not_before = AssignmentNotice::not_before(is_online, now);
+    let not_before = occasion.not_before(is_online, now);
     let planned =
         setup.planner(clock).direct((event_id, chat.id), (occasion.kind(), &facts), person.id, not_before);
     enqueue(conn, planned, now).await

@@ -14,7 +14,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::integrations::chat_extras;
-use super::{Conn, conversation, lifecycle, wait_reminders};
+use super::{Conn, conversation, lifecycle, unanswered};
 use crate::model::conversation::{Conversation, Message};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversation_extras, conversations, deliveries, messages};
@@ -133,7 +133,7 @@ async fn facts(
         .select((messages::auto, messages::created_at))
         .load(conn)
         .await?;
-    let replied_at = wait_reminders::last_reply(conn, chat.id).await?.map(|reply| reply.created_at);
+    let replied_at = unanswered::last_reply(conn, chat.id).await?.map(|reply| reply.created_at);
     let was_staff_notified = chat.urgent_since.is_some() && was_staff_notified(conn, chat.id, since).await?;
     Ok(Some(AutoReplyContext {
         since,

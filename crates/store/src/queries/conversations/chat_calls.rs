@@ -12,7 +12,7 @@ use diesel::prelude::*;
 use uuid::Uuid;
 
 use super::offline_replies::{consent, reachability};
-use super::{Conn, customer_matching, lifecycle};
+use super::{Conn, customer_matching, handling, lifecycle};
 use crate::model::chat_call::ChatCall;
 use crate::model::conversation::{Assignee, Conversation, ConversationChange};
 use crate::model::offline_reply::{InboundText, TextedChat};
@@ -56,6 +56,7 @@ pub(crate) async fn log_outgoing_call(
             for change in [by.claim(), ConversationChange::EndWait { seen }] {
                 lifecycle::change(conn, id, change, call.called_at).await?;
             }
+            handling::record_contact(conn, id, by, seen.min(chat.last_seq), call.called_at).await?;
         }
         super::conversation::conversation(conn, id).await
     })
@@ -91,6 +92,7 @@ pub(crate) async fn log_answered_call(
         insert(conn, chat.id, &ChatCall { is_first_response, ..call }).await?;
         if is_response && chat.last_message_at <= text.received_at {
             lifecycle::stop_waiting(conn, chat.id).await?;
+            handling::record_contact(conn, chat.id, by, chat.last_seq, text.received_at).await?;
         }
         Ok(Some(chat.id))
     })

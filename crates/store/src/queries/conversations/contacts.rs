@@ -50,7 +50,7 @@ pub(crate) async fn update_contact_as_visitor(
             .execute(conn)
             .await?;
         Ok(ContactChangeOutcome::Done(Box::new(
-            apply_change(conn, &chat, &row, change, Some(author.token)).await?,
+            apply_change(conn, &chat, &row, change, Some(author.token), author.now).await?,
         )))
     })
     .await
@@ -65,7 +65,7 @@ pub(crate) async fn update_contact_as_staff(
     in_transaction!(conn, async |conn| {
         let Some((chat, row)) = reachability::lock(conn, id).await? else { return Ok(None) };
         audit::write_audit(conn, entry).await?;
-        apply_change(conn, &chat, &row, change, None).await.map(Some)
+        apply_change(conn, &chat, &row, change, None, entry.at).await.map(Some)
     })
     .await
 }
@@ -107,6 +107,7 @@ pub(crate) async fn apply_change(
     row: &OfflineReplyRow,
     change: &ContactChange,
     kept_key: Option<TokenHash>,
+    now: Timestamp,
 ) -> QueryResult<Conversation> {
     let replaces = replaces_phone(chat, change);
     let is_first_number = chat.phone.is_none() && matches!(change.phone, Some(Some(_)));
@@ -121,9 +122,9 @@ pub(crate) async fn apply_change(
             || (is_unseen && bound.is_some() && (sent_to.is_none() || sent_to == *bound))
     };
     if (replaces || is_first_number) && was_misdelivered(&row.phone) {
-        undelivered::mark(conn, chat, row.told_seq, DeliveryReason::WrongNumber).await?;
+        undelivered::mark(conn, chat, row.told_seq, DeliveryReason::WrongNumber, now).await?;
     } else if (replaces_email(chat, change) || is_first_address) && was_misdelivered(&row.email) {
-        undelivered::mark(conn, chat, row.told_seq, DeliveryReason::WrongAddress).await?;
+        undelivered::mark(conn, chat, row.told_seq, DeliveryReason::WrongAddress, now).await?;
     }
     if replaces_email(chat, change) {
         customer_links::revoke(conn, chat.id, row.phone.as_deref(), kept_key).await?;

@@ -8,8 +8,8 @@ use diesel::dsl::case_when;
 use diesel::prelude::*;
 
 use super::offline_replies::{customer_links, reachability, reply_visibility};
-use super::{Conn, blocking, files, lifecycle};
-use crate::model::conversation::{Conversation, Message, MessagePage, NewReply, ReplyOutcome};
+use super::{Conn, blocking, files, handling, lifecycle};
+use crate::model::conversation::{Assignee, Conversation, Message, MessagePage, NewReply, ReplyOutcome};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, messages};
 use crate::sql::Instant;
@@ -70,7 +70,7 @@ pub(crate) async fn messages(
     Ok(MessagePage { messages, has_more })
 }
 
-/// The message that last made the chat urgent, or the one before it if that only says "URGENT".
+/// The message that last made the chat urgent, or the request before it if that only says "URGENT".
 pub(crate) async fn urgent_message(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<Message>> {
     let Some(since) = chat.urgent_since else { return Ok(None) };
     let written = || {
@@ -85,7 +85,8 @@ pub(crate) async fn urgent_message(conn: &mut Conn, chat: &Conversation) -> Quer
         return Ok(cause);
     };
     let before = written().filter(messages::seq.lt(acceptance.seq)).order(messages::seq.desc());
-    Ok(before.first(conn).await.optional()?.or(cause))
+    let before: Vec<Message> = before.limit(COURTESY_MESSAGES_MAX.into()).load(conn).await?;
+    Ok(before.into_iter().find(Message::is_request).or(cause))
 }
 
 pub(crate) async fn topic_message(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<Message>> {
@@ -188,8 +189,10 @@ pub(crate) async fn append_keeping_wait(conn: &mut Conn, reply: &NewReply) -> Qu
 async fn write_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
     reachability::ensure(conn, reply.conversation_id, seq - 1).await?;
     let message = insert_reply(conn, reply, seq).await?;
-    if let (None, Some(recipient)) = (reply.author_id, reply.recipient_id) {
-        lifecycle::claim_by_link_if_unassigned(conn, reply.conversation_id, recipient, reply.now).await?;
+    if let Some(author) = reply.author_id.map(Assignee::User).or(reply.recipient_id.map(Assignee::Recipient))
+    {
+        lifecycle::claim_by_reply(conn, reply.conversation_id, author, reply.now).await?;
+        handling::record_contact(conn, reply.conversation_id, author, seq, reply.now).await?;
     }
     end_wait(conn, reply, seq).await?;
     blocking::unblock_chat(conn, reply.conversation_id).await?;

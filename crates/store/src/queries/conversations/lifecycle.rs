@@ -1,17 +1,17 @@
 //! Claiming, assigning, closing and reopening conversations.
 
 use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::{ConversationId, EventId, RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::dsl::{Eq, Filter};
 use diesel::prelude::*;
 
-use super::business::settings;
 use super::integrations::enqueue;
 use super::offline_replies::undelivered;
-use super::team::{recipients, users};
-use super::{Conn, audit, auto_replies, blocking, conversation};
-use crate::model::conversation::{Assignee, ChangeOutcome, ConversationChange};
+use super::team::users;
+use super::{Conn, audit, auto_replies, blocking, conversation, handling, wait_timers};
+use crate::model::conversation::{Assignee, ChangeOutcome, Conversation, ConversationChange};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
 use crate::schema::conversations as table;
@@ -25,36 +25,43 @@ pub(crate) async fn change(
 ) -> QueryResult<ChangeOutcome> {
     let Some(locked) = lock_conversation(conn, id).await? else { return Ok(ChangeOutcome::NotFound) };
     if let Some(claimant) = claimant(change)
-        && let Some(assignee) = locked.assignee(conn).await?
+        && let Some(assignee) = holder(conn, &locked, now).await?
         && !is_same_person(conn, assignee, claimant).await?
+        && !handles_emergency(conn, &locked, claimant, now).await?
     {
         return Ok(ChangeOutcome::ClaimedBy(assignee));
     }
     if let Some(seen_seq) = seen_seq(change)
-        && locked.needs_reply
+        && locked.waiting_since.is_some()
         && locked.last_seq > auto_replies::skip_auto_replies(conn, id, seen_seq).await?
     {
         return Ok(ChangeOutcome::UnseenMessages);
     }
     match change {
-        ConversationChange::Claim(user) => assign(conn, id, Assignee::User(user), &locked, now).await?,
-        ConversationChange::Assign(to) => assign(conn, id, to, &locked, now).await?,
-        ConversationChange::ClaimByLink(recipient) => {
-            claim_by_link(conn, id, recipient, &locked, now).await?
+        ConversationChange::Claim(user) | ConversationChange::TakeOver(user) => {
+            claim(conn, &locked, Assignee::User(user), now).await?
         }
-        ConversationChange::Release => release(conn, id, &locked, now).await?,
-        ConversationChange::EndWait { .. } => end_wait(conn, id, &locked).await?,
+        ConversationChange::ClaimByLink(phone) => {
+            claim(conn, &locked, Assignee::Recipient(phone), now).await?
+        }
+        ConversationChange::Assign(to) => assign(conn, &locked, to, now).await?,
+        ConversationChange::Release => release(conn, &locked, is_open_emergency(&locked, now), now).await?,
+        ConversationChange::EndWait { .. } => end_wait(conn, &locked, now).await?,
         ConversationChange::Close { .. } => close(conn, id, now).await?,
-        ConversationChange::Reopen => reopen(conn, id, &locked, now).await?,
+        ConversationChange::Reopen => reopen(conn, &locked, now).await?,
         ConversationChange::Block => blocking::block_chat(conn, id, now).await?,
     };
+    wait_timers::recheck(conn, &[id], now).await?;
     if let ConversationChange::Close { request_rating, .. } = change
         && locked.status != ConversationStatus::Closed
     {
         enqueue::on_close(conn, id, request_rating, now).await?;
     }
     if claimant(change).is_some()
-        || matches!(change, ConversationChange::Assign(_) | ConversationChange::Reopen)
+        || matches!(
+            change,
+            ConversationChange::Assign(_) | ConversationChange::TakeOver(_) | ConversationChange::Reopen
+        )
     {
         blocking::unblock_chat(conn, id).await?;
     }
@@ -70,15 +77,8 @@ const fn claimant(change: ConversationChange) -> Option<Assignee> {
     }
 }
 
-/// A user and their linked recipient count as one person.
 async fn is_same_person(conn: &mut Conn, one: Assignee, other: Assignee) -> QueryResult<bool> {
-    match (one, other) {
-        (Assignee::User(user), Assignee::Recipient(phone))
-        | (Assignee::Recipient(phone), Assignee::User(user)) => {
-            Ok(recipients::id_by_user(conn, user).await? == Some(phone))
-        }
-        _ => Ok(one == other),
-    }
+    Ok(one == other || handling::teammate(conn, one).await? == handling::teammate(conn, other).await?)
 }
 
 /// The last message seen by the person who ends the wait or closes the chat.
@@ -90,39 +90,39 @@ const fn seen_seq(change: ConversationChange) -> Option<i64> {
     }
 }
 
-#[derive(Clone, Copy, Queryable)]
-struct LockedConversation {
-    last_seq: i64,
-    status: ConversationStatus,
-    assignee: Option<UserId>,
-    claimant: Option<RecipientId>,
-    needs_reply: bool,
+/// The assignee, unless others may claim the chat: it's escalating, or they're disabled or a previous owner.
+async fn holder(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> QueryResult<Option<Assignee>> {
+    let is_disabled = match chat.assignee() {
+        None => return Ok(None),
+        Some(Assignee::User(user)) => users::is_disabled(conn, user).await?,
+        Some(Assignee::Recipient(_)) => false,
+    };
+    let is_open_to_others = is_disabled
+        || handling::owner(conn, chat, now).await?.handler().is_none()
+        || handling::is_escalating(conn, chat, now).await?;
+    Ok(chat.assignee().filter(|_| !is_open_to_others))
 }
 
-impl LockedConversation {
-    /// Ignores a disabled user so that others can claim the conversation.
-    async fn assignee(&self, conn: &mut Conn) -> QueryResult<Option<Assignee>> {
-        match (self.assignee, self.claimant) {
-            (Some(user), _) => Ok((!users::is_disabled(conn, user).await?).then_some(Assignee::User(user))),
-            (None, Some(recipient)) if self.status == ConversationStatus::Open => {
-                Ok(Some(Assignee::Recipient(recipient)))
-            }
-            (None, _) => Ok(None),
-        }
-    }
+/// Someone who replied in a teammate's emergency gets its later messages, so they may claim it too.
+async fn handles_emergency(
+    conn: &mut Conn,
+    chat: &Conversation,
+    person: Assignee,
+    now: Timestamp,
+) -> QueryResult<bool> {
+    let handler = handling::owner(conn, chat, now).await?.handler();
+    Ok(chat.is_urgent(now) && handler == Some(handling::teammate(conn, person).await?))
 }
 
-async fn lock_conversation(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<LockedConversation>> {
+fn is_open_emergency(chat: &Conversation, now: Timestamp) -> bool {
+    chat.is_urgent(now) && chat.status != ConversationStatus::Closed
+}
+
+async fn lock_conversation(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Conversation>> {
     // A no-op update takes the row lock on both databases.
     diesel::update(row(id))
         .set(dsl::unassigned_repeat.eq(dsl::unassigned_repeat))
-        .returning((
-            dsl::last_seq,
-            dsl::status,
-            dsl::assignee_id,
-            dsl::taker_id,
-            dsl::waiting_since.is_not_null(),
-        ))
+        .returning(Conversation::as_returning())
         .get_result(conn)
         .await
         .optional()
@@ -147,7 +147,7 @@ pub(crate) async fn is_assigned_to(
     let Some(locked) = locked.filter(|locked| locked.status != ConversationStatus::Closed) else {
         return Ok(false);
     };
-    let Some(assignee) = locked.assignee(conn).await? else { return Ok(false) };
+    let Some(assignee) = locked.assignee() else { return Ok(false) };
     is_same_person(conn, assignee, person).await
 }
 
@@ -163,59 +163,33 @@ fn assignee_ids(assignee: Assignee) -> (Option<UserId>, Option<RecipientId>) {
     }
 }
 
-async fn assign(
-    conn: &mut Conn,
-    id: ConversationId,
-    to: Assignee,
-    locked: &LockedConversation,
-    now: Timestamp,
-) -> QueryResult<usize> {
-    let (user, phone) = assignee_ids(to);
-    diesel::update(row(id)).set((dsl::assignee_id.eq(user), dsl::taker_id.eq(phone))).execute(conn).await?;
-    postpone_reminder(conn, id, locked, now).await
-}
-
-async fn claim_by_link(
-    conn: &mut Conn,
-    id: ConversationId,
-    recipient: RecipientId,
-    locked: &LockedConversation,
-    now: Timestamp,
-) -> QueryResult<usize> {
-    diesel::update(row(id)).set(dsl::taker_id.eq(Some(recipient))).execute(conn).await?;
-    postpone_reminder(conn, id, locked, now).await
-}
-
-/// Claims an unassigned conversation for a recipient who replies by link.
-pub(crate) async fn claim_by_link_if_unassigned(
-    conn: &mut Conn,
-    id: ConversationId,
-    recipient: RecipientId,
-    now: Timestamp,
-) -> QueryResult<()> {
-    let Some(locked) = lock_conversation(conn, id).await? else { return Ok(()) };
-    match locked.assignee(conn).await? {
-        None => claim_by_link(conn, id, recipient, &locked, now).await?,
-        Some(assignee) if is_same_person(conn, assignee, Assignee::Recipient(recipient)).await? => {
-            diesel::update(row(id)).set(clear_assignment_notice()).execute(conn).await?
-        }
-        Some(_) => 0,
+async fn claim(conn: &mut Conn, chat: &Conversation, by: Assignee, now: Timestamp) -> QueryResult<usize> {
+    handling::record_claim(conn, chat, by, now).await?;
+    // Claiming by phone leaves the chat with the same person's account.
+    let assignee = match chat.assignee_id.map(Assignee::User) {
+        Some(account) if is_same_person(conn, account, by).await? => account,
+        _ => by,
     };
-    Ok(())
+    set_assignee(conn, chat.id, assignee).await
 }
 
-/// Marks the conversation as claimed, which delays the next reminder.
-async fn postpone_reminder(
-    conn: &mut Conn,
-    id: ConversationId,
-    locked: &LockedConversation,
-    now: Timestamp,
-) -> QueryResult<usize> {
-    let remind_at = claimed_reminder_at(conn, locked, now).await?;
+/// An emergency waits again until its new assignee takes responsibility.
+async fn assign(conn: &mut Conn, chat: &Conversation, to: Assignee, now: Timestamp) -> QueryResult<usize> {
+    let handler = handling::teammate(conn, to).await?;
+    handling::hand_off(conn, chat, Some(handler), now).await?;
+    if is_open_emergency(chat, now) {
+        wait_timers::restart_wait(conn, chat.id).await?;
+    }
+    set_assignee(conn, chat.id, to).await
+}
+
+async fn set_assignee(conn: &mut Conn, id: ConversationId, to: Assignee) -> QueryResult<usize> {
+    let (user, phone) = assignee_ids(to);
     diesel::update(row(id))
         .set((
+            dsl::assignee_id.eq(user),
+            dsl::taker_id.eq(phone),
             dsl::status.eq("open"),
-            dsl::unassigned_due_at.eq(remind_at),
             dsl::unassigned_repeat.eq(0),
             dsl::closed_at.eq(None::<Timestamp>),
             clear_assignment_notice(),
@@ -224,26 +198,48 @@ async fn postpone_reminder(
         .await
 }
 
-/// When to send a reminder if the customer is still waiting in a claimed conversation.
-async fn claimed_reminder_at(
-    conn: &mut Conn,
-    locked: &LockedConversation,
-    now: Timestamp,
-) -> QueryResult<Option<Timestamp>> {
-    if !locked.needs_reply {
-        return Ok(None);
-    }
-    Ok(settings::settings(conn).await?.settings.claimed_reminder_at(now))
-}
-
-/// Unassigns the conversation. It goes back to `waiting` if it needs a reply.
-async fn release(
+/// Claims the chat for a reply's author, unless a teammate is handling it.
+pub(crate) async fn claim_by_reply(
     conn: &mut Conn,
     id: ConversationId,
-    locked: &LockedConversation,
+    by: Assignee,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let Some(chat) = lock_conversation(conn, id).await? else { return Ok(()) };
+    // The admin panel claims an unassigned chat itself, and the API leaves it unassigned.
+    if matches!(by, Assignee::User(_)) && chat.assignee().is_none() {
+        return Ok(());
+    }
+    match holder(conn, &chat, now).await? {
+        Some(holder) if !is_same_person(conn, holder, by).await? => Ok(()),
+        _ => claim(conn, &chat, by, now).await.map(drop),
+    }
+}
+
+/// Unassigns the chat, and makes it wait even if it had a reply.
+pub(crate) async fn return_to_queue(
+    conn: &mut Conn,
+    id: ConversationId,
+    now: Timestamp,
+) -> QueryResult<Option<Conversation>> {
+    let Some(chat) = lock_conversation(conn, id).await? else { return Ok(None) };
+    release(conn, &chat, true, now).await?;
+    wait_timers::recheck(conn, &[id], now).await?;
+    conversation::conversation(conn, id).await
+}
+
+/// Unassigns the chat. It goes back to `waiting` if it needs a reply.
+async fn release(
+    conn: &mut Conn,
+    chat: &Conversation,
+    restarts_wait: bool,
     now: Timestamp,
 ) -> QueryResult<usize> {
-    diesel::update(row(id))
+    handling::hand_off(conn, chat, None, now).await?;
+    if restarts_wait {
+        wait_timers::restart_wait(conn, chat.id).await?;
+    }
+    diesel::update(row(chat.id))
         .set((
             dsl::assignee_id.eq(None::<UserId>),
             dsl::taker_id.eq(None::<RecipientId>),
@@ -251,32 +247,23 @@ async fn release(
         ))
         .execute(conn)
         .await?;
-    if locked.status != ConversationStatus::Open || !locked.needs_reply {
-        return Ok(0);
-    }
-    mark_waiting(conn, id, now).await
-}
-
-async fn mark_waiting(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
-    let remind_at = settings::settings(conn).await?.settings.unassigned_reminder_at(now);
-    diesel::update(row(id))
-        .set((
-            dsl::status.eq("waiting"),
-            dsl::closed_at.eq(None::<Timestamp>),
-            dsl::unassigned_due_at.eq(remind_at),
-            dsl::unassigned_repeat.eq(0),
-        ))
+    diesel::update(row(chat.id).filter(dsl::status.eq("open").and(dsl::waiting_since.is_not_null())))
+        .set((dsl::status.eq("waiting"), dsl::unassigned_repeat.eq(0)))
         .execute(conn)
         .await
 }
 
 /// Ends the wait as a reply would, without adding a message.
-async fn end_wait(conn: &mut Conn, id: ConversationId, locked: &LockedConversation) -> QueryResult<usize> {
-    if locked.status == ConversationStatus::Closed {
+async fn end_wait(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> QueryResult<usize> {
+    if chat.status == ConversationStatus::Closed {
         return Ok(0);
     }
-    stop_waiting(conn, id).await?;
-    diesel::update(row(id)).set(dsl::seen_by_agent.eq(dsl::last_seq)).execute(conn).await
+    // The chat becomes open, which mustn't make a previous owner its handler again.
+    if let Owner::Previous(_) = handling::owner(conn, chat, now).await? {
+        handling::hand_off(conn, chat, None, now).await?;
+    }
+    stop_waiting(conn, chat.id).await?;
+    diesel::update(row(chat.id)).set(dsl::seen_by_agent.eq(dsl::last_seq)).execute(conn).await
 }
 
 /// The chat must be locked, and not closed.
@@ -318,25 +305,19 @@ pub(crate) async fn close(conn: &mut Conn, id: ConversationId, now: Timestamp) -
     Ok(closed)
 }
 
-async fn reopen(
-    conn: &mut Conn,
-    id: ConversationId,
-    locked: &LockedConversation,
-    now: Timestamp,
-) -> QueryResult<usize> {
-    if locked.status != ConversationStatus::Closed {
+async fn reopen(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> QueryResult<usize> {
+    if chat.status != ConversationStatus::Closed {
         return Ok(0);
     }
-    if locked.needs_reply && locked.assignee.is_none() && locked.claimant.is_none() {
-        return mark_waiting(conn, id, now).await;
+    let is_waiting = chat.waiting_since.is_some();
+    if is_waiting {
+        let handler = handling::owner(conn, chat, now).await?.handler();
+        handling::hand_off(conn, chat, handler, now).await?;
     }
-    let remind_at = claimed_reminder_at(conn, locked, now).await?;
-    diesel::update(row(id))
-        .set((
-            dsl::status.eq("open"),
-            dsl::closed_at.eq(None::<Timestamp>),
-            dsl::unassigned_due_at.eq(remind_at),
-        ))
+    let is_unassigned = chat.assignee_id.is_none() && chat.taker_id.is_none();
+    let status = if is_waiting && is_unassigned { "waiting" } else { "open" };
+    diesel::update(row(chat.id))
+        .set((dsl::status.eq(status), dsl::closed_at.eq(None::<Timestamp>)))
         .execute(conn)
         .await
 }

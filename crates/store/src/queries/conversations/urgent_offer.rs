@@ -7,7 +7,7 @@ use deskbell_domain::settings::NotificationSettings;
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::{Conn, wait_reminders};
+use super::{Conn, unanswered};
 use crate::model::conversation::Conversation;
 use crate::run_query::RunQueryDsl;
 use crate::schema::deliveries;
@@ -23,7 +23,7 @@ pub(crate) async fn urgent_offer_at(
     else {
         return Ok(None);
     };
-    let replied_at = wait_reminders::last_reply(conn, chat.id).await?.map(|reply| reply.created_at);
+    let replied_at = unanswered::last_reply(conn, chat.id).await?.map(|reply| reply.created_at);
     Ok(Some(offer_at(settings, since, replied_at)))
 }
 
@@ -46,7 +46,7 @@ pub(crate) async fn is_text_due(
         .select(deliveries::facts)
         .load(conn)
         .await?;
-    let last = wait_reminders::unanswered_messages(conn, chat).await?.pop();
+    let last = unanswered::unanswered_messages(conn, chat, now).await?.pop();
     Ok(last.is_some_and(|last| last.by_text.is_some() && !last.is_call())
         && !sent.iter().any(|facts| facts.0["answer"]["is_urgent_offer"] == true))
 }

@@ -1,326 +1,253 @@
-//! Emits events for customers who are waiting for a reply.
+//! Runs the notification policy on the chats that are due.
 
-use std::time::Duration;
-
-use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::no_reply_needed::needs_no_reply;
+use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::owner::Handling;
+use deskbell_domain::notices::policy::{
+    ACTIVE_CHAT_WINDOW, Audience, CustomerMessage, Intent, Occasion, PhoneReply, Wait, WaitNotice,
+};
 use deskbell_domain::notices::template_facts::Callback;
-use deskbell_domain::{ConversationId, Timestamp};
+use deskbell_domain::settings::NotificationSettings;
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::integrations::chat_extras;
+use super::business::settings;
 use super::notices::lock_due;
 use super::offline_replies::{automatic_texts, reachability};
-use super::{Conn, auto_replies, events};
-use crate::model::conversation::{
-    AddedMessages, AddedPlan, Conversation, Message, WaitPlan, WaitingCustomer,
-};
+use super::unanswered::{self, QUOTED_WITHIN};
+use super::{Conn, auto_replies, conversation, events, handling};
+use crate::model::conversation::{Conversation, Message};
 use crate::model::event::OutboxEvent;
+use crate::model::wait::{BuildWaitEvent, CheckedWaits, DueNotice};
 use crate::run_query::RunQueryDsl;
-use crate::schema::{conversations, messages};
-use crate::sql::Bool;
-
-/// How many of a customer's messages fit into one text.
-const UNANSWERED_MAX: i64 = 5;
+use crate::schema::conversations;
 
 pub(crate) async fn check_waits(
     conn: &mut Conn,
     now: Timestamp,
     lease_until: Timestamp,
     limit: i64,
-    plan: &WaitPlan<'_>,
-) -> QueryResult<Vec<OutboxEvent>> {
+    build_event: &BuildWaitEvent<'_>,
+) -> QueryResult<CheckedWaits> {
     in_transaction!(conn, async |conn| {
-        let mut raised = Vec::new();
-        for mut conversation in lock_due::waiting_chats(conn, now, limit).await? {
-            let id = conversation.id;
-            // Future timestamps come from a wrong clock; clamp them to now.
-            let waiting_since = conversation.waiting_since.map(|since| since.min(now));
-            let urgent_since = conversation.urgent_since.map(|since| since.min(now));
-            (conversation.waiting_since, conversation.urgent_since) = (waiting_since, urgent_since);
-            let last_reply = last_reply(conn, id).await?;
-            let answered = last_reply.as_ref().map_or(0, |reply| reply.seq);
-            // A recipient replying by SMS has only read what was texted to them.
-            let answered = answered.min(conversation.seen_by_agent);
-            let mut unanswered = visitor_messages_after(conn, id, answered, waiting_since).await?;
-            if unanswered.is_empty() {
-                // The customer is waiting despite a reply, for example after a transfer.
-                unanswered = visitor_messages_after(conn, id, 0, waiting_since).await?;
-            }
-            if let ([first, ..], Some(reply)) = (&unanswered[..], &last_reply) {
-                let earlier = unannounced_acknowledgment(conn, &conversation, reply, first.seq).await?;
-                unanswered.splice(..0, earlier);
-            }
-            if unanswered.last().is_some_and(|last| last.by_text.is_some() && !last.is_call()) {
-                // The offer to make the chat urgent may be due.
-                automatic_texts::request(conn, id).await?;
-            }
-            let waiting = describe(conn, conversation, last_reply, unanswered).await?;
-            let (event, next_check_at) = plan(&waiting);
-            let reminder_count = waiting.conversation.unassigned_repeat + i32::from(event.is_some());
-            diesel::update(conversations::table.filter(conversations::id.eq(id)))
-                .set((
-                    conversations::unassigned_due_at.eq(next_check_at),
-                    conversations::unassigned_repeat.eq(reminder_count),
-                    conversations::waiting_since.eq(waiting_since),
-                    conversations::urgent_since.eq(urgent_since),
-                ))
-                .execute(conn)
-                .await?;
+        let due = lock_due::chats(conn, now, limit).await?;
+        let mut checked = CheckedWaits { chats: due.len(), ..CheckedWaits::default() };
+        if due.is_empty() {
+            return Ok(checked);
+        }
+        let settings = settings::settings(conn).await?.settings;
+        for (mut chat, has_new_messages) in due {
+            // Future timestamps come from a wrong clock.
+            chat.waiting_since = chat.waiting_since.map(|since| since.min(now));
+            chat.urgent_since = chat.urgent_since.map(|since| since.min(now));
+            let mut loaded = LoadedWait::load(conn, &chat, &settings, now).await?;
+            loaded.find_unannounced(conn, has_new_messages).await?;
+            let (event, next_at) = loaded.check(conn, build_event).await?;
+            checked.next_at = checked.next_at.into_iter().chain(next_at).min();
             if let Some(event) = event {
-                emit_event(conn, &waiting.conversation, &event, now, lease_until).await?;
-                raised.push(event);
+                events::insert_outbox(conn, &event, now, lease_until).await?;
+                checked.events.push(event);
             }
         }
-        Ok(raised)
+        Ok(checked)
     })
     .await
 }
 
-async fn describe(
-    conn: &mut Conn,
-    conversation: Conversation,
-    last_reply: Option<Message>,
-    unanswered: Vec<Message>,
-) -> QueryResult<WaitingCustomer> {
-    let urgent_message = super::conversation::urgent_message(conn, &conversation).await?;
-    let callback = match conversation.phone.clone().filter(|_| unanswered.iter().any(Message::is_call)) {
-        Some(phone) => Some(Callback {
-            phone,
-            can_text: reachability::visitor_reachability(conn, conversation.id).await?.can_text(),
-        }),
-        None => None,
-    };
-    Ok(WaitingCustomer { conversation, last_reply, urgent_message, unanswered, callback })
-}
-
-/// Older waits aren't rechecked.
-const WAIT_AGE_MAX: Duration = Duration::from_secs(3 * 86_400);
-
-/// Makes every wait due now and resets its reminder count.
-pub(crate) async fn recheck_all(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
-    let waiting = conversations::table
-        .filter(conversations::waiting_since.gt(now.minus(WAIT_AGE_MAX)))
-        .filter(conversations::status.ne("closed"))
-        .filter(diesel::dsl::sql::<Bool>(&format!("NOT {}", super::reports::IS_IMPORTED)))
-        .order(conversations::id)
-        .select(conversations::id);
-    let waiting: Vec<ConversationId> = locked!(waiting).load(conn).await?;
-    diesel::update(conversations::table.filter(conversations::id.eq_any(waiting)))
-        .set((conversations::unassigned_due_at.eq(Some(now)), conversations::unassigned_repeat.eq(0)))
-        .execute(conn)
-        .await
-}
-
-/// All escalation steps for an urgent chat finish within this time.
-const ESCALATION_WINDOW: Duration = Duration::from_secs(30 * 60);
-
-/// Makes unassigned urgent chats due now, so the new on-call person is notified.
-pub(crate) async fn recheck_urgent(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
-    let waiting = conversations::table
-        .filter(
-            conversations::status
-                .eq("waiting")
-                .and(conversations::urgent_since.gt(now.minus(ESCALATION_WINDOW))),
-        )
-        .order(conversations::id)
-        .select(conversations::id);
-    let waiting: Vec<ConversationId> = locked!(waiting).load(conn).await?;
-    diesel::update(conversations::table.filter(conversations::id.eq_any(waiting)))
-        .set(conversations::unassigned_due_at.eq(Some(now)))
-        .execute(conn)
-        .await
-}
-
-pub(crate) async fn last_reply(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
-    messages::table
-        .filter(messages::conversation_id.eq(id))
-        .filter(messages::author.eq(Author::Agent.as_str()))
-        .filter(messages::auto.is_null())
-        .order(messages::seq.desc())
-        .select(Message::as_select())
-        .first(conn)
-        .await
-        .optional()
-}
-
-pub(crate) async fn unanswered_messages(conn: &mut Conn, chat: &Conversation) -> QueryResult<Vec<Message>> {
-    visitor_messages_after(conn, chat.id, 0, chat.open_wait()).await
-}
-
-/// The customer's messages after `seq` in this wait: the first one and the latest few.
-async fn visitor_messages_after(
-    conn: &mut Conn,
-    id: ConversationId,
-    seq: i64,
-    since: Option<Timestamp>,
-) -> QueryResult<Vec<Message>> {
-    let Some(since) = since else { return Ok(Vec::new()) };
-    let visitor_messages = || {
-        messages::table
-            .filter(messages::conversation_id.eq(id))
-            .filter(messages::author.eq(Author::Visitor.as_str()))
-            .filter(messages::seq.gt(seq))
-            .filter(messages::created_at.ge(since))
-            .select(Message::as_select())
-    };
-    let mut latest: Vec<Message> =
-        visitor_messages().order(messages::seq.desc()).limit(UNANSWERED_MAX).load(conn).await?;
-    latest.reverse();
-    if latest.len() < usize::try_from(UNANSWERED_MAX).unwrap_or(usize::MAX) {
-        return Ok(latest);
-    }
-    let first: Message = visitor_messages().order(messages::seq).first(conn).await?;
-    if first.seq != latest[0].seq {
-        latest[0] = first;
-    }
-    Ok(latest)
-}
-
-/// A chat's first message gets a notice of its own.
-const FIRST_SEQ: i64 = 1;
-
-pub(crate) async fn check_added_messages(
-    conn: &mut Conn,
+/// A chat as the policy sees it, with the messages to quote.
+pub(crate) struct LoadedWait<'a> {
+    pub(crate) wait: Wait,
+    chat: &'a Conversation,
+    requests: Vec<Message>,
+    unread: Vec<Message>,
+    settings: &'a NotificationSettings,
     now: Timestamp,
-    lease_until: Timestamp,
-    limit: i64,
-    plan: &AddedPlan<'_>,
-) -> QueryResult<Vec<OutboxEvent>> {
-    in_transaction!(conn, async |conn| {
-        let mut raised = Vec::new();
-        for (conversation, notified_seq, reminder_at) in
-            lock_due::chats_with_new_messages(conn, now, limit).await?
-        {
-            let id = conversation.id;
-            let last_reply = last_reply(conn, id).await?;
-            let seen_seq = notified_seq.max(conversation.seen_by_agent).max(FIRST_SEQ);
-            let unanswered = match (conversation.open_wait(), &last_reply) {
-                (None, Some(reply)) => new_acknowledgments(conn, reply, notified_seq, seen_seq).await?,
-                (since, _) => visitor_messages_after(conn, id, seen_seq, since).await?,
-            };
-            let notified_unread = unread_up_to(conn, &conversation, notified_seq).await?;
-            let waiting = describe(conn, conversation, last_reply, unanswered).await?;
-            let added = AddedMessages { waiting, notified_unread, is_reminder_due: reminder_at.is_some() };
-            let (event, look) = plan(&added);
-            // An imported chat has no reminders until its customer writes here.
-            let resumes = notified_seq == 0
-                && event.is_none()
-                && look.next_check_at.is_none()
-                && chat_extras::find(conn, id).await?.imported_at.is_some();
-            let reminder_at =
-                [reminder_at, look.remind_at, resumes.then_some(now)].into_iter().flatten().min();
-            diesel::update(conversations::table.filter(conversations::id.eq(id)))
-                .set((
-                    conversations::added_due_at.eq(look.next_check_at),
-                    conversations::unassigned_due_at.eq(reminder_at),
-                ))
-                .execute(conn)
-                .await?;
-            if let Some(event) = event {
-                emit_event(conn, &added.waiting.conversation, &event, now, lease_until).await?;
-                raised.push(event);
-            }
+}
+
+impl<'a> LoadedWait<'a> {
+    pub(crate) async fn load(
+        conn: &mut Conn,
+        chat: &'a Conversation,
+        settings: &'a NotificationSettings,
+        now: Timestamp,
+    ) -> QueryResult<Self> {
+        let reply = unanswered::last_reply(conn, chat.id).await?;
+        let handling = handling::load(conn, chat, now).await?;
+        // Without contact details, there's nothing to do about an ordinary reply that didn't arrive.
+        let can_follow_up = chat.phone.is_some() || chat.email.is_some() || chat.is_urgent(now);
+        let failed = reply.as_ref().filter(|_| chat.has_undelivered_reply() && can_follow_up);
+        let since = chat.open_wait().into_iter().chain(failed.map(|reply| reply.created_at.min(now))).min();
+        let requests = match since {
+            Some(since) => requests(conn, chat, since).await?,
+            None => Vec::new(),
+        };
+        let summarize = |message: &Message| {
+            let is_urgent_again = handling.claimed_seq.is_some()
+                && chat.is_urgent(now)
+                && settings.urgent_words.matches(&message.body).is_some();
+            let intent = if is_urgent_again { Intent::Question } else { message.intent()? };
+            let at = if message.created_at.is_ahead_of(now) { since? } else { message.created_at };
+            Some(CustomerMessage { seq: message.seq, at, intent })
+        };
+        let wait = Wait {
+            status: chat.status,
+            since,
+            urgent_since: chat.urgent_since,
+            has_undelivered_reply: failed.is_some(),
+            handling,
+            phone_reply: reply
+                .and_then(|reply| Some(PhoneReply { by: reply.recipient_id?, at: reply.created_at })),
+            requests: requests.iter().filter_map(summarize).collect(),
+            unannounced: None,
+            ignored: 0,
+            last_ignored_at: now,
+        };
+        Ok(Self { wait, chat, requests, unread: Vec::new(), settings, now })
+    }
+
+    /// Only ingest knows whether a message was automatic, so it sets `has_new_messages` for those that weren't.
+    async fn find_unannounced(&mut self, conn: &mut Conn, has_new_messages: bool) -> QueryResult<()> {
+        let chat = self.chat;
+        let seen = chat.seen_by_agent.max(1);
+        if chat.is_blocked || seen >= chat.last_seq {
+            return Ok(());
         }
-        Ok(raised)
-    })
-    .await
-}
-
-/// The unseen messages after `reply`, unless an acknowledgment of that reply already raised a notice.
-async fn new_acknowledgments(
-    conn: &mut Conn,
-    reply: &Message,
-    notified_seq: i64,
-    seen_seq: i64,
-) -> QueryResult<Vec<Message>> {
-    let mut messages =
-        visitor_messages_after(conn, reply.conversation_id, reply.seq, Some(Timestamp::default())).await?;
-    let mut notified = messages.iter().filter(|message| message.seq <= notified_seq);
-    let is_repeat = notified.any(Message::is_acknowledgment);
-    messages.retain(|message| message.seq > seen_seq && !is_repeat);
-    Ok(messages)
-}
-
-/// An "OK" whose notice was still pending when message `before_seq` started a wait.
-async fn unannounced_acknowledgment(
-    conn: &mut Conn,
-    chat: &Conversation,
-    reply: &Message,
-    before_seq: i64,
-) -> QueryResult<Option<Message>> {
-    if before_seq <= chat.seen_by_agent + 1 {
-        return Ok(None);
+        let announced = unanswered::announced_seq(conn, chat).await?.max(seen);
+        self.unread =
+            unanswered::customer_messages(conn, chat.id, chat.seen_by_agent, Timestamp::default()).await?;
+        let new = unanswered::customer_messages(conn, chat.id, announced, Timestamp::default()).await?;
+        let is_news = |message: &Message| {
+            // A reaction may quote the business's name, which only ingest takes into account.
+            let is_latest = has_new_messages && message.seq == chat.last_seq && message.intent().is_some();
+            is_latest || unanswered::is_outstanding(chat, message)
+        };
+        self.unread.retain(is_news);
+        let latest_at = self.unread.last().map(|message| message.created_at).unwrap_or_default();
+        self.unread.retain(|message| latest_at.since(message.created_at) < QUOTED_WITHIN);
+        self.wait.unannounced = new
+            .iter()
+            .filter(|message| is_news(message))
+            .filter(|message| has_new_messages || Some(message.created_at) == chat.open_wait())
+            .find_map(|message| {
+                Some(CustomerMessage { seq: message.seq, at: message.created_at, intent: message.intent()? })
+            });
+        let from =
+            self.unread.as_slice().first().map_or(seen, |first| seen.max(first.seq - 1)).min(announced);
+        let last_ignored = self.unread.iter().rfind(|message| message.seq <= announced);
+        // In a long run of messages, that one may not be loaded.
+        let is_complete = self.unread.len() < usize::from(unanswered::EACH_END);
+        self.wait.last_ignored_at =
+            last_ignored.filter(|_| is_complete).map_or(self.now, |message| message.created_at);
+        let automatic = auto_replies::seqs_between(conn, chat.id, from, announced).await?.len();
+        self.wait.ignored =
+            u32::try_from((from..announced).count().saturating_sub(automatic)).unwrap_or(u32::MAX);
+        Ok(())
     }
-    let notified_seq: i64 =
-        conversations::table.find(chat.id).select(conversations::told_seq).first(conn).await?;
-    let unseen = new_acknowledgments(conn, reply, notified_seq, notified_seq.max(chat.seen_by_agent)).await?;
-    Ok(unseen.into_iter().find(|message| message.seq < before_seq && message.is_acknowledgment()))
+
+    /// Returns the event that's due, and when the chat is due again.
+    async fn check(
+        &self,
+        conn: &mut Conn,
+        build_event: &BuildWaitEvent<'_>,
+    ) -> QueryResult<(Option<OutboxEvent>, Option<Timestamp>)> {
+        let Self { chat, now, .. } = *self;
+        let check = self.wait.check(self.settings, now);
+        let occasion = check.notice.map(|notice| notice.occasion);
+        let due_at = check.repeat_at.into_iter().chain(self.request_urgent_offer(conn).await?).min();
+        let reminders = chat.unassigned_repeat + i32::from(occasion.is_some_and(Occasion::is_reminder));
+        let is_announcement = occasion == Some(Occasion::Message);
+        // With announcements off, reminders are what shows the messages.
+        let shows_all = is_announcement || (occasion.is_some() && check.announce_at.is_none());
+        diesel::update(conversations::table.find(chat.id))
+            .set((
+                conversations::unassigned_due_at.eq(due_at),
+                conversations::added_due_at.eq(check.announce_at),
+                conversations::unassigned_repeat.eq(reminders),
+                conversations::waiting_since.eq(chat.waiting_since),
+                conversations::urgent_since.eq(chat.urgent_since),
+                shows_all.then_some(conversations::told_seq.eq(chat.last_seq)),
+            ))
+            .execute(conn)
+            .await?;
+        let repeated_at =
+            (occasion.is_some() && !is_announcement).then_some(now).or(self.wait.handling.repeated_at);
+        handling::save(conn, chat.id, Handling { repeated_at, ..self.wait.handling }, now).await?;
+        let event = match check.notice {
+            Some(notice) => self.event(conn, notice, build_event).await?,
+            None => None,
+        };
+        Ok((event, due_at.into_iter().chain(check.announce_at).min()))
+    }
+
+    /// A customer who texts is offered a way to make the chat urgent. Returns when to ask again.
+    async fn request_urgent_offer(&self, conn: &mut Conn) -> QueryResult<Option<Timestamp>> {
+        let is_text = |message: &&Message| message.by_text.is_some() && !message.is_call();
+        let Some(since) = self.requests.last().filter(is_text).and(self.chat.open_wait()) else {
+            return Ok(None);
+        };
+        automatic_texts::request(conn, self.chat.id).await?;
+        Ok(Some(self.settings.first_reminder_at(since)).filter(|at| *at > self.now))
+    }
+
+    async fn event(
+        &self,
+        conn: &mut Conn,
+        notice: WaitNotice,
+        build_event: &BuildWaitEvent<'_>,
+    ) -> QueryResult<Option<OutboxEvent>> {
+        let Self { chat, settings, now, .. } = *self;
+        let urgent_message = conversation::urgent_message(conn, chat).await?.filter(|_| chat.is_urgent(now));
+        let subject = match self.subject(notice, urgent_message.as_ref()) {
+            [] => urgent_message.as_slice(),
+            messages => messages,
+        };
+        let [trigger, ..] = subject else { return Ok(None) };
+        // An announcement that quiet hours can hold replaces the earlier ones, so it quotes their messages too.
+        let may_be_held = notice.occasion == Occasion::Message
+            && !notice.is_urgent
+            && !matches!(notice.audience, Audience::ActivePhone(_));
+        let quoted = if may_be_held { &self.unread } else { subject };
+        let callback = match chat.phone.clone().filter(|_| quoted.iter().any(Message::is_call)) {
+            Some(phone) => Some(Callback {
+                phone,
+                can_text: reachability::visitor_reachability(conn, chat.id).await?.can_text(),
+            }),
+            None => None,
+        };
+        Ok(Some(build_event(&DueNotice {
+            conversation: chat,
+            notice,
+            owner: self.wait.owner(now),
+            trigger,
+            quoted,
+            urgent_message: urgent_message.as_ref(),
+            callback,
+            settings,
+            now,
+        })))
+    }
+
+    /// The messages that the notice is about.
+    fn subject(&self, notice: WaitNotice, urgent_message: Option<&Message>) -> &[Message] {
+        if let Some(first) = self.wait.unannounced.filter(|_| notice.occasion == Occasion::Message) {
+            return &self.unread[self.unread.partition_point(|message| message.seq < first.seq)..];
+        }
+        let Some(last) = self.requests.last() else { return &[] };
+        let claimed = self.wait.handling.claimed_seq.filter(|seq| notice.is_urgent && *seq < last.seq);
+        // A short repeat shows only its first words, so older small talk mustn't come before an emergency.
+        let from = urgent_message
+            .map_or(last.created_at.minus(QUOTED_WITHIN), |cause| cause.created_at.minus(ACTIVE_CHAT_WINDOW));
+        let is_old = |message: &Message| Some(message.seq) <= claimed || message.created_at < from;
+        &self.requests[self.requests.partition_point(is_old)..]
+    }
 }
 
-async fn unread_up_to(conn: &mut Conn, chat: &Conversation, seq: i64) -> QueryResult<u32> {
-    let automatic = auto_replies::seqs_between(conn, chat.id, chat.seen_by_agent, seq).await?.len();
-    let all = u32::try_from(seq - chat.seen_by_agent).unwrap_or(0);
-    Ok(all.saturating_sub(u32::try_from(automatic).unwrap_or(u32::MAX)))
-}
-
-/// Writes the event and marks all messages so far as notified.
-async fn emit_event(
-    conn: &mut Conn,
-    conversation: &Conversation,
-    event: &OutboxEvent,
-    now: Timestamp,
-    lease_until: Timestamp,
-) -> QueryResult<()> {
-    diesel::update(conversations::table.filter(conversations::id.eq(conversation.id)))
-        .set(conversations::told_seq.eq(conversation.last_seq))
-        .execute(conn)
-        .await?;
-    events::insert_outbox(conn, event, now, lease_until).await
-}
-
-/// Returns the first message that a recipient replying by SMS can't have seen: it's unread and newer than
-/// their last notice.
-pub(crate) async fn first_unnotified_message(
-    conn: &mut Conn,
-    conversation: &Conversation,
-    notified_at: Timestamp,
-) -> QueryResult<Option<Message>> {
-    let id = conversation.id;
-    let seen_seq = conversation.seen_by_agent.max(FIRST_SEQ);
-    let visitor_messages = visitor_messages_after(
-        conn,
-        id,
-        seen_seq,
-        conversation.waiting_since.map(|since| since.max(notified_at)),
-    )
-    .await?;
-    let needs_reply = |message: &Message| !message.files.is_empty() || !needs_no_reply(&message.body);
-    Ok(visitor_messages.into_iter().find(|message| message.created_at > notified_at && needs_reply(message)))
-}
-
-/// Restarts the wait from a message that the reply didn't cover, and makes it due now.
-pub(crate) async fn resume_wait(conn: &mut Conn, since: &Message, now: Timestamp) -> QueryResult<usize> {
-    diesel::update(conversations::table.filter(conversations::id.eq(since.conversation_id)))
-        .set((
-            conversations::waiting_since.eq(Some(since.created_at)),
-            conversations::unassigned_due_at.eq(Some(now)),
-            conversations::seen_by_agent.eq(since.seq - 1),
-        ))
-        .execute(conn)
-        .await
-}
-
-/// Marks an answered chat as waiting again, starting from the customer's last message.
-pub(crate) async fn restart_wait(conn: &mut Conn, id: ConversationId) -> QueryResult<usize> {
-    let last_message_at: Option<Timestamp> = messages::table
-        .filter(messages::conversation_id.eq(id).and(messages::author.eq(Author::Visitor.as_str())))
-        .order(messages::seq.desc())
-        .select(messages::created_at)
-        .first(conn)
-        .await
-        .optional()?;
-    let answered = conversations::table.find(id).filter(conversations::waiting_since.is_null());
-    diesel::update(answered).set(conversations::waiting_since.eq(last_message_at)).execute(conn).await
+/// After a transfer or a failed reply, the wait is about the customer's last request, although it had a reply.
+async fn requests(conn: &mut Conn, chat: &Conversation, since: Timestamp) -> QueryResult<Vec<Message>> {
+    let mut requests = unanswered::customer_messages(conn, chat.id, 0, since).await?;
+    requests.retain(Message::is_request);
+    if requests.is_empty() {
+        let earlier = unanswered::customer_messages(conn, chat.id, 0, Timestamp::default()).await?;
+        requests.extend(earlier.into_iter().rfind(Message::is_request));
+    }
+    Ok(requests)
 }

@@ -4,14 +4,11 @@ use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
-use diesel::prelude::*;
 
-use super::conversations::{lifecycle, widget_state};
+use super::conversations::{lifecycle, unanswered, widget_state};
 use super::{Conn, notified_chats};
-use crate::model::conversation::{ChangeOutcome, ConversationChange};
+use crate::model::conversation::{ChangeOutcome, Conversation, ConversationChange};
 use crate::model::sms_reply::SmsReplyOutcome;
-use crate::run_query::RunQueryDsl;
-use crate::schema::messages;
 
 /// A teammate may have closed or blocked the chat since the notification, so don't reopen it.
 pub(super) async fn claim_unless_closed(
@@ -40,8 +37,8 @@ async fn claim_chat(
 ) -> QueryResult<SmsReplyOutcome> {
     let changed = lifecycle::change(conn, id, ConversationChange::ClaimByLink(sender), now).await?;
     let by = if let ChangeOutcome::ClaimedBy(other) = changed { Some(other) } else { None };
-    if by.is_none() {
-        mark_read(conn, known, id).await?;
+    if let ChangeOutcome::Done(chat) = &changed {
+        mark_read(conn, known, chat).await?;
     }
     let customer = notified_chats::customer(conn, known, id, sender).await?;
     Ok(customer.map_or(SmsReplyOutcome::Declined(Reason::NoChat), |customer| SmsReplyOutcome::Claimed {
@@ -51,13 +48,9 @@ async fn claim_chat(
 }
 
 /// Claiming a chat marks the texted messages as read, which the customer can see.
-async fn mark_read(conn: &mut Conn, known: &[NotifiedChat], id: ConversationId) -> QueryResult<()> {
-    let Some(chat) = known.iter().find(|chat| chat.id == id) else { return Ok(()) };
-    let notified_seq: Option<i64> = messages::table
-        .filter(messages::conversation_id.eq(id))
-        .filter(messages::created_at.le(chat.notified_at))
-        .select(diesel::dsl::max(messages::seq))
-        .first(conn)
-        .await?;
-    widget_state::mark_seen(conn, id, Author::Agent, notified_seq.unwrap_or_default()).await.map(drop)
+async fn mark_read(conn: &mut Conn, known: &[NotifiedChat], chat: &Conversation) -> QueryResult<()> {
+    let Some(known) = known.iter().find(|known| known.id == chat.id) else { return Ok(()) };
+    let unseen = unanswered::unseen_by_phone(conn, chat, known.notified_at).await?;
+    let seq = unseen.first().map_or(chat.last_seq, |first| first.seq - 1);
+    widget_state::mark_seen(conn, chat.id, Author::Agent, seq).await.map(drop)
 }

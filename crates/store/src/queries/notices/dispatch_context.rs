@@ -18,7 +18,7 @@ use super::lock_due::lock_deliveries;
 use super::{Conn, PipelinedConn, calls, email_deliveries};
 use crate::model::delivery::delivery_columns;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{attempts, conversations, deliveries, follow_ups};
+use crate::schema::{attempts, chat_handling, conversations, deliveries, follow_ups};
 
 /// Maximum notices added to the claimed ones.
 const BUNDLED_MAX: i64 = 1_000;
@@ -82,7 +82,17 @@ pub(crate) async fn conversation_states(
     }
     let chats: HashSet<_> = late.iter().filter_map(|delivery| delivery.conversation_id).collect();
     let chats = Vec::from_iter(chats);
+    let claims: Vec<(ConversationId, Timestamp)> = chat_handling::table
+        .filter(
+            chat_handling::conversation_id
+                .eq_any(chats.clone())
+                .and(chat_handling::claimed_seq.is_not_null()),
+        )
+        .select((chat_handling::conversation_id, chat_handling::handled_at))
+        .load(conn)
+        .await?;
     Ok(RecheckContext {
+        claimed_at: claims.into_iter().collect(),
         settled: settled_chats(conn, &chats).await?,
         unread: unread(conn, due).await?,
         undelivered: undelivered(conn, due).await?,
@@ -104,7 +114,9 @@ pub(crate) async fn settled_chats(
     conn: &mut Conn,
     chats: &[ConversationId],
 ) -> QueryResult<HashSet<ConversationId>> {
-    let is_over = conversations::waiting_since.is_null().or(conversations::status.eq("closed"));
+    let was_reached = conversations::unreached_seq.le(conversations::seen_by_visitor);
+    let is_over =
+        conversations::waiting_since.is_null().and(was_reached).or(conversations::status.eq("closed"));
     let ids: Vec<ConversationId> = conversations::table
         .filter(conversations::id.eq_any(chats.to_vec()))
         .filter(is_over)
@@ -167,7 +179,10 @@ async fn unread(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<Conversati
     if chats.is_empty() {
         return Ok(Vec::new());
     }
-    let wrote_after_closing = conversations::closed_at.lt(conversations::last_message_at.nullable());
+    // A customer's message clears `closed_at`, even if the chat stays closed.
+    let wrote_after_closing = conversations::closed_at
+        .is_null()
+        .or(conversations::closed_at.lt(conversations::last_message_at.nullable()));
     conversations::table
         .filter(conversations::id.eq_any(chats).and(conversations::seen_by_agent.lt(conversations::told_seq)))
         .filter(

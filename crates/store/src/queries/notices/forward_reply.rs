@@ -8,11 +8,11 @@ use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
 use deskbell_domain::notices::templates::fits_in_text;
 use deskbell_domain::offline_replies::ReplyForecast;
-use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId, Timestamp};
+use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::conversations::{conversation, wait_reminders};
+use super::conversations::{conversation, lifecycle, unanswered, wait_timers};
 use super::offline_replies::unseen_replies;
 use super::{Conn, files, notified_chats};
 use crate::model::conversation::{Message, NewReply};
@@ -33,12 +33,11 @@ pub(super) async fn forward(
     is_confirmed: bool,
 ) -> QueryResult<SmsReplyOutcome> {
     let notified_at = known.iter().find(|chat| chat.id == id).map(|chat| chat.notified_at);
-    let last_reply = last_reply(conn, id, notified_at).await?;
+    lifecycle::lock(conn, id).await?;
+    let last_reply = last_reply(conn, id).await?;
     let unseen = match (conversation::conversation(conn, id).await?, notified_at) {
-        (Some(chat), Some(notified_at)) => {
-            wait_reminders::first_unnotified_message(conn, &chat, notified_at).await?
-        }
-        _ => None,
+        (Some(chat), Some(notified_at)) => unanswered::unseen_by_phone(conn, &chat, notified_at).await?,
+        _ => Vec::new(),
     };
     let mut messages = Vec::with_capacity(texts.len());
     for (text, files) in texts {
@@ -60,10 +59,9 @@ pub(super) async fn forward(
         }
     }
     files::load_attachments(conn, &mut messages).await?;
-    if let Some(unseen) = &unseen {
-        wait_reminders::resume_wait(conn, unseen, options.clock.now()).await?;
+    if !messages.is_empty() {
+        wait_timers::resume_wait(conn, &unseen, options.clock.now()).await?;
     }
-
     let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
         return Ok(SmsReplyOutcome::Declined(Reason::NoChat));
     };
@@ -85,12 +83,8 @@ pub(super) async fn forward(
     Ok(SmsReplyOutcome::Sent { customer, messages, is_confirmed, previous_reply, outlook, is_shortened })
 }
 
-/// Returns the last message if it's a reply, or an "OK" that came after the sender's last notification.
-async fn last_reply(
-    conn: &mut Conn,
-    id: ConversationId,
-    notified_at: Option<Timestamp>,
-) -> QueryResult<Option<Message>> {
+/// Returns the last message if it's a reply.
+async fn last_reply(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
     let last: Option<Message> = messages::table
         .filter(messages::conversation_id.eq(id))
         .filter(messages::auto.is_null())
@@ -99,7 +93,5 @@ async fn last_reply(
         .first(conn)
         .await
         .optional()?;
-    Ok(last.filter(|last| {
-        last.author == Author::Agent || (last.is_acknowledgment() && Some(last.created_at) > notified_at)
-    }))
+    Ok(last.filter(|last| last.author == Author::Agent))
 }

@@ -2,19 +2,18 @@
 
 use deskbell_domain::delivery::{Delivery, URGENT_PRIORITY_LIMIT};
 use deskbell_domain::notices::dispatch::ClaimRequest;
-use deskbell_domain::notices::reminders::extra_messages::MAX_EXTRA_CHECK_INTERVAL;
+use deskbell_domain::notices::policy::BATCHING_MAX;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
-use deskbell_domain::{DeliveryId, Timestamp};
+use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::business::settings;
 use super::deliveries::has_known_kind;
 use super::{Conn, PipelinedConn};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{conversations, deliveries};
+use crate::schema::{chat_handling, conversations, deliveries};
 
 /// Locks in id order.
 pub(crate) async fn lock_deliveries(conn: &mut Conn, ids: Vec<DeliveryId>) -> QueryResult<Vec<Delivery>> {
@@ -41,37 +40,42 @@ pub(crate) async fn notices(
     skip_locked!(due).load(conn).await
 }
 
-/// Waits to check: those that are due, postponed further than the current settings allow, or dated in the future
-/// by a wrong clock.
-pub(crate) async fn waiting_chats(
+/// The chats whose timers are due, or were set by a clock that ran ahead. Also returns whether each has messages
+/// to announce.
+pub(crate) async fn chats(
     conn: &mut Conn,
     now: Timestamp,
     limit: i64,
-) -> QueryResult<Vec<Conversation>> {
-    let latest = settings::settings(conn).await?.settings.latest_check_at(now);
-    let (due_at, ahead) = (conversations::unassigned_due_at, now.plus(CLOCK_SKEW_MAX));
+) -> QueryResult<Vec<(Conversation, bool)>> {
+    use conversations::{added_due_at, unassigned_due_at};
+    let ahead = now.plus(CLOCK_SKEW_MAX);
     let is_ahead = conversations::waiting_since.gt(ahead).or(conversations::urgent_since.gt(ahead));
-    let due = conversations::table
-        .filter(due_at.is_not_null())
-        .filter(due_at.le(now).or(due_at.gt(latest)).or(is_ahead))
-        .order(conversations::unassigned_due_at)
+    let columns = || (Conversation::as_select(), added_due_at.is_not_null());
+    let repeats = conversations::table
+        .filter(unassigned_due_at.is_not_null().and(unassigned_due_at.le(now).or(is_ahead)))
+        .order(unassigned_due_at)
         .limit(limit)
-        .select(Conversation::as_select());
-    skip_locked!(due).load(conn).await
-}
+        .select(columns());
+    let mut due: Vec<(Conversation, bool)> = skip_locked!(repeats).load(conn).await?;
 
-/// Conversations with added messages to check, each with its `told_seq` and reminder time. Those scheduled by a
-/// clock that was ahead are due too.
-pub(crate) async fn chats_with_new_messages(
-    conn: &mut Conn,
-    now: Timestamp,
-    limit: i64,
-) -> QueryResult<Vec<(Conversation, i64, Option<Timestamp>)>> {
-    let (due_at, latest) = (conversations::added_due_at, now.plus(MAX_EXTRA_CHECK_INTERVAL));
-    let due = conversations::table
-        .filter(due_at.le(now).or(due_at.gt(latest)))
-        .order(conversations::added_due_at)
+    let announcements = conversations::table
+        .filter(added_due_at.le(now).or(added_due_at.gt(ahead.plus(BATCHING_MAX))))
+        .order(added_due_at)
         .limit(limit)
-        .select((Conversation::as_select(), conversations::told_seq, conversations::unassigned_due_at));
-    skip_locked!(due).load(conn).await
+        .select(columns());
+    due.extend(skip_locked!(announcements).load::<(Conversation, bool)>(conn).await?);
+
+    let misdated: Vec<ConversationId> = chat_handling::table
+        .filter(chat_handling::updated_at.gt(ahead))
+        .limit(limit)
+        .select(chat_handling::conversation_id)
+        .load(conn)
+        .await?;
+    if !misdated.is_empty() {
+        let misdated = conversations::table.filter(conversations::id.eq_any(misdated)).select(columns());
+        due.extend(skip_locked!(misdated).load::<(Conversation, bool)>(conn).await?);
+    }
+    due.sort_by_key(|(chat, _)| chat.id);
+    due.dedup_by_key(|(chat, _)| chat.id);
+    Ok(due)
 }

@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use deskbell_domain::conversations::owner::OWNERSHIP;
 use deskbell_domain::conversations::sms_replies::{Activity, ActivityKind, NotifiedChat};
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::EMAIL;
@@ -11,10 +12,9 @@ use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::conversations::{conversation, list};
+use super::conversations::{conversation, handling, list};
 use super::team::recipients;
 use super::{Conn, chat_numbers};
-use crate::model::conversation::Assignee;
 use crate::model::sms_reply::TextedCustomer;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, audit, conversations, deliveries, link_chats, links, messages};
@@ -45,7 +45,7 @@ pub(crate) async fn for_recipient(
             notified
         }
     };
-    describe(conn, person.id, &notified, chat_number.is_some()).await
+    describe(conn, person.id, &notified, chat_number.is_some(), at).await
 }
 
 async fn from_history(conn: &mut Conn, phone: RecipientId, history: &[Activity]) -> QueryResult<Notified> {
@@ -82,38 +82,41 @@ async fn describe(
     phone: RecipientId,
     notified: &Notified,
     is_dedicated: bool,
+    now: Timestamp,
 ) -> QueryResult<Vec<NotifiedChat>> {
     let ids: Vec<_> = notified.keys().copied().collect();
     let replied = last_written(conn, &ids, Author::Agent).await?;
     let written = last_written(conn, &ids, Author::Visitor).await?;
     let people = recipients::recipients(conn).await?;
-    let chats = list::conversations_by_ids(conn, &ids).await?.into_iter().map(|chat| {
+    let mut chats = Vec::new();
+    for chat in list::conversations_by_ids(conn, &ids).await? {
+        let is_recent = now.since(chat.last_message_at.max(notified[&chat.id])) < OWNERSHIP;
+        let handler = if is_recent { handling::owner(conn, &chat, now).await?.handler() } else { None };
+        let is_escalating = handling::is_escalating(conn, &chat, now).await?;
         // A user without a linked recipient may own this very phone.
-        let assignee = chat.assignee().and_then(|assignee| match assignee {
-            Assignee::User(user) => {
-                people.iter().find(|person| person.user_id == Some(user)).map(|person| person.id)
-            }
-            Assignee::Recipient(recipient) => Some(recipient),
-        });
+        let assignee = handler
+            .and_then(|id| people.iter().find(|person| person.is_teammate(id)))
+            .map(|person| person.id)
+            .filter(|_| !is_escalating);
         let (replied_at, is_closed) =
             (replied.get(&chat.id).copied(), chat.status == ConversationStatus::Closed);
         let is_waiting = chat.waiting_since.is_some() && !is_closed;
-        NotifiedChat {
+        chats.push(NotifiedChat {
             id: chat.id,
             notified_at: notified[&chat.id],
             replied_at,
             is_unanswered: is_waiting || written.get(&chat.id).copied() > replied_at,
             is_waiting,
-            is_newly_urgent: is_waiting && chat.urgent_since > replied_at,
+            is_newly_urgent: is_escalating || (is_waiting && chat.urgent_since > replied_at),
             // A customer's own thread outlives their chat.
             is_closed: if is_dedicated { chat.is_blocked } else { is_closed },
             is_claimed_by_sender: assignee == Some(phone),
             is_claimed_by_teammate: assignee.is_some_and(|assignee| assignee != phone),
             name: chat.name,
             phone: chat.phone,
-        }
-    });
-    Ok(chats.collect())
+        });
+    }
+    Ok(chats)
 }
 
 async fn last_written(

@@ -120,11 +120,11 @@ pub(crate) async fn decline_customer_link(
             } else {
                 (ContactChange { phone: Some(None), ..ContactChange::default() }, DeliveryReason::WrongNumber)
             };
-            contacts::apply_change(conn, &chat, &row, &removal, None).await?;
+            contacts::apply_change(conn, &chat, &row, &removal, None, now).await?;
             // The wrong person may have read the reply, so mark it unseen.
             let unseen = conversations::seen_by_visitor.eq(chat.seen_by_visitor.min(row.told_seq - 1));
             diesel::update(conversations::table.find(chat.id)).set(unseen).execute(conn).await?;
-            undelivered::mark(conn, &chat, row.told_seq, reason).await?;
+            undelivered::mark(conn, &chat, row.told_seq, reason, now).await?;
         }
         Ok(Some(chat.id))
     })

@@ -14,7 +14,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::widget_settings;
-use super::conversations::{conversation, customer_matching, lifecycle};
+use super::conversations::{conversation, customer_matching, handling, lifecycle, unanswered, wait_timers};
 use super::customer_texts::{chats_bound_to, chats_with_entered_number};
 use super::integrations::chat_extras;
 use super::notices::enqueue::planning_context;
@@ -182,9 +182,13 @@ async fn add_to_chat(conn: &mut Conn, id: ConversationId, text: &NewText) -> Que
             .await?;
     }
     let reply = NewReply { conversation_id: id, ..text.reply.clone() };
-    if chat.open_wait().is_some() && (text.is_automated || chat.seen_by_agent < chat.last_seq) {
-        return conversation::append_keeping_wait(conn, &NewReply { recipient_id: None, ..reply }).await;
+    let has_unread_request = chat.open_wait().is_some() && chat.seen_by_agent < chat.last_seq;
+    let needs_person = chat.open_wait().is_some() || (chat.is_urgent(now) && chat.has_undelivered_reply());
+    if has_unread_request || (text.is_automated && needs_person) {
+        return conversation::append_keeping_wait(conn, &reply).await;
     }
+    let unannounced = unanswered::unseen_by_phone(conn, &chat, now).await?;
+    let handling_before = handling::load(conn, &chat, now).await?;
     let is_closed = chat.status == ConversationStatus::Closed;
     lifecycle::change(
         conn,
@@ -193,5 +197,11 @@ async fn add_to_chat(conn: &mut Conn, id: ConversationId, text: &NewText) -> Que
         now,
     )
     .await?;
-    conversation::append_reply(conn, &reply).await
+    let message = conversation::append_reply(conn, &reply).await?;
+    wait_timers::resume_wait(conn, &unannounced, now).await?;
+    if text.is_automated {
+        // A token's creator isn't expecting the response.
+        handling::save(conn, id, handling_before, now).await?;
+    }
+    Ok(message)
 }

@@ -12,7 +12,7 @@ use diesel::dsl::sql;
 use diesel::prelude::*;
 use diesel::sql_types::Bool;
 
-use super::conversations::conversation;
+use super::conversations::{conversation, handling, wait_timers};
 use super::notices::enqueue::{enqueue, planning_context};
 use super::{Conn, reachability, suppressions};
 use crate::model::conversation::Conversation;
@@ -68,7 +68,7 @@ pub(crate) async fn follow_up_undelivered(
         }
         // The mark only counts while it is above `seen_by_visitor`.
         let unreached_seq = seq.max(chat.seen_by_visitor + 1);
-        mark(conn, &chat, unreached_seq, reason).await?;
+        mark(conn, &chat, unreached_seq, reason, clock.now()).await?;
         let chat = Conversation { unreached_seq, ..chat };
         notify_staff(conn, &chat, seq, clock, default_country).await
     })
@@ -104,6 +104,7 @@ pub(crate) async fn mark(
     chat: &Conversation,
     seq: i64,
     reason: DeliveryReason,
+    now: Timestamp,
 ) -> QueryResult<()> {
     if chat.is_blocked {
         return Ok(());
@@ -115,6 +116,9 @@ pub(crate) async fn mark(
     ));
     let row = conversations::table.find(chat.id);
     diesel::update(row).set((conversations::unreached_seq.eq(seq), reopened)).execute(conn).await?;
+    let handler = handling::owner(conn, chat, now).await?.handler();
+    handling::hand_off(conn, chat, handler, now).await?;
+    wait_timers::recheck(conn, &[chat.id], now).await?;
     let reason =
         customer_reach::unreached_reason.eq(reason.for_previous_release().map(DeliveryReason::as_str));
     // If the chat is already marked undelivered, notify again only when it gets its first number.

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use deskbell_domain::notices::reminders::ACTIVE_CHAT_WINDOW;
+use deskbell_domain::notices::policy::ACTIVE_CHAT_WINDOW;
 use deskbell_domain::routing::Routing;
 use deskbell_domain::routing::auto_assignment::{AvailableAgent, UnclaimedChat};
 use deskbell_domain::{ConversationId, Timestamp, UserId};
@@ -12,7 +12,7 @@ use diesel::prelude::*;
 
 use super::Conn;
 use super::business::settings;
-use super::conversations::{lifecycle, wait_reminders};
+use super::conversations::{lifecycle, unanswered};
 use super::team::recipients;
 use crate::model::conversation::{Assignee, Conversation, ConversationChange};
 use crate::run_query::RunQueryDsl;
@@ -89,13 +89,6 @@ async fn offer(conn: &mut Conn, chat: &Conversation, user: UserId, now: Timestam
         && lifecycle::is_assigned_to(conn, chat.id, assignee).await?
     {
         lifecycle::change(conn, chat.id, ConversationChange::Release, now).await?;
-        // Restore the schedule: releasing delays the next check, and with it the text about the customer's
-        // reply.
-        let restored = (
-            conversations::unassigned_due_at.eq(now),
-            conversations::unassigned_repeat.eq(chat.unassigned_repeat),
-        );
-        diesel::update(conversations::table.find(chat.id)).set(restored).execute(conn).await?;
     }
     let earlier = offers::conversation_id.eq(chat.id).and(offers::user_id.eq(user));
     diesel::delete(offers::table.filter(earlier.or(offers::offered_at.le(now.minus(OFFER_TTL)))))
@@ -126,7 +119,7 @@ async fn assignable_chats(
         let is_assignable = match chat.assignee() {
             None => true,
             Some(Assignee::User(user)) if !online_users.contains(&user) && is_unseen(&chat) => {
-                let reply = wait_reminders::last_reply(conn, chat.id).await?;
+                let reply = unanswered::last_reply(conn, chat.id).await?;
                 reply.is_some_and(|reply| now.since(reply.created_at) > ACTIVE_CHAT_WINDOW)
             }
             Some(_) => false,

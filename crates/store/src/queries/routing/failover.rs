@@ -1,4 +1,4 @@
-//! Sends a notice to skipped recipients after it fails for everyone on call.
+//! Sends a notice to skipped recipients after it fails for the handler, or for everyone on call.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -35,20 +35,21 @@ const UNAVAILABLE_REASONS: [&str; 5] = [
 ];
 
 pub(crate) async fn failover_texts(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<DeliveryId>> {
-    let settings = settings::settings(conn).await?.settings;
-    if settings.routing.groups.is_empty() {
-        return Ok(Vec::new());
-    }
     let is_recent = deliveries::id.gt(DeliveryId::lowest_at(now.minus(PLANNED_LOOK_BACK)));
+    let needs_attention = conversations::waiting_since
+        .is_not_null()
+        .or(conversations::unreached_seq.gt(conversations::seen_by_visitor))
+        .or(conversations::told_seq.gt(conversations::seen_by_agent));
     let waiting = conversations::table
-        .filter(conversations::waiting_since.is_not_null().and(conversations::status.ne("closed")))
-        .select(conversations::id.nullable());
+        .filter(needs_attention.and(conversations::status.ne("closed")))
+        .filter(conversations::id.nullable().eq(deliveries::conversation_id))
+        .select(conversations::id);
     let became_unavailable =
         deliveries::reason.eq_any(UNAVAILABLE_REASONS).and(deliveries::updated_at.gt(deliveries::created_at));
     let failed: Vec<Option<ConversationId>> = deliveries::table
         .filter(is_recent.and(deliveries::updated_at.gt(now.minus(FAILURE_LOOK_BACK))))
         .filter(deliveries::state.eq_any(["failed", "undelivered"]).or(became_unavailable))
-        .filter(deliveries::conversation_id.eq_any(waiting))
+        .filter(diesel::dsl::exists(waiting))
         .order(deliveries::updated_at.desc())
         .limit(FAILURES_MAX)
         .select(deliveries::conversation_id)
@@ -66,6 +67,7 @@ pub(crate) async fn failover_texts(conn: &mut Conn, now: Timestamp) -> QueryResu
         .load(conn)
         .await?;
     let by_chat = all.chunk_by(|one, other| one.conversation_id == other.conversation_id);
+    let settings = settings::settings(conn).await?.settings;
     let business = BusinessSnapshot { settings, recipients: recipients::recipients(conn).await? };
     Ok(by_chat
         .flat_map(|chat| failover_deliveries(chat, &business, now))

@@ -3,10 +3,10 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::settings;
-use super::conversations::{lifecycle, wait_reminders};
+use super::conversations::lifecycle;
 use super::team::recipients;
 use super::{Conn, audit, auto_assignment, events};
-use crate::model::conversation::{ChangeOutcome, Conversation, ConversationChange};
+use crate::model::conversation::Conversation;
 use crate::model::event::OutboxEvent;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
@@ -25,16 +25,11 @@ pub(crate) async fn transfer_to_group(
         if diesel::update(open_chat).set(conversations::group_id.eq(group)).execute(conn).await? == 0 {
             return Ok(None);
         }
-        wait_reminders::restart_wait(conn, id).await?;
-        let ChangeOutcome::Done(chat) =
-            lifecycle::change(conn, id, ConversationChange::Release, entry.at).await?
-        else {
-            return Ok(None);
-        };
+        let Some(chat) = lifecycle::return_to_queue(conn, id, entry.at).await? else { return Ok(None) };
         auto_assignment::revoke_offers(conn, id).await?;
         events::insert_outbox(conn, event, entry.at, lease_until).await?;
         audit::write_audit(conn, entry).await?;
-        Ok(Some(*chat))
+        Ok(Some(chat))
     })
     .await
 }

@@ -13,7 +13,7 @@ use diesel::prelude::*;
 
 use super::Conn;
 use super::business::settings;
-use super::conversations::wait_reminders;
+use super::conversations::wait_timers;
 use super::notices::enqueue::{enqueue, planning_context};
 use super::team::recipients;
 use crate::run_query::RunQueryDsl;
@@ -65,7 +65,7 @@ pub(crate) async fn notify_on_call(
             let name = Some(&*group.name).filter(|_| settings.routing.groups.len() > 1);
             let updates = rotation.handoff_messages(before, name, &settings.clock(default_country, now), now);
             if !updates.is_empty() {
-                wait_reminders::recheck_urgent(conn, now).await?;
+                wait_timers::recheck_urgent(conn, now).await?;
             }
             for (to, body) in updates {
                 enqueue(conn, setup.planner(clock).system_notice(NoticeKind::OnCall, to, &body), now).await?;

@@ -1,7 +1,6 @@
 //! Builds receipt texts for staff SMS replies.
 
 use deskbell_domain::business::local_time::BusinessClock;
-use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::sms_replies::{self, Reason};
 use deskbell_domain::notices::templates::REPLY_CHARS_MAX;
 use deskbell_domain::offline_replies::ReplyForecast;
@@ -130,12 +129,11 @@ fn assignee_note(customer: &TextedCustomer, reply: &SmsReply, names: &Names) -> 
     }
 }
 
-/// Quotes a teammate's earlier reply, so the two don't promise different things, or a customer's "OK".
+/// Quotes a teammate's earlier reply, so the two don't promise different things.
 fn earlier_reply_note(message: &Message, names: &Names) -> String {
     let who = match (message.author_id, message.recipient_id) {
         (Some(user), _) => names.user_name(user),
         (None, Some(recipient)) => names.recipient(recipient),
-        (None, None) if message.author == Author::Visitor => "They",
         (None, None) => "Someone",
     };
     format!(". {who} just replied: {}", sms_replies::quote_excerpt(&message.body_with_file_labels()))

@@ -9,7 +9,7 @@ use validator::Validate;
 
 use super::apply_change;
 use crate::audit;
-use crate::conversations::{change_state, load_view};
+use crate::conversations::{cancel_fallback_texts, change_state, load_view};
 use crate::principal::CurrentUser;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
@@ -53,7 +53,7 @@ pub(crate) async fn handle(
     };
     let (change, detail) = (ConversationChange::Assign(to), json!({ "to": name }));
     if to == me {
-        return apply_change::apply(&state, &user, id, change, detail).await;
+        return apply_change::apply(&state, &user, id, ConversationChange::TakeOver(user.id), detail).await;
     }
     let entry = audit::conversation_entry(&*state.clock, &user.actor(), id, change, detail);
     let is_online = matches!(to, Assignee::User(to) if state.live.is_available(to));
@@ -64,6 +64,10 @@ pub(crate) async fn handle(
         .await;
     let conversation = result?.ok_or_else(no_such_conversation)?;
     change_state::broadcast(&state, id, change, me).await;
+    // An emergency's calls continue until the assignee claims it.
+    if !conversation.is_urgent(state.now()) {
+        cancel_fallback_texts::on_claim(&state, id, to).await;
+    }
     load_view(&state, conversation).await.map(Json)
 }
 

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use deskbell_domain::business::business_hours::is_quiet;
-use deskbell_domain::delivery::Delivery;
+use deskbell_domain::delivery::{Delivery, DeliveryState};
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::{DeliveryId, Timestamp};
 
@@ -13,11 +13,14 @@ use crate::world::{ChatHistory, IDLE_PERIOD, World};
 /// A text may already be in flight when someone replies.
 const IN_FLIGHT_GRACE: Duration = Duration::from_secs(5);
 
+const FAILED: [DeliveryState; 4] =
+    [DeliveryState::Failed, DeliveryState::Undelivered, DeliveryState::Unknown, DeliveryState::Suppressed];
+
 /// Start times of each delivery's own texts.
 pub type SendTimes = HashMap<DeliveryId, Vec<Timestamp>>;
 
 /// Every recipient is notified of a day-long wait, and reminded if it's the conversation's first. No notice
-/// follows a reply.
+/// follows a reply that arrived.
 pub fn check_wait_notices(
     world: &World,
     history: &ChatHistory,
@@ -56,7 +59,12 @@ pub fn check_wait_notices(
                 at >= *since && until.is_none_or(|until| at < until.plus(IN_FLIGHT_GRACE))
             })
         };
-        if let Some(at) = notified_at.iter().find(|at| !is_waiting_at(**at)) {
+        let had_failed_reply = |at| {
+            deliveries.iter().any(|reply| {
+                reply.is_to_customer() && FAILED.contains(&reply.state) && reply.created_at <= at
+            })
+        };
+        if let Some(at) = notified_at.iter().find(|at| !is_waiting_at(**at) && !had_failed_reply(**at)) {
             return Err(format!(
                 "{} was notified at {at} about a customer who wasn't waiting: {:?}",
                 recipient.name, history.waits

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use deskbell_domain::conversations::TextPrivacy;
+use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
 use deskbell_domain::phone::{Country, PhoneNumber};
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, MessageId};
@@ -11,8 +12,8 @@ use deskbell_store::model::conversation::{Assignee, Message, NewReply};
 use deskbell_store::model::new_text::{NewText, NewTextOutcome};
 use deskbell_store::{AppendMessage, PendingEvent, StartConversation, Visitor};
 
+use super::CUSTOMERS;
 use super::system_under_test::System;
-use super::{CUSTOMERS, EMERGENCY};
 
 impl System {
     pub fn chat_of(&self, customer: usize) -> Option<ConversationId> {
@@ -70,7 +71,7 @@ impl System {
         true
     }
 
-    fn new_reply(&self, conversation_id: ConversationId, body: &str) -> NewReply {
+    pub fn new_reply(&self, conversation_id: ConversationId, body: &str) -> NewReply {
         NewReply {
             conversation_id,
             id: MessageId::mint(&*self.clock),
@@ -84,8 +85,8 @@ impl System {
         }
     }
 
-    async fn start(&mut self, customer: usize, token_hash: TokenHash, body: &str) -> ConversationId {
-        let (clock, now, urgent) = (&*self.clock, self.clock.now(), body.contains(EMERGENCY));
+    pub async fn start(&mut self, customer: usize, token_hash: TokenHash, body: &str) -> ConversationId {
+        let (clock, now, urgent) = (&*self.clock, self.clock.now(), self.is_urgent(body));
         let (id, event_id, (name, phone)) =
             (ConversationId::mint(clock), EventId::mint(clock), CUSTOMERS[customer]);
         let chat = ChatEvent {
@@ -121,13 +122,15 @@ impl System {
         id
     }
 
-    async fn append(
-        &self,
+    pub async fn append(
+        &mut self,
         id: ConversationId,
         token_hash: TokenHash,
         by_text: Option<TextPrivacy>,
         body: &str,
     ) -> ConversationId {
+        let urgent_event = if self.is_urgent(body) { Some(self.urgent_event(id, body).await) } else { None };
+        let urgent_bytes = urgent_event.as_ref().map(|event| (event.encode)(0));
         let message = AppendMessage {
             conversation_id: id,
             message_id: MessageId::mint(&*self.clock),
@@ -137,13 +140,37 @@ impl System {
             files: Default::default(),
             now: self.clock.now(),
             by_text,
-            needs_reply: true,
-            is_acknowledgment: false,
+            needs_reply: !needs_no_reply(body),
+            is_acknowledgment: is_acknowledgment(body),
             raises_priority: false,
-            ends_urgency: false,
-            urgent_event: None,
+            urgent_event,
         };
         self.store.append_message(message).await.unwrap();
+        if let Some(bytes) = urgent_bytes
+            && self.store.conversation(id).await.unwrap().unwrap().urgent_since == Some(self.clock.now())
+        {
+            self.events.push(bytes);
+        }
         id
+    }
+
+    fn is_urgent(&self, body: &str) -> bool {
+        self.settings.urgent_words.matches(body).is_some()
+    }
+
+    async fn urgent_event(&self, id: ConversationId, body: &str) -> PendingEvent {
+        let chat = self.store.conversation(id).await.unwrap().unwrap();
+        let earlier = self.store.unanswered_messages(&chat, self.clock.now()).await.unwrap();
+        let bodies: Vec<_> = earlier.iter().map(|message| &*message.body).chain([body]).collect();
+        let event = Event::UrgentChat(ChatEvent {
+            conversation_id: id.to_string(),
+            seq: chat.last_seq.unsigned_abs() + 1,
+            customer_name: chat.name.unwrap(),
+            preview: bodies.join(" / "),
+            ..ChatEvent::default()
+        });
+        let event_id = EventId::mint(&*self.clock);
+        let bytes = Envelope::new(event_id.as_uuid(), self.clock.now().as_micros(), event).encode_to_bytes();
+        PendingEvent { event_id, name: "urgent_chat", encode: Arc::new(move |_| bytes.to_vec()) }
     }
 }

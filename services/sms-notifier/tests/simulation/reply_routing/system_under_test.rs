@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use deskbell_admin_api::settle_sms_reply;
-use deskbell_chat_api::wait_reminders::{check_added_messages, check_wait};
+use deskbell_chat_api::wait_event;
 use deskbell_domain::delivery::{CALL, PUSH, ProviderStatus, TWILIO};
 use deskbell_domain::phone::{Country, PhoneNumber};
 use deskbell_domain::settings::NotificationSettings;
@@ -41,13 +41,18 @@ pub struct System {
     pub events: Vec<Vec<u8>>,
     pub staff: Vec<RecipientId>,
     /// For texts, push notifications and calls.
-    engines: [Engine; 3],
-    received: Arc<Mutex<Vec<Received>>>,
+    pub engines: [Engine; 3],
+    pub received: Arc<Mutex<Vec<Received>>>,
 }
 
 impl System {
     pub async fn new() -> Self {
-        let store = Store::open(&StoreOptions::new("sqlite::memory:")).unwrap();
+        Self::open("sqlite::memory:", 0).await
+    }
+
+    /// A `texts_max` of 0 turns flood control off.
+    pub async fn open(database_url: &str, texts_max: usize) -> Self {
+        let store = Store::open(&StoreOptions::new(database_url)).unwrap();
         store.migrate().await.unwrap();
         let clock = Arc::new(ManualClock::new("2026-10-01T00:00:00Z".parse().unwrap()));
         let received = Arc::default();
@@ -56,7 +61,7 @@ impl System {
             store.clone(),
             Arc::clone(&clock) as _,
             phones(TWILIO),
-            engine_options(false, 0),
+            engine_options(false, texts_max),
             Faults::default(),
             [0; 32],
         );
@@ -197,31 +202,49 @@ impl System {
     pub async fn run_after(&mut self, seconds: u64) -> Vec<Received> {
         self.clock.advance(Duration::from_secs(seconds));
         self.settle_staff_texts().await;
-        let Self { store, settings, events, .. } = self;
-        let (clock, now) = (&*self.clock, self.clock.now());
-        if !settings.routing.groups.is_empty() && store.has_on_call_changed(now).await.unwrap() {
-            store.notify_on_call(clock, Country::US).await.unwrap();
-        }
-        let waits = store.check_waits(now, now, BATCH, &|wait| check_wait(wait, settings, clock, now)).await;
-        let added = store
-            .check_added_messages(now, now, BATCH, &|added| check_added_messages(added, settings, clock, now))
-            .await;
-        events.extend(waits.unwrap().into_iter().chain(added.unwrap()).map(|event| event.payload));
-        let batch: Vec<_> = events.iter().map(|body| RawEvent { name: "", body }).collect();
-        self.engines[0].consume(&batch, 0).await.unwrap();
-        events.clear();
-        for id in store.unseen_replies_due(now, BATCH).await.unwrap() {
-            store.check_unseen_replies(id, clock, Country::US, None).await.unwrap();
-        }
+        self.notify_on_call().await;
+        self.check_waits().await;
+        self.consume_events().await;
+        self.check_unseen_replies().await;
+        let now = self.clock.now();
         for engine in self.engines.iter().cycle() {
-            for text in store.undelivered_replies(BATCH).await.unwrap() {
-                store.follow_up_undelivered(&text, clock, Country::US).await.unwrap();
-            }
-            if store.next_due_at(now, false).await.unwrap().is_none_or(|at| at > now) {
+            self.follow_up_undelivered().await;
+            if self.store.next_due_at(now, false).await.unwrap().is_none_or(|at| at > now) {
                 break;
             }
             crate::routing_preview::send_due(engine).await;
         }
         std::mem::take(&mut self.received.lock().unwrap())
+    }
+
+    async fn notify_on_call(&self) {
+        let has_rotation = !self.settings.routing.groups.is_empty();
+        if has_rotation && self.store.has_on_call_changed(self.clock.now()).await.unwrap() {
+            self.store.notify_on_call(&*self.clock, Country::US).await.unwrap();
+        }
+    }
+
+    pub async fn check_waits(&mut self) {
+        let now = self.clock.now();
+        let checked = self.store.check_waits(now, now, BATCH, &|due| wait_event(due, &*self.clock)).await;
+        self.events.extend(checked.unwrap().events.into_iter().map(|event| event.payload));
+    }
+
+    pub async fn consume_events(&mut self) {
+        let batch: Vec<_> = self.events.iter().map(|body| RawEvent { name: "", body }).collect();
+        self.engines[0].consume(&batch, 0).await.unwrap();
+        self.events.clear();
+    }
+
+    pub async fn check_unseen_replies(&self) {
+        for id in self.store.unseen_replies_due(self.clock.now(), BATCH).await.unwrap() {
+            self.store.check_unseen_replies(id, &*self.clock, Country::US, None).await.unwrap();
+        }
+    }
+
+    pub async fn follow_up_undelivered(&self) {
+        for text in self.store.undelivered_replies(BATCH).await.unwrap() {
+            self.store.follow_up_undelivered(&text, &*self.clock, Country::US).await.unwrap();
+        }
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use deskbell_chat_api::wait_reminders::check_wait;
+use deskbell_chat_api::wait_event;
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::TokenHash;
@@ -81,7 +81,6 @@ impl World {
             needs_reply: true,
             is_acknowledgment: false,
             raises_priority: false,
-            ends_urgency: false,
             by_text: None,
             urgent_event: None,
         };
@@ -115,9 +114,13 @@ impl World {
 
     pub(super) async fn check_waits(&mut self) {
         let (clock, now) = (&*self.clock, self.clock.now());
-        let plan = |waiting: &_| check_wait(waiting, &self.settings, clock, now);
         let lease_until = now.plus(Duration::from_secs(30));
-        let raised = self.store.check_waits(now, lease_until, 100, &plan).await.unwrap();
+        let raised = self
+            .store
+            .check_waits(now, lease_until, 100, &|due| wait_event(due, clock))
+            .await
+            .unwrap()
+            .events;
         // Sometimes the process dies before passing its events to the relay.
         if self.roll(4) > 0 {
             self.relay_queue.extend(raised);

@@ -35,7 +35,7 @@ export const NOTICE_KINDS: {
     timelineSuffix: " about the urgent chat",
     short: "Urgent",
     meaning:
-      "A message includes an urgent keyword or the customer marks it urgent. Sent day or night, and repeated after 3, 10, and 30 minutes until someone replies.",
+      "A message includes an urgent keyword or the customer marks it urgent. Sent day or night, and repeated after 3, 10, and 30 minutes, then hourly, until someone replies or claims it.",
     setting: "visitor_may_mark_urgent",
   },
   offline_hours: {
@@ -49,7 +49,7 @@ export const NOTICE_KINDS: {
     timelineSuffix: " about the customer's reply",
     short: "Replies",
     meaning:
-      "A customer replies and no one has read it yet. The last person to reply from their phone is notified immediately.",
+      "A customer replies and no one has read it yet. Goes to whoever last replied, claimed the chat, or was assigned to it.",
     setting: "customer_reply_after_s",
   },
   unassigned_chat: {
@@ -57,7 +57,7 @@ export const NOTICE_KINDS: {
     timelineSuffix: " about the unanswered chat",
     short: "Unanswered",
     meaning:
-      "A customer is still waiting for a reply. Repeats at increasing intervals during business hours until someone claims the chat.",
+      "A customer is still waiting for a reply. You get up to two reminders during business hours, and a list of your waiting chats at opening and closing.",
     setting: "unassigned_after_s",
   },
   test_notification: { title: "Test", timelineSuffix: "" },

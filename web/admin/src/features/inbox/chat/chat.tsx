@@ -23,6 +23,7 @@ import { FileOverlays } from "../files/file-overlays.tsx";
 import { type ChatActions, useChatActions } from "../use-chat-actions.ts";
 import { CallPrompt } from "./call-prompt.tsx";
 import styles from "./chat.module.css";
+import { ClaimPrompt } from "./claim-prompt.tsx";
 import { Composer } from "./composer.tsx";
 import { CustomerDetails } from "./customer-details.tsx";
 import { ChatHeader } from "./header.tsx";
@@ -99,6 +100,7 @@ function Chat({ conversation }: { conversation: Conversation }) {
         <FileOverlays chat={conversation.id}>
           <Messages conversation={conversation} />
         </FileOverlays>
+        <ClaimPrompt conversation={conversation} />
         <CallPrompt conversation={conversation} />
         <Composer
           conversation={conversation}
@@ -160,9 +162,10 @@ function useChatSubscription(conversation: Conversation): void {
   }, [engine, id]);
 }
 
-/** Claims an assigned chat when the assignee views it, so they aren't texted about it. */
+/** Viewing an assigned chat claims it, so the assignee isn't texted. An emergency needs a deliberate claim. */
 function useClaimOnView(conversation: Conversation, actions: ChatActions): void {
-  const assignmentId = unseenAssignment(useMe().id, conversation)?.id;
+  const me = useMe();
+  const assignmentId = conversation.escalating ? undefined : unseenAssignment(me.id, conversation)?.id;
   const thread = useLive((state) => state.threads[conversation.id]);
   const isLoaded = thread?.phase === "ready" && !thread.isCached;
   const claim = useEffectEvent(() => actions.claim(conversation));

@@ -1,0 +1,107 @@
+//! Who is responsible for a chat. The inbox shows an assignee indefinitely, but responsibility lapses.
+
+use std::time::Duration;
+
+use super::ConversationStatus;
+use crate::ids::TeammateId;
+use crate::time::Timestamp;
+
+/// How long a reply, claim, or assignment keeps someone responsible.
+pub const OWNERSHIP: Duration = Duration::from_hours(12);
+/// An emergency's claimant who hasn't reached the customer by then may have fallen asleep.
+pub(crate) const CLAIM_CHECK: Duration = Duration::from_mins(30);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Owner {
+    None,
+    /// They had the chat before the customer reopened it, or more than 12 hours ago.
+    Previous(TeammateId),
+    /// They have the chat, but haven't accepted what it needs now.
+    Assigned(TeammateId),
+    /// They took responsibility by claiming the chat or reaching the customer.
+    Claimed(TeammateId),
+}
+
+impl Owner {
+    /// Who is notified first.
+    pub const fn handler(self) -> Option<TeammateId> {
+        match self {
+            Self::Assigned(id) | Self::Claimed(id) => Some(id),
+            Self::None | Self::Previous(_) => None,
+        }
+    }
+
+    pub const fn is_claimed(self) -> bool {
+        matches!(self, Self::Claimed(_))
+    }
+}
+
+/// What the team last did about a chat. Field order must match the store's column order.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "diesel", derive(diesel::Queryable))]
+pub struct Handling {
+    /// Whoever last replied, claimed, or was assigned.
+    pub handler_id: Option<TeammateId>,
+    pub handled_at: Timestamp,
+    /// The last message that the handler took responsibility for. `None` if they haven't.
+    pub claimed_seq: Option<i64>,
+    /// Whether the claimant has reached the customer, or confirmed the claim when asked.
+    pub is_confirmed: bool,
+    /// When a stopped escalation last started over.
+    pub restarted_at: Option<Timestamp>,
+    /// When the last reminder, digest, or escalation step went out.
+    pub repeated_at: Option<Timestamp>,
+}
+
+impl Handling {
+    pub fn owner(&self, status: ConversationStatus, at: Timestamp) -> Owner {
+        let Some(id) = self.handler_id else { return Owner::None };
+        if status == ConversationStatus::Waiting || at.since(self.handled_at) >= OWNERSHIP {
+            Owner::Previous(id)
+        } else if self.claimed_seq.is_some() {
+            Owner::Claimed(id)
+        } else {
+            Owner::Assigned(id)
+        }
+    }
+
+    /// Claiming again after the check on a claim confirms it.
+    #[must_use]
+    pub fn claimed(self, by: TeammateId, seq: i64, now: Timestamp) -> Self {
+        let is_claimant = self.handler_id == Some(by) && self.claimed_seq.is_some();
+        // The check comes up to a minute early, for bundling.
+        let was_asked =
+            self.repeated_at > Some(self.handled_at.plus(CLAIM_CHECK).minus(Duration::from_mins(1)));
+        Self { is_confirmed: is_claimant && (self.is_confirmed || was_asked), ..self.reached(by, seq, now) }
+    }
+
+    /// Someone replied to the customer or spoke to them, having seen message `seq`.
+    #[must_use]
+    pub const fn reached(self, by: TeammateId, seq: i64, now: Timestamp) -> Self {
+        Self { handler_id: Some(by), handled_at: now, claimed_seq: Some(seq), is_confirmed: true, ..self }
+    }
+
+    /// The chat goes to someone who hasn't accepted it, or to no one. A running escalation keeps its pace.
+    #[must_use]
+    pub const fn handed_off(self, to: Option<TeammateId>, was_waiting: bool, now: Timestamp) -> Self {
+        let is_running = was_waiting && self.claimed_seq.is_none();
+        let restarted_at = if is_running { self.restarted_at } else { Some(now) };
+        Self { handler_id: to, handled_at: now, restarted_at, ..self.unclaimed() }
+    }
+
+    #[must_use]
+    pub const fn unclaimed(self) -> Self {
+        Self { claimed_seq: None, is_confirmed: false, ..self }
+    }
+
+    /// Discards what a clock that ran ahead recorded.
+    #[must_use]
+    pub fn as_of(self, now: Timestamp) -> Self {
+        Self {
+            handled_at: self.handled_at.min(now),
+            restarted_at: self.restarted_at.map(|at| at.min(now)),
+            repeated_at: self.repeated_at.filter(|at| !at.is_ahead_of(now)),
+            ..self
+        }
+    }
+}

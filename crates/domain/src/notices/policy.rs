@@ -1,0 +1,241 @@
+//! Decides who is notified about a chat after its first message, and when.
+//!
+//! - **Announce** (this file): every unread message except a bare thanks goes to the handler once.
+//! - **Remind** ([`waits`]): an ordinary wait gets up to two reminders, and is listed in two digests.
+//! - **Escalate** ([`emergencies`]): an emergency repeats until someone takes responsibility.
+//!
+//! The whole schedule is derived from the chat on every check, so checking early or twice is harmless. Code that
+//! changes a chat only has to make it due. `routing/escalation.rs` turns each notice into recipients.
+
+mod emergencies;
+mod timing;
+mod waits;
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::conversations::ConversationStatus;
+use crate::conversations::owner::{Handling, OWNERSHIP, Owner};
+use crate::ids::RecipientId;
+use crate::notices::kind::NoticeType;
+use crate::settings::NotificationSettings;
+use crate::time::Timestamp;
+
+pub use emergencies::{should_raise_urgent, stays_urgent};
+
+/// How long a phone counts as active in a chat after replying.
+pub const ACTIVE_CHAT_WINDOW: Duration = Duration::from_mins(30);
+/// The longest that a message waits for more to join its announcement.
+pub const BATCHING_MAX: Duration = Duration::from_hours(1);
+/// The batching delay for someone who is expecting the customer's messages.
+const SHORT_BATCHING: Duration = Duration::from_secs(10);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Intent {
+    /// "OK", or a reaction.
+    Acknowledgment,
+    WordlessCall,
+    Statement,
+    /// It has a question mark, or repeats an emergency's urgent keywords.
+    Question,
+}
+
+/// A customer's message, other than a bare thanks.
+#[derive(Clone, Copy, Debug)]
+pub struct CustomerMessage {
+    pub seq: i64,
+    pub at: Timestamp,
+    pub intent: Intent,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct PhoneReply {
+    pub by: RecipientId,
+    pub at: Timestamp,
+}
+
+#[derive(Clone, Debug)]
+pub struct Wait {
+    pub status: ConversationStatus,
+    /// `None` if the customer needs no reply.
+    pub since: Option<Timestamp>,
+    pub urgent_since: Option<Timestamp>,
+    pub has_undelivered_reply: bool,
+    pub handling: Handling,
+    /// The last reply, if it came from a phone.
+    pub phone_reply: Option<PhoneReply>,
+    /// The messages that need a reply, oldest first.
+    pub requests: Vec<CustomerMessage>,
+    /// The first message that was neither read nor announced.
+    pub unannounced: Option<CustomerMessage>,
+    /// How many messages after the first were announced, and are still unread.
+    pub ignored: u32,
+    /// When the last of those was written.
+    pub last_ignored_at: Timestamp,
+}
+
+/// Why staff are notified again. A later variant replaces an earlier one that's due at the same time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Occasion {
+    Message,
+    Digest,
+    HandlerReminder,
+    TeamReminder,
+    /// Asks an emergency's claimant whether they're still handling it.
+    ClaimCheck,
+    Escalation,
+    /// Places no calls, and never spends the urgent reserve.
+    HourlyRepeat,
+}
+
+impl Occasion {
+    /// Whether it counts toward the chat's `reminders`, and triggers the `chat.waiting` webhook.
+    pub const fn is_reminder(self) -> bool {
+        !matches!(self, Self::Message | Self::Digest)
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Audience {
+    /// A phone that just replied, even during its quiet hours.
+    ActivePhone(RecipientId),
+    /// The handler if they can be reached, or else whoever is on call.
+    Handler,
+    /// Whoever routing selects.
+    Team,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WaitNotice {
+    pub at: Timestamp,
+    pub occasion: Occasion,
+    pub audience: Audience,
+    pub is_urgent: bool,
+    /// When the escalation that this is a step of began.
+    pub escalates_from: Option<Timestamp>,
+}
+
+impl WaitNotice {
+    const fn new(at: Timestamp, occasion: Occasion, audience: Audience) -> Self {
+        Self { at, occasion, audience, is_urgent: false, escalates_from: None }
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct WaitCheck {
+    /// What to send now.
+    pub notice: Option<WaitNotice>,
+    pub announce_at: Option<Timestamp>,
+    pub repeat_at: Option<Timestamp>,
+}
+
+impl Wait {
+    /// A chat whose first message was just announced.
+    pub fn new_chat(at: Timestamp, is_urgent: bool) -> Self {
+        Self {
+            status: ConversationStatus::Waiting,
+            since: Some(at),
+            urgent_since: is_urgent.then_some(at),
+            has_undelivered_reply: false,
+            handling: Handling::default(),
+            phone_reply: None,
+            requests: vec![CustomerMessage { seq: 1, at, intent: Intent::Statement }],
+            unannounced: None,
+            ignored: 0,
+            last_ignored_at: at,
+        }
+    }
+
+    pub fn check(&self, settings: &NotificationSettings, now: Timestamp) -> WaitCheck {
+        let repeats = self.remaining_repeats(settings, now);
+        let (due, later) = repeats.split_at(repeats.partition_point(|repeat| repeat.at <= now));
+        match self.announcement(settings, now) {
+            Some(notice) if notice.at <= now => WaitCheck {
+                notice: Some(notice),
+                announce_at: None,
+                repeat_at: repeats.first().map(|repeat| repeat.at.max(now)),
+            },
+            pending => WaitCheck {
+                // After an outage, one notice stands for all that were missed.
+                notice: due.iter().copied().max_by_key(|repeat| repeat.occasion),
+                announce_at: pending.map(|notice| notice.at),
+                repeat_at: later.first().map(|repeat| repeat.at),
+            },
+        }
+    }
+
+    /// A **New text** leaves earlier messages waiting, but the response to it is its sender's.
+    pub fn owner(&self, at: Timestamp) -> Owner {
+        let last_message = self.unannounced.or(self.requests.last().copied());
+        let new_text = self.phone_reply.filter(|reply| {
+            let has_response = last_message.is_some_and(|message| reply.at < message.at.min(at));
+            reply.at > self.handling.handled_at && has_response && at.since(reply.at) < OWNERSHIP
+        });
+        match new_text {
+            Some(reply) if !self.is_urgent(at) => Owner::Assigned(reply.by.into()),
+            _ => self.handling.owner(self.status, at),
+        }
+    }
+
+    fn is_urgent(&self, at: Timestamp) -> bool {
+        self.urgent_since.is_some_and(|since| stays_urgent(since, at))
+    }
+
+    fn is_emergency(&self, settings: &NotificationSettings, now: Timestamp) -> bool {
+        self.since.is_some() && self.is_urgent(now) && settings.types.contains(&NoticeType::UrgentChat)
+    }
+
+    fn announcement(&self, settings: &NotificationSettings, now: Timestamp) -> Option<WaitNotice> {
+        let message = self.unannounced?;
+        let is_urgent = self.is_emergency(settings, now);
+        if !is_urgent && !settings.types.contains(&NoticeType::CustomerReply) {
+            return None;
+        }
+        let owner = self.owner(now);
+        let active = self.phone_reply.filter(|reply| {
+            owner.handler() == Some(reply.by.into()) && message.at.since(reply.at) <= ACTIVE_CHAT_WINDOW
+        });
+        let usual_delay = Duration::from_secs(settings.customer_reply_after_s.into());
+        let (audience, delay) = match active {
+            _ if is_urgent && !owner.is_claimed() => (Audience::Team, SHORT_BATCHING),
+            Some(reply) if self.ignored == 0 => (Audience::ActivePhone(reply.by), Duration::ZERO),
+            Some(reply) => (Audience::ActivePhone(reply.by), SHORT_BATCHING),
+            None if is_urgent => (Audience::Handler, SHORT_BATCHING),
+            None if self.ignored == 0 => (Audience::Handler, usual_delay),
+            None => (Audience::Handler, usual_delay.max(SHORT_BATCHING)),
+        };
+        // Batches grow while no one reads the chat, so that one customer can't use up the daily limit.
+        let messages_per_doubling = match owner.handler() {
+            None => 1,
+            Some(_) if is_urgent => 8,
+            Some(_) => 4,
+        };
+        let gap = delay.saturating_mul(2_u32.saturating_pow(self.ignored / messages_per_doubling));
+        let at = message.at.plus(delay).max(self.last_ignored_at.min(message.at).plus(gap.min(BATCHING_MAX)));
+        let at = if message.at.is_ahead_of(now) { now } else { at };
+        Some(WaitNotice { is_urgent, ..WaitNotice::new(at, Occasion::Message, audience) })
+    }
+
+    /// In order.
+    fn remaining_repeats(&self, settings: &NotificationSettings, now: Timestamp) -> Vec<WaitNotice> {
+        let Some(since) = self.since else { return Vec::new() };
+        let mut repeats = if self.is_emergency(settings, now) {
+            self.escalation(since, settings, now)
+        } else {
+            self.reminders(settings)
+        };
+        repeats.extend(self.digests(settings));
+        repeats.retain(|repeat| repeat.is_urgent || settings.types.contains(&NoticeType::UnassignedChat));
+        repeats.retain(|repeat| Some(repeat.at) > self.handling.repeated_at);
+        for repeat in repeats.iter_mut().filter(|repeat| !repeat.is_urgent) {
+            repeat.at = settings.reschedule_if_missed(repeat.at, now);
+        }
+        repeats.sort_by_key(|repeat| repeat.at);
+        repeats
+    }
+}
+
+#[cfg(test)]
+mod tests;

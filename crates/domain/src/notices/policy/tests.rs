@@ -1,0 +1,176 @@
+use serde_json::json;
+
+use super::*;
+use crate::ids::TeammateId;
+
+const SAM: TeammateId = TeammateId::from_uuid(uuid::Uuid::nil());
+
+fn at(time: &str) -> Timestamp {
+    format!("2027-01-04T{time}:00Z").parse().unwrap()
+}
+
+fn hours<T: serde::de::DeserializeOwned>(from: &str, to: &str) -> T {
+    let slots = json!([{ "from": from, "to": to }]);
+    serde_json::from_value(json!({ "time_zone": "UTC", "weekly": { "monday": slots, "tuesday": slots } }))
+        .unwrap()
+}
+
+fn office() -> NotificationSettings {
+    NotificationSettings { opening_hours: hours("08:00", "18:00"), ..NotificationSettings::default() }
+}
+
+/// Everything that's sent if no one acts.
+fn schedule(mut wait: Wait, settings: &NotificationSettings) -> Vec<String> {
+    let mut sent = Vec::new();
+    let mut next = wait.since;
+    while let Some(now) = next {
+        let check = wait.check(settings, now);
+        if let Some(notice) = check.notice {
+            sent.push(format!("{} {:?} {:?}", &now.to_string()[11..16], notice.occasion, notice.audience));
+            wait.handling.repeated_at = Some(now);
+            assert_eq!(wait.check(settings, now).notice, None, "a second check sends nothing");
+        }
+        next = check.repeat_at;
+    }
+    sent
+}
+
+/// Sam replied at 10:00, and the customer then wrote these.
+fn after_reply(messages: &[(&str, Intent)]) -> Wait {
+    Wait {
+        status: ConversationStatus::Open,
+        handling: Handling::default().reached(SAM, 2, at("10:00")),
+        requests: (3..)
+            .zip(messages)
+            .map(|(seq, &(time, intent))| CustomerMessage { seq, at: at(time), intent })
+            .collect(),
+        ..Wait::new_chat(at(messages[0].0), false)
+    }
+}
+
+fn claimed_emergency() -> Wait {
+    let handling = Handling::default().claimed(SAM, 1, at("02:01"));
+    Wait { status: ConversationStatus::Open, handling, ..Wait::new_chat(at("02:00"), true) }
+}
+
+#[test]
+fn new_chat_gets_two_reminders_and_two_digests() {
+    assert_eq!(
+        schedule(Wait::new_chat(at("10:00"), false), &office()),
+        [
+            "10:05 TeamReminder Team",
+            "10:35 TeamReminder Team",
+            "18:00 Digest Handler",
+            "08:00 Digest Handler"
+        ]
+    );
+}
+
+#[test]
+fn paused_reminder_replaces_the_opening_digest() {
+    let night = Wait::new_chat(at("02:00"), false);
+    assert_eq!(
+        schedule(night.clone(), &office()),
+        ["08:00 TeamReminder Team", "08:30 TeamReminder Team", "18:00 Digest Handler"]
+    );
+    let quiet = NotificationSettings { quiet_hours: hours("00:00", "08:00"), ..office() };
+    assert_eq!(schedule(night, &quiet)[..2], ["08:05 TeamReminder Team", "08:35 TeamReminder Team"]);
+}
+
+#[test]
+fn digests_without_business_hours_need_a_time_zone() {
+    let wait = Wait::new_chat(at("10:00"), false);
+    let unknown = NotificationSettings::default();
+    assert_eq!(schedule(wait.clone(), &unknown).len(), 2);
+    let known = NotificationSettings { time_zone: "Europe/London".parse().ok(), ..unknown };
+    assert_eq!(schedule(wait, &known)[2..], ["17:00 Digest Handler", "08:00 Digest Handler"]);
+}
+
+#[test]
+fn only_a_question_or_a_returning_customer_reminds_the_team() {
+    let first = |messages| schedule(after_reply(messages), &office()).remove(0);
+    assert_eq!(first(&[("10:10", Intent::Statement)]), "10:25 HandlerReminder Handler");
+    assert_eq!(
+        first(&[("10:10", Intent::Statement), ("10:12", Intent::Question)]),
+        "10:17 TeamReminder Team"
+    );
+    assert_eq!(first(&[("22:00", Intent::Statement)]), "08:00 TeamReminder Team");
+    assert!(schedule(after_reply(&[("10:10", Intent::WordlessCall)]), &office()).is_empty());
+}
+
+#[test]
+fn first_reminder_delay_is_the_minimum_gap() {
+    let slow = NotificationSettings { unassigned_after_s: 3_600, ..office() };
+    assert_eq!(
+        schedule(Wait::new_chat(at("10:00"), false), &slow)[..2],
+        ["11:00 TeamReminder Team", "12:00 TeamReminder Team"]
+    );
+}
+
+#[test]
+fn reminder_missed_in_an_outage_waits_for_opening() {
+    let check = Wait::new_chat(at("10:00"), false).check(&office(), at("23:00"));
+    assert_eq!(check.notice, None);
+    assert_eq!(check.repeat_at, Some(at("08:00").plus(Duration::from_hours(24))));
+}
+
+#[test]
+fn emergency_repeats_for_twelve_hours_even_with_reminders_off() {
+    let settings = NotificationSettings { types: [NoticeType::UrgentChat].into(), ..office() };
+    let sent = schedule(Wait::new_chat(at("02:00"), true), &settings);
+    assert_eq!(
+        sent[..4],
+        [
+            "02:03 Escalation Team",
+            "02:10 Escalation Team",
+            "02:30 Escalation Team",
+            "03:30 HourlyRepeat Team"
+        ]
+    );
+    assert_eq!(sent.last().unwrap(), "13:30 HourlyRepeat Team");
+}
+
+#[test]
+fn claim_is_checked_once() {
+    let mut wait = claimed_emergency();
+    assert_eq!(
+        schedule(wait.clone(), &office())[..3],
+        ["02:31 ClaimCheck Handler", "02:34 Escalation Handler", "02:41 Escalation Team"]
+    );
+    wait.handling.repeated_at = Some(at("02:31"));
+    wait.handling = wait.handling.claimed(SAM, 1, at("02:32"));
+    assert_eq!(schedule(wait, &office()), ["18:00 Digest Handler", "08:00 Digest Handler"]);
+}
+
+#[test]
+fn answering_an_earlier_repeat_only_postpones_the_check() {
+    let mut wait = claimed_emergency();
+    wait.handling.repeated_at = Some(at("02:05"));
+    wait.handling = wait.handling.claimed(SAM, 1, at("02:06"));
+    assert_eq!(schedule(wait, &office())[0], "02:36 ClaimCheck Handler");
+}
+
+#[test]
+fn address_just_after_an_emergency_reply_wakes_no_one_else() {
+    let sent =
+        |message| schedule(Wait { urgent_since: Some(at("09:59")), ..after_reply(&[message]) }, &office());
+    assert_eq!(
+        sent(("10:02", Intent::Statement))[..2],
+        ["10:05 HandlerReminder Handler", "08:00 Digest Handler"]
+    );
+    assert_eq!(sent(("10:02", Intent::Question))[..2], ["10:05 Escalation Handler", "10:12 Escalation Team"]);
+    assert_eq!(
+        sent(("10:20", Intent::Statement))[..2],
+        ["10:23 Escalation Handler", "10:30 Escalation Team"]
+    );
+}
+
+#[test]
+fn batches_grow_while_messages_go_unread() {
+    let delay_s = |ignored| {
+        let message = CustomerMessage { seq: 2, at: at("10:00"), intent: Intent::Statement };
+        let wait = Wait { ignored, unannounced: Some(message), ..Wait::new_chat(message.at, false) };
+        wait.check(&office(), message.at).announce_at.unwrap().since(message.at).as_secs()
+    };
+    assert_eq!([0, 1, 2, 1_000].map(delay_s), [30, 60, 120, 3_600]);
+}

@@ -1,0 +1,115 @@
+//! Finds the customer's messages that staff haven't answered, read, or been told about.
+
+use std::time::Duration;
+
+use deskbell_domain::conversations::Author;
+use deskbell_domain::notices::policy::Intent;
+use deskbell_domain::{ConversationId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+
+use super::Conn;
+use crate::model::conversation::{Conversation, Message};
+use crate::run_query::RunQueryDsl;
+use crate::schema::{conversations, messages};
+
+/// A long run of messages is represented by this many from each end.
+pub(super) const EACH_END: u8 = 10;
+/// A text doesn't quote messages that are this much older than its latest.
+pub(super) const QUOTED_WITHIN: Duration = Duration::from_hours(20);
+
+pub(crate) async fn last_reply(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
+    messages::table
+        .filter(messages::conversation_id.eq(id))
+        .filter(messages::author.eq(Author::Agent.as_str()))
+        .filter(messages::auto.is_null())
+        .order(messages::seq.desc())
+        .select(Message::as_select())
+        .first(conn)
+        .await
+        .optional()
+}
+
+pub(crate) async fn last_customer_message(
+    conn: &mut Conn,
+    id: ConversationId,
+) -> QueryResult<Option<Message>> {
+    Ok(customer_messages(conn, id, 0, Timestamp::default()).await?.pop())
+}
+
+/// The customer's messages after `seq` that were written at `since` or later, oldest first.
+pub(super) async fn customer_messages(
+    conn: &mut Conn,
+    id: ConversationId,
+    seq: i64,
+    since: Timestamp,
+) -> QueryResult<Vec<Message>> {
+    let after = |seq: i64| {
+        messages::table
+            .filter(messages::conversation_id.eq(id).and(messages::author.eq(Author::Visitor.as_str())))
+            .filter(messages::seq.gt(seq).and(messages::created_at.ge(since)))
+            .limit(EACH_END.into())
+            .select(Message::as_select())
+    };
+    let mut found: Vec<Message> = after(seq).order(messages::seq).load(conn).await?;
+    if let Some(last) = found.get(usize::from(EACH_END) - 1) {
+        let latest: Vec<Message> = after(last.seq).order(messages::seq.desc()).load(conn).await?;
+        found.extend(latest.into_iter().rev());
+    }
+    Ok(found)
+}
+
+/// The recent messages that are unread or still need a reply, without bare thanks.
+pub(crate) async fn unanswered_messages(
+    conn: &mut Conn,
+    chat: &Conversation,
+    now: Timestamp,
+) -> QueryResult<Vec<Message>> {
+    let mut recent = customer_messages(conn, chat.id, 0, now.minus(QUOTED_WITHIN)).await?;
+    recent.retain(|message| is_outstanding(chat, message));
+    Ok(recent)
+}
+
+/// Whether it's a request that still waits, or an unread "OK". Other requests were automatic, or were dealt with.
+pub(super) fn is_outstanding(chat: &Conversation, message: &Message) -> bool {
+    match message.intent() {
+        None => false,
+        Some(Intent::Acknowledgment) => message.seq > chat.seen_by_agent,
+        Some(_) => chat.open_wait().is_some_and(|since| message.created_at >= since),
+    }
+}
+
+/// The message that last raised `urgent_chat`.
+pub(super) async fn urgent_seq(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<i64>> {
+    let Some(since) = chat.urgent_since else { return Ok(None) };
+    messages::table
+        .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor.as_str())))
+        .filter(messages::created_at.ge(since))
+        .order(messages::seq)
+        .select(messages::seq)
+        .first(conn)
+        .await
+        .optional()
+}
+
+/// The last message that raised a notice. A first or urgent message raises its own as it's stored.
+pub(crate) async fn announced_seq(conn: &mut Conn, chat: &Conversation) -> QueryResult<i64> {
+    let recorded: i64 =
+        conversations::table.find(chat.id).select(conversations::told_seq).first(conn).await?;
+    Ok(recorded.max(urgent_seq(conn, chat).await?.unwrap_or(1)))
+}
+
+/// The unread messages that a phone last notified at `notified_at` can't have shown, without bare thanks.
+pub(crate) async fn unseen_by_phone(
+    conn: &mut Conn,
+    chat: &Conversation,
+    notified_at: Timestamp,
+) -> QueryResult<Vec<Message>> {
+    let announced = announced_seq(conn, chat).await?;
+    let mut unread =
+        customer_messages(conn, chat.id, chat.seen_by_agent.max(1), Timestamp::default()).await?;
+    unread.retain(|message| {
+        is_outstanding(chat, message) && (message.created_at > notified_at || message.seq > announced)
+    });
+    Ok(unread)
+}

@@ -1,0 +1,91 @@
+//! Restarts waits and makes chats due. `wait_reminders` then works out what to send.
+
+use std::time::Duration;
+
+use deskbell_domain::{ConversationId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+
+use super::{Conn, unanswered};
+use crate::model::conversation::Message;
+use crate::run_query::RunQueryDsl;
+use crate::schema::{chat_handling, conversations};
+use crate::sql::Bool;
+
+/// Older waits aren't rechecked when settings change.
+const WAIT_AGE_MAX: Duration = Duration::from_hours(3 * 24);
+/// After this, an emergency has already reached everyone.
+const ESCALATION_WINDOW: Duration = Duration::from_mins(30);
+
+/// Makes recent waits due, so that they follow new settings. Returns their chats.
+pub(crate) async fn recheck_all(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<ConversationId>> {
+    let waiting = conversations::table
+        .filter(conversations::waiting_since.gt(now.minus(WAIT_AGE_MAX)))
+        .filter(conversations::status.ne("closed"))
+        .filter(diesel::dsl::sql::<Bool>(&format!("NOT {}", super::reports::IS_IMPORTED)))
+        .order(conversations::id)
+        .select(conversations::id);
+    let waiting: Vec<ConversationId> = locked!(waiting).load(conn).await?;
+    recheck(conn, &waiting, now).await?;
+    Ok(waiting)
+}
+
+/// Repeats unclaimed emergencies, so the new on-call person is notified.
+pub(crate) async fn recheck_urgent(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
+    let waiting = conversations::table
+        .filter(conversations::status.eq("waiting"))
+        .filter(conversations::urgent_since.gt(now.minus(ESCALATION_WINDOW)))
+        .order(conversations::id)
+        .select(conversations::id);
+    let waiting: Vec<ConversationId> = locked!(waiting).load(conn).await?;
+    recheck(conn, &waiting, now).await?;
+    forget_repeats(conn, &waiting).await
+}
+
+/// Makes the chats due, if they need a reply.
+pub(crate) async fn recheck(conn: &mut Conn, ids: &[ConversationId], now: Timestamp) -> QueryResult<()> {
+    let needs_reply = conversations::waiting_since.is_not_null().or(conversations::unreached_seq.gt(0));
+    diesel::update(conversations::table.filter(conversations::id.eq_any(ids.to_vec())))
+        .filter(needs_reply.and(conversations::status.ne("closed")))
+        .set(conversations::unassigned_due_at.eq(Some(now)))
+        .execute(conn)
+        .await
+        .map(drop)
+}
+
+/// The next check of each chat sends its latest repeat again.
+pub(crate) async fn forget_repeats(conn: &mut Conn, ids: &[ConversationId]) -> QueryResult<()> {
+    diesel::update(chat_handling::table.filter(chat_handling::conversation_id.eq_any(ids.to_vec())))
+        .set(chat_handling::repeated_at.eq(None::<Timestamp>))
+        .execute(conn)
+        .await
+        .map(drop)
+}
+
+/// After a reply, announces the messages that its author hadn't seen. Those that need a reply keep waiting.
+pub(crate) async fn resume_wait(conn: &mut Conn, unseen: &[Message], now: Timestamp) -> QueryResult<()> {
+    let [first, ..] = unseen else { return Ok(()) };
+    let request = unseen.iter().find(|message| message.is_request());
+    let seen = first.seq - 1;
+    diesel::update(conversations::table.find(first.conversation_id))
+        .set((
+            conversations::waiting_since.eq(request.map(|request| request.created_at)),
+            conversations::added_due_at.eq(Some(now)),
+            conversations::seen_by_agent.eq(seen),
+            conversations::told_seq.eq(seen),
+        ))
+        .execute(conn)
+        .await?;
+    diesel::update(chat_handling::table.find(first.conversation_id))
+        .set(chat_handling::claimed_seq.eq(seen))
+        .execute(conn)
+        .await
+        .map(drop)
+}
+
+/// Marks an answered chat as waiting again, starting from the customer's last message.
+pub(crate) async fn restart_wait(conn: &mut Conn, id: ConversationId) -> QueryResult<usize> {
+    let since = unanswered::last_customer_message(conn, id).await?.map(|message| message.created_at);
+    let answered = conversations::table.find(id).filter(conversations::waiting_since.is_null());
+    diesel::update(answered).set(conversations::waiting_since.eq(since)).execute(conn).await
+}

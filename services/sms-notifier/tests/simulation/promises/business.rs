@@ -1,0 +1,249 @@
+//! Plays a sequence against the real store and notifier, and tells the oracle what people did and saw.
+
+use std::time::Duration;
+
+use deskbell_domain::conversations::{Author, TextPrivacy};
+use deskbell_domain::incoming_calls::{CallOutcome, missed_call_message};
+use deskbell_domain::phone::Country;
+use deskbell_domain::routing::Group;
+use deskbell_domain::team::bearer_token::TokenHash;
+use deskbell_domain::{Clock as _, ConversationId, EventId, Timestamp, UserId};
+use deskbell_store::model::chat_call::ChatCall;
+use deskbell_store::model::conversation::{
+    Assignee, Assignment, ChangeOutcome, ConversationChange, NewReply,
+};
+use deskbell_store::model::event::OutboxEvent;
+use serde_json::{Value, json};
+use tempfile::TempDir;
+
+use super::oracle::Oracle;
+use super::timers::Timers;
+use super::{Action, Channel, Scenario, Words};
+use crate::reply_routing::system_under_test::System;
+use crate::reply_routing::{CUSTOMERS, STAFF};
+use crate::world::setup::save_settings;
+
+const BETWEEN_ACTIONS: Duration = Duration::from_secs(7);
+/// Long enough for a reply to be texted.
+const REPLY_TIME: Duration = Duration::from_secs(35);
+const JOBS_MAX: usize = 1_000;
+
+pub struct Business {
+    system: System,
+    timers: Timers,
+    oracle: Oracle,
+    rotation: Group,
+    sam: UserId,
+    _folder: TempDir,
+}
+
+impl Business {
+    pub async fn open() -> Self {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("db").display().to_string();
+        let mut system = System::open(&format!("sqlite://{path}"), 10).await;
+        system.reset(true).await;
+        system.settings.opening_hours = serde_json::from_value(daily("08:00", "18:00")).unwrap();
+        system.settings.quiet_hours = serde_json::from_value(daily("21:00", "07:00")).unwrap();
+        // The promises must hold by text alone, so no one is called, and Sam's account has no device.
+        system.settings.routing.urgent.call_after_min = None;
+        let sam = system.store.recipients().await.unwrap()[0].user_id.unwrap();
+        let mut timers = Timers::open(&path);
+        timers.remove_push_devices();
+        let rotation = system.settings.routing.groups[0].clone();
+        Self { system, timers, oracle: Oracle::default(), rotation, sam, _folder: folder }
+    }
+
+    pub async fn play(&mut self, name: &str, scenario: Scenario, actions: &[Action]) {
+        // Whole rotations pass, so the same person is on call in a seed however it's run.
+        let day = Timestamp::from_utc_day((self.now().utc_day() / 3 + 2) * 3);
+        self.system.clock.set(day.plus(Duration::from_hours(scenario.hour)));
+        self.system.settings.routing.groups =
+            Vec::from_iter(scenario.has_rotation.then(|| self.rotation.clone()));
+        self.save_settings().await;
+        self.oracle = Oracle::default();
+        self.oracle.advance_to(self.now());
+        self.oracle.log(&format!("{name}: {scenario:?}"));
+        for (tag, action) in actions.iter().enumerate() {
+            self.oracle.log(&format!("{action:?} #{tag}#"));
+            self.act(scenario, *action, tag).await;
+            self.wait(BETWEEN_ACTIONS).await;
+        }
+        while let Some(deadline) = self.oracle.next_deadline() {
+            self.wait(deadline.since(self.now()) + BETWEEN_ACTIONS).await;
+        }
+        self.system
+            .store
+            .erase_conversations(&[self.chat()], self.now(), &self.system.entry())
+            .await
+            .unwrap();
+        self.system.chats.clear();
+    }
+
+    async fn act(&mut self, scenario: Scenario, action: Action, tag: usize) {
+        match action {
+            Action::Write(words) => self.write(scenario, words, tag).await,
+            Action::Read => drop(self.read().await),
+            Action::ReplyInPanel => self.reply(scenario, None, tag).await,
+            Action::ReplyByText(staff) => self.reply(scenario, Some(staff), tag).await,
+            Action::ClaimInPanel => {
+                let outcome = self.change(ConversationChange::Claim(self.sam)).await;
+                self.oracle.claimed(0, matches!(outcome, ChangeOutcome::Done(_)));
+            }
+            Action::ClaimByText(staff) => self.claim_by_text(staff).await,
+            Action::Assign(staff) => self.assign(staff).await,
+            Action::Release => {
+                self.change(ConversationChange::Release).await;
+                self.oracle.handed_off();
+            }
+            Action::Transfer => self.transfer().await,
+            Action::Speak(staff) => {
+                let seen = self.read().await;
+                let by = Assignee::Recipient(self.system.staff[staff]);
+                let call = ChatCall::new(CallOutcome::Spoke, (by, STAFF[staff].0), self.now());
+                self.system.store.log_outgoing_call(self.chat(), &call, by, seen).await.unwrap();
+                self.oracle.reached_customer(staff);
+            }
+            Action::NoReplyNeeded => {
+                let seen = self.read().await;
+                self.change(ConversationChange::EndWait { seen }).await;
+                self.oracle.ended_wait();
+            }
+            Action::Close => {
+                let seen = Some(self.read().await);
+                self.change(ConversationChange::Close { seen, request_rating: false }).await;
+                self.oracle.closed();
+            }
+            Action::SaveSettings => {
+                self.save_settings().await;
+                self.system.engines[0].reschedule().await.unwrap();
+            }
+            Action::WaitMinutes(minutes) => self.wait(Duration::from_mins(minutes)).await,
+        }
+    }
+
+    async fn write(&mut self, scenario: Scenario, words: Words, tag: usize) {
+        let text = words.text(tag);
+        self.oracle.customer_wrote(words, &text);
+        let is_spoken = scenario.channel == Channel::Call && !matches!(words, Words::Okay | Words::Thanks);
+        let body = if is_spoken { missed_call_message(&text) } else { text };
+        let (token, privacy) = match scenario.channel {
+            Channel::Widget => (TokenHash::from_bytes([1; 32]), None),
+            Channel::Form => (TokenHash::FORM, Some(TextPrivacy::Withheld)),
+            Channel::Sms | Channel::Call => (TokenHash::NONE, Some(TextPrivacy::Shown)),
+        };
+        match self.system.chat_of(customer(scenario)) {
+            Some(id) => self.system.append(id, token, privacy, &body).await,
+            None => self.system.start(customer(scenario), token, &body).await,
+        };
+    }
+
+    /// Returns the last message's number.
+    async fn read(&mut self) -> i64 {
+        let store = &self.system.store;
+        let seq = store.conversation(self.chat()).await.unwrap().unwrap().last_seq;
+        store.mark_seen(self.chat(), Author::Agent, seq).await.unwrap();
+        self.oracle.read();
+        seq
+    }
+
+    async fn reply(&mut self, scenario: Scenario, by_text: Option<usize>, tag: usize) {
+        let body = format!("On my way #{tag}#");
+        let (name, phone) = CUSTOMERS[customer(scenario)];
+        match by_text {
+            Some(staff) if self.oracle.can_reply(staff) => {
+                self.system.text(STAFF[staff].1, &format!("{name}: {body}")).await;
+            }
+            Some(_) => return,
+            None => {
+                self.oracle.read();
+                let reply =
+                    NewReply { author_id: Some(self.sam), ..self.system.new_reply(self.chat(), &body) };
+                self.system.store.create_reply(&reply).await.unwrap();
+            }
+        }
+        let was_waiting = self.oracle.is_waiting;
+        self.oracle.replied(by_text.unwrap_or(0));
+        self.wait(REPLY_TIME).await;
+        if !self.oracle.last_text_to(phone.unwrap()).contains(&body) {
+            // A mobile's reply may only be held until morning.
+            self.oracle.reply_did_not_arrive(was_waiting && scenario.has_landline);
+        }
+    }
+
+    async fn claim_by_text(&mut self, staff: usize) {
+        if !self.oracle.was_woken(staff) {
+            return;
+        }
+        let phone = STAFF[staff].1;
+        self.system.text(phone, "1").await;
+        self.wait(Duration::ZERO).await;
+        self.oracle.claimed(staff, self.oracle.last_text_to(phone).contains("you claimed"));
+    }
+
+    async fn assign(&mut self, staff: usize) {
+        let System { store, clock, .. } = &self.system;
+        let to = Assignee::Recipient(self.system.staff[staff]);
+        let assignment = Assignment { by: (self.sam, "Sam"), to, is_online: false };
+        let before = store.conversation(self.chat()).await.unwrap();
+        let entry = self.system.entry();
+        let after = store.assign_conversation(self.chat(), assignment, &entry, &**clock, Country::US).await;
+        // Choosing the current assignee again does nothing.
+        if after.unwrap() != before {
+            self.oracle.assigned(staff);
+        }
+    }
+
+    /// The group's own notification is left out, so escalation can't depend on it.
+    async fn transfer(&mut self) {
+        let System { store, clock, .. } = &self.system;
+        let event =
+            OutboxEvent { id: EventId::mint(&**clock), name: "new_chat".to_owned(), payload: Vec::new() };
+        store
+            .transfer_to_group(self.chat(), self.rotation.id, &event, &self.system.entry(), self.now())
+            .await
+            .unwrap();
+        self.oracle.handed_off();
+    }
+
+    async fn change(&self, change: ConversationChange) -> ChangeOutcome {
+        self.system.store.change_conversation(self.chat(), change, &self.system.entry()).await.unwrap()
+    }
+
+    async fn save_settings(&self) {
+        save_settings(&self.system.store, &self.system.clock, &self.system.settings).await;
+    }
+
+    async fn wait(&mut self, duration: Duration) {
+        let until = self.now().plus(duration);
+        for _ in 0..JOBS_MAX {
+            if !self.timers.run_next(&mut self.system, until).await {
+                self.system.clock.set(until);
+                return self.oracle.advance_to(until);
+            }
+            self.oracle.advance_to(self.now());
+            for text in self.system.received.lock().unwrap().drain(..) {
+                self.oracle.phone_showed(text);
+            }
+        }
+        self.oracle.require(false, "a timer never stops firing");
+    }
+
+    fn chat(&self) -> ConversationId {
+        self.system.chats[0].1
+    }
+
+    fn now(&self) -> Timestamp {
+        self.system.clock.now()
+    }
+}
+
+const fn customer(scenario: Scenario) -> usize {
+    if scenario.has_landline { 2 } else { 0 }
+}
+
+fn daily(from: &str, to: &str) -> Value {
+    let days = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
+    let weekly: Value = days.into_iter().map(|day| (day, json!([{ "from": from, "to": to }]))).collect();
+    json!({ "time_zone": "UTC", "weekly": weekly })
+}

@@ -1,0 +1,64 @@
+//! Sequences that are worth running every time.
+
+use super::Action::{Assign, ClaimByText, ClaimInPanel, Read, ReplyByText, ReplyInPanel, WaitMinutes, Write};
+use super::Words::{Directions, Emergency, Question, Statement, Thanks};
+use super::{Action, Business, Channel, Scenario};
+
+const NIGHT: Scenario =
+    Scenario { channel: Channel::Widget, hour: 2, has_rotation: false, has_landline: false };
+const DAY: Scenario = Scenario { hour: 10, ..NIGHT };
+
+async fn play(scenario: Scenario, actions: &[Action]) {
+    Business::open().await.play("example", scenario, actions).await;
+}
+
+#[tokio::test]
+async fn thanks_does_not_end_a_claimed_emergency() {
+    play(NIGHT, &[Write(Emergency), ClaimByText(0), Write(Thanks), WaitMinutes(20), Write(Question)]).await;
+}
+
+#[tokio::test]
+async fn directions_do_not_end_an_emergency() {
+    play(NIGHT, &[Write(Emergency), ReplyByText(0), WaitMinutes(40), Write(Directions), Write(Question)])
+        .await;
+}
+
+#[tokio::test]
+async fn assigned_emergency_keeps_escalating() {
+    play(NIGHT, &[Write(Emergency), Read, Assign(1)]).await;
+}
+
+#[tokio::test]
+async fn reading_a_returning_customers_emergency_does_not_stop_it() {
+    play(NIGHT, &[Write(Statement), ReplyInPanel, WaitMinutes(60), Write(Emergency), Read]).await;
+}
+
+#[tokio::test]
+async fn claim_in_the_panel_is_checked() {
+    play(NIGHT, &[Write(Emergency), Read, ClaimInPanel]).await;
+}
+
+#[tokio::test]
+async fn undeliverable_reply_restarts_escalation() {
+    play(Scenario { has_landline: true, ..NIGHT }, &[Write(Emergency), ReplyByText(0)]).await;
+}
+
+#[tokio::test]
+async fn second_message_after_a_panel_reply_is_announced() {
+    play(DAY, &[Write(Question), ReplyInPanel, Write(Statement), WaitMinutes(8), Write(Statement)]).await;
+}
+
+#[tokio::test]
+async fn anyone_woken_can_claim_from_a_sleeping_teammate() {
+    play(NIGHT, &[Write(Emergency), ClaimByText(0), Write(Question), WaitMinutes(11), ClaimByText(2)]).await;
+}
+
+#[tokio::test]
+async fn yesterdays_owner_does_not_block_a_claim() {
+    play(DAY, &[Write(Question), ReplyByText(1), WaitMinutes(1_440), Write(Question), ClaimInPanel]).await;
+}
+
+#[tokio::test]
+async fn ignored_emergency_repeats_for_twelve_hours() {
+    play(NIGHT, &[Write(Emergency), WaitMinutes(780)]).await;
+}
