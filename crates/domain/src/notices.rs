@@ -6,6 +6,7 @@ pub mod bundling;
 pub mod call_limits;
 mod channel_plan;
 pub mod dispatch;
+pub mod excerpt;
 pub mod first_message;
 pub mod kind;
 pub mod network_hash;

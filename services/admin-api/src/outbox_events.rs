@@ -1,6 +1,6 @@
 use deskbell_domain::conversations::ConversationStatus;
-use deskbell_domain::conversations::message_input::preview;
 use deskbell_domain::conversations::urgency::is_hazard;
+use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, GroupId, RecipientId, UserId};
 use deskbell_events::v1::{
     AnswerReceipt, ChatEvent, ChatTaken, Envelope, Event, LinkRequested, SettingsChanged, TestNotification,
@@ -8,8 +8,6 @@ use deskbell_events::v1::{
 use deskbell_http::RequestTrace;
 use deskbell_store::model::conversation::{Conversation, Message};
 use deskbell_store::model::event::OutboxEvent;
-
-const PREVIEW_MAX_CHARS: usize = 200;
 
 pub(crate) fn settings_changed(clock: &dyn Clock, trace: RequestTrace) -> OutboxEvent {
     let event = Event::SettingsChanged(SettingsChanged { section: "notifications".to_owned() });
@@ -91,12 +89,14 @@ pub(crate) fn chat_transferred(
     group: GroupId,
     trace: RequestTrace,
 ) -> OutboxEvent {
+    let Quotes { preview, excerpt } = Quotes::new(&[first.body_with_file_labels()]);
     let chat = ChatEvent {
         conversation_id: conversation.id.to_string(),
         message_id: first.id.to_string(),
         seq: 1,
         customer_name: conversation.name.clone().unwrap_or_default(),
-        preview: preview(&first.body_with_file_labels(), PREVIEW_MAX_CHARS),
+        preview,
+        excerpt,
         locale: conversation.locale.clone().unwrap_or_default(),
         group_id: group.to_string(),
         passed_on: true,

@@ -1,7 +1,8 @@
 //! Starts a conversation with a first message, from the widget, a form, a text, or a call.
 
 use deskbell_domain::conversations::files::Attachments;
-use deskbell_domain::conversations::message_input::{MessageBody, preview};
+use deskbell_domain::conversations::message_input::MessageBody;
+use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::first_message::{Urgency, notice_for_first_message};
 use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
 use deskbell_domain::team::bearer_token::TokenHash;
@@ -10,7 +11,7 @@ use deskbell_events::v1::{Callback, ChatEvent};
 use deskbell_http::{Problem, RequestTrace};
 use deskbell_store::{StartConversation, Visitor};
 
-use crate::outbox_events::{EventContext, PREVIEW_MAX_CHARS};
+use crate::outbox_events::EventContext;
 use crate::state::AppState;
 use crate::store_message::{StoredMessage, finish_write};
 use crate::urgent_chat_limits::Source;
@@ -68,7 +69,7 @@ async fn build_command(
             conversation_id,
             message_id,
             &visitor,
-            preview(&files.with_label(body.as_str()), PREVIEW_MAX_CHARS),
+            Quotes::new(&[files.with_label(body.as_str())]),
         )
     };
     Ok(StartConversation {

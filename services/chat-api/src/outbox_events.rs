@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use deskbell_domain::conversations::message_input::preview;
 use deskbell_domain::conversations::urgency::is_hazard;
-use deskbell_domain::conversations::urgent_offer::is_acceptance;
+use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::first_message::{MessageNotice, Urgency};
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
@@ -19,7 +19,6 @@ use deskbell_store::model::wait::DueNotice;
 use deskbell_store::{PendingEvent, Visitor};
 use prost::Message as _;
 
-pub(crate) const PREVIEW_MAX_CHARS: usize = 200;
 const CAUSE_MAX_CHARS: usize = 120;
 const FIRST_SEQ: u64 = 1;
 
@@ -75,12 +74,12 @@ pub(crate) fn urgent_message_event(
 pub fn wait_event(due: &DueNotice<'_>, clock: &dyn Clock) -> OutboxEvent {
     let DueNotice { conversation, notice, now, .. } = *due;
     let bodies: Vec<String> = due.quoted.iter().map(Message::body_with_file_labels).collect();
-    let latest = combined_preview(&bodies.iter().map(String::as_str).collect::<Vec<_>>());
+    let latest = Quotes::new(&bodies);
     let cause = due.urgent_message.map(|message| preview(&message.body_with_file_labels(), CAUSE_MAX_CHARS));
     let mut chat = ChatEvent {
         seq: due.trigger.seq.unsigned_abs(),
         urgent_preview: cause
-            .filter(|cause| !latest.contains(cause.trim_end_matches(['…', '.'])))
+            .filter(|cause| !latest.longest().contains(cause.trim_end_matches(['…', '.'])))
             .unwrap_or_default(),
         callback: due.callback.clone().map(|to| v1::Callback { phone: to.phone, can_text: to.can_text }),
         handler: Some(v1::Handler {
@@ -137,43 +136,19 @@ const fn encode_occasion(occasion: Occasion) -> v1::Occasion {
     }
 }
 
-/// Limit for the first message when not all messages fit.
-const FIRST_MAX_CHARS: usize = 60;
-
-/// Joins the messages into a preview that always includes the latest, which may be the important one. A bare "URGENT"
-/// is left out.
-pub(crate) fn combined_preview(bodies: &[&str]) -> String {
-    let described: Vec<&str> = bodies.iter().copied().filter(|body| !is_acceptance(body)).collect();
-    let bodies = if described.is_empty() { bodies } else { &described };
-    let all = bodies.join(" / ");
-    let (Some((first, later)), true) = (bodies.split_first(), all.chars().count() > PREVIEW_MAX_CHARS) else {
-        return preview(&all, PREVIEW_MAX_CHARS);
-    };
-    let first = preview(first, if later.is_empty() { PREVIEW_MAX_CHARS } else { FIRST_MAX_CHARS });
-    let mut tail = String::new();
-    for message in later.iter().rev() {
-        let remaining = PREVIEW_MAX_CHARS - first.chars().count() - tail.chars().count();
-        let message = format!(" / {}", preview(message, PREVIEW_MAX_CHARS - FIRST_MAX_CHARS - 3));
-        if message.chars().count() > remaining {
-            break;
-        }
-        tail.insert_str(0, &message);
-    }
-    first + &tail
-}
-
 pub(crate) fn chat_event_for_visitor(
     id: ConversationId,
     message_id: MessageId,
     visitor: &Visitor,
-    preview: String,
+    quotes: Quotes,
 ) -> ChatEvent {
     let or_empty = |detail: &Option<String>| detail.clone().unwrap_or_default();
     ChatEvent {
         conversation_id: id.to_string(),
         message_id: message_id.to_string(),
         customer_name: or_empty(&visitor.name),
-        preview,
+        preview: quotes.preview,
+        excerpt: quotes.excerpt,
         locale: or_empty(&visitor.locale),
         page_url: or_empty(&visitor.page_url),
         group_id: visitor.group_id.map(|id| id.to_string()).unwrap_or_default(),
@@ -181,13 +156,14 @@ pub(crate) fn chat_event_for_visitor(
     }
 }
 
-pub(crate) fn chat_event(conversation: &Conversation, message_id: MessageId, preview: String) -> ChatEvent {
+pub(crate) fn chat_event(conversation: &Conversation, message_id: MessageId, quotes: Quotes) -> ChatEvent {
     let or_empty = |detail: &Option<String>| detail.clone().unwrap_or_default();
     ChatEvent {
         conversation_id: conversation.id.to_string(),
         message_id: message_id.to_string(),
         customer_name: or_empty(&conversation.name),
-        preview,
+        preview: quotes.preview,
+        excerpt: quotes.excerpt,
         locale: or_empty(&conversation.locale),
         page_url: or_empty(&conversation.page_url),
         group_id: conversation.group_id.map(|id| id.to_string()).unwrap_or_default(),
@@ -215,23 +191,4 @@ fn urgent_event(chat: ChatEvent, urgency: Urgency) -> Event {
         Urgency::Keyword | Urgency::Hazard => UrgentReason::Word,
     };
     Event::UrgentChat(ChatEvent { urgent_reason: reason.into(), hazard: urgency == Urgency::Hazard, ..chat })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn preview_always_includes_latest_message() {
-        assert_eq!(combined_preview(&["My tap drips", "12 Elm Street"]), "My tap drips / 12 Elm Street");
-        let long = "water ".repeat(30);
-        let combined = combined_preview(&[&long, "where is the valve", &long, "it has reached the fuse box"]);
-        assert!(
-            combined.starts_with("water ") && combined.ends_with("... / it has reached the fuse box"),
-            "{combined}"
-        );
-        assert!(combined.chars().count() <= PREVIEW_MAX_CHARS);
-        let last = combined_preview(&["Hello", &long, &long]);
-        assert!(last.starts_with("Hello / water") && last.ends_with("..."), "{last}");
-    }
 }

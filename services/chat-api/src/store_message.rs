@@ -8,6 +8,7 @@ use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_n
 use deskbell_domain::conversations::urgency::is_hazard;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
 use deskbell_domain::integrations::contact_form::FORM_PREFIX;
+use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::first_message::{Urgency, detect_urgency};
 use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
 use deskbell_domain::notices::policy::should_raise_urgent;
@@ -172,8 +173,8 @@ async fn build_urgent_event(
         // Staff were just notified about this conversation and won't be again, so don't count it.
         UrgentQuotaUsage::Begun
     };
-    let preview_text = urgent_preview(state, &conversation, message).await?;
-    let chat = outbox_events::chat_event(&conversation, message_id, preview_text);
+    let quotes = urgent_quotes(state, &conversation, message).await?;
+    let chat = outbox_events::chat_event(&conversation, message_id, quotes);
     // No one has claimed a new emergency, and a chat that it reopens has no handler.
     let handler =
         run_query(state.store.owner(&conversation, context.now)).await?.handler().filter(|_| !is_closed);
@@ -190,15 +191,15 @@ async fn build_urgent_event(
 }
 
 /// Also announces the messages before it, which may be the ones that say what's wrong.
-async fn urgent_preview(
+async fn urgent_quotes(
     state: &AppState,
     chat: &Conversation,
     message: &IncomingMessage,
-) -> Result<String, Problem> {
+) -> Result<Quotes, Problem> {
     let text = message.files.with_label(message.body.as_str());
     let earlier = run_query(state.store.unanswered_messages(chat, state.clock.now())).await?;
     let bodies: Vec<String> = earlier.iter().map(Message::body_with_file_labels).chain([text]).collect();
-    Ok(outbox_events::combined_preview(&bodies.iter().map(String::as_str).collect::<Vec<_>>()))
+    Ok(Quotes::new(&bodies))
 }
 
 pub(crate) struct StoredMessage {

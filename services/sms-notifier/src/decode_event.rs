@@ -7,6 +7,7 @@ use std::str::FromStr;
 use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::conversations::urgency::is_hazard;
 use deskbell_domain::integrations::webhooks::WebhookEvent;
+use deskbell_domain::notices::excerpt::EXCERPT_CHARS;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::notices::network_hash::{NetworkHash, UrgentQuotaUsage};
 use deskbell_domain::notices::planner::Notification;
@@ -37,7 +38,7 @@ pub struct InvalidEvent {
 #[error("the event's {0} is not valid")]
 pub struct InvalidField(&'static str);
 
-/// Limit for stored customer text; an SMS shows far less.
+/// Limit for stored names and previews.
 const STORED_CHARS_MAX: usize = 200;
 /// A receipt may list six customers to choose from.
 const RECEIPT_CHARS_MAX: usize = 400;
@@ -199,7 +200,11 @@ fn labeled_preview(chat: &ChatEvent) -> String {
     let is_hidden = chat.hazard
         && !is_hazard(&truncate(&chat.preview, ALWAYS_SHOWN_CHARS))
         && !is_hazard(&chat.urgent_preview);
-    let preview = truncate_for_storage(&chat.preview);
+    let preview = if chat.excerpt.is_empty() {
+        truncate_for_storage(&chat.preview)
+    } else {
+        truncate(&chat.excerpt, EXCERPT_CHARS)
+    };
     if is_hidden { format!("(Gas, fire, or CO reported) {preview}") } else { preview }
 }
 

@@ -144,7 +144,10 @@ impl Delivery {
             Priority::Emergency => 0,
             Priority::Normal => URGENT_PRIORITY_LIMIT,
         };
-        urgent + i32::from(self.recipient_role != RecipientRole::Owner.as_str())
+        // Carriers pace segments, so the order of recipients is worth seconds.
+        let goes_first =
+            self.facts.goes_first.unwrap_or(self.recipient_role == RecipientRole::Owner.as_str());
+        urgent + i32::from(!goes_first)
     }
 
     pub fn is_to_customer(&self) -> bool {

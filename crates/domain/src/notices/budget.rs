@@ -101,6 +101,12 @@ impl SenderBudget {
         }
     }
 
+    /// Whether a text of this length would go beyond half of the daily cap.
+    pub(super) fn would_pass_half(&self, segments: u32, rules: &SpendRules) -> bool {
+        let spent = if self.day == rules.today.number { self.segments } else { 0 };
+        spent.saturating_add(segments) > rules.daily_cap / 2
+    }
+
     /// Reserves the segments if granted.
     pub fn admit(
         &mut self,

@@ -19,6 +19,8 @@ use std::time::Duration;
 use super::budget::{Admission, CapWarning, EMAILS_PER_DAY, SenderBudget, SpendRules};
 use super::bundling::{BundleSummary, FloodRules};
 use super::call_limits::{RecentCalls, UrgentCall};
+use super::kind::FULL_TEXT_SEGMENTS;
+use super::template_facts::TextLength;
 use crate::delivery::{
     Channel, Delivery, DeliveryPolicy, DeliveryReason, NewAttempt, NewDelivery, Transition, begin_attempt,
     cancel_obsolete, fail_if_expired, hold_back, postpone, suppress,
@@ -198,7 +200,7 @@ impl<'a> Dispatch<'a> {
                     );
                 }
             } else {
-                self.admit(text);
+                self.admit(text, &context.latest);
             }
         }
     }
@@ -290,9 +292,14 @@ impl<'a> Dispatch<'a> {
     }
 
     /// Reserves budget for a text and, if granted, starts its attempt.
-    fn admit(&mut self, mut text: Bundle) {
+    fn admit(&mut self, mut text: Bundle, earlier: &LatestNotices) {
         let (request, settings) = (self.request, &self.business.settings);
         let (rules, now, kind) = (request.rules(settings), request.now, text.delivery.kind);
+        if text.others.is_empty() && earlier.is_repeated_by(&text.delivery) {
+            text.delivery.facts.length = TextLength::Repeat;
+        } else if self.budget.would_pass_half(FULL_TEXT_SEGMENTS, &rules) {
+            text.delivery.facts.length = TextLength::Rationed;
+        }
         let attempt = (request.prepare)(&text.delivery, text.summary(settings, request).as_ref(), settings);
         // An urgent notice's first attempt bypasses an open circuit, in case the problem has been fixed.
         let bypasses_circuit = kind.is_urgent() && text.delivery.attempts == 0;

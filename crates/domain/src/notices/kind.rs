@@ -7,9 +7,12 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use super::policy::Occasion;
 use super::priority::{Priority, Reserve};
-use super::template_facts::NoticeFacts;
+use super::template_facts::{NoticeFacts, TextLength};
 use crate::delivery::DeliveryReason;
 use crate::enum_names::NameError;
+
+/// Fits 300 characters of a customer's words.
+pub(super) const FULL_TEXT_SEGMENTS: u32 = 3;
 
 /// A notification type that can be turned on or off for the whole business or per recipient.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -58,6 +61,7 @@ pub struct KindRules {
     pub(super) overdue_headline: Option<Headline>,
     /// Whether the text lists customers to choose from. Their names must stay readable, even at extra cost.
     pub(super) lists_names: bool,
+    /// For a notice that quotes a customer, this applies once half of the daily limit is spent.
     segments: u32,
     /// How much of the emergency reserve this kind may use. Urgent chats use their priority instead.
     reserve: Reserve,
@@ -260,17 +264,14 @@ impl NoticeKind {
         }
     }
 
-    /// The segment limit. A recipient in mid-conversation gets more, since they may be reading only the
-    /// texts.
+    /// The segment limit.
     pub const fn segments(self, facts: &NoticeFacts) -> u32 {
-        let needs_room =
-            facts.is_in_conversation || facts.urgent_preview.is_some() || facts.claimed_by.is_some();
-        if matches!(self, Self::Chat(_)) && needs_room {
-            3
-        } else if facts.callback.is_some() {
-            2
-        } else {
-            self.rules().segments
+        match (self, facts.length) {
+            (Self::Chat(_), TextLength::Full) => FULL_TEXT_SEGMENTS,
+            (_, TextLength::Repeat) => 1,
+            _ if facts.callback.is_some() => 2,
+            (Self::Assigned, _) if facts.is_in_conversation => 2,
+            _ => self.rules().segments,
         }
     }
 }

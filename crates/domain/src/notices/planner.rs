@@ -141,6 +141,7 @@ impl Planner<'_> {
         if self.bundles_backlog && (facts.is_overdue() || late >= LATE_THRESHOLD) {
             due_at = due_at.max(now.plus(BATCH_DELAY));
         }
+        facts.goes_first = to.goes_first;
         facts.on_duty = to.on_call.map(|person| person.name.clone());
         if let Some(person) = to.recipient {
             facts.waits_for_return = person.away_until(now).is_some_and(|at| now < at && at <= due_at);

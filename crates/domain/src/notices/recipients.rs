@@ -39,6 +39,8 @@ pub struct RecipientPlan<'a> {
     pub disposition: Disposition,
     /// Whether the recipient also gets a phone call.
     pub is_called: bool,
+    /// See [`NoticeFacts::goes_first`].
+    pub goes_first: Option<bool>,
     /// Who is on call, if that's why this recipient is skipped.
     pub on_call: Option<&'a Recipient>,
 }
@@ -56,7 +58,13 @@ pub fn plan<'a>(
     listed.sort_by_key(|recipient| (recipient.role, recipient.position, recipient.id));
     if listed.is_empty() {
         let disposition = Disposition::Suppress(DeliveryReason::NoRecipients);
-        return vec![RecipientPlan { recipient: None, disposition, is_called: false, on_call: None }];
+        return vec![RecipientPlan {
+            recipient: None,
+            disposition,
+            is_called: false,
+            goes_first: None,
+            on_call: None,
+        }];
     }
     let is_texted =
         |person: &Recipient| matches!(decide(notice, settings, person, now), Disposition::Send { .. });
@@ -84,6 +92,7 @@ pub fn plan<'a>(
             recipient: Some(recipient),
             disposition,
             is_called: is_urgent && steps.calls(recipient),
+            goes_first: steps.goes_first(recipient),
             on_call,
         }
     });

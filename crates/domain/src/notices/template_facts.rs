@@ -61,6 +61,12 @@ pub struct NoticeFacts {
     /// Set for a missed call.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub callback: Option<Callback>,
+    /// Whether the recipient is on call or the handler. `None` if no one is, so the owner is texted first.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub goes_first: Option<bool>,
+    /// Decided when the text is sent. Not stored.
+    #[serde(skip)]
+    pub length: TextLength,
     /// The webhook event to emit when the notice is planned. Not stored.
     #[serde(skip)]
     pub hook_event: Option<WebhookEvent>,
@@ -99,6 +105,16 @@ pub struct ReplyFacts {
     pub is_unprompted: bool,
 }
 
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum TextLength {
+    #[default]
+    Full,
+    /// Half of the daily limit is spent.
+    Rationed,
+    /// The phone has already shown these words.
+    Repeat,
+}
+
 /// How to reach a caller.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Callback {
@@ -125,7 +141,11 @@ impl NoticeFacts {
     /// What a text asks its recipient to do, if anything.
     pub fn instructions(&self, country: Country) -> Option<String> {
         let confirm = self.asks_to_confirm.then(|| "Text 1 if you're on it.".to_owned());
-        let callback = self.callback.as_ref().and_then(|to| to.instructions(country));
+        let callback = self
+            .callback
+            .as_ref()
+            .filter(|_| self.length != TextLength::Repeat)
+            .and_then(|to| to.instructions(country));
         confirm.into_iter().chain(callback).reduce(|first, second| format!("{first} {second}"))
     }
 

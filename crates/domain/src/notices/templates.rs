@@ -1,9 +1,9 @@
 //! Composes a notice: `Acme Plumbing: New chat from Maria: Water is leaking... https://chat.acme.example/r/…`
 //!
-//! The limit is one GSM-7 segment by default. To fit, the customer's message is truncated first, then the two
+//! [`NoticeKind::segments`] sets the limit. To fit, the customer's message is truncated first, then the two
 //! names, but never the headline or the link. Only the link is clickable.
 //!
-//! Non-Latin scripts are sent as written, which takes UCS-2 and twice the segments. With
+//! Non-Latin scripts are sent as written, which takes UCS-2 and more segments. With
 //! [`OtherScripts::Named`] the text is just "New chat in Arabic" and the link, in one segment.
 
 mod call;
@@ -18,7 +18,8 @@ use serde::{Deserialize, Serialize};
 use unicode_segmentation::UnicodeSegmentation as _;
 
 use super::bundling::BundleSummary;
-use super::kind::Headline;
+use super::excerpt::word_end;
+use super::kind::{FULL_TEXT_SEGMENTS, Headline};
 use crate::notices::kind::NoticeKind;
 use crate::notices::kind::NoticeType;
 use crate::notices::template_facts::NoticeFacts;
@@ -48,7 +49,7 @@ const MIN_BUSINESS_NAME_SEPTETS: u32 = 24;
 const SEGMENTS_MAX: u32 = 10;
 
 /// A notice's length limit, in septets.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct MaxLength(u32);
 
 impl MaxLength {
@@ -68,7 +69,7 @@ impl MaxLength {
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema, strum::EnumMessage, strum::VariantArray))]
 pub enum OtherScripts {
-    /// Send the original text in up to two segments, or four for notifications that normally use two.
+    /// Send the original text in up to three segments, or four for an urgent chat.
     #[default]
     AsWritten,
     /// Send only the name of the script, in one segment.
@@ -182,7 +183,12 @@ impl SmsText {
 
     fn compose_ucs2(input: &ComposeInput<'_>, headline: &str, parts: &[String; 3]) -> Self {
         let encoding = Encoding::Ucs2;
-        let segments_max = input.max_length.0.div_ceil(GSM7_SINGLE) * OTHER_SCRIPTS_SEGMENTS;
+        let doubled = input.max_length.0.div_ceil(GSM7_SINGLE) * OTHER_SCRIPTS_SEGMENTS;
+        let segments_max = match input.kind {
+            // An emergency's address often comes last.
+            NoticeKind::Chat(_) => doubled.min(FULL_TEXT_SEGMENTS + u32::from(input.kind.is_urgent())),
+            _ => doubled,
+        };
         let mut room = encoding.max_in_segment(segments_max) * segments_max;
         loop {
             let text = Self::fit(input, headline, parts, encoding, room);
@@ -321,7 +327,7 @@ pub(super) fn truncate(encoding: Encoding, text: &str, max: u32) -> Cow<'_, str>
     let end: usize = text.graphemes(true).take_while(fits).map(str::len).sum();
     // Part of an email address could be a link.
     let word = text[..end].rfind(' ').map_or(0, |space| space + 1);
-    let end = if text[word..].split(' ').next().is_some_and(is_email) { word } else { end };
+    let end = if text[word..].split(' ').next().is_some_and(is_email) { word } else { word_end(text, end) };
     let kept = text[..end].trim_end_matches([' ', '.', ',', ':', ';', '-']);
     format!("{kept}{ELLIPSIS}").into()
 }

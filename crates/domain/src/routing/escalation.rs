@@ -83,6 +83,11 @@ impl<'a> EscalationSteps<'a> {
         (!self.includes(self.notify_step, person)).then_some(reason)
     }
 
+    /// `None` if there's neither a handler nor anyone on call.
+    pub(crate) fn goes_first(&self, person: &Recipient) -> Option<bool> {
+        self.on_call.or(self.handler).map(|first| first.id == person.id)
+    }
+
     pub(crate) fn calls(&self, person: &Recipient) -> bool {
         self.call_step.is_some_and(|step| self.includes(step, person))
     }

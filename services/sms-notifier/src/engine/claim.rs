@@ -6,13 +6,17 @@ use deskbell_domain::AttemptId;
 use deskbell_domain::delivery::{Channel, Delivery, NewAttempt};
 use deskbell_domain::notices::bundling::BundleSummary;
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::templates::{CallScript, ComposeInput, EmailText, PushText, SmsText};
+use deskbell_domain::notices::templates::{
+    CallScript, ComposeInput, EmailText, MaxLength, PushText, SmsText,
+};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::LinkToken;
 use deskbell_store::Claim;
 
 use super::hints::hint_for_claimed;
 use super::{Engine, StepError};
+
+const SUMMARY_SEGMENTS: u32 = 2;
 
 /// Builds the store's claim request. Its closures borrow the engine, so it's only valid for one call.
 macro_rules! claim_request {
@@ -62,7 +66,7 @@ impl From<PushText> for RenderedBody {
 }
 
 impl Engine {
-    /// Commits attempts for at most `limit` due notices, urgent ones and the owner's first. After an error, either
+    /// Commits attempts for at most `limit` due notices, in order of priority. After an error, either
     /// nothing was claimed or the leases will expire.
     pub async fn claim(&self, limit: usize, urgent_only: bool) -> Result<Claim, StepError> {
         let claim = self.store.claim(&claim_request!(self, limit, urgent_only)).await?;
@@ -124,6 +128,7 @@ impl Engine {
                 render(&ComposeInput {
                     kind: delivery.kind,
                     bundle: summary,
+                    max_length: single_input.max_length.min(MaxLength::segments(SUMMARY_SEGMENTS)),
                     customer_name,
                     preview,
                     ..single_input

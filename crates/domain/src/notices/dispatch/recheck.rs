@@ -4,9 +4,10 @@ use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
 use super::{BusinessSnapshot, FirstUrgentChats};
-use crate::delivery::{Delivery, DeliveryReason};
+use crate::delivery::{Delivery, DeliveryReason, DeliveryState};
 use crate::ids::{ConversationId, DeliveryId, EventId, RecipientId};
 use crate::notices::call_limits::RecentCalls;
+use crate::notices::excerpt::SEPARATOR;
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::policy::Occasion;
 use crate::notices::recipients::{ChatChanges, recheck};
@@ -40,21 +41,35 @@ pub struct RecheckContext {
 /// The latest notice per conversation and recipient. Urgent notices are tracked separately because they
 /// bypass quiet hours.
 #[derive(Debug, Default)]
-pub struct LatestNotices(HashMap<(ConversationId, RecipientId, bool), (Timestamp, DeliveryId)>);
+pub struct LatestNotices {
+    newest: HashMap<(ConversationId, RecipientId, bool), (Timestamp, DeliveryId)>,
+    /// The quotes that each recipient was sent about each chat.
+    sent: HashMap<(ConversationId, RecipientId), Vec<String>>,
+}
 
 impl LatestNotices {
     pub fn from_deliveries<'a>(notices: impl Iterator<Item = &'a Delivery>) -> Self {
-        let mut latest = HashMap::new();
+        let Self { mut newest, mut sent } = Self::default();
         for notice in notices {
             if let (NoticeKind::Chat(_), Some(chat), Some(recipient)) =
                 (notice.kind, notice.conversation_id, notice.recipient_id)
             {
                 let known =
-                    latest.entry((chat, recipient, notice.kind.is_urgent())).or_insert(sort_key(notice));
+                    newest.entry((chat, recipient, notice.kind.is_urgent())).or_insert(sort_key(notice));
                 *known = sort_key(notice).max(*known);
+                if notice.state != DeliveryState::Ready {
+                    sent.entry((chat, recipient)).or_default().push(notice.facts.preview.clone());
+                }
             }
         }
-        Self(latest)
+        Self { newest, sent }
+    }
+
+    /// A reminder is no repeat for someone who hears about the chat for the first time.
+    pub(super) fn is_repeated_by(&self, notice: &Delivery) -> bool {
+        let sent = notice.conversation_id.zip(notice.recipient_id).and_then(|key| self.sent.get(&key));
+        let was_sent = |message: &str| sent.into_iter().flatten().any(|earlier| earlier.contains(message));
+        notice.facts.is_overdue() && notice.facts.preview.split(SEPARATOR).all(was_sent)
     }
 }
 
@@ -78,7 +93,7 @@ impl RecheckContext {
             || teammate_changes(delivery, recipients),
             |chat| {
                 let is_latest = |urgent| {
-                    let latest = self.latest.0.get(&(chat, recipient, urgent));
+                    let latest = self.latest.newest.get(&(chat, recipient, urgent));
                     latest.is_none_or(|latest| *latest <= sort_key(delivery))
                 };
                 ChatChanges {
@@ -136,10 +151,11 @@ fn sort_key(delivery: &Delivery) -> (Timestamp, DeliveryId) {
     (delivery.created_at, delivery.id)
 }
 
-/// Whether the notice was just planned for immediate sending. Calls are always rechecked.
+/// Whether the notice was just planned for immediate sending. Calls and reminders are always rechecked.
 pub fn is_fresh(delivery: &Delivery, now: Timestamp) -> bool {
     let happened_at = delivery.event_id.minted_at();
     delivery.due_at <= delivery.created_at
         && !delivery.is_call()
+        && !delivery.facts.is_overdue()
         && happened_at.is_some_and(|at| now.since(at.min(delivery.created_at)) < FRESH_WINDOW)
 }

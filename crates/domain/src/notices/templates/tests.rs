@@ -136,9 +136,9 @@ fn list_numbers_stay_next_to_rtl_names() {
 #[test]
 fn preview_is_truncated_first() {
     let body = compose(Some("Maria"), &"Water leaks from the ceiling! ".repeat(9));
-    let shown = "Water leaks from the ceiling! Water leaks from the ceiling! Water leak...";
+    let shown = "Water leaks from the ceiling! Water leaks from the ceiling! Water...";
     assert_eq!(body, format!("Acme Plumbing: New chat from Maria: {shown} {LINK}"));
-    assert_eq!(gsm7::cost(&body), 160);
+    assert_eq!(count(&body).segments, 1);
 }
 
 #[test]
@@ -149,8 +149,8 @@ fn long_names_are_truncated_after_preview_is_dropped() {
     assert_eq!(
         text.body(),
         format!(
-            "The Honourable Comp...: New chat from Maximiliana Maximiliana Maximiliana Maximiliana Maximiliana \
-             Maximili... {LINK}"
+            "The Honourable...: New chat from Maximiliana Maximiliana Maximiliana Maximiliana Maximiliana \
+             Maximiliana... {LINK}"
         )
     );
     assert_eq!(text.segments(), 1);

@@ -62,7 +62,7 @@ export function TextPreview({
         {error && <Notice>{error.message}</Notice>}
         <Switch
           label="Include non-Latin text"
-          hint="Messages in Arabic, Chinese, Cyrillic, and other scripts can count as two texts. Turn this off to get one text, like “New chat in Arabic.”"
+          hint="Messages in Arabic, Chinese, Cyrillic, and other scripts can count as three texts. Turn this off to get one text, like “New chat in Arabic.”"
           checked={other_scripts === "as_written"}
           disabled={readOnly}
           onChange={(on) => set({ other_scripts: on ? "as_written" : "named" })}
