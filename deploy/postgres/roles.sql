@@ -99,7 +99,7 @@ GRANT SELECT, INSERT, UPDATE (conversation_id, used_at) ON chat_numbers TO sms_n
 GRANT INSERT, SELECT (key, conversation_id, seq, position, kind, media_type, bytes, small_bytes, sms_sid, fetch_at), UPDATE (
     media_type, bytes, small_bytes, width, height, duration_ms, refused_at, sms_sid, fetch_at
 ) ON files TO sms_notifier;
-GRANT INSERT, SELECT (id, ends_at), UPDATE (ends_at) ON reply_topics TO sms_notifier;
+GRANT INSERT, SELECT (id, ends_at), UPDATE (ends_at, was_missed) ON reply_topics TO sms_notifier;
 GRANT INSERT ON sms_answers, customer_texts, visitor_keys TO sms_notifier;
 GRANT SELECT (phone, received_at, call_sid, call_state, due_at, speech, speech_position), UPDATE (
     id, body, call_state, due_at, consent_at, emergency_key, speech, speech_position
@@ -155,7 +155,7 @@ GRANT SELECT, DELETE ON link_chats TO admin_api;
 GRANT SELECT (received_at), DELETE ON inbound_sms TO admin_api;
 GRANT SELECT, UPDATE (state, body), DELETE ON sms_answers TO admin_api;
 GRANT SELECT, INSERT, UPDATE (offered, chosen, at) ON sms_choices TO admin_api;
-GRANT SELECT, INSERT, UPDATE (state) ON sms_threads TO admin_api;
+GRANT SELECT, INSERT, UPDATE (state, tip_shown_at) ON sms_threads TO admin_api;
 GRANT SELECT, INSERT, UPDATE (caller), DELETE ON reply_topics TO admin_api;
 GRANT SELECT, UPDATE (conversation_id) ON chat_numbers TO admin_api;
 GRANT SELECT, INSERT, UPDATE ON users TO admin_api;

@@ -58,14 +58,13 @@ async fn sms_reply_reaches_customer_once(deskbell: &mut Deployment) {
     assert!(prompt.body.contains("to Ada? 1 yes"), "an immediate reply needs confirmation: {}", prompt.body);
     deliver_sms(deskbell, sms(OWNER, "1")).await;
     wait_for_replies(&chat, &["On my way, 20 min"]).await;
-    deskbell.wait_for_texts(OWNER, 3).await;
     deliver_sms(deskbell, sms(OWNER, "Yes")).await;
     wait_for_replies(&chat, &["On my way, 20 min", "Yes"]).await;
     let admin = deskbell.admin().await;
     let path = format!("/api/v1/conversations/{}", chat.id);
     let details = admin.get(&path).await;
     assert_eq!((&details["status"], &details["waiting_since"]), (&"open".into(), &serde_json::Value::Null));
-    assert_eq!(deskbell.texts_to(OWNER).len(), 3, "no further receipt is sent");
+    assert_eq!(deskbell.texts_to(OWNER).len(), 2, "no receipt is sent");
 }
 
 async fn non_replies_are_not_forwarded(deskbell: &mut Deployment) {
@@ -106,11 +105,9 @@ async fn ambiguous_reply_prompts_for_customer(deskbell: &mut Deployment) {
     assert!(prompt.body.contains("send \"On my way\" to Ben? 1 yes, 2 Ada, 0 discard"), "{}", prompt.body);
     deliver_sms(deskbell, sms(OWNER, "ada")).await;
     wait_for_replies(&ada, &["On my way"]).await;
-    let confirmed = deskbell.wait_for_texts(OWNER, 4).await.remove(3);
-    assert!(confirmed.body.contains("Your reply: sent to Ada"), "{}", confirmed.body);
 
     deliver_sms(deskbell, sms(OWNER, "Tomorrow")).await;
-    let prompt = deskbell.wait_for_texts(OWNER, 5).await.remove(4);
+    let prompt = deskbell.wait_for_texts(OWNER, 4).await.remove(3);
     assert!(prompt.body.contains("to Ada? 1 yes, 2 Ben"), "{}", prompt.body);
     deliver_sms(deskbell, sms(OWNER, "2")).await;
     wait_for_replies(&ben, &["Tomorrow"]).await;

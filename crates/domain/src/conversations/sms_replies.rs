@@ -1,12 +1,13 @@
 //! Decides which customer, if any, a staff text is for.
 //!
-//! 1. A plain text is forwarded only as a response to the thread's last notification, or to continue a text
+//! 1. A plain text is forwarded only as a prompt response to the last announced message, or to continue a text
 //!    that was just forwarded.
 //! 2. Any other topic forces a question, and so do auto-replies and other people's names.
-//! 3. `Name:` or `number:` goes to its one open match, or gets a question. It never falls through to rule 1.
+//! 3. `Name:`, `Name,`, or `number:` goes to its one open match, or gets a question, as a guessed name always does.
 //! 4. In a question, 1 is the likeliest customer. If that person has no chat, there is no 1.
 //! 5. A thread has one question, and its numbers never change their meaning. More texts join it, unless they
-//!    may be for someone else: then they replace it, under new numbers.
+//!    may be for someone else: then they replace it, under new numbers. After a mere reminder, the new text is
+//!    asked about first, and the held ones after it.
 //! 6. Held texts expire, and every text that isn't sent is reported.
 //!
 //! A plain text for someone else while rule 1 holds can't be detected.
@@ -23,13 +24,13 @@ use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
 pub use customer_labels::{choice_label, common_prefix_len, label, quote, quote_excerpt};
-pub use name_matching::is_same_number;
-pub use parse_choice::is_same_text;
+pub use name_matching::{is_placeholder_name, is_same_number, may_address, short_name};
+pub use parse_choice::{is_same_text, is_yes};
 pub use phone_auto_replies::{is_approving_reaction, is_automatic, own_words, should_ignore};
 pub use router::ReplyRouter;
 pub use thread_state::{Question, ThreadState};
 
-/// A chat that a phone was notified of.
+/// A chat that a phone was notified of, or that its text names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NotifiedChat {
     pub id: ConversationId,
@@ -42,7 +43,11 @@ pub struct NotifiedChat {
     pub replied_at: Option<Timestamp>,
     /// Whether no one has replied to the customer's latest message, even if that needs no reply.
     pub is_unanswered: bool,
-    pub is_waiting: bool,
+    pub wait: WaitKind,
+    /// How a nameless customer began the chat, which may include their name.
+    pub introduction: Option<String>,
+    /// Whether this phone was never told about the chat. It may text the customer, but gets no link or history.
+    pub is_unannounced: bool,
     /// Whether the chat is escalating, or became urgent after the last reply.
     pub is_newly_urgent: bool,
     pub is_closed: bool,
@@ -50,7 +55,25 @@ pub struct NotifiedChat {
     pub is_claimed_by_teammate: bool,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum WaitKind {
+    None,
+    /// No text is expected: there were only calls with no words, or the last reply couldn't be delivered.
+    CallBack,
+    Handler,
+    Team,
+    Emergency,
+}
+
 impl NotifiedChat {
+    fn is_waiting(&self) -> bool {
+        self.wait >= WaitKind::Handler
+    }
+
+    fn is_nameless(&self) -> bool {
+        self.name.as_deref().is_none_or(is_placeholder_name)
+    }
+
     /// Whether the customer's name would look the same as `name` in a text.
     pub fn has_same_label(&self, name: &str) -> bool {
         self.name.as_deref().is_some_and(|own| customer_labels::is_same(own, name))
@@ -73,6 +96,8 @@ pub struct Activity {
 pub enum ActivityKind {
     /// A text in this thread about one customer, who may need a response.
     Notification,
+    /// A reminder, digest, or emergency repeat, on any channel.
+    Reminder,
     /// Any other notification, on any channel.
     Other,
     /// Our response to one of their texts.
@@ -103,6 +128,8 @@ pub enum ReplyAction<'a> {
     /// Sends the held texts to this chat.
     Select(ConversationId),
     Claim(ConversationId),
+    /// Marks the chat as needing no reply.
+    Dismiss(ConversationId),
     /// Sends the question in the next state, and holds `text` for it.
     Ask {
         text: Option<&'a str>,
@@ -115,6 +142,8 @@ pub enum ReplyAction<'a> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
     NoMatch(String),
+    /// The typed name is a guess, isn't unique, or belongs to a chat that the sender may not know.
+    UncertainName,
     /// The answer may have been meant to claim an urgent chat.
     UrgentAlert,
     /// The answer was written before the question arrived, or may be about something that came after it.
@@ -130,6 +159,8 @@ pub enum Reason {
     TooLate,
     TooManyHeld,
     NoChat,
+    /// An emergency, or a message that the sender hasn't seen, can't be dismissed.
+    NeedsReply,
 }
 
 #[cfg(test)]

@@ -85,6 +85,8 @@ pub enum SmsReplyOutcome {
     },
     /// The sender tried to claim a chat that is closed.
     Closed(TextedCustomer),
+    /// The sender marked the chat as needing no reply.
+    Dismissed(Conversation),
     Question(SmsQuestion),
     Declined(Reason),
     /// The SMS was discarded. Holds the customer that the sender was last notified about.
@@ -99,6 +101,10 @@ pub struct SmsQuestion {
     /// The texts that an answer sends. If there are none, it claims the chat.
     pub held: Vec<String>,
     pub note: Option<Note>,
+    /// Whether an answer marks the chat as needing no reply instead.
+    pub is_dismissal: bool,
+    /// Whether to explain how to address a customer.
+    pub has_tip: bool,
     /// The customer that the sender was last notified about.
     pub latest: Option<TextedCustomer>,
 }
@@ -111,6 +117,8 @@ pub struct TextedCustomer {
     pub last_message: Option<(String, Timestamp)>,
     /// Whether the name is not enough: the recipient was never sent it, or another customer shares it.
     pub needs_excerpt: bool,
+    /// False if the recipient was never notified of the chat, so they get no link to it.
+    pub may_open: bool,
 }
 
 #[derive(Clone, Debug)]

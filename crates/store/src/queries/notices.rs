@@ -17,6 +17,7 @@ pub(crate) mod lock_due;
 mod missed_notices;
 pub(crate) mod notified_chats;
 mod recipient_activity;
+mod reply_targets;
 pub(crate) mod reply_topics;
 pub(crate) mod reschedule;
 pub(crate) mod sms_replies;

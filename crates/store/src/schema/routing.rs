@@ -31,22 +31,24 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::sql::{Id, Json, Text};
+    use crate::sql::{Id, Instant, Json, Nullable, Text};
     sms_threads (recipient_id, chat_number) {
         recipient_id -> Id,
         chat_number -> Text,
         state -> Json,
+        tip_shown_at -> Nullable<Instant>,
     }
 }
 
 diesel::table! {
-    use crate::sql::{Id, Instant, Nullable, Text};
+    use crate::sql::{Bool, Id, Instant, Nullable, Text};
     reply_topics (id) {
         id -> Text,
         recipient_id -> Id,
         caller -> Nullable<Text>,
         started_at -> Instant,
         ends_at -> Instant,
+        was_missed -> Bool,
     }
 }
 

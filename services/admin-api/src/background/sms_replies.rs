@@ -90,6 +90,16 @@ async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
     }
     let by = Assignee::Recipient(sms.sender.id);
     match &sms.outcome {
+        SmsReplyOutcome::Dismissed(chat) => {
+            change_state::broadcast(state, chat.id, ConversationChange::EndWait { seen: chat.last_seq }, by)
+                .await;
+        }
+        // Its sender hasn't seen the chat, so teammates' notifications stand.
+        SmsReplyOutcome::Sent { customer, messages, .. } if !customer.may_open => {
+            for message in messages {
+                reply::publish(state, message);
+            }
+        }
         SmsReplyOutcome::Sent { customer, messages, .. } => {
             reply::broadcast(state, customer.conversation.id, messages, by).await;
         }
@@ -126,6 +136,16 @@ fn receipt_and_audit_entry(
             let actor = if sms.is_keypress { Actor::call_recipient(name) } else { Actor::sms_sender(name) };
             let change = ConversationChange::ClaimByLink(sms.sender.id);
             Some(audit::conversation_entry(clock, &actor, customer.conversation.id, change, json!({})))
+        }
+        SmsReplyOutcome::Dismissed(chat) => {
+            let change = ConversationChange::EndWait { seen: chat.last_seq };
+            Some(audit::conversation_entry(
+                clock,
+                &Actor::sms_sender(&sms.sender.name),
+                chat.id,
+                change,
+                json!({}),
+            ))
         }
         _ => None,
     };

@@ -3,8 +3,11 @@
 use std::cmp::Reverse;
 
 use super::NotifiedChat;
+use super::parse_choice::parse_yes_no;
+use crate::conversations::no_reply_needed::needs_no_reply;
 use crate::conversations::vcard::without_summaries;
 use crate::notices::templates::sent_forms;
+use crate::offline_replies::sms_sender_name;
 use crate::text::simplify::simplify;
 
 /// The fewest letters that identify a name within a sentence.
@@ -35,6 +38,43 @@ pub(super) fn split_prefix<'t>(text: &'t str, chats: &[NotifiedChat]) -> Option<
         .then(|| (name.trim(), rest.trim()))
 }
 
+/// The name in `Priya, it's 1850`. Customers choose their own names, so "OK," never counts.
+pub(super) fn name_before_comma(text: &str) -> Option<&str> {
+    let (name, rest) = without_summaries(text).split_once([',', '،', '，'])?;
+    let is_word = name.contains(char::is_numeric) || needs_no_reply(name) || parse_yes_no(name).is_some();
+    (!is_word && !rest.trim().is_empty()).then_some(name)
+}
+
+/// Whether the text starts with this customer's name or number, or is their surname.
+pub fn may_address(text: &str, name: Option<&str>, phone: Option<&str>) -> bool {
+    let numbers = leading_number(text).and_then(phone_digits).zip(phone.and_then(phone_digits));
+    let start = text.split([':', '：']).next().unwrap_or_default();
+    numbers.is_some_and(|(typed, own)| own.ends_with(&typed) || typed.ends_with(&own))
+        || name.is_some_and(|name| opens_with(text, name) || is_part_of(start, name))
+}
+
+/// Whether it's "Phone 0199" or "Hidden number".
+pub fn is_placeholder_name(name: &str) -> bool {
+    name == sms_sender_name(name.trim_start_matches(|c: char| !c.is_ascii_digit()))
+}
+
+/// The shortest way to address a customer.
+pub fn short_name(name: &str) -> Option<&str> {
+    name.split_whitespace().find(|word| !words(word).is_empty())
+}
+
+/// Whether a nameless customer wrote the text's first word, as in "this is Priya".
+pub(super) fn is_introduced_as(text: &str, chat: &NotifiedChat) -> bool {
+    let Some(introduction) = &chat.introduction else { return false };
+    words(text).first().is_some_and(|first| first.chars().count() > 1 && words(introduction).contains(first))
+}
+
+pub(super) fn is_part_of(typed: &str, name: &str) -> bool {
+    let typed = words(typed);
+    typed.iter().any(|word| word.chars().count() > 1)
+        && spellings(name).iter().any(|name| typed.iter().all(|word| name.contains(word)))
+}
+
 /// The matching chats, open and recent ones first. A repeat customer's closed chats don't compete with their latest.
 pub(super) fn find(chats: &[NotifiedChat], is_match: impl Fn(&NotifiedChat) -> bool) -> Vec<&NotifiedChat> {
     let mut matches: Vec<_> = chats.iter().filter(|chat| is_match(chat)).collect();
@@ -57,11 +97,7 @@ pub(super) fn is_addressed_as(typed: &str, chat: &NotifiedChat) -> bool {
 
 /// Where a name is expected, a surname is enough.
 pub(super) fn is_named(typed: &str, chat: &NotifiedChat) -> bool {
-    let typed_words = words(typed);
-    let is_match = |name: Vec<String>| typed_words.iter().all(|word| name.contains(word));
-    is_addressed_as(typed, chat)
-        || (typed_words.iter().any(|word| word.chars().count() > 1)
-            && chat.name.iter().flat_map(|name| spellings(name)).any(is_match))
+    is_addressed_as(typed, chat) || chat.name.iter().any(|name| is_part_of(typed, name))
 }
 
 /// "Hi Cyd" is a message for Cyd, not the answer to a question.
@@ -73,6 +109,7 @@ pub(super) fn is_greeting(text: &str) -> bool {
 pub(super) fn may_be_name(text: &str) -> bool {
     let is_capitalized = text.split_whitespace().all(|word| !word.starts_with(char::is_lowercase));
     phone_digits(text).is_some()
+        || is_placeholder_name(text)
         || (words(text).len() <= 1 + usize::from(is_capitalized) && !text.contains(char::is_numeric))
 }
 

@@ -6,6 +6,8 @@ use crate::text::simplify::simplify;
 const NUMBER_PUNCTUATION: [char; 10] = [' ', '.', ',', ')', '(', '#', '!', '"', '\u{fe0f}', '\u{20e3}'];
 
 const YES: [&str; 11] = ["y", "yes", "yep", "yup", "yeah", "si", "oui", "ja", "sim", "نعم", "اجل"];
+/// These confirm our question, but don't mean yes to just anything.
+const CONFIRMATIONS: [&str; 4] = ["ok", "okay", "sure", "send"];
 /// "Cancel" is left out: the provider treats it as STOP.
 #[rustfmt::skip]
 const NO: &[&str] = &[
@@ -14,11 +16,18 @@ const NO: &[&str] = &[
     "nadie", "ninguno", "ninguna", "personne", "aucun", "niemand", "keiner", "keinem", "ninguem", "nenhum", "لا احد",
 ];
 
+pub fn is_yes(text: &str) -> bool {
+    YES.contains(&simplify(text).trim())
+}
+
 /// `None` unless the whole text is a yes or a no.
 pub(super) fn parse_yes_no(text: &str) -> Option<bool> {
     let simplified = simplify(text);
     let word = simplified.trim();
-    YES.contains(&word).then_some(true).or_else(|| NO.contains(&word).then_some(false))
+    let is_thumbs_up = text.starts_with('👍') && !text.contains(char::is_alphanumeric);
+    (YES.contains(&word) || CONFIRMATIONS.contains(&word) || is_thumbs_up)
+        .then_some(true)
+        .or_else(|| NO.contains(&word).then_some(false))
 }
 
 /// The number, if the whole text is one ASCII, Arabic, Persian, or full-width digit.

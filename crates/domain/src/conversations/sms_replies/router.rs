@@ -1,5 +1,6 @@
 //! The state machine: a thread's state and a staff text give an action and the next state.
 
+mod addressed;
 mod open_question;
 mod topics;
 
@@ -9,7 +10,10 @@ use super::ThreadState::{Asking, DeadEnd, Idle, Talking};
 use super::name_matching::{self, split_prefix};
 use super::parse_choice::{parse_lone_digit, parse_yes_no};
 use super::thread_state::{PROMPTS_MAX, RECENT};
-use super::{Activity, Decision, Note, NotifiedChat, Question, Reason, ReplyAction, ThreadState};
+use super::{
+    Activity, ActivityKind, Decision, Note, NotifiedChat, Question, Reason, ReplyAction, ThreadState,
+    WaitKind,
+};
 use crate::conversations::vcard::without_summaries;
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
@@ -54,7 +58,10 @@ impl ReplyRouter<'_> {
             Some(question) => self.answer(question, text),
             None => self.command(text),
         };
-        command.or_else(|| self.join(text)).unwrap_or_else(|| self.route_plain(text))
+        command
+            .or_else(|| self.route_by_comma(text))
+            .or_else(|| self.join(text))
+            .unwrap_or_else(|| self.route_plain(text))
     }
 
     /// What happens to held texts when no text arrives.
@@ -63,7 +70,7 @@ impl ReplyRouter<'_> {
             Asking(_) if self.question().is_some() => self.keep(ReplyAction::Ignore),
             Asking(_) => self.dead_end(Reason::Expired),
             _ if self.chats.is_empty() => self.dead_end(Reason::NoChat),
-            // An earlier release asked, with numbers that mean nothing now.
+            // They were postponed, or an earlier release asked with numbers that mean nothing now.
             _ => Decision { drops_held: false, ..self.ask(&[], None, None) },
         }
     }
@@ -77,19 +84,7 @@ impl ReplyRouter<'_> {
         }
     }
 
-    fn route_addressed<'t>(&self, name: &str, rest: Option<&'t str>, whole: &'t str) -> Decision<'t> {
-        match (&self.addressed_as(name)[..], rest) {
-            ([], _) => self.ask(&[], Some(whole), Some(Note::NoMatch(name.to_owned()))),
-            ([one], None) if !one.is_closed => self.select(one.id),
-            ([one], Some(text)) if !one.is_closed => match self.question() {
-                Some(_) if !self.is_held(text) => self.keep(self.forward(one.id, text).action),
-                _ => self.forward(one.id, text),
-            },
-            (matches, _) => self.ask(matches, rest, None),
-        }
-    }
-
-    /// With no open question, `1` claims a chat, and an answer that comes too late sends nothing.
+    /// With no open question, `1` claims a chat, `0` dismisses one, and a late answer sends nothing.
     fn command(&self, text: &str) -> Option<Decision<'static>> {
         let digit = parse_lone_digit(text);
         let ended_at = match self.state {
@@ -107,10 +102,31 @@ impl ReplyRouter<'_> {
                     if let DeadEnd { .. } = self.state { self.state.clone() } else { self.tick().state };
                 Some(decide(ReplyAction::Decline(Reason::TooLate), state))
             }
-            Some(0) => Some(decide(ReplyAction::Decline(Reason::Discarded), Idle)),
+            Some(0) => Some(self.ask_to_dismiss()),
             Some(1) => self.claim(),
             _ => None,
         }
+    }
+
+    /// Offers the waiting chats in the last notification.
+    fn ask_to_dismiss(&self) -> Decision<'static> {
+        let shown = || self.history.iter().filter(|activity| activity.kind != ActivityKind::Receipt);
+        let latest_at = shown().map(|activity| activity.at).max();
+        let is_latest = |chat: &&NotifiedChat| {
+            shown().any(|activity| activity.chat == Some(chat.id) && Some(activity.at) == latest_at)
+        };
+        let waiting: Vec<_> =
+            self.chats.iter().filter(|chat| chat.wait != WaitKind::None).filter(is_latest).collect();
+        if waiting.is_empty() {
+            return decide(ReplyAction::Decline(Reason::Discarded), Idle);
+        } else if waiting.iter().any(|chat| chat.wait == WaitKind::Emergency) {
+            return decide(ReplyAction::Decline(Reason::NeedsReply), Idle);
+        }
+        let mut decision = self.ask(&waiting, None, None);
+        if let Asking(question) = &mut decision.state {
+            question.is_dismissal = true;
+        }
+        decision
     }
 
     /// `None` if the sender has nothing to claim, so `1` may answer "How many?"
@@ -131,6 +147,9 @@ impl ReplyRouter<'_> {
     fn select(&self, chat: ConversationId) -> Decision<'static> {
         let state = Talking { chat, at: self.now };
         if self.held.is_empty() || self.question().is_none() {
+            if self.chat(chat).is_some_and(|chat| chat.is_unannounced) {
+                return self.dead_end(Reason::NoChat);
+            }
             return decide(ReplyAction::Claim(chat), state);
         }
         Decision { action: ReplyAction::Select(chat), state, drops_held: false }
@@ -150,7 +169,7 @@ impl ReplyRouter<'_> {
         } else if self.prompts() == PROMPTS_MAX {
             return self.dead_end(Reason::TooManyHeld);
         }
-        let nameless: Vec<_> = self.likeliest("").into_iter().filter(|chat| chat.name.is_none()).collect();
+        let nameless: Vec<_> = self.likeliest("").into_iter().filter(|chat| chat.is_nameless()).collect();
         let used = self.question().map_or(usize::from(chats.is_empty()), |replaced| replaced.options.len());
         let question =
             self.restarted(vec![None; used]).offering(&ids(if chats.is_empty() { &nameless } else { chats }));
@@ -160,7 +179,16 @@ impl ReplyRouter<'_> {
     fn restarted(&self, options: Vec<Option<ConversationId>>) -> Question {
         let (written_at, asked_at) = (self.now, self.processed_at);
         let is_revised = matches!(self.state, Asking(_) | DeadEnd { .. });
-        Question { options, written_at, asked_at, is_revised, repeated_at: None, prompts: self.prompts() + 1 }
+        Question {
+            options,
+            written_at,
+            asked_at,
+            is_revised,
+            repeated_at: None,
+            prompts: self.prompts() + 1,
+            postponed: 0,
+            is_dismissal: false,
+        }
     }
 
     fn dead_end(&self, reason: Reason) -> Decision<'static> {

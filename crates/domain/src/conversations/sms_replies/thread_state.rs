@@ -31,6 +31,15 @@ pub enum ThreadState {
 }
 
 impl ThreadState {
+    pub const fn question(&self) -> Option<&Question> {
+        if let Self::Asking(question) = self { Some(question) } else { None }
+    }
+
+    /// How many of the oldest held texts the open question isn't about.
+    pub fn postponed(&self) -> usize {
+        self.question().map_or(0, |question| question.postponed)
+    }
+
     /// Whether the sender must be warned that their next text may get no response.
     pub const fn is_last_dead_end(&self) -> bool {
         matches!(self, Self::DeadEnd { prompts, .. } if *prompts > PROMPTS_MAX)
@@ -50,6 +59,12 @@ pub struct Question {
     pub(super) repeated_at: Option<Timestamp>,
     /// The unanswered prompts in a row, including this one.
     pub(super) prompts: u8,
+    /// How many of the oldest held texts are left for the next question.
+    #[serde(default)]
+    pub(super) postponed: usize,
+    /// Whether it asks if a chat needs no reply.
+    #[serde(default)]
+    pub is_dismissal: bool,
 }
 
 impl Question {

@@ -19,7 +19,9 @@ const DIGEST_GAP: Duration = Duration::from_mins(5);
 
 impl Wait {
     pub fn is_team_wait(&self) -> bool {
-        self.reminded_request().is_some_and(|request| self.is_for_team(request))
+        self.reminded_request().is_some_and(|request| {
+            self.is_for_team(request) || (self.was_handled_after(request) && !self.has_undelivered_reply)
+        })
     }
 
     /// False for a wait that holds only calls with no words.

@@ -180,6 +180,7 @@ pub(crate) async fn append_reply(conn: &mut Conn, reply: &NewReply) -> QueryResu
 pub(crate) async fn append_keeping_wait(conn: &mut Conn, reply: &NewReply) -> QueryResult<Option<Message>> {
     let id = reply.conversation_id;
     let Some(seq) = next_seq(conn, id, reply.now).await? else { return Ok(None) };
+    reachability::ensure(conn, id, seq - 1).await?;
     let if_read = conversations::table.find(id).filter(conversations::seen_by_agent.eq(seq - 1));
     diesel::update(if_read).set(conversations::seen_by_agent.eq(seq)).execute(conn).await?;
     reachability::schedule_check(conn, id, Some(reply.now), reply.now).await?;

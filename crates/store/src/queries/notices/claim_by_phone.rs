@@ -1,11 +1,11 @@
-//! Lets a recipient claim a chat by texting its list number or pressing a key during a call.
+//! Lets a recipient claim or dismiss a chat by texting a number, or claim it by pressing a key during a call.
 
 use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 
-use super::conversations::{lifecycle, unanswered, widget_state};
+use super::conversations::{conversation, lifecycle, unanswered, widget_state};
 use super::{Conn, notified_chats};
 use crate::model::conversation::{ChangeOutcome, Conversation, ConversationChange};
 use crate::model::sms_reply::SmsReplyOutcome;
@@ -49,8 +49,32 @@ async fn claim_chat(
 
 /// Claiming a chat marks the texted messages as read, which the customer can see.
 async fn mark_read(conn: &mut Conn, known: &[NotifiedChat], chat: &Conversation) -> QueryResult<()> {
-    let Some(known) = known.iter().find(|known| known.id == chat.id) else { return Ok(()) };
-    let unseen = unanswered::unseen_by_phone(conn, chat, known.notified_at).await?;
-    let seq = unseen.first().map_or(chat.last_seq, |first| first.seq - 1);
+    let seq = shown_seq(conn, known, chat).await?;
     widget_state::mark_seen(conn, chat.id, Author::Agent, seq).await.map(drop)
+}
+
+/// The last message that the sender's phone has shown.
+async fn shown_seq(conn: &mut Conn, known: &[NotifiedChat], chat: &Conversation) -> QueryResult<i64> {
+    let Some(known) = known.iter().find(|known| known.id == chat.id) else { return Ok(0) };
+    let unseen = unanswered::unseen_by_phone(conn, chat, known.notified_at).await?;
+    Ok(unseen.first().map_or(chat.last_seq, |first| first.seq - 1))
+}
+
+/// The customer may have written again, or made the chat urgent, since the question.
+pub(super) async fn dismiss(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    id: ConversationId,
+    now: Timestamp,
+) -> QueryResult<SmsReplyOutcome> {
+    lifecycle::lock(conn, id).await?;
+    let refused = SmsReplyOutcome::Declined(Reason::NeedsReply);
+    let Some(chat) = conversation::conversation(conn, id).await?.filter(|chat| !chat.is_urgent(now)) else {
+        return Ok(refused);
+    };
+    let seen = shown_seq(conn, known, &chat).await?;
+    Ok(match lifecycle::change(conn, id, ConversationChange::EndWait { seen }, now).await? {
+        ChangeOutcome::Done(chat) => SmsReplyOutcome::Dismissed(*chat),
+        _ => refused,
+    })
 }

@@ -8,7 +8,7 @@ use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
 use deskbell_domain::notices::templates::fits_in_text;
 use deskbell_domain::offline_replies::ReplyForecast;
-use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId};
+use deskbell_domain::{ClientMessageId, Clock, ConversationId, MessageId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
@@ -18,7 +18,7 @@ use super::{Conn, files, notified_chats};
 use crate::model::conversation::{Message, NewReply};
 use crate::model::sms_reply::{SettleSmsReply, SmsReplyOutcome};
 use crate::run_query::RunQueryDsl;
-use crate::schema::messages;
+use crate::schema::{deliveries, messages};
 
 /// Minimum time between receipts saying that a text is held until morning.
 const HELD_RECEIPT_COOLDOWN: Duration = Duration::from_secs(10 * 60);
@@ -32,34 +32,25 @@ pub(super) async fn forward(
     options: &SettleSmsReply<'_>,
     is_confirmed: bool,
 ) -> QueryResult<SmsReplyOutcome> {
-    let notified_at = known.iter().find(|chat| chat.id == id).map(|chat| chat.notified_at);
     lifecycle::lock(conn, id).await?;
     let last_reply = last_reply(conn, id).await?;
-    let unseen = match (conversation::conversation(conn, id).await?, notified_at) {
-        (Some(chat), Some(notified_at)) => unanswered::unseen_by_phone(conn, &chat, notified_at).await?,
-        _ => Vec::new(),
-    };
+    let unseen = unseen_messages(conn, known, id, options.clock.now()).await?;
     let mut messages = Vec::with_capacity(texts.len());
     for (text, files) in texts {
         let Ok(body) = MessageBody::parse_with_files(text, files) else { continue };
-        let reply = NewReply {
-            conversation_id: id,
-            id: MessageId::mint(options.clock),
-            client_message_id: ClientMessageId::mint(options.clock),
-            author_id: None,
-            recipient_id: Some(sender),
-            body: body.into_string(),
-            files: (*files).clone(),
-            last_seen_seq: None,
-            now: options.clock.now(),
+        let reply = new_reply(id, sender, body, files, options.clock);
+        let stored = if unseen.is_none() {
+            conversation::append_keeping_wait(conn, &reply).await?
+        } else {
+            conversation::append_reply(conn, &reply).await?
         };
-        if let Some(message) = conversation::append_reply(conn, &reply).await? {
+        if let Some(message) = stored {
             files::mms::attach(conn, &message, reply.now).await?;
             messages.push(message);
         }
     }
     files::load_attachments(conn, &mut messages).await?;
-    if !messages.is_empty() {
+    if let Some(unseen) = unseen.filter(|_| !messages.is_empty()) {
         wait_timers::resume_wait(conn, &unseen, options.clock.now()).await?;
     }
     let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
@@ -79,8 +70,31 @@ pub(super) async fn forward(
         // The failure gets a notification of its own.
         ReplyForecast::Undeliverable => false,
     };
-    let previous_reply = last_reply.filter(|last| last.recipient_id != Some(sender));
+    let previous_reply = last_reply.filter(|last| customer.may_open && last.recipient_id != Some(sender));
     Ok(SmsReplyOutcome::Sent { customer, messages, is_confirmed, previous_reply, outlook, is_shortened })
+}
+
+/// The messages that the reply doesn't answer. `None` if it answers nothing: its sender was never told about the
+/// chat, which is urgent or has a notification on hold.
+async fn unseen_messages(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    id: ConversationId,
+    now: Timestamp,
+) -> QueryResult<Option<Vec<Message>>> {
+    let known = known.iter().find(|chat| chat.id == id);
+    let Some((chat, known)) = conversation::conversation(conn, id).await?.zip(known) else {
+        return Ok(Some(Vec::new()));
+    };
+    if !known.is_unannounced {
+        return unanswered::unseen_by_phone(conn, &chat, known.notified_at).await.map(Some);
+    }
+    let on_hold =
+        deliveries::table.filter(deliveries::conversation_id.eq(id).and(deliveries::state.eq("ready")));
+    if chat.is_urgent(now) || on_hold.count().get_result::<i64>(conn).await? > 0 {
+        return Ok(None);
+    }
+    unanswered::unseen_by_phone(conn, &chat, now).await.map(Some)
 }
 
 /// Returns the last message if it's a reply.
@@ -94,4 +108,24 @@ async fn last_reply(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<M
         .await
         .optional()?;
     Ok(last.filter(|last| last.author == Author::Agent))
+}
+
+fn new_reply(
+    id: ConversationId,
+    sender: RecipientId,
+    body: MessageBody,
+    files: &Attachments,
+    clock: &dyn Clock,
+) -> NewReply {
+    NewReply {
+        conversation_id: id,
+        id: MessageId::mint(clock),
+        client_message_id: ClientMessageId::mint(clock),
+        author_id: None,
+        recipient_id: Some(sender),
+        body: body.into_string(),
+        files: files.clone(),
+        last_seen_seq: None,
+        now: clock.now(),
+    }
 }

@@ -2,9 +2,8 @@
 
 use std::collections::HashMap;
 
-use deskbell_domain::conversations::owner::OWNERSHIP;
-use deskbell_domain::conversations::sms_replies::{Activity, ActivityKind, NotifiedChat};
-use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::sms_replies::{Activity, ActivityKind, NotifiedChat, may_address};
 use deskbell_domain::delivery::EMAIL;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::team::recipient::Recipient;
@@ -12,8 +11,8 @@ use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::conversations::{conversation, handling, list};
-use super::team::recipients;
+use super::conversations::conversation;
+use super::reply_targets::describe;
 use super::{Conn, chat_numbers};
 use crate::model::sms_reply::TextedCustomer;
 use crate::run_query::RunQueryDsl;
@@ -24,6 +23,9 @@ use crate::sql::SqlJson;
 const UNDELIVERED_STATES: [&str; 3] = ["ready", "failed", "undelivered"];
 /// Maximum texts per phone that are scanned for known chats.
 const TEXTS_MAX: i64 = 500;
+
+/// A name or number ends within this many characters.
+const ADDRESS_CHARS_MAX: usize = 80;
 
 /// The time of the latest notification about each chat.
 type Notified = HashMap<ConversationId, Timestamp>;
@@ -37,25 +39,79 @@ pub(crate) async fn for_recipient(
     history: &[Activity],
     at: Timestamp,
 ) -> QueryResult<Vec<NotifiedChat>> {
+    let mut only_texted = Vec::new();
     let notified = match chat_number {
         Some(number) => notified_in_thread(conn, person.id, number, at).await?,
         None => {
             let mut notified = from_history(conn, person.id, history).await?;
-            notified.extend(from_links(conn, person.id, at).await?);
+            let linked = from_links(conn, person.id, at).await?;
+            // Texting a customer earns no link, except for someone who can open the admin panel anyway.
+            let was_shown =
+                |id| history.iter().any(|activity| activity.chat == Some(id) && shows_messages(activity));
+            only_texted.extend(
+                notified
+                    .keys()
+                    .copied()
+                    .filter(|id| person.user_id.is_none() && !linked.contains_key(id) && !was_shown(*id)),
+            );
+            notified.extend(linked);
             notified
         }
     };
-    describe(conn, person.id, &notified, chat_number.is_some(), at).await
+    let mut chats = describe(conn, person.id, &notified, chat_number.is_some(), at).await?;
+    for chat in &mut chats {
+        chat.is_unannounced = only_texted.contains(&chat.id);
+    }
+    Ok(chats)
+}
+
+const fn shows_messages(activity: &Activity) -> bool {
+    matches!(activity.kind, ActivityKind::Notification | ActivityKind::Reminder | ActivityKind::Other)
+}
+
+/// The other open chats that `text` names, or that a question has `offered`.
+pub(super) async fn unannounced(
+    conn: &mut Conn,
+    phone: RecipientId,
+    known: &[NotifiedChat],
+    text: &str,
+    offered: &[Option<ConversationId>],
+    now: Timestamp,
+) -> QueryResult<Vec<NotifiedChat>> {
+    let others: Vec<(ConversationId, Option<String>, Option<String>)> = conversations::table
+        .filter(conversations::status.eq_any(["waiting", "open"]))
+        .filter(conversations::id.ne_all(known.iter().map(|chat| chat.id).collect::<Vec<_>>()))
+        .order(conversations::last_message_at.desc())
+        .limit(TEXTS_MAX)
+        .select((conversations::id, conversations::name, conversations::phone))
+        .load(conn)
+        .await?;
+    let start: String = text.chars().take(ADDRESS_CHARS_MAX).collect();
+    let named = others.iter().filter(|(id, name, number)| {
+        offered.contains(&Some(*id)) || may_address(&start, name.as_deref(), number.as_deref())
+    });
+    let named: Notified = named.map(|(id, ..)| (*id, Timestamp::default())).collect();
+    if named.is_empty() {
+        return Ok(Vec::new());
+    }
+    let named = without_revoked(conn, phone, named).await?;
+    let chats = describe(conn, phone, &named, false, now).await?.into_iter();
+    Ok(chats.map(|chat| NotifiedChat { is_unannounced: true, introduction: None, ..chat }).collect())
 }
 
 async fn from_history(conn: &mut Conn, phone: RecipientId, history: &[Activity]) -> QueryResult<Notified> {
     let mut history = history.to_vec();
     // Only a notification shows the customer's messages, so the latest one wins.
-    history.sort_by_key(|activity| {
-        (matches!(activity.kind, ActivityKind::Notification | ActivityKind::Other), activity.at)
-    });
-    let mut notified: Notified =
-        history.iter().filter_map(|activity| Some((activity.chat?, activity.at))).collect();
+    history.sort_by_key(|activity| (shows_messages(activity), activity.at));
+    let notified = history.iter().filter_map(|activity| Some((activity.chat?, activity.at))).collect();
+    without_revoked(conn, phone, notified).await
+}
+
+async fn without_revoked(
+    conn: &mut Conn,
+    phone: RecipientId,
+    mut notified: Notified,
+) -> QueryResult<Notified> {
     let revoked: Vec<ConversationId> = links::table
         .filter(links::conversation_id.eq_any(notified.keys().copied()).and(links::recipient_id.eq(phone)))
         .filter(links::revoked_at.is_not_null())
@@ -77,63 +133,6 @@ async fn from_history(conn: &mut Conn, phone: RecipientId, history: &[Activity])
     Ok(notified)
 }
 
-async fn describe(
-    conn: &mut Conn,
-    phone: RecipientId,
-    notified: &Notified,
-    is_dedicated: bool,
-    now: Timestamp,
-) -> QueryResult<Vec<NotifiedChat>> {
-    let ids: Vec<_> = notified.keys().copied().collect();
-    let replied = last_written(conn, &ids, Author::Agent).await?;
-    let written = last_written(conn, &ids, Author::Visitor).await?;
-    let people = recipients::recipients(conn).await?;
-    let mut chats = Vec::new();
-    for chat in list::conversations_by_ids(conn, &ids).await? {
-        let is_recent = now.since(chat.last_message_at.max(notified[&chat.id])) < OWNERSHIP;
-        let handler = if is_recent { handling::owner(conn, &chat, now).await?.handler() } else { None };
-        let is_escalating = handling::is_escalating(conn, &chat, now).await?;
-        // A user without a linked recipient may own this very phone.
-        let assignee = handler
-            .and_then(|id| people.iter().find(|person| person.is_teammate(id)))
-            .map(|person| person.id)
-            .filter(|_| !is_escalating);
-        let (replied_at, is_closed) =
-            (replied.get(&chat.id).copied(), chat.status == ConversationStatus::Closed);
-        let is_waiting = chat.waiting_since.is_some() && !is_closed;
-        chats.push(NotifiedChat {
-            id: chat.id,
-            notified_at: notified[&chat.id],
-            replied_at,
-            is_unanswered: is_waiting || written.get(&chat.id).copied() > replied_at,
-            is_waiting,
-            is_newly_urgent: is_escalating || (is_waiting && chat.urgent_since > replied_at),
-            // A customer's own thread outlives their chat.
-            is_closed: if is_dedicated { chat.is_blocked } else { is_closed },
-            is_claimed_by_sender: assignee == Some(phone),
-            is_claimed_by_teammate: assignee.is_some_and(|assignee| assignee != phone),
-            name: chat.name,
-            phone: chat.phone,
-        });
-    }
-    Ok(chats)
-}
-
-async fn last_written(
-    conn: &mut Conn,
-    chats: &[ConversationId],
-    author: Author,
-) -> QueryResult<HashMap<ConversationId, Timestamp>> {
-    let rows: Vec<(ConversationId, Option<Timestamp>)> = messages::table
-        .filter(messages::conversation_id.eq_any(chats.to_vec()))
-        .filter(messages::author.eq(author.as_str()).and(messages::auto.is_null()))
-        .group_by(messages::conversation_id)
-        .select((messages::conversation_id, diesel::dsl::max(messages::created_at)))
-        .load(conn)
-        .await?;
-    Ok(rows.into_iter().filter_map(|(id, at)| Some((id, at?))).collect())
-}
-
 pub(crate) async fn customer(
     conn: &mut Conn,
     known: &[NotifiedChat],
@@ -141,6 +140,14 @@ pub(crate) async fn customer(
     phone: RecipientId,
 ) -> QueryResult<Option<TextedCustomer>> {
     let Some(conversation) = conversation::conversation(conn, id).await? else { return Ok(None) };
+    if known.iter().any(|chat| chat.id == id && chat.is_unannounced) {
+        return Ok(Some(TextedCustomer {
+            conversation,
+            last_message: None,
+            needs_excerpt: false,
+            may_open: false,
+        }));
+    }
     let notified_at =
         known.iter().find(|chat| chat.id == id).map_or(conversation.last_message_at, |chat| chat.notified_at);
     let last: Option<(super::files::MessageContent, Timestamp)> = messages::table
@@ -159,7 +166,7 @@ pub(crate) async fn customer(
         }
         None => true,
     };
-    Ok(Some(TextedCustomer { needs_excerpt, last_message, conversation }))
+    Ok(Some(TextedCustomer { needs_excerpt, last_message, conversation, may_open: true }))
 }
 
 /// Most customers give their name only after their first message.

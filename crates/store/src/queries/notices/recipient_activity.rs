@@ -5,14 +5,17 @@ use std::time::Duration;
 use deskbell_domain::conversations::sms_replies::{Activity, ActivityKind};
 use deskbell_domain::delivery::{CALL, Channel, DeliveryState, EMAIL};
 use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notices::policy::Occasion;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
+use serde::Deserialize as _;
 
 use super::Conn;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, conversations, deliveries, messages};
+use crate::sql::SqlJson;
 
 pub(super) const LOOK_BACK: Duration = Duration::from_secs(48 * 3_600);
 pub(super) const ROWS_MAX: i64 = 200;
@@ -29,15 +32,25 @@ struct SentNotice {
     at: Timestamp,
     updated_at: Timestamp,
     chat_number: Option<String>,
+    facts: SqlJson,
 }
 
 impl SentNotice {
-    fn activity(&self, chat: Option<ConversationId>, is_summary: bool, now: Timestamp) -> Activity {
+    fn activity(
+        &self,
+        chat: Option<ConversationId>,
+        facts: &SqlJson,
+        is_summary: bool,
+        now: Timestamp,
+    ) -> Activity {
         let is_uncertain = self.state.is_unsettled() || self.state == DeliveryState::Unknown;
         let is_text = Channel::of(&self.provider) == Channel::Sms;
         let is_in_main_thread = is_text && !is_uncertain && self.chat_number.is_none();
         let notice = self.kind.parse::<NoticeKind>().ok();
+        let is_repeat =
+            Occasion::deserialize(&facts.0["occasion"]).is_ok_and(|occasion| occasion != Occasion::Message);
         let kind = match notice {
+            _ if is_repeat => ActivityKind::Reminder,
             Some(NoticeKind::ReplyReceipt) => ActivityKind::Receipt,
             Some(kind) if kind.rules().opens_thread && is_in_main_thread && !is_summary => {
                 ActivityKind::Notification
@@ -78,19 +91,21 @@ pub(super) async fn notices_until(
             attempts::started_at,
             deliveries::updated_at,
             attempts::chat_number,
+            deliveries::facts,
         ))
         .load(conn)
         .await?;
-    let bundled: Vec<(Option<DeliveryId>, Option<ConversationId>)> = deliveries::table
+    let bundled: Vec<(Option<DeliveryId>, Option<ConversationId>, SqlJson)> = deliveries::table
         .filter(deliveries::told_with.eq_any(sent.iter().map(|sent| sent.id).collect::<Vec<_>>()))
-        .select((deliveries::told_with, deliveries::conversation_id))
+        .select((deliveries::told_with, deliveries::conversation_id, deliveries::facts))
         .load(conn)
         .await?;
     let mut history = Vec::new();
     for sent in &sent {
-        let others = bundled.iter().filter(|(bundle, _)| *bundle == Some(sent.id)).map(|(_, chat)| *chat);
-        let is_summary = others.clone().any(|chat| chat != sent.chat);
-        history.extend(others.chain([sent.chat]).map(|chat| sent.activity(chat, is_summary, at)));
+        let others = bundled.iter().filter(|(bundle, ..)| *bundle == Some(sent.id));
+        let is_summary = others.clone().any(|(_, chat, _)| *chat != sent.chat);
+        history.extend(others.map(|(_, chat, facts)| sent.activity(*chat, facts, is_summary, at)));
+        history.push(sent.activity(sent.chat, &sent.facts, is_summary, at));
     }
     Ok(history)
 }

@@ -10,7 +10,9 @@ use diesel::prelude::*;
 use super::Conn;
 use super::recipient_activity::{LOOK_BACK, ROWS_MAX};
 use crate::run_query::RunQueryDsl;
-use crate::schema::reply_topics::dsl::{caller, ends_at, id, recipient_id, reply_topics, started_at};
+use crate::schema::reply_topics::dsl::{
+    caller, ends_at, id, recipient_id, reply_topics, started_at, was_missed,
+};
 
 pub(crate) async fn start_forwarded_call(
     conn: &mut Conn,
@@ -28,6 +30,10 @@ pub(crate) async fn end_forwarded_call(conn: &mut Conn, sid: &str, now: Timestam
         .execute(conn)
         .await
         .map(drop)
+}
+
+pub(crate) async fn mark_call_missed(conn: &mut Conn, sid: &str) -> QueryResult<()> {
+    diesel::update(reply_topics.find(sid)).set(was_missed.eq(true)).execute(conn).await.map(drop)
 }
 
 /// Phones still show a deleted customer's notifications, so each becomes an anonymous topic. All calls become
@@ -58,17 +64,19 @@ pub(super) async fn until(
     known: &[NotifiedChat],
     now: Timestamp,
 ) -> QueryResult<Vec<Activity>> {
-    let rows: Vec<(Option<String>, Timestamp, Timestamp)> = reply_topics
+    let rows: Vec<(Option<String>, Timestamp, Timestamp, bool)> = reply_topics
         .filter(recipient_id.eq(person).and(started_at.between(now.minus(LOOK_BACK), now)))
         .order(started_at.desc())
         .limit(ROWS_MAX)
-        .select((caller, started_at, ends_at))
+        .select((caller, started_at, ends_at, was_missed))
         .load(conn)
         .await?;
-    let topics = rows.into_iter().map(|(from, at, end)| {
+    let topics = rows.into_iter().map(|(from, at, end, only_rang)| {
         let chats = known.iter().filter(|chat| from.iter().any(|from| is_same_number(from, chat)));
         let chat = chats.max_by_key(|chat| chat.notified_at).map(|chat| chat.id);
-        Activity { kind: ActivityKind::Call, chat, at, until: end.min(now), is_urgent: false }
+        // No one owes a follow-up text for a call that they never took.
+        let kind = if only_rang { ActivityKind::Other } else { ActivityKind::Call };
+        Activity { kind, chat, at, until: end.min(now), is_urgent: false }
     });
     Ok(topics.collect())
 }

@@ -12,9 +12,9 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::settings;
-use super::claim_by_phone::claim_unless_closed;
+use super::claim_by_phone::{claim_unless_closed, dismiss};
 use super::forward_reply::forward;
-use super::sms_threads::{Thread, save_state};
+use super::sms_threads::{Thread, save_state, take_daily_tip};
 use super::team::recipients;
 use super::{Conn, audit, events, notified_chats, recipient_activity};
 use crate::model::event::OutboxEvent;
@@ -147,7 +147,13 @@ async fn apply(
     options: &SettleSmsReply<'_>,
 ) -> QueryResult<SmsReply> {
     let (chats, sender) = (&thread.chats, sms.recipient_id);
-    let (dropped, held) = thread.held.split_at(if drops_held { thread.held.len() } else { 0 });
+    // A question, and its answer, leave postponed texts alone.
+    let postponed = match action {
+        ReplyAction::Select(_) | ReplyAction::Decline(Reason::Discarded) => thread.state.postponed(),
+        _ => state.postponed(),
+    };
+    let affected = thread.held.get(postponed..).unwrap_or_default();
+    let (dropped, held) = affected.split_at(if drops_held { affected.len() } else { 0 });
     save_state(conn, sms, &state).await?;
     mark_settled(conn, dropped).await?;
     reply.unsent = dropped.iter().map(SmsReplyRow::label).collect();
@@ -156,6 +162,7 @@ async fn apply(
         ReplyAction::Claim(chat) => {
             claim_unless_closed(conn, chats, chat, sender, options.clock.now()).await?
         }
+        ReplyAction::Dismiss(chat) => dismiss(conn, chats, chat, options.clock.now()).await?,
         ReplyAction::Forward { chat, text, needs_receipt } => {
             reply.unsent.retain(|unsent| !is_same_text(unsent, text));
             let needs_receipt = needs_receipt || !thread.held.is_empty();
@@ -164,7 +171,9 @@ async fn apply(
         ReplyAction::Select(chat) => {
             mark_settled(conn, held).await?;
             let texts: Vec<_> = held.iter().map(|held| (&*held.body, &held.files)).collect();
-            forward(conn, chats, chat, (sender, &texts), options, true).await?
+            let was_offered =
+                thread.state.question().is_some_and(|question| question.options.contains(&Some(chat)));
+            forward(conn, chats, chat, (sender, &texts), options, !was_offered).await?
         }
         ReplyAction::Ask { text, note } => {
             let mut quoted: Vec<_> = held.iter().map(SmsReplyRow::label).collect();
@@ -173,10 +182,16 @@ async fn apply(
                 diesel::update(sms_answers::table.find(&sms.sid)).set(hold).execute(conn).await?;
                 quoted.push(sms.files.with_localized_label("en", text));
             }
-            SmsReplyOutcome::Question(describe_question(conn, (thread, sender), &state, quoted, note).await?)
+            let mut question = describe_question(conn, (thread, sender), &state, quoted, note).await?;
+            // Someone who typed a name and a colon knows how.
+            let can_teach =
+                text == Some(sms.body.trim()) && question.note.is_none() && sms.chat_number.is_none();
+            question.has_tip = can_teach && take_daily_tip(conn, sms, options.clock.now()).await?;
+            SmsReplyOutcome::Question(question)
         }
         ReplyAction::Decline(reason) => {
-            reply.unsent.extend((reason != Reason::Discarded && !sms.is_held()).then(|| sms.label()));
+            let is_command = matches!(reason, Reason::Discarded | Reason::NeedsReply);
+            reply.unsent.extend((!is_command && !sms.is_held()).then(|| sms.label()));
             reply.is_rate_limit_reached = reason != Reason::TooLate && state.is_last_dead_end();
             SmsReplyOutcome::Declined(reason)
         }
@@ -200,7 +215,14 @@ async fn describe_question(
             );
         }
     }
-    Ok(SmsQuestion { options, held, note, latest: notified_chats::latest(conn, chats, sender).await? })
+    Ok(SmsQuestion {
+        options,
+        held,
+        note,
+        is_dismissal: state.question().is_some_and(|question| question.is_dismissal),
+        has_tip: false,
+        latest: notified_chats::latest(conn, chats, sender).await?,
+    })
 }
 
 /// Clears the body: the text is either in the chat now or should not be kept.

@@ -8,6 +8,7 @@ use deskbell_domain::team::recipient::Recipient;
 use diesel::QueryResult;
 use diesel::prelude::*;
 
+use super::business::settings;
 use super::recipient_activity::{self, LOOK_BACK};
 use super::team::recipients;
 use super::{Conn, notified_chats, reply_topics};
@@ -20,7 +21,7 @@ pub(super) struct Thread {
     pub(super) chats: Vec<NotifiedChat>,
     /// Oldest first.
     pub(super) held: Vec<SmsReplyRow>,
-    state: ThreadState,
+    pub(super) state: ThreadState,
     history: Vec<Activity>,
     is_dedicated: bool,
     teammates: Vec<String>,
@@ -42,17 +43,23 @@ impl Thread {
         // After an outage, an earlier text may have been forwarded later than this one arrived.
         let replies = recipient_activity::replies(conn, sender, processed_at, LOOK_BACK).await?;
         history.extend(replies.into_iter().map(|reply| Activity { until: reply.at.min(now), ..reply }));
-        let chats = notified_chats::for_recipient(conn, sender, number, &history, now).await?;
+        let mut chats = notified_chats::for_recipient(conn, sender, number, &history, now).await?;
         history.extend(reply_topics::until(conn, sender.id, &chats, now).await?);
         if number.is_some() {
             let is_own = |activity: &Activity| chats.iter().any(|chat| activity.chat == Some(chat.id));
             history.retain(|activity| activity.kind == ActivityKind::Receipt || is_own(activity));
         }
+        let state = state(conn, sms).await?;
+        if number.is_none() {
+            let offered = state.question().map_or(&[][..], |question| &question.options);
+            chats
+                .extend(notified_chats::unannounced(conn, sender.id, &chats, &sms.body, offered, now).await?);
+        }
         let teammates =
             recipients::recipients(conn).await?.into_iter().filter(|person| person.id != sender.id);
         Ok(Self {
             held: held(conn).await?.into_iter().filter(|held| held.thread() == sms.thread()).collect(),
-            state: state(conn, sms).await?,
+            state,
             teammates: teammates.map(|person| person.name).collect(),
             other_customers: notified_chats::other_names(conn, &chats, now.minus(LOOK_BACK)).await?,
             is_dedicated: number.is_some(),
@@ -125,4 +132,15 @@ pub(super) async fn save_state(
         .set(state)
         .execute(conn)
         .await
+}
+
+/// Returns true once a day, for the question that explains how to address a customer.
+pub(super) async fn take_daily_tip(conn: &mut Conn, sms: &SmsReplyRow, now: Timestamp) -> QueryResult<bool> {
+    let settings = settings::settings(conn).await?.settings;
+    let row = sms_threads::table.find(sms.thread());
+    let shown_at: Option<Timestamp> = row.select(sms_threads::tip_shown_at).first(conn).await?;
+    if shown_at.is_some_and(|at| settings.day_at(at) == settings.day_at(now)) {
+        return Ok(false);
+    }
+    diesel::update(row).set(sms_threads::tip_shown_at.eq(now)).execute(conn).await.map(|_| true)
 }

@@ -17,7 +17,7 @@ use super::business::auto_reply_rules::auto_reply_rules;
 use super::conversations::blocking;
 use super::notices::enqueue::planning_context;
 use super::notices::inbound_sms::record_id;
-use super::notices::staff_reachability;
+use super::notices::{reply_topics, staff_reachability};
 use super::{Conn, reachability};
 use crate::model::incoming_call::{Call, CallContext, CallEvent};
 use crate::run_query::RunQueryDsl;
@@ -76,6 +76,7 @@ pub(crate) async fn record_call_event(
             transition(conn, call, &[Ringing], Answered, now.plus(POSTED_AFTER_ANSWER)).await,
         CallEvent::Connected => transition(conn, call, &[Ringing, Answered], Answered, now).await,
         CallEvent::NotConnected => {
+            reply_topics::mark_call_missed(conn, call.sid).await?;
             transition(conn, call, &[Ringing, Answered], Missed, now.plus(POSTED_AFTER_START)).await
         }
         CallEvent::PressedEmergencyKey => record_emergency_key(conn, call, now).await,

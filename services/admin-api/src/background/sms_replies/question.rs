@@ -2,7 +2,7 @@
 
 use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_domain::conversations::ConversationStatus;
-use deskbell_domain::conversations::sms_replies::{Note, choice_label, common_prefix_len, quote};
+use deskbell_domain::conversations::sms_replies::{Note, choice_label, common_prefix_len, quote, short_name};
 use deskbell_store::model::sms_reply::{SmsQuestion, TextedCustomer};
 
 const QUOTE_CHARS: usize = 30;
@@ -10,14 +10,15 @@ const QUOTE_CHARS: usize = 30;
 const ALL_QUOTES_CHARS: usize = 90;
 
 pub(super) fn format(
-    SmsQuestion { options, held, note, latest }: &SmsQuestion,
+    SmsQuestion { options, held, note, latest, is_dismissal, .. }: &SmsQuestion,
     clock: &BusinessClock,
 ) -> String {
+    let has_typed_name = *note == Some(Note::UncertainName);
     let note = match note {
         None => String::new(),
         Some(Note::NoMatch(name)) => format!("no match for {}; ", quote(name, QUOTE_CHARS)),
         Some(Note::UrgentAlert) => "urgent chat not claimed yet. First, ".to_owned(),
-        Some(Note::Crossed) => "just to be sure, ".to_owned(),
+        Some(Note::Crossed | Note::UncertainName) => "just to be sure, ".to_owned(),
     };
     let list = |options: &[(usize, String)]| {
         let numbered = options.iter().map(|(number, customer)| format!("{number} {customer}"));
@@ -26,11 +27,16 @@ pub(super) fn format(
     };
     let texts = quote_all(held);
     match (&choice_labels(options, clock)[..], latest) {
+        ([(1, only)], _) if *is_dismissal => {
+            format!("{note}no reply needed for {only}? 1 yes, 0 keep it waiting")
+        }
+        (all, _) if *is_dismissal => format!("{note}which chat needs no reply? {}", list(all)),
         ([(1, first), others @ ..], _) if held.is_empty() => {
             format!("{note}claim the chat with {first}? 1 yes, {}", list(others))
         }
         (all, _) if held.is_empty() => format!("{note}claim the chat with which customer? {}", list(all)),
         ([(1, first), others @ ..], _) => format!("{note}send {texts} to {first}? 1 yes, {}", list(others)),
+        (all @ [_, ..], _) if has_typed_name => format!("{note}who gets {texts}? {}", list(all)),
         ([], Some(latest)) => {
             format!(
                 "{note}who gets {texts}? Text a customer's name, or 0 to discard. Latest chat: {}",
@@ -39,6 +45,18 @@ pub(super) fn format(
         }
         (all, _) => format!("{note}who gets {texts}? Text a name, or {}", list(all)),
     }
+}
+
+/// Follows the question, so it's the first thing to be cut.
+pub(super) fn advice(question: &SmsQuestion) -> String {
+    if matches!(&question.note, Some(Note::NoMatch(typed)) if typed.chars().count() > 1) {
+        return ". For someone new, use New text in Live Chat".to_owned();
+    } else if !question.has_tip {
+        return String::new();
+    }
+    let name =
+        question.options.first().and_then(|(_, customer)| short_name(customer.conversation.name.as_deref()?));
+    format!(". Next time, start with the name: \"{}: On my way\"", name.unwrap_or("Dana"))
 }
 
 pub(super) fn quote_all(texts: &[String]) -> String {

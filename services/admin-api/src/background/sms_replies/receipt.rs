@@ -31,7 +31,7 @@ fn format_outcome<'a>(
     clock: &BusinessClock,
 ) -> Option<(Option<&'a Conversation>, String)> {
     let (chat, mut receipt) = match &reply.outcome {
-        SmsReplyOutcome::Quiet => return None,
+        SmsReplyOutcome::Quiet | SmsReplyOutcome::Dismissed(_) => return None,
         SmsReplyOutcome::Sent { is_confirmed: false, previous_reply: None, is_shortened: false, .. }
             if reply.unsent.is_empty() =>
         {
@@ -70,10 +70,13 @@ fn format_outcome<'a>(
     if !reply.unsent.is_empty() {
         receipt += &format!(". Not sent: {}", quote_all(&reply.unsent));
     }
+    if let SmsReplyOutcome::Question(question) = &reply.outcome {
+        receipt += &question::advice(question);
+    }
     if let Some(label) = link_label(&reply.outcome) {
         receipt += &format!(". {label}:");
     }
-    Some((chat.map(|customer| &customer.conversation), receipt))
+    Some((chat.filter(|customer| customer.may_open).map(|customer| &customer.conversation), receipt))
 }
 
 const fn explain(reason: Reason, reply: &SmsReply) -> &'static str {
@@ -82,6 +85,7 @@ const fn explain(reason: Reason, reply: &SmsReply) -> &'static str {
         Reason::Discarded => "discarded",
         Reason::Expired => "no customer chosen in 15 minutes",
         Reason::TooLate => "that question expired. Text the customer's name, a colon, and your message",
+        Reason::NeedsReply => "that chat is urgent or has a new message, so it still needs a reply",
         Reason::TooManyHeld => "no customer chosen",
         Reason::NoChat if reply.is_in_thread => "this number has no active chat",
         Reason::NoChat => "no recent chat found",

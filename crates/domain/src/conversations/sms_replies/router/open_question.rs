@@ -17,33 +17,56 @@ impl ReplyRouter<'_> {
             state: Asking(Question { repeated_at: Some(self.processed_at), ..question }),
             ..self.keep(ReplyAction::Ask { text: None, note })
         };
-        // After a notification, "Yes" may be a response to that instead.
-        let is_last_word = !self.has_news_since(question.written_at);
+        // After a new message, "Yes" may be a response to that instead.
+        let is_last_word = self.has_only_reminders_since(question.written_at);
         let yes_no = parse_yes_no(text).filter(|_| is_last_word).map(usize::from);
+        let shown_at = question.repeated_at.unwrap_or(question.written_at);
+        if yes_no.is_some() && self.has_news_since(shown_at) {
+            return Some(repeat(question.clone(), Some(Note::Crossed)));
+        }
         let number = self.leading_number(question, text).or(yes_no);
         let chosen = match (number, &self.named(text)[..]) {
+            (Some(0), _) if question.is_dismissal => return Some(decide(ReplyAction::Ignore, Idle)),
             (Some(0), _) => return Some(decide(ReplyAction::Decline(Reason::Discarded), Idle)),
             (Some(number), _) => question.option(number).filter(|id| self.chat(*id).is_some()),
             (None, [one]) if question.options.contains(&Some(one.id)) => Some(one.id),
-            (None, [one]) if !one.is_closed && one.notified_at <= question.written_at => Some(one.id),
-            (None, [])
-                if is_last_word && question.option(1).is_none() && name_matching::may_be_name(text) =>
+            (None, [one])
+                if !one.is_closed && !one.is_unannounced && one.notified_at <= question.written_at =>
             {
-                None
+                Some(one.id)
             }
+            (None, []) if !self.held.is_empty() && self.may_be_name(text) => match &self.guesses(text)[..] {
+                [] => None,
+                guesses => {
+                    return Some(repeat(question.clone().offering(&ids(guesses)), Some(Note::UncertainName)));
+                }
+            },
             (None, []) => return None,
-            (None, matches) => return Some(repeat(question.clone().offering(&ids(matches)), None)),
+            (None, matches) => {
+                return Some(repeat(question.clone().offering(&ids(matches)), Some(Note::UncertainName)));
+            }
         };
-        let shown_at = question.repeated_at.unwrap_or(question.written_at);
         let has_alert = self.history.iter().any(|activity| activity.is_urgent && activity.until > shown_at);
         let note = match chosen {
             _ if number == Some(1) && has_alert => Note::UrgentAlert,
             None => Note::NoMatch(text.to_owned()),
             Some(_) if !self.has_arrived(question, question.is_revised || yes_no.is_some()) => Note::Crossed,
-            Some(_) if parse_lone_digit(text).is_some() && self.has_news_since(shown_at) => Note::Crossed,
+            Some(_) if parse_lone_digit(text).is_some() && !self.has_only_reminders_since(shown_at) => {
+                Note::Crossed
+            }
+            Some(_) if question.is_dismissal && number.is_none() => Note::Crossed,
+            Some(chat) if question.is_dismissal => return Some(decide(ReplyAction::Dismiss(chat), Idle)),
             Some(chat) => return Some(self.select(chat)),
         };
         Some(repeat(question.clone(), Some(note)))
+    }
+
+    /// A name that matches no chat must not join the held texts, or the customer would get it.
+    fn may_be_name(&self, text: &str) -> bool {
+        let introductions = self.chats.iter().filter_map(|chat| chat.introduction.as_ref());
+        let is_known = text.split_whitespace().count() <= 2
+            && introductions.chain(self.other_customers).any(|known| name_matching::is_part_of(text, known));
+        (is_known || name_matching::may_be_name(text)) && parse_yes_no(text).is_none()
     }
 
     /// `None` unless a question is open and the text seems to be for the same person as the held ones.
@@ -51,13 +74,30 @@ impl ReplyRouter<'_> {
         let question =
             self.question().filter(|question| question.prompts < PROMPTS_MAX && !self.chats.is_empty())?;
         // A notification that crossed the held text was read after it.
-        let is_new_subject = self.has_news_since(question.written_at.minus(CROSSING))
+        let read_at = question.written_at.minus(CROSSING);
+        let is_new_subject = !self.has_only_reminders_since(read_at)
             || self.starts_with_name(text)
             || (self.held.iter().all(|held| is_likely_unintended(held)) && !is_likely_unintended(text));
         if is_new_subject {
             return None;
         }
-        let state = Asking(self.restarted(question.options.clone()));
+        let mut joined =
+            Question { postponed: question.postponed, ..self.restarted(question.options.clone()) };
+        // The text may answer a reminder instead, so it gets its own answer.
+        let reminded: Vec<_> =
+            self.news_since(read_at).filter_map(|activity| self.chat(activity.chat?)).collect();
+        if !reminded.is_empty() {
+            let mut offered: Vec<_> =
+                question.options.iter().flatten().copied().chain(ids(&reminded)).collect();
+            offered.sort_unstable();
+            offered.dedup();
+            joined = Question {
+                postponed: self.held.len(),
+                prompts: question.prompts + 1,
+                ..joined.offering(&offered)
+            };
+        }
+        let state = Asking(joined);
         Some(Decision { state, ..self.keep(ReplyAction::Ask { text: Some(text), note: None }) })
     }
 

@@ -4,12 +4,12 @@ use std::cmp::Reverse;
 use std::time::Duration;
 
 use super::{CROSSING, RECENT, ReplyRouter, Talking};
-use crate::conversations::sms_replies::ActivityKind::{Call, Notification, Receipt, Reply};
+use crate::conversations::sms_replies::ActivityKind::{Call, Notification, Receipt, Reminder, Reply};
 use crate::conversations::sms_replies::name_matching::{
     is_question_to, leading_number, mentions, opens_with, opens_with_chat,
 };
 use crate::conversations::sms_replies::phone_auto_replies::is_likely_unintended;
-use crate::conversations::sms_replies::{Activity, NotifiedChat};
+use crate::conversations::sms_replies::{Activity, NotifiedChat, WaitKind};
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
@@ -19,18 +19,25 @@ const STILL_WAITING: Duration = Duration::from_secs(2 * 3_600);
 impl ReplyRouter<'_> {
     /// The chat that a plain text responds to or continues, if it's the only topic.
     pub(super) fn expected_chat(&self) -> Option<&NotifiedChat> {
-        let response = self.latest(|activity| activity.kind == Notification).and_then(|notification| {
-            let chat = self.chat(notification.chat?)?;
-            let is_theirs = !chat.is_claimed_by_teammate || self.last_replied_chat() == Some(chat.id);
-            (chat.is_unanswered && chat.replied_at <= Some(notification.at) && is_theirs).then_some(chat)
-        });
+        let response = self.announced_chat();
         let chat = self.chats.first().filter(|_| self.is_dedicated).or(self.continued_chat()).or(response)?;
         (!chat.is_closed && self.topics().all(|topic| topic == Some(chat.id))).then_some(chat)
     }
 
+    /// The chat of the last announced message, while a response to it is likely.
+    pub(super) fn announced_chat(&self) -> Option<&NotifiedChat> {
+        let notification = self.latest(|activity| activity.kind == Notification)?;
+        let chat = self.chat(notification.chat?)?;
+        let is_theirs = !chat.is_claimed_by_teammate || self.last_replied_chat() == Some(chat.id);
+        let is_recent = self.now.since(notification.until)
+            <= if chat.wait >= WaitKind::Team { STILL_WAITING } else { RECENT };
+        (chat.is_unanswered && chat.replied_at <= Some(notification.at) && is_theirs && is_recent)
+            .then_some(chat)
+    }
+
     /// Everything since the last notification, and every recent or waiting customer. `None` is a topic with no chat.
     pub(super) fn topics(&self) -> impl Iterator<Item = Option<ConversationId>> {
-        let notification = self.latest(|activity| activity.kind == Notification);
+        let notification = self.latest(|activity| matches!(activity.kind, Notification | Reminder));
         let since = notification.map_or(self.now.minus(RECENT), |notification| notification.at);
         let replied_at = self.latest(|activity| activity.kind == Reply).map(|reply| reply.at);
         let is_topic = move |activity: &&Activity| match (activity.kind, activity.chat) {
@@ -41,8 +48,11 @@ impl ReplyRouter<'_> {
             (_, None) => activity.until >= since,
         };
         let is_waiting = |chat: &&NotifiedChat| {
-            chat.is_waiting
-                && self.last_seen(chat).max(Some(chat.notified_at)) > Some(self.now.minus(STILL_WAITING))
+            let counts = |activity: &Activity| {
+                activity.kind != Receipt && (activity.kind != Reminder || chat.wait >= WaitKind::Team)
+            };
+            let shown = self.latest(|activity| activity.chat == Some(chat.id) && counts(activity));
+            chat.is_waiting() && shown.is_some_and(|shown| self.now.since(shown.until) < STILL_WAITING)
         };
         let waiting = self.chats.iter().filter(is_waiting).map(|chat| Some(chat.id));
         self.history
@@ -65,10 +75,11 @@ impl ReplyRouter<'_> {
             Some(_) => other.name.as_deref(),
             None => other.name.as_deref()?.split_whitespace().next(),
         });
-        let mut names = known.chain(self.teammates.iter().chain(self.other_customers).map(String::as_str));
+        let mut names = known.chain(self.other_customers.iter().map(String::as_str));
         is_likely_unintended(text)
             || (is_instant && self.continued_chat().is_none())
             || (self.starts_with_name(text) && !opens_with_chat(text, chat))
+            || (self.teammates.iter().any(|name| opens_with(text, name)) && !opens_with_chat(text, chat))
             || names.any(|name| mentions(text, name, chat.name.as_deref()))
     }
 
@@ -111,7 +122,7 @@ impl ReplyRouter<'_> {
             Reverse((
                 is_pointed_at(chat),
                 chat.is_newly_urgent,
-                chat.is_waiting,
+                chat.is_waiting(),
                 self.last_seen(chat),
                 chat.id,
             ))
@@ -129,10 +140,18 @@ impl ReplyRouter<'_> {
         !is_topic || (is_busy && self.last_replied_chat() != Some(chat))
     }
 
-    /// Whether the sender has since been notified or called, or has replied to someone.
+    /// Whether the sender has since been notified, reminded, or called, or has replied to someone.
     pub(super) fn has_news_since(&self, at: Timestamp) -> bool {
+        self.news_since(at).next().is_some()
+    }
+
+    pub(super) fn has_only_reminders_since(&self, at: Timestamp) -> bool {
+        self.news_since(at).all(|activity| activity.kind == Reminder)
+    }
+
+    pub(super) fn news_since(&self, at: Timestamp) -> impl Iterator<Item = &Activity> {
         let began_at = |activity: &Activity| if activity.kind == Call { activity.at } else { activity.until };
-        self.history.iter().any(|activity| activity.kind != Receipt && began_at(activity) > at)
+        self.history.iter().filter(move |activity| activity.kind != Receipt && began_at(activity) > at)
     }
 
     pub(super) fn chat(&self, id: ConversationId) -> Option<&NotifiedChat> {
@@ -148,7 +167,7 @@ impl ReplyRouter<'_> {
         self.latest(|activity| activity.kind == Reply)?.chat
     }
 
-    fn last_seen(&self, chat: &NotifiedChat) -> Option<Timestamp> {
+    pub(super) fn last_seen(&self, chat: &NotifiedChat) -> Option<Timestamp> {
         self.latest(|activity| activity.kind != Receipt && activity.chat == Some(chat.id))
             .map(|latest| latest.until)
     }

@@ -1,0 +1,88 @@
+//! A text that starts with a name goes to that customer, unless the name may be someone else's.
+
+use super::{RECENT, ReplyRouter};
+use crate::conversations::sms_replies::name_matching::{
+    find, is_introduced_as, name_before_comma, opens_with,
+};
+use crate::conversations::sms_replies::phone_auto_replies::is_likely_unintended;
+use crate::conversations::sms_replies::{
+    Activity, ActivityKind, Decision, Note, NotifiedChat, ReplyAction, WaitKind,
+};
+
+impl ReplyRouter<'_> {
+    pub(super) fn route_addressed<'t>(
+        &self,
+        name: &str,
+        rest: Option<&'t str>,
+        whole: &'t str,
+    ) -> Decision<'t> {
+        let matches = self.addressed_as(name);
+        let guesses = self.guesses(name);
+        match (&matches[..], rest) {
+            ([], None) if self.question().is_some() => {
+                self.keep(ReplyAction::Ask { text: None, note: Some(Note::NoMatch(name.to_owned())) })
+            }
+            ([], _) => {
+                self.ask(&guesses, Some(whole), guesses.is_empty().then(|| Note::NoMatch(name.to_owned())))
+            }
+            ([one], None) if !one.is_closed => self.select(one.id),
+            ([one], Some(text)) if guesses.is_empty() && self.is_certain(name, one) => {
+                match self.question() {
+                    Some(_) if !self.is_held(text) => self.keep(self.forward(one.id, text).action),
+                    _ => self.forward(one.id, text),
+                }
+            }
+            _ => {
+                let mut offered = matches;
+                for chat in guesses.into_iter().chain(self.recent_strangers().flatten()) {
+                    if !offered.contains(&chat) {
+                        offered.push(chat);
+                    }
+                }
+                self.ask(&offered, rest, None)
+            }
+        }
+    }
+
+    /// `None` unless the text starts with a customer's name and a comma. The name stays in the text.
+    pub(super) fn route_by_comma<'t>(&self, text: &'t str) -> Option<Decision<'t>> {
+        let name = name_before_comma(text).filter(|_| !is_likely_unintended(text))?;
+        let matches = self.addressed_as(name);
+        let is_teammate = self.teammates.iter().any(|teammate| opens_with(text, teammate));
+        // "June, probably" may answer the customer who just asked when.
+        let may_be_answer = self.announced_chat().is_some_and(|chat| !matches.contains(&chat));
+        (!matches.is_empty() && !is_teammate && !may_be_answer)
+            .then(|| self.route_addressed(name, Some(text), text))
+    }
+
+    /// The nameless customers who wrote this name.
+    pub(super) fn guesses(&self, name: &str) -> Vec<&NotifiedChat> {
+        find(self.chats, |chat| {
+            !chat.is_closed && !name.contains(char::is_numeric) && is_introduced_as(name, chat)
+        })
+    }
+
+    fn is_certain(&self, name: &str, chat: &NotifiedChat) -> bool {
+        let is_known = !chat.is_unannounced || self.last_seen(chat).is_some();
+        let is_number = name.contains(char::is_numeric);
+        is_known
+            && !chat.is_closed
+            && (is_number || self.recent_strangers().all(|stranger| stranger == Some(chat)))
+    }
+
+    /// Nameless people who just called or began waiting, and so could have any name. A caller may have no chat.
+    fn recent_strangers(&self) -> impl Iterator<Item = Option<&NotifiedChat>> {
+        let stranger = |activity: &Activity| {
+            let chat = activity.chat.and_then(|id| self.chat(id));
+            let is_stranger = match activity.kind {
+                ActivityKind::Call => chat.is_none_or(NotifiedChat::is_nameless),
+                ActivityKind::Notification | ActivityKind::Other => {
+                    chat.is_some_and(|chat| chat.is_nameless() && chat.wait != WaitKind::None)
+                }
+                _ => false,
+            };
+            is_stranger.then_some(chat)
+        };
+        self.history.iter().filter(|activity| self.now.since(activity.until) < RECENT).filter_map(stranger)
+    }
+}

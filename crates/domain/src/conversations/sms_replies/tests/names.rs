@@ -1,0 +1,84 @@
+use super::*;
+
+#[test]
+fn names_and_numbers_never_fall_through() {
+    for (text, expected) in [
+        ("Greg: 8000", "ask 1 Greg Price"),
+        ("greg：8000", "ask 1 Greg Price"),
+        ("Hi Greg, it's 8000", "ask 1 Greg Price 2 Ivy"),
+        ("+1 415 555 0100:80", "ask 1 Greg Price"),
+        ("415-555-0100 it's 8000", "ask 1 Greg Price 2 Ivy"),
+        ("That was for Greg", "ask 1 Ivy 2 Greg Price"),
+        ("to Ivan:3:30", "Иван < 3:30"),
+        ("0102: Yes", "Phone 0102 < Yes"),
+        ("Phone 0102: Yes", "Phone 0102 < Yes"),
+        ("4155550103: Yes", "Ivy < Yes"),
+        ("Phone: Yes", "ask"),
+        ("Ivy Smith: Yes", "ask"),
+        ("Ivey: Yes", "ask"),
+        ("Price: 80", "ask"),
+        ("212-555-0199: Yes", "ask"),
+        ("212-555-0199 Yes", "ask"),
+        ("Zoe, at ten", "ask"),
+        ("Leo can you take this?", "ask"),
+        ("Leo will come", "ask 1 Ivy"),
+        ("At 3:30", "Ivy < At 3:30"),
+        ("https://pay.example", "Ivy < https://pay.example"),
+        ("Hi Ivy :)", "Ivy < Hi Ivy :)"),
+        ("(Contact)\u{a0}Greg: 555", "Ivy < (Contact)\u{a0}Greg: 555"),
+    ] {
+        let mut phone = Phone::notified_of(&["Greg Price", "Иван", "Phone 0102"]);
+        phone.chats[0].is_closed = true;
+        phone.wait_minutes(120);
+        phone.new_chat("Ivy");
+        phone.expect(&[(text, expected)]);
+    }
+}
+
+#[test]
+fn comma_addresses_a_customer_unless_the_word_may_mean_something_else() {
+    let mut phone = Phone::notified_of(&["June", "Leo", "Ok", "Ada"]);
+    phone.expect(&[("June, probably", "ask 1 June 2 Ada 3 Ok"), ("2", "Ada < June, probably")]);
+    phone.expect(&[("June, it's 80", "June < June, it's 80"), ("Leo, call me", "ask 1 Leo 2 June 3 Ok")]);
+    phone.expect(&[
+        ("0", "Decline(Discarded), drop Leo, call me"),
+        ("Ok, code 4471", "ask 1 Ok 2 June 3 Leo"),
+    ]);
+}
+
+#[test]
+fn guessed_name_only_suggests_a_customer() {
+    let mut phone = Phone::notified_of(&["Priya", "Phone 0101"]);
+    phone.expect(&[("Priya: At ten", "ask 1 Priya 2 Phone 0101"), ("OK", "Priya < At ten")]);
+    phone.wait_minutes(15);
+    phone.expect(&[("Priya: Or so", "Priya < Or so")]);
+    phone.chats[1].introduction = Some("This is Hank, Priya's tenant".to_owned());
+    phone.expect(&[("Priya: Hi", "ask 1 Priya 2 Phone 0101"), ("👍", "Priya < Hi")]);
+    phone.expect(&[("Hank: Hi", "ask 1 Phone 0101"), ("sure", "Phone 0101 < Hank: Hi")]);
+}
+
+#[test]
+fn chat_that_the_phone_was_never_told_about_needs_confirming() {
+    let mut phone = Phone::notified_of(&["Ada"]);
+    phone.history.clear();
+    phone.chats[0].is_unannounced = true;
+    phone.expect(&[("Ada: Hi", "ask 1 Ada"), ("send", "Ada < Hi"), ("Ada: At ten", "Ada < At ten")]);
+}
+
+#[test]
+fn name_typed_as_an_answer_never_reaches_the_customer() {
+    for name in ["Hank", "hank", "Hank Boyd", "Phone 0199", "212-555-0199", "Zoe", "Hank:"] {
+        let question = "ask 1 Ben 2 Ada";
+        Phone::notified_of(&["Ada", "Ben"]).expect(&[
+            ("At ten", question),
+            (name, question),
+            ("1", "Ben < At ten"),
+        ]);
+    }
+}
+
+#[test]
+fn teammates_name_matters_only_as_the_first_word() {
+    Phone::notified_of(&["Ada"])
+        .expect(&[("I'll send Leo", "Ada < I'll send Leo"), ("Leo is late", "ask 1 Ada")]);
+}

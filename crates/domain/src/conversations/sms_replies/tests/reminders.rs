@@ -1,0 +1,55 @@
+use super::ActivityKind::Reminder;
+use super::*;
+
+#[test]
+fn reminder_never_makes_a_customer_the_target() {
+    for (wait, minutes, expected) in [
+        (WaitKind::Handler, 10, "Ada < At ten"),
+        (WaitKind::Handler, 15, "ask 1 Ada"),
+        (WaitKind::Team, 100, "Ada < At ten"),
+        (WaitKind::Team, 120, "ask 1 Ada"),
+    ] {
+        let mut phone = Phone::notified_of(&["Ada"]);
+        phone.chats[0].wait = wait;
+        phone.wait_minutes(minutes);
+        phone.record(Reminder, Some(0));
+        phone.expect(&[("At ten", expected)]);
+    }
+}
+
+#[test]
+fn reminder_restarts_the_two_hours_only_for_a_team_wait() {
+    for (wait, expected) in [(WaitKind::Handler, "Ada < At ten"), (WaitKind::Team, "ask 1 Ada 2 Ben")] {
+        let mut phone = Phone::notified_of(&["Ben"]);
+        phone.chats[0].wait = wait;
+        phone.wait_minutes(120);
+        phone.record(Reminder, Some(0));
+        phone.wait_minutes(15);
+        phone.new_chat("Ada");
+        phone.expect(&[("At ten", expected)]);
+    }
+}
+
+#[test]
+fn reminder_keeps_the_numbers_and_the_held_text() {
+    let question = "ask 1 Ben 2 Ada";
+    for steps in [
+        &[("1", "Ben < At ten")][..],
+        &[("Yes", question), ("Yes", "Ben < At ten")],
+        &[("Code 4471", question), ("2", "Ada < Code 4471"), ("", "ask"), ("Ben", "Ben < At ten")],
+    ] {
+        let mut phone = Phone::notified_of(&["Ada", "Ben"]);
+        phone.expect(&[("At ten", question)]);
+        phone.record(Reminder, Some(0));
+        phone.expect(steps);
+    }
+}
+
+#[test]
+fn zero_dismisses_the_last_chat_but_never_an_emergency() {
+    let mut phone = Phone::notified_of(&["Ada", "Robo"]);
+    phone.expect(&[("0", "ask 1 Robo"), ("1", "dismiss Robo")]);
+    phone.chats[0].wait = WaitKind::Emergency;
+    phone.record(Reminder, Some(0));
+    phone.expect(&[("0", "Decline(NeedsReply)")]);
+}
