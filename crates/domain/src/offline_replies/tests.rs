@@ -116,8 +116,8 @@ fn night_texts_wait_for_morning_unless_customer_is_awake() {
         at_the_last_moment.held_until(&business_in("GB"), at_the_last_moment.last_at),
         Some(march("29T07:00:00"))
     );
+    assert_eq!(sent_at(UnseenReplies { is_urgent: true, ..late }), march("28T22:00:00"));
     for awake in [
-        UnseenReplies { is_urgent: true, ..late },
         UnseenReplies { customer_wrote_at: march("28T20:30:00"), ..late },
         UnseenReplies { can_be_texted: false, ..late },
     ] {

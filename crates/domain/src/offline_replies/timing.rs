@@ -86,6 +86,11 @@ impl UnseenReplies {
     }
 
     fn due_at(&self) -> Timestamp {
+        if self.is_urgent && self.can_be_texted {
+            // An open widget reports the reply as seen within this time, unless the phone is locked.
+            let is_watching = self.presence == CustomerPresence::OnWebsite;
+            return self.first_at.plus(if is_watching { PRESENCE_POLL_INTERVAL } else { Duration::ZERO });
+        }
         let (after_last, after_first) = self.presence.grace();
         self.last_at.plus(after_last).min(self.first_at.plus(after_first))
     }
