@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::sms_replies::{is_approving_reaction, is_automatic, own_words};
-use deskbell_domain::conversations::urgent_offer::is_acceptance;
+use deskbell_domain::conversations::urgent_offer::{accepts_offer, is_acceptance, is_away};
 use deskbell_domain::incoming_calls::{EmergencyKey, MISSED_CALL_PREFIX, WORDLESS_EMERGENCY};
 use deskbell_domain::notices::first_message::{Urgency, detect_call_urgency, detect_urgency};
 use deskbell_domain::offline_replies::TextConsent;
@@ -81,7 +81,7 @@ async fn add_to_chat(
         client_message_id: text.id,
         body: body(text)?,
         files: text.files.clone(),
-        urgency: urgency(text, &settings),
+        urgency: urgency(text, chat.has_urgent_offer, &settings),
         callback: callback(text, was_textable),
         by_text: Some(chat.privacy),
         is_reaction: !is_blocked && is_approving_reaction(&text.body, &settings),
@@ -106,7 +106,7 @@ async fn start_chat(state: &AppState, text: &InboundText) -> Result<StoredMessag
         body: body(text)?,
         files: text.files.clone(),
         visitor,
-        urgency: urgency(text, &state.settings.current()),
+        urgency: urgency(text, false, &state.settings.current()),
         callback: callback(text, false),
         token_hash: TokenHash::NONE,
     };
@@ -119,11 +119,16 @@ fn body(text: &InboundText) -> Result<MessageBody, Problem> {
         .map_err(Problem::internal)
 }
 
-fn urgency(text: &InboundText, settings: &NotificationSettings) -> Option<Urgency> {
+fn urgency(text: &InboundText, follows_offer: bool, settings: &NotificationSettings) -> Option<Urgency> {
     let words = own_words(&text.body, &settings.business_name);
     match text.emergency_key {
         Some(key) => detect_call_urgency(&words, key, settings),
-        None => detect_urgency(&words, is_acceptance(&words), settings),
+        None => detect_urgency(
+            &words,
+            is_acceptance(&words)
+                || (follows_offer && accepts_offer(&words, is_away(settings, text.received_at))),
+            settings,
+        ),
     }
 }
 

@@ -4,9 +4,12 @@
 use std::time::Duration;
 
 use crate::business::business_hours::is_open;
+use crate::conversations::sms_replies::is_yes;
+use crate::conversations::urgency::is_hazard;
 use crate::incoming_calls::WORDLESS_EMERGENCY;
 use crate::notices::policy::ACTIVE_CHAT_WINDOW;
 use crate::notices::quiet_hours::is_business_quiet;
+use crate::notices::templates::offline_reply::offer_sentence;
 use crate::settings::NotificationSettings;
 use crate::text::simplify::simplify;
 use crate::time::Timestamp;
@@ -22,6 +25,11 @@ const ACCEPTANCES: [&str; 11] = [
     "هذه حالة طارئة", WORDLESS_EMERGENCY,
 ];
 const ACCEPTANCE_BYTES_MAX: usize = 64;
+/// Enough for "Yes please".
+const YES_WORDS_MAX: usize = 2;
+/// How many of the offer's last words state its condition, in each language.
+const CONDITION_WORDS: [(&str, usize); 6] =
+    [("en", 2), ("es", 3), ("fr", 2), ("de", 2), ("pt", 2), ("ar", 3)];
 
 /// When to make the offer for a wait that began at `since`: immediately if the business is closed or in quiet hours,
 /// and otherwise at the first reminder. A teammate who just replied is probably still there.
@@ -30,14 +38,48 @@ pub fn offer_at(
     since: Timestamp,
     replied_at: Option<Timestamp>,
 ) -> Timestamp {
-    let is_away = !is_open(settings.opening_hours.as_ref(), since) || is_business_quiet(settings, since);
     let is_in_conversation = replied_at.is_some_and(|at| since.since(at) <= ACTIVE_CHAT_WINDOW);
-    if is_away && !is_in_conversation { since } else { settings.first_reminder_at(since) }
+    if is_away(settings, since) && !is_in_conversation { since } else { settings.first_reminder_at(since) }
 }
 
 /// Whether the message only accepts the offer, and says nothing about the problem.
 pub fn is_acceptance(text: &str) -> bool {
     text.len() <= ACCEPTANCE_BYTES_MAX && ACCEPTANCES.map(simplify).contains(&simplify(text))
+}
+
+/// Whether a text says yes to the offer that it follows, or repeats the offer's condition: "It can't wait". A longer
+/// yes counts only while no one would see it soon, since "Yes, book it" may answer an earlier question.
+pub fn accepts_offer(text: &str, is_team_away: bool) -> bool {
+    let typed = words(text);
+    let repeats_condition = |(language, length): (&str, usize)| {
+        let offer = words(offer_sentence(language));
+        typed.windows(length).any(|part| offer.ends_with(part))
+    };
+    let starts_with_yes =
+        typed.first().is_some_and(|first| is_yes(first) && (first.len() > 1 || typed.len() == 1));
+    (starts_with_yes && (is_team_away || typed.len() <= YES_WORDS_MAX))
+        || CONDITION_WORDS.into_iter().any(repeats_condition)
+}
+
+/// Whether the message that made a chat urgent leaves it to an earlier one to say what's wrong.
+pub fn says_only_urgent(text: &str) -> bool {
+    is_acceptance(text)
+        || (text.len() <= ACCEPTANCE_BYTES_MAX / 2 && accepts_offer(text, false) && !is_hazard(text))
+}
+
+fn words(text: &str) -> Vec<String> {
+    simplify(&text.replace(['\'', '’'], "")).split_whitespace().map(str::to_owned).collect()
+}
+
+/// Whether an offer sent at `offered_at` makes another needless. One from the afternoon doesn't cover the night.
+pub fn covers(settings: &NotificationSettings, offered_at: Timestamp, written_at: Timestamp) -> bool {
+    let is_recent = written_at.since(offered_at) < TEXT_OFFER_COOLDOWN;
+    offered_at >= written_at
+        || (is_recent && (is_away(settings, offered_at) || !is_away(settings, written_at)))
+}
+
+pub fn is_away(settings: &NotificationSettings, at: Timestamp) -> bool {
+    !is_open(settings.opening_hours.as_ref(), at) || is_business_quiet(settings, at)
 }
 
 #[cfg(test)]
@@ -52,5 +94,24 @@ mod tests {
         for text in ["Not urgent", "URGENT, the tank split", ""] {
             assert!(!is_acceptance(text), "{text}");
         }
+    }
+
+    #[test]
+    fn yes_or_the_offers_own_words_accept_it() {
+        for text in [
+            "Yes",
+            "yes please!",
+            "Sí",
+            "It can’t wait",
+            "this cant wait until morning",
+            "No puede esperar",
+            "Es eilt",
+        ] {
+            assert!(accepts_offer(text, false), "{text}");
+        }
+        for text in ["OK", "No", "It can wait", "Puede esperar", "Y el precio?", ""] {
+            assert!(!accepts_offer(text, true), "{text}");
+        }
+        assert!(accepts_offer("Yes, it's our only toilet", true) && !accepts_offer("Yes, book it", false));
     }
 }

@@ -22,6 +22,7 @@ use crate::schema::{customer_reach, customer_texts};
 pub(crate) struct OfflineReplyRow {
     pub(crate) conversation_id: ConversationId,
     pub(crate) told_seq: i64,
+    pub(crate) urgent_offered_at: Option<Timestamp>,
     pub(crate) look_at: Option<Timestamp>,
     pub(crate) delivery_id: Option<DeliveryId>,
     unreached_reason: Option<DeliveryReason>,
@@ -206,6 +207,8 @@ impl InboundText {
 /// The chat to which a number's texts belong.
 #[derive(Clone, Copy, Debug)]
 pub struct TextedChat {
+    /// Whether our latest text to the customer is a recent emergency offer.
+    pub has_urgent_offer: bool,
     pub id: ConversationId,
     /// The conversation's token hash, which the ingest writer requires.
     pub token_hash: TokenHash,

@@ -6,6 +6,7 @@ diesel::table! {
     customer_reach (conversation_id) {
         conversation_id -> Id,
         told_seq -> BigInt,
+        urgent_offered_at -> Nullable<Instant>,
         look_at -> Nullable<Instant>,
         looked_at -> Nullable<Instant>,
         delivery_id -> Nullable<Id>,

@@ -142,16 +142,18 @@ pub fn urgent_offer(
 }
 
 fn with_offer(message: &str, locale: &str, offers_urgent: bool) -> String {
-    let offer = match &*language(locale) {
-        _ if !offers_urgent => return message.to_owned(),
+    if offers_urgent { format!("{message} {}", offer_sentence(locale)) } else { message.to_owned() }
+}
+
+pub(crate) fn offer_sentence(locale: &str) -> &'static str {
+    match &*language(locale) {
         "es" => "Responde URGENTE si no puede esperar.",
         "fr" => "Répondez URGENT si cela ne peut pas attendre.",
         "de" => "Antworten Sie DRINGEND, wenn es eilt.",
         "pt" => "Responda URGENTE se precisar de ajuda agora.",
         "ar" => "أرسل كلمة عاجل إذا كان الأمر لا يحتمل الانتظار.",
         _ => "Reply URGENT if this can't wait.",
-    };
-    format!("{message} {offer}")
+    }
 }
 
 fn automatic_text(business_name: &str, locale: &str, message: &str, emergency_phone: Option<&str>) -> String {

@@ -1,5 +1,5 @@
 use deskbell_domain::conversations::no_reply_needed::needs_no_reply;
-use deskbell_domain::conversations::urgent_offer::is_acceptance;
+use deskbell_domain::conversations::urgent_offer::says_only_urgent;
 use deskbell_domain::conversations::{Author, TextPrivacy};
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, Timestamp};
@@ -80,7 +80,7 @@ pub(crate) async fn urgent_message(conn: &mut Conn, chat: &Conversation) -> Quer
     };
     let cause: Option<Message> =
         written().filter(messages::created_at.ge(since)).order(messages::seq).first(conn).await.optional()?;
-    let Some(acceptance) = cause.as_ref().filter(|cause| is_acceptance(&cause.body_with_file_labels()))
+    let Some(acceptance) = cause.as_ref().filter(|cause| says_only_urgent(&cause.body_with_file_labels()))
     else {
         return Ok(cause);
     };

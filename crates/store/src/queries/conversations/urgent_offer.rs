@@ -1,14 +1,14 @@
 //! When a waiting customer is offered a way to make their chat urgent.
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::conversations::urgent_offer::{TEXT_OFFER_COOLDOWN, offer_at};
+use deskbell_domain::conversations::urgent_offer::{TEXT_OFFER_COOLDOWN, covers, offer_at};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
 use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::{Conn, unanswered};
-use crate::model::conversation::Conversation;
+use crate::model::conversation::{Conversation, Message};
 use crate::run_query::RunQueryDsl;
 use crate::schema::deliveries;
 use crate::sql::SqlJson;
@@ -27,7 +27,7 @@ pub(crate) async fn urgent_offer_at(
     Ok(Some(offer_at(settings, since, replied_at)))
 }
 
-/// Only a customer whose last message was a text gets the offer by text, and only once per wait.
+/// Only a customer whose last message was a text gets the offer by text.
 pub(crate) async fn is_text_due(
     conn: &mut Conn,
     chat: &Conversation,
@@ -37,16 +37,16 @@ pub(crate) async fn is_text_due(
     if urgent_offer_at(conn, chat, settings, now).await?.is_none_or(|at| at > now) {
         return Ok(false);
     }
-    let sent: Vec<SqlJson> = deliveries::table
+    let last = unanswered::unanswered_messages(conn, chat, now).await?.into_iter().rfind(Message::is_request);
+    let Some(last) = last.filter(|last| last.by_text.is_some() && !last.is_call()) else { return Ok(false) };
+    let sent: Vec<(Timestamp, SqlJson)> = deliveries::table
         .filter(deliveries::conversation_id.eq(chat.id))
         .filter(deliveries::kind.eq(NoticeKind::CustomerReceipt.as_str()))
-        .filter(
-            deliveries::created_at.ge(now.minus(TEXT_OFFER_COOLDOWN).min(chat.waiting_since.unwrap_or(now))),
-        )
-        .select(deliveries::facts)
+        .filter(deliveries::created_at.ge(last.created_at.minus(TEXT_OFFER_COOLDOWN)))
+        .select((deliveries::created_at, deliveries::facts))
         .load(conn)
         .await?;
-    let last = unanswered::unanswered_messages(conn, chat, now).await?.pop();
-    Ok(last.is_some_and(|last| last.by_text.is_some() && !last.is_call())
-        && !sent.iter().any(|facts| facts.0["answer"]["is_urgent_offer"] == true))
+    Ok(!sent.iter().any(|(at, facts)| {
+        facts.0["answer"]["is_urgent_offer"] == true && covers(settings, *at, last.created_at)
+    }))
 }

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::urgent_offer::TEXT_OFFER_COOLDOWN;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
 use deskbell_domain::incoming_calls::CALL_TIME_LIMIT;
 use deskbell_domain::offline_replies::chat_matching::{Candidate, THREAD_TIMEOUT, chat_for_text};
@@ -106,7 +107,9 @@ pub(crate) async fn find_chat_for_text(
         let started_by_sender =
             token_hash == TokenHash::NONE && row.as_ref().is_none_or(|row| row.corrections == 0);
         let privacy = if started_by_sender { TextPrivacy::Shown } else { TextPrivacy::Withheld };
-        TextedChat { id, token_hash, privacy, texted_at: row.and_then(|row| row.texted_at) }
+        let offered_at = row.as_ref().and_then(|row| row.urgent_offered_at);
+        let has_urgent_offer = offered_at.is_some_and(|at| text.received_at.since(at) < TEXT_OFFER_COOLDOWN);
+        TextedChat { id, has_urgent_offer, token_hash, privacy, texted_at: row.and_then(|row| row.texted_at) }
     }))
 }
 
