@@ -125,7 +125,12 @@ impl RecheckContext {
             return Err(DeliveryReason::TextArrived);
         }
         let address = if delivery.is_email() {
-            to.notification_email().ok_or(DeliveryReason::MailOff)?
+            // Someone who opted out of texts is told so even if they chose no emails.
+            let is_own_opt_out =
+                delivery.kind == NoticeKind::RecipientUnreachable && delivery.facts.is_in_conversation;
+            to.notification_email()
+                .or(to.email.as_deref().filter(|_| is_own_opt_out))
+                .ok_or(DeliveryReason::MailOff)?
         } else {
             to.phone.as_e164()
         };

@@ -8,7 +8,7 @@ use crate::notices::budget::CapWarning;
 use crate::notices::kind::NoticeKind;
 use crate::notices::recipients::Notice;
 use crate::notices::template_facts::NoticeFacts;
-use crate::team::recipient::{DisabledReason, Recipient, RecipientRole};
+use crate::team::recipient::{DisabledReason, EmailPolicy, Recipient, RecipientRole};
 
 impl Planner<'_> {
     pub fn system_notice(&self, kind: NoticeKind, to: RecipientId, body: &str) -> Vec<NewDelivery> {
@@ -26,16 +26,36 @@ impl Planner<'_> {
         self.system_notice(NoticeKind::WebhookDisabled, to.id, &format!("{host} {cause}."))
     }
 
-    /// Warns everyone else that a recipient can't be texted.
+    /// Warns everyone else that a recipient can't be texted, and the recipient too if they opted out.
     pub fn recipient_unreachable(&self, unreachable: &Recipient) -> Vec<NewDelivery> {
         let body = match unreachable.disabled_reason {
             Some(DisabledReason::OptedOut) => "opted out. They can text START to resume.",
             Some(DisabledReason::BadNumber) => "bad number. Update it:",
             None => "delivery failed. For details:",
         };
-        self.warn(NoticeKind::RecipientUnreachable, Some(&unreachable.name), body, |to| {
+        let mut planned = self.warn(NoticeKind::RecipientUnreachable, Some(&unreachable.name), body, |to| {
             to.id != unreachable.id
-        })
+        });
+        let listed = self.recipients.iter().find(|person| person.id == unreachable.id);
+        if let Some(person) = listed.filter(|person| person.disabled_reason == Some(DisabledReason::OptedOut))
+        {
+            planned.extend(self.opted_out(person));
+        }
+        planned
+    }
+
+    /// They may only have meant to cancel a question. They just texted, so quiet hours don't apply.
+    fn opted_out(&self, person: &Recipient) -> Vec<NewDelivery> {
+        let body = "you texted a word like STOP or CANCEL, so you won't get texts, even about emergencies. Text START to resume.";
+        let recipients = &[Recipient { email_when: EmailPolicy::AtOnce, ..person.clone() }];
+        let notice = Notice::new(NoticeKind::RecipientUnreachable);
+        let mut planned = Planner { recipients, ..*self }.without_chat(notice, Some(&person.name), body);
+        planned.retain(|delivery| delivery.suppressed.is_none());
+        for delivery in &mut planned {
+            delivery.due_at = self.now;
+            delivery.facts.is_in_conversation = true;
+        }
+        planned
     }
 
     /// Warns the owner, or everyone if the owner can't be texted.
@@ -74,5 +94,39 @@ impl Planner<'_> {
             &Notification { notice, conversation_id: None, facts },
             self.now,
         )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::delivery::{EMAIL, PUSH, TWILIO};
+    use crate::notices::recipients::tests::{NOW, hours, recipient};
+    use crate::settings::NotificationSettings;
+    use crate::time::ManualClock;
+
+    #[test]
+    fn recipient_who_opts_out_is_told_immediately_by_email_and_push() {
+        let leo = Recipient {
+            disabled_reason: Some(DisabledReason::OptedOut),
+            email: Some("leo@example.com".to_owned()),
+            has_device: true,
+            quiet_hours: Some(hours("20:00", "22:00")),
+            ..recipient("+14155552672", RecipientRole::Manager)
+        };
+        let owner = recipient("+14155552671", RecipientRole::Owner);
+        let planner = Planner {
+            settings: &NotificationSettings::default(),
+            recipients: &[owner.clone(), leo.clone()],
+            sms_provider: TWILIO,
+            has_email: true,
+            bundles_backlog: true,
+            clock: &ManualClock::new(NOW),
+            now: NOW,
+        };
+        let planned = planner.recipient_unreachable(&leo).into_iter();
+        let sent: Vec<_> =
+            planned.map(|sent| (sent.recipient.unwrap().id, sent.provider, sent.due_at)).collect();
+        assert_eq!(sent, [(owner.id, TWILIO, NOW), (leo.id, EMAIL, NOW), (leo.id, PUSH, NOW)]);
     }
 }
