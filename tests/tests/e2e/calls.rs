@@ -107,7 +107,7 @@ async fn one_network_cannot_exhaust_call_limit(deskbell: &mut Deployment) {
     admin.change_routing(|routing| routing["urgent"]["call_after_min"] = json!(0)).await;
     let flood =
         async || deskbell.website.with_ip("192.0.2.1").start_chat(FirstMessage::new("Hi").urgent()).await;
-    for index in 0..6 {
+    for index in 0..9 {
         flood().await;
         deskbell
             .twilio
@@ -131,7 +131,7 @@ async fn one_network_cannot_exhaust_call_limit(deskbell: &mut Deployment) {
     let overdue =
         format!("waiting_since = {earlier}, urgent_since = {earlier}, unassigned_due_at = {earlier}");
     deskbell.database().execute(&format!("UPDATE conversations SET {overdue} WHERE name = 'Maria'")).await;
-    let SimCall { sid, said, .. } = wait_for_call(deskbell, 6).await;
+    let SimCall { sid, said, .. } = wait_for_call(deskbell, 9).await;
     assert!(said.contains("It hisses"), "{said}");
     deskbell.twilio.respond_to_call(&sid, CallAction::Voicemail).await;
 }

@@ -1,7 +1,9 @@
 //! Rate limits for urgent phone calls. Carriers block numbers that call too often.
 //!
-//! Each priority is counted separately.
+//! Each priority is counted separately, and so are first calls and repeats. A quarter of each limit is kept for
+//! a source's first urgent chat of the day.
 
+use std::collections::HashSet;
 use std::time::Duration;
 
 use super::priority::Priority;
@@ -10,26 +12,21 @@ use crate::ids::{ConversationId, RecipientId};
 use crate::time::Timestamp;
 
 const GAP: Duration = Duration::from_mins(3);
+/// A shorter gap after another chat's call puts a first call ahead of queued ones.
+const FIRST_CALL_GAP: Duration = Duration::from_mins(1);
 const HOUR: Duration = Duration::from_hours(1);
 pub const CALL_LIMIT_WINDOW: Duration = Duration::from_hours(24);
-/// Only a chat's first calls to each phone get the higher limits.
-const RESERVED_PER_CHAT: usize = 2;
 
 struct Limits {
     /// Per phone.
     per_hour: usize,
     /// Across all phones, within [`CALL_LIMIT_WINDOW`].
     per_day: usize,
-    /// Minimum delay after a call about another chat. A shorter gap puts a call ahead of queued calls.
-    gap: Duration,
 }
 
-/// For a source's first chat of the day at its priority.
-const FIRST_CHAT: Limits = Limits { per_hour: 12, per_day: 80, gap: Duration::from_mins(1) };
-/// For the first call about a later hazard, so that repeats about earlier ones can't block it.
-const LATER_HAZARD: Limits = Limits { per_hour: 9, ..LATER_CHAT };
-const LATER_CHAT: Limits = Limits { per_hour: 6, per_day: 50, gap: GAP };
-const REPEATED_CALL: Limits = Limits { per_hour: 4, per_day: 40, gap: GAP };
+/// For a chat's first call to each phone.
+const FIRST_CALLS: Limits = Limits { per_hour: 12, per_day: 50 };
+const REPEATS: Limits = Limits { per_hour: 4, per_day: 30 };
 
 /// The call features this deployment supports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -41,7 +38,7 @@ pub enum CallCapability {
 
 crate::stable_names!(CallCapability { WithoutKeypad = "calls_without_keys", WithKeypad = "calls_with_keys" });
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct UrgentCall {
     pub to: RecipientId,
     pub chat: Option<ConversationId>,
@@ -56,7 +53,7 @@ impl UrgentCall {
     }
 }
 
-/// Calls within [`CALL_LIMIT_WINDOW`].
+/// Calls within [`CALL_LIMIT_WINDOW`], oldest first.
 #[derive(Clone, Debug, Default)]
 pub struct RecentCalls(pub Vec<(UrgentCall, Timestamp)>);
 
@@ -68,22 +65,27 @@ impl RecentCalls {
         is_first_chat: bool,
         now: Timestamp,
     ) -> Result<Timestamp, DeliveryReason> {
-        let counted = || self.0.iter().filter(|(earlier, _)| earlier.priority == call.priority);
-        let limits = match counted().filter(|(earlier, _)| *earlier == call).count() {
-            RESERVED_PER_CHAT.. => REPEATED_CALL,
-            _ if is_first_chat => FIRST_CHAT,
-            0 if call.priority == Priority::Hazard => LATER_HAZARD,
-            _ => LATER_CHAT,
-        };
-        let this_hour = counted().filter(|(earlier, at)| earlier.to == call.to && now.since(*at) < HOUR);
-        if this_hour.count() >= limits.per_hour || counted().count() >= limits.per_day {
+        let is_first_call = self.0.iter().all(|(earlier, _)| *earlier != call);
+        let mut called = HashSet::new();
+        let counted: Vec<_> = self
+            .0
+            .iter()
+            .filter(|(earlier, _)| {
+                earlier.priority == call.priority && called.insert(*earlier) == is_first_call
+            })
+            .collect();
+        let limits = if is_first_call { FIRST_CALLS } else { REPEATS };
+        let share = |limit: usize| if is_first_chat { limit } else { limit * 3 / 4 };
+        let this_hour = counted.iter().filter(|(earlier, at)| earlier.to == call.to && now.since(*at) < HOUR);
+        if this_hour.count() >= share(limits.per_hour) || counted.len() >= share(limits.per_day) {
             return Err(DeliveryReason::CallLimit);
         }
         let free_at = self.0.iter().filter(|(earlier, _)| earlier.to == call.to).map(|(earlier, at)| {
             let gap = match earlier {
-                _ if earlier.priority < call.priority => FIRST_CHAT.gap,
-                _ if earlier.chat == call.chat => GAP,
-                _ => limits.gap,
+                _ if earlier.priority < call.priority => FIRST_CALL_GAP,
+                _ if !is_first_call => GAP,
+                _ if is_first_chat => FIRST_CALL_GAP,
+                _ => FIRST_CALL_GAP * 2,
             };
             at.plus(gap).reset_if_beyond(gap, now)
         });
@@ -111,14 +113,14 @@ mod tests {
     use crate::time::ManualClock;
 
     #[test]
-    fn chat_calls_at_most_every_three_minutes_and_four_times_per_hour() {
+    fn chat_repeats_at_most_every_three_minutes_and_four_times_per_hour() {
         let (mut calls, to) = (RecentCalls::default(), RecipientId::mint(&ManualClock::new(NOW)));
         let mut is_admitted = |minute: &u64| {
             let now = NOW.plus(Duration::from_mins(*minute));
             calls.admit(UrgentCall { to, chat: None, priority: Emergency }, true, now) == Ok(now)
         };
-        assert_eq!((0..70).filter(&mut is_admitted).collect::<Vec<_>>(), [0, 3, 6, 9, 60, 63, 66, 69]);
-        assert_eq!((70..1_400).filter(is_admitted).count(), 40 - 8);
+        assert_eq!((0..70).filter(&mut is_admitted).collect::<Vec<_>>(), [0, 3, 6, 9, 12, 63, 66, 69]);
+        assert_eq!((70..1_400).filter(is_admitted).count(), 31 - 8);
     }
 
     #[test]
@@ -127,7 +129,7 @@ mod tests {
         let to = RecipientId::mint(&clock);
         let call = |priority| UrgentCall { to, chat: Some(ConversationId::mint(&clock)), priority };
         for (flood, has_many_sources, real, total) in
-            [(Emergency, false, Emergency, 50), (Hazard, false, Emergency, 50), (Emergency, true, Hazard, 80)]
+            [(Emergency, false, Emergency, 37), (Hazard, false, Emergency, 37), (Emergency, true, Hazard, 50)]
         {
             let mut calls = RecentCalls::default();
             for minute in 0..1_400 {
@@ -138,6 +140,20 @@ mod tests {
                 );
             }
             assert_eq!(calls.0.len(), total);
+        }
+    }
+
+    #[test]
+    fn repeats_never_use_up_another_chats_first_call() {
+        let clock = ManualClock::new(NOW);
+        let to = RecipientId::mint(&clock);
+        let call = || UrgentCall { to, chat: Some(ConversationId::mint(&clock)), priority: Emergency };
+        let spam = [call(), call(), call()];
+        let mut calls = RecentCalls::default();
+        for (minute, repeat) in (0..1_400).zip(spam.into_iter().cycle()) {
+            let now = NOW.plus(Duration::from_mins(minute));
+            let _spam = calls.admit(repeat, true, now);
+            assert!(calls.next_at(call(), false, now).unwrap().since(now) < GAP, "minute {minute}");
         }
     }
 }

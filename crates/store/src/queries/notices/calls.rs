@@ -28,6 +28,7 @@ pub(crate) async fn recent(conn: &mut Conn, now: Timestamp) -> QueryResult<Recen
         .filter(attempts::started_at.gt(now.minus(CALL_LIMIT_WINDOW)))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(not_made)))
         .filter(deliveries::provider.eq(CALL).and(deliveries::kind.eq(NoticeType::UrgentChat.as_str())))
+        .order(attempts::started_at)
         .select((delivery_columns(), attempts::started_at));
     let calls: Vec<(Delivery, Timestamp)> = calls.load(conn).await?;
     Ok(RecentCalls(
