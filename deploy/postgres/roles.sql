@@ -85,6 +85,7 @@ GRANT SELECT, INSERT, UPDATE (
 GRANT SELECT, INSERT ON push_keys TO sms_notifier;
 GRANT SELECT, UPDATE (failing_since, ticket, ticket_at), DELETE ON push_devices TO sms_notifier;
 GRANT SELECT ON absences TO sms_notifier;
+GRANT SELECT, INSERT, UPDATE (reached_at) ON reached_limits TO sms_notifier;
 GRANT SELECT (
     id, status, waiting_since, seen_by_visitor, seen_by_agent, told_seq, unreached_seq, hand_over_id, closed_at, last_message_at, is_blocked
 ) ON conversations TO sms_notifier;
@@ -147,7 +148,7 @@ GRANT SELECT, INSERT, UPDATE (recipient_id, until_at) ON duties TO admin_api;
 GRANT SELECT, INSERT, UPDATE (is_open), DELETE ON offers TO admin_api;
 GRANT SELECT (group_id), UPDATE (group_id) ON conversations TO admin_api;
 GRANT SELECT, UPDATE (body) ON attempts TO admin_api;
-GRANT SELECT ON sender_budgets TO admin_api;
+GRANT SELECT ON sender_budgets, reached_limits TO admin_api;
 GRANT SELECT, INSERT, UPDATE ON customer_reach TO admin_api;
 GRANT SELECT (conversation_id, phone, created_at, link_expires_at), DELETE ON visitor_keys TO admin_api;
 GRANT SELECT, UPDATE (conversation_id, spent_at, revoked_at), DELETE ON links TO admin_api;

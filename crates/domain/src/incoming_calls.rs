@@ -3,12 +3,14 @@
 //! A call is stored as missed before anyone is rung, so it reaches the team even if no later webhook does.
 
 mod forwarding;
+mod limits;
 mod prompts;
 mod voicemail;
 
 use std::time::Duration;
 
-pub use forwarding::{CALL_TIME_LIMIT, ForwardingLimits, RING_TIME, person_to_ring};
+pub use forwarding::{CALL_TIME_LIMIT, FORWARDING_TIME, RING_TIME, person_to_ring};
+pub use limits::{CallLimit, IncomingCallLimits};
 pub use prompts::{CallerPrompts, RECIPIENT_PROMPT, SCREENING_PROMPT};
 pub use voicemail::{EMERGENCY_DIGIT, EmergencyKey, Voicemail};
 

@@ -5,6 +5,7 @@ use std::sync::PoisonError;
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::incoming_calls::CallLimit;
 
 use crate::backend::{Backend, Store, methods};
 use crate::error::{StoreError, StoreResult};
@@ -20,6 +21,9 @@ methods! {
     pub read time() -> Timestamp;
     /// When each service was last able to write.
     pub read heartbeats() -> Vec<(String, Timestamp)>;
+    pub change record_call_limit(limit: CallLimit, now: Timestamp) -> ();
+    /// The limits that affected a call in the last 24 hours.
+    pub read reached_call_limits(now: Timestamp) -> Vec<CallLimit>;
     pub(crate) change applied_migrations() -> Vec<String>;
     heartbeat write_heartbeat(service: &str, now: Timestamp) -> ();
 }

@@ -4,12 +4,13 @@
 
 mod voicemail;
 
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use deskbell_domain::Timestamp;
 use deskbell_domain::incoming_calls::{
-    CALL_TIME_LIMIT, ForwardingLimits, RECIPIENT_PROMPT, RING_TIME, SCREENING_PROMPT, Voicemail,
-    caller_number, is_valid_caller_id, person_to_ring,
+    CALL_TIME_LIMIT, CallLimit, FORWARDING_TIME, IncomingCallLimits, RECIPIENT_PROMPT, RING_TIME,
+    SCREENING_PROMPT, Voicemail, caller_number, is_valid_caller_id, person_to_ring,
 };
 use deskbell_domain::phone::{Country, PhoneNumber};
 use deskbell_runtime::Settings;
@@ -64,7 +65,7 @@ pub(crate) struct IncomingCalls {
     default_country: Country,
     /// The caller ID of calls about urgent chats.
     own_number: Option<String>,
-    limits: Mutex<ForwardingLimits>,
+    limits: Mutex<IncomingCallLimits>,
 }
 
 impl IncomingCalls {
@@ -96,23 +97,24 @@ impl IncomingCalls {
             return Ok(twiml::REJECT.to_owned());
         }
         let person =
-            person_to_ring(&context.rules.settings, &context.recipients, call.forwarded_from.as_deref(), now)
-                .filter(|_| {
-                    let mut limits = self.limits.lock().unwrap_or_else(PoisonError::into_inner);
-                    limits.try_forward(&call.call_sid, &call.from, now)
-                });
+            person_to_ring(&context.rules.settings, &context.recipients, call.forwarded_from.as_deref(), now);
+        let forwarding = person.map_or(Ok(false), |_| self.limits().try_forward(&call.call_sid, from, now));
+        self.report_limit(forwarding.err()).await;
+        let person = person.filter(|_| forwarding == Ok(true));
         if !self.is_own(call) {
             store.start_call(stored, person, now).await?;
         }
         let Some(person) = person else { return Ok(self.greet(call, &context)) };
         store.start_forwarded_call(&call.call_sid, person.id, from, now).await?;
+        let mut screening_url = self.teammate_url(CallStep::Screen, &call.call_sid);
+        screening_url.query_pairs_mut().append_pair("rang_at", &now.as_micros().to_string());
         Ok(twiml::forward(Forward {
             to: person.phone.as_e164(),
             // Twilio accepts only the calling number as it was received, or one of ours.
             caller_id: if from.is_some() && is_valid_caller_id(&call.from) { &call.from } else { &call.to },
             ring_time: RING_TIME,
             time_limit: CALL_TIME_LIMIT,
-            screening_url: &self.teammate_url(CallStep::Screen, &call.call_sid),
+            screening_url: &screening_url,
             action: &self.url(CallStep::Dialed),
         }))
     }
@@ -123,14 +125,22 @@ impl IncomingCalls {
         step: CallStep,
         call: &IncomingCall,
         voicemail: Voicemail,
+        rang_at: Option<Timestamp>,
     ) -> Result<String, StepError> {
+        let now = self.engine.clock().now();
         let record = |event| self.record(call, voicemail, event);
         let twiml = match step {
             CallStep::Screen => {
                 let prompt = Speech { text: SCREENING_PROMPT, locale: None };
-                return Ok(twiml::screen(prompt, &self.teammate_url(CallStep::Accept, &call.call_sid)));
+                let time_left = FORWARDING_TIME.saturating_sub(now.since(rang_at.unwrap_or(now)));
+                return Ok(twiml::screen(
+                    prompt,
+                    time_left,
+                    &self.teammate_url(CallStep::Accept, &call.call_sid),
+                ));
             }
             CallStep::Accept if call.digits.as_deref() == Some("1") => {
+                self.limits().record_connected(&call.call_sid, now);
                 // If this fails, `Dialed` records the answer.
                 let _best_effort = tokio::time::timeout(ANSWER_TIMEOUT, record(CallEvent::Answered)).await;
                 return Ok(twiml::CONNECT.to_owned());
@@ -158,6 +168,18 @@ impl IncomingCalls {
             return record(CallEvent::Ended).await.map(|()| hang_up());
         }
         Ok(twiml)
+    }
+
+    fn limits(&self) -> MutexGuard<'_, IncomingCallLimits> {
+        self.limits.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Shows a reached limit in Health. A failure mustn't end the call.
+    async fn report_limit(&self, limit: Option<CallLimit>) {
+        let Some(limit) = limit else { return };
+        if let Err(error) = self.engine.store().record_call_limit(limit, self.engine.clock().now()).await {
+            tracing::warn!(%error, %limit, "failed to record that a call limit was reached");
+        }
     }
 
     /// Our own number means our call that a teammate's phone forwarded back, or a main line that doesn't pass on the

@@ -224,7 +224,7 @@ async fn forwarding_loop_ends_and_daily_limit_spares_urgent_calls(deskbell: &mut
     twilio.respond_to_call(&customer, HangUp).await;
     assert_eq!(settled_messages(deskbell).await, ["(Missed call)"]);
 
-    for index in 2..=40 {
+    for index in 1..=40 {
         let (_, owner) = ring_owner(deskbell, &format!("+141555502{index:02}")).await;
         twilio.respond_to_call(&owner, Press('1')).await;
     }
@@ -232,6 +232,8 @@ async fn forwarding_loop_ends_and_daily_limit_spares_urgent_calls(deskbell: &mut
     let over_limit = call_from(deskbell, "+14155550241").await;
     assert!(over_limit.said.starts_with("Thanks for calling"), "{over_limit:?}");
     twilio.respond_to_call(&over_limit.sid, Say("We have a burst pipe".to_owned())).await;
+    let health = admin.get("/api/v1/health").await.to_string();
+    assert!(health.contains("40 calls were connected in 24 hours"), "{health}");
     let urgent_call = async || twilio.calls().into_iter().find(|call| call.direction == "outbound-api");
     assert_eq!(eventually("the owner is called", SOON, urgent_call).await.to, OWNER);
 }

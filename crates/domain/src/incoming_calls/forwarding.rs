@@ -1,6 +1,5 @@
-//! Chooses the one phone that rings, and limits how often calls are forwarded.
+//! Chooses the one phone that rings.
 
-use std::collections::VecDeque;
 use std::time::Duration;
 
 use crate::notices::quiet_hours::next_allowed_at;
@@ -10,11 +9,11 @@ use crate::settings::NotificationSettings;
 use crate::team::recipient::{Recipient, RecipientRole};
 use crate::time::Timestamp;
 
-pub const RING_TIME: Duration = Duration::from_secs(20);
+/// Twilio rings up to five seconds longer.
+pub const RING_TIME: Duration = Duration::from_secs(18);
+/// For ringing and the "press 1" prompt together, so that the caller hears "press 9" within 35 seconds.
+pub const FORWARDING_TIME: Duration = Duration::from_secs(30);
 pub const CALL_TIME_LIMIT: Duration = Duration::from_secs(30 * 60);
-const CALLS_PER_DAY: usize = 40;
-const DAY: Duration = Duration::from_secs(86_400);
-const SAME_CALLER_GAP: Duration = Duration::from_secs(3 * 60);
 
 /// The first group's on-call person, or else an owner. Skips anyone who is away or in quiet hours, and the
 /// phone that forwarded the call, which has already rung.
@@ -39,37 +38,6 @@ pub fn person_to_ring<'a>(
     })
 }
 
-/// The calls that this process forwarded in the last 24 hours.
-#[derive(Debug, Default)]
-pub struct ForwardingLimits(VecDeque<ForwardedCall>);
-
-#[derive(Debug)]
-struct ForwardedCall {
-    id: String,
-    caller_id: String,
-    at: Timestamp,
-}
-
-impl ForwardingLimits {
-    /// Counts the call if it's within the limits. A repeated request for the same call is allowed again.
-    pub fn try_forward(&mut self, id: &str, caller_id: &str, now: Timestamp) -> bool {
-        self.0.retain(|call| now.since(call.at) < DAY && !call.at.is_ahead_of(now));
-        if self.0.iter().any(|call| call.id == id) {
-            return true;
-        }
-        // Hidden numbers all look alike.
-        let is_repeat = super::caller_number(caller_id).is_some()
-            && self.0.iter().any(|call| call.caller_id == caller_id && now.since(call.at) < SAME_CALLER_GAP);
-        let is_allowed = !is_repeat && self.0.len() < CALLS_PER_DAY;
-        self.0.extend(is_allowed.then(|| ForwardedCall {
-            id: id.to_owned(),
-            caller_id: caller_id.to_owned(),
-            at: now,
-        }));
-        is_allowed
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use serde_json::json;
@@ -79,7 +47,6 @@ mod tests {
     use crate::phone::PhoneNumber;
     use crate::time::ManualClock;
 
-    const ADA: &str = "+14155550199";
     const OWNER: &str = "+14155550100";
 
     fn at(time: &str) -> Timestamp {
@@ -122,17 +89,5 @@ mod tests {
         }
         settings.routing.incoming_calls = CallHandling::TakeMessage;
         assert_eq!(rung(&settings, "12:00", None), None);
-    }
-
-    #[test]
-    fn forwarding_is_limited_per_caller_and_per_day() {
-        let mut limits = ForwardingLimits::default();
-        assert!(limits.try_forward("first", ADA, at("08:00")));
-        assert!(limits.try_forward("first", ADA, at("08:00")));
-        assert!(!limits.try_forward("second", ADA, at("08:02")));
-        assert!(limits.try_forward("third", ADA, at("08:03")));
-        let others = (0..50).map(|index| index.to_string());
-        assert_eq!(others.filter(|id| limits.try_forward(id, id, at("09:00"))).count(), CALLS_PER_DAY - 2);
-        assert!(limits.try_forward("next day", "Ben", at("08:00").plus(DAY)));
     }
 }

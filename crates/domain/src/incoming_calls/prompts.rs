@@ -46,11 +46,9 @@ impl CallerPrompts {
         let spell = |phone: &str| {
             phone.matches(|c: char| c == '+' || c.is_ascii_digit()).collect::<Vec<_>>().join(" ")
         };
-        let mut sentences = vec![
-            self.thanks.replace('%', business_name),
-            if is_open { self.busy } else { self.closed }.to_owned(),
-        ];
+        let mut sentences = vec![self.thanks.replace('%', business_name)];
         sentences.extend(offers_key.then(|| self.emergency_key.to_owned()));
+        sentences.push(if is_open { self.busy } else { self.closed }.to_owned());
         sentences.extend(emergency_phone.map(|phone| self.emergency_phone.replace('%', &spell(phone))));
         sentences.join(" ")
     }

@@ -1,12 +1,13 @@
 use deskbell_domain::Timestamp;
+use deskbell_domain::incoming_calls::CallLimit;
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
 
 use super::{Conn, DISK_PROBE_SQL, NOW_SQL};
 use crate::run_query::RunQueryDsl;
-use crate::schema::heartbeats;
 use crate::schema::heartbeats::dsl;
+use crate::schema::{heartbeats, reached_limits};
 use crate::sql::Instant;
 
 /// The main tables each service writes to. Its heartbeat fails if it can't write to them.
@@ -44,6 +45,28 @@ pub(crate) async fn time(conn: &mut Conn) -> QueryResult<Timestamp> {
 
 pub(crate) async fn heartbeats(conn: &mut Conn) -> QueryResult<Vec<(String, Timestamp)>> {
     heartbeats::table.order(dsl::service).select((dsl::service, dsl::beat_at)).load(conn).await
+}
+
+pub(crate) async fn record_call_limit(conn: &mut Conn, limit: CallLimit, now: Timestamp) -> QueryResult<()> {
+    let reached_at = reached_limits::reached_at.eq(now);
+    diesel::insert_into(reached_limits::table)
+        .values((reached_limits::name.eq(limit.as_str()), reached_at))
+        .on_conflict(reached_limits::name)
+        .do_update()
+        .set(reached_at)
+        .execute(conn)
+        .await
+        .map(drop)
+}
+
+pub(crate) async fn reached_call_limits(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<CallLimit>> {
+    let names: Vec<String> = reached_limits::table
+        .filter(reached_limits::reached_at.between(now.minus(CallLimit::WINDOW), now))
+        .order(reached_limits::name)
+        .select(reached_limits::name)
+        .load(conn)
+        .await?;
+    Ok(names.iter().filter_map(|name| name.parse().ok()).collect())
 }
 
 pub(crate) async fn ping(conn: &mut Conn) -> QueryResult<()> {

@@ -65,3 +65,11 @@ diesel::table! {
         updated_at -> Instant,
     }
 }
+
+diesel::table! {
+    use crate::sql::{Instant, Text};
+    reached_limits (name) {
+        name -> Text,
+        reached_at -> Instant,
+    }
+}

@@ -49,14 +49,14 @@ async fn roles_access_only_expected_tables() {
             "sms_notifier",
             "__diesel_schema_migrations absences attempts blocked_numbers chat_handling chat_numbers conversations customer_reach customer_texts \
              dead_letters deliveries files follow_ups heartbeats hooks inbound_sms inbox link_chats links \
-             outbox outgoing push_devices push_keys recipients reply_topics sender_budgets settings silenced sms_answers visitor_keys",
+             outbox outgoing push_devices push_keys reached_limits recipients reply_topics sender_budgets settings silenced sms_answers visitor_keys",
         ),
         (
             "admin_api",
             "__diesel_schema_migrations absences api_tokens attempts audit blocked_numbers chat_calls chat_handling chat_numbers conversation_extras conversations customer_reach \
              customer_texts daily_secrets dead_letters deliveries duties emergencies files follow_ups heartbeats hooks inbound_sms inbox \
              installations invitations link_chats links messages notes offers opened_chats outbox outgoing passkey_challenges passkeys \
-             push_devices push_keys recipients recovery_codes reply_topics search_documents search_queue sender_budgets sessions settings setup_codes silenced sms_answers sms_choices \
+             push_devices push_keys reached_limits recipients recovery_codes reply_topics search_documents search_queue sender_budgets sessions settings setup_codes silenced sms_answers sms_choices \
              sms_threads totp users visitor_keys visitor_presence",
         ),
     ];

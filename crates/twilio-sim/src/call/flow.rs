@@ -17,7 +17,8 @@ use crate::twiml::{Dial, Script};
 const APPLICATION_ERROR: &str = "An application error has occurred.";
 /// Twilio adds this to the timeout of a `<Dial>`.
 const DIAL_BUFFER: Duration = Duration::from_secs(5);
-const SCREENING_S: u64 = 20;
+/// Counts only pauses. With the prompts between them, it's about 20 seconds.
+const SCREENING_S: u64 = 12;
 const DIAL_TIME_LIMIT: Duration = Duration::from_hours(4);
 
 /// Ends the call if it's still ringing after `timeout`, or still in progress `time_limit` after that.

@@ -12,7 +12,8 @@ pub const REJECT: &str =
 /// Ends a dialed phone's screening without hanging up, which connects it to the caller.
 pub const CONNECT: &str = r#"<?xml version="1.0" encoding="UTF-8"?><Response/>"#;
 
-const SCREENING_ROUNDS: usize = 5;
+/// An estimate for the prompt and its pause.
+const SCREENING_ROUND: Duration = Duration::from_millis(6_500);
 const SCREENING_PAUSE: Duration = Duration::from_secs(4);
 /// Twilio accepts 500 hints of up to 100 characters.
 const HINTS_MAX: usize = 200;
@@ -60,10 +61,12 @@ pub fn ask_for_key(prompt: Speech<'_>, pause: Duration, action: &Url) -> String 
     gather_key(&say_verbs(&[prompt]), pause, action)
 }
 
-/// Repeats the prompt for about half a minute, because a phone's call screening may answer before its owner does.
-pub fn screen(prompt: Speech<'_>, action: &Url) -> String {
+/// Repeats the prompt while time is left, because a phone's call screening may answer before its owner does.
+pub fn screen(prompt: Speech<'_>, time_left: Duration, action: &Url) -> String {
     let pause = format!(r#"<Pause length="{}"/>"#, SCREENING_PAUSE.as_secs());
-    gather_key(&[&*say_verbs(&[prompt]); SCREENING_ROUNDS].join(&pause), SCREENING_PAUSE, action)
+    let rounds = (time_left.as_millis() / SCREENING_ROUND.as_millis()).max(1);
+    let prompts: Vec<_> = (0..rounds).map(|_| say_verbs(&[prompt])).collect();
+    gather_key(&prompts.join(&pause), SCREENING_PAUSE, action)
 }
 
 fn gather_key(verbs: &str, timeout: Duration, action: &Url) -> String {
@@ -120,5 +123,13 @@ mod tests {
                 "{twiml}"
             );
         }
+    }
+
+    #[test]
+    fn screening_is_shorter_after_long_ringing() {
+        let url = Url::parse("https://example.com").unwrap();
+        let prompt = Speech { text: "Press 1", locale: None };
+        let rounds = |seconds| screen(prompt, Duration::from_secs(seconds), &url).matches("Press 1").count();
+        assert_eq!([30, 13, 7, 0].map(rounds), [4, 2, 1, 1]);
     }
 }

@@ -1,6 +1,7 @@
 //! One line of the Health page.
 
 use deskbell_doctor::{Check, Status, Subject};
+use deskbell_domain::incoming_calls::CallLimit;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -121,6 +122,26 @@ impl From<&Check> for HealthItem {
             },
             remedy: remedy.clone(),
             ..ok(*subject, &format!("{title}."))
+        }
+    }
+}
+
+impl From<CallLimit> for HealthItem {
+    fn from(limit: CallLimit) -> Self {
+        let what = match limit {
+            CallLimit::Connected => "calls were connected in 24 hours, so later callers went to voicemail",
+            CallLimit::Attempts => "calls were forwarded in 24 hours, so later callers went to voicemail",
+            CallLimit::Voicemails => {
+                "voicemails came from one number in 24 hours, so it can only report an emergency"
+            }
+        };
+        Self {
+            title: format!("{} {what}.", limit.calls_max()),
+            needs_server_access: false,
+            ..warning(
+                Subject::IncomingCalls,
+                "This limit lifts within a day. Block any spam callers in Live Chat.",
+            )
         }
     }
 }

@@ -53,7 +53,9 @@ impl IncomingCalls {
             record(CallEvent::PressedEmergencyKey).await?;
         }
         let next_turn = match step {
-            CallStep::Greeted => Some(voicemail),
+            CallStep::Greeted if voicemail.is_emergency() || self.may_leave_message(call).await => {
+                Some(voicemail)
+            }
             CallStep::Speech => {
                 let next = before.next_turn(digits, speech);
                 record(if next.is_some() { CallEvent::Paused(speech) } else { CallEvent::Spoke(speech) })
@@ -89,6 +91,18 @@ impl IncomingCalls {
         .await?;
         let advice = advice.map(|advice| advice.text).unwrap_or_default();
         Ok(twiml::say_all(&[voice.say(&advice), voice.say(voice.prompts.goodbye(voicemail))]))
+    }
+
+    /// Over the limit, the call is still recorded as missed.
+    async fn may_leave_message(&self, call: &IncomingCall) -> bool {
+        let caller = self.caller(call);
+        let allowed = self.limits().try_voicemail(
+            &call.call_sid,
+            caller.as_ref().map(PhoneNumber::as_e164),
+            self.engine.clock().now(),
+        );
+        self.report_limit(allowed.err()).await;
+        allowed.is_ok()
     }
 
     fn listen(&self, call: &IncomingCall, rules: &AutoReplyRules, voicemail: Voicemail) -> String {

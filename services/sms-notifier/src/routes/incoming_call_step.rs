@@ -1,5 +1,6 @@
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path, Query};
+use deskbell_domain::Timestamp;
 use deskbell_domain::incoming_calls::Voicemail;
 use deskbell_http::Problem;
 use deskbell_twilio::callback::IncomingCall;
@@ -15,6 +16,8 @@ use crate::incoming_calls::CallStep;
 pub(crate) struct CustomerCall {
     /// The SID of the customer's call, in requests about the teammate's side.
     call: Option<String>,
+    /// When the teammate's phone began ringing, in microseconds since 1970.
+    rang_at: Option<i64>,
 }
 
 /// Continue an incoming call
@@ -41,7 +44,8 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let (call, calls) = (form.parse(IncomingCall::parse)?, state.incoming_calls()?);
     let call = IncomingCall { call_sid: customer.call.unwrap_or(call.call_sid), ..call };
-    let advance = async || calls.advance(*step, &call, voicemail).await;
+    let advance =
+        async || calls.advance(*step, &call, voicemail, customer.rang_at.map(Timestamp::from_micros)).await;
     // Partial results come several times a second, so retrying them would crowd out texts.
     let twiml = if *step == CallStep::Partial {
         advance().await.map_err(Into::into)

@@ -154,6 +154,7 @@ async fn optional_items(state: &AppState, now: Timestamp) -> Result<Vec<HealthIt
         disk.as_ref().map(HealthItem::from),
         push.as_ref().map(HealthItem::from),
         deskbell_doctor::check_chat_numbers(store, now).await?.as_ref().map(HealthItem::from),
+        store.reached_call_limits(now).await?.first().copied().map(HealthItem::from),
         doctor.check_backup(store, now).as_ref().map(HealthItem::from),
         deskbell_doctor::check_integrations(store, now).await?.as_ref().map(HealthItem::from),
     ];
