@@ -5,6 +5,7 @@
 mod forwarding;
 mod limits;
 mod prompts;
+mod transcript;
 mod voicemail;
 
 use std::time::Duration;
@@ -12,6 +13,7 @@ use std::time::Duration;
 pub use forwarding::{CALL_TIME_LIMIT, FORWARDING_TIME, RING_TIME, person_to_ring};
 pub use limits::{CallLimit, IncomingCallLimits};
 pub use prompts::{CallerPrompts, RECIPIENT_PROMPT, SCREENING_PROMPT};
+pub use transcript::add_speech;
 pub use voicemail::{EMERGENCY_DIGIT, EmergencyKey, Voicemail};
 
 use crate::conversations::message_input::MessageBody;

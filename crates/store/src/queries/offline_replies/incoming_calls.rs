@@ -5,7 +5,7 @@ use std::time::Duration;
 use deskbell_domain::incoming_calls::CallState::{self, Answered, Missed, Ringing};
 use deskbell_domain::incoming_calls::{
     EmergencyKey, MISSED_CALL_PREFIX, POSTED_AFTER_ANSWER, POSTED_AFTER_END, POSTED_AFTER_PARTIAL,
-    POSTED_AFTER_SPEECH, POSTED_AFTER_START, RING_TIME, missed_call_message,
+    POSTED_AFTER_SPEECH, POSTED_AFTER_START, RING_TIME, add_speech, missed_call_message,
 };
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::recipient::Recipient;
@@ -194,8 +194,7 @@ async fn record_speech(
     }
     revise(conn, call, now).await?;
     let earlier: String = row(call).select(customer_texts::speech).first(conn).await?;
-    let turns = earlier.lines().chain(std::iter::repeat("")).take(call.voicemail.turn.into());
-    let speech = turns.chain([&*speech.replace(char::is_control, " ")]).collect::<Vec<_>>().join("\n");
+    let speech = add_speech(&earlier, call.voicemail.turn, speech, sequence.is_some());
     if sequence.is_some() {
         let soonest = now.plus(POSTED_AFTER_PARTIAL);
         diesel::update(row(call).filter(customer_texts::due_at.lt(soonest)))
