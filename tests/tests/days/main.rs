@@ -1,5 +1,5 @@
 //! Minute-by-minute scripts of a business's day: who writes, who replies, and which texts are sent. The
-//! handwritten `.txt` files show the effect of any change to notification or SMS reply routing.
+//! `.txt` files show the effect of any change to notification or SMS reply routing.
 
 mod runner;
 
@@ -57,6 +57,11 @@ async fn robocalls_wake_no_one_and_do_not_silence_a_gas_leak() {
     assert_script(include_str!("robocalls.txt"), Setup::standard()).await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn ordinary_week_matches_script() {
+    assert_script(include_str!("week.txt"), Setup::standard()).await;
+}
+
 fn three_day_scripts() -> (&'static str, &'static str) {
     let both = include_str!("three_days.txt");
     let (first, second) = both.split_at(both.find("\nANOTHER COMPANY").expect("file has a second script"));
@@ -105,6 +110,9 @@ async fn assert_script(expected: &str, setup: Setup) {
         runner.run_line(line).await;
     }
     let transcript = runner.finish().await;
+    let test = std::thread::current().name().unwrap_or_default().to_owned();
+    let saved = format!("{}/{test}.txt", env!("CARGO_TARGET_TMPDIR"));
+    std::fs::write(&saved, &transcript).expect("transcript is saved");
     let diff = TextDiff::from_lines(expected, &transcript);
-    assert_eq!(expected, transcript, "\n{}", diff.unified_diff().context_radius(2));
+    assert!(expected == transcript, "see {saved}\n{}", diff.unified_diff().context_radius(2));
 }

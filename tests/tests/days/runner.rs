@@ -6,6 +6,7 @@ mod actions;
 mod callers;
 mod mobile_app;
 mod on_call;
+mod repeat_customers;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,11 +17,12 @@ use deskbell::{open_exclusive_store, run_services};
 use deskbell_domain::conversations::PRESENCE_TTL;
 use deskbell_domain::{Clock, ManualClock, Timestamp};
 use deskbell_e2e::{
-    BUSINESS, Chat, ChatLink, Deployment, EVENTUALLY, MANAGER, MobileApp, Mode, OWNER, Service, Setup,
+    Admin, BUSINESS, Chat, ChatLink, Deployment, EVENTUALLY, MANAGER, MobileApp, Mode, OWNER, Service, Setup,
     eventually, is_ready,
 };
 use deskbell_runtime::Settings;
 use deskbell_testkit::wait_until;
+use tokio::sync::OnceCell;
 
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -34,6 +36,9 @@ const DAY: Duration = Duration::from_secs(86_400);
 
 pub struct ScriptRunner {
     deskbell: Deployment,
+    /// One login lasts, because a week has more actions than the login limit allows.
+    desk: OnceCell<Admin>,
+    form_url: OnceCell<Value>,
     clock: Arc<ManualClock>,
     /// Midnight of the first day.
     day: Timestamp,
@@ -76,6 +81,8 @@ impl ScriptRunner {
         let running = spawn_services(settings(&deskbell), Arc::clone(&clock) as _, shutdown.clone());
         let runner = Self {
             deskbell,
+            desk: OnceCell::new(),
+            form_url: OnceCell::new(),
             clock,
             day,
             days: 0,
@@ -135,7 +142,7 @@ impl ScriptRunner {
         let event = line.split_once("  ").filter(|(time, _)| time.contains(':'));
         match event.map(|(time, event)| (time, event.trim_start())) {
             Some((_, event))
-                if ["SMS", "alert to", "call to", "text to", "mail to", "automatic to"]
+                if ["SMS", "alert to", "call to", "text to", "mail to", "automatic to", "choice by"]
                     .iter()
                     .any(|what| event.starts_with(what))
                     || event.contains(" reads: ")

@@ -56,6 +56,11 @@ impl ScriptRunner {
                 };
                 self.deskbell.twilio.inject_fault(rejection);
             }
+            [customer, "submits"] => self.submit_form(customer, body).await,
+            [customer, "rings"] => self.ring(customer, body).await,
+            ["Desk", "starts", customer] => self.new_text(customer, body).await,
+            ["Desk", "ends"] => self.close_chats(body).await,
+            [person, "tells", customer] => self.tell(person, customer, body).await,
             [person, "texts"] => self.text(person, SENDER, body).await,
             [person, "texts", number] => self.text(person, phone(number), body).await,
             _ => panic!("unknown action: {event}"),
@@ -139,7 +144,7 @@ impl ScriptRunner {
         self.deskbell.admin().await.post(&path, &reply).await;
     }
 
-    async fn text(&mut self, person: &str, to: &str, body: &str) {
+    pub(super) async fn text(&mut self, person: &str, to: &str, body: &str) {
         // Texts are ordered by arrival time, and the clock doesn't advance within a script minute.
         if self.last_text_at == self.clock.now() {
             self.clock.advance(Duration::from_micros(1));

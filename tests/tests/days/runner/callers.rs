@@ -31,7 +31,7 @@ impl ScriptRunner {
     }
 
     pub(super) async fn log_call(&self, name: &str) {
-        let admin = self.deskbell.admin().await;
+        let admin = self.desk().await;
         let chat = admin.get(&format!("/api/v1/conversations?q={name}")).await["conversations"][0].take();
         let path = format!("/api/v1/conversations/{}/calls", chat["id"].as_str().expect("the chat exists"));
         admin.post(&path, &json!({ "spoke": true, "seen": chat["last_seq"] })).await;
