@@ -33,6 +33,7 @@ mod invariants;
 mod promises;
 mod reply_routing;
 mod routing_preview;
+mod staff_texts;
 mod world;
 
 use fault_counts::FaultCounts;

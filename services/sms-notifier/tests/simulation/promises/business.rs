@@ -13,7 +13,6 @@ use deskbell_store::model::conversation::{
     Assignee, Assignment, ChangeOutcome, ConversationChange, NewReply,
 };
 use deskbell_store::model::event::OutboxEvent;
-use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use super::oracle::Oracle;
@@ -21,7 +20,7 @@ use super::timers::Timers;
 use super::{Action, Channel, Scenario, Words};
 use crate::reply_routing::system_under_test::System;
 use crate::reply_routing::{CUSTOMERS, STAFF};
-use crate::world::setup::save_settings;
+use crate::world::setup::{daily, save_settings};
 
 const BETWEEN_ACTIONS: Duration = Duration::from_secs(7);
 /// Long enough for a reply to be texted.
@@ -240,10 +239,4 @@ impl Business {
 
 const fn customer(scenario: Scenario) -> usize {
     if scenario.has_landline { 2 } else { 0 }
-}
-
-fn daily(from: &str, to: &str) -> Value {
-    let days = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
-    let weekly: Value = days.into_iter().map(|day| (day, json!([{ "from": from, "to": to }]))).collect();
-    json!({ "time_zone": "UTC", "weekly": weekly })
 }

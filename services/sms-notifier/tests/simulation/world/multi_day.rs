@@ -13,6 +13,7 @@ use deskbell_store::model::conversation::{ConversationChange, NewReply};
 use deskbell_store::model::settings_and_audit::AuditEntry;
 
 use super::World;
+use super::setup::daily;
 
 const HOUR: Duration = Duration::from_secs(3_600);
 /// The idle period at the end: at least a night and a day.
@@ -30,16 +31,9 @@ pub struct ChatHistory {
 pub type ChatHistories = HashMap<ConversationId, ChatHistory>;
 
 pub fn with_hours(settings: NotificationSettings) -> NotificationSettings {
-    let every_day = |from: &str, to: &str| {
-        let days = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
-        let slots = serde_json::json!([{ "from": from, "to": to }]);
-        let weekly: serde_json::Map<_, _> =
-            days.map(|day| (day.to_owned(), slots.clone())).into_iter().collect();
-        serde_json::json!({ "time_zone": "UTC", "weekly": weekly })
-    };
     NotificationSettings {
-        opening_hours: serde_json::from_value(every_day("08:00", "18:00")).unwrap(),
-        quiet_hours: serde_json::from_value(every_day("21:00", "07:00")).unwrap(),
+        opening_hours: serde_json::from_value(daily("08:00", "18:00")).unwrap(),
+        quiet_hours: serde_json::from_value(daily("21:00", "07:00")).unwrap(),
         country: "GB".parse().ok(),
         ..settings
     }

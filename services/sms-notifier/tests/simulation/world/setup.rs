@@ -1,5 +1,7 @@
 //! Settings and recipients for a seed.
 
+use serde_json::{Value, json};
+
 use super::*;
 
 pub fn engine_options(is_multi_day: bool, texts_max: usize) -> EngineOptions {
@@ -60,4 +62,11 @@ pub fn recipient(clock: &ManualClock, number: i32) -> Recipient {
             [usize::try_from(number).unwrap()],
         ..Recipient::new(clock, format!("Person {number}"), phone, role)
     }
+}
+
+/// Business hours or quiet hours, in UTC.
+pub fn daily(from: &str, to: &str) -> Value {
+    let days = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
+    let weekly: Value = days.into_iter().map(|day| (day, json!([{ "from": from, "to": to }]))).collect();
+    json!({ "time_zone": "UTC", "weekly": weekly })
 }
