@@ -295,6 +295,7 @@ impl<'a> Dispatch<'a> {
     fn admit(&mut self, mut text: Bundle, earlier: &LatestNotices) {
         let (request, settings) = (self.request, &self.business.settings);
         let (rules, now, kind) = (request.rules(settings), request.now, text.delivery.kind);
+        text.merge_quotes();
         if text.others.is_empty() && earlier.is_repeated_by(&text.delivery) {
             text.delivery.facts.length = TextLength::Repeat;
         } else if self.budget.would_pass_half(FULL_TEXT_SEGMENTS, &rules) {

@@ -1,5 +1,7 @@
 //! Which teammate is texted, in what order, and at what length.
 
+use std::time::Duration;
+
 use deskbell_domain::delivery::TWILIO;
 
 use crate::reply_routing::STAFF;
@@ -119,4 +121,17 @@ async fn naming_a_customer_reveals_nothing_and_restores_no_revoked_access() {
         system.run_after(10).await;
     }
     assert_eq!(system.messages(chat).await.len(), 1);
+}
+
+#[tokio::test]
+async fn delayed_message_is_not_replaced_by_the_next() {
+    let mut system = leo_handles_ada().await;
+    for message in ["Use the side gate", "The dog is friendly"] {
+        system.customer_text(ADA, message).await;
+        system.clock.advance(Duration::from_secs(20));
+        system.check_waits().await;
+        system.consume_events().await;
+    }
+    let texts = texts_after(&mut system, 10).await.concat();
+    assert!(texts.contains("side gate") && texts.contains("friendly"), "{texts}");
 }

@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use super::ClaimRequest;
 use crate::delivery::Delivery;
 use crate::notices::bundling::{BundleSummary, should_bundle};
+use crate::notices::excerpt::{Quotes, SEPARATOR};
 use crate::notices::priority::Reserve;
 use crate::settings::NotificationSettings;
 
@@ -34,6 +35,21 @@ impl Bundle {
             }
             None => texts.push(Self { delivery, others: Vec::new() }),
         }
+    }
+
+    /// A text with several notices about one chat quotes all of their messages.
+    pub(super) fn merge_quotes(&mut self) {
+        if self.others.is_empty()
+            || self.others.iter().any(|other| other.conversation_id != self.delivery.conversation_id)
+        {
+            return;
+        }
+        let mut notices: Vec<_> = self.deliveries().collect();
+        notices.sort_by_key(|notice| notice.created_at);
+        let mut seen = HashSet::new();
+        let messages = notices.iter().flat_map(|notice| notice.facts.preview.split(SEPARATOR));
+        let messages: Vec<_> = messages.filter(|message| seen.insert(*message)).map(str::to_owned).collect();
+        Quotes::new(&messages).longest().clone_into(&mut self.delivery.facts.preview);
     }
 
     /// `None` unless the text covers several customers.

@@ -38,38 +38,57 @@ pub struct RecheckContext {
     pub calls: RecentCalls,
 }
 
-/// The latest notice per conversation and recipient. Urgent notices are tracked separately because they
-/// bypass quiet hours.
+/// The notices that were sent or are due, by conversation and recipient.
 #[derive(Debug, Default)]
-pub struct LatestNotices {
-    newest: HashMap<(ConversationId, RecipientId, bool), (Timestamp, DeliveryId)>,
-    /// The quotes that each recipient was sent about each chat.
-    sent: HashMap<(ConversationId, RecipientId), Vec<String>>,
+pub struct LatestNotices(HashMap<(ConversationId, RecipientId), Vec<KnownNotice>>);
+
+#[derive(Debug)]
+struct KnownNotice {
+    order: (Timestamp, DeliveryId),
+    is_urgent: bool,
+    was_sent: bool,
+    quote: String,
 }
 
 impl LatestNotices {
     pub fn from_deliveries<'a>(notices: impl Iterator<Item = &'a Delivery>) -> Self {
-        let Self { mut newest, mut sent } = Self::default();
-        for notice in notices {
-            if let (NoticeKind::Chat(_), Some(chat), Some(recipient)) =
-                (notice.kind, notice.conversation_id, notice.recipient_id)
-            {
-                let known =
-                    newest.entry((chat, recipient, notice.kind.is_urgent())).or_insert(sort_key(notice));
-                *known = sort_key(notice).max(*known);
-                if notice.state != DeliveryState::Ready {
-                    sent.entry((chat, recipient)).or_default().push(notice.facts.preview.clone());
-                }
-            }
+        let mut known = Self::default();
+        for notice in notices.filter(|notice| matches!(notice.kind, NoticeKind::Chat(_))) {
+            let Some(key) = notice.conversation_id.zip(notice.recipient_id) else { continue };
+            known.0.entry(key).or_default().push(KnownNotice {
+                order: sort_key(notice),
+                is_urgent: notice.kind.is_urgent(),
+                was_sent: notice.state != DeliveryState::Ready,
+                quote: notice.facts.preview.clone(),
+            });
         }
-        Self { newest, sent }
+        known
     }
 
     /// A reminder is no repeat for someone who hears about the chat for the first time.
     pub(super) fn is_repeated_by(&self, notice: &Delivery) -> bool {
-        let sent = notice.conversation_id.zip(notice.recipient_id).and_then(|key| self.sent.get(&key));
-        let was_sent = |message: &str| sent.into_iter().flatten().any(|earlier| earlier.contains(message));
-        notice.facts.is_overdue() && notice.facts.preview.split(SEPARATOR).all(was_sent)
+        notice.facts.is_overdue() && self.is_quoted(notice, |other| other.was_sent)
+    }
+
+    /// Only an urgent notice replaces an urgent one, and a message is replaced only by notices that quote it.
+    fn supersede(&self, notice: &Delivery) -> bool {
+        let is_newer = |other: &KnownNotice| {
+            other.order > sort_key(notice) && (other.is_urgent || !notice.kind.is_urgent())
+        };
+        match notice.facts.occasion {
+            Some(Occasion::Message) => self.is_quoted(notice, is_newer),
+            _ => self.alongside(notice).any(is_newer),
+        }
+    }
+
+    fn is_quoted(&self, notice: &Delivery, counts: impl Fn(&KnownNotice) -> bool) -> bool {
+        let mut messages = notice.facts.preview.split(SEPARATOR);
+        messages
+            .all(|message| self.alongside(notice).any(|other| counts(other) && other.quote.contains(message)))
+    }
+
+    fn alongside(&self, notice: &Delivery) -> impl Iterator<Item = &KnownNotice> {
+        notice.conversation_id.zip(notice.recipient_id).and_then(|key| self.0.get(&key)).into_iter().flatten()
     }
 }
 
@@ -91,24 +110,16 @@ impl RecheckContext {
         };
         let chat = delivery.conversation_id.map_or_else(
             || teammate_changes(delivery, recipients),
-            |chat| {
-                let is_latest = |urgent| {
-                    let latest = self.latest.newest.get(&(chat, recipient, urgent));
-                    latest.is_none_or(|latest| *latest <= sort_key(delivery))
-                };
-                ChatChanges {
-                    is_settled: match delivery.kind {
-                        NoticeKind::ReplyUndelivered => {
-                            !self.undelivered.contains(&(chat, delivery.reply_seq()))
-                        }
-                        NoticeKind::Assigned | NoticeKind::FollowUp => {
-                            !self.pending_assignments.contains(&delivery.event_id)
-                        }
-                        NoticeKind::Chat(NoticeType::CustomerReply) if self.unread.contains(&chat) => false,
-                        _ => self.settled.contains(&chat),
-                    },
-                    is_superseded: !is_latest(true) || (!delivery.kind.is_urgent() && !is_latest(false)),
-                }
+            |chat| ChatChanges {
+                is_settled: match delivery.kind {
+                    NoticeKind::ReplyUndelivered => !self.undelivered.contains(&(chat, delivery.reply_seq())),
+                    NoticeKind::Assigned | NoticeKind::FollowUp => {
+                        !self.pending_assignments.contains(&delivery.event_id)
+                    }
+                    NoticeKind::Chat(NoticeType::CustomerReply) if self.unread.contains(&chat) => false,
+                    _ => self.settled.contains(&chat),
+                },
+                is_superseded: self.latest.supersede(delivery),
             },
         );
         let person = recipients.iter().find(|person| person.id == recipient);
