@@ -329,6 +329,8 @@ pub struct NewReply {
     pub files: Attachments,
     /// If set, the reply is rejected when someone else has written after this message or the chat is closed.
     pub last_seen_seq: Option<i64>,
+    /// Whether an API token sent it. Its creator doesn't become the chat's handler.
+    pub is_automated: bool,
     pub now: Timestamp,
 }
 

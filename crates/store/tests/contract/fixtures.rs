@@ -98,6 +98,7 @@ pub fn reply(db: &Db, to: &StartConversation, author_id: Option<UserId>, body: &
         body: body.to_owned(),
         files: Default::default(),
         last_seen_seq: None,
+        is_automated: false,
         now: db.now(),
     }
 }

@@ -34,6 +34,7 @@ pub(crate) fn new_reply(
         body: body.into_string(),
         files,
         last_seen_seq: None,
+        is_automated: false,
         now: state.now(),
     }
 }

@@ -91,6 +91,7 @@ async fn reply_by_text(app: &TestApp, chat: &Chat, recipient: RecipientId) {
         files: Attachments::default(),
         now: app.clock.now(),
         last_seen_seq: None,
+        is_automated: false,
     };
     app.store.create_reply(&reply).await.unwrap();
 }

@@ -42,6 +42,7 @@ impl TestApp {
             body: body.to_owned(),
             files: Default::default(),
             last_seen_seq: None,
+            is_automated: false,
             now: self.clock.now(),
         };
         match self.store.create_reply(&reply).await.unwrap() {

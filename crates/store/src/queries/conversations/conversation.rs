@@ -190,8 +190,8 @@ pub(crate) async fn append_keeping_wait(conn: &mut Conn, reply: &NewReply) -> Qu
 async fn write_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
     reachability::ensure(conn, reply.conversation_id, seq - 1).await?;
     let message = insert_reply(conn, reply, seq).await?;
-    if let Some(author) = reply.author_id.map(Assignee::User).or(reply.recipient_id.map(Assignee::Recipient))
-    {
+    let author = reply.author_id.map(Assignee::User).or(reply.recipient_id.map(Assignee::Recipient));
+    if let Some(author) = author.filter(|_| !reply.is_automated) {
         lifecycle::claim_by_reply(conn, reply.conversation_id, author, reply.now).await?;
         handling::record_contact(conn, reply.conversation_id, author, seq, reply.now).await?;
     }

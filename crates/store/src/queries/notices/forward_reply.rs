@@ -126,6 +126,7 @@ fn new_reply(
         body: body.into_string(),
         files: files.clone(),
         last_seen_seq: None,
+        is_automated: false,
         now: clock.now(),
     }
 }

@@ -81,6 +81,7 @@ impl System {
             body: body.to_owned(),
             files: Default::default(),
             last_seen_seq: None,
+            is_automated: false,
             now: self.clock.now(),
         }
     }

@@ -98,6 +98,7 @@ impl World {
             body: format!("On my way, {}", self.histories[&id].messages),
             files: Default::default(),
             last_seen_seq: None,
+            is_automated: false,
             now,
         };
         self.store.create_reply(&reply).await.unwrap();
