@@ -39,6 +39,8 @@ pub struct NotifiedChat {
     pub phone: Option<String>,
     /// The time of the latest notification.
     pub notified_at: Timestamp,
+    /// Whether any notification showed the customer's messages. The sender may only have written to them.
+    pub was_shown: bool,
     /// When anyone last replied.
     pub replied_at: Option<Timestamp>,
     /// Whether no one has replied to the customer's latest message, even if that needs no reply.
@@ -66,6 +68,10 @@ pub enum WaitKind {
 }
 
 impl NotifiedChat {
+    pub const fn is_unclaimed_emergency(&self) -> bool {
+        self.is_newly_urgent && !self.is_claimed_by_sender && !self.is_claimed_by_teammate
+    }
+
     fn is_waiting(&self) -> bool {
         self.wait >= WaitKind::Handler
     }

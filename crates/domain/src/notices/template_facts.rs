@@ -64,6 +64,9 @@ pub struct NoticeFacts {
     /// Whether the recipient is on call or the handler. `None` if no one is, so the owner is texted first.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub goes_first: Option<bool>,
+    /// Whether the recipient has no access to the chat, so the notice mustn't link to it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub withholds_link: bool,
     /// Decided when the text is sent. Not stored.
     #[serde(skip)]
     pub length: TextLength,
@@ -140,7 +143,12 @@ impl Callback {
 impl NoticeFacts {
     /// What a text asks its recipient to do, if anything.
     pub fn instructions(&self, country: Country) -> Option<String> {
-        let confirm = self.asks_to_confirm.then(|| "Text 1 if you're on it.".to_owned());
+        let confirm = match self.claimed_by {
+            Some(_) if self.is_overdue() && self.length != TextLength::Repeat => {
+                Some("Text 1 to take over.".to_owned())
+            }
+            _ => self.asks_to_confirm.then(|| "Text 1 if you're on it.".to_owned()),
+        };
         let callback = self
             .callback
             .as_ref()

@@ -131,6 +131,8 @@ pub struct SmsReply {
     pub is_in_thread: bool,
     /// Whether this was a keypress during a call rather than an SMS.
     pub is_keypress: bool,
+    /// Whether the sender answered a question, perhaps meaning to claim an emergency instead.
+    pub leaves_emergency_unclaimed: bool,
     /// If true, further texts get no response.
     pub is_rate_limit_reached: bool,
 }

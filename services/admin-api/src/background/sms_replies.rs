@@ -5,8 +5,8 @@ mod question;
 mod receipt;
 
 use deskbell_domain::business::local_time::BusinessClock;
-use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::files::FileKind;
+use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, EventId, Timestamp};
 use deskbell_live::hint;
@@ -95,7 +95,9 @@ async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
                 .await;
         }
         // Its sender hasn't seen the chat, so teammates' notifications stand.
-        SmsReplyOutcome::Sent { customer, messages, .. } if !customer.may_open => {
+        SmsReplyOutcome::Sent { customer, messages, .. }
+            if !customer.may_open || customer.conversation.status == ConversationStatus::Waiting =>
+        {
             for message in messages {
                 reply::publish(state, message);
             }

@@ -132,15 +132,16 @@ impl ReplyRouter<'_> {
     /// `None` if the sender has nothing to claim, so `1` may answer "How many?"
     fn claim(&self) -> Option<Decision<'static>> {
         let mut likeliest = self.likeliest("");
-        likeliest.sort_by_key(|chat| {
-            !chat.is_newly_urgent || chat.is_claimed_by_sender || chat.is_claimed_by_teammate
-        });
+        likeliest.sort_by_key(|chat| !chat.is_unclaimed_emergency());
         let chat = likeliest.first()?;
         let is_talking = chat.replied_at.is_some() && (chat.is_unanswered || self.is_dedicated);
         if is_talking && chat.is_claimed_by_sender && !chat.is_newly_urgent {
             return None;
         }
-        let is_ambiguous = self.topics().flatten().any(|topic| topic != chat.id);
+        let latest = self.latest(|activity| activity.kind != ActivityKind::Receipt);
+        let is_only_emergency = self.chats.iter().filter(|chat| chat.is_newly_urgent).eq([*chat])
+            && latest.is_some_and(|latest| latest.chat == Some(chat.id));
+        let is_ambiguous = !is_only_emergency && self.topics().flatten().any(|topic| topic != chat.id);
         Some(if is_ambiguous { self.ask(&likeliest, None, None) } else { self.select(chat.id) })
     }
 

@@ -39,6 +39,7 @@ impl Phone {
             is_unanswered: true,
             wait: WaitKind::Team,
             introduction: None,
+            was_shown: true,
             is_unannounced: false,
             is_newly_urgent: false,
             is_closed: false,

@@ -1,11 +1,12 @@
 //! Lets a recipient claim or dismiss a chat by texting a number, or claim it by pressing a key during a call.
 
+use deskbell_domain::conversations::owner::Handling;
 use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 
-use super::conversations::{conversation, lifecycle, unanswered, widget_state};
+use super::conversations::{conversation, handling, lifecycle, unanswered, widget_state};
 use super::{Conn, notified_chats};
 use crate::model::conversation::{ChangeOutcome, Conversation, ConversationChange};
 use crate::model::sms_reply::SmsReplyOutcome;
@@ -38,7 +39,7 @@ async fn claim_chat(
     let changed = lifecycle::change(conn, id, ConversationChange::ClaimByLink(sender), now).await?;
     let by = if let ChangeOutcome::ClaimedBy(other) = changed { Some(other) } else { None };
     if let ChangeOutcome::Done(chat) = &changed {
-        mark_read(conn, known, chat).await?;
+        mark_read(conn, known, chat, now).await?;
     }
     let customer = notified_chats::customer(conn, known, id, sender).await?;
     Ok(customer.map_or(SmsReplyOutcome::Declined(Reason::NoChat), |customer| SmsReplyOutcome::Claimed {
@@ -48,14 +49,26 @@ async fn claim_chat(
 }
 
 /// Claiming a chat marks the texted messages as read, which the customer can see.
-async fn mark_read(conn: &mut Conn, known: &[NotifiedChat], chat: &Conversation) -> QueryResult<()> {
+async fn mark_read(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    chat: &Conversation,
+    now: Timestamp,
+) -> QueryResult<()> {
     let seq = shown_seq(conn, known, chat).await?;
+    // The claim doesn't cover an emergency that began after the sender's last notification.
+    if known.iter().any(|known| known.id == chat.id && Some(known.notified_at) < chat.urgent_since)
+        && seq < chat.last_seq
+    {
+        let claim = handling::load(conn, chat, now).await?;
+        handling::save(conn, chat.id, Handling { claimed_seq: Some(seq), ..claim }, now).await?;
+    }
     widget_state::mark_seen(conn, chat.id, Author::Agent, seq).await.map(drop)
 }
 
 /// The last message that the sender's phone has shown.
 async fn shown_seq(conn: &mut Conn, known: &[NotifiedChat], chat: &Conversation) -> QueryResult<i64> {
-    let Some(known) = known.iter().find(|known| known.id == chat.id) else { return Ok(0) };
+    let Some(known) = known.iter().find(|known| known.id == chat.id && known.was_shown) else { return Ok(0) };
     let unseen = unanswered::unseen_by_phone(conn, chat, known.notified_at).await?;
     Ok(unseen.first().map_or(chat.last_seq, |first| first.seq - 1))
 }

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
+use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::notices::templates::fits_in_text;
 use deskbell_domain::offline_replies::ReplyForecast;
 use deskbell_domain::{ClientMessageId, Clock, ConversationId, MessageId, RecipientId, Timestamp};
@@ -86,12 +86,15 @@ async fn unseen_messages(
     let Some((chat, known)) = conversation::conversation(conn, id).await?.zip(known) else {
         return Ok(Some(Vec::new()));
     };
-    if !known.is_unannounced {
+    if known.was_shown {
         return unanswered::unseen_by_phone(conn, &chat, known.notified_at).await.map(Some);
     }
     let on_hold =
         deliveries::table.filter(deliveries::conversation_id.eq(id).and(deliveries::state.eq("ready")));
-    if chat.is_urgent(now) || on_hold.count().get_result::<i64>(conn).await? > 0 {
+    let is_unread = chat.seen_by_agent < chat.last_seq && chat.status != ConversationStatus::Closed;
+    if (is_unread || known.is_unannounced)
+        && (chat.is_urgent(now) || on_hold.count().get_result::<i64>(conn).await? > 0)
+    {
         return Ok(None);
     }
     unanswered::unseen_by_phone(conn, &chat, now).await.map(Some)

@@ -45,22 +45,23 @@ pub(crate) async fn for_recipient(
         None => {
             let mut notified = from_history(conn, person.id, history).await?;
             let linked = from_links(conn, person.id, at).await?;
-            // Texting a customer earns no link, except for someone who can open the admin panel anyway.
             let was_shown =
                 |id| history.iter().any(|activity| activity.chat == Some(id) && shows_messages(activity));
-            only_texted.extend(
-                notified
-                    .keys()
-                    .copied()
-                    .filter(|id| person.user_id.is_none() && !linked.contains_key(id) && !was_shown(*id)),
-            );
-            notified.extend(linked);
+            only_texted
+                .extend(notified.keys().copied().filter(|id| !linked.contains_key(id) && !was_shown(*id)));
+            for (id, at) in linked {
+                // A later call or push notification has no link.
+                let other = notified.get(&id).copied().filter(|_| was_shown(id));
+                notified.insert(id, other.unwrap_or(at).max(at));
+            }
             notified
         }
     };
     let mut chats = describe(conn, person.id, &notified, chat_number.is_some(), at).await?;
     for chat in &mut chats {
-        chat.is_unannounced = only_texted.contains(&chat.id);
+        chat.was_shown = !only_texted.contains(&chat.id);
+        // Texting a customer earns no link, except for someone who can open the admin panel anyway.
+        chat.is_unannounced = !chat.was_shown && person.user_id.is_none();
     }
     Ok(chats)
 }
@@ -96,7 +97,9 @@ pub(super) async fn unannounced(
     }
     let named = without_revoked(conn, phone, named).await?;
     let chats = describe(conn, phone, &named, false, now).await?.into_iter();
-    Ok(chats.map(|chat| NotifiedChat { is_unannounced: true, introduction: None, ..chat }).collect())
+    Ok(chats
+        .map(|chat| NotifiedChat { is_unannounced: true, was_shown: false, introduction: None, ..chat })
+        .collect())
 }
 
 async fn from_history(conn: &mut Conn, phone: RecipientId, history: &[Activity]) -> QueryResult<Notified> {
@@ -213,7 +216,7 @@ async fn notified_in_thread(
 }
 
 /// Expired links count: their texts are still on the phone, and they can be renewed.
-async fn from_links(conn: &mut Conn, phone: RecipientId, at: Timestamp) -> QueryResult<Notified> {
+pub(crate) async fn from_links(conn: &mut Conn, phone: RecipientId, at: Timestamp) -> QueryResult<Notified> {
     let texts: Vec<(Vec<u8>, ConversationId, Timestamp)> = links::table
         .inner_join(attempts::table.on(attempts::id.eq(links::attempt_id)))
         .inner_join(deliveries::table.on(deliveries::id.eq(attempts::delivery_id)))

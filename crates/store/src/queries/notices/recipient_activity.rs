@@ -50,6 +50,9 @@ impl SentNotice {
         let is_repeat =
             Occasion::deserialize(&facts.0["occasion"]).is_ok_and(|occasion| occasion != Occasion::Message);
         let kind = match notice {
+            _ if facts.0["withholds_link"] == true => ActivityKind::Receipt,
+            // "OK" probably accepts an urgent assignment, and isn't for the customer.
+            Some(NoticeKind::Assigned) if facts.0["is_in_conversation"] == true => ActivityKind::Other,
             _ if is_repeat => ActivityKind::Reminder,
             Some(NoticeKind::ReplyReceipt) => ActivityKind::Receipt,
             Some(kind) if kind.rules().opens_thread && is_in_main_thread && !is_summary => {

@@ -4,7 +4,7 @@ use std::slice::from_ref;
 use std::time::Duration;
 
 use deskbell_domain::conversations::sms_replies::{
-    Decision, Note, Reason, ReplyAction, ThreadState, is_same_text, should_ignore,
+    Decision, Note, Reason, ReplyAction, ThreadState, is_same_text, may_address, should_ignore,
 };
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{RecipientId, Timestamp};
@@ -115,6 +115,7 @@ async fn process(
         outcome: SmsReplyOutcome::Quiet,
         unsent: Vec::new(),
         is_rate_limit_reached: false,
+        leaves_emergency_unclaimed: false,
         is_in_thread: sms.chat_number.is_some(),
         is_keypress: sms.conversation_id.is_some(),
     };
@@ -173,7 +174,10 @@ async fn apply(
             let texts: Vec<_> = held.iter().map(|held| (&*held.body, &held.files)).collect();
             let was_offered =
                 thread.state.question().is_some_and(|question| question.options.contains(&Some(chat)));
-            forward(conn, chats, chat, (sender, &texts), options, !was_offered).await?
+            reply.leaves_emergency_unclaimed =
+                chats.iter().any(|other| other.id != chat && other.is_unclaimed_emergency());
+            let needs_receipt = !was_offered || reply.leaves_emergency_unclaimed;
+            forward(conn, chats, chat, (sender, &texts), options, needs_receipt).await?
         }
         ReplyAction::Ask { text, note } => {
             let mut quoted: Vec<_> = held.iter().map(SmsReplyRow::label).collect();
@@ -183,9 +187,10 @@ async fn apply(
                 quoted.push(sms.files.with_localized_label("en", text));
             }
             let mut question = describe_question(conn, (thread, sender), &state, quoted, note).await?;
-            // Someone who typed a name and a colon knows how.
+            let is_addressed =
+                chats.iter().any(|chat| may_address(&sms.body, chat.name.as_deref(), chat.phone.as_deref()));
             let can_teach =
-                text == Some(sms.body.trim()) && question.note.is_none() && sms.chat_number.is_none();
+                text.is_some() && !is_addressed && question.note.is_none() && sms.chat_number.is_none();
             question.has_tip = can_teach && take_daily_tip(conn, sms, options.clock.now()).await?;
             SmsReplyOutcome::Question(question)
         }

@@ -14,6 +14,7 @@ use diesel::sql_types::Bool;
 
 use super::conversations::{conversation, handling, wait_timers};
 use super::notices::enqueue::{enqueue, planning_context};
+use super::notices::notified_chats;
 use super::{Conn, reachability, suppressions};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
@@ -163,5 +164,15 @@ pub(crate) async fn notify_staff(
         has_email: chat.email.is_some(),
         urgent_message: urgent.as_deref().filter(|_| chat.is_urgent(now)),
     };
-    enqueue(conn, setup.planner(clock).undelivered_reply(chat.id, &undelivered, setup.rules()), now).await
+    let mut planned = setup.planner(clock).undelivered_reply(chat.id, &undelivered, setup.rules());
+    // A failed reply earns its author no access that they didn't have.
+    if let Some(author) = setup.recipients.iter().find(|person| {
+        Some(person.id) == reply.recipient_id && person.user_id.is_none() && person.is_textable()
+    }) {
+        let has_link = notified_chats::from_links(conn, author.id, now).await?.contains_key(&chat.id);
+        for notice in &mut planned {
+            notice.facts.withholds_link = !has_link;
+        }
+    }
+    enqueue(conn, planned, now).await
 }

@@ -54,8 +54,8 @@ pub(super) fn advice(question: &SmsQuestion) -> String {
     } else if !question.has_tip {
         return String::new();
     }
-    let name =
-        question.options.first().and_then(|(_, customer)| short_name(customer.conversation.name.as_deref()?));
+    let example = question.options.first().map(|(_, customer)| customer).or(question.latest.as_ref());
+    let name = example.and_then(|customer| short_name(customer.conversation.name.as_deref()?));
     format!(". Next time, start with the name: \"{}: On my way\"", name.unwrap_or("Dana"))
 }
 

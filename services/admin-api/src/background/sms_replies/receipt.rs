@@ -67,6 +67,9 @@ fn format_outcome<'a>(
             (customer.as_ref(), "not sent. Can't forward this attachment".to_owned())
         }
     };
+    if reply.leaves_emergency_unclaimed {
+        receipt += ". An urgent chat is still unclaimed. Text 1 to claim it";
+    }
     if !reply.unsent.is_empty() {
         receipt += &format!(". Not sent: {}", quote_all(&reply.unsent));
     }
@@ -85,7 +88,9 @@ const fn explain(reason: Reason, reply: &SmsReply) -> &'static str {
         Reason::Discarded => "discarded",
         Reason::Expired => "no customer chosen in 15 minutes",
         Reason::TooLate => "that question expired. Text the customer's name, a colon, and your message",
-        Reason::NeedsReply => "that chat is urgent or has a new message, so it still needs a reply",
+        Reason::NeedsReply => {
+            "can't dismiss a chat that's urgent or has a new message. Text 1 if you're on it"
+        }
         Reason::TooManyHeld => "no customer chosen",
         Reason::NoChat if reply.is_in_thread => "this number has no active chat",
         Reason::NoChat => "no recent chat found",

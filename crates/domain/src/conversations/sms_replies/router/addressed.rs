@@ -16,16 +16,17 @@ impl ReplyRouter<'_> {
         rest: Option<&'t str>,
         whole: &'t str,
     ) -> Decision<'t> {
+        if let Some(question) = self.question().filter(|_| rest.is_none()) {
+            let no_match = ReplyAction::Ask { text: None, note: Some(Note::NoMatch(name.to_owned())) };
+            return self.answer(question, name).unwrap_or_else(|| self.keep(no_match));
+        }
         let matches = self.addressed_as(name);
         let guesses = self.guesses(name);
         match (&matches[..], rest) {
-            ([], None) if self.question().is_some() => {
-                self.keep(ReplyAction::Ask { text: None, note: Some(Note::NoMatch(name.to_owned())) })
-            }
             ([], _) => {
                 self.ask(&guesses, Some(whole), guesses.is_empty().then(|| Note::NoMatch(name.to_owned())))
             }
-            ([one], None) if !one.is_closed => self.select(one.id),
+            ([one], None) if !one.is_closed && !one.is_unannounced => self.select(one.id),
             ([one], Some(text)) if guesses.is_empty() && self.is_certain(name, one) => {
                 match self.question() {
                     Some(_) if !self.is_held(text) => self.keep(self.forward(one.id, text).action),
@@ -44,13 +45,18 @@ impl ReplyRouter<'_> {
         }
     }
 
-    /// `None` unless the text starts with a customer's name and a comma. The name stays in the text.
+    /// `None` unless the text starts with a customer's name and a comma. The name stays in the text. While
+    /// texts are held, it may be an answer instead.
     pub(super) fn route_by_comma<'t>(&self, text: &'t str) -> Option<Decision<'t>> {
-        let name = name_before_comma(text).filter(|_| !is_likely_unintended(text))?;
+        let name = name_before_comma(text).filter(|_| self.held.is_empty() && !is_likely_unintended(text))?;
         let matches = self.addressed_as(name);
         let is_teammate = self.teammates.iter().any(|teammate| opens_with(text, teammate));
         // "June, probably" may answer the customer who just asked when.
-        let may_be_answer = self.announced_chat().is_some_and(|chat| !matches.contains(&chat));
+        let may_be_answer = self
+            .announced_chat()
+            .into_iter()
+            .chain(self.continued_chat())
+            .any(|chat| !matches.contains(&chat));
         (!matches.is_empty() && !is_teammate && !may_be_answer)
             .then(|| self.route_addressed(name, Some(text), text))
     }

@@ -7,7 +7,7 @@ use crate::conversations::sms_replies::parse_choice::{
 };
 use crate::conversations::sms_replies::phone_auto_replies::is_likely_unintended;
 use crate::conversations::sms_replies::{
-    ActivityKind, Decision, Note, Question, Reason, ReplyAction, name_matching,
+    ActivityKind, Decision, Note, NotifiedChat, Question, Reason, ReplyAction, name_matching,
 };
 
 impl ReplyRouter<'_> {
@@ -31,7 +31,10 @@ impl ReplyRouter<'_> {
             (Some(number), _) => question.option(number).filter(|id| self.chat(*id).is_some()),
             (None, [one]) if question.options.contains(&Some(one.id)) => Some(one.id),
             (None, [one])
-                if !one.is_closed && !one.is_unannounced && one.notified_at <= question.written_at =>
+                if !one.is_closed
+                    && !one.is_unannounced
+                    && one.notified_at <= question.written_at
+                    && self.guesses(text).is_empty() =>
             {
                 Some(one.id)
             }
@@ -43,6 +46,7 @@ impl ReplyRouter<'_> {
             },
             (None, []) => return None,
             (None, matches) => {
+                let matches = &[matches, &self.guesses(text)].concat();
                 return Some(repeat(question.clone().offering(&ids(matches)), Some(Note::UncertainName)));
             }
         };
@@ -66,7 +70,13 @@ impl ReplyRouter<'_> {
         let introductions = self.chats.iter().filter_map(|chat| chat.introduction.as_ref());
         let is_known = text.split_whitespace().count() <= 2
             && introductions.chain(self.other_customers).any(|known| name_matching::is_part_of(text, known));
-        (is_known || name_matching::may_be_name(text)) && parse_yes_no(text).is_none()
+        // "It's for Dana"
+        let has_name =
+            |chat: &NotifiedChat| chat.name.iter().any(|name| name_matching::mentions(text, name, None));
+        let is_phrase = text.split_whitespace().count() <= 3 && self.chats.iter().any(has_name);
+        let is_last_digits = text.len() == 4 && text.bytes().all(|byte| byte.is_ascii_digit());
+        (is_known || is_phrase || is_last_digits || name_matching::may_be_name(text))
+            && parse_yes_no(text).is_none()
     }
 
     /// `None` unless a question is open and the text seems to be for the same person as the held ones.

@@ -158,7 +158,7 @@ impl ReplyRouter<'_> {
         self.chats.iter().find(|chat| chat.id == id)
     }
 
-    fn continued_chat(&self) -> Option<&NotifiedChat> {
+    pub(super) fn continued_chat(&self) -> Option<&NotifiedChat> {
         let Talking { chat, at } = *self.state else { return None };
         self.chat(chat).filter(|_| self.continues(at))
     }
@@ -172,7 +172,7 @@ impl ReplyRouter<'_> {
             .map(|latest| latest.until)
     }
 
-    fn latest(&self, is_wanted: impl Fn(&Activity) -> bool) -> Option<&Activity> {
+    pub(super) fn latest(&self, is_wanted: impl Fn(&Activity) -> bool) -> Option<&Activity> {
         self.history
             .iter()
             .filter(|activity| is_wanted(activity))

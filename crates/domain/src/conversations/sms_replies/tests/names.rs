@@ -39,6 +39,8 @@ fn names_and_numbers_never_fall_through() {
 fn comma_addresses_a_customer_unless_the_word_may_mean_something_else() {
     let mut phone = Phone::notified_of(&["June", "Leo", "Ok", "Ada"]);
     phone.expect(&[("June, probably", "ask 1 June 2 Ada 3 Ok"), ("2", "Ada < June, probably")]);
+    phone.expect(&[("June, I mean", "ask 1 June 2 Ada 3 Ok"), ("2", "Ada < June, I mean")]);
+    phone.wait_minutes(2);
     phone.expect(&[("June, it's 80", "June < June, it's 80"), ("Leo, call me", "ask 1 Leo 2 June 3 Ok")]);
     phone.expect(&[
         ("0", "Decline(Discarded), drop Leo, call me"),
@@ -67,7 +69,18 @@ fn chat_that_the_phone_was_never_told_about_needs_confirming() {
 
 #[test]
 fn name_typed_as_an_answer_never_reaches_the_customer() {
-    for name in ["Hank", "hank", "Hank Boyd", "Phone 0199", "212-555-0199", "Zoe", "Hank:"] {
+    for name in [
+        "Hank",
+        "hank",
+        "Hank Boyd",
+        "Phone 0199",
+        "212-555-0199",
+        "Zoe",
+        "Hank:",
+        "0124",
+        "Its for Ada",
+        "Ada, please",
+    ] {
         let question = "ask 1 Ben 2 Ada";
         Phone::notified_of(&["Ada", "Ben"]).expect(&[
             ("At ten", question),

@@ -53,3 +53,14 @@ fn zero_dismisses_the_last_chat_but_never_an_emergency() {
     phone.record(Reminder, Some(0));
     phone.expect(&[("0", "Decline(NeedsReply)")]);
 }
+
+#[test]
+fn one_claims_the_only_emergency_without_a_question() {
+    for (emergencies, expected) in [(1, "claim Ben"), (2, "ask 1 Ben 2 Ada")] {
+        let mut phone = Phone::notified_of(&["Ada", "Ben"]);
+        for chat in phone.chats.iter_mut().rev().take(emergencies) {
+            chat.is_newly_urgent = true;
+        }
+        phone.expect(&[("1", expected)]);
+    }
+}
