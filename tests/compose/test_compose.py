@@ -37,7 +37,10 @@ class DailyUse(StackTest):
     def test_replies_reach_the_customer(self) -> None:
         chat = self.client.start_chat("Ada")
         self.client.wait_for_text("Ada")
-        self.client.twilio("POST", "inbound", {"from": OWNER, "body": "Ada: We can come at noon."})
+        # Other tests leave nameless callers, who could also be Ada. A misspelled name always gets the same question.
+        self.client.twilio("POST", "inbound", {"from": OWNER, "body": "Aida: We can come at noon."})
+        self.client.wait_for_text("no match for")
+        self.client.twilio("POST", "inbound", {"from": OWNER, "body": "Ada"})
         wait_until("the text arrives", lambda: "at noon" in str(self.client.customer("GET", chat, "messages")))
         self.client.admin("POST", f"{chat.path}/messages", {"client_message_id": new_id(), "body": "On my way."})
         self.assertIn("On my way.", str(self.client.customer("GET", chat, "messages")))

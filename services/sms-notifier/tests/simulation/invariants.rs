@@ -35,12 +35,14 @@ fn rank(state: DeliveryState) -> u8 {
 }
 
 impl StateTracker {
-    /// A status never regresses, unless the notice is flagged as resent or was in a bundle that was not sent.
+    /// A status never regresses, unless the notice is flagged as resent, was in a bundle that was not sent, or
+    /// stands in for the handler's failed text.
     pub fn record(&mut self, delivery: &Delivery) -> Result<(), String> {
         let Some((before, reason)) = self.0.insert(delivery.id, (delivery.state, delivery.reason)) else {
             return Ok(());
         };
-        let may_regress = delivery.resend.is_some() || reason == Some(DeliveryReason::Overtaken);
+        let may_regress = delivery.resend.is_some()
+            || matches!(reason, Some(DeliveryReason::Overtaken | DeliveryReason::NotInTurn));
         if rank(delivery.state) < rank(before) && !may_regress {
             return Err(format!("delivery regressed from {before:?} to {:?}", delivery.state));
         }

@@ -19,7 +19,8 @@ pub fn check_fallback_deadline(world: &World, text: &Delivery) -> Result<(), Str
     if is_in_time { Ok(()) } else { Err(format!("fallback text is due too long after its push: {text:?}")) }
 }
 
-/// Whether a text was canceled. That's only valid if its recipient viewed its chat.
+/// Whether a text was canceled. That's only valid if its recipient viewed its chat, or if it's a reminder and
+/// someone has replied.
 pub fn is_canceled(world: &World, text: &Delivery) -> Result<bool, String> {
     if text.reason != Some(DeliveryReason::TakenUp) {
         return Ok(false);
@@ -27,7 +28,10 @@ pub fn is_canceled(world: &World, text: &Delivery) -> Result<bool, String> {
     let has_viewed = world.views.iter().any(|(chat, person, at)| {
         (Some(*chat), Some(*person)) == (text.conversation_id, text.recipient_id) && *at >= text.created_at
     });
-    if has_viewed && !text.kind.is_urgent() {
+    let history = text.conversation_id.and_then(|chat| world.histories.get(&chat));
+    let mut replies = history.into_iter().flat_map(|history| &history.waits).filter_map(|(_, until)| *until);
+    let was_answered = replies.any(|at| at <= text.updated_at);
+    if (has_viewed && !text.kind.is_urgent()) || (was_answered && text.facts.is_overdue()) {
         Ok(true)
     } else {
         Err(format!("text was skipped for an urgent or unviewed chat: {text:?}"))

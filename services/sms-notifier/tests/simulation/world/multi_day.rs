@@ -16,8 +16,8 @@ use super::World;
 use super::setup::daily;
 
 const HOUR: Duration = Duration::from_secs(3_600);
-/// The idle period at the end: at least a night and a day.
-pub const IDLE_PERIOD: Duration = HOUR.saturating_mul(28);
+/// The idle period at the end: two mornings, since reminders missed within a step are sent as one.
+pub const IDLE_PERIOD: Duration = HOUR.saturating_mul(42);
 /// Clock step during the idle period.
 const IDLE_STEP: Duration = HOUR.saturating_mul(2);
 
