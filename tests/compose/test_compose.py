@@ -114,7 +114,10 @@ class Failover(StackTest):
             self.stop.set()
             arrivals.join()
         self.assertCountEqual(sql("SELECT name FROM conversations WHERE name LIKE 'Load%'"), self.names)
-        wait_until("every chat is texted", lambda: set(self.texted()) == set(self.names))
+        try:
+            wait_until("every chat is texted", lambda: set(self.texted()) == set(self.names))
+        except AssertionError as error:
+            raise AssertionError(self.describe_untexted()) from error
         wait_until("nothing is left to send", lambda: self.client.admin("GET", "health")["unsettled"] == 0)
         self.assertCountEqual(self.texted(), self.names)
         print(f"{len(self.names)} chats", end=" ", flush=True)
@@ -126,6 +129,14 @@ class Failover(StackTest):
 
     def texted(self) -> list[str]:
         return re.findall(r"Load\d+", self.client.owner_texts())
+
+    def describe_untexted(self) -> str:
+        names = ",".join(set(self.names) - set(self.texted()))
+        deliveries = sql(
+            "SELECT to_json(d) FROM deliveries d JOIN conversations c ON c.id = d.conversation_id"
+            f" WHERE c.name = ANY('{{{names}}}')"
+        )
+        return "\n".join([f"not texted: {names}", *deliveries])
 
     def send_chats(self) -> None:
         with ThreadPoolExecutor(60) as customers:
