@@ -2,6 +2,7 @@
 
 mod bulk_statement;
 mod connect;
+mod connection_queue;
 mod ingest;
 
 pub(crate) use bulk_statement::Statement;
@@ -153,7 +154,7 @@ pub(crate) const MIGRATIONS: EmbeddedMigrations = embed_migrations!("migrations/
 const MIGRATION_LOCK: i64 = 0x6465_736b_6265_6c6c;
 
 pub(crate) fn open(options: &StoreOptions) -> StoreResult<PgPool> {
-    let manager = connect::manager(&options.url)?;
+    let manager = connect::manager(&options.url, options.connect_timeout)?;
     let timeout = |time: Duration| deadpool::managed::Timeouts {
         wait: Some(time),
         create: Some(time),

@@ -1,6 +1,7 @@
 //! PostgreSQL connections: TLS if the URL asks for it, and timeouts on everything.
 
 use std::path::Path;
+use std::sync::Arc;
 use std::time::Duration;
 
 use diesel::{ConnectionError, ConnectionResult};
@@ -8,14 +9,12 @@ use diesel_async::pooled_connection::{AsyncDieselConnectionManager, ManagerConfi
 use diesel_async::{AsyncPgConnection, SimpleAsyncConnection as _};
 use futures_util::FutureExt as _;
 use rustls::{ClientConfig, RootCertStore};
-use tokio::runtime::Handle;
-use tokio::task::JoinError;
 use tokio_postgres::config::{Host, SslMode, TargetSessionAttrs};
 use tokio_postgres::{Config, NoTls};
 use tokio_postgres_rustls::MakeRustlsConnect;
-use tokio_util::task::AbortOnDropHandle;
 use url::form_urlencoded;
 
+use super::connection_queue::ConnectionQueue;
 use crate::error::{StoreError, StoreResult};
 
 /// None of our statements should take seconds; one that does blocks others on its locks. The last timeout frees
@@ -35,9 +34,10 @@ const TCP_USER_TIMEOUT: Duration = Duration::from_secs(20);
 const INVALID_URL_MESSAGE: &str = "expected postgres://user:password@host:5432/database (in the password, encode @ / \
     ? # % as %40 %2F %3F %23 %25)";
 
-/// Connection tasks run on the runtime that opened the pool, not on the caller's. That way they outlive a web
-/// server worker, and tasks on that runtime reach them without a thread switch.
-pub(super) fn manager(url: &str) -> StoreResult<AsyncDieselConnectionManager<AsyncPgConnection>> {
+pub(super) fn manager(
+    url: &str,
+    timeout: Duration,
+) -> StoreResult<AsyncDieselConnectionManager<AsyncPgConnection>> {
     let (mut settings, roots) = parse_url(url)?;
     tracing::info!("using database {}", describe_database(&settings));
     if settings.get_tcp_user_timeout().is_none() {
@@ -49,16 +49,11 @@ pub(super) fn manager(url: &str) -> StoreResult<AsyncDieselConnectionManager<Asy
     };
     let mut config = ManagerConfig::default();
     config.recycling_method = RecyclingMethod::Fast;
-    let pool_runtime = Handle::try_current().ok();
+    let queue = Arc::new(ConnectionQueue::new(timeout));
     config.custom_setup = Box::new(move |_url| {
-        let (settings, tls) = (settings.clone(), tls.clone());
-        let connecting = async move { connect_for_writing(settings, tls).await };
-        match &pool_runtime {
-            Some(pool_runtime) => {
-                AbortOnDropHandle::new(pool_runtime.spawn(connecting)).map(flatten_join_result).boxed()
-            }
-            None => connecting.boxed(),
-        }
+        let connecting = connect_for_writing(settings.clone(), tls.clone());
+        let queue = Arc::clone(&queue);
+        async move { queue.open(connecting).await }.boxed()
     });
     Ok(AsyncDieselConnectionManager::new_with_config(url, config))
 }
@@ -89,12 +84,6 @@ fn describe_database(settings: &Config) -> String {
     let hosts: Vec<String> = settings.get_hosts().iter().map(host).collect();
     let name = settings.get_dbname().or(settings.get_user()).unwrap_or_default();
     format!("{name:?} on PostgreSQL at {}", hosts.join(", "))
-}
-
-fn flatten_join_result(
-    connected: Result<ConnectionResult<AsyncPgConnection>, JoinError>,
-) -> ConnectionResult<AsyncPgConnection> {
-    connected.unwrap_or_else(|error| Err(ConnectionError::BadConnection(error.to_string())))
 }
 
 /// Connects to the writable server, even after a failover. Falls back to a read-only one so reads still work;

@@ -64,6 +64,7 @@ mod delivery_transitions;
 mod ingest_writer;
 mod reminders;
 mod schema;
+mod slow_server;
 mod sms_replies;
 mod tls;
 mod users;
