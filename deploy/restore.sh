@@ -75,7 +75,6 @@ ALTER ROLE deskbell PASSWORD :'password';
 SQL
 in_postgres createdb $staging
 $load
-sql --dbname=$staging <deploy/postgres/restored.sql
 
 echo "Stopping the services..."
 start=(docker compose up --detach)
@@ -87,6 +86,7 @@ trap 'fail "The restore stopped early, and Deskbell is down. Run this command ag
 # The database may have been dropped.
 in_postgres createdb deskbell 2>/dev/null || true
 quietly docker compose stop "${services[@]}" rabbitmq
+sql --dbname=$staging <deploy/postgres/restored.sql
 has_schema=$(sql --command="SELECT to_regclass('silenced') IS NOT NULL")
 if [ "$has_schema" = t ]; then
   sql --set=restored=$staging <deploy/postgres/carry-over.sql ||

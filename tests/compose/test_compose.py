@@ -163,6 +163,7 @@ class Recovery(unittest.TestCase):
         chats = sql("SELECT id FROM conversations")
 
         client.start_chat("After")
+        client.twilio("POST", "inbound", {"from": OWNER, "to": BUSINESS, "body": "That will be $450"})
         client.admin("DELETE", f"tokens/{token['id']}")
         client.twilio("POST", "inbound", {"from": "+14155550153", "to": BUSINESS, "body": "STOP"})
         client.admin("POST", f"{chat.path}/block", {})
@@ -172,6 +173,8 @@ class Recovery(unittest.TestCase):
         self.assertEqual(sql("SELECT address FROM silenced"), ["+14155550153"])
         self.assertEqual(sql("SELECT id FROM api_tokens"), [])
         self.assertEqual(len(containers(*SERVICES)), 6)
+        client.wait_for_text('May not have been sent: "That will be $450"')
+        self.assertEqual(sql("SELECT id FROM messages WHERE body LIKE '%$450'"), [])
         self.assert_working(Client())
 
         stack.remove()

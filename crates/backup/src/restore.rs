@@ -10,10 +10,10 @@ use crate::preserve_on_restore::Migrate;
 use crate::snapshot::Snapshot;
 use crate::{Lock, SqliteFile};
 
-/// A new epoch makes open widgets drop messages missing from the backup. Queued notices may have been sent
-/// since the backup. Mirrors `deploy/postgres/restored.sql`.
+/// Mirrors `deploy/postgres/restored.sql`, which explains each change.
 const MARK_RESTORED: &str = "\
-    UPDATE settings SET value = json_object('epoch', lower(hex(randomblob(16)))), version = version + 1 WHERE section = 'epoch'; \
+    UPDATE settings SET value = json_object('epoch', lower(hex(randomblob(16))), 'restored_at', (unixepoch() + 1) * 1000000), \
+      version = version + 1 WHERE section = 'epoch'; \
     UPDATE deliveries SET resend = 'possible_duplicate' WHERE state = 'ready' AND resend IS NULL";
 
 #[derive(Debug)]

@@ -7,6 +7,7 @@ pub mod no_reply_needed;
 pub mod owner;
 pub mod quick_reply;
 pub mod rating;
+pub mod recovery;
 pub mod search;
 pub mod sms_replies;
 pub mod urgency;

@@ -34,7 +34,7 @@ const IS_IN_USE: &str = "SELECT EXISTS (SELECT FROM heartbeats WHERE service NOT
         AND (EXISTS (SELECT FROM users) OR EXISTS (SELECT FROM conversations)))";
 /// Also resets the epoch, because open widgets may have messages that are newer than the copy.
 const MARK_AS_COPY: &str = "DELETE FROM heartbeats; INSERT INTO heartbeats VALUES ('move', now()); \
-    UPDATE settings SET value = jsonb_build_object('epoch', gen_random_uuid()::text), version = version + 1 WHERE section = 'epoch'";
+    UPDATE settings SET value = value || jsonb_build_object('epoch', gen_random_uuid()::text), version = version + 1 WHERE section = 'epoch'";
 
 /// A table's row counts in both databases.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -104,3 +104,34 @@ async fn short_code_replies_to_stop_start_and_help(deskbell: &mut Deployment) {
     wait_until("the owner's text is processed", EVENTUALLY, is_processed).await;
     deskbell.wait_until_settled().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restore_never_forwards_a_text_for_a_lost_chat() {
+    let mut deskbell = Deployment::start(Mode::Embedded, Setup::standard()).await;
+    let ann = deskbell.website.start_chat(FirstMessage::new("My sink drips").with_name("Ann")).await;
+    deskbell.first_text(OWNER).await;
+    deskbell.wait_until_settled().await;
+    deskbell.run(&["backup", "copy.sqlite"]).unwrap();
+    let bob = deskbell.website.start_chat(FirstMessage::new("How much is a heater?").with_name("Bob")).await;
+    deskbell.wait_for_texts(OWNER, 2).await;
+    for body in ["Bob: It's $900", "Ann: Tomorrow works"] {
+        deskbell.twilio.receive(sms(OWNER, body)).await.expect("simulator accepts the text");
+    }
+    wait_for_replies(&bob, &["It's $900"]).await;
+    wait_for_replies(&ann, &["Tomorrow works"]).await;
+    deskbell.wait_until_settled().await;
+    deskbell.stop();
+    let earlier = deskbell.texts_to(OWNER).len();
+
+    deskbell.run(&["restore", "copy.sqlite"]).unwrap();
+    deskbell.start_all().await;
+
+    let receipt = deskbell.wait_for_texts(OWNER, earlier + 1).await.remove(earlier).body;
+    assert!(
+        receipt.contains(r#"May not have been sent: "Bob: It's $900" and "Ann: Tomorrow works""#),
+        "{receipt}"
+    );
+    deskbell.wait_until_settled().await;
+    assert_eq!(deskbell.texts_to(OWNER).len(), earlier + 1);
+    assert_eq!(deskbell.database().count("messages WHERE author = 'agent'").await, 0);
+}

@@ -20,6 +20,7 @@ mod reactions;
 mod router;
 mod thread_state;
 
+use super::recovery::Staleness;
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
@@ -167,6 +168,7 @@ pub enum Reason {
     NoChat,
     /// An emergency, or a message that the sender hasn't seen, can't be dismissed.
     NeedsReply,
+    Stale(Staleness),
 }
 
 #[cfg(test)]

@@ -29,6 +29,8 @@ on_both_databases![
     reply_to_deleted_customer_reaches_no_one_else,
     call_is_a_topic_until_two_hours_after_it_ends,
     settling_clears_stored_body,
+    texts_from_before_a_restore_are_reported_together,
+    reply_after_a_restore_must_name_its_customer,
     messages_not_texted_to_recipient_still_need_reply,
     receipts_to_auto_responder_are_capped,
 ];
@@ -115,6 +117,31 @@ async fn expired_held_text_is_reported_once(db: Db) {
     assert_eq!(settle_with_details(&db, &db.store, &sid).await.unwrap().unsent, ["On my way"]);
     assert_eq!(settle(&db, &db.store, &sid).await, None);
     assert_eq!(send(&db, &person, "1").await, SmsReplyOutcome::Declined(Reason::TooLate));
+}
+
+async fn mark_as_restored(db: &Db) {
+    let epoch = serde_json::json!({ "epoch": "restored", "restored_at": db.in_s(10).as_micros() });
+    db.execute(&format!("UPDATE settings SET value = '{epoch}' WHERE section = 'epoch'")).await;
+    db.advance_s(20);
+}
+
+async fn texts_from_before_a_restore_are_reported_together(db: Db) {
+    let (person, _) = notified_recipient(&db).await;
+    notify_of_new_chat(&db, &person).await;
+    assert_eq!(offers_yes(&send(&db, &person, "On my way").await), Some(true));
+    db.advance_s(10);
+    receive_reply(&db, &db.store, &person, "SM1", "1").await;
+    mark_as_restored(&db).await;
+    let held = db.store.overdue_sms_replies(db.now()).await.unwrap().remove(0);
+    assert_eq!(settle_with_details(&db, &db.store, &held).await.unwrap().unsent, ["On my way", "1"]);
+    assert_eq!(settle(&db, &db.store, "SM1").await, None);
+    assert_eq!(db.count("messages WHERE author = 'agent'").await, 0);
+}
+
+async fn reply_after_a_restore_must_name_its_customer(db: Db) {
+    let (person, _) = notified_recipient(&db).await;
+    mark_as_restored(&db).await;
+    assert_eq!(offers_yes(&send(&db, &person, "That's $450").await), Some(false));
 }
 
 async fn question_from_earlier_release_is_asked_again(db: Db) {

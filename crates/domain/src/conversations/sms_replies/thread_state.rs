@@ -35,6 +35,14 @@ impl ThreadState {
         if let Self::Asking(question) = self { Some(question) } else { None }
     }
 
+    pub const fn changed_at(&self) -> Option<Timestamp> {
+        match self {
+            Self::Idle => None,
+            Self::Talking { at, .. } | Self::DeadEnd { at, .. } => Some(*at),
+            Self::Asking(question) => Some(question.asked_at),
+        }
+    }
+
     /// How many of the oldest held texts the open question isn't about.
     pub fn postponed(&self) -> usize {
         self.question().map_or(0, |question| question.postponed)

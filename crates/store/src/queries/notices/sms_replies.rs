@@ -16,7 +16,7 @@ use super::claim_by_phone::{claim_unless_closed, dismiss};
 use super::forward_reply::forward;
 use super::sms_threads::{Thread, save_state, take_daily_tip};
 use super::team::recipients;
-use super::{Conn, audit, events, notified_chats, recipient_activity};
+use super::{Conn, audit, events, notified_chats, recipient_activity, stale_replies};
 use crate::model::event::OutboxEvent;
 use crate::model::sms_reply::{SettleSmsReply, SmsQuestion, SmsReply, SmsReplyOutcome, SmsReplyRow};
 use crate::run_query::RunQueryDsl;
@@ -108,8 +108,6 @@ async fn process(
     options: &SettleSmsReply<'_>,
 ) -> QueryResult<SmsReply> {
     let (now, text, has_files) = (options.clock.now(), sms.body.trim(), !sms.files.is_empty());
-    let as_of = if sms.is_held() { now } else { sms.received_at };
-    let thread = Thread::load(conn, &sender, sms, (as_of, now)).await?;
     let mut reply = SmsReply {
         sender,
         outcome: SmsReplyOutcome::Quiet,
@@ -119,6 +117,15 @@ async fn process(
         is_in_thread: sms.chat_number.is_some(),
         is_keypress: sms.conversation_id.is_some(),
     };
+    if let Some(stale) = stale_replies::from_sender_of(conn, sms, now).await? {
+        mark_settled(conn, &stale.rows).await?;
+        if !stale.quotes.is_empty() {
+            reply.outcome = SmsReplyOutcome::Declined(Reason::Stale(stale.cause));
+        }
+        return Ok(SmsReply { unsent: stale.quotes, ..reply });
+    }
+    let as_of = if sms.is_held() { now } else { sms.received_at };
+    let thread = Thread::load(conn, &reply.sender, sms, (as_of, now)).await?;
     if sms.is_held() {
         return apply(conn, (&thread, sms), thread.decide(None), reply, options).await;
     }

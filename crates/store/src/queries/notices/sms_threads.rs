@@ -11,7 +11,7 @@ use diesel::prelude::*;
 use super::business::settings;
 use super::recipient_activity::{self, LOOK_BACK};
 use super::team::recipients;
-use super::{Conn, notified_chats, reply_topics};
+use super::{Conn, last_restore, notified_chats, reply_topics};
 use crate::model::sms_reply::SmsReplyRow;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{sms_answers, sms_threads};
@@ -45,11 +45,22 @@ impl Thread {
         history.extend(replies.into_iter().map(|reply| Activity { until: reply.at.min(now), ..reply }));
         let mut chats = notified_chats::for_recipient(conn, sender, number, &history, now).await?;
         history.extend(reply_topics::until(conn, sender.id, &chats, now).await?);
+        let restored_at = last_restore::restored_at(conn, processed_at).await?;
+        // The sender may be responding to a customer who isn't in the backup, much as to an unknown caller.
+        history.extend(restored_at.filter(|at| now.since(*at) < LOOK_BACK).map(|at| Activity {
+            kind: ActivityKind::Call,
+            chat: None,
+            at,
+            until: at,
+            is_urgent: false,
+        }));
         if number.is_some() {
+            // The number may have gone to another chat since the backup.
+            chats.retain(|chat| Some(chat.notified_at) >= restored_at);
             let is_own = |activity: &Activity| chats.iter().any(|chat| activity.chat == Some(chat.id));
             history.retain(|activity| activity.kind == ActivityKind::Receipt || is_own(activity));
         }
-        let state = state(conn, sms).await?;
+        let state = state(conn, sms, restored_at).await?;
         if number.is_none() {
             let offered = state.question().map_or(&[][..], |question| &question.options);
             chats
@@ -93,7 +104,9 @@ pub(crate) async fn overdue_sms_replies(conn: &mut Conn, now: Timestamp) -> Quer
     held.sort_by(|one, other| one.thread().cmp(&other.thread()));
     held.dedup_by(|one, other| one.thread() == other.thread());
     for sms in held {
-        if !matches!(state(conn, &sms).await?, ThreadState::Asking(question) if !question.has_expired(now)) {
+        let restored_at = last_restore::restored_at(conn, now).await?;
+        if !matches!(state(conn, &sms, restored_at).await?, ThreadState::Asking(question) if !question.has_expired(now))
+        {
             overdue.push(sms.sid);
         }
     }
@@ -111,10 +124,16 @@ async fn held(conn: &mut Conn) -> QueryResult<Vec<SmsReplyRow>> {
 }
 
 /// A state that only a later release understands counts as idle, so its held texts are asked about again.
-async fn state(conn: &mut Conn, sms: &SmsReplyRow) -> QueryResult<ThreadState> {
+/// So does one from a backup, because the phone may show a later question.
+async fn state(
+    conn: &mut Conn,
+    sms: &SmsReplyRow,
+    restored_at: Option<Timestamp>,
+) -> QueryResult<ThreadState> {
     let stored: Option<SqlJson> =
         sms_threads::table.find(sms.thread()).select(sms_threads::state).first(conn).await.optional()?;
-    Ok(stored.and_then(|state| serde_json::from_value(state.0).ok()).unwrap_or_default())
+    let state: Option<ThreadState> = stored.and_then(|state| serde_json::from_value(state.0).ok());
+    Ok(state.filter(|state| state.changed_at() >= restored_at).unwrap_or_default())
 }
 
 pub(super) async fn save_state(

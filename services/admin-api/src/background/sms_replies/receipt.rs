@@ -1,6 +1,7 @@
 //! Builds receipt texts for staff SMS replies.
 
 use deskbell_domain::business::local_time::BusinessClock;
+use deskbell_domain::conversations::recovery::Staleness;
 use deskbell_domain::conversations::sms_replies::{self, Reason};
 use deskbell_domain::notices::templates::REPLY_CHARS_MAX;
 use deskbell_domain::offline_replies::ReplyForecast;
@@ -71,7 +72,7 @@ fn format_outcome<'a>(
         receipt += ". An urgent chat is still unclaimed. Text 1 to claim it";
     }
     if !reply.unsent.is_empty() {
-        receipt += &format!(". Not sent: {}", quote_all(&reply.unsent));
+        receipt += &list_unsent(reply);
     }
     if let SmsReplyOutcome::Question(question) = &reply.outcome {
         receipt += &question::advice(question);
@@ -80,6 +81,17 @@ fn format_outcome<'a>(
         receipt += &format!(". {label}:");
     }
     Some((chat.filter(|customer| customer.may_open).map(|customer| &customer.conversation), receipt))
+}
+
+fn list_unsent(reply: &SmsReply) -> String {
+    const STALE_QUOTES_MAX: usize = 4;
+    let SmsReplyOutcome::Declined(Reason::Stale(cause)) = reply.outcome else {
+        return format!(". Not sent: {}", quote_all(&reply.unsent));
+    };
+    let status = if cause == Staleness::BeforeRestore { "May not have been sent" } else { "Not sent" };
+    let earlier = reply.unsent.len().saturating_sub(STALE_QUOTES_MAX);
+    let rest = if earlier > 0 { format!(", and {earlier} earlier") } else { String::new() };
+    format!(". {status}: {}{rest}", quote_all(&reply.unsent[earlier..]))
 }
 
 const fn explain(reason: Reason, reply: &SmsReply) -> &'static str {
@@ -91,6 +103,10 @@ const fn explain(reason: Reason, reply: &SmsReply) -> &'static str {
         Reason::NeedsReply => {
             "can't dismiss a chat that's urgent or has a new message. Text 1 if you're on it"
         }
+        Reason::Stale(Staleness::BeforeRestore) => {
+            "Deskbell was restored from a backup, so recent chats may be missing"
+        }
+        Reason::Stale(Staleness::Outage) => "Deskbell was down when you texted",
         Reason::TooManyHeld => "no customer chosen",
         Reason::NoChat if reply.is_in_thread => "this number has no active chat",
         Reason::NoChat => "no recent chat found",
