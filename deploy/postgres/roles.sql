@@ -95,7 +95,7 @@ GRANT SELECT, INSERT, UPDATE (started_at, ended_at, outcome, sid, status, code) 
 GRANT SELECT, INSERT, UPDATE ON sender_budgets TO sms_notifier;
 GRANT INSERT, SELECT (attempt_id) ON links TO sms_notifier;
 GRANT INSERT, SELECT (conversation_id) ON link_chats TO sms_notifier;
-GRANT SELECT, INSERT ON inbound_sms TO sms_notifier;
+GRANT SELECT, INSERT, UPDATE (received_at) ON inbound_sms TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (conversation_id, used_at) ON chat_numbers TO sms_notifier;
 GRANT INSERT, SELECT (key, conversation_id, seq, position, kind, media_type, bytes, small_bytes, sms_sid, fetch_at), UPDATE (
     media_type, bytes, small_bytes, width, height, duration_ms, refused_at, sms_sid, fetch_at
@@ -153,7 +153,7 @@ GRANT SELECT, INSERT, UPDATE ON customer_reach TO admin_api;
 GRANT SELECT (conversation_id, phone, created_at, link_expires_at), DELETE ON visitor_keys TO admin_api;
 GRANT SELECT, UPDATE (conversation_id, spent_at, revoked_at), DELETE ON links TO admin_api;
 GRANT SELECT, DELETE ON link_chats TO admin_api;
-GRANT SELECT (received_at), DELETE ON inbound_sms TO admin_api;
+GRANT SELECT, DELETE ON inbound_sms TO admin_api;
 GRANT SELECT, UPDATE (state, body), DELETE ON sms_answers TO admin_api;
 GRANT SELECT, INSERT, UPDATE (offered, chosen, at) ON sms_choices TO admin_api;
 GRANT SELECT, INSERT, UPDATE (state, tip_shown_at) ON sms_threads TO admin_api;

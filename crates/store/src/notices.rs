@@ -1,5 +1,6 @@
 //! Deliveries, and the texts that recipients send back.
 
+use deskbell_domain::conversations::recovery::PollHistory;
 use deskbell_domain::delivery::{Delivery, DeliveryPolicy};
 use deskbell_domain::notices::budget::SenderBudget;
 use deskbell_domain::notices::call_limits::CallCapability;
@@ -13,7 +14,7 @@ use crate::error::StoreResult;
 use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth};
 use crate::model::delivery_claim::{AppliedChange, Claim, DeliveryChange, PlanEvent, RecordedEvent};
 use crate::model::event::OutboxEvent;
-use crate::model::inbound_sms::{InboundSmsOutcome, SmsKeyword};
+use crate::model::inbound_sms::{InboundSmsOutcome, Recovered, SmsKeyword};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::model::sms_reply::{InboundSms, SettleSmsReply, SmsReply};
 
@@ -73,10 +74,18 @@ methods! {
     pub change store_inbound_sms(sms: &InboundSms<'_>) -> bool => inbound_sms;
     /// Applies a keyword such as STOP, unless the sender has sent a later one.
     pub change apply_sms_keyword(sms: &InboundSms<'_>, keyword: SmsKeyword) -> InboundSmsOutcome => inbound_sms;
-    pub read is_inbound_sms_recorded(sid: &str) -> bool => inbound_sms;
-    /// When recording of SMS ids began; `None` if that was long ago.
-    pub read inbound_sms_recorded_since() -> Option<Timestamp> => inbound_sms;
-    pub change purge_inbound_sms(before: Timestamp) -> usize => inbound_sms;
+
+    pub read poll_history() -> PollHistory => inbound_recovery;
+    pub heartbeat finish_poll(complete_until: Timestamp, now: Timestamp) -> () => inbound_recovery;
+    /// The texts and calls among `ids` that were already processed.
+    pub read recorded_inbound_ids(ids: Vec<String>) -> Vec<String> => inbound_recovery;
+    /// Keeps a call from being recovered as a missed one.
+    pub change ignore_call(sid: &str, now: Timestamp) -> () => inbound_recovery;
+    /// Uses one transaction, so that staff get one text about the whole batch.
+    pub change store_recovered(batch: &[Recovered<'_>]) -> () => inbound_recovery;
+    pub change purge_inbound_sms(before: Timestamp) -> usize => inbound_recovery;
+    /// When a backup was last restored.
+    pub read restored_at(now: Timestamp) -> Option<Timestamp> => last_restore;
 
     pub change reschedule(now: Timestamp) -> usize => reschedule;
 

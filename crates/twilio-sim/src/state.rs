@@ -159,6 +159,17 @@ impl SimHandle {
         self.sim.state().messages.iter().map(AcceptedMessage::from).collect()
     }
 
+    /// Makes every text and call so far older.
+    pub fn backdate(&self, by: std::time::Duration) {
+        let mut state = self.sim.state();
+        for message in &mut state.messages {
+            message.created_at = message.created_at.minus(by);
+        }
+        for call in &mut state.calls {
+            call.created_at = call.created_at.minus(by);
+        }
+    }
+
     pub fn calls(&self) -> Vec<SimCall> {
         self.sim.state().calls.iter().map(SimCall::from).collect()
     }

@@ -73,6 +73,16 @@ pub struct Call {
     /// One-second precision.
     #[serde(default, deserialize_with = "date")]
     pub date_created: Option<Timestamp>,
+    /// `inbound`, `outbound-api`, or `outbound-dial`.
+    #[serde(default, deserialize_with = "lenient")]
+    pub direction: Option<String>,
+    #[serde(default, deserialize_with = "lenient")]
+    pub from: Option<String>,
+    #[serde(default, deserialize_with = "lenient")]
+    pub to: Option<String>,
+    /// The call whose `<Dial>` started this one.
+    #[serde(default, deserialize_with = "lenient")]
+    pub parent_call_sid: Option<String>,
 }
 
 fn status<'de, D: Deserializer<'de>>(deserializer: D) -> Result<CallStatus, D::Error> {

@@ -7,12 +7,15 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use deskbell_domain::conversations::message_input::MessageBody;
-use deskbell_domain::conversations::sms_replies::{is_approving_reaction, is_automatic, own_words};
+use deskbell_domain::conversations::no_reply_needed::needs_no_reply;
+use deskbell_domain::conversations::recovery::{Staleness, URGENT_AGE_MAX, with_delay_note};
+use deskbell_domain::conversations::sms_replies::{
+    is_approving_reaction, is_automatic, own_words, should_ignore,
+};
 use deskbell_domain::conversations::urgent_offer::{accepts_offer, is_acceptance, is_away};
 use deskbell_domain::incoming_calls::{EmergencyKey, MISSED_CALL_PREFIX, WORDLESS_EMERGENCY};
 use deskbell_domain::notices::first_message::{Urgency, detect_call_urgency, detect_urgency};
 use deskbell_domain::offline_replies::TextConsent;
-use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_events::v1::Callback;
 use deskbell_http::{Problem, RequestTrace};
@@ -51,10 +54,13 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
         return Ok(());
     }
     let is_blocked = run_query(state.store.is_number_blocked(&text.phone)).await?;
+    let now = state.clock.now();
+    let restored_at = run_query(state.store.restored_at(now)).await?;
+    let is_stale = Staleness::of(text.received_at, restored_at, now).is_some();
     let stored = match found {
-        Some(chat) => add_to_chat(state, text, chat, is_blocked).await?,
+        Some(chat) => add_to_chat(state, text, chat, is_blocked, body(state, text, is_stale)?).await?,
         None if is_blocked => return run_query(state.store.discard_text(text)).await,
-        None => start_chat(state, text).await?,
+        None => start_chat(state, text, is_stale).await?,
     };
     run_query(state.store.settle_text(text, &stored.message, state.clock.now())).await?;
     if !text.files.is_empty() {
@@ -68,6 +74,7 @@ async fn add_to_chat(
     text: &InboundText,
     chat: TextedChat,
     is_blocked: bool,
+    body: MessageBody,
 ) -> Result<StoredMessage, Problem> {
     let settings = state.settings.current();
     let texted_at = chat.texted_at.filter(|at| !at.is_ahead_of(text.received_at));
@@ -79,9 +86,9 @@ async fn add_to_chat(
         conversation_id: chat.id,
         token_hash: chat.token_hash,
         client_message_id: text.id,
-        body: body(text)?,
+        body,
         files: text.files.clone(),
-        urgency: urgency(text, chat.has_urgent_offer, &settings),
+        urgency: urgency(state, text, chat.has_urgent_offer),
         callback: callback(text, was_textable),
         by_text: Some(chat.privacy),
         is_reaction: !is_blocked && is_approving_reaction(&text.body, &settings),
@@ -93,7 +100,7 @@ async fn add_to_chat(
     append(state, source(text), RequestTrace::generate(), message).await
 }
 
-async fn start_chat(state: &AppState, text: &InboundText) -> Result<StoredMessage, Problem> {
+async fn start_chat(state: &AppState, text: &InboundText, is_stale: bool) -> Result<StoredMessage, Problem> {
     let visitor = Visitor {
         name: Some(run_query(state.store.name_for_number(&text.phone)).await?),
         phone: text.number().map(str::to_owned),
@@ -103,23 +110,35 @@ async fn start_chat(state: &AppState, text: &InboundText) -> Result<StoredMessag
     };
     let first = FirstMessage {
         client_message_id: text.id,
-        body: body(text)?,
+        body: body(state, text, is_stale)?,
+        delayed_since: is_stale.then_some(text.received_at),
         files: text.files.clone(),
         visitor,
-        urgency: urgency(text, false, &state.settings.current()),
+        urgency: urgency(state, text, false),
         callback: callback(text, false),
         token_hash: TokenHash::NONE,
     };
     create_conversation(state, source(text), RequestTrace::generate(), first).await
 }
 
-fn body(text: &InboundText) -> Result<MessageBody, Problem> {
+fn body(state: &AppState, text: &InboundText, is_stale: bool) -> Result<MessageBody, Problem> {
     let is_only_key = text.emergency_key == Some(EmergencyKey::Pressed) && text.body == MISSED_CALL_PREFIX;
-    MessageBody::parse_with_files(if is_only_key { WORDLESS_EMERGENCY } else { &text.body }, &text.files)
-        .map_err(Problem::internal)
+    let words = if is_only_key { WORDLESS_EMERGENCY } else { &text.body };
+    // A note would turn a thanks or a reaction into a request.
+    if is_stale && !needs_no_reply(words) && !should_ignore(words, "") {
+        let clock = state.settings.current().clock(state.default_country, state.clock.now());
+        if let Ok(dated) = MessageBody::parse(&with_delay_note(words, text.received_at, &clock)) {
+            return Ok(dated);
+        }
+    }
+    MessageBody::parse_with_files(words, &text.files).map_err(Problem::internal)
 }
 
-fn urgency(text: &InboundText, follows_offer: bool, settings: &NotificationSettings) -> Option<Urgency> {
+fn urgency(state: &AppState, text: &InboundText, follows_offer: bool) -> Option<Urgency> {
+    if state.clock.now().since(text.received_at) > URGENT_AGE_MAX {
+        return None;
+    }
+    let settings = &state.settings.current();
     let words = own_words(&text.body, &settings.business_name);
     match text.emergency_key {
         Some(key) => detect_call_urgency(&words, key, settings),

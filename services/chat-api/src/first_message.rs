@@ -6,7 +6,7 @@ use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::first_message::{Urgency, notice_for_first_message};
 use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
 use deskbell_domain::team::bearer_token::TokenHash;
-use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
+use deskbell_domain::{ClientMessageId, ConversationId, MessageId, Timestamp};
 use deskbell_events::v1::{Callback, ChatEvent};
 use deskbell_http::{Problem, RequestTrace};
 use deskbell_store::{StartConversation, Visitor};
@@ -26,6 +26,8 @@ pub(crate) struct FirstMessage {
     /// Set for a missed call, and for a form whose sender can't be texted.
     pub(crate) callback: Option<Callback>,
     pub(crate) token_hash: TokenHash,
+    /// When a recovered text or call arrived. Late notifications are combined into a summary.
+    pub(crate) delayed_since: Option<Timestamp>,
 }
 
 pub(crate) async fn create_conversation(
@@ -45,7 +47,16 @@ async fn build_command(
     trace: RequestTrace,
     first: FirstMessage,
 ) -> Result<StartConversation, Problem> {
-    let FirstMessage { client_message_id, body, files, visitor, urgency, callback, token_hash } = first;
+    let FirstMessage {
+        client_message_id,
+        body,
+        files,
+        visitor,
+        urgency,
+        callback,
+        token_hash,
+        delayed_since,
+    } = first;
     let settings = state.settings.current();
     let group_id = match source {
         Source::Form(_) => visitor.group_id,
@@ -83,6 +94,10 @@ async fn build_command(
         now,
         unassigned_due_at: settings.new_chat_reminder_at(notice.urgency.is_some(), now),
         urgent: notice.urgency.is_some(),
-        event: outbox_events::first_message_event(EventContext { clock, now, trace }, notice, chat),
+        event: outbox_events::first_message_event(
+            EventContext { clock, now: delayed_since.unwrap_or(now), trace },
+            notice,
+            chat,
+        ),
     })
 }

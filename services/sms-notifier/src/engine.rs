@@ -7,6 +7,7 @@ mod consume;
 mod expire_leases;
 mod hints;
 mod inbound;
+mod inbound_recovery;
 mod offline_replies;
 mod poll_status;
 mod reconcile;

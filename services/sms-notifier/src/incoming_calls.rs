@@ -94,6 +94,7 @@ impl IncomingCalls {
         // A teammate's phone that forwards calls here must not answer its own ringing.
         let is_loop = from.is_some() && store.is_ringing_for(stored, now).await?;
         if context.is_blocked || is_loop || call.from == call.to {
+            store.ignore_call(&call.call_sid, now).await?;
             return Ok(twiml::REJECT.to_owned());
         }
         let person =

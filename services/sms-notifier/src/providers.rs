@@ -92,6 +92,15 @@ pub struct ReceivedSms {
     pub keyword: Option<SmsKeyword>,
 }
 
+/// A call to the business that has ended.
+#[derive(Clone, Debug)]
+pub struct ReceivedCall {
+    pub sid: String,
+    /// E.164, or empty for a hidden number.
+    pub from: String,
+    pub received_at: Timestamp,
+}
+
 /// Sends on the channel that its name belongs to.
 #[async_trait]
 pub trait Provider: Debug + Send + Sync {
@@ -138,6 +147,16 @@ pub trait SmsProvider: Provider {
     /// Lists inbound SMS, oldest first; `None` if the provider doesn't respond.
     async fn received_since(&self, _since: Timestamp) -> Option<Vec<ReceivedSms>> {
         Some(Vec::new())
+    }
+
+    /// Lists the calls that weren't forwarded to anyone who picked up; `None` if the provider doesn't respond.
+    async fn unanswered_calls_since(&self, _since: Timestamp) -> Option<Vec<ReceivedCall>> {
+        Some(Vec::new())
+    }
+
+    /// Whether calls are meant to reach Deskbell; `None` if the provider doesn't respond.
+    async fn routes_calls_here(&self) -> Option<bool> {
+        Some(false)
     }
 
     /// Places calls with the same account. By default, every call fails with `NoCaller`.

@@ -1,17 +1,24 @@
 //! Twilio posts an inbound SMS only once. One that arrives during an outage is still processed, in order.
 
+use std::time::Duration;
+
 use deskbell_e2e::{
-    BUSINESS, Deployment, EVENTUALLY, FirstMessage, Mode, OWNER, Service, Setup, e2e_tests, eventually,
+    BUSINESS, Deployment, EVENTUALLY, FirstMessage, Mode, OWNER, SENDER, Service, Setup, e2e_tests,
+    eventually,
 };
 use deskbell_testkit::{PostgresServer, shared_servers, wait_until};
-use deskbell_twilio_sim::NewInbound;
+use deskbell_twilio_sim::{NewInbound, NewIncomingCall};
+use reqwest::Method;
+use serde_json::json;
 
+use crate::offline_replies::enable_offline_replies;
 use crate::sms_replies::{sms, wait_for_replies};
 
 const SHORT_CODE: &str = "33733";
 
 e2e_tests! {
     texts_missed_during_outage_are_recovered_once_in_order,
+    texts_and_calls_are_recovered_after_sixty_hours with Setup::standard().without("DESKBELL__NOTIFIER__CHAT_TEXTS_PER_10_MIN"),
     short_code_replies_to_stop_start_and_help with with_short_code(),
 }
 
@@ -32,6 +39,74 @@ async fn texts_missed_during_outage_are_recovered_once_in_order(deskbell: &mut D
 
     wait_for_replies(&chat, &["Hello", "On my way", "20 minutes"]).await;
     assert_eq!(deskbell.admin().await.disabled_reason(OWNER).await, None, "START came after STOP");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn deleted_chat_does_not_return_after_an_outage() {
+    let mut deskbell = Deployment::start(Mode::Embedded, Setup::standard()).await;
+    let text = |from, body| NewInbound { to: Some(SENDER.to_owned()), ..sms(from, body) };
+    deskbell
+        .twilio
+        .receive(text("+14155550101", "Delete my data"))
+        .await
+        .expect("simulator accepts the text");
+    deskbell.first_text(OWNER).await;
+    let admin = deskbell.admin().await;
+    let id = admin.get("/api/v1/conversations").await["conversations"][0]["id"].take();
+    let path = format!("/api/v1/conversations/{}", id.as_str().expect("the chat exists"));
+    admin.send(Method::DELETE, &path, None).await.assert_success();
+    deskbell.terminate(Service::SmsNotifier);
+    deskbell.twilio.receive(text("+14155550102", "Hello")).await.expect("simulator accepts the text");
+    deskbell.twilio.backdate(Duration::from_hours(99));
+    let stopped_at = deskbell.database().seconds_ago(100 * 3_600);
+    deskbell.database().execute(&format!("UPDATE inbound_sms SET received_at = {stopped_at}")).await;
+
+    deskbell.start_all().await;
+
+    let is_recovered = async || deskbell.database().count("messages WHERE body LIKE '%Hello%'").await == 1;
+    wait_until("the later text is recovered", EVENTUALLY, is_recovered).await;
+    assert_eq!(deskbell.database().count("conversations").await, 1);
+}
+
+async fn texts_and_calls_are_recovered_after_sixty_hours(deskbell: &mut Deployment) {
+    const CUSTOMERS: [&str; 3] = ["+14155550101", "+14155550102", "+14155550103"];
+    enable_offline_replies(deskbell, json!(["text"])).await;
+    let has_polled = async || deskbell.database().count("inbound_sms").await > 1;
+    wait_until("the first poll has finished", EVENTUALLY, has_polled).await;
+    deskbell.terminate(Service::SmsNotifier);
+    for (from, body) in [
+        (CUSTOMERS[0], "Can you fix a faucet?"),
+        (CUSTOMERS[1], "A pipe burst"),
+        (OWNER, "On my way"),
+        (OWNER, "Yes"),
+    ] {
+        let text = NewInbound { to: Some(SENDER.to_owned()), ..sms(from, body) };
+        deskbell.twilio.receive(text).await.expect("simulator accepts the text");
+    }
+    for from in [CUSTOMERS[2], OWNER] {
+        let call = NewIncomingCall { from: from.to_owned(), to: SENDER.to_owned(), forwarded_from: None };
+        deskbell.twilio.place_call(call).await;
+    }
+    deskbell.twilio.backdate(Duration::from_hours(59));
+    let stopped_at = deskbell.database().seconds_ago(60 * 3_600);
+    deskbell.database().execute(&format!("UPDATE inbound_sms SET received_at = {stopped_at}")).await;
+
+    deskbell.start_all().await;
+
+    for expected in ["Phone 0101", "Phone 0102", "Phone 0103", r#"Not sent: "On my way" and "Yes""#] {
+        let is_texted = async || deskbell.texts_to(OWNER).iter().any(|text| text.body.contains(expected));
+        wait_until(expected, EVENTUALLY, is_texted).await;
+    }
+    deskbell.wait_until_settled().await;
+    let database = deskbell.database();
+    assert_eq!(database.count("messages WHERE body LIKE '%(Received%'").await, 3);
+    assert_eq!(database.count("conversations WHERE urgent_since IS NULL").await, 3);
+    assert_eq!(database.count("deliveries WHERE kind = 'customer_receipt'").await, 0);
+    assert_eq!(
+        database.count("deliveries WHERE kind = 'new_chat' AND due_at > created_at").await,
+        3,
+        "held for a summary"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

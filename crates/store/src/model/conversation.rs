@@ -1,6 +1,7 @@
 use deskbell_domain::conversations::auto_replies::AutoReplyKind;
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
+use deskbell_domain::conversations::recovery::without_delay_note;
 use deskbell_domain::conversations::sms_replies::should_ignore;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, Via};
 use deskbell_domain::incoming_calls::{ANSWERED_CALL, MISSED_CALL_PREFIX};
@@ -143,6 +144,11 @@ impl Message {
         self.by_text.map(|_| Via::Text)
     }
 
+    /// When the provider received a text or call, which is when its ID was minted.
+    pub(crate) fn received_at(&self) -> Timestamp {
+        self.client_message_id.minted_at().unwrap_or(self.created_at)
+    }
+
     /// What a customer's message asks for; `None` for a bare thanks.
     pub(crate) fn intent(&self) -> Option<Intent> {
         let body = &*self.body;
@@ -152,7 +158,7 @@ impl Message {
             is_acknowledgment(body).then_some(Intent::Acknowledgment)
         } else if may_be_courtesy && self.by_text.is_some() && should_ignore(body, "") {
             Some(Intent::Acknowledgment)
-        } else if self.is_call() && body == MISSED_CALL_PREFIX {
+        } else if self.is_call() && without_delay_note(body) == MISSED_CALL_PREFIX {
             Some(Intent::WordlessCall)
         } else if body.contains(['?', '؟', '？']) {
             Some(Intent::Question)

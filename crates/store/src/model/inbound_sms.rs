@@ -1,3 +1,8 @@
+use deskbell_domain::Timestamp;
+
+use super::incoming_call::Call;
+use super::sms_reply::InboundSms;
+
 /// A keyword that the provider recognizes. It is not meant for a customer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SmsKeyword {
@@ -16,4 +21,10 @@ pub enum InboundSmsOutcome {
     KeywordApplied,
     /// Stored for a chat, as a staff reply or a customer's message.
     Stored,
+}
+
+/// A text or call whose webhook was missed.
+pub enum Recovered<'a> {
+    Text(InboundSms<'a>, Option<SmsKeyword>),
+    Call(Call<'a>, Timestamp),
 }

@@ -25,6 +25,8 @@ pub struct InboundSms<'a> {
     pub body: &'a str,
     pub media: &'a [MmsPart],
     pub received_at: Timestamp,
+    /// Later than `received_at` after an outage.
+    pub processed_at: Timestamp,
 }
 
 /// A recipient's SMS that is not settled yet.

@@ -12,6 +12,7 @@ pub(crate) mod dispatch_context;
 pub(crate) mod email_deliveries;
 pub(crate) mod enqueue;
 mod forward_reply;
+pub(crate) mod inbound_recovery;
 pub(crate) mod inbound_sms;
 pub(crate) mod last_restore;
 pub(crate) mod lock_due;

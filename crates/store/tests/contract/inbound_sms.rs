@@ -13,6 +13,7 @@ use crate::test_database::Db;
 
 on_both_databases![
     delayed_stop_does_not_override_newer_start,
+    recovered_start_does_not_override_newer_stop,
     duplicate_sms_is_processed_once,
     yes_is_reply_unless_opted_out,
     old_inbound_sms_records_are_purged,
@@ -26,7 +27,15 @@ pub async fn receive_keyword(
     keyword: SmsKeyword,
 ) -> InboundSmsOutcome {
     let from = from.phone.as_e164();
-    let sms = InboundSms { sid, from, to: None, body: "Yes", media: &[], received_at: db.now() };
+    let sms = InboundSms {
+        sid,
+        from,
+        to: None,
+        body: "Yes",
+        media: &[],
+        received_at: db.now(),
+        processed_at: db.now(),
+    };
     store.apply_sms_keyword(&sms, keyword).await.unwrap()
 }
 
@@ -61,6 +70,28 @@ async fn delayed_stop_does_not_override_newer_start(db: Db) {
         InboundSmsOutcome::KeywordApplied
     );
     assert!(is_opted_out(&db).await);
+}
+
+async fn recovered_start_does_not_override_newer_stop(db: Db) {
+    let owner = add_owner(&db).await;
+    let days_ago = db.now();
+    db.advance_s(3 * 86_400);
+    for from in [owner.phone.as_e164(), "+14155550101"] {
+        let stop = InboundSms {
+            sid: from,
+            from,
+            to: None,
+            body: "",
+            media: &[],
+            received_at: db.now(),
+            processed_at: db.now(),
+        };
+        db.store.apply_sms_keyword(&stop, SmsKeyword::Stop).await.unwrap();
+        let start = InboundSms { sid: &format!("{from}-start"), received_at: days_ago, ..stop };
+        db.store.apply_sms_keyword(&start, SmsKeyword::Start).await.unwrap();
+    }
+    assert!(is_opted_out(&db).await);
+    assert_eq!(db.count("silenced WHERE reason IS NOT NULL").await, 1);
 }
 
 async fn duplicate_sms_is_processed_once(db: Db) {
@@ -103,14 +134,19 @@ async fn old_inbound_sms_records_are_purged(db: Db) {
     let person = add_owner(&db).await;
     let since = db
         .store
-        .inbound_sms_recorded_since()
+        .poll_history()
         .await
         .unwrap()
+        .recorded_since
         .expect("the migration should record a start time");
     db.clock.set(since);
     receive_keyword(&db, &db.store, &person, "SM1", SmsKeyword::Help).await;
     receive_reply(&db, &db.store, &person, "SM2", "On my way").await;
     assert_eq!(db.store.purge_inbound_sms(db.now()).await.unwrap(), 0);
     assert_eq!(db.store.purge_inbound_sms(db.in_s(1)).await.unwrap(), 3);
-    assert_eq!(db.store.inbound_sms_recorded_since().await.unwrap(), None);
+    assert_eq!(db.store.poll_history().await.unwrap().recorded_since, None);
+
+    db.store.finish_poll(since, since).await.unwrap();
+    db.store.purge_inbound_sms(db.in_s(1)).await.unwrap();
+    assert_eq!(db.store.poll_history().await.unwrap().complete_until, Some(since), "survives any outage");
 }

@@ -132,7 +132,15 @@ impl Services {
     }
 
     fn sms<'a>(&self, from: &'a str, body: &'a str) -> InboundSms<'a> {
-        InboundSms { sid: body, from, to: None, body, media: &[], received_at: self.db.now() }
+        InboundSms {
+            sid: body,
+            from,
+            to: None,
+            body,
+            media: &[],
+            received_at: self.db.now(),
+            processed_at: self.db.now(),
+        }
     }
 }
 

@@ -59,7 +59,8 @@ async fn notify(db: &Db, to: &Recipient, chat: &StartConversation, kind: NoticeK
 
 pub async fn receive_reply(db: &Db, store: &Store, from: &Recipient, sid: &str, body: &str) -> bool {
     let from = from.phone.as_e164();
-    let sms = InboundSms { sid, from, to: None, body, media: &[], received_at: db.now() };
+    let sms =
+        InboundSms { sid, from, to: None, body, media: &[], received_at: db.now(), processed_at: db.now() };
     store.store_inbound_sms(&sms).await.unwrap()
 }
 

@@ -17,7 +17,7 @@ use crate::server::{Reply, json_reply};
 use crate::state::{Sim, State};
 use crate::twiml::Script;
 
-const PAGE_SIZE: usize = 50;
+const LIST_PARAMS: [&str; 4] = ["To", "From", "StartTime>", "PageSize"];
 
 pub(super) fn create(sim: &Arc<Sim>, request: &ApiRequest<'_>) -> Result<Reply, ApiError> {
     let timeout = duration_param(request, "Timeout", 60, 600)?;
@@ -70,17 +70,27 @@ pub(super) fn fetch(state: &State, request: &ApiRequest<'_>) -> Option<Value> {
 
 /// Returns the first page only, newest first. Rejects filters that the simulator doesn't support.
 pub(super) fn list(state: &State, request: &ApiRequest<'_>) -> Result<Value, ApiError> {
-    if request.params.keys().any(|name| name != "To" && name != "From") {
+    if request.params.keys().any(|name| !LIST_PARAMS.contains(&name.as_str())) {
         return Err(INVALID_PARAMETER);
     }
+    let page_size: usize =
+        request.param("PageSize").unwrap_or("50").parse().map_err(|_| INVALID_PARAMETER)?;
     let matching = state.calls.iter().rev().filter(|call| {
         call.account_sid == request.account
             && request.param("To").is_none_or(|to| to == call.to)
             && request.param("From").is_none_or(|from| from == call.from)
+            && request.param("StartTime>").is_none_or(|day| *strftime(call.created_at, "%Y-%m-%d") >= *day)
             && call.listed_from <= Instant::now()
     });
-    let calls: Vec<Value> = matching.take(PAGE_SIZE).map(to_json).collect();
-    Ok(json!({ "calls": calls, "page_size": PAGE_SIZE }))
+    let with_parent = |call: &PhoneCall| {
+        let mut json = to_json(call);
+        if let Leg::Dialed { parent, .. } = call.leg {
+            json["parent_call_sid"] = json!(state.calls[parent].sid);
+        }
+        json
+    };
+    let calls: Vec<Value> = matching.take(page_size).map(with_parent).collect();
+    Ok(json!({ "calls": calls, "page_size": page_size }))
 }
 
 fn to_json(call: &PhoneCall) -> Value {

@@ -2,11 +2,12 @@
 
 use std::fmt;
 
+use jiff::Timestamp;
 use serde::Deserialize;
 use url::Url;
 
 use super::outcome::{self, ReadError, SendError};
-use super::{Client, path_segment};
+use super::{Client, path_segment, read_response};
 use crate::call::Call;
 
 /// Short enough to hang up before most voicemail picks up.
@@ -51,6 +52,7 @@ impl fmt::Debug for NewCall {
 #[derive(Deserialize)]
 struct CallPage {
     calls: Vec<Call>,
+    next_page_uri: Option<String>,
 }
 
 impl Client {
@@ -71,5 +73,26 @@ impl Client {
         url.query_pairs_mut().append_pair("From", from).append_pair("To", to);
         let page: CallPage = self.read(url).await?;
         Ok(page.calls)
+    }
+
+    /// The account's calls on or after the UTC day of `since`, in up to `page_limit` pages of 1,000.
+    pub async fn list_calls_since(
+        &self,
+        since: Timestamp,
+        page_limit: usize,
+    ) -> Result<Vec<Call>, ReadError> {
+        let mut url = self.account_url("/Calls.json");
+        let day = since.strftime("%Y-%m-%d").to_string();
+        url.query_pairs_mut().append_pair("StartTime>", &day).append_pair("PageSize", "1000");
+        let mut calls = Vec::new();
+        for _ in 0..page_limit {
+            let page: CallPage = self.read(url).await?;
+            calls.extend(page.calls);
+            match page.next_page_uri.filter(|uri| !uri.is_empty()) {
+                Some(uri) => url = read_response::next_page(&self.settings.base_url, &uri)?,
+                None => break,
+            }
+        }
+        Ok(calls)
     }
 }

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::recovery::LOOK_BACK_MAX;
 use deskbell_domain::team::push_device::FAILING_MAX;
 use deskbell_runtime::settings::RetentionSettings;
 use deskbell_store::StoreResult;
@@ -17,8 +18,8 @@ const DEAD_LETTER_RETENTION: Duration = Duration::from_secs(90 * 86_400);
 /// How long an expired link or invitation is reported as expired rather than unknown.
 const LINK_RETENTION: Duration = Duration::from_secs(30 * 86_400);
 const OUTBOUND_JOB_RETENTION: Duration = Duration::from_secs(30 * 86_400);
-/// Longer than the one-day lookback for missed inbound texts.
-const INBOUND_SMS_RETENTION: Duration = Duration::from_secs(3 * 86_400);
+/// A text or call without its ID would be recovered again, even into a deleted chat.
+const INBOUND_SMS_RETENTION: Duration = LOOK_BACK_MAX.saturating_add(DAY.saturating_mul(2));
 /// How long to keep a customer's last-seen time.
 const PRESENCE_RETENTION: Duration = Duration::from_secs(7 * 86_400);
 

@@ -152,7 +152,15 @@ async fn disabled_recipient_can_be_reenabled(app: TestApp) {
     let admin = app.admin().await;
     let created = create_recipient(&admin, recipient("Mo", "+14155552671")).await;
     let (from, received_at) = ("+14155552671", app.clock.now());
-    let stop = InboundSms { sid: "SM1", from, to: None, body: "STOP", media: &[], received_at };
+    let stop = InboundSms {
+        sid: "SM1",
+        from,
+        to: None,
+        body: "STOP",
+        media: &[],
+        received_at,
+        processed_at: received_at,
+    };
     assert_eq!(
         app.store.apply_sms_keyword(&stop, SmsKeyword::Stop).await.unwrap(),
         InboundSmsOutcome::KeywordApplied

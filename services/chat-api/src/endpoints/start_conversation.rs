@@ -121,6 +121,7 @@ impl FirstMessage {
                 visitor: visitor(request),
                 urgency,
                 callback: None,
+                delayed_since: None,
                 token_hash: token.hash(),
             },
             token,

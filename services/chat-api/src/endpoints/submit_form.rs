@@ -86,6 +86,7 @@ async fn first_message(state: &AppState, id: ClientMessageId, lead: Lead) -> Res
     let locale = state.settings.site().widget.locale.clone();
     Ok(FirstMessage {
         client_message_id: id,
+        delayed_since: None,
         body: MessageBody::parse(&body).map_err(Problem::internal)?,
         files: Attachments::default(),
         visitor: Visitor { name, email, phone, page_url, locale, group_id, consent, ..Visitor::default() },

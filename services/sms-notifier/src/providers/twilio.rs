@@ -1,4 +1,5 @@
 mod inbound;
+mod missed_calls;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,8 +17,8 @@ use deskbell_twilio::{
 use url::Url;
 
 use super::{
-    CallProvider, LookupQuery, LookupResult, MmsMedia, Provider, ReceivedSms, SendRequest, SendResult,
-    SmsProvider,
+    CallProvider, LookupQuery, LookupResult, MmsMedia, Provider, ReceivedCall, ReceivedSms, SendRequest,
+    SendResult, SmsProvider,
 };
 
 pub(crate) use inbound::sms_from_webhook;
@@ -165,6 +166,14 @@ impl SmsProvider for Twilio {
 
     async fn received_since(&self, since: Timestamp) -> Option<Vec<ReceivedSms>> {
         self.list_received(since).await
+    }
+
+    async fn unanswered_calls_since(&self, since: Timestamp) -> Option<Vec<ReceivedCall>> {
+        self.list_unanswered_calls(since).await
+    }
+
+    async fn routes_calls_here(&self) -> Option<bool> {
+        self.has_our_voice_webhook().await
     }
 
     fn call_provider(&self) -> Arc<dyn Provider> {

@@ -31,7 +31,7 @@ pub(crate) async fn insert_pending(
     for (position, file) in (0..).zip(attachments.iter()) {
         let row = (
             new_row(file.id, position, file.kind),
-            files::keep_until.eq(sms.received_at.plus(UNATTACHED_TTL)),
+            files::keep_until.eq(sms.processed_at.plus(UNATTACHED_TTL)),
             files::sms_sid.eq(sms.sid),
             files::fetch_at.eq(sms.received_at),
         );

@@ -16,14 +16,8 @@ use crate::model::sms_reply::InboundSms;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{inbound_sms, sms_answers};
 
-/// Key of the row that stores when ID tracking started.
-const TRACKING_START_KEY: &str = "";
-
 pub(crate) async fn store_inbound_sms(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
-    in_transaction!(conn, async |conn| Ok(
-        record_id(conn, sms.sid, sms.received_at).await? && add_reply(conn, sms).await?
-    ))
-    .await
+    in_transaction!(conn, async |conn| Ok(receive(conn, sms, None).await? == InboundSmsOutcome::Stored)).await
 }
 
 pub(crate) async fn apply_sms_keyword(
@@ -31,30 +25,44 @@ pub(crate) async fn apply_sms_keyword(
     sms: &InboundSms<'_>,
     keyword: SmsKeyword,
 ) -> QueryResult<InboundSmsOutcome> {
-    in_transaction!(conn, async |conn| {
-        if !record_id(conn, sms.sid, sms.received_at).await? {
-            return Ok(InboundSmsOutcome::Ignored);
-        }
+    in_transaction!(conn, async |conn| receive(conn, sms, Some(keyword)).await).await
+}
+
+pub(super) async fn receive(
+    conn: &mut Conn,
+    sms: &InboundSms<'_>,
+    keyword: Option<SmsKeyword>,
+) -> QueryResult<InboundSmsOutcome> {
+    if !record_id(conn, sms.sid, sms.received_at).await? {
+        return Ok(InboundSmsOutcome::Ignored);
+    }
+    if let Some(keyword) = keyword {
         if recipients::id_by_phone(conn, sms.from).await?.is_none()
             && apply_customer_keyword(conn, sms, keyword).await?
         {
             return Ok(InboundSmsOutcome::Stored);
         }
-        let opted_out = match keyword {
-            SmsKeyword::Stop => true,
-            SmsKeyword::Start | SmsKeyword::Yes => false,
-            SmsKeyword::Help => return Ok(InboundSmsOutcome::Ignored),
-        };
-        if recipients::set_opted_out(conn, sms.from, opted_out, sms.received_at).await? {
-            if !opted_out {
-                missed_notices::resend(conn, sms.from, sms.received_at).await?;
-            }
+        if keyword != SmsKeyword::Help && apply_staff_keyword(conn, sms, keyword).await? {
             return Ok(InboundSmsOutcome::KeywordApplied);
         }
-        let is_stored = keyword == SmsKeyword::Yes && add_reply(conn, sms).await?;
-        Ok(if is_stored { InboundSmsOutcome::Stored } else { InboundSmsOutcome::Ignored })
-    })
-    .await
+    }
+    let is_stored = matches!(keyword, None | Some(SmsKeyword::Yes)) && add_reply(conn, sms).await?;
+    Ok(if is_stored { InboundSmsOutcome::Stored } else { InboundSmsOutcome::Ignored })
+}
+
+/// Returns whether a recipient was opted out or in.
+async fn apply_staff_keyword(
+    conn: &mut Conn,
+    sms: &InboundSms<'_>,
+    keyword: SmsKeyword,
+) -> QueryResult<bool> {
+    let is_stop = keyword == SmsKeyword::Stop;
+    let has_changed =
+        recipients::set_opted_out(conn, sms.from, is_stop, sms.received_at, sms.processed_at).await?;
+    if has_changed && !is_stop {
+        missed_notices::resend(conn, sms.from, sms.processed_at).await?;
+    }
+    Ok(has_changed)
 }
 
 /// Returns whether the SMS is also queued as a message: a customer's "Yes", "Help", or "Cancel" is probably
@@ -66,16 +74,19 @@ async fn apply_customer_keyword(
 ) -> QueryResult<bool> {
     let is_stop = keyword == SmsKeyword::Stop;
     if is_stop || keyword == SmsKeyword::Start {
-        suppressions::set(conn, sms.from, is_stop.then_some(OptOutReason::Stopped), sms.received_at).await?;
+        suppressions::set(
+            conn,
+            sms.from,
+            is_stop.then_some(OptOutReason::Stopped),
+            sms.received_at,
+            sms.processed_at,
+        )
+        .await?;
     }
     let is_also_message =
         matches!(keyword, SmsKeyword::Yes | SmsKeyword::Help) || sms.body.to_lowercase().contains("cancel");
     let body = if is_stop { &format!("{OPTED_OUT_PREFIX} {}", sms.body) } else { sms.body };
     Ok(is_also_message && customer_texts::enqueue(conn, &InboundSms { body, ..*sms }).await?)
-}
-
-pub(crate) async fn is_inbound_sms_recorded(conn: &mut Conn, sid: &str) -> QueryResult<bool> {
-    diesel::select(diesel::dsl::exists(inbound_sms::table.find(sid))).get_result(conn).await
 }
 
 /// Returns whether the text or call is new.
@@ -92,7 +103,7 @@ async fn add_customer_text(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult
     if !is_opt_out_request(sms.body) {
         return customer_texts::enqueue(conn, sms).await;
     }
-    suppressions::set(conn, sms.from, Some(OptOutReason::Stopped), sms.received_at).await?;
+    suppressions::set(conn, sms.from, Some(OptOutReason::Stopped), sms.received_at, sms.processed_at).await?;
     customer_texts::enqueue(conn, &InboundSms { body: &format!("{OPTED_OUT_PREFIX} {}", sms.body), ..*sms })
         .await
 }
@@ -123,14 +134,4 @@ async fn add_reply(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
         .execute(conn)
         .await?;
     Ok(inserted > 0)
-}
-
-pub(crate) async fn inbound_sms_recorded_since(conn: &mut Conn) -> QueryResult<Option<Timestamp>> {
-    let beginning = inbound_sms::table.find(TRACKING_START_KEY).select(inbound_sms::received_at);
-    beginning.first(conn).await.optional()
-}
-
-pub(crate) async fn purge_inbound_sms(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    let old = inbound_sms::table.filter(inbound_sms::received_at.lt(before));
-    diesel::delete(old).execute(conn).await
 }

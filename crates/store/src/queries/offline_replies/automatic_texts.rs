@@ -6,6 +6,7 @@ use std::time::Duration;
 use deskbell_domain::business::business_hours::is_open;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::files::UploadState;
+use deskbell_domain::conversations::recovery::Staleness;
 use deskbell_domain::conversations::urgency::hazard_language;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::{NoticeFacts, ReplyFacts};
@@ -19,7 +20,7 @@ use diesel::prelude::*;
 use super::business::auto_reply_rules;
 use super::conversations::{auto_replies, conversation, urgent_offer};
 use super::notices::enqueue::planning_context;
-use super::notices::staff_reachability;
+use super::notices::{last_restore, staff_reachability};
 use super::{Conn, reachability};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::offline_reply::OfflineReplyRow;
@@ -56,6 +57,12 @@ pub(crate) async fn plan(
         .execute(conn)
         .await?;
     let now = clock.now();
+    let latest = latest_texts(conn, chat).await?;
+    let restored_at = last_restore::restored_at(conn, now).await?;
+    let is_stale = |text: &Message| Staleness::of(text.received_at(), restored_at, text.created_at).is_some();
+    if latest.last().is_some_and(is_stale) {
+        return Ok(());
+    }
     let is_waiting = chat.needs_reply_since().is_some()
         && row.look_at.is_none()
         && now.since(chat.last_message_at) < SEND_DEADLINE;
@@ -89,7 +96,7 @@ pub(crate) async fn plan(
     let is_urgent_offer = offers_urgent || (is_offer_due && emergency_phone.is_some());
     let mut texts = Vec::new();
     texts.extend(advice.map(|text| (text, ReplyFacts { is_safety_advice: true, ..ReplyFacts::default() })));
-    if has_unreported_refusal(conn, chat, &sent_with("is_file_refusal"), now).await? {
+    if !chat.is_blocked && has_unreported_refusal(&latest, &sent_with("is_file_refusal"), now) {
         let facts = ReplyFacts { is_file_refusal: true, ..ReplyFacts::default() };
         texts.push((templates::file_refusal(business, locale, emergency_phone), facts));
     }
@@ -104,26 +111,22 @@ pub(crate) async fn plan(
     if texts.is_empty() { Ok(()) } else { enqueue(conn, (chat, row), texts, clock, default_country).await }
 }
 
-/// Whether the customer recently texted a file that was refused, and hasn't been told since.
-async fn has_unreported_refusal(
-    conn: &mut Conn,
-    chat: &Conversation,
-    reported_at: &[Timestamp],
-    now: Timestamp,
-) -> QueryResult<bool> {
-    if chat.is_blocked || reported_at.len() >= REFUSALS_MAX {
-        return Ok(false);
-    }
-    let since = reported_at.iter().copied().fold(now.minus(SEND_DEADLINE), Ord::max);
+/// The customer's latest texts and calls, oldest first.
+async fn latest_texts(conn: &mut Conn, chat: &Conversation) -> QueryResult<Vec<Message>> {
     let after_seq = (chat.last_seq - i64::from(MESSAGES_CHECKED)).max(0);
-    let latest = conversation::messages(conn, chat.id, after_seq, MESSAGES_CHECKED).await?.messages;
-    let is_new_text = |message: &&Message| {
-        message.author == Author::Visitor && message.by_text.is_some() && message.created_at > since
-    };
-    Ok(latest.iter().filter(is_new_text).any(|text| {
-        text.body.ends_with(UNSUPPORTED_ATTACHMENT)
-            || text.files.iter().any(|file| file.content == UploadState::Rejected)
-    }))
+    let mut latest = conversation::messages(conn, chat.id, after_seq, MESSAGES_CHECKED).await?.messages;
+    latest.retain(|message| message.author == Author::Visitor && message.by_text.is_some());
+    Ok(latest)
+}
+
+/// Whether the customer recently texted a file that was refused, and hasn't been told since.
+fn has_unreported_refusal(texts: &[Message], reported_at: &[Timestamp], now: Timestamp) -> bool {
+    let since = reported_at.iter().copied().fold(now.minus(SEND_DEADLINE), Ord::max);
+    reported_at.len() < REFUSALS_MAX
+        && texts.iter().filter(|text| text.created_at > since).any(|text| {
+            text.body.ends_with(UNSUPPORTED_ATTACHMENT)
+                || text.files.iter().any(|file| file.content == UploadState::Rejected)
+        })
 }
 
 async fn enqueue(

@@ -81,9 +81,15 @@ pub(crate) async fn record_first(
     }
 }
 
-/// Someone who texts the business expects a reply by text. The chat must be locked.
-pub(super) async fn clear_declined(conn: &mut Conn, id: ConversationId) -> QueryResult<()> {
-    let declined = customer_reach::consent_sentence.eq_any(TextConsent::DECLINED.map(TextConsent::as_str));
+/// Someone who texts the business expects a reply by text, unless they declined afterward. The chat must be locked.
+pub(super) async fn clear_declined(
+    conn: &mut Conn,
+    id: ConversationId,
+    texted_at: Timestamp,
+) -> QueryResult<()> {
+    let declined = customer_reach::consent_sentence
+        .eq_any(TextConsent::DECLINED.map(TextConsent::as_str))
+        .and(customer_reach::consent_at.le(texted_at));
     let cleared = (
         customer_reach::consent_phone.eq(None::<&str>),
         customer_reach::consent_sentence.eq(None::<&str>),

@@ -110,7 +110,7 @@ pub(crate) async fn decline_customer_link(
 ) -> QueryResult<Option<ConversationId>> {
     in_transaction!(conn, async |conn| {
         let Some((chat, row, phone)) = lock_by_link(conn, link, now).await? else { return Ok(None) };
-        suppressions::set(conn, &phone, Some(opt_out), now).await?;
+        suppressions::set(conn, &phone, Some(opt_out), now, now).await?;
         if opt_out == OptOutReason::WrongPerson {
             let (removal, reason) = if row.email == Some(phone) {
                 (

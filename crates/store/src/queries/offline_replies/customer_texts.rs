@@ -220,12 +220,13 @@ pub(crate) async fn settle_text(
             match (text.is_call(), text.consent_at) {
                 (false, _) => {
                     reachability::confirm_phone(conn, id, &text.phone, now).await?;
-                    consent::clear_declined(conn, id).await?;
+                    consent::clear_declined(conn, id, text.received_at).await?;
                 }
                 (true, _) if row.has_staff_consent(&text.phone) => {}
                 (true, Some(at)) => consent::record(conn, id, &text.phone, TextConsent::CallKey, at).await?,
                 (true, None) if message.seq == 1 => {
-                    consent::record(conn, id, &text.phone, TextConsent::CallDeclined, now).await?;
+                    consent::record(conn, id, &text.phone, TextConsent::CallDeclined, text.received_at)
+                        .await?;
                 }
                 (true, None) => {}
             }

@@ -21,7 +21,7 @@ use super::notices::{reply_topics, staff_reachability};
 use super::{Conn, reachability};
 use crate::model::incoming_call::{Call, CallContext, CallEvent};
 use crate::run_query::RunQueryDsl;
-use crate::schema::{customer_texts, inbound_sms};
+use crate::schema::{customer_texts, inbound_sms, recipients};
 
 /// Twilio rings a few seconds longer than asked.
 const RINGING_MAX: Duration = RING_TIME.saturating_add(Duration::from_secs(10));
@@ -63,6 +63,18 @@ pub(crate) async fn start_call(
         Ok(())
     })
     .await
+}
+
+/// Queues a call that never reached Deskbell as missed, unless it's from a teammate or a blocked number.
+pub(crate) async fn add_recovered(conn: &mut Conn, call: Call<'_>, at: Timestamp) -> QueryResult<()> {
+    if record_id(conn, call.sid, at).await?
+        && recipients::table.filter(recipients::phone.eq(call.from)).count().get_result::<i64>(conn).await?
+            == 0
+        && !blocking::is_number_blocked(conn, call.from).await?
+    {
+        insert(conn, call, None, (at, at)).await?;
+    }
+    Ok(())
 }
 
 pub(crate) async fn record_call_event(

@@ -8,7 +8,7 @@ use deskbell_domain::delivery::DeliveryReason;
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::team::recipients::INBOUND_DELAY_MAX;
+use super::team::recipients::OPT_OUT_SKEW_MAX;
 use super::{Conn, audit};
 use crate::model::offline_reply::OptOutReason;
 use crate::model::settings_and_audit::AuditEntry;
@@ -21,18 +21,19 @@ pub(crate) async fn set(
     phone: &str,
     opt_out: Option<OptOutReason>,
     at: Timestamp,
+    now: Timestamp,
 ) -> QueryResult<()> {
     let values = (silenced::reason.eq(opt_out.map(OptOutReason::as_str)), silenced::since.eq(at));
     let new = diesel::insert_into(silenced::table).values((silenced::address.eq(phone), values));
     new.on_conflict_do_nothing().execute(conn).await?;
-    let is_clock_skewed = silenced::since.gt(at.plus(INBOUND_DELAY_MAX));
+    let is_clock_skewed = silenced::since.gt(now.plus(OPT_OUT_SKEW_MAX));
     let earlier = silenced::table.find(phone).filter(silenced::since.le(at).or(is_clock_skewed));
     diesel::update(earlier).set(values).execute(conn).await.map(drop)
 }
 
 pub(crate) async fn stop_texting(conn: &mut Conn, phone: &str, entry: &AuditEntry) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
-        set(conn, phone, Some(OptOutReason::Stopped), entry.at).await?;
+        set(conn, phone, Some(OptOutReason::Stopped), entry.at, entry.at).await?;
         audit::write_audit(conn, entry).await.map(drop)
     })
     .await

@@ -49,7 +49,8 @@ pub(crate) async fn follow_up_undelivered(
 
         let (seq, reason) = (text.reply_seq(), text.reason.unwrap_or(DeliveryReason::CarrierRefused));
         if reason == DeliveryReason::OptedOut {
-            suppressions::set(conn, &text.phone, Some(OptOutReason::Stopped), text.created_at).await?;
+            suppressions::set(conn, &text.phone, Some(OptOutReason::Stopped), text.created_at, clock.now())
+                .await?;
         }
         if reason == DeliveryReason::BadNumber {
             let landline = customer_reach::landline_phone.eq(&text.phone);

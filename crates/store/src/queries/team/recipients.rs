@@ -156,8 +156,8 @@ pub(crate) async fn set_position(conn: &mut Conn, id: RecipientId, position: i32
     diesel::update(dsl::recipients.filter(dsl::id.eq(id))).set(dsl::position.eq(position)).execute(conn).await
 }
 
-/// The longest delay before an SMS is seen. A stored STOP or START further ahead came from a wrong clock.
-pub(crate) const INBOUND_DELAY_MAX: Duration = Duration::from_secs(25 * 3_600);
+/// A stored STOP or START this far in the future came from a wrong clock.
+pub(crate) const OPT_OUT_SKEW_MAX: Duration = Duration::from_secs(25 * 3_600);
 
 /// Applies a STOP or START sent at `at`, unless a later one is known. Returns false if nothing changed. Opting in
 /// clears `OptedOut` and `texts_fail`, but no other reason.
@@ -166,10 +166,11 @@ pub(crate) async fn set_opted_out(
     phone: &str,
     opted_out: bool,
     at: Timestamp,
+    now: Timestamp,
 ) -> QueryResult<bool> {
     const OPTED_OUT: &str = DisabledReason::OptedOut.as_str();
     let row = dsl::recipients.filter(dsl::phone.eq(phone));
-    let too_late = at.plus(INBOUND_DELAY_MAX);
+    let too_late = now.plus(OPT_OUT_SKEW_MAX);
     let is_latest = dsl::opted_at.is_null().or(dsl::opted_at.le(at)).or(dsl::opted_at.gt(too_late));
     let latest = diesel::update(row.filter(is_latest)).set(dsl::opted_at.eq(Some(at)));
     if latest.execute(conn).await? == 0 {

@@ -15,10 +15,10 @@ use super::Twilio;
 use crate::providers::{MmsMedia, ReceivedSms, SmsProvider as _};
 
 /// 10 pages of 1,000. For a Messaging Service the list includes outbound messages.
-const PAGES_MAX: usize = 10;
+pub(super) const PAGES_MAX: usize = 10;
 const PAGE_SIZE: u16 = 1_000;
 /// Added to Twilio's timestamps, which are truncated to the second, so a reply never predates its notice.
-const TRUNCATION_OFFSET: Duration = Duration::from_millis(900);
+pub(super) const TRUNCATION_OFFSET: Duration = Duration::from_millis(900);
 
 /// Webhooks carry no timestamp.
 pub(crate) fn sms_from_webhook(message: InboundMessage, received_at: Timestamp) -> ReceivedSms {
