@@ -164,4 +164,10 @@ mod tests {
             assert_eq!(summary(card.as_bytes()).unwrap(), "(Contact) Ada");
         }
     }
+
+    #[test]
+    fn malformed_line_is_skipped_with_all_of_its_continuations() {
+        let card = format!("FN:Ada\nno colon{}\nTEL:555", "\n a".repeat(80_000));
+        assert_eq!(summary(card.as_bytes()).unwrap(), "(Contact) Ada, 555");
+    }
 }

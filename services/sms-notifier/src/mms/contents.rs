@@ -6,6 +6,7 @@ use std::time::Duration;
 use deskbell_domain::conversations::files::MmsPart;
 use deskbell_domain::conversations::vcard;
 use deskbell_domain::offline_replies::is_opt_out_request;
+use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 
 use crate::providers::{MmsMedia, ReceivedSms};
@@ -53,11 +54,11 @@ impl MmsContents {
         let mut contents = Self { parts: Vec::new(), card_summaries: Vec::new() };
         for (id, media_type) in listed {
             let mut part = MmsPart::from_media_type(&media_type);
-            if let MmsPart::Card { is_summarized } = &mut part
-                && let Some(summary) = vcard::summarize(&provider.fetch(&sms.sid, &id).await?)
-            {
-                *is_summarized = true;
-                contents.card_summaries.push(summary);
+            if let MmsPart::Card { is_summarized } = &mut part {
+                let card = provider.fetch(&sms.sid, &id).await?;
+                let summary = spawn_blocking(move || vcard::summarize(&card)).await?;
+                *is_summarized = summary.is_some();
+                contents.card_summaries.extend(summary);
             }
             contents.parts.push(part);
         }
