@@ -18,6 +18,7 @@ e2e_tests! {
     customer_mms_is_visible_only_to_staff,
     video_audio_and_cards_reach_the_chat,
     card_is_kept_and_its_words_trigger_nothing,
+    teammates_card_is_sent_without_its_notes,
     customer_is_told_when_a_file_is_refused,
     disabling_attachments_blocks_widget_and_mms_files,
 }
@@ -174,6 +175,16 @@ async fn card_is_kept_and_its_words_trigger_nothing(deskbell: &mut Deployment) {
     deliver_sms(deskbell, with_card("(Location) basement, burst pipe")).await;
     let is_urgent = async || deskbell.texts_to(OWNER).iter().any(|text| text.body.contains("URGENT"));
     wait_until("the customer's own words make the chat urgent", SOON, is_urgent).await;
+}
+
+async fn teammates_card_is_sent_without_its_notes(deskbell: &mut Deployment) {
+    let chat =
+        deskbell.website.start_chat(FirstMessage::new("Do you know an electrician?").with_name("Ada")).await;
+    deskbell.first_text(OWNER).await;
+    let card = media("text/vcard", b"BEGIN:VCARD\r\nFN:Joe\r\nNOTE:Pays late\r\nTEL:555\r\nEND:VCARD\r\n");
+    deliver_sms(deskbell, NewInbound { media: vec![card, picture(10)], ..sms(OWNER, "Ada: Try him") }).await;
+    assert_eq!(widths(async || message_at(&chat, 2).await).await, [10], "only the photo is attached");
+    assert_eq!(chat.read().await[1].1, "Try him\n(Contact)\u{a0}Joe, 555");
 }
 
 async fn customer_is_told_when_a_file_is_refused(deskbell: &mut Deployment) {

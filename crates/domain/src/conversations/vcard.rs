@@ -4,6 +4,7 @@ mod properties;
 
 use percent_encoding::percent_decode_str;
 
+use super::Author;
 use super::message_input::preview;
 
 /// Each ends in a no-break space, which tells it apart from the same words typed by a customer.
@@ -21,9 +22,9 @@ pub fn is_vcard_type(media_type: &str) -> bool {
 }
 
 /// One line per card, such as `(Contact) Ada Example, +1 415 555 0123`. `None` if no card has anything to show.
-pub fn summarize(file: &[u8]) -> Option<String> {
+pub fn summarize(file: &[u8], author: Author) -> Option<String> {
     let properties = properties::read(file);
-    let cards = properties.split(|(name, _)| name == "END").filter_map(summarize_card);
+    let cards = properties.split(|(name, _)| name == "END").filter_map(|card| summarize_card(card, author));
     cards.take(CARDS_MAX).reduce(|all, card| format!("{all}\n{card}"))
 }
 
@@ -33,7 +34,7 @@ pub fn without_summaries(message: &str) -> &str {
     start.map_or(message, |start| &message[..start])
 }
 
-fn summarize_card(card: &[(String, String)]) -> Option<String> {
+fn summarize_card(card: &[(String, String)], author: Author) -> Option<String> {
     let values = |wanted: &'static str| {
         card.iter().filter(move |(name, _)| name == wanted).map(|(_, value)| value.as_str())
     };
@@ -45,8 +46,13 @@ fn summarize_card(card: &[(String, String)]) -> Option<String> {
     };
     let name = values("FN").find_map(|name| join_parts(name.split(';'), " ")).or_else(structured_name);
     let address = if values("ADR").next().is_some() { "ADR" } else { "LABEL" };
-    // What a technician needs most comes first, in case the line is cut.
-    let others = [address, "NOTE", "TEL", "EMAIL", "ORG"].into_iter().flat_map(values);
+    let shown: &[&str] = match author {
+        // What a technician needs most comes first, in case the line is cut.
+        Author::Visitor => &[address, "NOTE", "TEL", "EMAIL", "ORG"],
+        // The rest of a teammate's address book entry is private.
+        Author::Agent => &["ORG", "TEL", "EMAIL"],
+    };
+    let others = shown.iter().copied().flat_map(values);
     let others = others.filter_map(|value| join_parts(value.trim_start_matches("tel:").split(';'), ", "));
     let mut details: Vec<String> = name.into_iter().chain(others).collect();
     details.dedup();
@@ -58,7 +64,9 @@ fn summarize_card(card: &[(String, String)]) -> Option<String> {
         .map(|(north, east)| format!("https://maps.google.com/?q={north:.6},{east:.6}"))
         .or_else(|| values("URL").find(|url| url.contains("maps")).map(str::to_owned));
     let is_location = map.is_some() && values("TEL").chain(values("EMAIL")).next().is_none();
-    let link = map.as_deref().or_else(|| values("URL").next()).unwrap_or_default().replace('\\', "");
+    let link = map.as_deref().or_else(|| values("URL").next());
+    let link =
+        link.filter(|_| is_location || author == Author::Visitor).unwrap_or_default().replace('\\', "");
     let text =
         format!("{} {}", preview(&details.join(", "), CARD_CHARS_MAX), preview(&link, DETAIL_CHARS_MAX));
     let label = if is_location { LOCATION_LABEL } else { CONTACT_LABEL };
@@ -91,7 +99,7 @@ mod tests {
 
     fn summary(properties: &[u8]) -> Option<String> {
         let file = [b"BEGIN:VCARD\r\nVERSION:2.1\r\n", properties, b"\r\nEND:VCARD\r\n"].concat();
-        summarize(&file).map(|text| text.replace('\u{a0}', " "))
+        summarize(&file, Author::Visitor).map(|text| text.replace('\u{a0}', " "))
     }
 
     #[test]
@@ -122,7 +130,7 @@ mod tests {
         ] {
             assert_eq!(summary(properties.as_bytes()), expected);
         }
-        assert_eq!(summarize(b"<html>"), None);
+        assert_eq!(summarize(b"<html>", Author::Visitor), None);
     }
 
     #[test]
@@ -151,7 +159,8 @@ mod tests {
     fn card_is_never_mistaken_for_a_reaction() {
         use crate::conversations::sms_replies::should_ignore;
 
-        let card = summarize(b"FN:Joe's Electric\nURL:https://reviews.example/r/abc").unwrap();
+        let card =
+            summarize(b"FN:Joe's Electric\nURL:https://reviews.example/r/abc", Author::Visitor).unwrap();
         for text in [format!("Here's our electrician\n{card}"), card] {
             assert!(!should_ignore(&text, "Acme"), "{text}");
         }
@@ -169,5 +178,16 @@ mod tests {
     fn malformed_line_is_skipped_with_all_of_its_continuations() {
         let card = format!("FN:Ada\nno colon{}\nTEL:555", "\n a".repeat(80_000));
         assert_eq!(summary(card.as_bytes()).unwrap(), "(Contact) Ada, 555");
+    }
+
+    #[test]
+    fn teammates_card_shows_only_name_company_phone_and_email() {
+        let card = b"FN:Joe\nNOTE:Pays late\nADR:;;1 Elm St\nGEO:1;2\nTEL:555\nORG:Volt\nEMAIL:j@example.com\nURL:https://example.com";
+        assert_eq!(
+            summarize(card, Author::Agent).unwrap(),
+            format!("{CONTACT_LABEL}Joe, Volt, 555, j@example.com")
+        );
+        let pin = summarize(b"GEO:1;2\nNOTE:Key under the mat", Author::Agent).unwrap();
+        assert_eq!(pin, format!("{LOCATION_LABEL}https://maps.google.com/?q=1.000000,2.000000"));
     }
 }

@@ -1,5 +1,6 @@
 //! Inbound SMS. Each is processed once, with the time it was received.
 
+use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::files::MmsPart;
 use deskbell_domain::phone::{Country, PhoneNumber};
 use deskbell_store::model::inbound_sms::InboundSmsOutcome;
@@ -40,9 +41,12 @@ impl Engine {
 
     pub(super) async fn inspect(&self, mut sms: ReceivedSms) -> Result<InspectedSms, StepError> {
         sms.from = normalize_number(&sms.from);
-        let contents = MmsContents::inspect(self.sms.media().as_deref(), &sms).await;
+        let is_staff_mms = !sms.media.is_empty()
+            && self.store.recipients().await?.iter().any(|person| person.phone.as_e164() == sms.from);
+        let author = if is_staff_mms { Author::Agent } else { Author::Visitor };
+        let contents = MmsContents::inspect(self.sms.media().as_deref(), &sms, author).await;
         sms.body = contents.append_cards(sms.body.replace('\0', ""));
-        Ok(InspectedSms { sms, parts: contents.into_parts(self.options.stores_files) })
+        Ok(InspectedSms { sms, parts: contents.into_parts(self.options.stores_files, author) })
     }
 
     pub(super) fn to_inbound<'a>(&self, InspectedSms { sms, parts }: &'a InspectedSms) -> InboundSms<'a> {

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use deskbell_domain::conversations::files::MmsPart;
-use deskbell_domain::conversations::vcard;
+use deskbell_domain::conversations::{Author, vcard};
 use deskbell_domain::offline_replies::is_opt_out_request;
 use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
@@ -25,13 +25,13 @@ pub(crate) struct MmsContents {
 
 impl MmsContents {
     /// If the provider is slow, cards get no summary.
-    pub(crate) async fn inspect(provider: Option<&dyn MmsMedia>, sms: &ReceivedSms) -> Self {
+    pub(crate) async fn inspect(provider: Option<&dyn MmsMedia>, sms: &ReceivedSms, author: Author) -> Self {
         let needs_lookup =
             sms.media.iter().any(|media_type| media_type.as_deref().is_none_or(vcard::is_vcard_type));
         if let Some(provider) = provider.filter(|_| needs_lookup && !is_command(&sms.body)) {
             let retried = async {
                 loop {
-                    match Self::look_up(provider, sms).await {
+                    match Self::look_up(provider, sms, author).await {
                         Ok(contents) => break contents,
                         Err(error) => {
                             tracing::debug!(error = format!("{error:#}"), "MMS attachments aren't ready");
@@ -48,7 +48,7 @@ impl MmsContents {
         Self { parts: types.map(MmsPart::from_media_type).collect(), card_summaries: Vec::new() }
     }
 
-    async fn look_up(provider: &dyn MmsMedia, sms: &ReceivedSms) -> anyhow::Result<Self> {
+    async fn look_up(provider: &dyn MmsMedia, sms: &ReceivedSms, author: Author) -> anyhow::Result<Self> {
         let listed = provider.list(&sms.sid).await?;
         anyhow::ensure!(listed.len() >= sms.media.len(), "the provider hasn't listed the attachments yet");
         let mut contents = Self { parts: Vec::new(), card_summaries: Vec::new() };
@@ -56,7 +56,7 @@ impl MmsContents {
             let mut part = MmsPart::from_media_type(&media_type);
             if let MmsPart::Card { is_summarized } = &mut part {
                 let card = provider.fetch(&sms.sid, &id).await?;
-                let summary = spawn_blocking(move || vcard::summarize(&card)).await?;
+                let summary = spawn_blocking(move || vcard::summarize(&card, author)).await?;
                 *is_summarized = summary.is_some();
                 contents.card_summaries.extend(summary);
             }
@@ -71,7 +71,14 @@ impl MmsContents {
     }
 
     /// The parts to store, in the fetcher's order.
-    pub(crate) fn into_parts(mut self, stores_files: bool) -> Vec<MmsPart> {
+    pub(crate) fn into_parts(mut self, stores_files: bool, author: Author) -> Vec<MmsPart> {
+        // The file of a teammate's card has their private notes.
+        if author == Author::Agent {
+            self.parts.retain(|part| part.needs_file());
+            for part in self.parts.iter_mut().filter(|part| matches!(part, MmsPart::Card { .. })) {
+                *part = MmsPart::Unsupported;
+            }
+        }
         if !stores_files {
             self.parts.retain(|part| part.needs_file());
             self.parts.fill(MmsPart::Unsupported);
