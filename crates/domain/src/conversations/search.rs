@@ -191,4 +191,15 @@ mod tests {
         }
         assert_eq!([highlight("jose", "Josh"), highlight("\u{301}", "José")], [None, None]);
     }
+
+    #[test]
+    fn gibberish_adds_a_bounded_number_of_words() {
+        for separator in ["", " ", "x "] {
+            let gibberish =
+                (10_000..20_000).map(|number| number.to_string()).collect::<Vec<_>>().join(separator);
+            let document = SearchDocument::new(&format!("Zoe\n212-555-0151\n{gibberish}"));
+            let words: Vec<_> = document.words.split(' ').collect();
+            assert!(words.len() <= 4_000 && words.contains(&"zoe") && words.contains(&"125550151"));
+        }
+    }
 }

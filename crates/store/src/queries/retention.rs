@@ -1,30 +1,44 @@
 use deskbell_domain::{AuditId, ConversationId, DeadLetterId, DeliveryId, Timestamp};
 use diesel::QueryResult;
+use diesel::dsl::sql;
 use diesel::prelude::*;
 
 use super::Conn;
+use super::conversations::search_index::BATCH_BYTES_MAX;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{
     audit, conversations, dead_letters, deliveries, follow_ups, link_chats, links, opened_chats, outgoing,
     visitor_keys, visitor_presence,
 };
+use crate::sql::BigInt;
 
 /// Conversations deleted per transaction; each has many dependent rows.
 const CONVERSATIONS_MAX: i64 = 200;
+const INDEXED_LENGTH: &str = "(SELECT coalesce(sum(length(content)), 0) FROM search_documents WHERE conversation_id = conversations.id)";
 
 /// Deletes up to `CONVERSATIONS_MAX` conversations with no message or reminder since `before`, and their dependent rows.
 pub(crate) async fn purge_conversations(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
         let with_reminder =
             follow_ups::table.filter(follow_ups::due_at.ge(before)).select(follow_ups::conversation_id);
-        let old: Vec<ConversationId> = conversations::table
+        let candidates: Vec<(ConversationId, i64)> = conversations::table
             .filter(conversations::last_message_at.lt(before))
             .filter(conversations::id.ne_all(with_reminder))
             .order(conversations::last_message_at)
             .limit(CONVERSATIONS_MAX)
-            .select(conversations::id)
+            .select((conversations::id, sql::<BigInt>(INDEXED_LENGTH)))
             .load(conn)
             .await?;
+        // Removing words from the search index takes as long as adding them.
+        let mut old = Vec::new();
+        let mut length = 0;
+        for (id, indexed) in candidates {
+            old.push(id);
+            length += usize::try_from(indexed).unwrap_or_default();
+            if length > BATCH_BYTES_MAX {
+                break;
+            }
+        }
         // Check again: a message may have arrived since.
         let old: Vec<ConversationId> =
             diesel::delete(conversations::table.filter(conversations::id.eq_any(old)))

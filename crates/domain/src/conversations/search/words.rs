@@ -9,6 +9,11 @@ pub const DIGITS_MIN: usize = 4;
 /// A shorter word would be the start of too many others.
 const PREFIX_CHARS_MIN: usize = 3;
 const WORD_CHARS_MAX: usize = 50;
+/// Every word of a document costs time in the write transaction. 200 real messages have far fewer.
+const WORDS_MAX: usize = 3_000;
+const ENDINGS_MAX: usize = 1_000;
+/// Enough for three phone numbers in a row.
+const RUN_DIGITS_MAX: usize = 45;
 
 /// One word of a search. It has only letters and digits, so it's safe in any query syntax.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,14 +36,25 @@ impl Term {
 
 /// Besides plain words, includes each compound without its punctuation, and every ending of a phone number.
 pub(super) fn in_document(text: &str) -> BTreeSet<String> {
-    let mut words: BTreeSet<String> = plain_words(text).chain(compounds(text)).map(bare).collect();
-    for run in text.split(|c: char| c.is_alphabetic() || c == '\n') {
-        let digits: String = run.chars().filter(char::is_ascii_digit).collect();
+    let all = compounds(text).flat_map(|compound| plain_words(compound).chain([compound])).map(bare);
+    let endings = text.split(|c: char| c.is_alphabetic() || c == '\n').flat_map(|run| {
+        let digits: String = run.chars().filter(char::is_ascii_digit).take(RUN_DIGITS_MAX).collect();
         let starts = 0..(digits.len() + 1).saturating_sub(DIGITS_MIN);
-        words.extend(starts.map(|start| digits[start..].chars().take(SIGNIFICANT_DIGITS).collect()));
-    }
-    words.remove("");
+        starts.map(move |start| digits[start..].chars().take(SIGNIFICANT_DIGITS).collect())
+    });
+    let mut words = first_distinct(all, WORDS_MAX);
+    words.extend(first_distinct(endings, ENDINGS_MAX));
     words
+}
+
+fn first_distinct(words: impl Iterator<Item = String>, limit: usize) -> BTreeSet<String> {
+    let mut distinct = BTreeSet::new();
+    for word in words.filter(|word| !word.is_empty()) {
+        if distinct.insert(word) && distinct.len() == limit {
+            break;
+        }
+    }
+    distinct
 }
 
 /// An email address is one term, and so are the groups of a phone number.

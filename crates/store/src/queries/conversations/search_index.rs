@@ -14,7 +14,7 @@ use crate::sql::{BigInt, Id, Text};
 const MESSAGES_PER_PART: i64 = 200;
 /// A batch is small, because SQLite can't store messages while it's written.
 const BATCH_PARTS_MAX: usize = 50;
-const BATCH_BYTES_MAX: usize = 500_000;
+pub(crate) const BATCH_BYTES_MAX: usize = 30_000;
 pub(super) const NOTES_MAX: i64 = 500;
 
 /// An SQL expression for the text of a part.

@@ -21,6 +21,9 @@ use crate::model::wait::{BuildWaitEvent, CheckedWaits, DueNotice};
 use crate::run_query::RunQueryDsl;
 use crate::schema::conversations;
 
+/// Messages are scanned for keywords inside the transaction. After this much text, other chats wait for the next.
+const BATCH_BYTES_MAX: usize = 30_000;
+
 pub(crate) async fn check_waits(
     conn: &mut Conn,
     now: Timestamp,
@@ -35,12 +38,17 @@ pub(crate) async fn check_waits(
             return Ok(checked);
         }
         let settings = settings::settings(conn).await?.settings;
+        let mut bytes = 0;
         for (mut chat, has_new_messages) in due {
+            if bytes > BATCH_BYTES_MAX {
+                break;
+            }
             // Future timestamps come from a wrong clock.
             chat.waiting_since = chat.waiting_since.map(|since| since.min(now));
             chat.urgent_since = chat.urgent_since.map(|since| since.min(now));
             let mut loaded = LoadedWait::load(conn, &chat, &settings, now).await?;
             loaded.find_unannounced(conn, has_new_messages).await?;
+            bytes += loaded.requests.iter().map(|message| message.body.len()).sum::<usize>();
             let (event, next_at) = loaded.check(conn, build_event).await?;
             checked.next_at = checked.next_at.into_iter().chain(next_at).min();
             if let Some(event) = event {

@@ -7,7 +7,7 @@ use deskbell_domain::business::business_hours::is_open;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::files::UploadState;
 use deskbell_domain::conversations::recovery::Staleness;
-use deskbell_domain::conversations::urgency::hazard_language;
+use deskbell_domain::conversations::urgency::{hazard_language, is_hazard};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::{NoticeFacts, ReplyFacts};
 use deskbell_domain::notices::templates;
@@ -83,11 +83,12 @@ pub(crate) async fn plan(
     let (rules, _) = auto_reply_rules::auto_reply_rules(conn, default_country).await?;
     let (business, locale) = (&rules.settings.business_name, chat.locale.as_deref().unwrap_or("en"));
     let visitor_texts = auto_replies::recent_visitor_messages(conn, chat, true, now).await?;
-    let language = visitor_texts.iter().find_map(|text| hazard_language(text, locale)).unwrap_or(locale);
-    let advice = rules
-        .safety_advice(&visitor_texts, Some(language), None, now)
-        .map(|advice| templates::safety_text(business, language, &advice.text))
-        .filter(|_| sent_with("is_safety_advice").is_empty());
+    let is_advised = !sent_with("is_safety_advice").is_empty();
+    let hazard = visitor_texts.iter().find(|text| !is_advised && is_hazard(text));
+    let language = hazard.and_then(|text| hazard_language(text, locale)).unwrap_or(locale);
+    let advice = hazard
+        .and_then(|text| rules.safety_advice(std::slice::from_ref(text), Some(language), None, now))
+        .map(|advice| templates::safety_text(business, language, &advice.text));
     let is_closed = !is_open(rules.settings.opening_hours.as_ref(), now);
     let is_offer_due = is_waiting && urgent_offer::is_text_due(conn, chat, &rules.settings, now).await?;
     let offers_urgent = is_offer_due && staff_reachability::can_notify(conn).await?;
