@@ -31,6 +31,8 @@ pub struct WebOriginError;
 
 impl WebOrigin {
     pub fn from_page_url(address: &str) -> Result<Self, WebOriginError> {
+        // Room for any host. International ones take quadratic time to parse.
+        let address = &address[..address.floor_char_boundary(512)];
         Self::from_url(&Url::parse(address).map_err(|_| WebOriginError)?)
     }
 

@@ -10,6 +10,10 @@ use crate::text::clean_input::normalize_digits;
 
 /// The digit count required to dial a number that matches no numbering plan.
 const DIALABLE_DIGITS: RangeInclusive<usize> = 5..=E164_MAX_DIGITS + 3;
+/// No numbering plan has fewer or more, with any prefix.
+const KNOWN_DIGITS: RangeInclusive<usize> = 4..=E164_MAX_DIGITS + 5;
+/// Parsing is slow, and every start of the text may be tried.
+const TEXT_BYTES_MAX: usize = 200;
 /// Separators that appear between numbers but rarely within one.
 const NUMBER_SEPARATORS: [&str; 4] = [" / ", " - ", " – ", "&"];
 
@@ -45,6 +49,7 @@ pub fn min_digits(country: Country) -> usize {
 }
 
 fn parts(text: &str) -> impl Iterator<Item = &str> {
+    let text = &text[..text.floor_char_boundary(TEXT_BYTES_MAX)];
     // "24/7" is not part of the number.
     let text = text.trim().trim_start_matches("24/7");
     text.split(|c: char| c.is_alphabetic() || ",;:#*".contains(c)).map(str::trim)
@@ -65,12 +70,20 @@ fn first_known_number(part: &str, country: Country) -> Option<String> {
     let known = |text: &str| known_number(text, country);
     let before = |separator: &&str| known(part.split_once(*separator)?.0);
     // Characters that also occur within numbers, like the slash in `0151/23456789`, are the last resort.
-    let beginning = || part.rmatch_indices([' ', '/', '-', '(']).find_map(|(end, _)| known(&part[..end]));
+    let beginning = || {
+        let starts = part.rmatch_indices([' ', '/', '-', '(']).map(|(end, _)| &part[..end]);
+        starts
+            .filter(|start| start.ends_with(|c: char| c.is_ascii_digit() || c == ')' || c == '.'))
+            .find_map(known)
+    };
     known(part).or_else(|| NUMBER_SEPARATORS.iter().find_map(before)).or_else(beginning)
 }
 
 /// In E.164 form.
 fn known_number(part: &str, country: Country) -> Option<String> {
+    if !KNOWN_DIGITS.contains(&part.bytes().filter(u8::is_ascii_digit).count()) {
+        return None;
+    }
     // `+44 (0)20`: the zero is only for domestic calls.
     let part = if part.contains('+') { part.replace("(0)", "") } else { part.to_owned() };
     let valid =

@@ -3,7 +3,7 @@
 use unicode_normalization::char::{canonical_combining_class, decompose_compatible};
 
 /// In bytes. More than any message needs, unless it consists of ligatures that expand to whole sentences.
-const SIMPLIFIED_MAX: usize = 16_384;
+pub(crate) const SIMPLIFIED_MAX: usize = 16_384;
 
 /// Folds a text to search in. It begins and ends with a space, so that the spaces of a pattern are word boundaries.
 pub(crate) fn simplify(text: &str) -> String {

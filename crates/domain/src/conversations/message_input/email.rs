@@ -19,7 +19,9 @@ pub fn mailto_uri(text: &str) -> Option<String> {
 /// The first address in the text, in a form every email server accepts: lowercase ASCII with a dotted domain.
 pub fn normalize_email(text: &str) -> Option<String> {
     let text = text.replace(crate::text::clean_input::is_invisible, "");
-    let (name, host) = find_email_address(&text)?.split_once('@')?;
+    // International domains take quadratic time to parse.
+    let (name, host) =
+        find_email_address(&text).filter(|address| address.chars().count() < 255)?.split_once('@')?;
     let url::Host::Domain(host) = url::Host::parse(host).ok()? else { return None };
     let is_made_of = |dotted: &str, symbols: &str| {
         dotted.split('.').all(|part| {

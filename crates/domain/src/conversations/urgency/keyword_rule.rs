@@ -7,7 +7,7 @@ use super::false_positives::{is_false_positive, is_routine};
 use super::grammar::{LANGUAGES, Language, is_negated, words};
 use super::implied_emergencies::SITUATIONS;
 use super::{default_keywords, synonyms};
-use crate::text::simplify::{simplify, simplify_phrase};
+use crate::text::simplify::{SIMPLIFIED_MAX, simplify, simplify_phrase};
 
 /// Maximum words between two words of a phrase: "pipe burst" matches "the pipe has just now burst".
 const MAX_WORD_GAP: usize = 3;
@@ -52,8 +52,16 @@ const fn is_clause_break(c: char) -> bool {
 
 impl Clauses {
     pub(super) fn parse(text: &str) -> Self {
-        let clause = |clause| Clause { words: words(&simplify(clause)), stems: Default::default() };
-        Self(text.split(is_clause_break).map(clause).collect())
+        let mut clauses = Vec::new();
+        let mut bytes = 0;
+        for simplified in text.split(is_clause_break).map(simplify) {
+            clauses.push(Clause { words: words(&simplified), stems: Default::default() });
+            bytes += simplified.len();
+            if bytes > SIMPLIFIED_MAX {
+                break;
+            }
+        }
+        Self(clauses)
     }
 }
 
