@@ -13,7 +13,7 @@ pub(crate) use ingest::{
 
 use std::time::Duration;
 
-use deskbell_domain::conversations::search::Term;
+use deskbell_domain::conversations::search::{Term, TermGroup};
 use deskbell_domain::{EventId, Timestamp};
 use diesel::sql_types::Array;
 use diesel::{IntoSql as _, QueryResult};
@@ -101,9 +101,9 @@ pub(crate) const ASCII_COLLATION_SQL: &str = r#""C""#;
 pub(crate) const FIND_SQL: &str = "strpos";
 
 /// Requires all terms.
-pub(crate) fn word_query(terms: &[Term]) -> String {
+pub(crate) fn word_query(groups: &[TermGroup]) -> String {
     let term = |term: &Term| format!("'{}'{}", term.as_str(), if term.is_prefix() { ":*" } else { "" });
-    terms.iter().map(term).collect::<Vec<_>>().join(" & ")
+    groups.iter().map(|group| group.to_query(term, " & ", " | ")).collect::<Vec<_>>().join(" & ")
 }
 
 /// Waits for other transactions that locked this name, then holds it until the current one ends.

@@ -20,7 +20,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
-use deskbell_domain::conversations::search::Term;
+use deskbell_domain::conversations::search::{Term, TermGroup};
 use deskbell_domain::{EventId, Timestamp};
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, ConnectionError, ExpressionMethods as _, QueryResult, SqliteConnection};
@@ -121,9 +121,9 @@ pub(crate) const ASCII_COLLATION_SQL: &str = "BINARY";
 pub(crate) const FIND_SQL: &str = "instr";
 
 /// Requires all terms.
-pub(crate) fn word_query(terms: &[Term]) -> String {
+pub(crate) fn word_query(groups: &[TermGroup]) -> String {
     let term = |term: &Term| format!("\"{}\"{}", term.as_str(), if term.is_prefix() { "*" } else { "" });
-    terms.iter().map(term).collect::<Vec<_>>().join(" AND ")
+    groups.iter().map(|group| group.to_query(term, " AND ", " OR ")).collect::<Vec<_>>().join(" AND ")
 }
 
 /// No-op: there is only one write transaction at a time.

@@ -9,7 +9,7 @@ use serde::Serialize;
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::decompose_canonical;
 
-pub use self::words::{DIGITS_MIN, SIGNIFICANT_DIGITS, Term};
+pub use self::words::{DIGITS_MIN, SIGNIFICANT_DIGITS, Term, TermGroup};
 use crate::text::clean_input::normalize_digits;
 
 /// Latin, Greek, Cyrillic and Arabic with their accented letters, and quotation marks.
@@ -39,7 +39,7 @@ impl SearchDocument {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SearchQuery {
     letters: Vec<char>,
-    terms: Vec<Term>,
+    terms: Vec<TermGroup>,
 }
 
 /// A search match with its surrounding text. Render it as plain text, never as HTML.
@@ -69,7 +69,7 @@ impl SearchQuery {
     }
 
     /// The terms to find in [`SearchDocument::words`].
-    pub fn terms(&self) -> &[Term] {
+    pub fn terms(&self) -> &[TermGroup] {
         &self.terms
     }
 
@@ -95,6 +95,7 @@ impl SearchQuery {
             let words = words::in_document(&normalize(text));
             self.terms
                 .iter()
+                .flat_map(TermGroup::terms)
                 .filter(|term| words.iter().any(|word| term.matches(word)))
                 .map(Term::as_str)
                 .collect()

@@ -18,6 +18,7 @@ on_both_databases![
     search_ignores_case_and_accents,
     search_finds_words_in_any_order_in_old_chats,
     search_merges_word_and_partial_matches_by_recency,
+    search_matches_words_joined_or_apart,
     search_index_follows_changes_and_deletions,
     search_index_keeps_changes_made_while_indexing,
 ];
@@ -198,6 +199,15 @@ async fn search_merges_word_and_partial_matches_by_recency(db: Db) {
     for limit in 1..=4 {
         let page = db.store.conversations(&filter, limit).await.unwrap();
         assert_eq!(Vec::from_iter(page.iter().map(|chat| chat.id)), newest_first[..limit.into()]);
+    }
+}
+
+async fn search_matches_words_joined_or_apart(db: Db) {
+    create_chat(&db, "The AC is old, and its wifi thermostat too. Water heater at 1420 Birch Street apt 12")
+        .await;
+    for (text, count) in [("A/C", 1), ("wi-fi water-heater", 1), ("birch 1420 12", 1), ("birch 1420 13", 0)] {
+        let filter = ConversationFilter { text: Some(text.to_owned()), ..ConversationFilter::default() };
+        assert_eq!(db.store.conversations(&filter, 10).await.unwrap().len(), count, "{text}");
     }
 }
 

@@ -19,7 +19,36 @@ const RUN_DIGITS_MAX: usize = 45;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Term(String);
 
+/// A part of a search that the customer may have written as one word or as several, such as "a/c" or "1420 12".
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TermGroup {
+    joined: Term,
+    /// Empty for a single word or an email address.
+    parts: Vec<Term>,
+}
+
+impl TermGroup {
+    /// Writes the condition in a database's query syntax.
+    pub fn to_query(&self, term: impl Fn(&Term) -> String, and: &str, or: &str) -> String {
+        let joined = term(&self.joined);
+        let parts: Vec<_> = self.parts.iter().map(term).collect();
+        if parts.is_empty() { joined } else { format!("({joined}{or}({}))", parts.join(and)) }
+    }
+
+    pub(super) fn terms(&self) -> impl Iterator<Item = &Term> {
+        self.parts.iter().chain([&self.joined])
+    }
+}
+
 impl Term {
+    fn new(word: &str) -> Self {
+        let mut word = bare(word);
+        if is_number(&word) {
+            word.drain(..word.len().saturating_sub(SIGNIFICANT_DIGITS));
+        }
+        Self(word)
+    }
+
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -57,20 +86,20 @@ fn first_distinct(words: impl Iterator<Item = String>, limit: usize) -> BTreeSet
     distinct
 }
 
-/// An email address is one term, and so are the groups of a phone number.
-pub(super) fn in_query(text: &str) -> Vec<Term> {
-    let is_email = |compound: &&str| compound.trim_matches('@').contains('@');
-    let (emails, others): (Vec<_>, Vec<_>) = compounds(text).partition(is_email);
-    let words: Vec<&str> = others.into_iter().flat_map(plain_words).chain(emails).collect();
-    let terms = words.chunk_by(|one, next| is_number(one) && is_number(next)).flat_map(|group| {
-        match group.concat() {
-            digits if is_number(&digits) && digits.len() >= DIGITS_MIN => {
-                vec![digits[digits.len().saturating_sub(SIGNIFICANT_DIGITS)..].to_owned()]
+/// Adjacent numbers form one group, since they may be a phone number.
+pub(super) fn in_query(text: &str) -> Vec<TermGroup> {
+    let compounds: Vec<&str> = compounds(text).filter(|compound| !bare(compound).is_empty()).collect();
+    let groups = compounds.chunk_by(|one, next| is_number(&bare(one)) && is_number(&bare(next)));
+    groups
+        .map(|group| {
+            let text = group.join(" ");
+            let mut parts: Vec<_> = plain_words(&text).map(Term::new).collect();
+            if parts.len() == 1 || text.trim_matches('@').contains('@') {
+                parts.clear();
             }
-            _ => group.iter().copied().map(bare).collect(),
-        }
-    });
-    terms.filter(|term| !term.is_empty()).map(Term).collect()
+            TermGroup { joined: Term::new(&text), parts }
+        })
+        .collect()
 }
 
 fn plain_words(text: &str) -> impl Iterator<Item = &str> {
