@@ -2,19 +2,24 @@
 //!
 //! A request may start anywhere, but it has to end where its clause does, so "Can you stop by later?" and "Don't text
 //! my wife" are ordinary messages. Requests have a maximum length, so the time is linear.
+//!
+//! When in doubt, it's an opt-out. The customer gets a confirmation that says how to undo it.
+
+use std::collections::HashSet;
+use std::sync::LazyLock;
 
 use crate::conversations::vcard::without_summaries;
 use crate::text::simplify::simplify;
 
 /// Words that don't change a request's meaning. All lists are in the form that [`simplify`] produces.
-const FILLER: &str = "please pls plz kindly just again anymore any more further ever immediately thanks thank thx you \
+const FILLER: &str = "please pls plz kindly just again anymore any more further ever immediately now thanks thank thx you \
     can could would will i d like want wish to said me us my this these the your all number phone at on from hi hey ok okay \
     por favor gracias ya mas svp merci bitte danke mir mich sie mehr obrigado obrigada mais";
 const NEGATIONS: &str = "stop|quit|don t|dont|do not|never|no longer";
 const CONTACT: &str = "text|texting|txt|txting|message|messaging|contact|contacting|be texted|be contacted";
 const VERBS: &str = "send|sending|receive|get|with";
 const TEXTS: &str = "texts|messages|text messages|sms|texting";
-const REQUESTS: &str = "opt out of texts|opt out of messages|unsubscribe|\
+const REQUESTS: &str = "opt out|optout|opting out|m opting out|opt out of texts|opt out of messages|unsubscribe|\
     unsubscribe texts|unsubscribe messages|unsubscribe list|\
     revoke consent|\
     no envien mensajes|no envie mensajes|no manden mensajes|no quiero mensajes|no quiero recibir mensajes|no escriban|\
@@ -22,8 +27,6 @@ const REQUESTS: &str = "opt out of texts|opt out of messages|unsubscribe|\
     ne m envoyez plus de sms|ne m envoyez plus de messages|ne contactez plus|desabonner|desinscrire|\
     schicken keine sms|schreiben nicht|nao mande mensagens|nao envie mensagens|nao quero receber mensagens|\
     pare de mandar mensagens|descadastrar|الغاء الاشتراك|لا ترسلوا لي رسايل";
-/// After a question, these may be about its subject: "The warranty? I want to opt out."
-const BARE_REQUESTS: &str = "opt out|optout|opting out|m opting out";
 /// These need "me" or "number": "Take this off the list" is about the job.
 const REMOVALS: &str = "remove|delete|erase|drop|take off of|take off|take out of";
 const LIST_KINDS: &str = "text|texting|sms|mailing|contact|call|marketing";
@@ -36,25 +39,21 @@ const ENTIRE_MESSAGES: &str =
     "stop|stop all|stop stop|stop now|just stop|i said stop|stopp|baja|arret|abmelden";
 const COURTESIES: &str = "please pls plz thanks thank you por favor gracias bitte danke";
 const REASONS: &str = "wrong number|not interested|no thanks";
-/// A text with one of these may only ask for a pause.
-const PAUSES: &str = "until till driving meeting later";
 const CONJUNCTIONS: &str = "and because";
 /// People leave out punctuation before these.
 const CLAUSE_OPENERS: &str = "i|im|we|or i|you have|you ve|you got|you re|you are|this is|it s|its|wrong number|not interested|thanks|thank you|bye";
 const IMPERATIVES: &str = "stop quit remove delete take lose leave unsubscribe";
 /// Directly before a request, these make it a complaint or a question: "Why did you stop texting me?"
-const BLOCKERS: &str = "t dont wont cant didnt not never why did how he she they him her them";
+const BLOCKERS: &str = "t dont wont cant didnt not never why should did how he she they him her them";
 const REQUEST_WORDS_MAX: usize = 14;
-/// A sentence with one of these sets a condition instead of opting out.
-const CONDITIONS: &str = "if when unless until after before while tonight today tomorrow";
 
-/// What the rest of the text says about a request in it.
-#[derive(Clone, Copy)]
-struct Context {
-    has_pause: bool,
-    /// Whether a question or earlier words may say what the customer opts out of.
-    has_subject: bool,
-}
+static FILLER_WORDS: LazyLock<HashSet<&str>> = LazyLock::new(|| FILLER.split(' ').collect());
+/// Apart from filler, every request starts with one of these.
+static FIRST_WORDS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
+    let phrases =
+        [NEGATIONS, REQUESTS, REMOVALS, EXACT_REQUESTS].into_iter().flat_map(|list| list.split('|'));
+    phrases.filter_map(|phrase| phrase.split(' ').next()).collect()
+});
 
 pub fn is_opt_out_request(text: &str) -> bool {
     let text = without_summaries(text);
@@ -65,38 +64,32 @@ pub fn is_opt_out_request(text: &str) -> bool {
     }
     // A reaction quotes our own text.
     let text = text.to_lowercase().split(['"', '“', '”', '„', '«', '»']).step_by(2).collect::<String>();
-    // This "if" is a courtesy, not a condition.
     let text = text.replace("it if you stopped", ", stop").replace("if you would stop", ", stop");
     let calls = ["call or ", " or call", "calling and ", "calling or "];
     let text = calls
         .iter()
         .fold(text.replace(" or calling", "").replace(" - ", ","), |text, words| text.replace(words, ""));
-    let context = Context {
-        has_pause: has_any(PAUSES, &simplify(&text)),
-        has_subject: text.trim_end_matches(['?', ' ']).contains('?')
-            || strip_any("on|about|regarding|as for", simplified.trim()).is_some(),
-    };
-    text.split(['.', '!', '?', '\n'])
-        .filter(|sentence| !has_any(CONDITIONS, &simplify(sentence)))
-        .flat_map(|sentence| sentence.split([',', ';', '–', '—']).map(simplify))
-        .any(|clause| {
-            let words: Vec<_> = clause.split_whitespace().collect();
-            words.split(|word| has_any(CONJUNCTIONS, word)).any(|words| contains_request(words, context))
-        })
+    text.split(['.', '!', '?', '\n', ',', ';', '–', '—']).map(simplify).any(|clause| {
+        let words: Vec<_> = clause.split_whitespace().collect();
+        words.split(|word| has_any(CONJUNCTIONS, word)).any(contains_request)
+    })
 }
 
-fn contains_request(words: &[&str], context: Context) -> bool {
+fn contains_request(words: &[&str]) -> bool {
     let phrase = |start: usize, end: usize| words[start..end.min(words.len())].join(" ");
     let is_end = |at| {
         at == words.len() || [1, 2].iter().any(|length| is_one_of(CLAUSE_OPENERS, &phrase(at, at + length)))
     };
     let ends: Vec<bool> = (0..=words.len()).map(is_end).collect();
-    let is_filler: Vec<bool> = words.iter().map(|word| has_any(FILLER, word)).collect();
+    let is_filler: Vec<bool> = words.iter().map(|word| FILLER_WORDS.contains(word)).collect();
     (0..words.len()).any(|start| {
+        let first_word = (start..words.len()).take(REQUEST_WORDS_MAX).find(|at| !is_filler[*at]);
+        if first_word.is_none_or(|at| !FIRST_WORDS.contains(words[at])) {
+            return false;
+        }
         let is_clear_start = start == 0
             || has_any("please pls plz", words[start])
             || is_one_of(REASONS, &phrase(start.saturating_sub(2), start));
-        let context = Context { has_subject: context.has_subject || !is_clear_start, ..context };
         let may_start = |request: &str| {
             let is_order = has_any(IMPERATIVES, words[start]) && has_any("me us number", request);
             let is_final =
@@ -107,7 +100,7 @@ fn contains_request(words: &[&str], context: Context) -> bool {
             .take(REQUEST_WORDS_MAX)
             .filter(|end| ends[*end] && is_filler[start..*end].contains(&false))
             .map(|end| phrase(start, end))
-            .any(|request| may_start(&request) && is_request(&request, context))
+            .any(|request| may_start(&request) && is_request(&request))
     })
 }
 
@@ -119,21 +112,18 @@ fn is_blocked(before: &[&str]) -> bool {
         || nearest.find(|word| !has_any(FILLER, word)).is_some_and(|word| has_any(BLOCKERS, word))
 }
 
-fn is_request(clause: &str, context: Context) -> bool {
-    let words = strip_words(FILLER, clause);
+fn is_request(clause: &str) -> bool {
+    let words = clause.split(' ').filter(|word| !FILLER_WORDS.contains(word)).collect::<Vec<_>>().join(" ");
     // "I don't get your texts" and "You never text me" are complaints.
     let is_complaint =
         strip_any("i|you|don t you|dont you", clause).is_some() && !has_any("want wish stop again", clause);
-    let is_pause = context.has_pause && !has_any("again anymore", clause);
     let is_negated = strip_any(NEGATIONS, &words).is_some_and(|rest| {
-        let rest = rest.strip_suffix(" now").filter(|_| has_any("stop", clause)).unwrap_or(rest);
         is_one_of(CONTACT, rest) || is_one_of(TEXTS, strip_any(VERBS, rest).unwrap_or(rest))
     });
     let is_removal = strip_any(REMOVALS, &words)
         .is_some_and(|list| is_one_of(LISTS, strip_any(LIST_KINDS, list).unwrap_or(list)));
-    (is_negated && !is_complaint && !is_pause)
+    (is_negated && !is_complaint)
         || is_one_of(REQUESTS, &words)
-        || (is_one_of(BARE_REQUESTS, &words) && !context.has_subject)
         || (is_removal && has_any("me us number phone", clause) && has_any("from off out", clause))
         || is_one_of(EXACT_REQUESTS, &strip_words(COURTESIES, clause))
 }
@@ -163,6 +153,10 @@ mod tests {
         let missed: Vec<_> = [
             "Opt out",
             "OPT-OUT",
+            "Please stop texting, we found someone else today",
+            "Stop texting me, I'll call if I need you",
+            "Who is this? I want to opt out",
+            "Don't text, just knock",
             "I would appreciate it if you stopped texting me",
             "I don't know you stop texting me",
             "I'm not Dana stop texting me",
@@ -214,9 +208,8 @@ mod tests {
     fn ordinary_messages_do_not_opt_out() {
         let false_positives: Vec<_> = [
             "Can you stop by later?",
+            "Stop by at five",
             "The water won't stop",
-            "The service plan is too pricey so I'd like to opt out",
-            "On the warranty, I want to opt out",
             "Should I opt out?",
             "I need the thermostat to stop sending me messages",
             "Can you make it stop texting me",
@@ -228,16 +221,12 @@ mod tests {
             "Please remove my system",
             "Please remove my number from the invoice",
             "Please don't stop texting me",
-            "The extended warranty? I want to opt out.",
-            "I'm driving until 5. Don't text me. After that is fine",
             "Don't you get my texts?",
-            "Don't text me now",
             "Can you take this off the list?",
             "Stop, I found the valve",
             "Can you stop this?",
             "Can you remove this?",
             "Don't text me after 9",
-            "If you're late, don't text me",
             "Don't text my wife",
             "Don't stop texting me",
             "Can I opt out of the service plan?",
