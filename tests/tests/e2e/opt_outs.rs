@@ -11,6 +11,7 @@ pub const BORIS: &str = "+14155550101";
 
 e2e_tests! {
     plain_language_opt_out_is_honored_and_notifies_staff,
+    worded_opt_out_is_confirmed_once,
 }
 
 pub async fn text_from_boris(deskbell: &Deployment, body: &str) {
@@ -32,7 +33,7 @@ async fn assert_boris_is_not_texted(deskbell: &Deployment) {
         admin.deliveries_for(&chat).await.into_iter().find(|delivery| delivery["reason"] == "silenced")
     })
     .await;
-    assert_eq!(deskbell.texts_to(BORIS).len(), 0);
+    assert!(deskbell.texts_to(BORIS).iter().all(|text| text.body.contains("Reply START")));
 }
 
 async fn plain_language_opt_out_is_honored_and_notifies_staff(deskbell: &mut Deployment) {
@@ -54,6 +55,30 @@ async fn plain_language_opt_out_is_honored_and_notifies_staff(deskbell: &mut Dep
             .await
             .iter()
             .any(|text| text.body.contains("they opted out of texts"))
+    );
+}
+
+async fn worded_opt_out_is_confirmed_once(deskbell: &mut Deployment) {
+    enable_offline_replies(deskbell, json!(["text"])).await;
+    text_from_boris(deskbell, "Don't text, just knock").await;
+    let confirmation = deskbell.first_text(BORIS).await.body;
+    assert!(
+        confirmation.ends_with("We won't text you again. Reply START to resume texts."),
+        "{confirmation}"
+    );
+    for body in ["I said stop texting me", "START", "Cancel"] {
+        text_from_boris(deskbell, body).await;
+    }
+    let database = deskbell.database();
+    eventually("the texts are processed", SOON, async || {
+        let pending = database.count("customer_texts").await
+            + database.count("customer_reach WHERE has_new_text").await;
+        (pending == 0).then_some(())
+    })
+    .await;
+    assert_eq!(
+        database.count("deliveries WHERE kind = 'customer_receipt' AND state <> 'suppressed'").await,
+        1
     );
 }
 

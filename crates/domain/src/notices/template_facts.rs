@@ -8,6 +8,7 @@ use super::network_hash::{NetworkHash, UrgentQuotaUsage};
 use super::policy::Occasion;
 use crate::integrations::webhooks::WebhookEvent;
 use crate::phone::{Country, PhoneNumber};
+use crate::time::Timestamp;
 
 /// Stored with the delivery, so that composing the text does not read the conversation again.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -106,6 +107,9 @@ pub struct ReplyFacts {
     /// Whether staff are texting first, so the text can't use the part of the daily limit that's kept for replies.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_unprompted: bool,
+    /// Set if the text confirms the opt-out that was made at this time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub opted_out_at: Option<Timestamp>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

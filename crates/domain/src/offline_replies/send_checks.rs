@@ -1,6 +1,7 @@
 //! Final checks on a text or email to a customer, run in the transaction that claims it.
 
 use std::collections::{HashMap, HashSet};
+use std::time::Duration;
 
 use super::limits::{check_email_limits, check_limits, check_receipt_limit};
 use super::{OfflineReplyPolicy, SEND_DEADLINE, SentText};
@@ -9,6 +10,9 @@ use crate::ids::ConversationId;
 use crate::notices::kind::NoticeKind;
 use crate::notices::template_facts::ReplyFacts;
 use crate::time::Timestamp;
+
+/// US rules presume that a confirmation is welcome for this long after an opt-out (47 CFR 64.1200).
+const CONFIRMATION_DEADLINE: Duration = Duration::from_mins(5);
 
 #[derive(Debug)]
 pub struct CustomerChecks<'a> {
@@ -41,9 +45,7 @@ impl CustomerChecks<'_> {
                 DeliveryReason::WrongNumber
             });
         }
-        if let Some((_, reason)) = self.suppressed.iter().find(|(address, _)| *address == text.phone) {
-            return Err(*reason);
-        }
+        self.check_suppressions(text)?;
         if self.now.since(text.created_at) >= SEND_DEADLINE {
             return Err(DeliveryReason::TooOld);
         }
@@ -57,12 +59,14 @@ impl CustomerChecks<'_> {
         }
         let has = |flag: fn(&ReplyFacts) -> bool| text.facts.answer.as_ref().is_some_and(flag);
         if text.kind == NoticeKind::CustomerReceipt && !has(|reply| reply.is_safety_advice) {
-            if self.settled.contains(&chat) && !has(|reply| reply.is_file_refusal) {
+            if self.settled.contains(&chat)
+                && !has(|reply| reply.is_file_refusal || reply.opted_out_at.is_some())
+            {
                 return Err(DeliveryReason::Answered);
             }
             check_receipt_limit(
                 &candidate,
-                has(|reply| reply.is_urgent_offer),
+                has(|reply| reply.is_urgent_offer || reply.opted_out_at.is_some()),
                 &self.sent,
                 self.texting.settings,
             )?;
@@ -71,6 +75,23 @@ impl CustomerChecks<'_> {
         }
         self.texting.textable_number(Some(&text.phone))?;
         check_limits(&candidate, &self.sent, self.texting.settings)
+    }
+
+    /// Someone who opted out gets only the confirmation: once, in time, and unless they've opted in again.
+    fn check_suppressions(&self, text: &Delivery) -> Result<(), DeliveryReason> {
+        let reasons = self.suppressed.iter().filter(|(address, _)| *address == text.phone);
+        let reasons: Vec<_> = reasons.map(|(_, reason)| *reason).collect();
+        let opted_out_at = text.facts.answer.as_ref().and_then(|reply| reply.opted_out_at);
+        match (&reasons[..], opted_out_at) {
+            ([DeliveryReason::Silenced], Some(at))
+                if self.now.since(at) < CONFIRMATION_DEADLINE && text.resend.is_none() =>
+            {
+                Ok(())
+            }
+            ([reason, ..], _) => Err(*reason),
+            ([], Some(_)) => Err(DeliveryReason::TooOld),
+            ([], None) => Ok(()),
+        }
     }
 
     /// Whether today's texts have used 80% of the daily cap.

@@ -42,6 +42,7 @@ on_both_databases![
     customer_link_works_until_reported_as_wrong_number,
     inbound_text_routes_to_last_texted_chat,
     number_change_with_unseen_reply_notifies_staff_once,
+    opt_out_is_confirmed_within_five_minutes_or_never,
     stale_reply_is_not_texted_after_outage,
     emails_stop_when_unsubscribed_or_disabled,
 ];
@@ -416,6 +417,21 @@ async fn number_change_with_unseen_reply_notifies_staff_once(db: Db) {
             previews(&services.claim_texts().await),
             [(owner.phone.as_e164(), "the number was missing or wrong. Call 07400 123457")]
         );
+    }
+}
+
+async fn opt_out_is_confirmed_within_five_minutes_or_never(db: Db) {
+    let services = Services::new(db).await;
+    for (phone, delay_s, confirmations) in [(BORIS, 290, 1), (OTHER, 300, 0)] {
+        let body = format!("Please stop texting me. You're {delay_s} dollars over");
+        let chat = StartConversation {
+            token_hash: TokenHash::NONE,
+            ..crate::fixtures::start(&services.db, &format!("(Opted out of texts) {body}"))
+        };
+        services.chat.start_conversation(chat.clone()).await.unwrap();
+        services.receive_text(phone, &body, chat.conversation_id).await;
+        services.db.advance_s(delay_s);
+        assert_eq!(services.claim_texts().await.len(), confirmations);
     }
 }
 

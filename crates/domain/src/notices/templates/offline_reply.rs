@@ -105,6 +105,19 @@ pub fn file_refusal(business_name: &str, locale: &str, emergency_phone: Option<&
     automatic_text(business_name, locale, refusal, emergency_phone)
 }
 
+/// Confirms an opt-out in the customer's own words, which may not have been meant as one.
+pub fn opt_out_confirmation(business_name: &str, locale: &str) -> String {
+    let confirmation = match &*language(locale) {
+        "es" => "Ya no te enviaremos SMS. Responde START para volver a recibirlos.",
+        "fr" => "Vous ne recevrez plus nos SMS. Répondez START pour les réactiver.",
+        "de" => "Sie erhalten keine SMS mehr von uns. Mit START melden Sie sich wieder an.",
+        "pt" => "Vamos parar de enviar SMS. Responda START para voltar a receber.",
+        "ar" => "لن نرسل لك رسائل أخرى. أرسل START لاستئنافها.",
+        _ => "We won't text you again. Reply START to resume texts.",
+    };
+    format!("{}: {confirmation}", normalize_keeping_symbols(business_name))
+}
+
 /// Acknowledges a customer's first text.
 pub fn receipt(
     business_name: &str,

@@ -103,9 +103,11 @@ async fn add_customer_text(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult
     if !is_opt_out_request(sms.body) {
         return customer_texts::enqueue(conn, sms).await;
     }
+    let was_opted_out = suppressions::opted_out_at(conn, sms.from).await?.is_some();
     suppressions::set(conn, sms.from, Some(OptOutReason::Stopped), sms.received_at, sms.processed_at).await?;
-    customer_texts::enqueue(conn, &InboundSms { body: &format!("{OPTED_OUT_PREFIX} {}", sms.body), ..*sms })
-        .await
+    // The prefix leads to a confirmation, and only the first request gets one.
+    let body = if was_opted_out { sms.body } else { &format!("{OPTED_OUT_PREFIX} {}", sms.body) };
+    customer_texts::enqueue(conn, &InboundSms { body, ..*sms }).await
 }
 
 async fn add_reply(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {

@@ -1,5 +1,5 @@
 //! Automatic texts: the receipt for a customer who started a chat by text or asked for texts during a call,
-//! safety advice, the offer to make a chat urgent, and the notice that a file was refused.
+//! safety advice, the offer to make a chat urgent, the notice that a file was refused, and the confirmation of an opt-out.
 
 use std::time::Duration;
 
@@ -11,11 +11,14 @@ use deskbell_domain::conversations::urgency::{hazard_language, is_hazard};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::{NoticeFacts, ReplyFacts};
 use deskbell_domain::notices::templates;
-use deskbell_domain::offline_replies::{SEND_DEADLINE, TextConsent, UNSUPPORTED_ATTACHMENT};
+use deskbell_domain::offline_replies::{
+    OPTED_OUT_PREFIX, SEND_DEADLINE, TextConsent, UNSUPPORTED_ATTACHMENT, is_opt_out_request,
+};
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
+use serde_json::json;
 
 use super::business::auto_reply_rules;
 use super::conversations::{auto_replies, conversation, urgent_offer};
@@ -96,6 +99,10 @@ pub(crate) async fn plan(
         rules.site.emergency_phone.as_deref().filter(|_| is_closed || (is_offer_due && !offers_urgent));
     let is_urgent_offer = offers_urgent || (is_offer_due && emergency_phone.is_some());
     let mut texts = Vec::new();
+    if let Some(at) = unconfirmed_opt_out(latest.iter().filter(|text| !is_stale(text)), &recent, now) {
+        let facts = ReplyFacts { opted_out_at: Some(at), ..ReplyFacts::default() };
+        texts.push((templates::opt_out_confirmation(business, locale), facts));
+    }
     texts.extend(advice.map(|text| (text, ReplyFacts { is_safety_advice: true, ..ReplyFacts::default() })));
     if !chat.is_blocked && has_unreported_refusal(&latest, &sent_with("is_file_refusal"), now) {
         let facts = ReplyFacts { is_file_refusal: true, ..ReplyFacts::default() };
@@ -110,6 +117,19 @@ pub(crate) async fn plan(
         texts.push((templates::urgent_offer(business, locale, emergency_phone, offers_urgent), facts));
     }
     if texts.is_empty() { Ok(()) } else { enqueue(conn, (chat, row), texts, clock, default_country).await }
+}
+
+/// When the customer opted out in their own words. Twilio confirms its keywords itself.
+fn unconfirmed_opt_out<'a>(
+    texts: impl Iterator<Item = &'a Message>,
+    sent: &[(Timestamp, SqlJson)],
+    now: Timestamp,
+) -> Option<Timestamp> {
+    let (text, words) =
+        texts.filter_map(|text| Some((text, text.body.strip_prefix(OPTED_OUT_PREFIX)?))).last()?;
+    let at = text.received_at();
+    let is_confirmed = sent.iter().any(|(_, facts)| facts.0["answer"]["opted_out_at"] == json!(at));
+    (!is_confirmed && now.since(at) < COOLDOWN && is_opt_out_request(words)).then_some(at)
 }
 
 /// The customer's latest texts and calls, oldest first.
@@ -142,7 +162,13 @@ async fn enqueue(
         return Ok(());
     }
     for (preview, reply) in texts {
-        let to = reachability::destination(conn, &setup, row.phone.as_deref(), None, row.consent()).await?;
+        let to = match reply.opted_out_at {
+            // Whether it may still be sent is checked when it's claimed.
+            Some(_) => setup.rules().destination(row.phone.as_deref(), None, &[]),
+            None => {
+                reachability::destination(conn, &setup, row.phone.as_deref(), None, row.consent()).await?
+            }
+        };
         let reply = ReplyFacts { is_confirmed: row.confirmed_at.is_some(), answers_a_text: true, ..reply };
         let facts = NoticeFacts { preview, answer: Some(reply), ..NoticeFacts::default() };
         reachability::enqueue_delivery(conn, chat, (NoticeKind::CustomerReceipt, facts), to, &setup, clock)

@@ -39,6 +39,12 @@ pub(crate) async fn stop_texting(conn: &mut Conn, phone: &str, entry: &AuditEntr
     .await
 }
 
+/// `None` unless the number is opted out.
+pub(crate) async fn opted_out_at(conn: &mut Conn, phone: &str) -> QueryResult<Option<Timestamp>> {
+    let opt_out = silenced::table.find(phone).filter(silenced::reason.is_not_null());
+    opt_out.select(silenced::since).first(conn).await.optional()
+}
+
 /// The addresses that are opted out or blocked, each with the reason.
 pub(crate) async fn find_suppressed(
     conn: &mut Conn,
