@@ -67,6 +67,9 @@ methods! {
     pub change decline_customer_link(link: TokenHash, opt_out: OptOutReason, now: Timestamp) -> Option<ConversationId> => customer_links;
     /// Opts out an E.164 number on its owner's behalf.
     pub change stop_texting(phone: &str, entry: &AuditEntry) -> () => suppressions;
+    pub read opted_out_at(phone: &str) -> Option<Timestamp> => suppressions;
+    /// The latest chats whose replies go to this number.
+    pub read chats_texting(phone: &str) -> Vec<ConversationId> => suppressions;
     /// The addresses that are opted out or blocked, each with the reason.
     pub read find_suppressed(addresses: Vec<String>) -> Vec<(String, DeliveryReason)> => suppressions;
     /// Maps a key obtained from a link to the chat's original token, which the ingest writer requires.

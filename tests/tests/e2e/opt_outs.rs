@@ -12,6 +12,7 @@ pub const BORIS: &str = "+14155550101";
 e2e_tests! {
     plain_language_opt_out_is_honored_and_notifies_staff,
     worded_opt_out_is_confirmed_once,
+    stop_appears_in_the_timeline,
 }
 
 pub async fn text_from_boris(deskbell: &Deployment, body: &str) {
@@ -80,6 +81,13 @@ async fn worded_opt_out_is_confirmed_once(deskbell: &mut Deployment) {
         database.count("deliveries WHERE kind = 'customer_receipt' AND state <> 'suppressed'").await,
         1
     );
+}
+
+async fn stop_appears_in_the_timeline(deskbell: &mut Deployment) {
+    let chat = deskbell.website.start_chat(FirstMessage::new("Hello").with_phone(BORIS, true)).await;
+    text_from_boris(deskbell, "STOP").await;
+    let timeline = deskbell.admin().await.get(&format!("/api/v1/conversations/{}/timeline", chat.id)).await;
+    assert!(timeline.to_string().contains("customer.opt_out"), "{timeline}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -1,8 +1,10 @@
 //! Inbound SMS. Each is processed once, with the time it was received.
 
+use deskbell_domain::EventId;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::files::MmsPart;
 use deskbell_domain::phone::{Country, PhoneNumber};
+use deskbell_live::hint::NoticeHint;
 use deskbell_store::model::inbound_sms::InboundSmsOutcome;
 use deskbell_store::model::sms_reply::InboundSms;
 
@@ -33,10 +35,21 @@ impl Engine {
         let inspected = self.inspect(sms.clone()).await?;
         let inbound = self.to_inbound(&inspected);
         Ok(match sms.keyword {
-            Some(keyword) => self.store.apply_sms_keyword(&inbound, keyword).await?,
+            Some(keyword) => {
+                let outcome = self.store.apply_sms_keyword(&inbound, keyword).await?;
+                self.refresh_chats(inbound.from).await;
+                outcome
+            }
             None if self.store.store_inbound_sms(&inbound).await? => InboundSmsOutcome::Stored,
             None => InboundSmsOutcome::Ignored,
         })
+    }
+
+    /// STOP and START add no message, so nothing else would update an open chat.
+    async fn refresh_chats(&self, phone: &str) {
+        let chats = self.store.chats_texting(phone).await.unwrap_or_default();
+        let event_id = EventId::mint(self.clock());
+        self.send_hints(chats.into_iter().map(|id| NoticeHint { conversation_id: Some(id), event_id }));
     }
 
     pub(super) async fn inspect(&self, mut sms: ReceivedSms) -> Result<InspectedSms, StepError> {

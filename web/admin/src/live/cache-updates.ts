@@ -82,6 +82,7 @@ function affectsTimeline(before: Conversation, after: Conversation): boolean {
   return (
     before.status !== after.status ||
     (before.last_seq === after.last_seq && before.waiting_since !== after.waiting_since) ||
+    before.reach?.can_text !== after.reach?.can_text ||
     before.blocked !== after.blocked ||
     before.assignee?.id !== after.assignee?.id ||
     before.taker !== after.taker

@@ -44,6 +44,8 @@ export function describeChange(
       return `${actorName} blocked the chat`;
     case "conversation.stop_texting":
       return `${actorName} stopped texts to this customer`;
+    case "customer.opt_out":
+      return "The customer opted out of texts. They can text START to resume";
     case "conversation.record_consent":
       return `${actorName} recorded that the customer agreed to texts`;
     case "number.block":

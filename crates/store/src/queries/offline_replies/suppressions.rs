@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::message_input::is_same_mailbox;
 use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
@@ -13,7 +13,7 @@ use super::{Conn, audit};
 use crate::model::offline_reply::OptOutReason;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{blocked_numbers, silenced};
+use crate::schema::{blocked_numbers, customer_reach, silenced};
 
 /// Applies a request made at `at`, unless a later one is known. `None` is START.
 pub(crate) async fn set(
@@ -67,4 +67,15 @@ pub(crate) async fn find_suppressed(
         (address, reason)
     });
     Ok(with_reason.chain(blocked.into_iter().map(|phone| (phone, DeliveryReason::Blocked))).collect())
+}
+
+pub(crate) async fn chats_texting(conn: &mut Conn, phone: &str) -> QueryResult<Vec<ConversationId>> {
+    const CHATS_MAX: i64 = 10;
+    customer_reach::table
+        .filter(customer_reach::phone.eq(phone))
+        .order(customer_reach::conversation_id.desc())
+        .limit(CHATS_MAX)
+        .select(customer_reach::conversation_id)
+        .load(conn)
+        .await
 }

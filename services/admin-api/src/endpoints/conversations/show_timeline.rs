@@ -4,6 +4,7 @@ use actix_web::web::{Data, Json, Path};
 use deskbell_domain::{ConversationId, Timestamp};
 use deskbell_http::Problem;
 use deskbell_store::model::chat_call::ChatCall;
+use deskbell_store::model::conversation::Conversation;
 use deskbell_store::model::integration::OutboundJobFilter;
 use deskbell_store::model::settings_and_audit::AuditEntry;
 use serde::Serialize;
@@ -11,6 +12,7 @@ use serde_json::{Value, json};
 use utoipa::ToSchema;
 
 use crate::audit;
+use crate::conversations::valid_number;
 use crate::principal::CurrentUser;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
@@ -103,6 +105,7 @@ pub(crate) async fn handle(
         what: TimelineEvent::Note { note: NoteView::new(note, &names) },
     }));
     entries.extend(deliveries.into_iter().map(TimelineEntry::from));
+    entries.extend(opt_out(&state, &conversation, &changes).await?);
     entries.extend(changes.into_iter().map(TimelineEntry::from));
     entries.extend(store.chat_calls(&[*id]).await?.into_values().flatten().map(TimelineEntry::from));
     entries.sort_by_key(|entry| entry.at);
@@ -112,6 +115,24 @@ pub(crate) async fn handle(
     let transcripts =
         emailed.into_iter().map(|one| OutboundJobView::new(one, conversation.name.clone())).collect();
     Ok(Json(Timeline { entries, transcripts, truncated }))
+}
+
+/// The customer's current opt-out, unless a teammate recorded it in this chat.
+async fn opt_out(
+    state: &AppState,
+    chat: &Conversation,
+    changes: &[AuditEntry],
+) -> Result<Option<TimelineEntry>, Problem> {
+    let Ok(number) = valid_number(state, chat).await else { return Ok(None) };
+    let at = state.store.opted_out_at(number.as_e164()).await?;
+    let what = TimelineEvent::Change {
+        actor: "The customer".to_owned(),
+        action: "customer.opt_out".to_owned(),
+        detail: json!({}),
+    };
+    Ok(at
+        .filter(|at| changes.iter().all(|change| change.at != *at))
+        .map(|at| TimelineEntry { at: at.max(chat.created_at), what }))
 }
 
 impl From<DeliveryView> for TimelineEntry {
