@@ -146,6 +146,7 @@ pub(crate) struct ConversationState {
     pub(crate) unassigned_due_at: Option<Timestamp>,
     pub(crate) added_due_at: Option<Timestamp>,
     pub(crate) auto_due_at: Option<Timestamp>,
+    pub(crate) closed_at: Option<Timestamp>,
     pub(crate) is_blocked: bool,
 }
 
@@ -266,6 +267,7 @@ fn auto_due_at(by_text: Option<TextPrivacy>, now: Timestamp) -> Option<Timestamp
 fn start_wait(state: &mut ConversationState, now: Timestamp, auto_due_at: Option<Timestamp>) {
     if state.status == ConversationStatus::Closed {
         state.status = ConversationStatus::Waiting;
+        state.closed_at = None;
         // Discard the wait and urgency from before it was closed.
         (state.waiting_since, state.urgent_since) = (None, None);
     }

@@ -133,7 +133,7 @@ impl ConversationUpdate {
             unassigned_due_at: state.unassigned_due_at,
             added_due_at: state.added_due_at,
             auto_due_at: state.auto_due_at,
-            closed_at: None,
+            closed_at: state.closed_at,
         }
     }
 }

@@ -191,6 +191,7 @@ async fn thank_you_does_not_start_wait(db: Db) {
             (chat.status, chat.last_seq),
             (status, if status == ConversationStatus::Open { 3 } else { 2 })
         );
+        assert_eq!(chat.closed_at.is_some(), status == ConversationStatus::Closed);
     }
     db.advance_s(300);
     assert_eq!(poll_reminders(&db, &db.store).await.0, []);

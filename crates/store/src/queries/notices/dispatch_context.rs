@@ -179,7 +179,7 @@ async fn unread(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<Conversati
     if chats.is_empty() {
         return Ok(Vec::new());
     }
-    // A customer's message clears `closed_at`, even if the chat stays closed.
+    // Earlier releases cleared `closed_at` when a customer wrote, even if the chat stayed closed.
     let wrote_after_closing = conversations::closed_at
         .is_null()
         .or(conversations::closed_at.lt(conversations::last_message_at.nullable()));
