@@ -84,6 +84,8 @@ GRANT SELECT, INSERT, UPDATE (
 ) ON deliveries TO sms_notifier;
 GRANT SELECT, INSERT ON push_keys TO sms_notifier;
 GRANT SELECT, UPDATE (failing_since, ticket, ticket_at), DELETE ON push_devices TO sms_notifier;
+-- For skipping devices whose session has expired. A hash can't be used to log in.
+GRANT SELECT (token_hash, expires_at) ON sessions TO sms_notifier;
 GRANT SELECT ON absences TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (reached_at) ON reached_limits TO sms_notifier;
 GRANT SELECT (

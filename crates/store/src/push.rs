@@ -27,7 +27,7 @@ methods! {
     pub read failing_devices() -> Vec<(Device, RecipientId, String)> => devices;
     pub change purge_failing_devices(before: Timestamp) -> usize => devices;
     /// `None` if the recipient is gone or has no user, or there is no key.
-    pub read push_target(recipient: RecipientId) -> Option<PushTarget> => devices;
+    pub read push_target(recipient: RecipientId, now: Timestamp) -> Option<PushTarget> => devices;
 
     /// Does nothing if the device already has a ticket, so that a busy device's receipt still comes due.
     pub change save_push_ticket(device: DeviceId, ticket: &str, now: Timestamp) -> () => tickets;

@@ -367,6 +367,7 @@ diesel::allow_tables_to_appear_in_same_query! {
 
 diesel::allow_tables_to_appear_in_same_query!(recipients, push_devices);
 diesel::allow_tables_to_appear_in_same_query!(deliveries, push_devices);
+diesel::allow_tables_to_appear_in_same_query!(sessions, push_devices);
 diesel::allow_tables_to_appear_in_same_query!(recipients, absences);
 diesel::allow_tables_to_appear_in_same_query!(conversations, conversation_extras);
 diesel::allow_tables_to_appear_in_same_query!(conversations, chat_calls);

@@ -12,6 +12,7 @@ e2e_tests! {
     push_reaches_all_devices_and_viewing_last_message_cancels_text,
     any_push_failure_sends_text_immediately,
     device_needs_valid_subscription_and_is_removed_on_logout,
+    expired_session_gets_no_push,
     relinking_user_releases_pending_text_and_is_audited,
 }
 
@@ -125,6 +126,16 @@ async fn device_needs_valid_subscription_and_is_removed_on_logout(deskbell: &mut
     lost.user.send(Method::DELETE, "/api/v1/session", None).await.assert_success();
     assert_eq!(devices(&app).await, [replaced]);
     assert_eq!(deskbell.texts_to(OWNER).len(), 0);
+}
+
+async fn expired_session_gets_no_push(deskbell: &mut Deployment) {
+    let app = MobileApp::install(deskbell, "Sam", OWNER, 0).await;
+    let database = deskbell.database();
+    database.execute(&format!("UPDATE sessions SET expires_at = {}", database.seconds_ago(1))).await;
+    deskbell.website.start_chat(FirstMessage::new("My tap drips")).await;
+    deskbell.first_text(OWNER).await;
+    deskbell.wait_until_settled().await;
+    assert_eq!(deskbell.twilio.pushes(app.device).len(), 0);
 }
 
 async fn relinking_user_releases_pending_text_and_is_audited(deskbell: &mut Deployment) {

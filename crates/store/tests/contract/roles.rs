@@ -49,7 +49,7 @@ async fn roles_access_only_expected_tables() {
             "sms_notifier",
             "__diesel_schema_migrations absences attempts blocked_numbers chat_handling chat_numbers conversations customer_reach customer_texts \
              dead_letters deliveries files follow_ups heartbeats hooks inbound_sms inbox link_chats links \
-             outbox outgoing push_devices push_keys reached_limits recipients reply_topics sender_budgets settings silenced sms_answers visitor_keys",
+             outbox outgoing push_devices push_keys reached_limits recipients reply_topics sender_budgets sessions settings silenced sms_answers visitor_keys",
         ),
         (
             "admin_api",
@@ -172,7 +172,8 @@ async fn sms_notifier_cannot_read_messages_or_users() {
         "SELECT body FROM customer_texts",
         "SELECT token_hash FROM visitor_keys",
         "SELECT email FROM users",
-        "SELECT token_hash FROM sessions",
+        "SELECT user_id FROM sessions",
+        "UPDATE sessions SET expires_at = now()",
         "SELECT actor FROM audit",
         "SELECT payload FROM outbox",
         "SELECT token_hash FROM links",

@@ -70,7 +70,9 @@ impl PushProvider {
         let (Some(service), Some(recipient)) = (&self.service, request.delivery.recipient_id) else {
             return Ok(Vec::new());
         };
-        let Some(target) = self.store.push_target(recipient).await? else { return Ok(Vec::new()) };
+        let Some(target) = self.store.push_target(recipient, self.clock.now()).await? else {
+            return Ok(Vec::new());
+        };
         let text_after = Duration::from_secs(target.recipient.text_after_s.unsigned_abs().into());
         let is_texted = self.are_texts_sent && !target.recipient.is_sms_unreachable();
         let push = Notification {

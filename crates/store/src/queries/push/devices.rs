@@ -8,7 +8,7 @@ use super::{Conn, audit};
 use crate::model::push::PushTarget;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{self, conversations, push_devices as devices, push_keys, users};
+use crate::schema::{self, conversations, push_devices as devices, push_keys, sessions, users};
 
 const BADGE_MAX: i64 = 99;
 const FAILING_DEVICES_MAX: i64 = 100;
@@ -132,7 +132,11 @@ pub(crate) async fn purge_failing_devices(conn: &mut Conn, before: Timestamp) ->
     diesel::delete(devices::table.filter(devices::failing_since.lt(before))).execute(conn).await
 }
 
-pub(crate) async fn push_target(conn: &mut Conn, id: RecipientId) -> QueryResult<Option<PushTarget>> {
+pub(crate) async fn push_target(
+    conn: &mut Conn,
+    id: RecipientId,
+    now: Timestamp,
+) -> QueryResult<Option<PushTarget>> {
     let recipient = recipients::recipients(conn).await?.into_iter().find(|person| person.id == id);
     let Some((user, recipient)) = recipient.and_then(|person| Some((person.user_id?, person))) else {
         return Ok(None);
@@ -148,5 +152,8 @@ pub(crate) async fn push_target(conn: &mut Conn, id: RecipientId) -> QueryResult
         .select(conversations::id)
         .load(conn)
         .await?;
-    Ok(Some(PushTarget { recipient, devices: user_devices(conn, user).await?, key, waiting: waiting.len() }))
+    let unexpired = sessions::table.filter(sessions::expires_at.gt(now)).select(sessions::token_hash);
+    let logged_in = devices::table.filter(devices::user_id.eq(user).and(devices::session.eq_any(unexpired)));
+    let devices = logged_in.order(devices::id).select(columns()).load(conn).await?;
+    Ok(Some(PushTarget { recipient, devices, key, waiting: waiting.len() }))
 }
