@@ -10,6 +10,7 @@ pub(crate) mod contacts;
 pub(crate) mod conversation;
 pub(crate) mod customer_matching;
 pub(crate) mod erase;
+mod erase_receipts;
 pub(crate) mod follow_ups;
 pub(crate) mod handling;
 pub(crate) mod ingest;

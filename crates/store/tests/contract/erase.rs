@@ -24,6 +24,7 @@ on_both_databases![
     bundle_retry_covers_remaining_customer,
     sent_bundle_is_reassigned_and_its_body_cleared,
     prompts_naming_customer_are_deleted,
+    queued_question_is_sent_without_the_customer,
     multiple_chats_are_erased_atomically,
 ];
 
@@ -167,7 +168,7 @@ async fn prompts_naming_customer_are_deleted(db: Db) {
         "1 Ben, 2 Ada Lovelace o 27 Dec, 14:02",
         "1 Ben, 2 \"My kitchen tap\"",
         "1 Ben, 2 Ada Lovela (\"My kitchen\"). What you wrote before was not sent",
-        "1 Ada Lovelace of, 2 \"My kitchen tap drips\"",
+        "1 Ada Lovelace of, 2 \"My kitchen tap leaks\"",
         "sent to Ben",
         "discarded. Not sent: \"ada, the code is 4471\". All chats:",
     ];
@@ -182,6 +183,25 @@ async fn prompts_naming_customer_are_deleted(db: Db) {
     }
     erase(&db, &[&ada]).await;
     assert_eq!(db.count("deliveries").await, 2, "prompts with similar names are kept");
+}
+
+async fn queued_question_is_sent_without_the_customer(db: Db) {
+    let mut ann = start(&db, "My kitchen tap drips");
+    ann.visitor.name = Some("Ann Holt".to_owned());
+    expect_created(db.store.start_conversation(ann.clone()).await);
+    let mut question =
+        delivery(&db, EventId::mint(&db.clock), &recipient(&db, Owner, 1), NoticeKind::ReplyReceipt);
+    question.facts.preview = r#"who gets "Hi ann"? Text 1 Anna, 2 Ann Holt, 0 to discard"#.to_owned();
+    let mut unconsumed = crate::fixtures::event(&db, "answer_receipt");
+    unconsumed.payload = question.facts.preview.clone().into_bytes();
+    db.store.write_unaudited_event(&unconsumed, db.now(), db.now()).await.unwrap();
+    plan_deliveries(&db, vec![question]).await;
+    erase(&db, &[&ann]).await;
+    assert_eq!(
+        claim_due(&db).await[0].delivery.facts.preview,
+        r#"who gets "Hi (deleted)"? Text 1 Anna, 2 (deleted), 0 to discard"#
+    );
+    assert_eq!(db.count("outbox WHERE name = 'answer_receipt'").await, 0);
 }
 
 async fn multiple_chats_are_erased_atomically(db: Db) {

@@ -1,33 +1,26 @@
 //! Erases everything that identifies a customer or that they wrote, without touching other customers' data.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::BTreeMap;
 
-use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::sms_replies::{choice_label, label};
 use deskbell_domain::delivery::Delivery;
-use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{ConversationId, DeadLetterId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
 use diesel::sql_types::{Binary, Bool};
 
+use super::erase_receipts;
 use super::notices::lock_due::lock_deliveries;
 use super::notices::reply_topics;
-use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, events, files, retention};
+use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, events, retention};
 use crate::model::delivery_claim::NOTIFIER;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{attempts, conversations, dead_letters, deliveries, link_chats, links, messages, outbox};
-use crate::sql::{SqlJson, substr};
+use crate::schema::{attempts, conversations, dead_letters, deliveries, link_chats, links, outbox};
+use crate::sql::SqlJson;
 
 /// Shorter numbers would match many payloads by chance.
 const PHONE_MIN_DIGITS: usize = 7;
-/// Enough of a message to cover the excerpt in a choice prompt.
-const LABEL_SOURCE_CHARS: i32 = 60;
-/// Excerpt length in legacy choice prompts, which have no names.
-const LEGACY_EXCERPT_CHARS: usize = 14;
-const UNSETTLED: [&str; 3] = ["ready", "sending", "ambiguous"];
 
 /// Email address and phone number, as entered.
 type Contact = (Option<String>, Option<String>);
@@ -47,7 +40,7 @@ pub(crate) async fn erase_once(
 ) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
         let keys = ids.to_vec();
-        let labels = labels(conn, keys.clone()).await?;
+        let labels = erase_receipts::labels(conn, keys.clone()).await?;
         let contacts: Vec<Contact> =
             diesel::delete(conversations::table.filter(conversations::id.eq_any(keys.clone())))
                 .returning((conversations::email, conversations::phone))
@@ -60,13 +53,14 @@ pub(crate) async fn erase_once(
         let id_strings: Vec<String> = ids.iter().map(ToString::to_string).collect();
         // Events first: this waits for one being recorded concurrently, so its notices are visible below.
         erase_events(conn, id_strings.clone(), now).await?;
+        erase_receipts::erase_events(conn, &labels, now).await?;
         erase_dead_letters(conn, id_strings, contacts).await?;
         // Locking also waits for concurrent sends, so the steps below see everything.
         let chat_deliveries = deliveries::table.filter(deliveries::conversation_id.eq_any(keys.clone()));
         let chat_deliveries: Vec<DeliveryId> = chat_deliveries.select(deliveries::id).load(conn).await?;
         let texts = lock_deliveries(conn, chat_deliveries).await?;
         reply_topics::anonymize(conn, &texts, now).await?;
-        erase_choice_prompts(conn, keys.clone(), labels).await?;
+        erase_receipts::erase_deliveries(conn, ids, &labels).await?;
         erase_text_bodies(conn, keys.clone()).await?;
         reassign_bundles(conn, texts, keys.clone()).await?;
         reassign_links(conn, keys.clone()).await?;
@@ -77,34 +71,13 @@ pub(crate) async fn erase_once(
     .await
 }
 
-/// Returns these customers' labels (name or excerpt) in the prompts that ask staff who a reply is for.
-async fn labels(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<Vec<String>> {
-    let content: Vec<(Option<String>, files::MessageContent)> = messages::table
-        .inner_join(conversations::table)
-        .filter(messages::conversation_id.eq_any(keys))
-        .filter(messages::author.eq(Author::Visitor.as_str()))
-        .select((conversations::name, (substr(messages::body, 1, LABEL_SOURCE_CHARS), messages::files)))
-        .load(conn)
-        .await?;
-    let labels = content.into_iter().flat_map(|(name, content)| {
-        let text = &files::body_or_file_label(content);
-        let legacy_excerpt = text.chars().take(LEGACY_EXCERPT_CHARS).collect::<String>();
-        let [unique, shared] =
-            [false, true].map(|needs_excerpt| label(name.as_deref(), Some(text), needs_excerpt));
-        [choice_label(name.as_deref(), Some(text), false), unique, shared, format!("\"{legacy_excerpt}\"")]
-    });
-    Ok(labels.collect::<HashSet<_>>().into_iter().collect())
-}
-
 /// Deletes pending events and marks them as recorded, since the broker may still deliver them.
 async fn erase_events(conn: &mut Conn, conversations: Vec<String>, now: Timestamp) -> QueryResult<()> {
     let mut query = diesel::delete(outbox::table).into_boxed();
     for id in conversations {
         query = query.or_filter(payload_contains!(id));
     }
-    let is_question = outbox::name.eq(NoticeKind::ReplyReceipt.as_str());
-    let erased: Vec<EventId> =
-        query.filter(diesel::dsl::not(is_question)).returning(outbox::id).get_results(conn).await?;
+    let erased: Vec<EventId> = query.returning(outbox::id).get_results(conn).await?;
     events::insert_inbox(conn, NOTIFIER, &erased, now).await?;
     Ok(())
 }
@@ -136,46 +109,6 @@ async fn erase_dead_letters(
 fn payload_mentions(payload: &[u8], text: &str) -> bool {
     let found = payload.windows(text.len()).enumerate().filter(|(_, window)| *window == text.as_bytes());
     found.into_iter().any(|(at, _)| at == 0 || !payload[at - 1].is_ascii_alphanumeric())
-}
-
-/// Deletes prompts that list one of these customers. Unsent prompts stay because replies to other customers
-/// may depend on them.
-async fn erase_choice_prompts(
-    conn: &mut Conn,
-    keys: Vec<ConversationId>,
-    labels: Vec<String>,
-) -> QueryResult<()> {
-    let is_question = deliveries::kind.eq(NoticeKind::ReplyReceipt.as_str());
-    diesel::update(deliveries::table.filter(is_question))
-        .filter(deliveries::conversation_id.eq_any(keys))
-        .filter(deliveries::state.eq_any(UNSETTLED))
-        .set(deliveries::conversation_id.eq(None::<ConversationId>))
-        .execute(conn)
-        .await?;
-    let prompts: Vec<(DeliveryId, SqlJson)> = deliveries::table
-        .filter(is_question)
-        .filter(deliveries::state.ne_all(UNSETTLED))
-        .select((deliveries::id, deliveries::facts))
-        .load(conn)
-        .await?;
-    let lists_customer = |facts: &SqlJson| {
-        let question = facts.0["preview"].as_str().unwrap_or_default();
-        labels.iter().any(|label| lists_choice(question, label) || quotes_name(question, label))
-    };
-    let prompts: Vec<DeliveryId> =
-        prompts.into_iter().filter(|(_, facts)| lists_customer(facts)).map(|(id, _)| id).collect();
-    diesel::delete(deliveries::table.filter(deliveries::id.eq_any(prompts))).execute(conn).await?;
-    Ok(())
-}
-
-/// Whether a receipt quotes a staff text that contains the customer's first name.
-fn quotes_name(receipt: &str, label: &str) -> bool {
-    let Some(name) = label.split(' ').next().filter(|name| !name.is_empty()).map(str::to_lowercase) else {
-        return false;
-    };
-    let mut quoted =
-        receipt.split('"').skip(1).step_by(2).flat_map(|quote| quote.split([' ', ':', ',', '.', '!', '?']));
-    quoted.any(|word| word.to_lowercase() == name)
 }
 
 /// Blanks the body of every text that mentioned these chats, bundles included.
@@ -276,26 +209,4 @@ async fn reassign_links(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResu
         diesel::delete(link_chats::table.find((&token, chat))).execute(conn).await?;
     }
     Ok(())
-}
-
-/// Whether a prompt lists this customer among its numbered choices: `1 Ada, 2 Ben`.
-fn lists_choice(question: &str, label: &str) -> bool {
-    question.match_indices(label).any(|(at, _)| {
-        let (before, after) = (&question[..at], &question[at + label.len()..]);
-        let is_numbered =
-            before.strip_suffix(' ').is_some_and(|before| before.ends_with(|c: char| c.is_ascii_digit()));
-        // The label must be followed by the next choice, a remark, another sentence or a time.
-        is_numbered
-            && (after.is_empty()
-                || after.starts_with([',', '.'])
-                || after.starts_with(" (")
-                || after.strip_prefix(' ').is_some_and(starts_with_time))
-    })
-}
-
-/// Matches `2:02 PM`, `27 Dec, 14:02`, and `Dec 27, 2:02 PM`.
-fn starts_with_time(text: &str) -> bool {
-    let mut months = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(' ');
-    let day = months.find_map(|month| text.strip_prefix(month)?.strip_prefix(' '));
-    day.unwrap_or(text).starts_with(|c: char| c.is_ascii_digit())
 }
