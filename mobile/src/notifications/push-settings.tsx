@@ -54,7 +54,7 @@ function UrgentChats({ status: { overridesDoNotDisturb } }: { status: PushStatus
     overridesDoNotDisturb === null
       ? "To hear them during Focus, allow Time Sensitive notifications. Silent mode still mutes them."
       : overridesDoNotDisturb
-        ? "They play at alarm volume and override Do Not Disturb."
+        ? "They override Do Not Disturb. Keep your ringer on, because silent and vibrate modes can mute them."
         : "To hear them at night, turn on Override Do Not Disturb in your phone's settings.";
   return (
     <Section title="Urgent chats" text={`${advice} A phone call is the most reliable way to wake up.`}>
