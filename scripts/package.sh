@@ -35,7 +35,9 @@ install -D -m 644 LICENSE "$deb/usr/share/doc/deskbell/copyright"
 # dpkg-shlibdeps requires debian/control, even if it's empty.
 install -D /dev/null "$work/debian/control"
 libraries=$(env -C "$work" dpkg-shlibdeps -O deb/usr/lib/deskbell/{deskbell,twilio-sim})
-sed -e "s/@VERSION@/$version/; s/@ARCH@/$arch/; s/@LIBRARIES@/${libraries#*=}/" \
+# dpkg sorts 1.2.0~rc.1 before 1.2.0, and 1.2.0-rc.1 after it.
+deb_version=${version/-/\~}
+sed -e "s/@VERSION@/$deb_version/; s/@ARCH@/$arch/; s/@LIBRARIES@/${libraries#*=}/" \
   -e "s/@SIZE@/$(du -sk --apparent-size "$deb/usr" | cut -f 1)/" deploy/debian/control >"$deb/DEBIAN/control"
 dpkg-deb --root-owner-group -Zzstd -z9 --build "$deb" $out
 
