@@ -40,7 +40,7 @@ async fn preview_matches_text_that_would_be_sent(app: TestApp) {
     let long = preview(&agent, request).await;
     let text = long["text"].as_str().unwrap();
     assert!(text.starts_with("Bücher \"Müller\": Still waiting (5 min): Zoe"), "{text}");
-    assert_eq!((&long["segments"], &long["encoding"]), (&json!(1), &json!("GSM-7")), "{text}");
+    assert_eq!((&long["segments"], &long["encoding"]), (&json!(3), &json!("GSM-7")), "{text}");
     let test = preview(&agent, json!({ "type": "test_notification" })).await;
     assert!(
         test["text"].as_str().unwrap().starts_with("Deskbell: Test notification http://panel.example/?test="),

@@ -1,7 +1,9 @@
 //! Composes the preview with the same code as real notices.
 
 use actix_web::web::{Data, Json};
+use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::notices::templates::{ComposeInput, MaxLength, OtherScripts, SmsText};
 use deskbell_domain::sms::{Encoding, count};
 use deskbell_http::{JsonBody, Problem};
@@ -63,6 +65,10 @@ pub(crate) async fn handle(
     let kind = request.kind.unwrap_or(NoticeKind::Chat(NoticeType::NewChat));
     let waiting_s = u64::from(settings.unassigned_after_s);
     let path = if kind == NoticeKind::Test { "?test=" } else { "r/" };
+    let quotes = Quotes::new(&[request
+        .or_example(request.body.as_deref(), EXAMPLE_BODY, kind)
+        .unwrap_or_default()
+        .to_owned()]);
     let text = SmsText::compose(&ComposeInput {
         claimed_by: None,
         business_name: request.business_name.as_deref().unwrap_or(&settings.business_name),
@@ -70,9 +76,9 @@ pub(crate) async fn handle(
         waiting_s,
         bundle: None,
         customer_name: request.or_example(request.customer.as_deref(), EXAMPLE_CUSTOMER, kind),
-        preview: request.or_example(request.body.as_deref(), EXAMPLE_BODY, kind).unwrap_or_default(),
+        preview: quotes.longest(),
         link: &format!("{}/{path}{EXAMPLE_TOKEN}", state.site.url),
-        max_length: MaxLength::ONE_SEGMENT,
+        max_length: MaxLength::segments(kind.segments(&NoticeFacts::default())),
         other_scripts: request.other_scripts.unwrap_or(settings.other_scripts),
     });
     let size = count(text.body());
