@@ -57,9 +57,9 @@ GRANT SELECT, INSERT, DELETE ON emergencies TO chat_api;
 GRANT SELECT (kind) ON sender_budgets TO chat_api;
 GRANT SELECT, INSERT (conversation_id, told_seq), UPDATE (
     delivery_id, unreached_reason, is_untold, phone, email, texted_at, confirmed_at, corrections,
-    consent_phone, consent_sentence, consent_at, consent_by, has_new_text, phone_since_seq
+    consent_phone, consent_sentence, consent_at, consent_by, consent_label, has_new_text, phone_since_seq
 ) ON customer_reach TO chat_api;
-GRANT SELECT, INSERT, DELETE ON visitor_keys TO chat_api;
+GRANT SELECT, INSERT, DELETE ON visitor_keys, form_submissions TO chat_api;
 GRANT SELECT, INSERT ON chat_calls TO chat_api, admin_api;
 GRANT SELECT, INSERT, UPDATE ON chat_handling TO chat_api, admin_api;
 GRANT SELECT, DELETE ON customer_texts TO chat_api;
@@ -150,7 +150,7 @@ GRANT SELECT, INSERT, UPDATE (recipient_id, until_at) ON duties TO admin_api;
 GRANT SELECT, INSERT, UPDATE (is_open), DELETE ON offers TO admin_api;
 GRANT SELECT (group_id), UPDATE (group_id) ON conversations TO admin_api;
 GRANT SELECT, UPDATE (body) ON attempts TO admin_api;
-GRANT SELECT ON sender_budgets, reached_limits TO admin_api;
+GRANT SELECT ON sender_budgets, reached_limits, form_submissions TO admin_api;
 GRANT SELECT, INSERT, UPDATE ON customer_reach TO admin_api;
 GRANT SELECT (conversation_id, phone, created_at, link_expires_at), DELETE ON visitor_keys TO admin_api;
 GRANT SELECT, UPDATE (conversation_id, spent_at, revoked_at), DELETE ON links TO admin_api;

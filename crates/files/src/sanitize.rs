@@ -47,6 +47,19 @@ enum Content {
     },
 }
 
+impl SpooledFile {
+    pub const fn bytes(&self) -> usize {
+        self.bytes
+    }
+
+    /// The kind to declare for this file, judging by its content.
+    pub async fn kind(&self, hint: Option<FileKind>) -> Result<FileKind, FileError> {
+        let format =
+            Format::identify(&read_head(&self.file).await?).filter(|format| *format != Format::VCard);
+        Ok(classify(format.ok_or(MediaRejection::Unreadable)?, hint).0)
+    }
+}
+
 impl Files {
     pub async fn sanitize(
         &self,

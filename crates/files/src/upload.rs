@@ -78,11 +78,26 @@ impl Files {
         }
         let stored = self.store_at(&placed, upload, body).await;
         if stored.as_ref().is_err_and(FileError::is_permanent) {
-            let clock = &*self.addresses.clock;
-            self.store.reject_file(&placed, FileId::mint(clock), clock.now()).await?;
-            self.publish_update(upload.chat, placed.seq);
+            self.reject(&placed, upload.chat).await?;
         }
         stored
+    }
+
+    /// Stores a file that arrived with its message. No one will retry, so any failure marks it as refused.
+    pub async fn attach(&self, upload: Upload<'_>, received: &SpooledFile) -> Result<(), FileError> {
+        let placed = self.find_announced(upload).await?;
+        let stored = self.store_received(&placed, upload, received).await;
+        if stored.is_err() {
+            self.reject(&placed, upload.chat).await?;
+        }
+        stored.map(drop)
+    }
+
+    async fn reject(&self, placed: &MessageFile, chat: ConversationId) -> Result<(), FileError> {
+        let clock = &*self.addresses.clock;
+        self.store.reject_file(placed, FileId::mint(clock), clock.now()).await?;
+        self.publish_update(chat, placed.seq);
+        Ok(())
     }
 
     async fn store_at(
@@ -96,9 +111,18 @@ impl Files {
         }
         self.check_capacity(Some(upload.chat)).await?;
         let received = self.receive(body, placed.file.kind.bytes_max()).await?;
+        self.store_received(placed, upload, &received).await
+    }
+
+    async fn store_received(
+        &self,
+        placed: &MessageFile,
+        upload: Upload<'_>,
+        received: &SpooledFile,
+    ) -> Result<bool, FileError> {
         let _permit =
             OptionFuture::from(upload.network.map(NetworkUpload::wait_for_turn)).await.transpose()?;
-        let ready = self.sanitize(&received, Expected::Declared(placed.file.kind)).await?;
+        let ready = self.sanitize(received, Expected::Declared(placed.file.kind)).await?;
         self.check_capacity(Some(upload.chat)).await?;
         let Some(network) = upload.network else { return self.save(placed, ready).await };
         // The stored size counts, because a tiny PNG can become a large JPEG.

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::integrations::PostChatSettings;
-use deskbell_domain::integrations::contact_form::FormSettings;
+use deskbell_domain::integrations::contact_form::{FormSettings, Submission};
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
 use deskbell_domain::integrations::secrets::Secrets;
 use deskbell_domain::integrations::webhooks::Webhook;
@@ -36,6 +36,11 @@ methods! {
     pub change update_form_settings(settings: &FormSettings, version: i64, entry: &AuditEntry) -> bool => contact_forms;
     pub read last_submission_at() -> Option<Timestamp> => contact_forms;
     pub read was_submitted_since(ids: [ClientMessageId; 2], since: Timestamp) -> bool => contact_forms;
+    pub read is_form_retry(retry_id: ClientMessageId) -> bool => contact_forms;
+    /// Also deletes the oldest samples.
+    pub change save_form_sample(chat: ConversationId, sample: &Submission) -> () => contact_forms;
+    /// Newest first.
+    pub read form_samples(limit: i64) -> Vec<Submission> => contact_forms;
 
     /// Conversations without any are omitted.
     pub read extras_by_conversation(ids: &[ConversationId]) -> HashMap<ConversationId, ConversationExtras> => chat_extras;

@@ -199,6 +199,8 @@ api! {
     AdminSession: integrations::show_contact_forms,
     AdminSession: integrations::create_form_url,
     AdminSession: integrations::delete_form_url,
+    AdminSession: integrations::list_form_fields,
+    AdminSession: integrations::set_form_field_role,
     AdminSession: webhooks::list,
     AdminSession: webhooks::add,
     AdminSession: webhooks::edit,

@@ -86,10 +86,13 @@ impl IntoResponses for FormProblems {
         problems(&[
             ("400", "`invalid_json`, `broken_body`: The request body is malformed."),
             ("404", "`not_found`: The URL is wrong, or was replaced or turned off."),
-            ("413", "`body_too_large`: The request body is over 64 KB."),
+            ("413", "`body_too_large`: The fields are over 14 MB."),
             ("422", "`invalid_body`: No field was filled in."),
             ("429", "`too_many_requests`: Rate limit exceeded. Retry after `Retry-After` seconds."),
-            ("503", "`storage_unavailable`, `overloaded`: The submission may not have been saved. Retry it."),
+            (
+                "503",
+                "`storage_unavailable`, `overloaded`, `unavailable`: The submission may not have been saved. Retry it.",
+            ),
         ])
     }
 }

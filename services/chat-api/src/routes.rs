@@ -1,6 +1,6 @@
 use actix_web::web::{Data, ServiceConfig, get, head, post, resource, scope};
 use actix_web::{FromRequest, Handler, Resource, Responder, Scope};
-use deskbell_http::{BodyLimit, Origins, Probes, StrictTransport};
+use deskbell_http::{Origins, Probes, StrictTransport};
 
 use crate::endpoints::{
     change_contact, list_messages, open_websocket, opt_out, rate_conversation, redeem_link,
@@ -53,9 +53,7 @@ impl Routes {
             .service(get_and_head(resource("/deskbell-react.tgz"), static_files::react_package))
             .service(get_and_head(resource("/widget/{file}"), static_files::widget_chunk));
         // Servers post here, so it's outside the API's origin checks.
-        config.service(
-            resource("/forms/{key}").app_data(BodyLimit::default()).route(post().to(submit_form::handle)),
-        );
+        config.service(resource("/forms/{key}").route(post().to(submit_form::handle)));
         config.service(get_and_head(resource("/files/{key}/{grant}"), serve_file::handle));
         config.app_data(Data::new(self.base_path.clone()));
         let page = resource(["/chat", "/chat/", "/c/{token:.*}"]);

@@ -1,6 +1,7 @@
 //! A website's server posts form submissions to the secret URL.
 
-use deskbell_e2e::{Admin, Deployment, OWNER, client, e2e_tests};
+use deskbell_e2e::{Admin, Deployment, Mode, OWNER, Setup, client, e2e_tests};
+use deskbell_testkit::photo;
 use reqwest::Method;
 use serde_json::{Value, json};
 use uuid::Uuid;
@@ -16,6 +17,7 @@ e2e_tests! {
     lead_notifies_once_in_any_encoding_and_is_texted_only_with_consent,
     lead_who_opted_out_is_to_be_called,
     only_the_current_url_accepts_leads,
+    photos_are_attached_and_refused_files_do_not_cost_the_lead,
 }
 
 async fn create_url(admin: &Admin) -> String {
@@ -79,7 +81,7 @@ async fn lead_who_opted_out_is_to_be_called(deskbell: &mut Deployment) {
 async fn only_the_current_url_accepts_leads(deskbell: &mut Deployment) {
     let admin = enable_offline_replies(deskbell, json!(["text"])).await;
     let (replaced, url) = (create_url(&admin).await, create_url(&admin).await);
-    let lead = "phone=4155550134&sms_consent=on&emergency=1";
+    let lead = &*format!("phone=4155550134&sms_consent=on&emergency=1&webhookURL={url}");
     for (url, body, status) in
         [(&replaced, lead, 404), (&url, "name=", 422), (&url, "{", 400), (&url, lead, 200)]
     {
@@ -97,4 +99,79 @@ async fn only_the_current_url_accepts_leads(deskbell: &mut Deployment) {
     assert_eq!(deskbell.database().tables_containing(key).await, [] as [String; 0]);
     admin.send(Method::DELETE, FORMS, None).await.assert_success();
     assert_eq!(submit(&url, URL_ENCODED, "name=Ben").await, 404);
+}
+
+async fn photos_are_attached_and_refused_files_do_not_cost_the_lead(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    let url = create_url(&admin).await;
+    let part = |disposition: &str, content: &[u8]| {
+        [format!("--b\r\nContent-Disposition: form-data; {disposition}\r\n\r\n").as_bytes(), content, b"\r\n"]
+            .concat()
+    };
+    let body = [
+        part(r#"name="other"; filename="plans.dwg""#, &vec![b'x'; 200_000]),
+        part(r#"name="photo"; filename="pipe.jpg""#, &photo(60, 40)),
+        part(r#"name="damaged"; filename="cut.jpg""#, &photo(60, 40)[..30]),
+        part(r#"name="unused"; filename="""#, b""),
+        part(r#"name="message""#, b"A pipe burst"),
+        b"--b--\r\n".to_vec(),
+    ];
+    for is_duplicate in [false, true] {
+        let request = client().post(&url).header("content-type", "multipart/form-data; boundary=b");
+        let response = request.body(body.concat()).send().await.expect("chat-api responds");
+        let receipt: Value = response.json().await.expect("response is JSON");
+        assert_eq!(receipt, json!({ "status": "success", "duplicate": is_duplicate }));
+    }
+    assert!(deskbell.first_text(OWNER).await.body.contains("URGENT"));
+    let (id, _) = only_chat(&admin).await;
+    let message = admin.get(&format!("/api/v1/conversations/{id}/messages")).await["messages"][0].take();
+    assert_eq!(message["body"], "(Form) A pipe burst\n(1 file couldn't be saved)");
+    assert_eq!(message["files"][0]["state"], "here");
+    assert_eq!(message["files"][1]["refused"], true);
+
+    let oversized =
+        format!(r#"{{"photo":"data:image/jpeg;base64,{}","message":"Tub"}}"#, "AAAA".repeat(4_000_000));
+    assert_eq!(submit(&url, "application/json", &oversized).await, 200);
+    assert_eq!(deskbell.database().count("messages WHERE body LIKE '%Tub%1 file%'").await, 1);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn blocked_number_notifies_only_of_a_hazard() {
+    let deskbell = Deployment::start(Mode::Services, Setup::standard()).await;
+    let admin = deskbell.admin().await;
+    admin.send(Method::PUT, &format!("/api/v1/blocked-numbers/{ADA}"), None).await.assert_success();
+    let url = create_url(&admin).await;
+    for message in ["A pipe burst", "I smell gas"] {
+        assert_eq!(submit(&url, URL_ENCODED, &format!("phone=(415) 555-0134&message={message}")).await, 200);
+    }
+    assert!(deskbell.first_text(OWNER).await.body.contains("I smell gas"));
+    deskbell.wait_until_settled().await;
+    assert_eq!(deskbell.texts_to(OWNER).len(), 1);
+    assert_eq!(deskbell.database().count("conversations WHERE status = 'closed'").await, 1);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn confirmed_checkbox_is_recorded_with_its_wording() {
+    const FIELDS: &str = "/api/v1/contact-forms/fields";
+    let deskbell = &Deployment::start(Mode::Services, Setup::standard()).await;
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    let url = create_url(&admin).await;
+    let lead = "updates=on&name=Ada&phone=4155550134&submission_id=1";
+    submit(&url, URL_ENCODED, lead).await;
+    let key = admin.get(FIELDS).await["submissions"][0]["fields"][0]["key"].take();
+    for (label, status) in [(" ", 422), ("Text me updates", 200)] {
+        let role = json!({ "key": key, "role": "consent", "consent_label": label });
+        assert_eq!(admin.send(Method::PUT, FIELDS, Some(&role)).await.status, status);
+    }
+
+    // A retry is now read differently, but has the same ID.
+    submit(&url, URL_ENCODED, lead).await;
+    let (id, chat) = only_chat(&admin).await;
+    assert_eq!(chat["reach"]["can_text"], false);
+    admin.send(Method::DELETE, &format!("/api/v1/conversations/{id}"), None).await.assert_success();
+    assert_eq!(admin.get(FIELDS).await["submissions"], json!([]));
+
+    submit(&create_url(&admin).await, URL_ENCODED, "updates=on&phone=4155550135").await;
+    assert_eq!(only_chat(&admin).await.1["reach"]["can_text"], true);
+    assert_eq!(deskbell.database().count("customer_reach WHERE consent_label = 'Text me updates'").await, 1);
 }

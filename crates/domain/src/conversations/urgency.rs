@@ -110,6 +110,16 @@ impl UrgentKeywords {
         self.matcher().find(text, |word| !default_keywords::URGENT.contains(&word))
     }
 
+    /// Like [`Self::matches_beyond_urgent`], but "ASAP" doesn't count either.
+    pub fn matches_beyond_haste(&self, text: &str) -> Option<&str> {
+        self.matcher().find(text, |word| !is_haste(word))
+    }
+
+    /// Like [`Self::matches_beyond_haste`], but the word "emergency" doesn't count either.
+    pub fn matches_description(&self, text: &str) -> Option<&str> {
+        self.matcher().find(text, |word| !is_haste(word) && !default_keywords::EMERGENCY.contains(&word))
+    }
+
     fn matcher(&self) -> &Matcher {
         self.0.matcher.get_or_init(|| Matcher::new(&self.0.by_language))
     }
@@ -137,6 +147,10 @@ pub fn hazard_language(text: &str, preferred: &str) -> Option<&'static str> {
         let accepts = |word: &str| default_keywords::is_hazard(word) && words.iter().any(|own| own == word);
         DEFAULT.matcher().find(text, accepts).map(|_| language.as_str())
     })
+}
+
+fn is_haste(word: &str) -> bool {
+    default_keywords::URGENT.contains(&word) || default_keywords::ASAP.contains(&word)
 }
 
 fn is_valid_keyword(word: &str) -> bool {

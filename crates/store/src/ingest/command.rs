@@ -55,6 +55,10 @@ pub struct Visitor {
     pub group_id: Option<GroupId>,
     /// Applies to `phone`.
     pub consent: Option<TextConsent>,
+    /// For a contact form: the wording that they agreed to.
+    pub consent_label: Option<String>,
+    /// For a contact form: saves the chat as closed, without an event.
+    pub is_blocked: bool,
     pub verified: Option<VerifiedCustomer>,
 }
 

@@ -65,3 +65,13 @@ diesel::table! {
         is_read_only -> Bool,
     }
 }
+
+diesel::table! {
+    use crate::sql::{Id, Json, Nullable};
+
+    form_submissions (conversation_id) {
+        conversation_id -> Id,
+        retry_id -> Nullable<Id>,
+        sample -> Json,
+    }
+}

@@ -21,6 +21,7 @@ diesel::table! {
         consent_sentence -> Nullable<Text>,
         consent_at -> Nullable<Instant>,
         consent_by -> Nullable<Text>,
+        consent_label -> Nullable<Text>,
         email -> Nullable<Text>,
         has_new_text -> Bool,
         phone_since_seq -> BigInt,

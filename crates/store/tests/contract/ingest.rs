@@ -32,6 +32,8 @@ async fn first_message_creates_waiting_conversation(db: Db) {
         visitor: Visitor {
             group_id: None,
             consent: None,
+            consent_label: None,
+            is_blocked: false,
             verified: None,
             name: Some("Zoë".to_owned()),
             email: Some("zoe@example.com".to_owned()),

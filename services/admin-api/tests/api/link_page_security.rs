@@ -70,6 +70,8 @@ async fn user_input_is_escaped(app: TestApp) {
         let visitor = Visitor {
             group_id: None,
             consent: None,
+            consent_label: None,
+            is_blocked: false,
             verified: None,
             name: Some(payload.to_owned()),
             email: Some(payload.to_owned()),

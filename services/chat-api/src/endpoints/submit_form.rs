@@ -1,23 +1,27 @@
 //! `POST /forms/{key}`: starts a chat from a contact form. It never texts the customer or joins another chat.
 
-use actix_multipart::{Multipart, MultipartError};
+mod body;
+mod capacity;
+mod files;
+
+use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
-use actix_web::web::{Bytes, Data, Json, Path};
-use actix_web::{HttpMessage as _, HttpRequest};
+use actix_web::web::{Data, Json, Path, Payload};
 use deskbell_domain::ClientMessageId;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::MessageBody;
-use deskbell_domain::integrations::contact_form::{DUPLICATE_WINDOW, Lead, json_pairs, url_encoded_pairs};
+use deskbell_domain::integrations::contact_form::{DUPLICATE_WINDOW, Lead, Submission};
+use deskbell_domain::notices::first_message::Urgency;
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::phone::extract_number;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_events::v1::Callback;
-use deskbell_http::{BoundedBody, ClientIp, Problem, RequestTrace};
+use deskbell_http::{ClientIp, Problem, RequestTrace};
 use deskbell_store::Visitor;
-use futures_util::{TryStreamExt as _, stream};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use self::files::FormFiles;
 use crate::first_message::{FirstMessage, create_conversation};
 use crate::openapi::FormProblems;
 use crate::problems::run_query;
@@ -27,14 +31,21 @@ use crate::urgent_chat_limits::Source;
 /// The submission is saved.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct FormReceipt {
-    /// Whether the same submission arrived in the last ten minutes, so no chat was started.
+    /// Always `success`, which Angi expects.
+    status: &'static str,
+    /// Whether the same submission already arrived, so no chat was started.
     duplicate: bool,
+}
+
+impl FormReceipt {
+    const CREATED: Self = Self { status: "success", duplicate: false };
+    const DUPLICATE: Self = Self { duplicate: true, ..Self::CREATED };
 }
 
 /// Submit a contact form
 ///
-/// Starts a chat from any set of fields. Call it from your server, because the key is secret. The customer can be
-/// texted only if `sms_consent` is `true`, `yes`, `on`, or `1`.
+/// Starts a chat from a form's fields and files. Call it from your server, because the key is secret. The customer can be
+/// texted only if `sms_consent`, or the field that you confirmed as consent, is `true`, `yes`, `on`, or `1`.
 #[utoipa::path(post, path = "/forms/{key}", operation_id = "submit_form", tag = "conversations",
     params(("key" = String, Path, description = "From Settings > Integrations > Contact forms")),
     request_body(content((Object = "application/json"), (Object = "application/x-www-form-urlencoded"), (Object = "multipart/form-data"))),
@@ -46,83 +57,114 @@ pub(crate) async fn handle(
     trace: RequestTrace,
     key: Path<String>,
     request: HttpRequest,
-    BoundedBody(body): BoundedBody,
+    stream: Payload,
 ) -> Result<Json<FormReceipt>, Problem> {
     state.limits.count_read(client.network())?;
-    if !run_query(state.store.form_settings()).await?.0.accepts(&key) {
+    let (form_settings, _) = run_query(state.store.form_settings()).await?;
+    if !form_settings.accepts(&key) {
         return Err(Problem::not_found(
             "this form URL is wrong or was replaced; see Settings > Integrations > Contact forms",
         ));
     }
-    let (settings, now) = (state.settings.current(), state.clock.now());
-    let country = state.texting(&settings).country();
-    let lead = Lead::parse(&read_pairs(&request, body).await?, &settings, country)
-        .ok_or_else(|| Problem::invalid("the submission is empty; send its fields as form data or JSON"))?;
-    let (id, since, sender) = (lead.id(&key, now), now.minus(DUPLICATE_WINDOW), lead.sender(country));
-    if run_query(state.store.was_submitted_since([id, lead.id(&key, since)], since)).await? {
-        return Ok(Json(FormReceipt { duplicate: true }));
+    let mut files = FormFiles::new(&state, client.network());
+    let submission = body::read(&request, stream, &key, &mut files).await?;
+    if submission.is_empty() && files.is_empty() {
+        return Err(Problem::invalid("the submission is empty; send its fields as form data or JSON"));
     }
+    let settings = state.settings.current();
+    let country = state.texting(&settings).country();
+    let (mut lead, sample) = capacity::off_worker(submission.bytes(), move || {
+        let lead = Lead::new(&submission, &form_settings.roles, &settings, country);
+        let sample = submission.into_sample(&lead);
+        (lead, sample)
+    })
+    .await?;
+    let Some(id) = unused_id(&state, &key, &lead, &sample, &files.sizes()).await? else {
+        return Ok(Json(FormReceipt::DUPLICATE));
+    };
+    let sender = lead.sender(country);
     state.limits.count_form(sender)?;
-    let first = first_message(&state, id, lead).await?;
+    lead.note_refused_files(files.refused());
+    let first = first_message(&state, id, lead, files.declare(id)?).await?;
     let stored = create_conversation(&state, Source::Form(sender), trace, first).await?;
     // Elementor shows the customer an error for any status but 200.
-    Ok(Json(FormReceipt { duplicate: stored.status != StatusCode::CREATED }))
+    if stored.status != StatusCode::CREATED {
+        return Ok(Json(FormReceipt::DUPLICATE));
+    }
+    let chat = stored.message.conversation_id;
+    if let Err(problem) = run_query(state.store.save_form_sample(chat, &sample)).await {
+        tracing::warn!(error = %problem, "failed to save a form's fields for the settings page");
+    }
+    files.attach(chat, &stored.message.files).await;
+    Ok(Json(FormReceipt::CREATED))
 }
 
-async fn first_message(state: &AppState, id: ClientMessageId, lead: Lead) -> Result<FirstMessage, Problem> {
-    let Lead { name, phone, email, page_url, body, answers, agrees_to_texts, urgency } = lead;
+/// `None` for a double click or a retry.
+async fn unused_id(
+    state: &AppState,
+    key: &str,
+    lead: &Lead,
+    submission: &Submission,
+    file_sizes: &[usize],
+) -> Result<Option<ClientMessageId>, Problem> {
+    if let Some(retry_id) = submission.retry_id
+        && run_query(state.store.is_form_retry(retry_id)).await?
+    {
+        return Ok(None);
+    }
+    let now = state.clock.now();
+    let since = now.minus(DUPLICATE_WINDOW);
+    let id = lead.id(key, file_sizes, now);
+    let is_repeat =
+        run_query(state.store.was_submitted_since([id, lead.id(key, file_sizes, since)], since)).await?;
+    Ok((!is_repeat).then_some(id))
+}
+
+async fn first_message(
+    state: &AppState,
+    id: ClientMessageId,
+    lead: Lead,
+    files: Attachments,
+) -> Result<FirstMessage, Problem> {
+    let Lead { name, phone, email, page_url, body, answers, consent_label, urgency, .. } = lead;
     let settings = state.settings.current();
     let texting = state.texting(&settings);
+    let number = phone.as_ref().and_then(|phone| extract_number(phone, texting.country()));
+    let is_number_blocked = match &number {
+        Some(number) => run_query(state.store.is_number_blocked(number)).await?,
+        None => false,
+    };
+    let is_blocked = is_number_blocked && urgency != Some(Urgency::Hazard);
     let can_text = match texting.textable_number(phone.as_deref()) {
-        Ok(number) if agrees_to_texts => {
+        Ok(number) if consent_label.is_some() && !is_number_blocked => {
             run_query(state.store.find_suppressed(vec![number.as_e164().to_owned()])).await?.is_empty()
         }
         _ => false,
     };
-    let to_call =
-        phone.as_ref().filter(|_| !can_text).and_then(|phone| extract_number(phone, texting.country()));
-    let consent = Some(if agrees_to_texts { TextConsent::Form } else { TextConsent::CheckboxDeclined });
-    let group_id = settings.routing.group_for(page_url.as_deref(), &answers).map(|group| group.id);
-    let locale = state.settings.site().widget.locale.clone();
+    let visitor = Visitor {
+        name,
+        email,
+        phone,
+        group_id: settings.routing.group_for(page_url.as_deref(), &answers).map(|group| group.id),
+        page_url,
+        locale: state.settings.site().widget.locale.clone(),
+        consent: Some(if consent_label.is_some() {
+            TextConsent::Form
+        } else {
+            TextConsent::CheckboxDeclined
+        }),
+        consent_label,
+        is_blocked,
+        verified: None,
+    };
     Ok(FirstMessage {
         client_message_id: id,
         delayed_since: None,
         body: MessageBody::parse(&body).map_err(Problem::internal)?,
-        files: Attachments::default(),
-        visitor: Visitor { name, email, phone, page_url, locale, group_id, consent, ..Visitor::default() },
-        urgency,
-        callback: to_call.map(|phone| Callback { phone, can_text }),
+        files,
+        visitor,
+        urgency: urgency.filter(|_| !is_blocked),
+        callback: number.filter(|_| !can_text).map(|phone| Callback { phone, can_text }),
         token_hash: TokenHash::FORM,
     })
-}
-
-/// Recognizes JSON by its content, because many scripts send it with the wrong type.
-async fn read_pairs(request: &HttpRequest, body: Bytes) -> Result<Vec<(String, String)>, Problem> {
-    if request.content_type().eq_ignore_ascii_case("multipart/form-data") {
-        let parts = Multipart::new(request.headers(), stream::iter([Ok(body)]));
-        return multipart_pairs(parts)
-            .await
-            .map_err(|error| Problem::bad_request("broken_body", error.to_string()));
-    }
-    let body = body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&body).trim_ascii();
-    if !matches!(body, [b'{' | b'[', ..]) {
-        return Ok(url_encoded_pairs(body));
-    }
-    let json = serde_json::from_str(&String::from_utf8_lossy(body));
-    Ok(json_pairs("", &json.map_err(|error| Problem::bad_request("invalid_json", error.to_string()))?))
-}
-
-async fn multipart_pairs(mut parts: Multipart) -> Result<Vec<(String, String)>, MultipartError> {
-    let mut pairs = Vec::new();
-    while let Some(part) = parts.try_next().await? {
-        let name = part.name().unwrap_or_default().to_owned();
-        let file = part
-            .content_disposition()
-            .and_then(|header| header.get_filename())
-            .filter(|file| !file.is_empty());
-        let file = file.map(|file| format!("{file} (file not saved)"));
-        let content = part.try_collect::<Vec<Bytes>>().await?.concat();
-        pairs.push((name, file.unwrap_or_else(|| String::from_utf8_lossy(&content).into_owned())));
-    }
-    Ok(pairs)
 }

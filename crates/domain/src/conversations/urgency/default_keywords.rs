@@ -6,6 +6,10 @@ use std::collections::BTreeMap;
 
 /// "Urgent" in each language. Robocalls say it too.
 pub(super) const URGENT: [&str; 7] = ["urgent", "urgente", "urge", "dringend", "عاجل", "مستعجل", "ضروري"];
+/// Says when, but not why.
+pub(super) const ASAP: [&str; 3] = ["asap", "au plus vite", "so schnell wie möglich"];
+pub(super) const EMERGENCY: [&str; 9] =
+    ["emergency", "emergencia", "urgencia", "urgence", "Notfall", "emergência", "urgência", "طارئ", "طوارئ"];
 
 #[rustfmt::skip]
 const EN: &[&str] = &[

@@ -1,16 +1,30 @@
+mod senders;
+
 use proptest::prelude::*;
 
 use super::*;
+use crate::Timestamp;
 use crate::conversations::message_input::MessageBody;
+use crate::notices::first_message::Urgency;
+use crate::phone::Country;
+use crate::settings::NotificationSettings;
 
-fn parse(body: &str) -> Option<Lead> {
-    let pairs = serde_json::from_str(body)
-        .map_or_else(|_| url_encoded_pairs(body.as_bytes()), |json| json_pairs("", &json));
-    Lead::parse(&pairs, &NotificationSettings::default(), Country::US)
+const KEY: &str = "Zm9ybS1rZXk";
+
+fn read(body: &str) -> Submission {
+    Submission::read(&Payload::parse(body.as_bytes()).unwrap(), KEY)
+}
+
+fn parse_with(body: &str, roles: &ChosenRoles) -> Lead {
+    Lead::new(&read(body), roles, &NotificationSettings::default(), Country::US)
+}
+
+fn parse(body: &str) -> Lead {
+    parse_with(body, &ChosenRoles::new())
 }
 
 fn summary(body: &str) -> String {
-    let Lead { name, phone, email, page_url, body, .. } = parse(body).unwrap();
+    let Lead { name, phone, email, page_url, body, .. } = parse(body);
     [name, phone, email, page_url, Some(body)].map(Option::unwrap_or_default).join("|")
 }
 
@@ -26,7 +40,7 @@ const ELEMENTOR_ADVANCED: &str = "form[id]=7a&form[name]=Emergency&fields[name][
 fn elementor_metadata_is_left_out_in_both_modes() {
     for body in [ELEMENTOR_FLAT, ELEMENTOR_ADVANCED] {
         assert_eq!(summary(body), "Ada|415-555-0134||https://a.example/emergency|(Form) Dripping tap");
-        assert_eq!(parse(body).unwrap().urgency, None);
+        assert_eq!(parse(body).urgency, None);
     }
 }
 
@@ -43,17 +57,17 @@ fn details_are_found_and_other_fields_are_kept() {
         ),
         (
             r#"{"fields":[{"label":"Name","value":"Ada"},{"label":"Pets?","value":true}]}"#,
-            "Ada||||(Form) Pets?: Yes",
+            "Ada||||(Form) Pets? Yes",
         ),
         ("form[name]=Ren%E9e&form[date]=May+4&g-recaptcha-response=x", "Renée||||(Form) Date: May 4"),
         (
             "item[6]=Ada&item[7]=a@b.example&Gate+password=12",
-            "||a@b.example||(Form) 6: Ada\n7: a@b.example\nGate password: 12",
+            "||a@b.example||(Form) Field 6: Ada\nGate password: 12",
         ),
         ("tel-417=415+555+0134&Emergency?=No", "|415 555 0134|||(Form) No message"),
         ("emergency=1", "||||(Form) Emergency: Yes"),
         ("phone=555-01&email=none", "|555-01|||(Form) Email: none"),
-        ("input_1=Ada&input_2=4155550134", "|4155550134|||(Form) Input 1: Ada\nInput 2: 4155550134"),
+        ("input_1=Ada&input_2=4155550134", "|4155550134|||(Form) Input 1: Ada"),
         ("phone=none&landlord=4155550199", "||||(Form) Phone: none\nLandlord: 4155550199"),
         (
             "phone=4155550100&mobile=4155550134&company_name=Acme",
@@ -62,8 +76,8 @@ fn details_are_found_and_other_fields_are_kept() {
     ] {
         assert_eq!(summary(body), expected);
     }
-    assert_eq!(parse("Billing+address=12+Elm&Boiler=on").unwrap().answers, "12 Elm\nBoiler. on\n");
-    assert!(parse("name=&form_id=7&sms_consent=1").is_none());
+    assert_eq!(parse("Billing+address=12+Elm&Boiler=on").answers, "12 Elm\nBoiler. on\n");
+    assert!(read("name=&form_id=7&sms_consent=1").is_empty());
 }
 
 #[test]
@@ -78,7 +92,7 @@ fn urgency_comes_from_values_and_from_labels_answered_with_yes() {
         "utm_term=emergency+plumber",
         "Emergency+contact=Bob",
     ] {
-        assert_eq!(parse(body).unwrap().urgency, None, "{body}");
+        assert_eq!(parse(body).urgency, None, "{body}");
     }
     for body in [
         "Is+this+an+emergency?=Yes",
@@ -88,14 +102,14 @@ fn urgency_comes_from_values_and_from_labels_answered_with_yes() {
         "pets=No&message=Burst+pipe",
         "type=Emergency",
     ] {
-        assert!(parse(body).unwrap().urgency.is_some(), "{body}");
+        assert!(parse(body).urgency.is_some(), "{body}");
     }
-    assert_eq!(parse("Do+you+smell+gas?=Yes&urgent=1").unwrap().urgency, Some(Urgency::Hazard));
+    assert_eq!(parse("Do+you+smell+gas?=Yes&urgent=1").urgency, Some(Urgency::Hazard));
 }
 
 #[test]
 fn only_a_positive_sms_consent_is_consent() {
-    let agrees = |field| parse(&format!("phone=4155550134&{field}")).unwrap().agrees_to_texts;
+    let agrees = |field| parse(&format!("phone=4155550134&{field}")).consent_label.is_some();
     assert_eq!(
         [
             "sms_consent=on",
@@ -114,26 +128,173 @@ fn only_a_positive_sms_consent_is_consent() {
 }
 
 #[test]
+fn similar_names_and_hidden_fields_are_not_consent() {
+    for body in [
+        "SMS consent (check to opt out)=on",
+        "sms_consent_required=true",
+        r#"[{"name":"sms_consent","type":"hidden","value":"1"}]"#,
+        r#"{"sms_consent":{"value":"yes","checked":null}}"#,
+    ] {
+        assert_eq!(parse(body).consent_label, None, "{body}");
+    }
+}
+
+#[test]
 fn unclear_consent_is_left_for_staff_to_read() {
     for answer in ["Yes, but only by email", "I agree to calls only", "Text me never", "Yes, text me"] {
-        let lead = parse(&format!("message=Hi&SMS+consent={answer}")).unwrap();
-        assert_eq!((lead.agrees_to_texts, lead.body), (false, format!("(Form) Hi\nSMS consent: {answer}")));
+        let lead = parse(&format!("message=Hi&SMS+consent={answer}"));
+        assert_eq!(
+            (lead.consent_label.is_some(), lead.body),
+            (false, format!("(Form) Hi\nSMS consent: {answer}"))
+        );
     }
     assert_eq!(summary("message=Hi&sms_consent=No&urgent=off"), "||||(Form) Hi");
 }
 
 #[test]
 fn long_message_is_shortened_without_losing_later_fields_or_urgency() {
-    let lead = parse(&format!("message={}I+smell+gas&address=12+Elm", "word+".repeat(1_000))).unwrap();
+    let lead = parse(&format!("message={}I+smell+gas&address=12+Elm", "word+".repeat(1_000)));
     assert!(lead.body.ends_with("... (shortened)\nAddress: 12 Elm"), "{}", lead.body);
     assert_eq!(lead.urgency, Some(Urgency::Hazard));
 }
 
 #[test]
 fn id_ignores_timestamps_but_not_answers() {
-    let id = |body: &str| parse(body).unwrap().id("key", Timestamp::default());
+    let id = |body: &str| parse(body).id(KEY, &[], Timestamp::default());
     assert_eq!(id(ELEMENTOR_FLAT), id(&ELEMENTOR_FLAT.replace("01+am", "02+am")));
     assert_ne!(id("name=Ada&Time=9"), id("name=Ada&Time=10"));
+}
+
+#[test]
+fn details_are_read_as_senders_write_them() {
+    for (body, expected) in [
+        ("name=Ida Moss&first_name=Ida&last_name=Moss", "Ida Moss||||(Form) No message"),
+        ("Name=Moss&Vorname=Ida", "Ida Moss||||(Form) No message"),
+        ("first=Ali&last=Ali", "Ali Ali||||(Form) No message"),
+        ("Name (company)=Acme&Your name=Ida&Unit ID=4B", "Ida||||(Form) Name (company): Acme\nUnit ID: 4B"),
+        (
+            r#"{"agent":{"phone":"4155550100"},"customer":{"phone":"4155550134"}}"#,
+            "|4155550134|||(Form) Phone: 4155550100",
+        ),
+        ("last=Ann&first=Anna", "Anna Ann||||(Form) No message"),
+        ("Work phone=4155550100&Home phone=4155550134", "|4155550134|||(Form) Work phone: 4155550100"),
+        (
+            "Landlord phone=4155550100&What's your phone number?=4155550134",
+            "|4155550134|||(Form) Landlord phone: 4155550100",
+        ),
+        (r#"{"name":"O&#039;Hara","message":"Tub &amp; sink, R&D"}"#, "O'Hara||||(Form) Tub & sink, R&D"),
+        (r#"{"message":"\ude00Hi \ud83d\ude00 \\ud83d \ud83d"}"#, r"||||(Form) Hi 😀 \ud83d"),
+        (
+            r#"{"service":{"name":"Drains"},"lead":{"name":"Ida","value":90,"phone":"4155550134"}}"#,
+            "Ida|4155550134|||(Form) Service name: Drains\nValue: 90",
+        ),
+        (
+            "message=Hi&lead_id=4155550134&utm_source=ads&hook=https://a.example/forms/Zm9ybS1rZXk",
+            "||||(Form) Hi",
+        ),
+        ("message=Sent to Zm9ybS1rZXk", "||||(Form) Sent to"),
+    ] {
+        assert_eq!(summary(body), expected);
+    }
+}
+
+#[test]
+fn the_forms_own_words_and_sales_pitches_are_not_urgent() {
+    let bodies = [
+        r#"{"interview":[{"question":"Is this an emergency?","answer":"No"}]}"#,
+        r#"{"name":"Ida","interview":[{"question":"Burst pipe or flood"}]}"#,
+        r#"{"jobs":[{"label":"Burst pipe","checked":false},{"label":"Faucet","checked":true}]}"#,
+        r#"{"job":{"label":"Job","value":"Faucet","options":["Gas leak","Faucet"]}}"#,
+        "terms[0]=I understand that emergency rates apply",
+        "checkbox-7[]=I agree to emergency rates",
+        "emergency_rates=on",
+        "address=4 Flood St",
+        "location=4 Flood St, Reno, NV 89501",
+        "notice=I understand that emergency rates apply",
+        "If you smell gas, leave and call 911=on",
+        "How urgent is it (1-5)?=1",
+        r#"payload={"emergency":false}"#,
+        r#"[{"label":"Is this an emergency?","value":"No","description":""}]"#,
+        "Where?=4 Flood St",
+        "company=Emergency Vets&last_name=Flood&email=flood@a.example",
+        "Has the house flooded?=Yes",
+        "Do you have a carbon monoxide detector?=Yes",
+        "subject=URGENT&message=Your website needs urgent SEO work. Reply ASAP",
+        "emergency=No&message=I found you under emergency plumbers. This emergency valve needs a label",
+        "emergency[]=No, next week is fine",
+        "emergency[]=It's not an emergency",
+        "How urgent is it?[]=Within a week",
+    ];
+    let urgent: Vec<_> = bodies.into_iter().filter(|body| parse(body).urgency.is_some()).collect();
+    assert_eq!(urgent, [""; 0]);
+}
+
+#[test]
+fn typed_and_chosen_emergencies_are_urgent() {
+    let bodies = [
+        "emergency[]=I need help tonight",
+        "emergency[]=It can't wait",
+        "emergency=No&message=A pipe burst",
+        "message=This is an emergency",
+        "message=I understand that you're closed, but a pipe burst",
+        "Describe the problem and give your address=Burst pipe at 4 Elm St",
+        "Reason for contact=Burst pipe",
+        "This is an emergency, and I accept the fee=on",
+        "priority=Urgent",
+        "emergency=I need help tonight",
+        "emergency[]=I don't think it can wait",
+        "contact_notes=I smell gas",
+        "What do you need us to address?=I smell gas",
+        "form_id=2&source_url=x&7=Kitchen&message=A pipe burst",
+        "form_id=2&date_created=x&6.1=24/7 service&6.3=Burst pipe",
+        r#"[{"title":"Mrs","type":"Repair","Message":"A pipe burst"}]"#,
+        r#"{"contact":{"name":"Ida","question":"I smell gas","type":"home"}}"#,
+        r#"{"answers":[{"question":"Problem","response":"A pipe burst"}]}"#,
+        "Burst pipe=on",
+        "Do you smell gas?=Yes",
+        r#"{"jobs":[{"label":"Burst pipe","checked":true}]}"#,
+    ];
+    let missed: Vec<_> = bodies.into_iter().filter(|body| parse(body).urgency.is_none()).collect();
+    assert_eq!(missed, [""; 0]);
+}
+
+#[test]
+fn chosen_roles_replace_the_guess_for_one_form() {
+    use FieldRole::{Consent, Emergency, Ignore, Name, Other, Phone};
+    let body = "form_id=2&1=Ida&phone=4155550100&2=4155550134&3=Tonight&4[]=Text me&5=Private";
+    let submission = read(body);
+    let chosen = [Name, Other, Phone, Emergency, Consent, Ignore]
+        .map(|role| ChosenRole { role, consent_label: (role == Consent).then(|| "Text me.".to_owned()) });
+    let roles = submission.fields.iter().map(|field| field.key.clone()).zip(chosen).collect();
+
+    let lead = parse_with(body, &roles);
+    assert_eq!(lead.name.as_deref(), Some("Ida"));
+    assert_eq!(lead.phone.as_deref(), Some("4155550134"));
+    assert_eq!(lead.body, "(Form) Phone: 4155550100\nEmergency: Tonight");
+    assert_eq!(lead.urgency, Some(Urgency::MarkedByVisitor));
+    assert_eq!(lead.consent_label.as_deref(), Some("Text me."));
+    assert_eq!(submission.into_sample(&lead).fields[5].value, "");
+
+    assert_eq!(parse(body).consent_label, None);
+    for other in [body.replace("form_id=2", "form_id=3"), body.replace("Text me", "Don't text me")] {
+        assert_eq!(parse_with(&other, &roles).consent_label, None, "{other}");
+    }
+}
+
+#[test]
+fn deep_names_and_long_lists_do_not_multiply() {
+    let body = format!(r#"{{"{}":[{}1],"message":"A pipe burst"}}"#, "[a]".repeat(200), "1,".repeat(30_000));
+    let submission = read(&body);
+    assert!(serde_json::to_string(&submission).unwrap().len() < 5_000);
+    assert!(parse(&body).body.starts_with("(Form) A pipe burst"));
+}
+
+#[test]
+fn inline_files_are_taken_out_of_the_answers() {
+    let mut payload =
+        Payload::parse(br#"{"photos":["data:image/png;base64,AQID"],"message":"data: none"}"#).unwrap();
+    assert_eq!(payload.take_inline_files(), [[1, 2, 3]]);
+    assert_eq!(Submission::read(&payload, KEY).fields.len(), 1);
 }
 
 proptest! {
@@ -141,7 +302,7 @@ proptest! {
 
     #[test]
     fn any_submission_is_a_valid_message(pairs in prop::collection::vec((".{0,12}", ".{0,150}"), 0..70)) {
-        let lead = Lead::parse(&pairs, &NotificationSettings::default(), Country::US);
-        prop_assert!(lead.is_none_or(|lead| MessageBody::parse(&lead.body).is_ok()));
+        let lead = Lead::new(&Submission::read(&Payload::from_pairs(pairs), KEY), &ChosenRoles::new(), &NotificationSettings::default(), Country::US);
+        prop_assert!(MessageBody::parse(&lead.body).is_ok());
     }
 }

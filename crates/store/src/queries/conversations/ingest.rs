@@ -2,13 +2,12 @@
 
 use std::collections::{HashMap, HashSet};
 
-use deskbell_domain::reports::ChatSource;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::integrations::chat_extras;
+use super::integrations::{chat_extras, contact_forms};
 use super::offline_replies::consent;
 use super::{
     Conn, STARTS_ARE_ONE_STATEMENT, append_optimistically, insert_starts, lock_conversations, write_appends,
@@ -42,7 +41,7 @@ pub(crate) async fn commit_batch(conn: &mut Conn, batch: Batch) -> QueryResult<C
         let mut committed = CommittedBatch::default();
         if !starts.is_empty() {
             start(conn, &starts, lease_until, &mut committed).await?;
-            record_consent_and_identity(conn, &starts, &committed).await?;
+            record_consent_and_identity(conn, &starts, &mut committed).await?;
         }
         if !appends.is_empty() {
             let is_alone = starts.is_empty() && appends.len() == 1;
@@ -92,7 +91,7 @@ async fn start(
 async fn record_consent_and_identity(
     conn: &mut Conn,
     starts: &[(usize, StartConversation)],
-    committed: &CommittedBatch,
+    committed: &mut CommittedBatch,
 ) -> QueryResult<()> {
     for (index, start) in starts.iter().filter(|(_, start)| start.has_consent_or_identity()) {
         let outcome = committed.outcomes.iter().find(|(other, _)| other == index);
@@ -105,8 +104,8 @@ async fn record_consent_and_identity(
             let phone = start.visitor.phone.as_deref().or(start.is_form().then_some(""));
             consent::record_first(conn, message.conversation_id, phone, choice, start.now).await?;
         }
-        if start.is_form() {
-            chat_extras::set_source(conn, message.conversation_id, ChatSource::Form).await?;
+        if start.is_form() && message.conversation_id == start.conversation_id {
+            contact_forms::finish_start(conn, start, &mut committed.events).await?;
         }
         if let Some(customer) = &start.visitor.verified {
             chat_extras::write_verified_customer(conn, message.conversation_id, customer).await?;

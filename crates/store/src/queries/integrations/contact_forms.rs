@@ -1,18 +1,25 @@
-//! The contact form key, and the chats that forms started.
+//! Contact form settings, and the chats that forms started.
 
-use deskbell_domain::integrations::contact_form::FormSettings;
+use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::integrations::contact_form::{FormSettings, Submission};
 use deskbell_domain::reports::ChatSource;
-use deskbell_domain::{ClientMessageId, Timestamp};
+use deskbell_domain::{ClientMessageId, ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
+use serde_json::json;
 
-use super::Conn;
 use super::business::settings::{change_section, section};
+use super::offline_replies::consent;
+use super::{Conn, chat_extras};
+use crate::ingest::StartConversation;
+use crate::model::event::OutboxEvent;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{conversation_extras as extras, conversations};
+use crate::schema::{conversation_extras as extras, conversations, form_submissions, outbox};
+use crate::sql::SqlJson;
 
 const SECTION: &str = "contact_forms";
+const SUBMISSIONS_KEPT: i64 = 100;
 
 pub(crate) async fn form_settings(conn: &mut Conn) -> QueryResult<(FormSettings, i64)> {
     section(conn, SECTION).await
@@ -45,4 +52,63 @@ pub(crate) async fn was_submitted_since(
     let chats = conversations::table
         .filter(conversations::start_client_message_id.eq_any(ids).and(conversations::created_at.gt(since)));
     diesel::select(diesel::dsl::exists(chats)).get_result(conn).await
+}
+
+/// Runs in the transaction that creates the chat, so a blocked sender's event is never published.
+pub(crate) async fn finish_start(
+    conn: &mut Conn,
+    start: &StartConversation,
+    events: &mut Vec<OutboxEvent>,
+) -> QueryResult<()> {
+    let id = start.conversation_id;
+    chat_extras::set_source(conn, id, ChatSource::Form).await?;
+    if let Some(label) = &start.visitor.consent_label {
+        consent::record_form_label(conn, id, label).await?;
+    }
+    if start.visitor.is_blocked {
+        let closed = (
+            conversations::status.eq(ConversationStatus::Closed.as_str()),
+            conversations::closed_at.eq(Some(start.now)),
+            conversations::waiting_since.eq(None::<Timestamp>),
+            conversations::unassigned_due_at.eq(None::<Timestamp>),
+        );
+        diesel::update(conversations::table.find(id)).set(closed).execute(conn).await?;
+        diesel::delete(outbox::table.find(start.event.event_id)).execute(conn).await?;
+        events.retain(|event| event.id != start.event.event_id);
+    }
+    Ok(())
+}
+
+pub(crate) async fn is_form_retry(conn: &mut Conn, retry_id: ClientMessageId) -> QueryResult<bool> {
+    let earlier = form_submissions::table.filter(form_submissions::retry_id.eq(retry_id));
+    diesel::select(diesel::dsl::exists(earlier)).get_result(conn).await
+}
+
+pub(crate) async fn save_form_sample(
+    conn: &mut Conn,
+    chat: ConversationId,
+    sample: &Submission,
+) -> QueryResult<()> {
+    let id = form_submissions::conversation_id;
+    let row = (
+        id.eq(chat),
+        form_submissions::retry_id.eq(sample.retry_id),
+        form_submissions::sample.eq(SqlJson(json!(sample))),
+    );
+    diesel::insert_into(form_submissions::table).values(row).execute(conn).await?;
+    let expired = form_submissions::table.select(id).order(id.desc()).offset(SUBMISSIONS_KEPT);
+    if let Some(newest) = expired.first::<ConversationId>(conn).await.optional()? {
+        diesel::delete(form_submissions::table.filter(id.le(newest))).execute(conn).await?;
+    }
+    Ok(())
+}
+
+pub(crate) async fn form_samples(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Submission>> {
+    let samples: Vec<SqlJson> = form_submissions::table
+        .select(form_submissions::sample)
+        .order(form_submissions::conversation_id.desc())
+        .limit(limit)
+        .load(conn)
+        .await?;
+    Ok(samples.into_iter().filter_map(|SqlJson(sample)| serde_json::from_value(sample).ok()).collect())
 }

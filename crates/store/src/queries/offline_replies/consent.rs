@@ -26,6 +26,7 @@ pub(crate) async fn record(
         customer_reach::consent_sentence.eq(consent.as_str()),
         customer_reach::consent_at.eq(Some(at)),
         customer_reach::consent_by.eq(None::<&str>),
+        customer_reach::consent_label.eq(None::<&str>),
     );
     diesel::update(reachability::row(id)).set(proof).execute(conn).await.map(drop)
 }
@@ -79,6 +80,14 @@ pub(crate) async fn record_first(
         Some(phone) => record(conn, id, phone, consent, now).await,
         None => Ok(()),
     }
+}
+
+pub(crate) async fn record_form_label(conn: &mut Conn, id: ConversationId, label: &str) -> QueryResult<()> {
+    diesel::update(reachability::row(id))
+        .set(customer_reach::consent_label.eq(label))
+        .execute(conn)
+        .await
+        .map(drop)
 }
 
 /// Someone who texts the business expects a reply by text, unless they declined afterward. The chat must be locked.

@@ -35,11 +35,11 @@ pub(super) async fn set_key(
     admin: &CurrentUser,
     key: Option<FormKey>,
 ) -> Result<Json<ContactForms>, Problem> {
-    let ((_, version), last_submission_at) =
-        (state.store.form_settings().await?, state.store.last_submission_at().await?);
+    let (settings, version) = state.store.form_settings().await?;
+    let last_submission_at = state.store.last_submission_at().await?;
     let action = if key.is_some() { "contact_forms.create_url" } else { "contact_forms.turn_off" };
     let entry = state.audit_entry(&admin.actor(), action, "settings:contact_forms", json!({}));
-    let settings = FormSettings { key_hash: key.as_ref().map(|key| *key.hash().as_bytes()) };
+    let settings = FormSettings { key_hash: key.as_ref().map(|key| *key.hash().as_bytes()), ..settings };
     if !state.store.update_form_settings(&settings, version, &entry).await? {
         return Err(Problem::conflict(
             "settings_changed",

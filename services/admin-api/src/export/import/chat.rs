@@ -128,10 +128,15 @@ fn follow_up(chat: ConversationId, line: &ChatFollowUp, importer: &BusinessImpor
 fn contact(mut record: ContactRecord) -> anyhow::Result<ContactRecord> {
     record.phone.as_deref().map(PhoneNumber::from_e164_stored).transpose()?;
     check_times([record.texted_at, record.confirmed_at, record.consent_at].into_iter().flatten())?;
-    for text in
-        [&mut record.email, &mut record.consent_phone, &mut record.consent_sentence, &mut record.consent_by]
-            .into_iter()
-            .flatten()
+    for text in [
+        &mut record.email,
+        &mut record.consent_phone,
+        &mut record.consent_sentence,
+        &mut record.consent_by,
+        &mut record.consent_label,
+    ]
+    .into_iter()
+    .flatten()
     {
         *text = without_nul(text);
     }

@@ -62,6 +62,9 @@ export const INTEGRATION_ACTIONS: Readonly<Record<string, ActionFormatter>> = {
   ],
   "token.remove": ({ detail }) => [phrase`revoked the API token ${quote(detail.name)}`],
   "contact_forms.create_url": () => [phrase`created a new contact form URL`],
+  "contact_forms.set_role": ({ detail }) => [
+    phrase`set the contact form field ${quote(detail.field)} to ${formatValue(detail.role ?? "automatic")}`,
+  ],
   "contact_forms.turn_off": () => [phrase`turned off contact forms`],
   "identity.renew": () => [phrase`created a new identity verification secret`],
   "identity.remove": () => [phrase`removed the identity verification secret`],

@@ -9,6 +9,7 @@ import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
 import { TimeAgo } from "../../ui/relative-time.tsx";
 import { Section } from "../../ui/section.tsx";
 import { toastError } from "../../ui/toast.tsx";
+import { FormFields } from "./form-fields.tsx";
 import { FormRecipes } from "./form-recipes.tsx";
 import styles from "./page.module.css";
 import { type ContactForms, contactFormsQuery } from "./queries.ts";
@@ -58,6 +59,7 @@ export function ContactFormsSection({ forms: { enabled, last_submission_at } }: 
           </>
         )}
       </div>
+      {enabled && last_submission_at && <FormFields lastSubmissionAt={last_submission_at} />}
       {enabled && <FormRecipes url={url ?? "YOUR_FORM_URL"} />}
       <ConfirmDialog
         open={confirming === "replace"}

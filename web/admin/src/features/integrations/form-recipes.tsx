@@ -47,7 +47,11 @@ export function FormRecipes({ url }: { url: string }) {
         <CopyBox text={cf7Plugin(url)} subject="the PHP code" />
       </Disclosure>
       <Disclosure title="Other forms">
-        <p>Have your server post form data or JSON. Any field names work.</p>
+        <p>
+          Add the URL as a webhook in Gravity Forms, Jotform, Typeform, Tally, Webflow, Wix, Netlify, Google
+          Ads, Angi, or Thumbtack. Then send a test, and check its fields here.
+        </p>
+        <p>Your own server can post form data or JSON:</p>
         <CopyBox
           text={`curl '${url}' -d name=Ada -d phone=4155550134 -d 'message=My faucet drips' -d emergency=no -d sms_consent=yes`}
           subject="the curl command"
@@ -55,8 +59,9 @@ export function FormRecipes({ url }: { url: string }) {
       </Disclosure>
       <Disclosure title="Consent wording">
         <p>
-          You can reply by text only if the customer checks a box named “sms_consent”. Leave it optional and
-          unchecked, link to your terms and privacy policy, and label it:
+          You can reply by text only if the customer checks a box. Name it “sms_consent”, or choose “Consent
+          to texts” for it after a test submission. Leave it optional and unchecked, link to your terms and
+          privacy policy, and label it:
         </p>
         <CopyBox text={consent} subject="the consent wording" />
       </Disclosure>

@@ -1,6 +1,6 @@
 /** Admin-only queries for integrations. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query";
+import { infiniteQueryOptions, keepPreviousData, queryOptions } from "@tanstack/react-query";
 import { api, unwrap } from "../../api/client.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { nextPollDelay } from "./job-status.ts";
@@ -36,6 +36,14 @@ export const contactFormsQuery = queryOptions({
   queryFn: ({ signal }) => unwrap<ContactForms>(api.GET("/api/v1/contact-forms", { signal })),
   refetchInterval: ({ state }) => state.data?.enabled && LOG_POLL_INTERVAL_MS,
 });
+
+export const formFieldsQuery = (lastSubmissionAt: string) =>
+  queryOptions({
+    queryKey: ["contact-form-fields", lastSubmissionAt],
+    queryFn: ({ signal }) =>
+      unwrap<Schemas["FormFields"]>(api.GET("/api/v1/contact-forms/fields", { signal })),
+    placeholderData: keepPreviousData,
+  });
 
 /** Polls while the log is open, because deliveries have no live events. */
 export const webhookLogQuery = (webhookId: string, failed: boolean, isOpen: boolean) =>
