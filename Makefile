@@ -3,7 +3,7 @@ SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 
-.PHONY: help run demo check test test-all test-web test-mobile test-compose lint rules advisories bench chaos simulate fuzz web setup package package-test
+.PHONY: help run demo check test test-all test-web test-mobile test-compose lint rules advisories bench chaos simulate fuzz fuzz-inputs web setup package package-test
 
 help: ## List these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -60,6 +60,9 @@ simulate: ## Run the notifier simulation with new seeds (FIRST: first seed; SEED
 
 fuzz: setup ## Fuzz both APIs using their OpenAPI documents (options: FUZZ_SEED, FUZZ_EXAMPLES)
 	@scripts/fuzz.sh $(ARGS)
+
+fuzz-inputs: ## Fuzz the parsers of public input with cargo-fuzz (ARGS names targets; option: FUZZ_SECONDS)
+	@scripts/fuzz-inputs.sh $(ARGS)
 
 package: ## Build a Debian package and a tarball in target/package
 	@scripts/package.sh

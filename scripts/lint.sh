@@ -6,7 +6,7 @@ cd "$(dirname "$0")/.."
 
 part web scripts/web.sh || finish
 part rules make --no-print-directory rules || true
-part clippy cargo clippy --workspace --all-targets --quiet -- -D warnings || true
+part clippy cargo clippy --workspace --all-targets --features deskbell-fuzz/targets --quiet -- -D warnings || true
 part deploy scripts/lint-deployment.sh || true
 if command -v npm >/dev/null; then
   web_part web-lint npm run lint --prefix web || true
