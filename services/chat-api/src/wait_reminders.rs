@@ -15,8 +15,8 @@ use tokio::sync::mpsc;
 use crate::outbox_events::wait_event;
 
 pub(crate) const SCHEDULE: Schedule = Schedule::every(Duration::from_secs(1)).starting_now();
-/// Maximum conversations per transaction.
-const BATCH_SIZE: u8 = 100;
+/// Maximum conversations per transaction. Each takes a dozen queries, and its customer can't write until all are done.
+const BATCH_SIZE: u8 = 8;
 
 pub(crate) struct WaitReminders {
     pub(crate) store: Store,
