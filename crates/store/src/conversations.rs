@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::auto_replies::AutoReplyRules;
 use deskbell_domain::conversations::owner::Owner;
-use deskbell_domain::conversations::search::{SearchDocument, SearchMatch};
+use deskbell_domain::conversations::search::{SearchDocument, SearchMatch, SearchQuery};
 use deskbell_domain::notices::network_hash::{DailySecret, UrgentQuotaUsage};
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
@@ -147,7 +147,7 @@ methods! {
     pub read unindexed_customers(limit: i64) -> Vec<Contact> => customer_matching;
     pub change index_customers(contacts: &[Contact]) -> () => customer_matching;
 
-    pub read search_hit(id: ConversationId, text: &str) -> Option<SearchMatch> => search;
+    read snippet_sources(id: ConversationId) -> (Vec<String>, Vec<String>) => search;
     pub read unindexed_parts() -> Vec<ChatPart> => search_index;
     /// Skips parts that changed after they were read.
     pub change index_parts(parts: &[(ChatPart, SearchDocument)]) -> () => search_index;
@@ -174,6 +174,14 @@ impl Store {
             tracing::warn!(%error, "failed to update the search index; results may be missing recent changes");
         }
         self.list_conversations(filter, limit).await
+    }
+
+    /// The best match in a chat's messages or notes.
+    pub async fn search_hit(&self, id: ConversationId, text: &str) -> StoreResult<Option<SearchMatch>> {
+        let (messages, notes) = self.snippet_sources(id).await?;
+        let query = SearchQuery::new(text);
+        let found = tokio::task::spawn_blocking(move || query.best_match(&messages, &notes));
+        found.await.map_err(|error| StoreError::Unavailable(error.to_string()))
     }
 
     /// Returns false if there may be more to index.

@@ -11,11 +11,14 @@ use unicode_normalization::char::decompose_canonical;
 
 pub use self::words::{DIGITS_MIN, SIGNIFICANT_DIGITS, Term, TermGroup};
 use crate::text::clean_input::normalize_digits;
+use crate::text::simplify::PHRASE_LIGATURES;
 
 /// Latin, Greek, Cyrillic and Arabic with their accented letters, and quotation marks.
 const FOLDABLE_RANGES: [RangeInclusive<char>; 2] = [' '..='\u{6ff}', '\u{1e00}'..='\u{201f}'];
 /// Characters shown before and after a match. An inbox row fits about 40.
 const SNIPPET_CONTEXT: (usize, usize) = (16, 80);
+/// A longer chat is still found, but may have no snippet.
+const SNIPPET_SOURCE_BYTES_MAX: usize = 40_000;
 /// Keeps a document within PostgreSQL's limit of 1 MB. Real chats stay far below it.
 const WORDS_MAX_BYTES: usize = 300_000;
 
@@ -87,7 +90,11 @@ impl SearchQuery {
 
     /// The first text that has the whole phrase, or else the one with the most terms, highlighting its longest.
     pub fn best_match(&self, messages: &[String], notes: &[String]) -> Option<SearchMatch> {
-        let texts = || messages.iter().map(|text| (text, false)).chain(notes.iter().map(|text| (text, true)));
+        let texts = || {
+            within_budget(messages)
+                .map(|text| (text, false))
+                .chain(within_budget(notes).map(|text| (text, true)))
+        };
         if let Some(phrase) = texts().find_map(|(text, in_note)| self.find_match(text, in_note)) {
             return Some(phrase);
         }
@@ -126,11 +133,20 @@ impl SearchQuery {
     }
 }
 
+fn within_budget(texts: &[String]) -> impl Iterator<Item = &String> {
+    let mut bytes = 0;
+    texts.iter().take_while(move |text| {
+        bytes += text.len();
+        bytes <= SNIPPET_SOURCE_BYTES_MAX
+    })
+}
+
 fn normalize(text: &str) -> String {
     if text.is_ascii() {
         return text.to_ascii_lowercase();
     }
-    folded_chars(&normalize_digits(text).nfkc().collect::<String>()).map(|(_, letter)| letter).collect()
+    let text = normalize_digits(text).replace(PHRASE_LIGATURES, " ");
+    folded_chars(&text.nfkc().collect::<String>()).map(|(_, letter)| letter).collect()
 }
 
 /// The text's normalized characters, each with its byte offset.
@@ -202,5 +218,14 @@ mod tests {
             let words: Vec<_> = document.words.split(' ').collect();
             assert!(words.len() <= 4_000 && words.contains(&"zoe") && words.contains(&"125550151"));
         }
+    }
+
+    #[test]
+    fn ligatures_and_long_chats_do_not_multiply_the_work() {
+        let text = "\u{fdfa}".repeat(4_000);
+        assert!(SearchDocument::new(&text).content.len() <= text.len());
+        let mut messages = vec![text; 4];
+        messages.push("Kitchen leak".to_owned());
+        assert_eq!(SearchQuery::new("leak").best_match(&messages, &[]), None);
     }
 }

@@ -2,8 +2,11 @@
 
 use unicode_normalization::char::{canonical_combining_class, decompose_compatible};
 
-/// In bytes. More than any message needs, unless it consists of ligatures that expand to whole sentences.
+/// In bytes. More than any message needs, unless it consists of ligatures that expand to whole words.
 pub(crate) const SIMPLIFIED_MAX: usize = 16_384;
+
+/// Each of these Arabic blessings expands to several words, and up to 18 characters.
+pub(crate) const PHRASE_LIGATURES: [char; 2] = ['\u{fdfa}', '\u{fdfb}'];
 
 /// Folds a text to search in. It begins and ends with a space, so that the spaces of a pattern are word boundaries.
 pub(crate) fn simplify(text: &str) -> String {
@@ -14,6 +17,8 @@ pub(crate) fn simplify(text: &str) -> String {
         }
         if c.is_ascii() {
             simplified.push(c.to_ascii_lowercase());
+        } else if PHRASE_LIGATURES.contains(&c) {
+            simplified.push(' ');
         } else {
             simplify_char(c, &mut simplified);
         }

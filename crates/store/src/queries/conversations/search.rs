@@ -1,5 +1,5 @@
 use deskbell_domain::ConversationId;
-use deskbell_domain::conversations::search::{DIGITS_MIN, SIGNIFICANT_DIGITS, SearchMatch, SearchQuery};
+use deskbell_domain::conversations::search::{DIGITS_MIN, SIGNIFICANT_DIGITS, SearchQuery};
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
@@ -134,12 +134,11 @@ pub(crate) fn delivery_condition(text: &str) -> Condition<deliveries::table> {
     Box::new(recipient.or(has("name")).or(has("email")).or(number))
 }
 
-/// The best match in a chat's messages or notes.
-pub(crate) async fn search_hit(
+/// A chat's latest messages, and its latest notes.
+pub(crate) async fn snippet_sources(
     conn: &mut Conn,
     id: ConversationId,
-    text: &str,
-) -> QueryResult<Option<SearchMatch>> {
+) -> QueryResult<(Vec<String>, Vec<String>)> {
     let messages = messages::table
         .filter(messages::conversation_id.eq(id).and(messages::auto.is_null()))
         .order(messages::seq.desc())
@@ -150,7 +149,5 @@ pub(crate) async fn search_hit(
         .order(notes::id.desc())
         .limit(NOTES_MAX)
         .select(notes::body);
-    let (messages, notes): (Vec<String>, Vec<String>) =
-        run_all!(conn, messages.load(conn), notes.load(conn))?;
-    Ok(SearchQuery::new(text).best_match(&messages, &notes))
+    run_all!(conn, messages.load(conn), notes.load(conn))
 }
