@@ -17,7 +17,7 @@ use tempfile::TempDir;
 
 use crate::database::{Backlog, Database};
 use crate::deployment_settings::{ACCOUNT_SID, ADMIN_EMAIL, ADMIN_PASSWORD, AUTH_TOKEN};
-use crate::invariant_checker::{self, DatabaseSnapshot};
+use crate::invariant_checker::{self, DatabaseSnapshot, Violation};
 use crate::message_ledger::Ledger;
 use crate::{Admin, EVENTUALLY, Mode, SOON, Setup, TestResponse, Website, eventually, http_client};
 use addresses::Addresses;
@@ -300,8 +300,18 @@ impl Deployment {
 
     /// Compares what customers wrote with what is stored and with what Twilio was asked to send.
     pub async fn check_invariants(&self) {
-        let snapshot = self.snapshot().await;
-        let violations = invariant_checker::violations(&snapshot);
+        // A reminder can come due just after the backlog has emptied.
+        let violations = eventually("no event or notice is in flight", EVENTUALLY, async || {
+            let violations = invariant_checker::violations(&self.snapshot().await);
+            let is_in_flight = |violation: &Violation| {
+                matches!(
+                    violation,
+                    Violation::Unpublished(_) | Violation::Unrecorded(_) | Violation::Unsettled(..)
+                )
+            };
+            (!violations.iter().any(is_in_flight)).then_some(violations)
+        })
+        .await;
         let lines: Vec<String> = violations.iter().map(ToString::to_string).collect();
         assert!(lines.is_empty(), "{} invariant violations:\n{}", lines.len(), lines.join("\n"));
     }
