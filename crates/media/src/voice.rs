@@ -38,6 +38,9 @@ fn remux(mut bytes: Vec<u8>) -> Option<SanitizedFile> {
         |bytes| MediaSourceStream::new(Box::new(Cursor::new(bytes)), MediaSourceStreamOptions::default());
     let options = FormatOptions::default();
     let (media_type, (full, duration_ms)) = if bytes.get(4..8)? == b"ftyp" {
+        if declared_packets(&bytes) > PACKETS_MAX as u64 {
+            return None;
+        }
         let config = esds::take_aac_config(&mut bytes)?;
         let (_, packets) = read_track(IsoMp4Reader::try_new(source(bytes), options).ok()?)?;
         ("audio/mp4", mp4::write(&config, &packets)?)
@@ -47,6 +50,16 @@ fn remux(mut bytes: Vec<u8>) -> Option<SanitizedFile> {
         ("audio/webm", webm::write(&head, &packets)?)
     };
     Some(SanitizedFile { media_type, full, duration_ms: Some(duration_ms), ..SanitizedFile::default() })
+}
+
+/// Adds up the counts in an MP4 file's fragments. Symphonia loops over each count, even if no data follows.
+fn declared_packets(mp4: &[u8]) -> u64 {
+    let counts = mp4.windows(12).filter_map(|window| {
+        // Checking the version and flags keeps audio data from matching by chance.
+        let [0 | 1, 0, _, _, count @ ..] = window.strip_prefix(b"trun")? else { return None };
+        Some(u64::from(u32::from_be_bytes(count.try_into().ok()?)))
+    });
+    counts.sum()
 }
 
 /// Reads the only track, which must be audio. A truncated file yields the packets before the cut.

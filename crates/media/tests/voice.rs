@@ -87,6 +87,14 @@ fn rejects_mp3_video_and_overlong_recordings() {
     }
 }
 
+#[test]
+fn rejects_fragment_that_declares_billions_of_packets() {
+    let mut bytes = RECORDINGS[2].0.to_vec();
+    let last_run = bytes.windows(4).rposition(|name| name == b"trun").unwrap();
+    bytes[last_run + 8..last_run + 12].fill(0xff);
+    assert_eq!(sanitize_voice(bytes).err(), Some(MediaRejection::NoRecording));
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { rng_seed: prop::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
