@@ -47,7 +47,10 @@ impl Engine {
 
     /// STOP and START add no message, so nothing else would update an open chat.
     async fn refresh_chats(&self, phone: &str) {
-        let chats = self.store.chats_texting(phone).await.unwrap_or_default();
+        let chats = match self.store.chats_texting(phone).await {
+            Ok(chats) => chats,
+            Err(error) => return tracing::warn!(%error, "failed to refresh a number's open chats"),
+        };
         let event_id = EventId::mint(self.clock());
         self.send_hints(chats.into_iter().map(|id| NoticeHint { conversation_id: Some(id), event_id }));
     }
