@@ -4,13 +4,12 @@
 //! The guard resolves hostnames itself and connects only to addresses that it has checked, which prevents DNS
 //! rebinding.
 
-mod networks;
-
 use std::error::Error;
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 use std::time::Duration;
 
+use deskbell_runtime::networks;
 use reqwest::dns::{Addrs, Name, Resolve, Resolving};
 use url::{Host, Url};
 

@@ -1,6 +1,7 @@
 //! Sends SMTP commands directly: a rejection's meaning depends on the step, which `lettre`'s transport hides.
 
 use std::fmt;
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use lettre::Address;
@@ -9,6 +10,7 @@ use lettre::transport::smtp::authentication::DEFAULT_MECHANISMS;
 use lettre::transport::smtp::client::{AsyncSmtpConnection, Certificate, TlsParameters};
 use lettre::transport::smtp::extension::ClientId;
 use lettre::transport::smtp::{Error, commands};
+use tokio::net::lookup_host;
 use tokio::time::{Instant, timeout, timeout_at};
 
 use crate::Email;
@@ -53,6 +55,9 @@ pub struct SendError {
 }
 
 impl SendError {
+    pub const UNKNOWN_HOST: &str = "the hostname wasn't found";
+    pub const PRIVATE_HOST: &str = "the host is on a private network";
+
     fn new(failure: Failure, detail: impl fmt::Display) -> Self {
         let detail = detail
             .to_string()
@@ -149,21 +154,36 @@ impl Mailer {
     }
 
     async fn begin(&self, to: Address, deadline: Instant) -> Result<Box<AsyncSmtpConnection>, SendError> {
-        let mut connection = Step::Opening.run(deadline, Box::pin(self.open())).await?;
+        let addresses = self.resolve(deadline).await?;
+        let mut connection = Step::Opening.run(deadline, Box::pin(self.open(&addresses))).await?;
         Step::Recipient.run(deadline, connection.command(commands::Rcpt::new(to, Vec::new()))).await?;
         Ok(connection)
     }
 
-    async fn open(&self) -> Result<Box<AsyncSmtpConnection>, Error> {
+    /// Connecting to the addresses that were checked prevents DNS rebinding.
+    async fn resolve(&self, deadline: Instant) -> Result<Vec<SocketAddr>, SendError> {
+        let Server { host, port, address_filter, .. } = &self.account.server;
+        let Ok(Ok(found)) = timeout_at(deadline, lookup_host((host.as_str(), *port))).await else {
+            return Err(SendError::new(Failure::Unreachable, SendError::UNKNOWN_HOST));
+        };
+        let allowed: Vec<SocketAddr> = found
+            .filter(|address| address_filter.is_none_or(|is_allowed| is_allowed(address.ip())))
+            .collect();
+        if allowed.is_empty() {
+            return Err(SendError::new(Failure::Account, SendError::PRIVATE_HOST));
+        }
+        Ok(allowed)
+    }
+
+    async fn open(&self, addresses: &[SocketAddr]) -> Result<Box<AsyncSmtpConnection>, Error> {
         let Account { server, from, .. } = &self.account;
         // Many servers refuse an EHLO name that is not a domain, such as a container's hostname.
         let hello = ClientId::Domain(from.email.domain().to_owned());
         let tls_for = |encryption| self.tls.clone().filter(|_| server.encryption == encryption);
-        let address = (&*server.host, server.port);
         // Half the timeout, so that a host's second address is tried if the first does not respond.
         let connect_timeout = Some(self.timeout / 2);
         let mut connection = AsyncSmtpConnection::connect_tokio1(
-            address,
+            addresses,
             connect_timeout,
             &hello,
             tls_for(Encryption::Tls),

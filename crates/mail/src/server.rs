@@ -1,4 +1,4 @@
-//! Parses `MAIL_URL`.
+//! An SMTP server, from `MAIL_URL` or the admin panel's form.
 
 use std::fmt;
 use std::net::IpAddr;
@@ -9,6 +9,8 @@ use percent_encoding::percent_decode_str;
 use url::Url;
 
 const TLS_PORT: u16 = 465;
+/// Offered by Amazon SES and others, for networks that block the standard port.
+const ALTERNATE_TLS_PORT: u16 = 2465;
 const STARTTLS_PORT: u16 = 587;
 
 /// There is no opportunistic mode: a man in the middle could strip STARTTLS and read the password.
@@ -28,6 +30,8 @@ pub struct Server {
     pub(crate) credentials: Option<Credentials>,
     /// A PEM file with certificates trusted in addition to the system's.
     pub(crate) ca_file: Option<String>,
+    /// Which of the host's addresses may be used. `None` allows all of them.
+    pub(crate) address_filter: Option<fn(IpAddr) -> bool>,
 }
 
 /// Omits the URL, which holds a password.
@@ -38,6 +42,24 @@ pub struct Server {
 pub struct UrlError;
 
 impl Server {
+    /// A server that a user chose. It must use TLS, and its addresses are checked on every connection.
+    pub fn restricted(host: String, port: u16, is_allowed: fn(IpAddr) -> bool) -> Self {
+        let encryption = match port {
+            TLS_PORT | ALTERNATE_TLS_PORT => Encryption::Tls,
+            _ => Encryption::StartTls,
+        };
+        Self { host, port, encryption, credentials: None, ca_file: None, address_filter: Some(is_allowed) }
+    }
+
+    #[must_use]
+    pub fn with_login(self, username: &str, password: &str) -> Self {
+        Self { credentials: Some((username, password).into()), ..self }
+    }
+
+    pub const fn is_restricted(&self) -> bool {
+        self.address_filter.is_some()
+    }
+
     /// The hostname, if the client logs in with a password.
     pub fn login_host(&self) -> Option<&str> {
         self.credentials.as_ref().map(|_| self.host.as_str())
@@ -79,7 +101,8 @@ impl FromStr for Server {
             }
         }
         let port = url.port().unwrap_or(if encryption == Encryption::Tls { TLS_PORT } else { STARTTLS_PORT });
-        Ok(Self { host, port, encryption, credentials: login.map(credentials).transpose()?, ca_file })
+        let credentials = login.map(credentials).transpose()?;
+        Ok(Self { host, port, encryption, credentials, ca_file, address_filter: None })
     }
 }
 

@@ -3,6 +3,7 @@
 pub mod disk_space;
 pub mod exit;
 pub mod metrics;
+pub mod networks;
 mod periodic;
 mod process;
 pub mod settings;

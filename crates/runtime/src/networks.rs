@@ -13,11 +13,11 @@ const NOT_PUBLIC: &str = "0.0.0.0/8 10.0.0.0/8 100.64.0.0/10 127.0.0.0/8 168.63.
 const ROUTABLE: &str = "0.0.0.0/0 2000::/3";
 const NAT64: &str = "64:ff9b::/96";
 
-pub(super) fn is_blocked(ip: IpAddr) -> bool {
+pub fn is_blocked(ip: IpAddr) -> bool {
     is_in(BLOCKED, canonicalize(ip))
 }
 
-pub(super) fn is_public(ip: IpAddr) -> bool {
+pub fn is_public(ip: IpAddr) -> bool {
     is_in(ROUTABLE, canonicalize(ip)) && !is_in(NOT_PUBLIC, canonicalize(ip)) && !is_blocked(ip)
 }
 
