@@ -15,6 +15,7 @@ pub struct Account {
     pub numbers: BTreeMap<String, NumberWebhooks>,
     /// Whether the Messaging Service has no webhook and doesn't defer to its numbers.
     pub discards_texts: bool,
+    pub is_trial: bool,
     pub registration: Registration,
     pub management_api: ManagementApi,
     /// How many requests have changed a number or the service.
@@ -52,6 +53,8 @@ pub enum Registration {
 pub enum ManagementApi {
     #[default]
     Available,
+    /// Reads succeed, and updates are forbidden.
+    ReadOnly,
     Forbidden,
     Hanging,
 }

@@ -72,7 +72,7 @@ struct ApiRequest<'a> {
     account: &'a str,
     /// The path after the account SID.
     resource: &'a str,
-    /// Form fields for a POST, otherwise query parameters. Empty values are dropped.
+    /// Form fields for a POST, otherwise query parameters.
     params: HashMap<String, String>,
 }
 
@@ -84,12 +84,13 @@ impl<'a> ApiRequest<'a> {
             "POST" => &[],
             _ => request.uri().query().unwrap_or_default().as_bytes(),
         };
-        let params = form_urlencoded::parse(encoded).into_owned().filter(|(_, value)| !value.is_empty());
+        let params = form_urlencoded::parse(encoded).into_owned();
         Self { account, resource, params: params.collect() }
     }
 
+    /// An empty value counts as missing.
     fn param(&self, name: &str) -> Option<&str> {
-        self.params.get(name).map(String::as_str)
+        self.params.get(name).map(String::as_str).filter(|value| !value.is_empty())
     }
 }
 
@@ -146,7 +147,8 @@ async fn manage(
     let availability = sim.state().account.management_api;
     match availability {
         ManagementApi::Available => {}
-        ManagementApi::Forbidden => return Err(ApiError::FORBIDDEN),
+        ManagementApi::ReadOnly if request.method().is_safe() => {}
+        ManagementApi::ReadOnly | ManagementApi::Forbidden => return Err(ApiError::FORBIDDEN),
         ManagementApi::Hanging => std::future::pending().await,
     }
     let content = management::route(&mut sim.state().account, request.method().as_str(), api_request)?;
@@ -171,7 +173,7 @@ async fn route(
             calls::fetch(&sim.state(), api_request).ok_or(ApiError::NOT_FOUND)?
         }
         ("GET", ".json") if is_sid(&user, "SK") => return Err(ApiError::UNAUTHORIZED),
-        ("GET", ".json") => read::account(api_request),
+        ("GET", ".json") => read::account(&sim.state(), api_request),
         ("GET", _) => read::message(&sim.state(), api_request).ok_or(ApiError::NOT_FOUND)?,
         _ => return Err(ApiError::NOT_FOUND),
     };

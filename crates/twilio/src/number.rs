@@ -10,6 +10,8 @@ use crate::message::lenient;
 pub struct IncomingNumber {
     /// `PN…`.
     pub sid: String,
+    /// In E.164 form.
+    pub phone_number: String,
     pub capabilities: Capabilities,
     #[serde(deserialize_with = "unless_empty")]
     pub sms_url: Option<String>,
@@ -49,6 +51,10 @@ pub enum NumberWebhook {
     IncomingCall,
     /// Requested when an incoming call has ended.
     CallStatus,
+}
+
+impl NumberWebhook {
+    pub const ALL: [Self; 3] = [Self::IncomingText, Self::IncomingCall, Self::CallStatus];
 }
 
 impl IncomingNumber {

@@ -31,7 +31,9 @@ pub(super) enum Fix {
 impl Fix {
     pub async fn apply(&self, client: &Client) -> Result<(), ReadError> {
         match self {
-            Self::SetWebhook { sid, webhook, url, .. } => client.set_webhook(sid, *webhook, url).await,
+            Self::SetWebhook { sid, webhook, url, .. } => {
+                client.set_webhook(sid, *webhook, url, "POST").await
+            }
             Self::DeferToNumbers { service_sid } => client.defer_to_number_webhooks(service_sid).await,
         }
     }

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::read::INVALID_PARAMETER;
-use super::{ApiError, ApiRequest, SERVICE_NUMBER, UNOWNED_NUMBER, is_phone_number, is_sid};
+use super::{ApiError, ApiRequest, ROOT, SERVICE_NUMBER, UNOWNED_NUMBER, is_phone_number, is_sid};
 use crate::account::{Account, NumberWebhooks, Registration};
 
 const SERVICE_SID: &str = "MG00000000000000000000000000000001";
@@ -16,6 +16,9 @@ pub(super) fn route(
 ) -> Result<Value, ApiError> {
     let segments: Vec<&str> = request.resource.trim_end_matches(".json").split('/').skip(1).collect();
     match (method, &segments[..]) {
+        ("GET", ["IncomingPhoneNumbers"]) if request.param("PhoneNumber").is_none() => {
+            Ok(list_numbers(account, request))
+        }
         ("GET", ["IncomingPhoneNumbers"]) => Ok(find_number(account, request)),
         ("POST", ["IncomingPhoneNumbers", sid]) => update_number(account, sid, request),
         ("GET", ["Services"]) => Ok(page("services", [service(account, SERVICE_SID)])),
@@ -54,6 +57,19 @@ fn number_sid(number: &str) -> String {
     format!("PN{:0>32}", number.trim_start_matches('+'))
 }
 
+fn list_numbers(account: &mut Account, request: &ApiRequest<'_>) -> Value {
+    add_number(account, SERVICE_NUMBER);
+    let parameter = |name| request.param(name)?.parse::<u16>().ok().map(usize::from);
+    let page = parameter("Page").unwrap_or(0);
+    let size = parameter("PageSize").unwrap_or(50);
+    let listed = account.numbers.iter().skip(page * size).take(size);
+    let listed: Vec<Value> = listed.map(|(number, webhooks)| number_json(number, webhooks)).collect();
+    let next = page + 1;
+    let next_page_uri = (account.numbers.len() > next * size)
+        .then(|| format!("{ROOT}{}{}?PageSize={size}&Page={next}", request.account, request.resource));
+    json!({ "incoming_phone_numbers": listed, "next_page_uri": next_page_uri })
+}
+
 fn find_number(account: &mut Account, request: &ApiRequest<'_>) -> Value {
     let owned =
         request.param("PhoneNumber").filter(|number| is_phone_number(number) && *number != UNOWNED_NUMBER);
@@ -66,10 +82,11 @@ fn update_number(account: &mut Account, sid: &str, request: &ApiRequest<'_>) -> 
     let (number, webhooks) =
         numbers.find(|(number, _)| number_sid(number) == sid).ok_or(ApiError::NOT_FOUND)?;
     for (name, value) in &request.params {
+        let url = request.param(name).map(str::to_owned);
         match name.as_str() {
-            "SmsUrl" => webhooks.sms_url = Some(value.clone()),
-            "VoiceUrl" => webhooks.voice_url = Some(value.clone()),
-            "StatusCallback" => webhooks.status_callback = Some(value.clone()),
+            "SmsUrl" => webhooks.sms_url = url,
+            "VoiceUrl" => webhooks.voice_url = url,
+            "StatusCallback" => webhooks.status_callback = url,
             "SmsMethod" | "VoiceMethod" | "StatusCallbackMethod" if value == "POST" => {}
             _ => return Err(INVALID_PARAMETER),
         }

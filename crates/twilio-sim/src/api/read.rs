@@ -15,8 +15,9 @@ pub(super) const DATE_FORMAT: &str = "%a, %d %b %Y %H:%M:%S +0000";
 /// Other parameters are rejected, so an unsupported filter is never silently ignored.
 const LIST_PARAMS: [&str; 5] = ["To", "From", "DateSent>", "PageSize", "PageToken"];
 
-pub(super) fn account(request: &ApiRequest<'_>) -> Value {
-    json!({ "sid": request.account, "friendly_name": "Simulator", "status": "active", "type": "Full" })
+pub(super) fn account(state: &State, request: &ApiRequest<'_>) -> Value {
+    let kind = if state.account.is_trial { "Trial" } else { "Full" };
+    json!({ "sid": request.account, "friendly_name": "Simulator", "status": "active", "type": kind })
 }
 
 pub(super) fn message(state: &State, request: &ApiRequest<'_>) -> Option<Value> {
