@@ -203,7 +203,7 @@ impl Doctor {
             public_urls::check(&self.public, &self.warnings),
             public_urls::check_proxies(&self.warnings),
         ];
-        checks.extend(self.warnings_for(WarningTopic::Names, Subject::Settings));
+        checks.extend(self.warnings_for(WarningTopic::Ignored, Subject::Settings));
         checks
     }
 

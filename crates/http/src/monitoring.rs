@@ -12,6 +12,7 @@ use deskbell_runtime::{CancellationToken, Settings, metrics};
 use futures_util::future::join_all;
 use metrics_exporter_prometheus::PrometheusHandle;
 use serde::Serialize;
+use tokio::task::JoinHandle;
 
 use crate::dependency_checks::{Readiness, readiness_status};
 use crate::probes::{Probes, get_route, healthz};
@@ -29,12 +30,19 @@ struct ProcessReadiness {
     services: Vec<Readiness>,
 }
 
-/// Serves until `shutdown`. Returns the bound address, or `None` if monitoring is not configured.
+#[derive(Debug)]
+pub struct MonitoringServer {
+    pub address: SocketAddr,
+    /// Ends once the address is free again.
+    pub task: JoinHandle<()>,
+}
+
+/// Serves until `shutdown`. Returns `None` if monitoring is not configured.
 pub fn start(
     settings: &Settings,
     services: Vec<Probes>,
     shutdown: CancellationToken,
-) -> Result<Option<SocketAddr>, BindError> {
+) -> Result<Option<MonitoringServer>, BindError> {
     let Some(address) = settings.monitoring.bind else { return Ok(None) };
     let listener = Listener {
         bind: address,
@@ -47,12 +55,12 @@ pub fn start(
     let server = bind(&listener, shutdown, move |routes| configure(routes, state.clone()))?;
     let address = server.addr();
     tracing::info!(%address, "serving metrics and /readyz details");
-    tokio::spawn(async move {
+    let task = tokio::spawn(async move {
         if let Err(error) = server.run_until_stopped().await {
             tracing::error!(%error, "monitoring server stopped");
         }
     });
-    Ok(Some(address))
+    Ok(Some(MonitoringServer { address, task }))
 }
 
 fn configure(routes: &mut ServiceConfig, state: MonitoringState) {

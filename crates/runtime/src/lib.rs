@@ -1,5 +1,6 @@
 //! Process setup shared by all Deskbell binaries: settings, logs, metrics, TLS and graceful shutdown.
 
+pub mod connections;
 pub mod disk_space;
 pub mod exit;
 pub mod metrics;

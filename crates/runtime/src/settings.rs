@@ -17,6 +17,7 @@ mod listeners;
 mod notifier;
 mod process;
 mod push;
+mod saved_connections;
 pub mod sms_provider;
 mod storage;
 mod twilio;
@@ -44,6 +45,7 @@ pub use listeners::{
 pub use notifier::NotifierSettings;
 pub use process::{LogFormat, ProcessSettings, TelemetrySettings};
 pub use push::PushSettings;
+pub use saved_connections::ConnectionSettings;
 pub use storage::{BackupSettings, BusSettings, DatabaseSettings, OutboxSettings, RetentionSettings};
 pub use twilio::TwilioSettings;
 pub use url_reachability::Reachability;
@@ -81,14 +83,19 @@ pub struct Settings {
     pub notifications: FirstStartSettings,
     pub notifier: NotifierSettings,
     pub retention: RetentionSettings,
+    pub connections: ConnectionSettings,
     source_files: Vec<String>,
     /// Unknown variables that look like misspelled settings.
     misspelled: Vec<Misspelling>,
 }
 
 impl Settings {
-    /// Reads the settings files and the process's environment.
+    /// Reads the settings files, the process's environment, and the accounts saved in the admin panel.
     pub fn load() -> Result<Self, SettingsError> {
+        Self::load_files_and_environment().map(Self::with_saved_connections)
+    }
+
+    fn load_files_and_environment() -> Result<Self, SettingsError> {
         let environment: Vec<(String, String)> = std::env::vars_os()
             .filter_map(|(name, value)| {
                 Some((name.into_string().ok()?, value.to_string_lossy().into_owned()))
@@ -172,10 +179,12 @@ impl Settings {
             notifications: notifications?,
             notifier: notifier?,
             retention: retention?,
+            connections: ConnectionSettings::default(),
             source_files: layers.files().to_vec(),
             misspelled: layers.misspelled(),
         };
         settings.public.default_to_bind_addresses(layers, &settings.chat_api, &settings.admin_api);
+        settings.connections = ConnectionSettings::new(layers, settings.notifications.enabled);
         sms_provider::check(&settings, layers);
         // These stop only the first start, but they shouldn't be a surprise once the other problems are fixed.
         if layers.has_problems() {

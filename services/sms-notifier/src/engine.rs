@@ -23,10 +23,10 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use deskbell_bus::Bus;
-use deskbell_domain::Clock;
 use deskbell_domain::delivery::{Backoff, DeliveryPolicy, Jitter};
 use deskbell_domain::notices::bundling::FloodRules;
 use deskbell_domain::phone::Country;
+use deskbell_domain::{Clock, Timestamp};
 use deskbell_live::hint::NoticeHint;
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::Reachability;
@@ -69,6 +69,8 @@ pub struct EngineOptions {
     pub stores_files: bool,
     /// Determines the time format in texts if the business hasn't set a country.
     pub default_country: Country,
+    /// Earlier texts and calls were meant for another system, so they aren't recovered.
+    pub connected_at: Option<Timestamp>,
 }
 
 impl EngineOptions {
@@ -115,6 +117,7 @@ impl From<&Settings> for EngineOptions {
             has_email: settings.email.account().is_some(),
             stores_files: settings.file_location().is_some(),
             default_country: settings.notifications.default_country(),
+            connected_at: settings.twilio_connection().and_then(|connection| connection.connected_at),
         }
     }
 }

@@ -32,8 +32,8 @@ async fn start_monitored(probes: &Probes) -> (TestServer, String) {
     let server = start_public(probes).await;
     let settings = [("MONITORING_BIND".to_owned(), "127.0.0.1:0".to_owned())];
     let settings = Settings::from_sources(None, settings).unwrap();
-    let address = monitoring::start(&settings, vec![probes.clone()], server.shutdown.clone()).unwrap();
-    (server, format!("http://{}", address.unwrap()))
+    let started = monitoring::start(&settings, vec![probes.clone()], server.shutdown.clone()).unwrap();
+    (server, format!("http://{}", started.unwrap().address))
 }
 
 async fn fetch(server: &TestServer, url: &str) -> (u16, String) {
@@ -148,8 +148,8 @@ async fn metrics_count_requests_by_route_not_by_path() {
 #[tokio::test]
 async fn monitoring_is_off_without_bind_address() {
     let settings = Settings::from_sources(None, None).unwrap();
-    let address = monitoring::start(&settings, vec![probes(Vec::new())], Default::default()).unwrap();
-    assert_eq!(address, None);
+    let started = monitoring::start(&settings, vec![probes(Vec::new())], Default::default()).unwrap();
+    assert!(started.is_none());
 }
 
 #[tokio::test]

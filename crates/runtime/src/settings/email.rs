@@ -1,8 +1,12 @@
 use deskbell_mail::{Account, Mailbox, Server};
+use secrecy::ExposeSecret as _;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 
+use super::OutgoingSettings;
 use super::validation::{Section, Validator};
+use crate::connections::EmailConnection;
+use crate::networks;
 
 /// `[mail]`: email is disabled unless `url` is set.
 #[derive(Debug, Clone, Deserialize)]
@@ -16,6 +20,17 @@ pub struct EmailSettings {
 }
 
 impl EmailSettings {
+    pub(super) fn apply(&mut self, saved: Option<&EmailConnection>, outgoing: &OutgoingSettings) {
+        self.from = saved.map(|saved| saved.from.clone());
+        self.url = saved.map(|saved| {
+            let may_be_private = outgoing.private_hosts.iter().any(|host| host.to_string() == saved.host);
+            let is_allowed =
+                if may_be_private { |ip| !networks::is_blocked(ip) } else { networks::is_public };
+            Server::restricted(saved.host.trim_matches(['[', ']']).to_owned(), saved.port, is_allowed)
+                .with_login(&saved.username, saved.password.expose_secret())
+        });
+    }
+
     /// `None` if email is not configured.
     pub fn account(&self) -> Option<Account> {
         let reply_to = self.reply_to.as_deref().and_then(mailbox);

@@ -145,6 +145,12 @@ impl Layers {
         self.values.get(key).is_none_or(|(origin, _)| *origin == Origin::Default)
     }
 
+    /// "MAIL_URL (environment)", or `None` if the key is unset.
+    pub(super) fn describe_source(&self, key: &str) -> Option<String> {
+        let (origin, _) = self.values.get(key).filter(|_| !self.is_unset(key))?;
+        Some(format!("{} ({origin})", origin.name_of(key)))
+    }
+
     /// Misspelled variables whose intended setting is unset.
     pub(super) fn misspelled(&self) -> Vec<Misspelling> {
         self.typos

@@ -11,6 +11,7 @@ use url::Url;
 
 use super::layers::Layers;
 use super::{Reachability, Settings, TwilioSettings, section};
+use crate::connections::TwilioConnection;
 
 const SHORT_CODE_LENGTH: RangeInclusive<usize> = 3..=8;
 /// A sender ID with more digits is treated as a mistyped number.
@@ -95,6 +96,8 @@ pub struct TwilioAccount {
     pub api_base_url: Url,
     /// For a whole request.
     pub request_timeout: Duration,
+    /// Set if the account was connected in the admin panel.
+    pub connection: Option<TwilioConnection>,
 }
 
 #[derive(Debug, Clone)]
@@ -203,6 +206,7 @@ pub(super) fn choose(settings: &Settings) -> Result<SmsProviderSettings, Vec<Mis
                 sender,
                 api_base_url: twilio.api_base_url.clone(),
                 request_timeout: twilio.request_timeout(),
+                connection: settings.twilio_connection().cloned(),
             })))
         }
         (sid, token, key, sender, chat, call) => {

@@ -18,8 +18,8 @@ pub struct SettingsWarning {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WarningTopic {
-    /// A misspelled variable.
-    Names,
+    /// A misspelled variable or an unreadable file.
+    Ignored,
     /// The links in texts.
     Links,
     /// The proxy in front of this process.
@@ -49,7 +49,12 @@ impl Settings {
             provider.as_ref().filter(|sms| sms.reaches_real_phones()).and_then(|_| self.link_warning());
         let sender = provider.as_ref().and_then(sender_warning);
         let names = self.misspelled.iter().map(misspelling_warning);
-        links.into_iter().chain(self.proxy_warning()).chain(sender).chain(names).collect()
+        let unreadable = self.connections.error.clone().map(|finding| SettingsWarning {
+            topic: WarningTopic::Ignored,
+            finding,
+            remedy: "Reconnect your accounts in Settings > Twilio and email.".to_owned(),
+        });
+        unreadable.into_iter().chain(links).chain(self.proxy_warning()).chain(sender).chain(names).collect()
     }
 
     fn link_warning(&self) -> Option<SettingsWarning> {
@@ -98,7 +103,7 @@ fn sender_warning(provider: &SmsProviderSettings) -> Option<SettingsWarning> {
 
 fn misspelling_warning(Misspelling { name, source, suggestion }: &Misspelling) -> SettingsWarning {
     SettingsWarning {
-        topic: WarningTopic::Names,
+        topic: WarningTopic::Ignored,
         finding: format!("ignoring unknown setting {name} ({source})"),
         remedy: format!("Did you mean {suggestion}?"),
     }

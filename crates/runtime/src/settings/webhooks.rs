@@ -5,7 +5,7 @@ use url::{Host, Url};
 use super::deserializers;
 use super::validation::{Section, Validator};
 
-/// `[outgoing]`: webhooks.
+/// `[outgoing]`: webhooks, and an email server saved in the admin panel.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OutgoingSettings {

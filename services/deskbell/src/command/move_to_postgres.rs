@@ -9,8 +9,12 @@ use super::{open_database, print_line};
 const STILL_RUNNING: &str =
     "This was a trial run. Deskbell is still running on SQLite, so new data won't be in PostgreSQL.
 To finish the move, stop Deskbell and run this command again.";
+const CONNECTIONS_NOT_MOVED: &str =
+    "Warning: The Twilio and email accounts saved in the admin panel only work with SQLite.
+Before you switch, set TWILIO_ACCOUNT_SID, TWILIO_AUTH_TOKEN, TWILIO_PHONE_NUMBER, MAIL_URL, and MAIL_FROM,
+or no texts or emails will be sent. The values are in connections.json, beside the SQLite file.";
 const NEXT_STEPS: &str = "All data was copied to PostgreSQL. Next steps:
-1. Set DATABASE_URL to the --to URL and start Deskbell. A single-process setup needs no other changes.
+1. Set DATABASE_URL to the --to URL and start Deskbell.
 2. Set up backups with pg_dump. The built-in nightly backups only cover SQLite.
 3. After each upgrade, run `deskbell migrate` before starting Deskbell.
 The SQLite file is unchanged. Delete it and its backups once you've verified the move.";
@@ -46,6 +50,10 @@ pub(super) async fn execute(
     print_line(format_args!("{:<20} {:>10} {:>10}", "Rows", "SQLite", "PostgreSQL"))?;
     for CopiedTable { name, in_sqlite, in_postgres } in copied.iter().filter(|table| table.in_sqlite > 0) {
         print_line(format_args!("{name:<20} {in_sqlite:>10} {in_postgres:>10}"))?;
+    }
+    let saved = &settings.connections.saved;
+    if saved.twilio.is_some() || saved.email.is_some() {
+        print_line(format_args!("\n{CONNECTIONS_NOT_MOVED}"))?;
     }
     if lock.is_none() {
         return print_line(format_args!("\n{STILL_RUNNING}"));

@@ -22,7 +22,8 @@ impl Engine {
     /// Returns `false` if the provider didn't respond.
     pub async fn recover_missed_inbound(&self) -> Result<bool, StepError> {
         let now = self.clock().now();
-        let history = self.store.poll_history().await?;
+        let mut history = self.store.poll_history().await?;
+        history.recorded_since = history.recorded_since.max(self.options.connected_at);
         let Some(listed) = self.sms.received_since(history.texts_since(now)).await else { return Ok(false) };
         let missed = self.unrecorded(listed, |sms| &sms.sid).await?;
         let texts: Vec<_> = stream::iter(missed)

@@ -17,6 +17,7 @@ pub fn engine_options(is_multi_day: bool, texts_max: usize) -> EngineOptions {
         is_admin_public: true,
         has_email: is_multi_day,
         default_country: "US".parse().unwrap(),
+        connected_at: None,
         in_flight: 1,
         urgent_in_flight: 1,
         flood: FloodRules { texts_max },

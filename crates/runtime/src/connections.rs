@@ -1,0 +1,100 @@
+//! The Twilio and email accounts that an admin saved in the admin panel.
+//!
+//! They're kept in a private file beside the SQLite database, so backups and exports never contain them. The service
+//! writes the file and root's commands read it, so it holds no other settings.
+
+use std::fs::File;
+use std::io::{self, ErrorKind, Read as _, Write as _};
+use std::path::Path;
+
+use deskbell_domain::Timestamp;
+use secrecy::{ExposeSecret as _, SecretString};
+use serde::{Deserialize, Serialize, Serializer};
+use tempfile::NamedTempFile;
+use url::Url;
+
+pub const FILE_NAME: &str = "connections.json";
+const FILE_BYTES_MAX: u64 = 256 * 1024;
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Connections {
+    /// Increases with each change that restarts the services.
+    pub revision: u32,
+    pub twilio: Option<TwilioConnection>,
+    /// Kept until the new number's webhooks are set, so that an admin can go back to it.
+    pub previous_twilio: Option<TwilioConnection>,
+    pub email: Option<EmailConnection>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct TwilioConnection {
+    #[serde(flatten)]
+    pub login: TwilioLogin,
+    /// In E.164 form.
+    pub phone_number: String,
+    /// Earlier texts and calls were meant for another system. `None` if the number already pointed here.
+    pub connected_at: Option<Timestamp>,
+    pub replaced: ReplacedWebhooks,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct TwilioLogin {
+    /// The token is never sent anywhere else.
+    pub api_base_url: Url,
+    pub account_sid: String,
+    #[serde(serialize_with = "expose")]
+    pub auth_token: SecretString,
+}
+
+/// Another system's webhooks that the admin agreed to replace. Disconnecting restores them.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct ReplacedWebhooks {
+    pub incoming_text: Option<ReplacedWebhook>,
+    pub incoming_call: Option<ReplacedWebhook>,
+    pub call_status: Option<ReplacedWebhook>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct ReplacedWebhook {
+    pub url: String,
+    pub method: String,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct EmailConnection {
+    pub host: String,
+    pub port: u16,
+    pub username: String,
+    #[serde(serialize_with = "expose")]
+    pub password: SecretString,
+    pub from: String,
+}
+
+impl Connections {
+    /// A missing file has no connections.
+    pub fn read(path: &Path) -> io::Result<Self> {
+        let file = match File::open(path) {
+            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Self::default()),
+            file => file?,
+        };
+        let text = io::read_to_string(file.take(FILE_BYTES_MAX))?;
+        // The parser's own message can quote a secret.
+        serde_json::from_str(text.trim_start_matches('\u{feff}'))
+            .map_err(|error| io::Error::other(format!("line {} is invalid", error.line())))
+    }
+
+    /// Replaces the file atomically. Only its owner can read it.
+    pub fn write(&self, path: &Path) -> io::Result<()> {
+        let path = std::path::absolute(path)?;
+        let folder = path.parent().ok_or(ErrorKind::InvalidInput)?;
+        let mut file = NamedTempFile::with_prefix_in(FILE_NAME, folder)?;
+        file.write_all(&serde_json::to_vec_pretty(self)?)?;
+        file.as_file().sync_all()?;
+        file.persist(&path)?;
+        File::open(folder)?.sync_all()
+    }
+}
+
+fn expose<S: Serializer>(secret: &SecretString, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(secret.expose_secret())
+}
