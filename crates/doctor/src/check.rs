@@ -106,17 +106,12 @@ impl Subject {
                 | Self::Clock
                 | Self::Database
                 | Self::Disk
-                | Self::EmailServer
                 | Self::Files
-                | Self::IncomingCalls
-                | Self::IncomingTexts
                 | Self::Proxies
                 | Self::PublicUrls
                 | Self::Services
                 | Self::Settings
                 | Self::TwilioCallbacks
-                | Self::TwilioSender
-                | Self::TwilioWebhooks
                 | Self::Users
         )
     }

@@ -19,10 +19,7 @@ impl Doctor {
         let disks = self.disk_paths.iter().filter_map(|path| Some((path, DiskSpace::at(path).ok()?)));
         let (path, disk) = disks.min_by_key(|(_, disk)| disk.free_bytes / disk.reserve_bytes)?;
         let [free, reserve] = [disk.free_bytes, disk.reserve_bytes].map(format_size);
-        let remedy = format!(
-            "Ask your server administrator to free up or add space on the disk that holds {}.",
-            path.display()
-        );
+        let remedy = format!("Free up or add space on the disk that holds {}.", path.display());
         let check = match disk.free_bytes / disk.reserve_bytes {
             0 => Check::failed(
                 Subject::Disk,

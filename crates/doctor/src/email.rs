@@ -1,7 +1,7 @@
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
-use deskbell_mail::{Account, Failure, Mailer, Server};
+use deskbell_mail::{Account, Failure, Mailer, SendError, Server};
 use deskbell_store::model::delivery::NoticeHealth;
 use deskbell_store::{Store, StoreResult};
 
@@ -13,7 +13,7 @@ const OVERDUE_AFTER: Duration = Duration::from_secs(60);
 const MICROSOFT_HOSTS: [&str; 3] =
     ["smtp.office365.com", "smtp-legacy.office365.com", "outlook.office365.com"];
 const MICROSOFT_REMEDY: &str = "Microsoft 365 turns off password login for SMTP by default from the end of 2026. \
-    Your Microsoft 365 administrator can turn it back on for now, but plan to switch MAIL_URL to another email \
+    Your Microsoft 365 administrator can turn it back on for now, but plan to switch to another email \
     service. See docs/email-setup.md.";
 
 fn uses_microsoft_password(server: &Server) -> bool {
@@ -55,6 +55,7 @@ pub(crate) async fn check_server(account: &Account) -> Check {
                 "Email replies won't reach you until you set MAIL_REPLY_TO to a working address.",
             );
         }
+        _ if server.is_restricted() => email_form_remedy(server, &error),
         Failure::Account if uses_microsoft_password(server) => MICROSOFT_REMEDY,
         _ if error.detail.contains("CaUsedAsEndEntity") => {
             "The email server is using a CA certificate as its server certificate. Issue one for its \
@@ -85,6 +86,30 @@ pub(crate) async fn check_server(account: &Account) -> Check {
     Check::failed(Subject::EmailServer, title).with_remedy(remedy)
 }
 
+/// What to change in the admin panel's email form.
+pub fn email_form_remedy(server: &Server, error: &SendError) -> &'static str {
+    match error.failure {
+        _ if error.detail == SendError::UNKNOWN_HOST => "Check the server name for typos.",
+        _ if error.detail == SendError::PRIVATE_HOST => {
+            "Use your email provider's server, or allow this one in DESKBELL__OUTGOING__PRIVATE_HOSTS."
+        }
+        _ if error.detail.contains("certificate") => {
+            "The server's certificate isn't valid for this name. Use the server name that your provider lists."
+        }
+        _ if error.detail.contains("STARTTLS") => "This port doesn't offer encryption. Use port 587 or 465.",
+        Failure::Unreachable => {
+            "Check the port. Your hosting provider may block it, so try 587 or 2525, or ask them to unblock it."
+        }
+        Failure::Deferred | Failure::Unconfirmed => "Try again in a few minutes.",
+        Failure::Address => "Check that the address you log in with can receive email.",
+        Failure::Account if uses_microsoft_password(server) => MICROSOFT_REMEDY,
+        Failure::Account | Failure::Content => {
+            "Check the username and password (many providers require an app password), and make sure this user \
+             can send from the sender address."
+        }
+    }
+}
+
 /// Checks for failed or overdue emails; `None` if there is no email server.
 pub async fn check_email_queue(
     store: &Store,
@@ -99,7 +124,7 @@ pub async fn check_email_queue(
         let title = format!("couldn't send the latest email to {}", missing.join(", "));
         (
             title,
-            "Check Mobile Notifications > Log for the error. Fix the email address or MAIL_URL, then \
+            "Check Mobile Notifications > Log for the error. Fix the address or the email settings, then \
              send a test.",
             true,
         )
@@ -110,7 +135,7 @@ pub async fn check_email_queue(
             format!("an email has been queued for {} min{detail}", now.since(email.due_at).as_secs() / 60);
         (
             title,
-            "Deskbell will retry automatically. If this continues, check the email server and MAIL_URL.",
+            "Deskbell will retry automatically. If this continues, check Settings > Twilio and email.",
             !email.is_to_customer(),
         )
     } else {

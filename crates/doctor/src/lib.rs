@@ -1,7 +1,8 @@
 //! Installation checks and their remedies, for `deskbell doctor` and the admin panel.
 //!
 //! The only database write is a heartbeat, since only a write reveals a full disk. Nothing changes at Twilio
-//! except through [`Doctor::fix_webhooks`]. Titles and remedies are for display; code should use [`Check::status`].
+//! except through [`Doctor::fix_webhooks`] and [`TwilioConnector`].
+//! Titles and remedies are for display; code should use [`Check::status`].
 
 mod backups;
 mod calls;
@@ -22,10 +23,10 @@ pub use check::{Check, Status, Subject};
 pub use database_contents::{
     check_chat_numbers, check_sms_rejection, is_sending_broken, is_waiting_for_provider, late_remedy,
 };
-pub use email::check_email_queue;
+pub use email::{check_email_queue, email_form_remedy};
 pub use integrations::check_integrations;
 pub use offline_replies::check_text_consent;
-pub use twilio::awaits_registration;
+pub use twilio::{ConnectError, NumberChoice, Takeover, TwilioConnector, awaits_registration};
 
 use std::path::PathBuf;
 use std::time::Duration;

@@ -59,7 +59,7 @@ fn evaluate(texting: &OfflineReplyPolicy<'_>) -> Check {
         _ if !is_enabled => Check::ok(Subject::OfflineReplies, format!("{title}, based on your settings")),
         None if by_email => Check::ok(Subject::OfflineReplies, title),
         None => Check::warning(Subject::OfflineReplies, title).with_remedy(
-            "Set PUBLIC_CHAT_URL and either Twilio credentials or MAIL_URL, then restart Deskbell.",
+            "Connect an account in Settings > Twilio and email, and make sure PUBLIC_CHAT_URL is set.",
         ),
         Some(_) => Check::warning(Subject::OfflineReplies, title).with_remedy(
             "Carriers require links to your terms and privacy policy. Add both under Offline replies in \

@@ -1,5 +1,6 @@
 //! Checks the Twilio account, its numbers, their webhooks, and their carrier registration.
 
+mod connect;
 mod credentials;
 mod inventory;
 mod registration;
@@ -12,6 +13,7 @@ use deskbell_runtime::settings::sms_provider::TwilioAccount;
 use deskbell_twilio::{Auth, BuildError, Client, ClientSettings, Credentials, http_client};
 use url::Url;
 
+pub use self::connect::{ConnectError, NumberChoice, Takeover, TwilioConnector};
 pub(crate) use self::credentials::check_credentials;
 use self::inventory::Inventory;
 pub use self::registration::awaits_registration;
@@ -75,6 +77,11 @@ pub(crate) async fn fix_webhooks(
     let client = client(account).map_err(|error| error.to_string())?;
     let inventory = Inventory::read(&client, account).await;
     let mut results = Vec::new();
+    for number in &inventory.numbers {
+        if let Err(error) = &number.config {
+            results.push(Check { status: Status::Failed, ..webhooks::unknown(&number.e164, error) });
+        }
+    }
     for fix in webhooks::review(&inventory, notifier_url).into_iter().flat_map(|finding| finding.fixes) {
         results.push(match fix.apply(&client).await {
             Ok(()) => Check::ok(Subject::TwilioWebhooks, format!("set {fix}")),
@@ -93,7 +100,7 @@ fn check_simulator(api: &Url) -> Option<Check> {
         format!("texts are going to {api} instead of Twilio; a simulator doesn't text real phones"),
     );
     (!is_twilio).then(|| {
-        check.with_remedy("To send real texts, remove TWILIO_API_BASE_URL and set your Twilio credentials.")
+        check.with_remedy("To send real texts, rerun `deskbell setup` without --simulator (or remove TWILIO_API_BASE_URL), then connect your account.")
     })
 }
 

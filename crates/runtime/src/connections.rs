@@ -34,6 +34,8 @@ pub struct TwilioConnection {
     pub phone_number: String,
     /// Earlier texts and calls were meant for another system. `None` if the number already pointed here.
     pub connected_at: Option<Timestamp>,
+    /// Where Deskbell last pointed the webhooks, so that they're recognized after its address changes.
+    pub notifier_url: Option<Url>,
     pub replaced: ReplacedWebhooks,
 }
 
@@ -71,6 +73,11 @@ pub struct EmailConnection {
 }
 
 impl Connections {
+    /// The Twilio numbers whose webhooks may point here, oldest first.
+    pub fn numbers(&self) -> impl Iterator<Item = &TwilioConnection> {
+        self.previous_twilio.iter().chain(&self.twilio)
+    }
+
     /// A missing file has no connections.
     pub fn read(path: &Path) -> io::Result<Self> {
         let file = match File::open(path) {

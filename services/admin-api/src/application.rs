@@ -14,6 +14,7 @@ use deskbell_runtime::shutdown::drain;
 use deskbell_runtime::{CancellationToken, Settings, Tasks};
 use deskbell_store::Store;
 
+use crate::connections::SavedConnections;
 use crate::credentials::Credentials;
 use crate::live::Live;
 use crate::outbound_clients::OutboundClients;
@@ -83,6 +84,7 @@ impl Application {
             limits: Limits::new(settings),
             site: SiteConfig::new(settings),
             outbound: OutboundClients::new(settings),
+            connections: SavedConnections::new(settings, shutdown.clone()),
             live,
         });
         background::start(&mut tasks, &state.clone().into_inner(), settings, &shutdown);

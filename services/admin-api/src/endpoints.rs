@@ -3,6 +3,7 @@
 pub(crate) mod api_tokens;
 pub(crate) mod auto_replies;
 pub(crate) mod blocked_numbers;
+pub(crate) mod connections;
 pub(crate) mod conversations;
 pub(crate) mod export;
 pub(crate) mod follow_ups;

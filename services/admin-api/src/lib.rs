@@ -14,6 +14,7 @@ mod application;
 mod audit;
 mod background;
 mod bootstrap;
+mod connections;
 mod conversations;
 mod credentials;
 mod endpoints;

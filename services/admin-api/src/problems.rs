@@ -37,6 +37,6 @@ pub(crate) fn no_such_webhook() -> Problem {
 pub(crate) fn email_not_configured() -> Problem {
     Problem::conflict(
         "mail_not_set_up",
-        "Email isn't set up. Ask your server administrator to set MAIL_URL and MAIL_FROM for admin-api.",
+        "Email isn't set up. An admin can connect it in Settings > Twilio and email.",
     )
 }

@@ -19,6 +19,7 @@ const TEST_PUSHES_PER_HOUR: u32 = 30;
 const TRANSFERS_PER_HOUR: u32 = 60;
 const TRANSCRIPTS_PER_HOUR: u32 = 60;
 const WEBHOOK_TESTS_PER_MINUTE: u32 = 20;
+const CONNECTION_CHANGES_PER_MINUTE: u32 = 20;
 const NEW_LINKS_PER_HOUR: u32 = 3;
 /// Shared by all users, because each run queries the provider.
 const DOCTOR_RUNS_PER_MINUTE: u32 = 10;
@@ -42,6 +43,7 @@ pub(crate) struct Limits {
     pub(crate) transfers: RateLimiter<UserId>,
     pub(crate) new_links: RateLimiter<RecipientId>,
     pub(crate) doctor: RateLimiter<()>,
+    pub(crate) connection_changes: RateLimiter<()>,
     pub(crate) transcripts: RateLimiter<UserId>,
     pub(crate) webhook_tests: RateLimiter<()>,
     /// Held while computing a report, which uses two database connections.
@@ -65,6 +67,7 @@ impl Limits {
             transfers: RateLimiter::per_hour(TRANSFERS_PER_HOUR),
             new_links: RateLimiter::per_hour(NEW_LINKS_PER_HOUR),
             doctor: RateLimiter::per_minute(DOCTOR_RUNS_PER_MINUTE),
+            connection_changes: RateLimiter::per_minute(CONNECTION_CHANGES_PER_MINUTE),
             transcripts: RateLimiter::per_hour(TRANSCRIPTS_PER_HOUR),
             webhook_tests: RateLimiter::per_minute(WEBHOOK_TESTS_PER_MINUTE),
             report_lock: Mutex::default(),

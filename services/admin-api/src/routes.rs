@@ -11,9 +11,9 @@ use deskbell_http::{DocumentedRoute, get_or_head};
 
 use crate::access::{Access, authorize};
 use crate::endpoints::{
-    api_tokens, auto_replies, blocked_numbers, conversations, export, follow_ups, integrations, invitations,
-    live_events, me, notifications, operations, push, quick_replies, reports, routing, session, setup, team,
-    webhooks, widget_settings,
+    api_tokens, auto_replies, blocked_numbers, connections, conversations, export, follow_ups, integrations,
+    invitations, live_events, me, notifications, operations, push, quick_replies, reports, routing, session,
+    setup, team, webhooks, widget_settings,
 };
 use crate::{admin_panel, link_pages};
 
@@ -221,6 +221,14 @@ api! {
     User:          operations::show_health,
     Admin:         operations::run_doctor,
     Admin:         operations::check_texting,
+    AdminSession: connections::show,
+    AdminSession: connections::list_numbers,
+    AdminSession: connections::connect_twilio,
+    AdminSession: connections::disconnect_twilio,
+    AdminSession: connections::fix_webhooks,
+    AdminSession: connections::revert_twilio,
+    AdminSession: connections::connect_email,
+    AdminSession: connections::disconnect_email,
     Admin:         operations::list_dead_letters,
     Admin:         operations::dismiss_dead_letter,
     Admin:         operations::replay_dead_letter,

@@ -13,6 +13,7 @@ use serde_json::Value;
 use tokio::sync::{mpsc, watch};
 
 use crate::audit::{self, Actor};
+use crate::connections::SavedConnections;
 use crate::credentials::Credentials;
 use crate::live::Live;
 use crate::outbound_clients::OutboundClients;
@@ -31,6 +32,7 @@ pub(crate) struct AppState {
     pub(crate) limits: Limits,
     pub(crate) site: SiteConfig,
     pub(crate) outbound: OutboundClients,
+    pub(crate) connections: SavedConnections,
     pub(crate) live: Live,
 }
 

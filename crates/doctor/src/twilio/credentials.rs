@@ -19,7 +19,12 @@ pub(crate) async fn check_credentials(account: &TwilioAccount) -> Check {
     };
     let one = ListFilter { page_size: Some(1), ..ListFilter::default() };
     let (listed, details) = tokio::join!(sender.list_messages(&one, 1), with_token.fetch_account());
-    evaluate(listed.err(), &details)
+    let is_rejected = matches!(listed, Err(ReadError::Api { status: 401 | 404, .. })) && details.is_err();
+    let check = evaluate(listed.err(), &details);
+    if is_rejected && account.connection.is_some() {
+        return check.with_remedy("Enter your current auth token in Settings > Twilio and email.");
+    }
+    check
 }
 
 fn evaluate(list_error: Option<ReadError>, details: &Result<Account, ReadError>) -> Check {

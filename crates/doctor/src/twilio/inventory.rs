@@ -1,5 +1,6 @@
 //! Reads how Deskbell's numbers and their Messaging Services are configured at Twilio.
 
+use deskbell_runtime::connections::TwilioConnection;
 use deskbell_runtime::settings::sms_provider::{SmsSender, TwilioAccount};
 use deskbell_twilio::{Client, IncomingNumber, MessagingService, Page, ReadError};
 use futures_util::future::{join_all, try_join_all};
@@ -20,6 +21,8 @@ pub(super) struct Number {
     /// The setting that names it, or `None` if it's only used for calls.
     pub sms_setting: Option<&'static str>,
     pub config: Result<Option<IncomingNumber>, ReadError>,
+    /// Set if this number was connected in the admin panel.
+    pub connection: Option<TwilioConnection>,
 }
 
 pub(super) struct Service {
@@ -43,8 +46,10 @@ impl Inventory {
                 }
             }
             SmsSender::PhoneNumber(main) | SmsSender::SenderId(main) => {
+                let setting =
+                    if account.connection.is_some() { "your number" } else { "TWILIO_PHONE_NUMBER" };
                 // Short codes and sender IDs aren't phone number resources.
-                let main = main.starts_with('+').then(|| texting("TWILIO_PHONE_NUMBER", main));
+                let main = main.starts_with('+').then(|| texting(setting, main));
                 let others = account.chat_numbers.iter().map(|number| texting("TWILIO_CHAT_NUMBERS", number));
                 Self {
                     numbers: read_numbers(client, account, main.into_iter().chain(others).collect()).await,
@@ -87,13 +92,14 @@ async fn read_numbers(
     numbers.extend(caller_id.map(|number| (number, None)));
     let read = async |(e164, sms_setting): (String, _)| Number {
         config: client.find_number(&e164).await,
+        connection: account.connection.clone().filter(|connection| connection.phone_number == e164),
         e164,
         sms_setting,
     };
     join_all(numbers.into_iter().map(read)).await
 }
 
-async fn read_services(client: &Client) -> Result<Page<Service>, ReadError> {
+pub(super) async fn read_services(client: &Client) -> Result<Page<Service>, ReadError> {
     let Page { items, has_more } = client.list_services().await?;
     let items = try_join_all(items.into_iter().map(|config| read_service(client, config))).await?;
     Ok(Page { items, has_more })

@@ -2,13 +2,14 @@
 
 use std::fmt;
 
+use deskbell_runtime::connections::{ReplacedWebhook, ReplacedWebhooks, TwilioConnection};
 use deskbell_twilio::{Client, IncomingNumber, NumberWebhook, ReadError};
 use url::Url;
 
 use super::inventory::{Inventory, Number, Service};
 use crate::{Check, Subject};
 
-const RUN_FIX: &str = "Run `deskbell doctor --fix`.";
+const RUN_FIX: &str = "Select Fix webhooks in Settings > Twilio and email, or run `deskbell doctor --fix`.";
 const SET_URL_AND_FIX: &str = "Set PUBLIC_NOTIFIER_URL, then run `deskbell doctor --fix`.";
 
 pub(super) struct Finding {
@@ -61,19 +62,24 @@ const fn label_and_path(webhook: NumberWebhook) -> (&'static str, &'static str) 
     }
 }
 
+pub(super) fn webhook_url(notifier_url: Option<&Url>, webhook: NumberWebhook) -> Option<String> {
+    let (_, path) = label_and_path(webhook);
+    Some(format!("{}{path}", notifier_url?.as_str().trim_end_matches('/')))
+}
+
 /// Where a webhook points.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Target<'a> {
+pub(super) enum Target<'a> {
     Deskbell,
     Unset,
     /// Twilio's default for new numbers.
     Demo,
-    /// A URL or the SID of an app or trunk, which is never replaced.
+    /// A URL or the SID of an app or trunk. It's replaced only if an admin agreed to that.
     Other(&'a str),
 }
 
 impl<'a> Target<'a> {
-    fn of(url: Option<&'a str>, expected: Option<&str>) -> Self {
+    pub fn of(url: Option<&'a str>, expected: Option<&str>) -> Self {
         let Some(url) = url else { return Self::Unset };
         // A fragment holds Twilio's connection overrides and isn't part of the request.
         if url.split('#').next() == expected {
@@ -102,7 +108,8 @@ pub(super) fn review(inventory: &Inventory, notifier_url: Option<&Url>) -> Vec<F
     for number in &inventory.numbers {
         findings.extend(number.sms_setting.map(|setting| check_sender(number, setting).into()));
         let Ok(Some(config)) = &number.config else { continue };
-        let review = NumberReview { number: &number.e164, config, base_url };
+        let review =
+            NumberReview { number: &number.e164, config, base_url, connection: number.connection.as_ref() };
         if number.sms_setting.is_some() && config.capabilities.sms {
             findings.extend(review.texts(inventory, inventory.service_of(number)));
         }
@@ -140,10 +147,22 @@ fn check_sender(Number { e164, config, .. }: &Number, setting: &str) -> Check {
     }
 }
 
+pub(super) const fn replaced_webhook(
+    replaced: &ReplacedWebhooks,
+    webhook: NumberWebhook,
+) -> Option<&ReplacedWebhook> {
+    match webhook {
+        NumberWebhook::IncomingText => replaced.incoming_text.as_ref(),
+        NumberWebhook::IncomingCall => replaced.incoming_call.as_ref(),
+        NumberWebhook::CallStatus => replaced.call_status.as_ref(),
+    }
+}
+
 struct NumberReview<'a> {
     number: &'a str,
     config: &'a IncomingNumber,
     base_url: Option<&'a str>,
+    connection: Option<&'a TwilioConnection>,
 }
 
 impl NumberReview<'_> {
@@ -157,8 +176,17 @@ impl NumberReview<'_> {
             (Some(sid), _) => Target::Other(sid),
             // Deskbell accepts only POST.
             (None, Target::Deskbell) if method != "POST" => Target::Unset,
+            (None, Target::Other(url)) if self.may_replace(webhook, url) => Target::Unset,
             (None, target) => target,
         }
+    }
+
+    /// Whether the URL is Deskbell's former address, or one that the admin agreed to replace.
+    fn may_replace(&self, webhook: NumberWebhook, url: &str) -> bool {
+        self.connection.is_some_and(|connection| {
+            webhook_url(connection.notifier_url.as_ref(), webhook).as_deref() == Some(url)
+                || replaced_webhook(&connection.replaced, webhook).is_some_and(|old| old.url == url)
+        })
     }
 
     /// Adds the fixes for whichever of `webhooks` can be replaced.

@@ -338,7 +338,7 @@ impl DeliveryReason {
             Self::TextArrived => ("The text was delivered, so no email was needed.", NOTHING),
             Self::MailOff => (
                 "Email is turned off or isn't set up.",
-                "Set MAIL_URL, then turn on email for the recipient, or in Settings > Replies for customers.",
+                "Connect email, then turn it on for the recipient, or in Settings > Replies for customers.",
             ),
             Self::BadAddress => ("This address can't receive email.", "Update the email address."),
             Self::WrongAddress => ("The email address was missing or wrong.", "Update it and reply again."),

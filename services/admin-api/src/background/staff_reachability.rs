@@ -27,7 +27,9 @@ pub(super) async fn publish(state: &AppState) -> StoreResult<()> {
 /// Also returns the queue's health, with `is_dry_run` set only if texting isn't set up now.
 pub(crate) async fn read_with_health(state: &AppState) -> StoreResult<(NoticeHealth, StaffReachability)> {
     let (mut health, reach) = (state.store.notice_health(state.now()).await?, read(state).await?);
-    health.is_dry_run = reach.by_text == 0 && (health.is_dry_run || state.site.doctor.is_dry_run());
+    let doctor = &state.site.doctor;
+    health.is_dry_run =
+        reach.by_text == 0 && !doctor.has_provider() && (health.is_dry_run || doctor.is_dry_run());
     Ok((health, reach))
 }
 

@@ -18,7 +18,7 @@ pub(super) async fn send(state: &AppState, job: &OutboundJob) -> StoreResult<Att
     let mailer = match &state.outbound.mailer {
         Some(Ok(mailer)) => mailer,
         Some(Err(error)) => return Ok(failed(format!("Couldn't use the email server: {error}."))),
-        None => return Ok(failed("Email isn't set up. Set MAIL_URL and MAIL_FROM for admin-api.")),
+        None => return Ok(failed("Email isn't set up. Connect it in Settings > Twilio and email.")),
     };
     let formatter = ConversationFormatter::load(&state.store, &state.site, state.now()).await?;
     let text = match (&job.body, load_chat(state, job.conversation_id, MESSAGES_MAX).await?) {

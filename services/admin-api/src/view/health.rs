@@ -159,12 +159,7 @@ impl HealthSnapshot<'_> {
         if self.notices.is_dry_run {
             return HealthItem {
                 title: "Texting is not set up, so no texts are being sent.".to_owned(),
-                needs_server_access: true,
-                ..warning(
-                    Subject::Sms,
-                    "Set TWILIO_ACCOUNT_SID and the other Twilio settings for sms-notifier, and make sure \
-                     ENABLE_SMS_NOTIFICATIONS isn't false.",
-                )
+                ..warning(Subject::Sms, "Connect your account in Settings > Twilio and email.")
             };
         }
         self.delivery_status()

@@ -37,7 +37,12 @@ fn service(inbound_url: &str, defers: bool, numbers: &[&str]) -> Service {
 
 /// The worst status among the checks about `subject`, and how many fixes they have.
 fn outcome(config: IncomingNumber, service: Option<Service>, subject: Subject) -> (Status, usize) {
-    let number = Number { e164: NUMBER.to_owned(), sms_setting: Some("SETTING"), config: Ok(Some(config)) };
+    let number = Number {
+        e164: NUMBER.to_owned(),
+        connection: None,
+        sms_setting: Some("SETTING"),
+        config: Ok(Some(config)),
+    };
     let services = Ok(Page { items: service.into_iter().collect(), has_more: false });
     let inventory = Inventory { numbers: vec![number], services, sends_from_service: false };
     let mut findings = review(&inventory, Some(&"https://chat.example.com/".parse().unwrap()));

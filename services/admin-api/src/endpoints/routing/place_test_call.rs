@@ -30,7 +30,7 @@ pub(crate) async fn handle(
     if store.call_capability().await?.is_none() {
         return Err(Problem::conflict(
             "no_caller",
-            "Calls aren't set up. Ask your server administrator to set TWILIO_CALL_NUMBER.",
+            "Calls aren't set up. Connect a voice-capable number in Settings > Twilio and email.",
         ));
     }
     state.limits.tests.check(&())?;

@@ -1,0 +1,61 @@
+use actix_web::web::{Data, Json};
+use deskbell_doctor::Takeover;
+use deskbell_http::{JsonBody, Problem};
+use serde::Deserialize;
+use utoipa::ToSchema;
+use validator::Validate;
+
+use super::change::{self, ConnectionChange, Description};
+use super::twilio_account::{TwilioCredentials, audit_detail, rejection};
+use crate::connections::Provider;
+use crate::principal::AdminUser;
+use crate::state::AppState;
+
+/// The Twilio account and number to use.
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ConnectTwilio {
+    credentials: TwilioCredentials,
+    /// One of the account's numbers, in E.164 format.
+    #[validate(length(min = 1, max = 20))]
+    phone_number: String,
+    /// Must be true if another system receives the number's texts.
+    #[serde(default)]
+    take_over_texts: bool,
+    /// Whether Deskbell answers calls that another system answers now.
+    #[serde(default)]
+    take_over_calls: bool,
+}
+
+/// Connect Twilio
+///
+/// Once the change is in effect, finish with `POST /api/v1/connections/twilio/webhooks`.
+#[utoipa::path(put, path = "/api/v1/connections/twilio", operation_id = "connect_twilio", tag = "connections",
+    request_body = ConnectTwilio,
+    responses((status = 200, description = "The change was saved.", body = ConnectionChange))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+    JsonBody(body): JsonBody<ConnectTwilio>,
+) -> Result<Json<ConnectionChange>, Problem> {
+    let mut edit = change::begin(&state, &admin, Provider::Twilio)?;
+    let same_number = edit.draft.numbers().find(|saved| saved.phone_number == body.phone_number);
+    // The oldest number is the last one known to work. A newer one was never fully set up.
+    let previous = edit.draft.numbers().find(|saved| saved.phone_number != body.phone_number).cloned();
+
+    let takeover = Takeover { texts: body.take_over_texts, calls: body.take_over_calls };
+    let connector = body.credentials.into_connector(&state)?;
+    let prepared = connector.prepare(&body.phone_number, takeover, same_number, state.now()).await;
+    let connection = prepared.map_err(|error| rejection(&error))?;
+    let description = Description {
+        action: "twilio.connect",
+        detail: audit_detail(&connection),
+        summary: "changed Deskbell's Twilio settings",
+    };
+    edit.draft.previous_twilio = previous;
+    edit.draft.twilio = Some(connection);
+    edit.preview().sms_provider().map_err(|error| Problem::conflict("set_on_server", error.to_string()))?;
+
+    change::save(&state, &admin, edit, description).await.map(Json)
+}
