@@ -203,6 +203,10 @@ impl Settings {
         paths.into_iter().chain(["the environment".to_owned()]).collect::<Vec<_>>().join(", ")
     }
 
+    pub fn was_read_from(&self, file: &str) -> bool {
+        self.source_files.iter().any(|name| name == file)
+    }
+
     /// Rejects SQLite and the in-process bus, which several processes cannot share.
     pub fn require_servers(&self) -> Result<(), SettingsError> {
         let database = self.database.is_sqlite().then_some((

@@ -135,16 +135,21 @@ pub(crate) async fn name_owner_phone(store: &Store, clock: &dyn Clock, user: &Us
     store.edit_recipient(phone.id, &rename, clock.now()).await.map(drop)
 }
 
-/// Each process logs its own code. All recent codes are valid until one is used, so any process's log will do.
-async fn log_setup_code(settings: &Settings, store: &Store, clock: &dyn Clock) -> anyhow::Result<()> {
+/// Creates a link for setting up the first admin. It works only while there are no users.
+pub async fn setup_link(settings: &Settings, store: &Store, clock: &dyn Clock) -> StoreResult<String> {
     let code = SetupCode::generate(&mut rand::rng());
     store.add_setup_code(code.hash(), clock.now()).await?;
     let panel = settings.public.admin_url.as_str().trim_end_matches('/');
+    Ok(format!("{panel}/setup#{}", code.reveal()))
+}
+
+/// Each process logs its own code. All recent codes are valid until one is used, so any process's log will do.
+async fn log_setup_code(settings: &Settings, store: &Store, clock: &dyn Clock) -> anyhow::Result<()> {
+    let link = setup_link(settings, store, clock).await?;
     tracing::warn!(
         "no users yet. Anyone with this link can create the first admin account:\n\
-         \n    {panel}/setup#{}\n\
-         \n    A link is logged on every start until then. Or set ADMIN_EMAIL and ADMIN_PASSWORD.\n",
-        code.reveal()
+         \n    {link}\n\
+         \n    A link is logged on every start until then. Or set ADMIN_EMAIL and ADMIN_PASSWORD.\n"
     );
     Ok(())
 }

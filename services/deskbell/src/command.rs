@@ -9,6 +9,7 @@ mod migrate;
 mod move_to_postgres;
 mod open_database;
 mod run;
+mod setup;
 
 use std::io::Write as _;
 use std::path::PathBuf;
@@ -33,6 +34,8 @@ pub(crate) struct Arguments {
 enum Command {
     /// Run chat-api, admin-api, and sms-notifier in a single process (default).
     Run,
+    /// Configure HTTPS for your domain and print the setup link (safe to rerun).
+    Setup(setup::SetupArgs),
     /// Run only the chat widget service (requires PostgreSQL and RabbitMQ).
     ChatApi,
     /// Run only the admin panel service (requires PostgreSQL and RabbitMQ).
@@ -74,6 +77,7 @@ pub(crate) async fn execute(
 ) -> anyhow::Result<()> {
     match arguments.command.unwrap_or(Command::Run) {
         Command::Run => run::execute(&settings, shutdown).await,
+        Command::Setup(args) => setup::execute(args, &settings, &shutdown).await,
         Command::ChatApi => deskbell_chat_api::run(settings, shutdown).await,
         Command::AdminApi => deskbell_admin_api::run(settings, shutdown).await,
         Command::SmsNotifier => deskbell_sms_notifier::run(settings, Faults::none(), shutdown).await,

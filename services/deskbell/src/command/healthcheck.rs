@@ -33,7 +33,7 @@ pub(super) async fn execute(settings: &Settings) -> anyhow::Result<()> {
 }
 
 /// Maps a wildcard address to IPv4 loopback, which `[::]` also covers and every container has.
-fn connect_address(bind: SocketAddr) -> SocketAddr {
+pub(super) fn connect_address(bind: SocketAddr) -> SocketAddr {
     let ip = if bind.ip().is_unspecified() { Ipv4Addr::LOCALHOST.into() } else { bind.ip() };
     SocketAddr::new(ip, bind.port())
 }
