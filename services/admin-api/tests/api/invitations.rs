@@ -219,6 +219,7 @@ async fn demoting_admin_revokes_their_invitations(app: TestApp) {
 
 on_each_database! {
     accepting_invitation_creates_user_and_logs_in,
+    accepting_links_the_phone_with_the_same_name_and_email,
     unknown_replaced_revoked_or_expired_link_is_rejected,
     invitation_fields_are_validated,
     concurrent_accepts_create_one_user,
@@ -239,4 +240,30 @@ async fn link_attempts_are_rate_limited() {
         app.anonymous().post(path, body).await.assert_problem(404, "invitation_not_found");
     }
     app.anonymous().post(ACCEPT, accept_body("guess")).await.assert_problem(429, "too_many_requests");
+}
+
+async fn accepting_links_the_phone_with_the_same_name_and_email(app: TestApp) {
+    const RECIPIENTS: &str = "/api/v1/notifications/recipients";
+    let admin = app.admin().await;
+    for (name, email, phone) in [
+        ("Office", "kim@example.com", "+14155550101"),
+        ("Kim", "other@example.com", "+14155550102"),
+        ("Kim", "Kim@example.com", "+14155550103"),
+    ] {
+        admin
+            .post(RECIPIENTS, json!({ "name": name, "email": email, "phone": phone, "role": "manager" }))
+            .await
+            .ok(201);
+    }
+    let (_, token) =
+        invite(&admin, json!({ "name": "Kim", "email": "kim@example.com", "role": "agent" })).await;
+    let accept = json!({ "token": token, "name": "Office", "password": "four words in a row" });
+    assert_eq!(app.anonymous().post("/api/v1/invitations/accept", accept).await.status, 204);
+
+    let listed = admin.get(RECIPIENTS).await.ok(200);
+    let managers =
+        listed["recipients"].as_array().unwrap().iter().filter(|person| person["role"] == "manager");
+    let linked: Vec<_> =
+        managers.filter(|person| !person["user_id"].is_null()).map(|person| &person["phone"]).collect();
+    assert_eq!(linked, ["+14155550103"]);
 }

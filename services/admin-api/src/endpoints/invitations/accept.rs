@@ -4,8 +4,10 @@
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::UserId;
+use deskbell_domain::team::recipient::Recipient;
 use deskbell_http::{ClientIp, JsonBody, Problem};
 use deskbell_live::hint;
+use deskbell_store::StoreResult;
 use deskbell_store::model::invitation::{AcceptInvitation, AcceptInvitationOutcome, Invitation};
 use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_store::model::user::User;
@@ -52,7 +54,7 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<Accept>,
 ) -> Result<HttpResponse, Problem> {
     state.limits.logins_by_network.check(client.network())?;
-    let (token, _) = usable_invitation(&state, &body.token).await?;
+    let (token, invitation) = usable_invitation(&state, &body.token).await?;
     let password_hash = state.credentials.passwords.hash(body.password, "/password").await?;
     let accept = AcceptInvitation {
         token: token.hash(),
@@ -64,12 +66,34 @@ pub(crate) async fn handle(
     let describe = |invitation: &Invitation, user: &User| describe(&state, invitation, user);
     match state.store.accept_invitation(&accept, &describe).await? {
         AcceptInvitationOutcome::Done(user) => {
+            if let Err(error) = link_phone(&state, &invitation, &user).await {
+                tracing::warn!(%error, "couldn't link the new user's phone; an admin can link it in Settings > Team");
+            }
             hint::publish_team_changed(&state.bus);
             sessions::begin(&state, &request, client, &user, LoginMethod::Link).await
         }
         AcceptInvitationOutcome::Gone => Err(invitation_not_found()),
         AcceptInvitationOutcome::EmailTaken => Err(email_taken()),
     }
+}
+
+/// "Add teammate" saves the same name and email on a recipient and an invitation. An address alone may be shared.
+async fn link_phone(state: &AppState, invitation: &Invitation, user: &User) -> StoreResult<()> {
+    if invitation.user_id.is_some() {
+        return Ok(());
+    }
+    let is_invitee = |recipient: &Recipient| {
+        recipient.user_id.is_none()
+            && recipient.name == invitation.name
+            && recipient.email.as_ref().is_some_and(|email| email.eq_ignore_ascii_case(&invitation.email))
+    };
+    let Some(phone) = state.store.recipients().await?.into_iter().find(is_invitee) else { return Ok(()) };
+    let link = |recipient: &mut Recipient| {
+        let detail = json!({ "user_id": { "from": recipient.user_id.replace(user.id), "to": user.id } });
+        let target = format!("recipient:{}", recipient.id);
+        state.audit_entry(&Actor::user(user.id, &user.email), "recipient.update", target, detail)
+    };
+    state.store.edit_recipient(phone.id, &link, state.now()).await.map(drop)
 }
 
 fn describe(state: &AppState, invitation: &Invitation, user: &User) -> AuditEntry {
