@@ -48,6 +48,9 @@ pub(crate) struct ConversationView {
     waiting_since: Option<Timestamp>,
     /// When the chat last triggered an urgent notification, if the customer is still waiting.
     urgent_since: Option<Timestamp>,
+    /// Whether the chat is open and still treated as urgent, even after a reply. Omitted if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    still_urgent: bool,
     /// Whether the chat is an emergency that anyone can claim, whoever it's assigned to. Omitted if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     escalating: bool,
@@ -202,6 +205,8 @@ impl ConversationView {
                     .flatten()
                     .find(|call| call.is_first_response)
                     .map(|call| call.called_at),
+                still_urgent: conversation.is_urgent(now)
+                    && conversation.status != ConversationStatus::Closed,
                 escalating: escalating.contains(&conversation.id),
                 was_asked: extras.asked_at.is_some(),
                 offer: offer
@@ -256,6 +261,7 @@ impl ConversationView {
             assignee,
             taker,
             hand_over: hand_over.map(|(id, by)| AssignmentView { id, by: names.person(by) }),
+            still_urgent: false,
             escalating: false,
             offer: None,
             rating: None,
