@@ -53,6 +53,10 @@ async fn route(sim: &Arc<Sim>, path: &str, request: &Request<Bytes>) -> Result<R
             sim.state().rules.insert(number.replace("%2B", "+"), parse(request)?);
             return Ok(reply(StatusCode::NO_CONTENT, "text/plain", ""));
         }
+        ("PUT", ["names"]) => {
+            sim.state().names = parse(request)?;
+            return Ok(reply(StatusCode::NO_CONTENT, "text/plain", ""));
+        }
         ("POST", ["devices", server_key]) => {
             let key = web_push_service::BASE64.decode(server_key).map_err(|_| unknown())?;
             web_push_service::subscribe(sim, &key).1

@@ -64,12 +64,12 @@ fn render_phones(sim: &Sim) -> String {
         .find(|business| business.starts_with('+'));
     let first = escape(first.unwrap_or_default());
     let mut html = format!("<main id=\"phones\" aria-live=\"polite\" data-first-company=\"{first}\">");
-    calls::push_latest(&mut html, &state.calls);
+    calls::push_latest(&mut html, &state);
     if phones.is_empty() && state.calls.is_empty() {
         html.push_str("<p class=\"none\">No texts yet. New texts appear here automatically.</p>");
     }
     for phone in &phones {
-        push_phone(&mut html, phone);
+        push_phone(&mut html, &state, phone);
     }
     html.push_str("</main>");
     html
@@ -101,20 +101,27 @@ fn participants(message: &Message) -> (&str, &str) {
     }
 }
 
-fn push_phone(html: &mut String, phone: &Phone<'_>) {
+/// The number's name, if it has one, as HTML.
+fn label(state: &State, number: &str) -> String {
+    escape(state.names.get(number).map_or(number, String::as_str))
+}
+
+fn push_phone(html: &mut String, state: &State, phone: &Phone<'_>) {
     let number = escape(phone.number);
     let business = escape(phone.business);
+    let name = label(state, phone.number);
+    let business_name = label(state, phone.business);
     let _ = write!(
         html,
-        "<section class=\"phone\" data-number=\"{number}\" data-company=\"{business}\"><h2>{number} \
-         <small>with {business}</small></h2><ol>"
+        "<section class=\"phone\" data-number=\"{number}\" data-company=\"{business}\"><h2>{name} \
+         <small>with {business_name}</small></h2><ol>"
     );
     for message in phone.messages.iter().rev() {
         push_message(html, message);
     }
     let _ = write!(
         html,
-        "</ol><form><label><span>Reply as {number}</span><input name=\"body\" maxlength=\"1600\" autocomplete=\"off\" \
+        "</ol><form><label><span>Reply as {name}</span><input name=\"body\" maxlength=\"1600\" autocomplete=\"off\" \
          placeholder=\"Reply\"></label><button>Send</button><input type=\"file\" name=\"media\" multiple \
          aria-label=\"Photos\"></form></section>"
     );

@@ -53,6 +53,8 @@ impl Sim {
 }
 
 pub(crate) struct State {
+    /// Labels for the page of phones, by number.
+    pub names: HashMap<String, String>,
     pub account: Account,
     pub behavior: Behavior,
     pub faults: Faults,
@@ -71,6 +73,7 @@ pub(crate) struct State {
 impl State {
     fn new(account: Account, behavior: Behavior) -> Self {
         Self {
+            names: HashMap::new(),
             account,
             behavior,
             faults: Faults::default(),

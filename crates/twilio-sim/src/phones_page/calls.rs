@@ -2,8 +2,9 @@
 
 use std::fmt::Write as _;
 
-use super::escape;
+use super::{escape, label};
 use crate::call::{Leg, PhoneCall};
+use crate::state::State;
 
 const CALLS_MAX: usize = 4;
 
@@ -22,16 +23,18 @@ const SPEAK: &str = concat!(
 );
 
 /// Renders the newest calls, plus older ones that are still active.
-pub(super) fn push_latest(html: &mut String, calls: &[PhoneCall]) {
-    for (index, call) in calls.iter().rev().enumerate().take(super::PHONES_MAX) {
+pub(super) fn push_latest(html: &mut String, state: &State) {
+    for (index, call) in state.calls.iter().rev().enumerate().take(super::PHONES_MAX) {
         if index < CALLS_MAX || !call.has_ended() {
-            push_call(html, call);
+            push_call(html, state, call);
         }
     }
 }
 
-fn push_call(html: &mut String, call: &PhoneCall) {
-    let (sid, to, from) = (&call.sid, escape(&call.to), escape(&call.from));
+fn push_call(html: &mut String, state: &State, call: &PhoneCall) {
+    let sid = &call.sid;
+    let to = label(state, &call.to);
+    let from = label(state, &call.from);
     let is_caller = matches!(call.leg, Leg::Inbound { .. });
     let title = if is_caller {
         format!("{from} <small>calling {to}</small>")
