@@ -17,8 +17,8 @@ pub const BUSINESS: &str = "Bright Homes";
 pub const ADMIN_EMAIL: &str = "owner@example.com";
 pub const ADMIN_PASSWORD: &str = "correct horse battery staple";
 
-pub(crate) const ACCOUNT_SID: &str = "AC00000000000000000000000000000001";
-pub(crate) const AUTH_TOKEN: &str = "e2e-auth-token";
+pub const ACCOUNT_SID: &str = "AC00000000000000000000000000000001";
+pub const AUTH_TOKEN: &str = "e2e-auth-token";
 
 /// Shortens delays so tests run in seconds. Lifts the per-IP and per-phone limits, because every customer
 /// connects from this machine and notifies the same owner.
@@ -84,6 +84,10 @@ impl Setup {
     /// Enables email through the deployment's SMTP server.
     pub fn with_email(self) -> Self {
         self.with("MAIL_FROM", "chat@bright.example")
+    }
+
+    pub fn without_twilio(self) -> Self {
+        self.without("TWILIO_ACCOUNT_SID").without("TWILIO_AUTH_TOKEN").without("TWILIO_PHONE_NUMBER")
     }
 
     pub fn without(mut self, name: &str) -> Self {

@@ -20,7 +20,9 @@ mod wait;
 pub use admin_client::{Admin, ChatLink};
 pub use database::{Backlog, Database, ScheduledWork};
 pub use deployment::{Deployment, Service, is_ready};
-pub use deployment_settings::{ADMIN_EMAIL, ADMIN_PASSWORD, BUSINESS, MANAGER, Mode, OWNER, SENDER, Setup};
+pub use deployment_settings::{
+    ACCOUNT_SID, ADMIN_EMAIL, ADMIN_PASSWORD, AUTH_TOKEN, BUSINESS, MANAGER, Mode, OWNER, SENDER, Setup,
+};
 pub use http_client::{TestResponse, client};
 pub use load_generator::Load;
 pub use message_ledger::{Ledger, SentMessage};

@@ -115,6 +115,15 @@ impl SmtpServer {
         }
     }
 
+    /// The body for connecting this server in the admin panel.
+    pub fn form(&self) -> serde_json::Value {
+        serde_json::json!({ "host": "127.0.0.1", "port": self.port, "username": USER, "password": PASSWORD, "from": USER })
+    }
+
+    pub fn certificate_file(&self) -> &std::path::Path {
+        self.certificate.path()
+    }
+
     /// Queues faults, one per subsequent email.
     pub fn queue_faults(&self, faults: impl IntoIterator<Item = SmtpFault>) {
         self.state().faults.extend(faults);

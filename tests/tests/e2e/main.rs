@@ -9,6 +9,7 @@ mod calls;
 mod chat_links;
 mod chat_numbers;
 mod chat_to_sms;
+mod connections;
 mod contact_forms;
 mod demo;
 mod docker_compose;
