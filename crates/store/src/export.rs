@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::backend::methods;
 use crate::model::conversation::Message;
-use crate::model::export::{ChatSelection, FullConversation};
+use crate::model::export::{ChatSelection, FullConversation, SampleText};
 use crate::model::offline_reply::OptOutReason;
 
 methods! {
@@ -23,6 +23,8 @@ methods! {
 
     /// Skips chats that already exist. Returns how many were new.
     pub change import_chats(chats: &[FullConversation], now: Timestamp) -> usize => write;
+    /// Logs each text as delivered to every recipient. Nothing is sent.
+    pub change import_sample_texts(texts: &[SampleText]) -> () => sample_texts;
     /// Fills in the missing messages of one chat, up to its stored length.
     pub change import_messages(messages: &[Message]) -> () => write;
     pub change import_section(name: &str, value: &Value, now: Timestamp) -> usize => write;

@@ -16,12 +16,19 @@ async fn demo_seeds_chats_and_deliveries() {
     deskbell.process(Service::AdminApi).wait_for_line("the demo is ready", DEMO_TIMEOUT);
 
     let admin = deskbell.admin().await;
-    let chats = admin.get("/api/v1/conversations?limit=12").await;
+    let chats = admin.get("/api/v1/conversations?limit=13").await;
     let chats = chats["conversations"].as_array().expect("conversations is an array").clone();
     let count = |status: &str| chats.iter().filter(|chat| chat["status"] == status).count();
-    assert_eq!((count("waiting"), count("open"), count("closed")), (4, 3, 5), "{chats:#?}");
+    assert_eq!((count("waiting"), count("open"), count("closed")), (5, 3, 5), "{chats:#?}");
     let spanish = chats.iter().filter(|chat| chat["locale"] == "es").count();
     assert_eq!(spanish, 4, "{chats:#?}");
+    assert!(chats.iter().any(|chat| chat["preview"].to_string().contains("(Missed call)")), "{chats:#?}");
+    let answered_emergencies =
+        chats.iter().filter(|chat| chat["still_urgent"] == true && chat["urgent_since"].is_null());
+    assert_eq!(answered_emergencies.map(|chat| &chat["name"]).collect::<Vec<_>>(), ["Miguel Santos"]);
+    assert!(!deskbell.files().is_empty(), "the photo is stored");
+    assert!(admin.get("/api/v1/on-call").await["shifts"][0].is_object());
+    assert_ne!(admin.get("/api/v1/notifications/spend").await["days"][0]["segments"], 0);
     let report = admin.get("/api/v1/reports").await;
     for figure in ["/previous/stats/chats", "/teammates/1/urgent/chats", "/sources/2/stats/chats"] {
         assert!(report.pointer(figure).and_then(Value::as_u64) > Some(0), "{figure}: {report:#}");

@@ -1,3 +1,5 @@
+use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::reports::{ChatSource, FunnelStep, ReportFilter};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
@@ -77,4 +79,15 @@ pub struct ChatNumber {
     pub recipient_id: RecipientId,
     pub number: String,
     pub used_at: Timestamp,
+}
+
+/// A delivered notification for the demo's history.
+#[derive(Clone, Debug)]
+pub struct SampleText {
+    pub conversation_id: ConversationId,
+    pub kind: NoticeType,
+    pub facts: NoticeFacts,
+    pub body: String,
+    pub segments: i32,
+    pub sent_at: Timestamp,
 }

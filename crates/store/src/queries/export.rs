@@ -4,4 +4,5 @@ use super::*;
 
 pub(crate) mod opt_outs;
 pub(crate) mod read;
+pub(crate) mod sample_texts;
 pub(crate) mod write;

@@ -6,7 +6,9 @@
 
 mod client;
 mod clock;
+mod configure;
 mod history;
+mod phones;
 mod sample_business;
 mod seed;
 
@@ -48,7 +50,10 @@ pub(super) async fn execute(settings: &Settings, shutdown: CancellationToken) ->
 
 async fn seed_demo(settings: &Settings, store: &Store, clock: &DemoClock) -> anyhow::Result<()> {
     let (mut client, history_end) = (DemoClient::connect(settings).await?, clock.now());
-    seed::run(&mut client, clock).await.context("couldn't load the demo data")?;
+    configure::run(&mut client).await.context("couldn't set up the demo business")?;
+    seed::run(&client, clock).await.context("couldn't load the demo data")?;
+    phones::run(&client, settings, store).await.context("couldn't set up the simulated phones")?;
+    configure::add_rotation(&client).await?;
     history::insert(store, history_end).await.context("couldn't load the demo history")?;
     tracing::info!(
         mail = client.email(),

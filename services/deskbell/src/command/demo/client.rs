@@ -21,7 +21,8 @@ pub(super) enum StaffMember {
 }
 
 pub(super) struct DemoClient {
-    http: Client,
+    pub(super) stores_files: bool,
+    pub(super) http: Client,
     chat_api: String,
     admin_api: String,
     email: String,
@@ -37,6 +38,7 @@ impl DemoClient {
             anyhow::bail!("the demo logs in as the owner: set ADMIN_EMAIL and ADMIN_PASSWORD");
         };
         let mut client = Self {
+            stores_files: settings.file_location().is_some(),
             http: Client::builder().no_proxy().timeout(REQUEST_TIMEOUT).build()?,
             chat_api: format!("http://127.0.0.1:{}", settings.chat_api.bind.port()),
             admin_api: format!("http://127.0.0.1:{}", settings.admin_api.bind.port()),
@@ -82,6 +84,26 @@ impl DemoClient {
         };
         let request = self.http.request(method, format!("{}/api/v1{path}", self.admin_api));
         send_json(request.header(COOKIE, cookie), body).await
+    }
+
+    /// Reads, changes, and saves a group of settings as the owner.
+    pub(super) async fn edit(&self, path: &str, change: impl FnOnce(&mut Value)) -> anyhow::Result<()> {
+        let mut settings = self.admin_request(StaffMember::Owner, Method::GET, path, None).await?;
+        change(&mut settings);
+        self.admin_request(StaffMember::Owner, Method::PUT, path, Some(settings)).await.map(drop)
+    }
+
+    pub(super) async fn edit_routing(&self, change: impl FnOnce(&mut Value)) -> anyhow::Result<()> {
+        self.edit("/routing", |stored| {
+            change(&mut stored["routing"]);
+            *stored = json!({ "version": stored["version"], "routing": stored["routing"] });
+        })
+        .await
+    }
+
+    pub(super) async fn upload(&self, token: &str, path: &str, file: &'static [u8]) -> anyhow::Result<()> {
+        let request = self.http.put(format!("{}/api/v1{path}", self.chat_api));
+        send_json(request.bearer_auth(token).body(file), None).await.map(drop)
     }
 
     /// Sends a POST to the chat API. `path` is relative to `/api/v1`.
@@ -155,7 +177,7 @@ impl DemoClient {
     }
 }
 
-async fn send_json(request: RequestBuilder, body: Option<Value>) -> anyhow::Result<Value> {
+pub(super) async fn send_json(request: RequestBuilder, body: Option<Value>) -> anyhow::Result<Value> {
     let request = match body {
         Some(body) => request.json(&body),
         None => request,

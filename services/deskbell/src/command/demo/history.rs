@@ -7,11 +7,13 @@ use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
 use deskbell_domain::incoming_calls::MISSED_CALL_PREFIX;
+use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::reports::{ChatSource, FunnelStep, Interval, Period};
 use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, MessageId, Timestamp, UserId};
 use deskbell_store::Store;
 use deskbell_store::model::conversation::{Conversation, Message};
-use deskbell_store::model::export::FullConversation;
+use deskbell_store::model::export::{FullConversation, SampleText};
 use deskbell_store::model::integration::ConversationExtras;
 use jiff::civil::Weekday;
 use rand::rngs::StdRng;
@@ -25,6 +27,8 @@ use super::sample_business::{
 const DAYS: u16 = 62;
 /// When chats start. Repeated hours are busier.
 const HOURS: [u64; 22] = [2, 6, 7, 7, 8, 8, 8, 9, 9, 10, 10, 11, 12, 13, 14, 15, 16, 17, 17, 18, 19, 22];
+/// With three recipients, a chat costs about as much as a real one with its reminders and later messages.
+const SEGMENTS_PER_TEXT: i32 = 2;
 const CLOSED_AFTER: Duration = Duration::from_secs(20 * 60);
 
 pub(super) async fn insert(store: &Store, end: Timestamp) -> anyhow::Result<()> {
@@ -41,8 +45,23 @@ pub(super) async fn insert(store: &Store, end: Timestamp) -> anyhow::Result<()> 
         let chats = (0..count).map(|_| history.chat(day, days_ago));
         let chats: Vec<_> = chats.filter(|chat| chat.conversation.closed_at < Some(end)).collect();
         store.import_chats(&chats, end).await?;
+        store.import_sample_texts(&chats.iter().map(notification).collect::<Vec<_>>()).await?;
     }
     Ok(())
+}
+
+fn notification(FullConversation { conversation, messages, .. }: &FullConversation) -> SampleText {
+    let is_urgent = conversation.urgent_since.is_some();
+    let headline = if is_urgent { "URGENT chat" } else { "New chat" };
+    let preview = messages[0].body.clone();
+    SampleText {
+        conversation_id: conversation.id,
+        kind: if is_urgent { NoticeType::UrgentChat } else { NoticeType::NewChat },
+        body: format!("{headline} from {}: {preview}", conversation.name.as_deref().unwrap_or_default()),
+        facts: NoticeFacts { customer_name: conversation.name.clone(), preview, ..NoticeFacts::default() },
+        segments: SEGMENTS_PER_TEXT,
+        sent_at: conversation.created_at,
+    }
 }
 
 struct History {

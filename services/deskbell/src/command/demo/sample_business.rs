@@ -5,6 +5,7 @@ pub(super) const MANAGERS: [(&str, &str); 2] = [(AGENT.0, "+14155552672"), ("Dis
 
 pub(super) const OWNER: &str = "Alex Bright";
 pub(super) const AGENT: (&str, &str) = ("Sofia Reyes", "sofia@brighthomes.example");
+pub(super) const TIME_ZONE: &str = "America/Los_Angeles";
 pub(super) const WEBSITE: &str = "https://www.brighthomes.example";
 
 /// Added to the default quick replies.

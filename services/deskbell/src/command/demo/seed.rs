@@ -10,10 +10,12 @@ use serde_json::{Value, json};
 
 use super::client::{DemoClient, StaffMember};
 use super::clock::DemoClock;
-use super::sample_business::{AGENT, MANAGERS, OWNER, QUICK_REPLY, WEBSITE};
+use super::sample_business::WEBSITE;
 
 /// How far in the past the clock starts: slightly before the first line.
 pub(super) const START_OFFSET: Duration = Duration::from_secs(26 * 3_600);
+
+const PHOTO: &[u8] = include_bytes!("water-heater.jpg");
 
 /// One line of a conversation in `chats.txt`.
 struct ScriptLine {
@@ -30,8 +32,7 @@ struct OngoingChat {
 }
 
 /// Replays every sample conversation, leaving the clock at the present.
-pub(super) async fn run(client: &mut DemoClient, clock: &DemoClock) -> anyhow::Result<()> {
-    set_up_business(client).await?;
+pub(super) async fn run(client: &DemoClient, clock: &DemoClock) -> anyhow::Result<()> {
     let mut chats = HashMap::new();
     for line in parse_script().context("chats.txt has a line that is not `MINUTES Who: text`")? {
         client.wait_until_settled().await?;
@@ -68,59 +69,6 @@ fn parse_script() -> Option<Vec<ScriptLine>> {
     Some(lines)
 }
 
-async fn set_up_business(client: &mut DemoClient) -> anyhow::Result<()> {
-    client.admin_request(StaffMember::Owner, Method::PUT, "/me", Some(json!({ "name": OWNER }))).await?;
-    client.add_agent(AGENT.0, AGENT.1).await?;
-    let team = client.admin_request(StaffMember::Owner, Method::GET, "/users", None).await?;
-    let user_named = |name: &str| {
-        team["users"]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .find(|user| user["name"] == name)
-            .map(|user| &user["id"])
-    };
-    let listed =
-        client.admin_request(StaffMember::Owner, Method::GET, "/notifications/recipients", None).await?;
-    if let Some(id) = listed["recipients"][0]["id"].as_str() {
-        let (path, owner) = (
-            format!("/notifications/recipients/{id}"),
-            json!({ "name": OWNER, "user_id": user_named(OWNER) }),
-        );
-        client.admin_request(StaffMember::Owner, Method::PATCH, &path, Some(owner)).await?;
-    }
-    for (name, phone) in MANAGERS {
-        let recipient = json!({
-            "user_id": user_named(name),
-            "name": name,
-            "phone": phone,
-            "role": "manager",
-            "verified": true,
-        });
-        client
-            .admin_request(StaffMember::Owner, Method::POST, "/notifications/recipients", Some(recipient))
-            .await?;
-    }
-    let mut replies = client.admin_request(StaffMember::Owner, Method::GET, "/quick-replies", None).await?;
-    if let Some(list) = replies["replies"].as_array_mut() {
-        let id = ClientMessageId::mint(&SystemClock);
-        list.push(json!({ "id": id, "title": QUICK_REPLY.0, "body": QUICK_REPLY.1 }));
-    }
-    client.admin_request(StaffMember::Owner, Method::PUT, "/quick-replies", Some(replies)).await?;
-    let mut site = client.admin_request(StaffMember::Owner, Method::GET, "/site", None).await?;
-    site["allowed_origins"] = json!([WEBSITE]);
-    site["widget"]["greeting"] = "Hi there! What can we fix for you?".into();
-    client.admin_request(StaffMember::Owner, Method::PUT, "/site", Some(site)).await?;
-    let mut settings =
-        client.admin_request(StaffMember::Owner, Method::GET, "/notifications/settings", None).await?;
-    settings["customer_texts"]["terms_url"] = format!("{WEBSITE}/terms").into();
-    settings["customer_texts"]["privacy_url"] = format!("{WEBSITE}/privacy").into();
-    client.admin_request(StaffMember::Owner, Method::PUT, "/notifications/settings", Some(settings)).await?;
-    let test = json!({});
-    client.admin_request(StaffMember::Owner, Method::POST, "/notifications/test", Some(test)).await?;
-    Ok(())
-}
-
 async fn start_chat(client: &DemoClient, first: &ScriptLine) -> anyhow::Result<OngoingChat> {
     let customer: Value = serde_json::from_str(first.customer)?;
     let page = format!("{WEBSITE}{}", customer["page"].as_str().unwrap_or("/"));
@@ -150,7 +98,14 @@ async fn play_line(
 ) -> anyhow::Result<()> {
     let path = |rest: &str| format!("/conversations/{}/{rest}", chat.id);
     match *speaker {
-        "Customer" => {
+        "Photo" if client.stores_files => {
+            let id = ClientMessageId::mint(&SystemClock);
+            let mut message = message(text);
+            message["files"] = json!([{ "id": id, "kind": "photo" }]);
+            client.chat_post(Some(&chat.visitor_token), &path("messages"), message).await?;
+            client.upload(&chat.visitor_token, &path(&format!("files/{id}")), PHOTO).await
+        }
+        "Customer" | "Photo" => {
             client.chat_post(Some(&chat.visitor_token), &path("messages"), message(text)).await.map(drop)
         }
         "Owner" => reply(client, StaffMember::Owner, chat, text).await,
@@ -163,7 +118,9 @@ async fn play_line(
             .admin_request(StaffMember::Owner, Method::POST, &path("close"), Some(json!({})))
             .await
             .map(drop),
-        other => anyhow::bail!("chats.txt: expected Customer, Owner, Agent, Note, or Closed, not {other}"),
+        other => {
+            anyhow::bail!("chats.txt: expected Customer, Photo, Owner, Agent, Note, or Closed, not {other}")
+        }
     }
 }
 
