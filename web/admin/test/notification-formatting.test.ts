@@ -1,3 +1,4 @@
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { formatLogTime } from "@deskbell/core/time/format.ts";
 import { setCountry } from "@deskbell/core/time/locale.ts";
 import fc from "fast-check";
@@ -8,8 +9,6 @@ import { parseNotificationsSearch } from "../src/features/notifications/search-p
 import { deliveryStages } from "../src/features/notifications/send-test/stages.ts";
 import {
   DELIVERY_STEPS,
-  formatInternationalPhone,
-  formatNationalPhone,
   formatPrice,
   formatTotal,
   multiplyMoney,
@@ -40,15 +39,18 @@ describe("money", () => {
 });
 
 it("groups phone number digits without dropping any", () => {
-  expect(formatInternationalPhone("+14155552671")).toBe("+1 415 555 2671");
-  expect(formatInternationalPhone("+442071838750")).toBe("+442071838750");
-  expect(formatInternationalPhone("+1••••••••71")).toBe("+1••••••••71");
+  expect(formatPhone("+14155552671")).toBe("+1 415 555 2671");
+  expect(formatPhone("+442071838750")).toBe("+442071838750");
+  expect(formatPhone("+1••••••••71")).toBe("+1••••••••71");
 });
 
 it("omits the country code for domestic numbers only", () => {
-  expect(formatNationalPhone("+447700900133", "GB")).toBe("07700 900133");
-  expect(formatNationalPhone("+14155552671", "GB")).toBe("+1 415 555 2671");
-  expect(formatNationalPhone("+14155552671", null)).toBe("+1 415 555 2671");
+  for (const typed of ["4155552671", "1-415-555-2671", "+1 415 555 2671", "415.555.2671"])
+    expect(formatPhone(typed, "US")).toBe("(415) 555-2671");
+  expect(formatPhone("415-555-2671 x12", "US")).toBe("415-555-2671 x12");
+  expect(formatPhone("+447700900133", "GB")).toBe("07700 900133");
+  expect(formatPhone("+14155552671", "GB")).toBe("+1 415 555 2671");
+  expect(formatPhone("+14155552671", null)).toBe("+1 415 555 2671");
 });
 
 it("summarizes notification preferences", () => {

@@ -1,8 +1,10 @@
 /** The display name for a conversation. */
+
 import type { Conversation } from "../api/types.ts";
+import { formatPhone } from "../phone.ts";
 
 export function customerName({ name, email, phone }: Conversation): string {
-  return name?.trim() || email?.trim() || phone?.trim() || "Customer";
+  return name?.trim() || email?.trim() || formatPhone(phone?.trim() ?? "") || "Customer";
 }
 
 /** Prefixes that aren't first names. */

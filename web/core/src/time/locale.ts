@@ -6,6 +6,10 @@ export function setCountry(code: string | null | undefined): void {
   country = code ?? undefined;
 }
 
+export function businessCountry(): string | undefined {
+  return country;
+}
+
 /** For `Intl` and `toLocale…`. Don't cache the result, since the country loads with the settings. */
 export function locale(): string {
   const [language = "en", ...rest] = globalThis.navigator?.language?.split("-") ?? [];

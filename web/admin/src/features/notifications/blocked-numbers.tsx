@@ -1,4 +1,5 @@
 /** Manages blocked numbers. Changes apply immediately, and agents can make them too. */
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { queryOptions, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
@@ -9,7 +10,6 @@ import { Section } from "../../ui/section.tsx";
 import { toastError } from "../../ui/toast.tsx";
 import { onEnter } from "./on-enter.ts";
 import styles from "./settings/form.module.css";
-import { usePhoneFormatter } from "./use-phone-formatter.ts";
 
 const blockedQuery = queryOptions({
   queryKey: ["blocked-numbers"],
@@ -38,7 +38,6 @@ export function BlockedNumbers() {
     onSuccess: () => queries.invalidateQueries(blockedQuery),
     onError: (problem) => toastError("Couldn't unblock the number", problem),
   });
-  const formatNumber = usePhoneFormatter();
   const submit = () => block.mutate(input.trim());
   return (
     <Section
@@ -69,11 +68,11 @@ export function BlockedNumbers() {
           {data.numbers.map(({ phone }) => (
             <li key={phone} className="flush">
               <span className={styles.number} dir="ltr">
-                {formatNumber(phone)}
+                {formatPhone(phone)}
               </span>
               <Button
                 variant="quiet"
-                aria-label={`Unblock ${formatNumber(phone)}`}
+                aria-label={`Unblock ${formatPhone(phone)}`}
                 busy={unblock.isPending && unblock.variables === phone}
                 onClick={() => unblock.mutate(phone)}
               >

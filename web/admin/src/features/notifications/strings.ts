@@ -91,27 +91,6 @@ export function recipientLabel(delivery: Delivery): string {
   return isEmail(delivery) ? `${name}, by email` : name;
 }
 
-/** Adds spaces to an E.164 number: "+1 415 555 2671". */
-export function formatInternationalPhone(phone: string): string {
-  const us = /^\+1(\d{3})(\d{3})(\d{4})$/.exec(phone);
-  return us ? `+1 ${us[1]} ${us[2]} ${us[3]}` : phone;
-}
-
-const NORTH_AMERICAN = [/^\+1(\d{3})(\d{3})(\d{4})$/, "($1) $2-$3"] as const;
-const NATIONAL_FORMATS: Record<string, readonly [RegExp, string]> = {
-  US: NORTH_AMERICAN,
-  CA: NORTH_AMERICAN,
-  GB: [/^\+44(7\d{3})(\d{6})$/, "0$1 $2"],
-  IE: [/^\+353(8\d)(\d{3})(\d{4})$/, "0$1 $2 $3"],
-  AU: [/^\+61(4\d{2})(\d{3})(\d{3})$/, "0$1 $2 $3"],
-};
-
-/** Uses the national format for domestic numbers. Others keep their country code. */
-export function formatNationalPhone(phone: string, country: string | null | undefined): string {
-  const format = NATIONAL_FORMATS[country ?? ""];
-  return format?.[0].test(phone) ? phone.replace(...format) : formatInternationalPhone(phone);
-}
-
 export function countryName(code: string | null): string {
   if (!code) return "";
   return new Intl.DisplayNames("en", { type: "region" }).of(code) ?? code;

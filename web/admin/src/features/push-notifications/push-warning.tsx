@@ -1,4 +1,5 @@
 /** Explains why the user can't get push notifications and who can fix it. */
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useMe } from "../../app/session.ts";
@@ -8,7 +9,6 @@ import { Notice } from "../../ui/notice.tsx";
 import { toastError } from "../../ui/toast.tsx";
 import { recipientsQuery } from "../notifications/queries.ts";
 import { useEditRecipient } from "../notifications/recipients/mutations.ts";
-import { formatInternationalPhone } from "../notifications/strings.ts";
 import { currentDevice, type PushSettings, refetchPushSettings, useAreTextsOff } from "./queries.ts";
 
 const RECIPIENTS_LINK = (
@@ -61,7 +61,8 @@ export function PushWarning({ pushSettings }: { pushSettings: PushSettings }) {
     return (
       <Notice kind="warning">
         <p>
-          You won't get notifications until your number <bdi>{recipient.phone}</bdi> is confirmed.{" "}
+          You won't get notifications until your number <bdi>{formatPhone(recipient.phone)}</bdi> is
+          confirmed.{" "}
           {isAdmin ? <>Send it a test from {RECIPIENTS_LINK}.</> : "Ask an administrator to confirm it."}
         </p>
       </Notice>
@@ -99,7 +100,7 @@ function UnlinkedNumbers() {
         <li key={id} className="flush">
           <span className="row-text">
             <bdi>{name}</bdi>
-            <small>{formatInternationalPhone(phone)}</small>
+            <small>{formatPhone(phone)}</small>
           </span>
           <Button variant="quiet" busy={edit.isPending} onClick={() => link(id)}>
             Link to me<span className="unseen">: {name}</span>

@@ -2,6 +2,7 @@
 
 import { Problem } from "@deskbell/core/api/problem.ts";
 import type { Me } from "@deskbell/core/api/types.ts";
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { type FormEvent, useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/checkbox.tsx";
@@ -11,7 +12,6 @@ import { useAddRecipient, useEditRecipient } from "../notifications/recipients/m
 import { PhoneField } from "../notifications/recipients/phone-field.tsx";
 import { useOwnPhone } from "../notifications/recipients/use-own-phone.ts";
 import { useTestNotification } from "../notifications/send-test/use-test-notification.ts";
-import { formatInternationalPhone } from "../notifications/strings.ts";
 import type { Recipient } from "../notifications/types.ts";
 import { useEmergencyPhoneField } from "./emergency-phone-field.tsx";
 import styles from "./page.module.css";
@@ -27,7 +27,7 @@ interface Props {
 export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
   const own = recipients.find(({ user_id }) => user_id === me.id) ?? recipients[0];
   const [editing, setEditing] = useState(isChanging ? own : undefined);
-  const [phone, setPhone] = useState(editing ? formatInternationalPhone(editing.phone) : "");
+  const [phone, setPhone] = useState(editing ? formatPhone(editing.phone) : "");
   const [submitted, setSubmitted] = useState(false);
   const [add, edit] = [useAddRecipient(), useEditRecipient()];
   const test = useTestNotification();
@@ -37,7 +37,7 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
   const hasRecipients = recipients.length > 0 && !editing;
   const startEditing = (recipient: Recipient) => {
     setEditing(recipient);
-    setPhone(formatInternationalPhone(recipient.phone));
+    setPhone(formatPhone(recipient.phone));
   };
   const submit = async (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
@@ -68,7 +68,7 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
             <li key={recipient.id} className="flush">
               <span className={`row-text ${styles.savedRecipient}`}>
                 <bdi>{recipient.name}</bdi>
-                <small dir="ltr">{formatInternationalPhone(recipient.phone)}</small>
+                <small dir="ltr">{formatPhone(recipient.phone)}</small>
               </span>
               <Button
                 variant="quiet"
@@ -83,7 +83,7 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
       )}
       {hasRecipients && own && (
         <Checkbox
-          label={`${formatInternationalPhone(own.phone)} is my phone`}
+          label={`${formatPhone(own.phone)} is my phone`}
           hint="Chats you handle by text will be linked to your account."
           checked={own.user_id === me.id}
           onChange={(isOwn) => setOwn(own, isOwn)}

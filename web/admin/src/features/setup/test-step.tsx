@@ -1,10 +1,10 @@
 /** Sends a test text to the owner's phone. */
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { TestProgress } from "../notifications/send-test/progress.tsx";
 import { useTestNotification } from "../notifications/send-test/use-test-notification.ts";
-import { formatInternationalPhone } from "../notifications/strings.ts";
 import type { Recipient } from "../notifications/types.ts";
 import { LocalLinksWarning } from "../widget-settings/localhost-warnings.tsx";
 import styles from "./page.module.css";
@@ -21,9 +21,7 @@ export function TestStep({ recipients, onDone, onBack }: Props) {
   const { data: setup } = useQuery(textingQuery);
   const [first] = recipients;
   const target =
-    recipients.length === 1 && first
-      ? formatInternationalPhone(first.phone)
-      : `all ${recipients.length} numbers`;
+    recipients.length === 1 && first ? formatPhone(first.phone) : `all ${recipients.length} numbers`;
   return (
     <div className={styles.step}>
       {!test.last && setup && (!setup.connected || setup.awaits_registration) && (

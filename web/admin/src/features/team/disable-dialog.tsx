@@ -1,6 +1,7 @@
 /** Confirms disabling a teammate, and offers to remove whatever would still send them chats. */
 
 import type { Member } from "@deskbell/core/api/types.ts";
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { queryClient } from "../../app/query-client.ts";
@@ -10,7 +11,6 @@ import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { recipientsQuery } from "../notifications/queries.ts";
-import { formatInternationalPhone } from "../notifications/strings.ts";
 import styles from "./disable-dialog.module.css";
 import { accessQuery, destinationsOf } from "./remaining-access.ts";
 import { setActive } from "./set-active.ts";
@@ -55,7 +55,7 @@ export function DisableDialog({ member: { id, name }, open, onClose }: Props) {
         {!!access?.tokens.length && <p>Their API tokens will be deleted: {access.tokens.join(", ")}.</p>}
         {phone && (
           <Checkbox
-            label={`Also stop texts to ${formatInternationalPhone(phone.phone)}`}
+            label={`Also stop texts to ${formatPhone(phone.phone)}`}
             hint="Chat links that were sent there will stop working."
             checked={stopsTexts}
             onChange={setStopsTexts}

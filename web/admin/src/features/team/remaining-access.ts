@@ -1,8 +1,9 @@
 /** The accounts, webhooks, recipients, and transcript address that a teammate set up. They outlast the teammate's login. */
+
 import type { Schemas } from "@deskbell/api-client/admin";
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { queryOptions } from "@tanstack/react-query";
 import { api, unwrap } from "../../api/client.ts";
-import { formatInternationalPhone } from "../notifications/strings.ts";
 import { setActive } from "./set-active.ts";
 
 type Access = Schemas["UserAccess"];
@@ -52,7 +53,7 @@ export function destinationsOf({ users, webhooks, recipients, copies_to }: Acces
     ...recipients.map(({ id, name, phone, email }) => ({
       id,
       label: `Remove recipient ${name}`,
-      detail: [formatInternationalPhone(phone), email].filter(Boolean).join(", "),
+      detail: [formatPhone(phone), email].filter(Boolean).join(", "),
       remove: () => api.DELETE("/api/v1/notifications/recipients/{id}", byId(id)),
     })),
   ];

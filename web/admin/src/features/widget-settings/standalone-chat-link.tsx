@@ -1,4 +1,5 @@
 /** The standalone chat page's link, HTML, and QR code, plus a QR code for texting the business. */
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { Button } from "../../ui/button.tsx";
@@ -6,7 +7,6 @@ import { CopyBox } from "../../ui/clipboard.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Section } from "../../ui/section.tsx";
 import { sendersQuery, settingsQuery } from "../notifications/queries.ts";
-import { formatInternationalPhone } from "../notifications/strings.ts";
 import { QrCode, saveQrCode } from "../profile/qr-code.tsx";
 import { LocalPageWarning } from "./localhost-warnings.tsx";
 import { snippetQuery } from "./queries.ts";
@@ -35,7 +35,7 @@ export function ChatLinkSection() {
         {number && (
           <div className={styles.code}>
             <p>
-              Text us: <span dir="ltr">{formatInternationalPhone(number)}</span>
+              Text us: <span dir="ltr">{formatPhone(number)}</span>
             </p>
             <QrCode text={`sms:${number}`} label="QR code to text your business" />
             <Button

@@ -3,6 +3,7 @@
 import type { Conversation } from "@deskbell/core/api/types.ts";
 import { customerName, firstName } from "@deskbell/core/conversations/customer-name.ts";
 import { assigneeName, pageName, safeHttpUrl } from "@deskbell/core/conversations/strings.ts";
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { formatDayHeading } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
@@ -13,7 +14,6 @@ import { Avatar } from "../../../ui/avatar.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Icon, type IconName } from "../../../ui/icon.tsx";
 import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
-import { usePhoneFormatter } from "../../notifications/use-phone-formatter.ts";
 import styles from "./customer-details.module.css";
 import type { ChatProps } from "./lazy-dialogs.tsx";
 import { OnlineOnlyButton } from "./online-only-button.tsx";
@@ -25,7 +25,6 @@ const COLLAPSED_CHAT_COUNT = 4;
 export function CustomerDetails(chat: ChatProps) {
   const { conversation, openDialog } = chat;
   const { name, phone, phone_uri, email, email_uri, page_url, locale, known_customer } = conversation;
-  const formatPhone = usePhoneFormatter();
   const page = safeHttpUrl(page_url);
   return (
     <div className={styles.customer}>
@@ -38,7 +37,7 @@ export function CustomerDetails(chat: ChatProps) {
         <DetailRow
           icon="phone"
           href={phone_uri}
-          text={phone && /^\+[\d ]+$/.test(phone) ? formatPhone(phone.replaceAll(" ", "")) : phone}
+          text={phone && formatPhone(phone)}
           hint={phoneHint(conversation)}
         />
         <DetailRow icon="mail" href={email_uri} text={email} />

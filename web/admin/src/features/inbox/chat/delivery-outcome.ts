@@ -1,5 +1,7 @@
 /** Describes delivery outcomes for the chat timeline. */
+
 import type { Delivery } from "@deskbell/core/api/types.ts";
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { formatTimeWithSeconds } from "@deskbell/core/time/format.ts";
 import {
   deliveredAt,
@@ -38,7 +40,9 @@ interface DeliveryOutcome {
 export function describeDeliveryOutcome(delivery: Delivery): DeliveryOutcome {
   const { recipient, step, explanation, code } = delivery;
   const byEmail = isEmail(delivery);
-  const who = isForCustomer(delivery) ? (recipient?.phone ?? "Customer") : recipientLabel(delivery);
+  const who = isForCustomer(delivery)
+    ? formatPhone(recipient?.phone ?? "Customer")
+    : recipientLabel(delivery);
   const at = formatTimeWithSeconds(deliveredAt(delivery));
   const reason = explanation ? `. ${explanation.title}${code ? ` (${code})` : ""}` : code ? ` (${code})` : "";
   // Suggested fixes are written for staff phones. A failed customer delivery has its own "Not delivered" warning.

@@ -3,6 +3,7 @@
 import type { Conversation } from "@deskbell/core/api/types.ts";
 import { customerName } from "@deskbell/core/conversations/customer-name.ts";
 import { assigneeName, describePresence } from "@deskbell/core/conversations/strings.ts";
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link, useLocation } from "@tanstack/react-router";
 import { useEffect, useRef } from "react";
@@ -53,7 +54,11 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
         <StatusLine conversation={conversation} />
       </div>
       {phone_uri && (
-        <a href={phone_uri} className={`${buttonClass("quiet")} ${styles.call}`} aria-label={`Call ${phone}`}>
+        <a
+          href={phone_uri}
+          className={`${buttonClass("quiet")} ${styles.call}`}
+          aria-label={`Call ${formatPhone(phone ?? "")}`}
+        >
           <Icon name="phone" />
           <span>Call</span>
         </a>

@@ -2,6 +2,7 @@
 
 import type { Conversation } from "@deskbell/core/api/types.ts";
 import { linkify } from "@deskbell/core/conversations/linkify.ts";
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { useMutation } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { useLive } from "../../../live/provider.tsx";
@@ -27,14 +28,14 @@ export function SaveNumberPrompt({ conversation }: { conversation: Conversation 
     mutationFn: (phone: string) => editContact(conversation, { phone }),
     onError: (error) => toastError("Couldn't save the number", error),
   });
-  if (!number || number === conversation.phone) return null;
+  if (!number || formatPhone(number) === formatPhone(conversation.phone ?? "")) return null;
   return (
     <div className={styles.line}>
       <OnlineOnlyButton
         variant="quiet"
         busy={save.isPending}
         onClick={() => save.mutate(number)}
-      >{`Save ${number} as their number`}</OnlineOnlyButton>
+      >{`Save ${formatPhone(number)} as their number`}</OnlineOnlyButton>
     </div>
   );
 }

@@ -1,4 +1,5 @@
 /** Setup problems that affect every chat, above the list. */
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
@@ -8,7 +9,6 @@ import { Notice } from "../../../ui/notice.tsx";
 import { healthQuery } from "../../health/queries.ts";
 import { recipientsQuery } from "../../notifications/queries.ts";
 import { useOwnPhone } from "../../notifications/recipients/use-own-phone.ts";
-import { formatInternationalPhone } from "../../notifications/strings.ts";
 import styles from "./setup-warnings.module.css";
 
 export default function SetupWarnings() {
@@ -44,8 +44,8 @@ function LinkPhonePrompt() {
   return (
     <Notice>
       <p>
-        Is <b dir="ltr">{formatInternationalPhone(owner.phone)}</b> your phone? Link it so that chats you
-        handle by text count as yours.
+        Is <b dir="ltr">{formatPhone(owner.phone)}</b> your phone? Link it so that chats you handle by text
+        count as yours.
       </p>
       <div className="buttons">
         <Button small busy={isPending} onClick={() => setOwn(owner, true)}>

@@ -1,10 +1,10 @@
 /** Full details of a delivery: recipient, timestamps, and each provider request. */
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { formatTimestamp } from "@deskbell/core/time/format.ts";
 import { isPush, isText } from "../channel.ts";
 import { scheduledSendTime } from "../scheduled-time.ts";
 import { pluralize, recipientLabel, stepTitle } from "../strings.ts";
 import type { Attempt, Delivery } from "../types.ts";
-import { usePhoneFormatter } from "../use-phone-formatter.ts";
 import styles from "./delivery-details.module.css";
 import { describeResend } from "./format.ts";
 
@@ -20,7 +20,6 @@ const ATTEMPT_OUTCOME_LABELS: Record<NonNullable<Attempt["outcome"]>, string> = 
 };
 
 export function DeliveryDetails({ delivery }: { delivery: Delivery }) {
-  const formatNumber = usePhoneFormatter();
   const { recipient, created_at, updated_at, code, resend, attempts } = delivery;
   const scheduledTime = scheduledSendTime(delivery);
   const facts = [
@@ -35,7 +34,7 @@ export function DeliveryDetails({ delivery }: { delivery: Delivery }) {
     <div className={styles.details}>
       <p>
         <bdi>{recipientLabel(delivery)}</bdi>{" "}
-        {recipient && !isPush(delivery) && <small dir="ltr">{formatNumber(recipient.phone)}</small>}
+        {recipient && !isPush(delivery) && <small dir="ltr">{formatPhone(recipient.phone)}</small>}
       </p>
       <small>{joinParts(facts)}</small>
       {attempts.length > 0 && (

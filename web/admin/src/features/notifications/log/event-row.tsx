@@ -1,5 +1,6 @@
 /** A delivery log event that expands to show each recipient's status. */
 
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { formatLogTime, formatTimestamp } from "@deskbell/core/time/format.ts";
 import { Link } from "@tanstack/react-router";
 import { Fragment, useState } from "react";
@@ -9,7 +10,6 @@ import { deliveredAt, isCall, isEmail, isPush, isText, isUnanswered, sortPushFir
 import { scheduledSendTime } from "../scheduled-time.ts";
 import { recipientLabel, stepTitle } from "../strings.ts";
 import type { Delivery } from "../types.ts";
-import { usePhoneFormatter } from "../use-phone-formatter.ts";
 import { DeliveryDetails } from "./delivery-details.tsx";
 import { DismissWarningButton } from "./dismiss-warning-button.tsx";
 import styles from "./event-row.module.css";
@@ -17,7 +17,6 @@ import { eventTitle, type LogEvent, missedDeliveries, summarizeEvent } from "./e
 
 export function EventRow({ event }: { event: LogEvent }) {
   const [open, setOpen] = useState(false);
-  const formatNumber = usePhoneFormatter();
   const [{ created_at }] = event;
   return (
     <li className={styles.event}>
@@ -26,7 +25,7 @@ export function EventRow({ event }: { event: LogEvent }) {
           {formatLogTime(created_at, Date.now())}
         </time>
         <span className={styles.text}>
-          <bdi>{formatNumber(eventTitle(event))}</bdi>
+          <bdi>{formatPhone(eventTitle(event))}</bdi>
           <span className={missedDeliveries(event).length > 0 ? styles.missed : undefined}>
             {summarizeEvent(event, Date.now())}
           </span>

@@ -1,10 +1,11 @@
 /** Phone number input, validated by the server as the user types. */
 
 import { Problem } from "@deskbell/core/api/problem.ts";
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { TextField } from "../../../ui/field.tsx";
-import { countryName, formatInternationalPhone } from "../strings.ts";
+import { countryName } from "../strings.ts";
 import { useDebounced } from "../use-debounced.ts";
 import { parsePhone } from "./mutations.ts";
 
@@ -40,8 +41,7 @@ export function PhoneField({ value, onChange, error, submitted, label = "Mobile 
       ? phoneErrorMessage(rejection)
       : undefined;
   const country = data && countryName(data.country ?? null);
-  const formatted =
-    isCurrent && data ? `${formatInternationalPhone(data.e164)}${country ? ` · ${country}` : ""}` : null;
+  const formatted = isCurrent && data ? `${formatPhone(data.e164)}${country ? ` · ${country}` : ""}` : null;
   return (
     <TextField
       label={label}

@@ -1,4 +1,5 @@
 /** A recipient's name, number, warnings, and custom preferences. */
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Avatar } from "../../../ui/avatar.tsx";
 import { AwayBadge } from "../../../ui/away-badge.tsx";
@@ -12,7 +13,6 @@ import { scrollRowIntoView } from "../scroll-into-view.ts";
 import { formatQuietHours } from "../settings/quiet-schedule.ts";
 import { formatDuration } from "../strings.ts";
 import type { Recipient } from "../types.ts";
-import { usePhoneFormatter } from "../use-phone-formatter.ts";
 import { describeEmailStatus } from "./email-policy.ts";
 import { formatNoticeTypes } from "./format-notice-types.ts";
 import styles from "./recipient-row.module.css";
@@ -29,7 +29,6 @@ interface Props {
 export function RecipientRow({ recipient, isNew, readOnly, onTest, menu }: Props) {
   const { name, phone, role, types, quiet_hours, email_when, away_until, has_device } = recipient;
   const { data: senders } = useQuery(sendersQuery);
-  const formatNumber = usePhoneFormatter();
   const warning = warningBadge(recipient);
   return (
     <div ref={isNew ? scrollRowIntoView : undefined} className={`${styles.row} flush`}>
@@ -40,7 +39,7 @@ export function RecipientRow({ recipient, isNew, readOnly, onTest, menu }: Props
           {role === "owner" && !/\bowner\b/i.test(name) && ", owner"}
         </p>
         <p className={styles.number}>
-          <small dir="ltr">{formatNumber(phone)}</small>
+          <small dir="ltr">{formatPhone(phone)}</small>
           {warning ? <Badge tone={warning.tone}>{warning.label}</Badge> : <AwayBadge until={away_until} />}
         </p>
         {has_device && <small>{describePushStatus(recipient)}</small>}

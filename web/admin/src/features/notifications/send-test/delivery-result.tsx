@@ -1,5 +1,6 @@
 /** Status of one test text, email, or push notification. */
 
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { formatTimeWithSeconds } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Icon, type IconName } from "../../../ui/icon.tsx";
@@ -9,7 +10,6 @@ import { DeliveryExplanation } from "../delivery-explanation.tsx";
 import { usageQuery } from "../queries.ts";
 import { formatPrice, multiplyMoney, pluralize, recipientLabel, STEP_LABELS } from "../strings.ts";
 import type { Delivery } from "../types.ts";
-import { usePhoneFormatter } from "../use-phone-formatter.ts";
 import { ArrivalPrompt, ConfirmNumberPrompt } from "./confirm-prompts.tsx";
 import styles from "./progress.module.css";
 import { deliveryStages, type StageStatus } from "./stages.ts";
@@ -25,14 +25,13 @@ const ICONS: Record<StageStatus, IconName | null> = {
 export function DeliveryResult({ delivery, late }: { delivery: Delivery; late: boolean }) {
   const { recipient, step } = delivery;
   const at = deliveredAt(delivery);
-  const formatNumber = usePhoneFormatter();
   const byText = isText(delivery);
   const stages = isEmail(delivery) ? null : deliveryStages(delivery);
   return (
     <section className={styles.result} aria-label={recipientLabel(delivery)}>
       <p className={styles.recipient}>
         <bdi>{recipientLabel(delivery)}</bdi>
-        {recipient && !isPush(delivery) && <span dir="ltr">{formatNumber(recipient.phone)}</span>}
+        {recipient && !isPush(delivery) && <span dir="ltr">{formatPhone(recipient.phone)}</span>}
       </p>
       {stages && (
         <ol className={`plain-list ${styles.stages}`}>
