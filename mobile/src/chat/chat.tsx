@@ -1,5 +1,6 @@
 import type { Conversation } from "@deskbell/core/api/types.ts";
 import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { hasUrgentBadge } from "@deskbell/core/conversations/filter-and-sort.ts";
 import { assigneeName, describePresence, unseenAssignment } from "@deskbell/core/conversations/strings.ts";
 import { useIsFocused } from "expo-router";
 import { useEffect, useEffectEvent, useState } from "react";
@@ -59,7 +60,7 @@ function useStatusLine(chat: Conversation): string {
   );
   const assignee = chat.assignee?.id === userId ? "you" : assigneeName(chat);
   const parts = [
-    chat.urgent_since && "Urgent",
+    hasUrgentBadge(chat) && "Urgent",
     assignee && `Assigned to ${assignee}`,
     isOffline ? "Not connected" : describePresence(chat, now),
     viewer && `${viewer} is also viewing`,

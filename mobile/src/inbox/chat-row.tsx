@@ -1,5 +1,6 @@
 import type { Conversation } from "@deskbell/core/api/types.ts";
 import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { hasUrgentBadge } from "@deskbell/core/conversations/filter-and-sort.ts";
 import { assigneeName, undeliveredLabel } from "@deskbell/core/conversations/strings.ts";
 import { formatRelativeTime, formatWaitTime } from "@deskbell/core/time/format.ts";
 import { router } from "expo-router";
@@ -19,7 +20,7 @@ interface Props {
 export function ChatRow({ chat, now, hasNamesake }: Props) {
   const { account, drafts, queries, inbox } = useSession();
   const { line, raised } = useColors();
-  const { id, preview, hit, waiting_since, urgent_since, last_message_at } = chat;
+  const { id, preview, hit, waiting_since, last_message_at } = chat;
   const hasDraft = !!useRow(drafts, id);
   const assignee = chat.assignee?.id === account.userId ? "You" : assigneeName(chat);
   const author = preview?.by && `${preview.by === account.name ? "You" : preview.by}: `;
@@ -50,7 +51,7 @@ export function ChatRow({ chat, now, hasNamesake }: Props) {
         {hit ? hit.before + hit.found + hit.after : (author || "") + (preview?.body ?? "")}
       </Text>
       <View style={styles.badges}>
-        {!!urgent_since && <Badge tone="error" label="Urgent" />}
+        {hasUrgentBadge(chat) && <Badge tone="error" label="Urgent" />}
         {chat.last_seq > chat.seen_by_agent && preview?.author === "visitor" && (
           <Badge tone="good" label="Unread" />
         )}

@@ -57,6 +57,11 @@ export function needsReply({ status, waiting_since }: Conversation): boolean {
   return status !== "closed" && waiting_since !== null;
 }
 
+/** A reply ends the wait, but not the emergency. */
+export function hasUrgentBadge({ urgent_since, still_urgent }: Conversation): boolean {
+  return Boolean(urgent_since || still_urgent);
+}
+
 /** Whether the chat newly needs attention. More messages in a chat that was already unread don't count. */
 export function needsAttention(current: Conversation, before: Conversation | undefined): boolean {
   if (current.reach.state === "not_reached" && before?.reach.state !== "not_reached")

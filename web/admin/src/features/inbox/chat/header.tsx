@@ -2,6 +2,7 @@
 
 import type { Conversation } from "@deskbell/core/api/types.ts";
 import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { hasUrgentBadge } from "@deskbell/core/conversations/filter-and-sort.ts";
 import { assigneeName, describePresence } from "@deskbell/core/conversations/strings.ts";
 import { formatPhone } from "@deskbell/core/phone.ts";
 import { useQuery } from "@tanstack/react-query";
@@ -95,7 +96,8 @@ function StatusLine({ conversation }: { conversation: Conversation }) {
   const isCached = useLive(({ asOf }) => asOf !== null);
   const now = useNowEverySecond();
   const me = useMe();
-  const { id, assignee, urgent_since, offer, group_id } = conversation;
+  const { id, assignee, offer, group_id } = conversation;
+  const isUrgent = hasUrgentBadge(conversation);
   const groups = useQuery({ ...routingQuery, enabled: !!group_id }).data?.routing.groups;
   const viewers = useLive(({ agents }) =>
     agents
@@ -113,10 +115,10 @@ function StatusLine({ conversation }: { conversation: Conversation }) {
   ];
   return (
     <small>
-      {urgent_since && <Badge tone="urgent">Urgent</Badge>}
-      {urgent_since && offer && " · "}
+      {isUrgent && <Badge tone="urgent">Urgent</Badge>}
+      {isUrgent && offer && " · "}
       {offer && <ChatOfferBadge offer={offer} />}
-      {(urgent_since || offer ? " · " : "") + labels.filter(Boolean).join(" · ")}
+      {(isUrgent || offer ? " · " : "") + labels.filter(Boolean).join(" · ")}
     </small>
   );
 }

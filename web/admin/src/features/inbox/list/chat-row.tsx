@@ -2,6 +2,7 @@
 
 import type { Conversation } from "@deskbell/core/api/types.ts";
 import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { hasUrgentBadge } from "@deskbell/core/conversations/filter-and-sort.ts";
 import {
   assigneeName,
   previewWarning,
@@ -108,7 +109,7 @@ function Timestamp({ conversation, followUp }: { conversation: Conversation; fol
 }
 
 function Badges({ conversation }: { conversation: Conversation }) {
-  const { id, assignee, urgent_since, waiting_since, blocked, rating } = conversation;
+  const { id, assignee, waiting_since, blocked, rating } = conversation;
   const me = useMe();
   const assignment = unseenAssignment(me.id, conversation);
   const assigneeLabel = assignee?.id === me.id ? "You" : assigneeName(conversation)?.split(" ")[0];
@@ -136,7 +137,7 @@ function Badges({ conversation }: { conversation: Conversation }) {
           {assigneeLabel}
         </Badge>
       )}
-      {urgent_since && <Badge tone="urgent">Urgent</Badge>}
+      {hasUrgentBadge(conversation) && <Badge tone="urgent">Urgent</Badge>}
     </>
   );
 }
