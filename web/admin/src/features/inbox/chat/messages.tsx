@@ -12,6 +12,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { isUserActive, onUserReturn } from "../../../ui/idle-detection.ts";
 import { Spinner } from "../../../ui/spinner.tsx";
+import { foldUpdates } from "./fold-updates.ts";
 import styles from "./messages.module.css";
 import { buildTimelineItems, type TimelineItem } from "./timeline-items.ts";
 import { type Timeline, timelineQuery } from "./timeline-query.ts";
@@ -54,7 +55,7 @@ function MessageList({ conversation, thread }: { conversation: Conversation; thr
   const isOffline = useLive((state) => state.asOf !== null);
   const items = useMemo(() => {
     const pending = outbox.filter((reply) => reply.conversationId === id);
-    return buildTimelineItems({ messages, hasOlder, ...timeline, rating, pending });
+    return foldUpdates(buildTimelineItems({ messages, hasOlder, ...timeline, rating, pending }));
   }, [messages, hasOlder, timeline, rating, outbox, id]);
 
   const scroller = useRef<HTMLDivElement>(null);

@@ -1,6 +1,8 @@
 /** Summarizes notifications: "Texted Sam and Ana in 3 sec · 3 people not notified". */
+
 import type { Delivery } from "@deskbell/core/api/types.ts";
-import { isCall, isEmail, isPush, isText, isUnanswered } from "../../notifications/channel.ts";
+import { isCall, isEmail, isForCustomer, isPush, isText, isUnanswered } from "../../notifications/channel.ts";
+import { deliveryHeading, describeDeliveryOutcome } from "./delivery-outcome.ts";
 
 const NAMES_MAX = 3;
 const isDispatched = ({ step }: Delivery) => step === "sending" || step === "sent" || step === "delivered";
@@ -15,6 +17,21 @@ const STATUS_LABELS: readonly [words: string, applies: (delivery: Delivery) => b
   ["Logged only for", ({ step }) => step === "simulated"],
   ["Notification queued for", ({ step }) => step === "queued"],
 ];
+
+export function summarizeDeliveries(deliveries: readonly Delivery[]): ReturnType<typeof summarizeNotices> {
+  const [first] = deliveries;
+  return first && isForCustomer(first) ? summarizeCustomerDelivery(first) : summarizeNotices(deliveries);
+}
+
+function summarizeCustomerDelivery(delivery: Delivery): ReturnType<typeof summarizeNotices> {
+  const { text, tone } = describeDeliveryOutcome(delivery);
+  const hasFailed = tone === "bad" || delivery.step === "not_sent";
+  return {
+    summary: deliveryHeading(delivery),
+    others: hasFailed ? (text.split(/[.(]/)[0] ?? "") : "",
+    hasFailed,
+  };
+}
 
 export function summarizeNotices(deliveries: readonly Delivery[]): {
   summary: string;

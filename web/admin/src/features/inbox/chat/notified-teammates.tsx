@@ -1,17 +1,14 @@
 /** Shows who was notified, collapsed to one line so the customer's messages stand out. */
+
 import type { Delivery } from "@deskbell/core/api/types.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { isForCustomer, sortPushFirst } from "../../notifications/channel.ts";
 import { deliveryHeading, describeDeliveryOutcome } from "./delivery-outcome.ts";
-import { summarizeNotices } from "./notice-summary.ts";
+import { summarizeDeliveries } from "./notice-summary.ts";
 import styles from "./timeline-row.module.css";
 
 export function NotifiedTeammates({ deliveries }: { deliveries: readonly Delivery[] }) {
-  const [first] = deliveries;
-  if (!first) return null;
-  const { summary, others, hasFailed } = isForCustomer(first)
-    ? summarizeCustomerDelivery(first)
-    : summarizeNotices(deliveries);
+  const { summary, others, hasFailed } = summarizeDeliveries(deliveries);
   const events = [...new Set(deliveries.map(({ event_id }) => event_id))].reverse();
   return (
     <details className={styles.notified} onToggle={({ currentTarget }) => keepSummaryInView(currentTarget)}>
@@ -32,19 +29,9 @@ export function NotifiedTeammates({ deliveries }: { deliveries: readonly Deliver
 }
 
 /** A chat pinned to the bottom stays pinned when a row expands, which would push the summary out of view. */
-function keepSummaryInView(details: HTMLDetailsElement): void {
+export function keepSummaryInView(details: HTMLDetailsElement): void {
   const show = () => details.firstElementChild?.scrollIntoView({ block: "nearest" });
   requestAnimationFrame(() => requestAnimationFrame(show));
-}
-
-function summarizeCustomerDelivery(delivery: Delivery): ReturnType<typeof summarizeNotices> {
-  const { text, tone } = describeDeliveryOutcome(delivery);
-  const hasFailed = tone === "bad" || delivery.step === "not_sent";
-  return {
-    summary: deliveryHeading(delivery),
-    others: hasFailed ? (text.split(/[.(]/)[0] ?? "") : "",
-    hasFailed,
-  };
 }
 
 function EventDeliveries({ deliveries }: { deliveries: readonly Delivery[] }) {

@@ -15,6 +15,7 @@ export type TimelineItem =
   | { kind: "pending"; key: string; pending: PendingReply }
   | { kind: "note"; key: string; note: Note }
   | { kind: "notices"; key: string; deliveries: readonly Delivery[] }
+  | { kind: "updates"; key: string; items: readonly TimelineItem[] }
   | { kind: "rating"; key: string; rating: Rating }
   | { kind: "transcript"; key: string; transcript: OutboundJob }
   | { kind: "change"; key: string; at: string; actor: string; action: string; detail: unknown };

@@ -7,7 +7,7 @@ import { replyAuthor, replyStatusLabel, wasTexted } from "@deskbell/core/convers
 import type { Thread } from "@deskbell/core/live/thread.ts";
 import { formatDayHeading, formatTime, formatTimeWithSeconds } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
-import { lazy, memo } from "react";
+import { lazy, memo, useState } from "react";
 import { useMe } from "../../../app/session.ts";
 import { usersQuery } from "../../../conversations/queries.ts";
 import { useNowEverySecond } from "../../../time/use-now.ts";
@@ -15,7 +15,8 @@ import { Icon } from "../../../ui/icon.tsx";
 import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
 import { Attachments } from "../files/attachments.tsx";
 import { LinkifiedText } from "./linkified-text.tsx";
-import { NotifiedTeammates } from "./notified-teammates.tsx";
+import { summarizeDeliveries } from "./notice-summary.ts";
+import { keepSummaryInView, NotifiedTeammates } from "./notified-teammates.tsx";
 import { PendingReplyRow } from "./pending-reply.tsx";
 import type { TimelineItem } from "./timeline-items.ts";
 import styles from "./timeline-row.module.css";
@@ -52,6 +53,8 @@ export const TimelineRow = memo(function TimelineRow({ item, isContinued, conver
       return <NotifiedTeammates deliveries={item.deliveries} />;
     case "change":
       return <ChangeEntry item={item} />;
+    case "updates":
+      return <FoldedUpdates items={item.items} conversation={conversation} thread={thread} />;
     case "rating":
     case "transcript":
       return (
@@ -63,6 +66,41 @@ export const TimelineRow = memo(function TimelineRow({ item, isContinued, conver
       return null;
   }
 });
+
+interface FoldedUpdatesProps extends Pick<Props, "conversation" | "thread"> {
+  items: readonly TimelineItem[];
+}
+
+/** Shows the latest update other than an auto-reply, and expands to all of them. */
+function FoldedUpdates({ items, ...chat }: FoldedUpdatesProps) {
+  const [isOpen, setOpen] = useState(false);
+  const latest = items.findLast(({ kind }) => kind !== "message");
+  return (
+    <details
+      className={styles.notified}
+      onToggle={({ currentTarget, target }) => {
+        if (target !== currentTarget) return;
+        setOpen(currentTarget.open);
+        keepSummaryInView(currentTarget);
+      }}
+    >
+      <summary>
+        {isOpen ? (
+          `${items.length} updates`
+        ) : (
+          <span>
+            {latest?.kind === "change" && <ChangeText item={latest} />}
+            {latest?.kind === "notices" && summarizeDeliveries(latest.deliveries).summary}
+            {!latest && "Auto-reply"} · {items.length - 1} more {items.length > 2 ? "updates" : "update"}
+          </span>
+        )}
+        <Icon name="next" size={16} />
+      </summary>
+      {isOpen &&
+        items.map((item) => <TimelineRow key={item.key} item={item} isContinued={false} {...chat} />)}
+    </details>
+  );
+}
 
 function DayDivider({ at }: { at: string }) {
   return <p className={styles.day}>{formatDayHeading(at, useNowEverySecond())}</p>;
@@ -140,13 +178,19 @@ function NoteEntry({ note }: { note: Note }) {
   );
 }
 
-function ChangeEntry({ item }: { item: Extract<TimelineItem, { kind: "change" }> }) {
-  const { data: users = [] } = useQuery(usersQuery);
-  const names = new Map(users.map(({ email, name }) => [email, name]));
+type Change = Extract<TimelineItem, { kind: "change" }>;
+
+function ChangeEntry({ item }: { item: Change }) {
   return (
     <p className={styles.change}>
-      <bdi>{describeChange(item.action, item.actor, item.detail, names)}</bdi>
+      <ChangeText item={item} />
       <time dateTime={item.at}>{formatTime(item.at)}</time>
     </p>
   );
+}
+
+function ChangeText({ item }: { item: Change }) {
+  const { data: users = [] } = useQuery(usersQuery);
+  const names = new Map(users.map(({ email, name }) => [email, name]));
+  return <bdi>{describeChange(item.action, item.actor, item.detail, names)}</bdi>;
 }
