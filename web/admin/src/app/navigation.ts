@@ -33,6 +33,7 @@ const GROUPS: readonly NavGroup[] = [
       { to: "/widget", label: "Chat widget", icon: "globe", key: "w" },
       { to: "/replies", label: "Replies", icon: "bolt", key: "q" },
       { to: "/team", label: "Team", icon: "people", key: "t" },
+      { to: "/twilio-and-email", label: "Twilio and email", icon: "mail", adminOnly: true },
       { to: "/integrations", label: "Integrations", icon: "link", adminOnly: true },
       { to: "/health", label: "Health", icon: "health" },
       { to: "/audit", label: "Audit log", icon: "list", adminOnly: true },

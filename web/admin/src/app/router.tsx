@@ -139,6 +139,13 @@ const integrations = createRoute({
   component: lazyPage(() => import("../features/integrations/page.tsx"), "IntegrationsPage"),
 });
 
+const connections = createRoute({
+  getParentRoute: () => shell,
+  path: "/twilio-and-email",
+  beforeLoad: requireAdmin,
+  component: lazyPage(() => import("../features/connections/page.tsx"), "ConnectionsPage"),
+});
+
 const profile = createRoute({
   getParentRoute: () => shell,
   path: "/profile",
@@ -272,7 +279,16 @@ const blockedNumbers = createRoute({
   component: lazyPage(() => import("../features/notifications/blocked-numbers.tsx"), "BlockedNumbers"),
 });
 
-const settingsRoutes = [team, integrations, profile, myNotifications, business, audit, health] as const;
+const settingsRoutes = [
+  team,
+  connections,
+  integrations,
+  profile,
+  myNotifications,
+  business,
+  audit,
+  health,
+] as const;
 
 const routes = root.addChildren([
   login,

@@ -41,6 +41,9 @@ export const OPERATIONS_ROUTES = [
     });
   }),
   route("GET", "/doctor", ({ db }) => ok({ checks: orgOf(db).checks })),
+  route("GET", "/connections", () =>
+    ok({ revision: 0, twilio: { editable: false }, email: { editable: false } }),
+  ),
   route("GET", "/doctor/texting", ({ db }) => ok(orgOf(db).texting)),
   route("GET", "/dead-letters", ({ db }) => ok({ dead_letters: orgOf(db).deadLetters })),
   route("DELETE", "/dead-letters/{id}", ({ db, params }) => {

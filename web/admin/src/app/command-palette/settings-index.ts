@@ -99,6 +99,13 @@ export const SETTINGS: readonly Page[] = [
     ],
   },
   {
+    to: "/twilio-and-email",
+    settings: [
+      ["twilio", "Twilio account", "connect credentials SID"],
+      ["email", "Email account", "connect SMTP Gmail"],
+    ],
+  },
+  {
     to: "/integrations",
     settings: [
       ["contact-forms", "Contact forms", "leads WordPress Elementor"],

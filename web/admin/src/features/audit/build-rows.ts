@@ -15,6 +15,7 @@ export const CATEGORIES = {
   "/widget": "Chat widget",
   "/replies": "Replies",
   "/team": "Team",
+  "/twilio-and-email": "Twilio and email",
   "/integrations": "Integrations",
   "/health": "Health",
 } as const;
@@ -53,6 +54,8 @@ const ACTION_PATHS: Readonly<Record<string, Path>> = {
   notifications: "/notifications",
   delivery: "/notifications/log",
   after_chat: "/widget/ratings",
+  twilio: "/twilio-and-email",
+  email: "/twilio-and-email",
   export: "/integrations",
   hook: "/integrations",
   outgoing: "/integrations",

@@ -66,6 +66,11 @@ export const INTEGRATION_ACTIONS: Readonly<Record<string, ActionFormatter>> = {
     phrase`set the contact form field ${quote(detail.field)} to ${formatValue(detail.role ?? "automatic")}`,
   ],
   "contact_forms.turn_off": () => [phrase`turned off contact forms`],
+  "twilio.connect": () => [phrase`connected a Twilio number`],
+  "twilio.disconnect": () => [phrase`disconnected Twilio`],
+  "twilio.webhooks": () => [phrase`set Twilio's webhooks`],
+  "email.connect": () => [phrase`connected an email account`],
+  "email.disconnect": () => [phrase`disconnected email`],
   "identity.renew": () => [phrase`created a new identity verification secret`],
   "identity.remove": () => [phrase`removed the identity verification secret`],
 };

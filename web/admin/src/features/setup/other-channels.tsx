@@ -4,14 +4,12 @@ import type { Me } from "@deskbell/core/api/types.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { Checkbox } from "../../ui/checkbox.tsx";
-import { CopyBox } from "../../ui/clipboard.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Section } from "../../ui/section.tsx";
+import { EmailConnection } from "../connections/email-connection.tsx";
 import { sendersQuery } from "../notifications/queries.ts";
 import { useEditRecipient } from "../notifications/recipients/mutations.ts";
 import type { Recipient } from "../notifications/types.ts";
-
-const EMAIL_SETTINGS = "MAIL_URL=smtps://your-user:your-password@your-smtp-server\nMAIL_FROM=your-address";
 
 export function OtherChannels({ me, recipients }: { me: Me; recipients: readonly Recipient[] }) {
   const own = recipients.find(({ user_id }) => user_id === me.id);
@@ -26,12 +24,7 @@ export function OtherChannels({ me, recipients }: { me: Me; recipients: readonly
         on your phone or this computer.
       </p>
       {canEmail && own && <EmailMe recipient={own} address={own.email ?? me.email} />}
-      {canEmail === false && (
-        <>
-          <p>For email, add these lines to the settings file and restart Deskbell.</p>
-          <CopyBox text={EMAIL_SETTINGS} subject="the email settings" />
-        </>
-      )}
+      {canEmail === false && <EmailConnection />}
     </Section>
   );
 }

@@ -1,8 +1,11 @@
 /** The setup wizard: account, phone, Twilio, test, and website. Resumes where the user left off. */
+
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useState } from "react";
+import { ReauthPrompt } from "../../app/reauth-prompt.tsx";
 import { meQuery } from "../../app/session.ts";
+import { NestedDialogContext } from "../../ui/nested-dialog-context.ts";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { Spinner } from "../../ui/spinner.tsx";
 import { recipientsQuery } from "../notifications/queries.ts";
@@ -72,20 +75,23 @@ export function SetupPage() {
       </header>
       <main className={styles.main} key={step}>
         <PageHeader {...STEP_HEADERS[step]} />
-        {step === "account" && <AccountStep onDone={() => goToStep("phone")} />}
-        {step === "phone" && me && (
-          <PhoneStep
-            me={me}
-            recipients={recipients ?? []}
-            isChanging={isChanging}
-            onDone={isChanging ? () => goToStep("test") : next}
-          />
-        )}
-        {step === "twilio" && me && <TwilioStep me={me} recipients={recipients ?? []} onDone={next} />}
-        {step === "test" && (
-          <TestStep recipients={recipients ?? []} onDone={next} onBack={() => goToStep("phone", true)} />
-        )}
-        {step === "website" && <WebsiteStep onDone={next} />}
+        <NestedDialogContext value={<ReauthPrompt />}>
+          {step === "account" && <AccountStep onDone={() => goToStep("phone")} />}
+          {step === "phone" && me && (
+            <PhoneStep
+              me={me}
+              recipients={recipients ?? []}
+              isChanging={isChanging}
+              onDone={isChanging ? () => goToStep("test") : next}
+            />
+          )}
+          {step === "twilio" && me && <TwilioStep me={me} recipients={recipients ?? []} onDone={next} />}
+          {step === "test" && (
+            <TestStep recipients={recipients ?? []} onDone={next} onBack={() => goToStep("phone", true)} />
+          )}
+          {step === "website" && <WebsiteStep onDone={next} />}
+        </NestedDialogContext>
+        <ReauthPrompt />
       </main>
     </div>
   );

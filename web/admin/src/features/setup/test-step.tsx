@@ -3,12 +3,12 @@ import { formatPhone } from "@deskbell/core/phone.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
+import { textingQuery } from "../connections/queries.ts";
 import { TestProgress } from "../notifications/send-test/progress.tsx";
 import { useTestNotification } from "../notifications/send-test/use-test-notification.ts";
 import type { Recipient } from "../notifications/types.ts";
 import { LocalLinksWarning } from "../widget-settings/localhost-warnings.tsx";
 import styles from "./page.module.css";
-import { textingQuery } from "./queries.ts";
 
 interface Props {
   recipients: readonly Recipient[];

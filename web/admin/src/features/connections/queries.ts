@@ -8,3 +8,8 @@ export const textingQuery = queryOptions({
   staleTime: Number.POSITIVE_INFINITY,
   retry: false,
 });
+
+export const connectionsQuery = queryOptions({
+  queryKey: ["connections"],
+  queryFn: ({ signal }) => unwrap(api.GET("/api/v1/connections", { signal })),
+});

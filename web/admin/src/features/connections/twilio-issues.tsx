@@ -1,0 +1,34 @@
+/** Lists what keeps a connected Twilio account from working. */
+import type { Schemas } from "@deskbell/api-client/admin";
+import { Notice } from "../../ui/notice.tsx";
+import { asSentence } from "../health/strings.ts";
+import styles from "./page.module.css";
+
+type Check = Schemas["Check"];
+
+/** **Fix webhooks** does the same as this command. */
+export const isFixable = ({ remedy }: Check) => remedy?.includes("deskbell doctor --fix") ?? false;
+
+export function TwilioIssues({ issues }: { issues: readonly Check[] }) {
+  const fixable = issues.filter(isFixable);
+  return (
+    <>
+      {issues
+        .filter((issue) => !isFixable(issue))
+        .map(({ title, remedy, status }) => (
+          <Notice key={title} kind={status === "failed" ? "bad" : "warning"}>
+            <p>
+              <strong>{asSentence(title)}</strong> {remedy}
+            </p>
+          </Notice>
+        ))}
+      {fixable.length > 0 && (
+        <ul className={styles.issues}>
+          {fixable.map(({ title }) => (
+            <li key={title}>{asSentence(title)}</li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}
