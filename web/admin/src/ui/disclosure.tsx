@@ -51,7 +51,7 @@ export function Disclosure({
 
 export function OperatorDetails({ children }: { children: ReactNode }) {
   return (
-    <Disclosure title="For your server administrator">
+    <Disclosure title="Technical details">
       <div className={styles.small}>{children}</div>
     </Disclosure>
   );

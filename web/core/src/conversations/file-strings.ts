@@ -4,7 +4,7 @@ import { locale } from "../time/locale.ts";
 import { FILE_NOUNS } from "./strings.ts";
 
 export const TOO_MANY_FILES = "You can attach up to 10 files at a time.";
-export const STORAGE_NOT_CONFIGURED = "File storage isn't set up. Contact your server administrator.";
+export const STORAGE_NOT_CONFIGURED = "File storage isn't set up. See Settings > Health.";
 
 /** Client-side validation errors. */
 export const REJECTION_MESSAGES = {
@@ -17,7 +17,7 @@ const UPLOAD_ERRORS: Readonly<Record<string, string>> = {
   too_many_pixels: "The image is too large. Send a screenshot of it instead.",
   body_too_large: "The file is too large to upload. Choose a smaller one.",
   interrupted: "The upload keeps failing. Try again, or send a shorter video.",
-  files_full: "File storage is full. Contact your server administrator.",
+  files_full: "File storage is full. See Settings > Health.",
   chat_files_full: "This chat has reached its attachment limit. Type a message instead.",
   files_off: STORAGE_NOT_CONFIGURED,
   file_not_found: "This upload is no longer valid. Remove the file and send it again.",

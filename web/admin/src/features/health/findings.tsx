@@ -39,7 +39,7 @@ function IssueFinding({ name, severity, title, remedy, technical, page }: Findin
       {remedy && <p>{remedy}</p>}
       {page && isAdmin && (
         <p>
-          <Link to={page}>Go to {name}</Link>
+          <Link to={page.to}>Go to {page.label}</Link>
         </p>
       )}
       {technical && <OperatorDetails>{technical}</OperatorDetails>}

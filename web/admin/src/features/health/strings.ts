@@ -38,8 +38,11 @@ export interface Finding {
   /** Details for the server administrator. */
   technical: string;
   /** The page where an administrator can fix the issue. */
-  page?: "/integrations";
+  page?: { to: "/integrations" | "/twilio-and-email"; label: string };
 }
+
+const INTEGRATIONS = { to: "/integrations", label: "Integrations" } as const;
+const CONNECTIONS = { to: "/twilio-and-email", label: "Twilio and email" } as const;
 
 export function asSentence(text: string): string {
   const start = /^[a-z]+-/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
@@ -55,9 +58,10 @@ export function toFinding(result: HealthItem | Schemas["Check"]): Finding {
     name: result.label,
     severity,
     title: asSentence(result.title),
-    remedy: isTechnical ? "Contact your server administrator." : remedy,
+    remedy: isTechnical ? "This needs a change on the server." : remedy,
     technical: isTechnical ? remedy : "",
-    ...(isIntegrations && { page: "/integrations" as const }),
+    ...(isIntegrations && { page: INTEGRATIONS }),
+    ...(remedy.includes(CONNECTIONS.label) && { page: CONNECTIONS }),
   };
 }
 

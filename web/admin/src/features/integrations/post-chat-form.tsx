@@ -1,15 +1,16 @@
 /** The "Ratings and transcripts" tab of the Chat widget page. */
+
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { api, unwrap } from "../../api/client.ts";
 import type { SettingsModel } from "../../settings/save.ts";
 import { useVersionedSettings } from "../../settings/use-versioned-settings.tsx";
-import { OperatorDetails } from "../../ui/disclosure.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useForm, validateEmail } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { SaveBar } from "../../ui/save-bar.tsx";
 import { Section } from "../../ui/section.tsx";
 import { Switch } from "../../ui/switch.tsx";
+import { ConnectLink } from "../connections/connect-link.tsx";
 import { FailedTranscripts } from "./failed-transcripts.tsx";
 import styles from "./page.module.css";
 import { type PostChatSettings, postChatQuery } from "./post-chat-query.ts";
@@ -107,12 +108,10 @@ export function RatingsTab() {
 
 function EmailSetupNotice() {
   return (
-    <div>
-      <Notice>To send transcripts, ask your server administrator to set up email.</Notice>
-      <OperatorDetails>
-        Set MAIL_URL and MAIL_FROM, then restart. If you run three services, set them for admin-api too. See
-        docs/email-setup.md.
-      </OperatorDetails>
-    </div>
+    <Notice>
+      <p>
+        Transcripts are sent by email. <ConnectLink account="email" />
+      </p>
+    </Notice>
   );
 }

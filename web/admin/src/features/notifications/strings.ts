@@ -3,7 +3,7 @@ import { locale } from "@deskbell/core/time/locale.ts";
 import { isCall, isEmail, isForCustomer, isPush, isUnanswered } from "./channel.ts";
 import type { Delivery, DeliveryStep, Money } from "./types.ts";
 
-export const EMAIL_NOT_CONFIGURED = "Email isn't set up yet. Contact your server administrator.";
+export const EMAIL_NOT_CONFIGURED = "Email isn't set up yet.";
 
 export const DELIVERY_STEPS: readonly DeliveryStep[] = [
   "delivered",

@@ -1,9 +1,10 @@
 /** Platform-specific help for adding the admin panel to the home screen. */
+
 import { useEffect, useState } from "react";
 import { installPrompt } from "../../app/install-prompt.ts";
 import { CopyButton } from "../../ui/clipboard.tsx";
 import type { Platform } from "./platform.ts";
-import { useAreTextsOff } from "./queries.ts";
+import { useGetsTexts } from "./queries.ts";
 import styles from "./setup-steps.module.css";
 
 export const setupPageUrl = () => `${location.origin}/phone`;
@@ -34,12 +35,12 @@ export function useInstallPrompt(onDismissed?: () => void): InstallPrompt {
 }
 
 export function InstallHelp({ platform, install }: { platform: Platform; install: InstallPrompt }) {
-  const areTextsOff = useAreTextsOff();
+  const getsTexts = useGetsTexts();
   switch (platform) {
     case "iphone":
       return <SafariSteps />;
     case "iphone-too-old":
-      return <p>Push notifications require iOS 16.4 or later.{!areTextsOff && " You'll still get texts."}</p>;
+      return <p>Push notifications require iOS 16.4 or later.{getsTexts && " You'll still get texts."}</p>;
     case "iphone-in-app":
     case "android-in-app":
       return (

@@ -1,4 +1,5 @@
 /** Explains why the user can't get push notifications and who can fix it. */
+
 import { formatPhone } from "@deskbell/core/phone.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
@@ -9,7 +10,13 @@ import { Notice } from "../../ui/notice.tsx";
 import { toastError } from "../../ui/toast.tsx";
 import { recipientsQuery } from "../notifications/queries.ts";
 import { useEditRecipient } from "../notifications/recipients/mutations.ts";
-import { currentDevice, type PushSettings, refetchPushSettings, useAreTextsOff } from "./queries.ts";
+import {
+  currentDevice,
+  type PushSettings,
+  refetchPushSettings,
+  useAreTextsOff,
+  useGetsTexts,
+} from "./queries.ts";
 
 const RECIPIENTS_LINK = (
   <Link to="/notifications" hash="people">
@@ -20,6 +27,7 @@ const RECIPIENTS_LINK = (
 export function PushWarning({ pushSettings }: { pushSettings: PushSettings }) {
   const { public_key, off_because, recipient } = pushSettings;
   const isAdmin = useMe().role === "admin";
+  const getsTexts = useGetsTexts();
   if (useAreTextsOff())
     return (
       <Notice kind="warning">
@@ -40,8 +48,8 @@ export function PushWarning({ pushSettings }: { pushSettings: PushSettings }) {
       <div>
         <Notice kind="warning">
           <p>
-            This server can't send push notifications while the app is closed. Ask your server administrator
-            to turn them on. You'll still get texts.
+            This server can't send push notifications while the app is closed.{" "}
+            {getsTexts && "You'll still get texts."}
           </p>
         </Notice>
         {off_because && <OperatorDetails>{off_because}</OperatorDetails>}

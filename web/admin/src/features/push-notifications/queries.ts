@@ -1,9 +1,11 @@
 /** Queries for the user's push notification settings and devices. */
+
 import type { Schemas } from "@deskbell/api-client/admin";
 import { queryOptions, useMutation, useQuery } from "@tanstack/react-query";
 import { api, unwrap } from "../../api/client.ts";
 import { queryClient } from "../../app/query-client.ts";
-import { settingsQuery } from "../notifications/queries.ts";
+import { useMe } from "../../app/session.ts";
+import { recipientsQuery, sendersQuery, settingsQuery } from "../notifications/queries.ts";
 
 export type PushSettings = Schemas["Alerts"];
 export type Device = PushSettings["devices"][number];
@@ -37,4 +39,13 @@ export function useEditPushSettings() {
       void queryClient.invalidateQueries({ queryKey: ["recipients"] });
     },
   });
+}
+
+/** Whether texts are really being sent to the current user. */
+export function useGetsTexts(): boolean {
+  const me = useMe();
+  const areTextsOff = useAreTextsOff();
+  const canText = useQuery(sendersQuery).data?.can_text;
+  const own = useQuery(recipientsQuery).data?.find(({ user_id }) => user_id === me.id);
+  return Boolean(!areTextsOff && canText && own?.verified && !own.disabled_reason);
 }

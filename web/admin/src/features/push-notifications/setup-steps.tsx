@@ -1,4 +1,5 @@
 /** The push notification setup flow. One step is open at a time. */
+
 import { useMutation } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
 import { useMe } from "../../app/session.ts";
@@ -10,7 +11,13 @@ import { BackupTextStep } from "./backup-text-step.tsx";
 import { InstallHelp, type InstallPrompt, useInstallPrompt } from "./install-help.tsx";
 import { isInstalled, platform } from "./platform.ts";
 import { type PushStatus, usePushStatus } from "./preference.ts";
-import { currentDevice, type PushSettings, useAreTextsOff, useIsPushSuppressed } from "./queries.ts";
+import {
+  currentDevice,
+  type PushSettings,
+  useAreTextsOff,
+  useGetsTexts,
+  useIsPushSuppressed,
+} from "./queries.ts";
 import { FooterContext, SetupStep, StepFooter, type StepState } from "./setup-step.tsx";
 import styles from "./setup-steps.module.css";
 import { disablePush, enablePush } from "./subscription.ts";
@@ -85,6 +92,7 @@ function InstallStep({
   skip: () => void;
 }) {
   const areTextsOff = useAreTextsOff();
+  const getsTexts = useGetsTexts();
   if (state === "done") return <SetupStep title="Added to your home screen" state="done" />;
   const isOpen = state === "open";
   const action = !isOpen && install.showPrompt && (
@@ -110,7 +118,7 @@ function InstallStep({
               Continue without installing
             </Button>
           ) : (
-            !areTextsOff &&
+            getsTexts &&
             platform() !== "iphone-too-old" && (
               <p className={styles.soft}>You'll still get texts in the meantime.</p>
             )
@@ -171,7 +179,7 @@ function permissionHint(status: PushStatus, areTextsOff: boolean): string {
   if (status === "missing")
     return isSecureContext
       ? "This browser doesn't support push notifications. Use Chrome, Safari, Firefox, or Edge."
-      : "Push notifications require HTTPS. Contact your server administrator.";
+      : "Push notifications require HTTPS. Open the admin panel at its https:// address.";
   if (areTextsOff && status !== "blocked")
     return "Set up this device now so it's ready when notifications are back on.";
   if (status === "on")

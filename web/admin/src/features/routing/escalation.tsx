@@ -1,8 +1,10 @@
 /** Escalation settings: when to notify more people about an urgent chat, and when to call. */
+
 import { Link } from "@tanstack/react-router";
 import { OperatorDetails } from "../../ui/disclosure.tsx";
 import { SelectField } from "../../ui/field.tsx";
 import { Section } from "../../ui/section.tsx";
+import { ConnectLink } from "../connections/connect-link.tsx";
 import type { RoutingSectionProps } from "./form.tsx";
 import styles from "./page.module.css";
 import type { Routing } from "./types.ts";
@@ -65,11 +67,14 @@ export function EscalationSection({
             . Twilio bills calls by the minute. Deskbell's cost estimates only include texts.
           </p>
         )}
-        {!readOnly && !(can_call && hears_keys) && (
+        {!readOnly && !can_call && (
+          <p>
+            Calls require a voice-capable Twilio number. <ConnectLink account="Twilio" />
+          </p>
+        )}
+        {!readOnly && can_call && !hears_keys && (
           <OperatorDetails>
-            {can_call
-              ? "Set PUBLIC_NOTIFIER_URL so recipients can press 1 to claim a chat."
-              : "Calls require a Twilio account and a voice-capable number. Set TWILIO_PHONE_NUMBER or TWILIO_CALL_NUMBER."}
+            Set PUBLIC_NOTIFIER_URL so recipients can press 1 to claim a chat.
           </OperatorDetails>
         )}
       </div>

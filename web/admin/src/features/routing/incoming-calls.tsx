@@ -1,7 +1,8 @@
 /** What happens when a customer calls the business's Twilio number. */
-import { OperatorDetails } from "../../ui/disclosure.tsx";
+
 import { RadioGroup } from "../../ui/radio-group.tsx";
 import { Section } from "../../ui/section.tsx";
+import { ConnectLink } from "../connections/connect-link.tsx";
 import type { RoutingSectionProps } from "./form.tsx";
 import styles from "./page.module.css";
 
@@ -34,11 +35,10 @@ export function IncomingCallsSection({ stored, value, set, readOnly }: RoutingSe
           disabled={readOnly}
           onChange={(incoming_calls) => set({ incoming_calls })}
         />
-        {!stored.hears_keys && <p className={styles.soft}>Incoming calls aren't set up on this server.</p>}
-        {!stored.hears_keys && !readOnly && (
-          <OperatorDetails>
-            Connect Twilio, set PUBLIC_NOTIFIER_URL, and run `deskbell doctor --fix`.
-          </OperatorDetails>
+        {!stored.hears_keys && (
+          <p className={styles.soft}>
+            Incoming calls aren't set up on this server. <ConnectLink account="Twilio" />
+          </p>
         )}
       </div>
     </Section>

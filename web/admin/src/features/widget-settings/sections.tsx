@@ -94,7 +94,7 @@ export function AttachmentsSection({
         label="Let customers send photos, files, and voice messages"
         hint={
           lacksStorage
-            ? "File storage isn't set up. Ask your server administrator to set DESKBELL__FILES__STORE."
+            ? "File storage isn't set up. Set DESKBELL__FILES__STORE on the server."
             : "Your team can still send attachments when this is off."
         }
         checked={draft.widget.files_allowed ?? true}

@@ -5,7 +5,6 @@ import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { Checkbox, CheckboxGroup } from "../../../ui/checkbox.tsx";
 import { Dialog, FormActions } from "../../../ui/dialog.tsx";
-import { OperatorDetails } from "../../../ui/disclosure.tsx";
 import { SelectField, TextField } from "../../../ui/field.tsx";
 import { focusFirstInvalid } from "../../../ui/focus-invalid.ts";
 import { Notice } from "../../../ui/notice.tsx";
@@ -146,7 +145,11 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
         label="Email"
         type="email"
         autoComplete="off"
-        hint={senders?.can_mail === false ? EMAIL_NOT_CONFIGURED : "Optional."}
+        hint={
+          senders?.can_mail === false
+            ? `${EMAIL_NOT_CONFIGURED} Connect it in Settings > Twilio and email.`
+            : "Optional."
+        }
         value={email}
         error={fields.email}
         onChange={({ target }) => {
@@ -154,9 +157,6 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
           mutation.reset();
         }}
       />
-      {address && senders?.can_mail === false && (
-        <OperatorDetails>Set MAIL_URL to turn on email.</OperatorDetails>
-      )}
       {address && (
         <RadioGroup
           label="Send email"

@@ -1,10 +1,12 @@
 /** Settings for texting or emailing unread replies to customers, including allowed countries. */
+
 import { useQuery } from "@tanstack/react-query";
 import { Disclosure, OperatorDetails } from "../../../ui/disclosure.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Section } from "../../../ui/section.tsx";
 import { Switch } from "../../../ui/switch.tsx";
+import { ConnectLink } from "../../connections/connect-link.tsx";
 import { sendersQuery } from "../queries.ts";
 import { EMAIL_NOT_CONFIGURED } from "../strings.ts";
 import type { CustomerTexts } from "../types.ts";
@@ -62,7 +64,11 @@ export function OfflineReplies(props: SettingsSectionProps) {
             disabled={readOnly}
             onChange={(email_customers) => set({ mail_customers: email_customers })}
           />
-          {hasNoEmail && <OperatorDetails>Set MAIL_URL to turn on email.</OperatorDetails>}
+          {hasNoEmail && (
+            <p>
+              <ConnectLink account="email" />
+            </p>
+          )}
         </div>
         <div>
           <Switch
