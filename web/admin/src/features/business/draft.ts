@@ -62,7 +62,7 @@ function changedLabels(base: Settings, current: Draft): string[] {
     : labels;
 }
 
-function toDraft(settings: Settings): Draft {
+export function toDraft(settings: Settings): Draft {
   const { business_name: name, country = null, opening_hours: businessHours } = settings;
   const hours = businessHours
     ? fromWire(businessHours)

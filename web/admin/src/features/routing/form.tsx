@@ -1,17 +1,15 @@
 /** The routing form: one draft and one save bar for all sections. */
+
 import type { FormEvent } from "react";
-import { api, unwrap } from "../../api/client.ts";
-import { queryClient } from "../../app/query-client.ts";
 import type { SettingsModel } from "../../settings/save.ts";
 import { useVersionedSettings } from "../../settings/use-versioned-settings.tsx";
 import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { SaveBar } from "../../ui/save-bar.tsx";
 import { toast } from "../../ui/toast.tsx";
-import { settingsQuery } from "../notifications/queries.ts";
 import type { Recipient } from "../notifications/types.ts";
-import { onCallQuery, routingQuery } from "../on-call/queries.ts";
 import { mergeGroups } from "./merge-conflicts.ts";
+import { routingResource } from "./resource.ts";
 import type { Routing, StoredRouting } from "./types.ts";
 import { type RoutingErrors, serverFieldErrors, validateRouting } from "./validation.ts";
 
@@ -26,19 +24,7 @@ export interface RoutingSectionProps {
 }
 
 const routingModel: SettingsModel<StoredRouting, Routing> = {
-  resource: {
-    query: routingQuery,
-    // The form sets who is on call now, so the server must not preserve the current shift.
-    put: ({ version, routing }) =>
-      unwrap<StoredRouting>(
-        api.PUT("/api/v1/routing", { body: { version, routing, keep_current_shift: false } }),
-      ),
-    onSaved: () => {
-      void queryClient.invalidateQueries({ queryKey: onCallQuery.queryKey });
-      // Notification settings share the routing's version.
-      void queryClient.invalidateQueries({ queryKey: settingsQuery.queryKey });
-    },
-  },
+  resource: routingResource,
   read: ({ routing }) => routing,
   write: (stored, change) => ({ ...stored, routing: { ...stored.routing, ...change } }),
   labels: {

@@ -1,8 +1,8 @@
-/** The setup wizard: account, phone, Twilio, test, and website. Resumes where the user left off. */
+/** The setup wizard: account, phone, hours, Twilio, test, and website. Resumes where the user left off. */
 
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { ReauthPrompt } from "../../app/reauth-prompt.tsx";
 import { meQuery } from "../../app/session.ts";
 import { NestedDialogContext } from "../../ui/nested-dialog-context.ts";
@@ -10,12 +10,14 @@ import { PageHeader } from "../../ui/page-header.tsx";
 import { Spinner } from "../../ui/spinner.tsx";
 import { recipientsQuery } from "../notifications/queries.ts";
 import { AccountStep } from "./account-step.tsx";
+import { HoursStep } from "./hours-step.tsx";
 import styles from "./page.module.css";
 import { PhoneStep } from "./phone-step.tsx";
 import { Stepper } from "./stepper.tsx";
 import { nextStep, resolveStep, type Step } from "./steps.ts";
 import { TestStep } from "./test-step.tsx";
 import { TwilioStep } from "./twilio-step.tsx";
+import { useProgress } from "./use-progress.ts";
 import { WebsiteStep } from "./website-step.tsx";
 
 const route = getRouteApi("/setup");
@@ -23,12 +25,13 @@ const route = getRouteApi("/setup");
 const STEP_HEADERS: Record<Step, { title: string; text: string }> = {
   account: {
     title: "Welcome to Deskbell",
-    text: "Get a text when a customer starts a chat on your website. Setup has five steps. To send texts, you'll need a Twilio account.",
+    text: "Get a text when a customer starts a chat on your website. Setup has six steps. To send texts, you'll need a Twilio account.",
   },
   phone: {
     title: "Where should we text you?",
-    text: "Use the phone you check during the day. You can add managers later.",
+    text: "Use the phone you keep with you. You can add teammates later.",
   },
+  hours: { title: "When are you open?", text: "After hours, customers see when you'll be back." },
   twilio: {
     title: "Connect Twilio",
     text: "Deskbell sends texts and answers calls through your own Twilio account.",
@@ -50,14 +53,19 @@ export function SetupPage() {
   const loggedIn = me !== undefined;
   const { data: recipients } = useQuery({ ...recipientsQuery, enabled: loggedIn });
   const [isChanging, setChanging] = useState(false);
+  const progress = useProgress(loggedIn);
+  const step = progress && resolveStep(requestedStep, progress);
+  // Otherwise, completing a resumed step would leave it before the user sees the result.
+  useEffect(() => {
+    if (loggedIn && step && !requestedStep) void navigate({ search: { step }, replace: true });
+  }, [loggedIn, step, requestedStep, navigate]);
 
-  if (loggedIn && !recipients)
+  if (!progress || !step)
     return (
       <main className="centered">
         <Spinner label="Loading" />
       </main>
     );
-  const step = resolveStep(requestedStep, { loggedIn, recipients: recipients?.length ?? 0 });
   const goToStep = (to: Step | null, toChange = false) => {
     setChanging(toChange);
     void (to ? navigate({ search: { step: to } }) : navigate({ to: "/inbox", replace: true }));
@@ -67,11 +75,7 @@ export function SetupPage() {
     <div className={styles.page}>
       <header className={styles.top}>
         <img src="/icon.svg" alt="" width="34" height="34" />
-        <Stepper
-          step={step}
-          onStep={loggedIn ? goToStep : undefined}
-          hasPhone={(recipients?.length ?? 0) > 0}
-        />
+        <Stepper step={step} onStep={loggedIn ? goToStep : undefined} progress={progress} />
       </header>
       <main className={styles.main} key={step}>
         <PageHeader {...STEP_HEADERS[step]} />
@@ -85,6 +89,7 @@ export function SetupPage() {
               onDone={isChanging ? () => goToStep("test") : next}
             />
           )}
+          {step === "hours" && <HoursStep onDone={next} />}
           {step === "twilio" && me && <TwilioStep me={me} recipients={recipients ?? []} onDone={next} />}
           {step === "test" && (
             <TestStep recipients={recipients ?? []} onDone={next} onBack={() => goToStep("phone", true)} />

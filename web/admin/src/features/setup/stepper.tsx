@@ -1,26 +1,33 @@
 /** Shows setup progress. Available steps are clickable. */
+
 import { Icon } from "../../ui/icon.tsx";
 import styles from "./page.module.css";
+import type { Progress } from "./steps.ts";
 import { STEP_TITLES, STEPS, type Step } from "./steps.ts";
 
 interface Props {
   step: Step;
-  hasPhone: boolean;
+  progress: Progress;
   onStep: ((step: Step) => void) | undefined;
 }
 
-export function Stepper({ step, hasPhone, onStep }: Props) {
-  const currentIndex = STEPS.indexOf(step);
+export function Stepper({ step, progress, onStep }: Props) {
   return (
     <nav aria-label="Steps">
       <ol className={styles.stages}>
         {STEPS.map((item, index) => {
-          const isDone = index < currentIndex;
-          const isClickable = onStep && item !== "account" && item !== step && (item !== "test" || hasPhone);
+          const isDone = progress[item] && item !== step;
+          const isClickable =
+            onStep && item !== "account" && item !== step && (item !== "test" || progress.phone);
           const mark = (
             <span className={styles.mark}>{isDone ? <Icon name="check" size={14} /> : index + 1}</span>
           );
-          const title = <span className={styles.title}>{STEP_TITLES[item]}</span>;
+          const title = (
+            <span className={styles.title}>
+              {STEP_TITLES[item]}
+              {isDone && <span className="unseen">, done</span>}
+            </span>
+          );
           return (
             <li
               key={item}

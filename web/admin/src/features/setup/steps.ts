@@ -1,27 +1,26 @@
 /** The setup steps, and where a returning user resumes. */
 
-export const STEPS = ["account", "phone", "twilio", "test", "website"] as const;
+export const STEPS = ["account", "phone", "hours", "twilio", "test", "website"] as const;
 export type Step = (typeof STEPS)[number];
 
 export const STEP_TITLES: Record<Step, string> = {
   account: "Account",
   phone: "Phone",
+  hours: "Hours",
   twilio: "Twilio",
   test: "Test",
   website: "Website",
 };
 
-interface SetupState {
-  loggedIn: boolean;
-  recipients: number;
-}
+/** Which steps are complete. */
+export type Progress = Record<Step, boolean>;
 
 /** Returns the requested step if it's available, or else the first incomplete one. */
-export function resolveStep(requested: Step | undefined, { loggedIn, recipients }: SetupState): Step {
-  if (!loggedIn) return "account";
-  if (requested === "test" && recipients === 0) return "website";
+export function resolveStep(requested: Step | undefined, progress: Progress): Step {
+  if (!progress.account) return "account";
+  if (requested === "test" && !progress.phone) return "website";
   if (requested && requested !== "account") return requested;
-  return recipients === 0 ? "phone" : "twilio";
+  return STEPS.find((step) => !progress[step]) ?? "website";
 }
 
 export function nextStep(step: Step): Step | null {

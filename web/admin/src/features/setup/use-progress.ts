@@ -1,0 +1,28 @@
+/** Reads setup progress from the settings, so a skipped step never counts as complete. */
+import { useQuery } from "@tanstack/react-query";
+import { recipientsQuery, sendersQuery, settingsQuery } from "../notifications/queries.ts";
+import { useTestNotification } from "../notifications/send-test/use-test-notification.ts";
+import { routingQuery } from "../on-call/queries.ts";
+import { installationsQuery } from "../widget-settings/queries.ts";
+import { hasNightSettings } from "./night.ts";
+import type { Progress } from "./steps.ts";
+
+/** Returns `undefined` while loading. */
+export function useProgress(isLoggedIn: boolean): Progress | undefined {
+  const options = { enabled: isLoggedIn };
+  const settings = useQuery({ ...settingsQuery, ...options }).data;
+  const routing = useQuery({ ...routingQuery, ...options }).data?.routing;
+  const recipients = useQuery({ ...recipientsQuery, ...options }).data;
+  const senders = useQuery({ ...sendersQuery, ...options }).data;
+  const websites = useQuery({ ...installationsQuery, ...options }).data?.installations;
+  const test = useTestNotification();
+  if (isLoggedIn && !(settings && routing && recipients && senders)) return undefined;
+  return {
+    account: isLoggedIn,
+    phone: Boolean(recipients?.length),
+    hours: Boolean(settings && routing && hasNightSettings(settings, routing)),
+    twilio: Boolean(senders?.can_text),
+    test: Boolean(senders?.can_text && test.last),
+    website: Boolean(websites?.length),
+  };
+}
