@@ -128,7 +128,8 @@ const reportChats = createRoute({
 const team = createRoute({
   getParentRoute: () => shell,
   path: "/team",
-  loader: () => queryClient.ensureQueryData(teamQuery),
+  loader: () =>
+    Promise.all([queryClient.ensureQueryData(teamQuery), queryClient.ensureQueryData(recipientsQuery)]),
   component: lazyPage(() => import("../features/team/page.tsx"), "TeamPage"),
 });
 

@@ -18,12 +18,21 @@ interface Props {
   submitted: boolean;
   label?: string;
   autoFocus?: boolean;
+  required?: boolean;
 }
 
 const VALIDATE_DEBOUNCE_MS = 350;
 const PARTIAL_DIGITS_MAX = 6;
 
-export function PhoneField({ value, onChange, error, submitted, label = "Mobile number", autoFocus }: Props) {
+export function PhoneField({
+  value,
+  onChange,
+  error,
+  submitted,
+  label = "Mobile number",
+  autoFocus,
+  required = true,
+}: Props) {
   const [blurred, setBlurred] = useState(false);
   const debounced = useDebounced(value.trim(), VALIDATE_DEBOUNCE_MS);
   const { data, error: rejection } = useQuery({
@@ -48,7 +57,7 @@ export function PhoneField({ value, onChange, error, submitted, label = "Mobile 
       type="tel"
       inputMode="tel"
       autoComplete="tel"
-      required
+      required={required}
       autoFocus={autoFocus}
       maxLength={64}
       value={value}

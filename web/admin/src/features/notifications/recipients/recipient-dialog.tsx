@@ -1,6 +1,7 @@
 /** Dialog for adding or editing a recipient. */
 
 import { Problem } from "@deskbell/core/api/problem.ts";
+import type { Member } from "@deskbell/core/api/types.ts";
 import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { Checkbox, CheckboxGroup } from "../../../ui/checkbox.tsx";
@@ -22,8 +23,10 @@ import { QuietHoursField, useRecipientQuietHours } from "./quiet-hours-field.tsx
 interface FormProps {
   /** Null when adding a recipient. */
   recipient: Recipient | null;
-  suggestOwner: boolean;
-  onAdded: (id: string) => void;
+  /** The teammate whose number is being added. */
+  member?: Member | undefined;
+  suggestOwner?: boolean;
+  onAdded?: (id: string) => void;
   onClose: () => void;
 }
 
@@ -40,10 +43,11 @@ export function RecipientDialog({ open, ...rest }: FormProps & { open: boolean }
   );
 }
 
-const NAME_CHARS_MAX = 60;
+export const CONSENT_LABEL = "This is their number, and they agreed to receive texts";
+export const NAME_CHARS_MAX = 60;
 
-function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps) {
-  const [name, setName] = useState(recipient?.name ?? "");
+function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: FormProps) {
+  const [name, setName] = useState(recipient?.name ?? member?.name ?? "");
   const [phone, setPhone] = useState(recipient?.phone ?? "");
   const [email, setEmail] = useState(recipient?.email ?? "");
   const [emailWhen, setEmailWhen] = useState<EmailWhen>(
@@ -51,7 +55,7 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
   );
   const address = email.trim() || null;
   const { data: senders } = useQuery(sendersQuery);
-  const [chosenUser, setUserId] = useState(recipient?.user_id);
+  const [chosenUser, setUserId] = useState(recipient ? recipient.user_id : member?.id);
   const team = useQuery(teamQuery).data?.users ?? [];
   const others = useQuery(recipientsQuery).data ?? [];
   // Default to the account with the same name, so the person isn't listed twice when assigning chats.
@@ -94,7 +98,7 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
     add.mutate(values, {
       onSuccess: ({ id }) => {
         onClose();
-        onAdded(id);
+        onAdded?.(id);
         toast({
           title: `${values.name} was added`,
           text: verified
@@ -130,7 +134,7 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
         }}
       />
       <Checkbox
-        label="This is their number, and they agreed to receive texts"
+        label={CONSENT_LABEL}
         hint={
           verified
             ? "They'll get texts about customer chats."
@@ -177,11 +181,11 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
         onChange={({ target }) => setUserId(target.value || null)}
       >
         <option value="">None</option>
-        {team.map(({ id, name: member }) => {
+        {team.map(({ id, name: userName }) => {
           const linkedRecipient = others.find((other) => other.user_id === id && other.id !== recipient?.id);
           return (
             <option key={id} value={id}>
-              {linkedRecipient ? `${member} (will be unlinked from “${linkedRecipient.name}”)` : member}
+              {linkedRecipient ? `${userName} (will be unlinked from “${linkedRecipient.name}”)` : userName}
             </option>
           );
         })}

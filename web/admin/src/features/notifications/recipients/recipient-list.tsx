@@ -1,21 +1,22 @@
 /** Sortable list of recipients. */
-import { useQuery, useQueryClient } from "@tanstack/react-query";
+
+import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Button } from "../../../ui/button.tsx";
-import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import type { MenuEntry } from "../../../ui/menu-button.tsx";
 import { Section } from "../../../ui/section.tsx";
 import { Sortable } from "../../../ui/sortable.tsx";
-import { onCallQuery, routingQuery } from "../../on-call/queries.ts";
-import { recipientsQuery, sendersQuery } from "../queries.ts";
+import { routingQuery } from "../../on-call/queries.ts";
+import { sendersQuery } from "../queries.ts";
 import { getReachability } from "../status/staff-reachability.ts";
 import type { Recipient, Settings } from "../types.ts";
-import { removeRecipient, useReorderRecipients } from "./mutations.ts";
+import { useReorderRecipients } from "./mutations.ts";
 import { RecipientDialog } from "./recipient-dialog.tsx";
 import styles from "./recipient-row.module.css";
 import { RecipientRow } from "./recipient-row.tsx";
-import { NotifiedFirstNote, RotationImpact } from "./routing-notes.tsx";
+import { RemoveRecipientDialog } from "./remove-dialog.tsx";
+import { NotifiedFirstNote } from "./routing-notes.tsx";
 import { SaveContact } from "./save-contact.tsx";
 
 interface Props {
@@ -32,7 +33,6 @@ interface DialogState {
 }
 
 export function RecipientList({ settings, recipients, readOnly, onTest, onCall }: Props) {
-  const queries = useQueryClient();
   const order = useReorderRecipients();
   // Separate from `open` so the dialog keeps its content while closing.
   const [dialog, setDialog] = useState<DialogState>({ kind: "edit", recipient: null });
@@ -154,29 +154,13 @@ export function RecipientList({ settings, recipients, readOnly, onTest, onCall }
           <SaveContact textNumber={senders?.company_number} />
         </div>
       </Dialog>
-      <ConfirmDialog
-        open={open && dialog.kind === "remove"}
-        onClose={close}
-        title={`Remove ${dialog.recipient?.name}?`}
-        action="Remove"
-        onConfirm={async () => {
-          if (!dialog.recipient) return;
-          const { id } = dialog.recipient;
-          await removeRecipient(id);
-          queries.setQueryData(recipientsQuery.queryKey, (cached) =>
-            cached?.filter((recipient) => recipient.id !== id),
-          );
-          for (const { queryKey } of [routingQuery, onCallQuery])
-            void queries.invalidateQueries({ queryKey });
-        }}
-      >
-        <p>
-          <bdi>{dialog.recipient?.name}</bdi> will stop getting texts
-          {dialog.recipient?.has_device && " and push notifications"}, and links in earlier texts will stop
-          working. Their history stays in the delivery log.
-        </p>
-        {dialog.recipient && <RotationImpact recipient={dialog.recipient} />}
-      </ConfirmDialog>
+      {dialog.recipient && (
+        <RemoveRecipientDialog
+          recipient={dialog.recipient}
+          open={open && dialog.kind === "remove"}
+          onClose={close}
+        />
+      )}
     </Section>
   );
 }

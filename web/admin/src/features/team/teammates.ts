@@ -1,0 +1,44 @@
+/** Combines logins, invitations, and phone numbers into one entry for each person. */
+import type { Invitation, Member } from "@deskbell/core/api/types.ts";
+import type { Recipient } from "../notifications/types.ts";
+
+export interface Teammate {
+  id: string;
+  name: string;
+  member?: Member;
+  invitation?: Invitation;
+  recipient?: Recipient | undefined;
+}
+
+export function listTeammates(
+  members: readonly Member[],
+  invitations: readonly Invitation[],
+  recipients: readonly Recipient[],
+): readonly Teammate[] {
+  const withLogin = [
+    ...members.map((member) => ({
+      id: member.id,
+      name: member.name,
+      member,
+      recipient: recipients.find(({ user_id }) => user_id === member.id),
+    })),
+    ...invitations.map((invitation) => ({
+      id: invitation.id,
+      name: invitation.name,
+      invitation,
+      recipient: recipients.find((recipient) => isInvitee(recipient, invitation)),
+    })),
+  ];
+  const phoneOnly = recipients.filter(
+    (recipient) => !withLogin.some((person) => person.recipient === recipient),
+  );
+  return [
+    ...withLogin,
+    ...phoneOnly.map((recipient) => ({ id: recipient.id, name: recipient.name, recipient })),
+  ];
+}
+
+/** The server links the two by the same rule when the invitation is accepted. */
+function isInvitee({ user_id, name, email }: Recipient, invitation: Invitation): boolean {
+  return !user_id && name === invitation.name && email?.toLowerCase() === invitation.email.toLowerCase();
+}
