@@ -41,7 +41,7 @@ test("leaves fixes on the server to its administrator", () => {
     technical: "",
   });
   expect(toFinding({ ...problem, needs_server_access: true })).toMatchObject({
-    remedy: "Contact your server administrator.",
+    remedy: "This needs a change on the server.",
     technical: "Turn them on.",
   });
 });

@@ -44,14 +44,14 @@ it("validation reports errors per field and counts characters", () => {
 
 describe("setup wizard", () => {
   it("resumes where the user left off", () => {
-    expect(resolveStep(undefined, { loggedIn: false, recipients: 0 })).toBe("account");
-    expect(resolveStep("website", { loggedIn: false, recipients: 0 })).toBe("account");
-    expect(resolveStep(undefined, { loggedIn: true, recipients: 0 })).toBe("phone");
-    expect(resolveStep(undefined, { loggedIn: true, recipients: 1 })).toBe("twilio");
-    expect(resolveStep("account", { loggedIn: true, recipients: 1 })).toBe("twilio");
-    expect(resolveStep("website", { loggedIn: true, recipients: 0 })).toBe("website");
-    expect(resolveStep("test", { loggedIn: true, recipients: 0 })).toBe("website");
-    expect(nextStep("phone")).toBe("twilio");
+    const none = { account: false, phone: false, hours: false, twilio: false, test: false, website: false };
+    const loggedIn = { ...none, account: true };
+    expect(resolveStep("website", none)).toBe("account");
+    expect(resolveStep(undefined, loggedIn)).toBe("phone");
+    expect(resolveStep("account", { ...loggedIn, phone: true, hours: true })).toBe("twilio");
+    expect(resolveStep("website", loggedIn)).toBe("website");
+    expect(resolveStep("test", loggedIn)).toBe("website");
+    expect(nextStep("phone")).toBe("hours");
     expect(nextStep("website")).toBeNull();
   });
 

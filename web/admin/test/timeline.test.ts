@@ -1,6 +1,7 @@
 import type { Delivery, Message, TimelineEntry } from "@deskbell/core/api/types.ts";
 import { toPending } from "@deskbell/core/live/outbox.ts";
 import { expect, test } from "vitest";
+import { foldUpdates } from "../src/features/inbox/chat/fold-updates.ts";
 import { buildTimelineItems } from "../src/features/inbox/chat/timeline-items.ts";
 
 const at = (hour: number, day = 2) => new Date(2026, 2, day, hour).toISOString();
@@ -90,4 +91,28 @@ test("reply that is both saved and queued appears once", () => {
     toPending({ conversationId: "c", clientId: message.client_message_id, body: "", writtenAt: 0 }),
   ];
   expect(kinds({ messages: [message], pending })).toEqual(["day", "message"]);
+});
+
+test("consecutive system lines fold into one, except for a failed delivery", () => {
+  const rows = (step: Delivery["step"]) => {
+    const delivery = {
+      id: "d",
+      event_id: "e",
+      channel: "sms",
+      step,
+      recipient: { id: "r", name: "Sam" },
+    } as Delivery;
+    const entries: TimelineEntry[] = [
+      claim(10),
+      claim(11),
+      { type: "notice", at: at(12), delivery },
+      claim(14),
+    ];
+    const messages = [makeMessage(1, at(9)), makeMessage(2, at(13))];
+    return foldUpdates(buildTimelineItems({ messages, entries, hasOlder: false, pending: [] })).map(
+      ({ kind }) => kind,
+    );
+  };
+  expect(rows("sent")).toEqual(["day", "message", "updates", "message", "change"]);
+  expect(rows("failed")).toEqual(["day", "message", "updates", "notices", "message", "change"]);
 });

@@ -89,6 +89,7 @@ const PAGES: {
     open: (page) => expect(page.getByRole("button", { name: "Unblock" })).toBeVisible(),
   },
   { path: "/team", heading: "Team" },
+  { path: "/twilio-and-email", heading: "Twilio and email" },
   { path: "/integrations", heading: "Integrations" },
   {
     path: "/health",

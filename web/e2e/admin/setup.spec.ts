@@ -16,6 +16,11 @@ async function fillAccount(page: Page, password = "four words in a row"): Promis
   await page.getByLabel("Password", { exact: true }).fill(password);
 }
 
+async function skipHours(page: Page): Promise<void> {
+  await expect(page.getByRole("heading", { name: "When are you open?" })).toBeVisible();
+  await page.getByRole("button", { name: "Skip for now" }).click();
+}
+
 async function continueFromTwilio(page: Page): Promise<void> {
   await expect(page.getByText("Twilio is connected and ready.")).toBeVisible();
   await page.getByRole("button", { name: "Continue" }).click();
@@ -56,10 +61,11 @@ test("setup completes the account, phone, Twilio, test, and website steps", { ta
     country: "US",
   });
   await page.getByLabel("Your mobile number").fill("415 555 2671");
-  await expect(page.getByText("+1 415 555 2671 · United States")).toBeVisible();
+  await expect(page.getByText("(415) 555-2671 · United States")).toBeVisible();
   await page.getByLabel("Emergency phone number").fill("(415) 555-0100");
   await expectAccessibleEverywhere(page);
   await page.getByRole("button", { name: "Continue" }).click();
+  await skipHours(page);
   await expect(page.getByText("Twilio is connected and ready.")).toBeVisible();
   expect(orgOf(db).site.emergency_phone).toBe("(415) 555-0100");
   await page.getByRole("button", { name: "Continue" }).click();
@@ -68,7 +74,7 @@ test("setup completes the account, phone, Twilio, test, and website steps", { ta
   expect(notices.recipients).toMatchObject([{ name: "Dana Whitfield", role: "owner", verified: true }]);
 
   await expectAccessibleEverywhere(page);
-  await page.getByRole("button", { name: "Send a test to +1 415 555 2671" }).click();
+  await page.getByRole("button", { name: "Send a test to (415) 555-2671" }).click();
   await expect(page.getByRole("region", { name: "Dana Whitfield" })).toContainText("Queued");
   notices.advanceTest("Dana Whitfield", "delivered");
   await expect(page.getByText("Delivered at")).toBeVisible();
@@ -130,7 +136,11 @@ test("setup resumes where it left off, and steps can be skipped", async ({ page,
   await page.goto(`${server.url}/setup`);
   await expect(page.getByRole("heading", { name: "Where should we text you?" })).toBeVisible();
   await page.getByRole("button", { name: "Skip for now" }).click();
+  await skipHours(page);
   await continueFromTwilio(page);
+  await expect(
+    page.getByRole("navigation", { name: "Steps" }).getByRole("listitem").filter({ hasText: "done" }),
+  ).toHaveText([/Account/, /Twilio/]);
   await expect(page.getByRole("heading", { name: "Add chat to your website" })).toBeVisible();
   await page.getByRole("button", { name: "Phone" }).click();
   await page.getByLabel("Your mobile number").fill("not a number");
@@ -138,15 +148,16 @@ test("setup resumes where it left off, and steps can be skipped", async ({ page,
   await expect(page.getByText("Enter digits only").first()).toBeVisible();
   await page.getByLabel("Your mobile number").fill("415 555 2671");
   await page.getByRole("button", { name: "Continue" }).click();
-  await expect(page.getByRole("heading", { name: "Connect Twilio" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "When are you open?" })).toBeVisible();
   await page.goto(`${server.url}/setup`);
+  await skipHours(page);
   await continueFromTwilio(page);
   await expect(page.getByRole("heading", { name: "Test your notifications" })).toBeVisible();
   notices.isDryRun = true;
   await page.getByRole("button", { name: /Send a test/ }).click();
   await expect(page.getByText("Logged only.")).toBeVisible();
   await page.getByRole("button", { name: "Change number" }).click();
-  await expect(page.getByLabel("Mobile number for")).toHaveValue("+1 415 555 2671");
+  await expect(page.getByLabel("Mobile number for")).toHaveValue("(415) 555-2671");
   await page.getByRole("button", { name: "Keep current number" }).click();
   await page.getByRole("button", { name: "Continue" }).click();
   await expect(page.getByRole("heading", { name: "Add chat to your website" })).toBeVisible();
@@ -185,7 +196,7 @@ test("setup works with only a keyboard", async ({ page, server, db }) => {
   await expect(page.getByLabel("Your mobile number")).toBeFocused();
   await page.keyboard.type("415 555 2671");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("heading", { name: "Connect Twilio" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "When are you open?" })).toBeVisible();
 });
 
 test("Twilio step shows what's missing and offers other channels", async ({ page, server, db }) => {
@@ -216,9 +227,28 @@ test("Twilio step shows what's missing and offers other channels", async ({ page
   ];
   await page.getByRole("button", { name: "Check again" }).click();
   await expect(page.getByRole("main")).toContainText(
-    /2 items need attention.*discarded.*doctor --fix.*in review/,
+    /2 items need attention.*in review.*discarded.*Fix webhooks/,
   );
   await expectAccessibleEverywhere(page);
   await page.getByRole("button", { name: "Continue" }).click();
   await expect(page.getByText("Your number isn't approved yet, so no text will arrive.")).toBeVisible();
+});
+
+test("hours step keeps an existing business's settings", async ({ page, server, db }) => {
+  const opening_hours = {
+    time_zone: "America/Denver",
+    weekly: { tuesday: [{ from: "06:00", to: "14:00" }] },
+    holidays: ["2027-07-04"],
+  };
+  Object.assign(orgOf(db).settings, { opening_hours, quiet_hours: null });
+  await page.goto(`${server.url}/setup?step=hours`);
+  const night = page.getByText(/^At 2 AM/);
+  await expect(night).toContainText(/even about a price question.*won't call/);
+  await expectAccessibleEverywhere(page);
+  await page.getByLabel("Hold routine notifications").check();
+  await expect(night).toContainText("wait until 6:00");
+  await page.getByLabel("Hold routine notifications").uncheck();
+  await page.getByRole("button", { name: "Continue" }).click();
+  await expect(page.getByRole("heading", { name: "Connect Twilio" })).toBeVisible();
+  expect(orgOf(db).settings).toMatchObject({ opening_hours, quiet_hours: null });
 });

@@ -5,9 +5,11 @@ import { clickCopy, expectAccessibleEverywhere } from "./page-helpers.ts";
 test("inviting a teammate shows the link once", { tag: "@quick" }, async ({ page, server, db, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.goto(`${server.url}/team`);
-  await page.getByRole("button", { name: "Invite" }).click();
+  await page.getByRole("button", { name: "Add teammate" }).click();
+  await page.getByLabel("Give them a login").check();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Name").fill("Kim Park");
+  await dialog.getByLabel("Mobile number").fill("415 555 0101");
   await dialog.getByLabel("Email").fill("luis@harbor.example");
   await dialog.getByRole("radio", { name: "Administrator" }).check();
   await page.keyboard.press("Enter");
@@ -32,16 +34,19 @@ test("inviting a teammate shows the link once", { tag: "@quick" }, async ({ page
   await dialog.getByRole("button", { name: "Done" }).click();
   const row = page.getByRole("listitem").filter({ hasText: /Kim Park/ });
   await expect(row).toContainText("in 7 days");
-  await row.getByRole("button", { name: "Revoke" }).click();
+  await expect(row).toContainText("(415) 555-0101");
+  await row.getByRole("button", { name: "Manage" }).click();
+  await page.getByRole("menuitem", { name: "Revoke invitation" }).click();
   await expect(page.getByText("Invitation revoked")).toBeVisible();
-  await expect(row).toBeHidden();
+  await expect(row).toContainText("No login");
 });
 
 test("inviting from an unattended session requires the password", async ({ page, server, db }) => {
   db.recentlyAuthenticated = false;
   await page.goto(`${server.url}/team`);
   const invite = async () => {
-    await page.getByRole("button", { name: "Invite" }).click();
+    await page.getByRole("button", { name: "Add teammate" }).click();
+    await page.getByLabel("Give them a login").check();
     await page.getByLabel("Name").fill("Kim Park");
     await page.getByLabel("Email").fill("kim@harbor.example");
     await page.keyboard.press("Enter");
@@ -49,7 +54,7 @@ test("inviting from an unattended session requires the password", async ({ page,
   const identityDialog = page.getByRole("dialog", { name: "Confirm your identity" });
   await invite();
   await identityDialog.getByRole("button", { name: "Close" }).click();
-  const dialog = page.getByRole("dialog", { name: "Invite a teammate" });
+  const dialog = page.getByRole("dialog", { name: "Add teammate" });
   await expect(dialog.getByRole("alert")).toContainText("Confirm your identity and try again");
   await page.keyboard.press("Escape");
   await expect(dialog).toBeHidden();

@@ -12,6 +12,10 @@ interface HarnessConfig {
   owner: string;
   email: string;
   password: string;
+  accountSid: string;
+  authToken: string;
+  /** Only in `unconfigured` mode. */
+  setupLink?: string;
 }
 
 /** `slow` limits customer uploads to 200 kbit/s and drops the connection once. */

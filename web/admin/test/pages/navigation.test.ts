@@ -30,7 +30,7 @@ test("bookmarked delivery log search keeps its filter", async () => {
 });
 
 test.for([
-  ["twilio", "Health"],
+  ["twilio", "Twilio and email"],
   ["widget", "Installation"],
   ["on call", "On-call rotation"],
   ["hours", "Business hours"],

@@ -31,14 +31,15 @@ test("team of one sees an empty state", async ({ db }) => {
 
 test("#invite opens the invitation form, which validates and resets its fields", async () => {
   await open("/team#invite");
+  await click("checkbox", /^Give them a login/);
   await fill("Email", "kim");
-  await press("Create link");
+  await press("Add");
   await expectFieldError("Name", /Enter their name/);
   await expectFieldError("Email", /Enter a valid email address/);
   expect(await field("Name")).toHaveFocus();
   await press("Cancel");
   await expectGone("dialog");
-  await press(/^Invite/);
+  await press(/^Add teammate/);
   expect(await field("Name")).not.toHaveAttribute("aria-invalid");
 });
 

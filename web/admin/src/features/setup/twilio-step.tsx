@@ -46,7 +46,7 @@ function CarrierTerms() {
       <Link to="/replies/offline" target="_blank">
         add your terms and privacy policy
       </Link>
-      . The answers for Twilio's form are in <code>docs/twilio-setup.md</code>.
+      . The answers for Twilio's form are in the manual's Twilio setup page, <code>twilio-setup.md</code>.
     </p>
   );
 }

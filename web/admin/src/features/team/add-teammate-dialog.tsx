@@ -136,6 +136,7 @@ function TeammateForm({ invitee, error, isSaving, onSubmit, onClose }: FormProps
         <>
           <TextField
             label="Email"
+            hint={invitee?.recipient?.email && "Their email notifications will go to this address too."}
             type="email"
             required
             autoComplete="off"
