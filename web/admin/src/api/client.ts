@@ -1,7 +1,9 @@
 /** Typed admin-api client. Error responses are thrown as a `Problem`. */
+
 import type { paths } from "@deskbell/api-client/admin";
 import { Problem, parseProblem } from "@deskbell/core/api/problem.ts";
 import createClient, { type Middleware } from "openapi-fetch";
+import { fetchOrReuse } from "./early-responses.ts";
 import { requestReauth } from "./reauth.ts";
 
 const errorMiddleware: Middleware = {
@@ -34,6 +36,7 @@ const reauthMiddleware: Middleware = {
 
 export const api = createClient<paths>({
   baseUrl: location.origin,
+  fetch: fetchOrReuse,
   credentials: "same-origin",
 });
 // Response middleware runs in reverse order.

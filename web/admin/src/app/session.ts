@@ -5,6 +5,7 @@ import type { Me } from "@deskbell/core/api/types.ts";
 import { queryOptions, useSuspenseQuery } from "@tanstack/react-query";
 import { type ParsedLocation, redirect } from "@tanstack/react-router";
 import { api, unwrap } from "../api/client.ts";
+import { discardEarlyResponses } from "../api/early-responses.ts";
 import { isInstalled, loadOffline } from "../offline/lazy.ts";
 import { prefetchFirstScreen } from "./first-screen.ts";
 import { queryClient } from "./query-client.ts";
@@ -32,6 +33,9 @@ export async function requireSession({ location }: { location: ParsedLocation })
     if (!(error instanceof Problem) || error.status !== 401) throw error;
     const next = location.href === "/" || location.href === "/inbox" ? {} : { next: location.href };
     throw redirect({ to: "/login", search: next, replace: true });
+  } finally {
+    // The other prefetches take their responses within this task.
+    setTimeout(discardEarlyResponses);
   }
 }
 

@@ -1,12 +1,14 @@
 /** The layout around every page, with a sidebar on desktop and a tab bar on phones. */
+
 import { useQuery } from "@tanstack/react-query";
 import { Link, Outlet } from "@tanstack/react-router";
 import { lazy } from "react";
 import { healthQuery } from "../features/health/queries.ts";
 import { settingsQuery } from "../features/notifications/queries.ts";
 import { LiveProvider } from "../live/provider.tsx";
-import { LazyBoundary, lazyImport } from "../ui/lazy-import.tsx";
+import { lazyImport } from "../ui/lazy-import.tsx";
 import { NestedDialogContext } from "../ui/nested-dialog-context.ts";
+import { AfterFirstScreen } from "./after-first-screen.tsx";
 import { CommandPalette } from "./command-palette/command-palette.tsx";
 import { ReauthPrompt } from "./reauth-prompt.tsx";
 import { useMe } from "./session.ts";
@@ -29,15 +31,15 @@ export function Shell() {
       </a>
       <Sidebar />
       <CommandPalette />
-      <LazyBoundary>
+      <AfterFirstScreen>
         <TimeZoneInitializer />
-      </LazyBoundary>
+      </AfterFirstScreen>
       <div className={styles.side}>
         <LiveProvider key={me.id} userId={me.id}>
           <NotificationsWarning />
-          <LazyBoundary>
+          <AfterFirstScreen>
             <PushSubscriptionSync />
-          </LazyBoundary>
+          </AfterFirstScreen>
           <div id="content" className={styles.content} tabIndex={-1}>
             <NestedDialogContext value={<ReauthPrompt />}>
               <Outlet />

@@ -35,6 +35,8 @@ export interface Section {
   withoutUrgent?: true;
 }
 
+export const PAGE_SIZE = 50;
+
 export const NEEDS_REPLY = "Needs reply";
 export const REPLIED = "Replied";
 

@@ -2,9 +2,7 @@
 import { infiniteQueryOptions, keepPreviousData, queryOptions } from "@tanstack/react-query";
 import { type Api, unwrap } from "../api/client.ts";
 import type { Conversation, ConversationPage, QuickReplies } from "../api/types.ts";
-import type { Filter } from "./filter-and-sort.ts";
-
-const PAGE_SIZE = 50;
+import { type Filter, PAGE_SIZE } from "./filter-and-sort.ts";
 
 export function inboxQueries(api: Api) {
   const listQuery = (filter: Filter) =>

@@ -1,6 +1,8 @@
 /** Live Chat page: the chat list and the open chat. Phones show one at a time. */
+
 import { Outlet, useNavigate, useParams } from "@tanstack/react-router";
 import { lazy, type RefObject, useEffect, useRef, useState } from "react";
+import { AfterFirstScreen } from "../../app/after-first-screen.tsx";
 import { openCommandPalette } from "../../app/command-palette/command-palette.tsx";
 import { InsideMain } from "../../app/route-fallbacks.tsx";
 import { HAS_KEYBOARD, useShortcuts } from "../../app/shortcuts.ts";
@@ -47,13 +49,13 @@ export function InboxPage() {
       <section className={styles.list} aria-label="Chats">
         <ListHeader inbox={inbox} />
         <OnCallBanner />
-        <LazyBoundary>
+        <AfterFirstScreen>
           <SetupWarnings />
-        </LazyBoundary>
+        </AfterFirstScreen>
         {!HAS_KEYBOARD.matches && (
-          <LazyBoundary>
+          <AfterFirstScreen>
             <InstallAppCard />
-          </LazyBoundary>
+          </AfterFirstScreen>
         )}
         <ChatList inbox={inbox} openId={id} />
       </section>
