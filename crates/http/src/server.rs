@@ -13,9 +13,9 @@ use deskbell_runtime::settings::HttpSettings;
 
 use crate::body::{BodyLimit, BodyTimeout};
 use crate::client_ip::TrustedProxies;
-use crate::listen;
 use crate::middleware::CommonMiddleware;
 use crate::query::path_config;
+use crate::{kept_sockets, listen};
 
 #[derive(Debug, Clone)]
 pub struct Listener {
@@ -90,7 +90,9 @@ pub fn bind<F>(listener: &Listener, shutdown: CancellationToken, routes: F) -> R
 where
     F: Fn(&mut ServiceConfig) + Clone + Send + 'static,
 {
-    let socket = listen::bind_socket(listener.bind, listener.http.backlog, listener.http.keep_alive());
+    let socket = kept_sockets::reuse_or(listener.bind, || {
+        listen::bind_socket(listener.bind, listener.http.backlog, listener.http.keep_alive())
+    });
     let socket = socket.map_err(|error| BindError::new(listener, error))?;
     let addr = socket.local_addr().unwrap_or(listener.bind);
     let server = listen::serve(listener, socket, shutdown, routes);

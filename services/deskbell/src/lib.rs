@@ -9,6 +9,7 @@ pub use exclusive_store::{ExclusiveStore, open_exclusive_store};
 use std::sync::Arc;
 
 use deskbell_domain::Clock;
+use deskbell_http::KeptSockets;
 use deskbell_runtime::{Settings, Tasks};
 use deskbell_store::Store;
 use tokio_util::sync::CancellationToken;
@@ -26,7 +27,15 @@ pub async fn run_services(
     let _retried_on_schedule = sqlite_maintenance::checkpoint(&store).await;
     let store = Arc::new(store);
     let mut maintenance = Tasks::new(shutdown.clone());
+    let mut addresses = vec![settings.chat_api.bind, settings.admin_api.bind, settings.sms_notifier.bind];
+    addresses.extend(settings.monitoring.bind);
+    let sockets = KeptSockets::new(&addresses);
     let services = Services::build(settings, &store, Arc::clone(&clock), shutdown.child_token()).await?;
+    let stopping = shutdown.clone().cancelled_owned();
+    maintenance.spawn("listening sockets", async move {
+        stopping.await;
+        drop(sockets);
+    });
     sqlite_maintenance::start(&mut maintenance, &store);
     let result = Box::pin(run_with_restarts(services, settings.clone(), &store, &clock, &shutdown)).await;
     shutdown.cancel();

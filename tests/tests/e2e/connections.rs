@@ -40,7 +40,12 @@ impl Site {
     async fn change(&mut self, method: Method, path: &str, body: &Value) -> Value {
         let starts = self.starts();
         let saved = self.send(method, path, body).await.assert_success().json();
-        eventually("the services restart", EVENTUALLY, async || (self.starts() > starts).then_some(())).await;
+        let chat = self.deskbell.url(Service::ChatApi).replace("http://", "");
+        eventually("the services restart", EVENTUALLY, async || {
+            std::net::TcpStream::connect(&chat).expect("connections wait during a restart");
+            (self.starts() > starts).then_some(())
+        })
+        .await;
         assert_eq!(self.admin.get(ROOT).await["revision"], saved["revision"]);
         saved
     }
