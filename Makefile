@@ -67,7 +67,7 @@ fuzz-inputs: ## Fuzz the parsers of public input with cargo-fuzz (ARGS names tar
 package: ## Build a Debian package and a tarball in target/package
 	@scripts/package.sh
 
-package-test: package ## Install and test the package on a minimal Debian system (requires root and debootstrap)
+package-test: package ## Install and test the package on a minimal Debian system (requires root, debootstrap, and systemd-nspawn)
 	@scripts/package-test.sh
 
 web: ## Build the chat widget and admin panel, if Node.js is installed
