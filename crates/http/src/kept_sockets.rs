@@ -6,6 +6,10 @@ use std::collections::BTreeMap;
 use std::io;
 use std::net::{SocketAddr, TcpListener};
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+/// Everyone waits during a restart, including callers, so a slow upload must not prolong it.
+const RESTART_GRACE: Duration = Duration::from_secs(3);
 
 /// A socket is `None` until a server first binds its address.
 type Sockets = BTreeMap<SocketAddr, Option<TcpListener>>;
@@ -42,6 +46,14 @@ pub(crate) fn reuse_or(
         None => bind(),
         Some(Some(socket)) => socket.try_clone(),
         Some(slot) => slot.insert(bind()?).try_clone(),
+    }
+}
+
+/// Call this when a server starts to stop. If it's restarting, completes once open requests have had their time.
+pub(crate) async fn restart_deadline(address: SocketAddr) {
+    tokio::time::sleep(RESTART_GRACE).await;
+    if !sockets().contains_key(&address) {
+        std::future::pending::<()>().await;
     }
 }
 

@@ -8,20 +8,23 @@ use std::time::Duration;
 use actix_http::{HttpService, Request};
 use actix_server::{GracefulShutdownSignal, Server, ServerBuilder};
 use actix_service::{
-    IntoServiceFactory, ServiceFactory, ServiceFactoryExt, fn_factory, fn_service, map_config,
+    IntoServiceFactory, Service as _, ServiceFactory, ServiceFactoryExt, apply_fn_factory, fn_factory,
+    fn_service, map_config,
 };
 use actix_web::body::BoxBody;
 use actix_web::dev::{AppConfig, ServiceResponse};
 use actix_web::web::ServiceConfig;
 use deskbell_runtime::CancellationToken;
 use deskbell_runtime::settings::{HttpSettings, Reachability};
+use futures_util::FutureExt as _;
+use futures_util::future::select;
 use rustix::net::Shutdown;
 use tokio::net::{TcpSocket, TcpStream};
 
 use crate::client_ip::TrustedProxies;
 use crate::connection_limit::{OpenConnections, connections_max};
 use crate::server::{Listener, app};
-use crate::upgrade;
+use crate::{kept_sockets, upgrade};
 
 const DISCONNECT_TIMEOUT: Duration = Duration::from_secs(1);
 
@@ -76,8 +79,29 @@ where
     let builder = builder(listener, shutdown);
     let stopping = builder.graceful_shutdown_signal();
     let http = listener.http.clone();
-    let builder = builder.listen("http", socket, move || service(&http, address, &stopping, &routes))?;
+    let bind = listener.bind;
+    let builder = builder.listen("http", socket, move || {
+        close_on_restart(service(&http, address, &stopping, &routes), bind, stopping.clone())
+    })?;
     Ok(builder.run())
+}
+
+fn close_on_restart<S>(
+    connections: S,
+    bind: SocketAddr,
+    stopping: GracefulShutdownSignal,
+) -> impl ServiceFactory<TcpStream, Config = (), InitError = ()>
+where
+    S: ServiceFactory<TcpStream, Config = (), InitError = ()>,
+{
+    apply_fn_factory(connections, move |stream: TcpStream, service: &S::Service| {
+        let stopping = stopping.clone();
+        let deadline = Box::pin(async move {
+            stopping.notified().await;
+            kept_sockets::restart_deadline(bind).await;
+        });
+        select(Box::pin(service.call(stream)), deadline).map(|_closed| Ok(()))
+    })
 }
 
 fn builder(listener: &Listener, shutdown: CancellationToken) -> ServerBuilder {

@@ -1,5 +1,7 @@
 //! Connecting Twilio and email in the admin panel, which restarts the services.
 
+use std::io::Write as _;
+use std::net::TcpStream;
 use std::os::unix::fs::PermissionsExt as _;
 use std::time::Duration;
 
@@ -40,9 +42,8 @@ impl Site {
     async fn change(&mut self, method: Method, path: &str, body: &Value) -> Value {
         let starts = self.starts();
         let saved = self.send(method, path, body).await.assert_success().json();
-        let chat = self.deskbell.url(Service::ChatApi).replace("http://", "");
         eventually("the services restart", EVENTUALLY, async || {
-            std::net::TcpStream::connect(&chat).expect("connections wait during a restart");
+            self.connect_to_chat();
             (self.starts() > starts).then_some(())
         })
         .await;
@@ -66,6 +67,11 @@ impl Site {
         self.deskbell.terminate(Service::AdminApi);
         self.deskbell.set_env(name, value);
         self.deskbell.start_all().await;
+    }
+
+    fn connect_to_chat(&self) -> TcpStream {
+        let address = self.deskbell.url(Service::ChatApi).replace("http://", "");
+        TcpStream::connect(address).expect("connections are accepted, even during a restart")
     }
 
     fn starts(&mut self) -> usize {
@@ -248,4 +254,15 @@ async fn email_password_goes_only_to_its_own_server_over_tls() {
     let notification =
         eventually("the owner is emailed", SOON, async || site.deskbell.smtp.emails().get(3).cloned());
     assert_eq!(notification.await.sender_name, "Office");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn stalled_request_does_not_hold_up_a_restart() {
+    let mut site = Site::start().await;
+    site.deskbell.set_env("DESKBELL__HTTP__REQUEST_TIMEOUT_MS", "120000");
+    site.restart_with("DESKBELL__PROCESS__SHUTDOWN_TIMEOUT_MS", "120000").await;
+    let mut stalled = site.connect_to_chat();
+    let request = "POST /api/v1/conversations HTTP/1.1\r\nHost: chat\r\nContent-Type: application/json\r\nContent-Length: 99\r\n\r\n{";
+    stalled.write_all(request.as_bytes()).unwrap();
+    site.connect(&twilio(SENDER)).await;
 }
