@@ -97,6 +97,12 @@ impl Doctor {
     pub fn for_single_service(mut self) -> Self {
         self.has_sms_settings = !self.needs_broker;
         self.broker_timeout = Duration::from_secs(2);
+        // This copy lasts as long as the service, so it must not keep a one-time agreement.
+        if let Ok(SmsProviderSettings::Twilio(account)) = &mut self.sms
+            && let Some(connection) = &mut account.connection
+        {
+            connection.is_takeover_pending = false;
+        }
         self
     }
 

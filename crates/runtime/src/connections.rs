@@ -37,6 +37,8 @@ pub struct TwilioConnection {
     /// Where Deskbell last pointed the webhooks, so that they're recognized after its address changes.
     pub notifier_url: Option<Url>,
     pub replaced: ReplacedWebhooks,
+    /// The agreement covers one takeover. If the other system takes the number back, the admin is asked again.
+    pub is_takeover_pending: bool,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -80,6 +82,9 @@ impl Connections {
 
     /// A missing file has no connections.
     pub fn read(path: &Path) -> io::Result<Self> {
+        if path.metadata().is_ok_and(|found| !found.is_file()) {
+            return Err(io::Error::other("it isn't a regular file"));
+        }
         let file = match File::open(path) {
             Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Self::default()),
             file => file?,

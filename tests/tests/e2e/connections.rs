@@ -163,7 +163,13 @@ async fn number_in_use_is_taken_over_only_as_agreed_and_given_back() {
     site.connect(&with(&twilio(SENDER), "take_over_texts", true)).await;
     assert_ne!(site.webhooks(SENDER).sms_url, foreign.sms_url);
     assert_eq!(site.webhooks(SENDER).voice_url, foreign.voice_url);
-    site.connect(&with(&twilio(SENDER), "take_over_calls", true)).await;
+    site.deskbell
+        .twilio
+        .update_account(|account| drop(account.numbers.insert(SENDER.to_owned(), foreign.clone())));
+    site.send(Method::POST, "/twilio/webhooks", &json!({})).await;
+    assert_eq!(site.webhooks(SENDER), foreign, "a number that was taken back needs a new agreement");
+    assert!(!site.admin.get("/api/v1/doctor").await.to_string().contains("crm.example/secret"));
+    site.connect(&with(&with(&twilio(SENDER), "take_over_texts", true), "take_over_calls", true)).await;
     assert_ne!(site.webhooks(SENDER).voice_url, foreign.voice_url);
 
     site.restart_with("PUBLIC_NOTIFIER_URL", "https://moved.example").await;

@@ -14,7 +14,7 @@ use deskbell_twilio::{
 use url::Url;
 
 use super::inventory::read_services;
-use super::webhooks::{Target, replaced_webhook, webhook_url};
+use super::webhooks::{Target, host, replaced_webhook, webhook_url};
 
 /// Displays as the problem and its fix.
 #[derive(Debug, thiserror::Error)]
@@ -99,8 +99,12 @@ impl TwilioConnector {
             phone_number: number.phone_number.clone(),
             can_text: number.capabilities.sms,
             can_call: number.capabilities.voice,
-            texts_go_to: self.foreign_webhook(number, NumberWebhook::IncomingText).as_ref().map(host),
-            calls_go_to: self.foreign_webhook(number, NumberWebhook::IncomingCall).as_ref().map(host),
+            texts_go_to: self
+                .foreign_webhook(number, NumberWebhook::IncomingText)
+                .map(|other| host(&other.url)),
+            calls_go_to: self
+                .foreign_webhook(number, NumberWebhook::IncomingCall)
+                .map(|other| host(&other.url)),
         };
         Ok(self.client.list_numbers().await?.iter().map(describe).collect())
     }
@@ -124,7 +128,7 @@ impl TwilioConnector {
         if let Some(other) = self.foreign_webhook(&number, NumberWebhook::IncomingText)
             && !takeover.texts
         {
-            return Err(ConnectError::InUse(host(&other)));
+            return Err(ConnectError::InUse(host(&other.url)));
         }
         let replace = |webhook, is_agreed: bool| match self.foreign_webhook(&number, webhook) {
             Some(other) => is_agreed.then_some(other),
@@ -140,6 +144,7 @@ impl TwilioConnector {
                 _ => (!points_here).then(|| now.minus(Duration::from_secs(1))),
             },
             notifier_url: earlier.map_or(&self.notifier_url, |earlier| &earlier.notifier_url).clone(),
+            is_takeover_pending: takeover.texts || takeover.calls,
             replaced: ReplacedWebhooks {
                 incoming_text: replace(NumberWebhook::IncomingText, takeover.texts),
                 incoming_call: replace(NumberWebhook::IncomingCall, takeover.calls),
@@ -211,10 +216,4 @@ impl TwilioConnector {
             _ => Target::of(url, webhook_url(self.notifier_url.as_ref(), webhook).as_deref()),
         }
     }
-}
-
-/// The rest of the URL may hold the other system's secrets.
-fn host(webhook: &ReplacedWebhook) -> String {
-    let url = Url::parse(&webhook.url).ok();
-    url.as_ref().and_then(Url::host_str).unwrap_or("another system").to_owned()
 }

@@ -67,6 +67,11 @@ pub(super) fn webhook_url(notifier_url: Option<&Url>, webhook: NumberWebhook) ->
     Some(format!("{}{path}", notifier_url?.as_str().trim_end_matches('/')))
 }
 
+/// Names another system without the rest of its URL, which may hold its secrets. A SID stays as it is.
+pub(super) fn host(target: &str) -> String {
+    Url::parse(target).ok().as_ref().and_then(Url::host_str).unwrap_or(target).to_owned()
+}
+
 /// Where a webhook points.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Target<'a> {
@@ -185,7 +190,8 @@ impl NumberReview<'_> {
     fn may_replace(&self, webhook: NumberWebhook, url: &str) -> bool {
         self.connection.is_some_and(|connection| {
             webhook_url(connection.notifier_url.as_ref(), webhook).as_deref() == Some(url)
-                || replaced_webhook(&connection.replaced, webhook).is_some_and(|old| old.url == url)
+                || replaced_webhook(&connection.replaced, webhook)
+                    .is_some_and(|old| connection.is_takeover_pending && old.url == url)
         })
     }
 
@@ -227,7 +233,8 @@ impl NumberReview<'_> {
             Target::Deskbell => return vec![self.texts_arrive().into()],
             Target::Other(url) => {
                 let title = format!(
-                    "Messaging Service {sid} passes incoming texts to {url}, so they reach Deskbell a few minutes late"
+                    "Messaging Service {sid} passes incoming texts to {}, so they reach Deskbell a few minutes late",
+                    host(url)
                 );
                 return vec![Check::warning(Subject::IncomingTexts, title).with_remedy(by_hand).into()];
             }
@@ -263,8 +270,10 @@ impl NumberReview<'_> {
                 self.fixable(Check::failed(Subject::IncomingTexts, title), &[webhook])
             }
             Target::Other(other) => {
-                let title =
-                    format!("texts to {number} go to {other}, so they reach Deskbell a few minutes late");
+                let title = format!(
+                    "texts to {number} go to {}, so they reach Deskbell a few minutes late",
+                    host(other)
+                );
                 Check::warning(Subject::IncomingTexts, title).with_remedy(self.set_by_hand(webhook)).into()
             }
         }
@@ -289,7 +298,7 @@ impl NumberReview<'_> {
             // A business may have its own phone menu.
             [Target::Other(other), _] => Check::ok(
                 Subject::IncomingCalls,
-                format!("calls to {number} go to {other} instead of Deskbell"),
+                format!("calls to {number} go to {} instead of Deskbell", host(other)),
             )
             .into(),
         }

@@ -1,5 +1,5 @@
 use actix_web::web::{Data, Json};
-use deskbell_doctor::{Status, Subject};
+use deskbell_doctor::{Doctor, Status, Subject};
 use deskbell_http::Problem;
 use serde::Serialize;
 use serde_json::json;
@@ -27,12 +27,14 @@ pub(crate) async fn handle(
     state: Data<AppState>,
     AdminUser(admin): AdminUser,
 ) -> Result<Json<TwilioWebhooksSet>, Problem> {
+    admin.require_recent_auth(state.now())?;
     state.limits.connection_changes.check(&())?;
     let connections = &state.connections;
     let edit =
         connections.is_editable(Provider::Twilio).then(|| connections.edit(Provider::Twilio)).transpose()?;
     let doctor = &state.site.doctor;
-    let changes = doctor.fix_webhooks().await.map_err(|reason| failure(&reason))?;
+    let latest = connections.settings.clone().with_connections(connections.saved());
+    let changes = Doctor::new(&latest).fix_webhooks().await.map_err(|reason| failure(&reason))?;
     if changes.iter().any(|change| change.status == Status::Ok) {
         let entry = state.audit_entry(&admin.actor(), "twilio.webhooks", "settings:connections", json!({}));
         state.store.write_audit(&entry).await?;
@@ -46,6 +48,7 @@ pub(crate) async fn handle(
     let Some(mut edit) = edit else { return Ok(Json(TwilioWebhooksSet { warning: None })) };
     edit.draft.previous_twilio = None;
     if let Some(connection) = &mut edit.draft.twilio {
+        connection.is_takeover_pending = false;
         connection.notifier_url.clone_from(&connections.settings.public.notifier_url);
     }
     edit.write().await?;

@@ -4,7 +4,7 @@ use actix_web::http::StatusCode;
 use deskbell_doctor::{ConnectError, TwilioConnector};
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_http::Problem;
-use deskbell_runtime::connections::{TwilioConnection, TwilioLogin};
+use deskbell_runtime::connections::{ReplacedWebhooks, TwilioConnection, TwilioLogin};
 use secrecy::{ExposeSecret as _, SecretString};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -71,14 +71,30 @@ pub(super) async fn release_dropped_numbers(
         if let Err(error) = connector.release(connection).await {
             let number = &connection.phone_number;
             warning = Some(format!(
-                "The webhooks for {number} may still point to Deskbell ({error}). Change them in the Twilio Console."
+                "The webhooks for {number} may still point to Deskbell ({error}). Change them in the Twilio Console.{}",
+                former_urls(&connection.replaced)
             ));
         }
     }
     Ok(warning)
 }
 
+/// This is the last record of them.
+fn former_urls(replaced: &ReplacedWebhooks) -> String {
+    let webhooks = [
+        ("Texts", &replaced.incoming_text),
+        ("Calls", &replaced.incoming_call),
+        ("Call status changes", &replaced.call_status),
+    ];
+    webhooks
+        .into_iter()
+        .filter_map(|(label, old)| {
+            old.as_ref().map(|old| format!(" {label} used to go to {} ({}).", old.url, old.method))
+        })
+        .collect()
+}
+
 pub(super) fn audit_detail(connection: &TwilioConnection) -> Value {
     let phone = PhoneNumber::from_e164_stored(&connection.phone_number).ok();
-    json!({ "phone": phone.map(|phone| phone.masked()) })
+    json!({ "account_sid": connection.login.account_sid, "phone": phone.map(|phone| phone.masked()) })
 }
