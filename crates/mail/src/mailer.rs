@@ -156,8 +156,21 @@ impl Mailer {
     async fn begin(&self, to: Address, deadline: Instant) -> Result<Box<AsyncSmtpConnection>, SendError> {
         let addresses = self.resolve(deadline).await?;
         let mut connection = Step::Opening.run(deadline, Box::pin(self.open(&addresses))).await?;
+        self.log_in(&mut connection, deadline).await?;
+        let from = commands::Mail::new(Some(self.account.from.email.clone()), Vec::new());
+        Step::Opening.run(deadline, connection.command(from)).await?;
         Step::Recipient.run(deadline, connection.command(commands::Rcpt::new(to, Vec::new()))).await?;
         Ok(connection)
+    }
+
+    async fn log_in(&self, connection: &mut AsyncSmtpConnection, deadline: Instant) -> Result<(), SendError> {
+        let server = &self.account.server;
+        let Some(credentials) = &server.credentials else { return Ok(()) };
+        match Step::Opening.run(deadline, connection.auth(DEFAULT_MECHANISMS, credentials)).await {
+            // A server's response can quote the password, which the admin panel must never show.
+            Err(error) if server.is_restricted() => Err(SendError::new(error.failure, "the login failed")),
+            result => result.map(drop),
+        }
     }
 
     /// Connecting to the addresses that were checked prevents DNS rebinding.
@@ -193,10 +206,6 @@ impl Mailer {
         if let Some(tls) = tls_for(Encryption::StartTls) {
             connection.starttls(tls, &hello).await?;
         }
-        if let Some(credentials) = &server.credentials {
-            connection.auth(DEFAULT_MECHANISMS, credentials).await?;
-        }
-        connection.command(commands::Mail::new(Some(from.email.clone()), Vec::new())).await?;
         Ok(Box::new(connection))
     }
 }

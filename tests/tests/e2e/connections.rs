@@ -240,7 +240,7 @@ async fn email_password_goes_only_to_its_own_server_over_tls() {
         (with(&saved_password, "port", plain["port"].clone()), "/password"),
         (with(&saved_password, "host", "localhost"), "/password"),
         (with(&saved_password, "username", "other"), "/password"),
-        (with(&form, "password", "wrong"), "app password"),
+        (with(&form, "password", "wrong"), "Details: the login failed"),
         (with(&form, "host", "localhost"), "private network"),
         (with(&form, "host", "127.0.0.1?tls=none"), "/host"),
         (with(&form, "port", closed.local_addr().unwrap().port()), "may block it"),
