@@ -8,7 +8,8 @@ pub use exclusive_store::{ExclusiveStore, open_exclusive_store};
 
 use std::sync::Arc;
 
-use deskbell_domain::Clock;
+use deskbell_domain::delivery::EMAIL;
+use deskbell_domain::{Clock, Timestamp};
 use deskbell_http::KeptSockets;
 use deskbell_runtime::{Settings, Tasks};
 use deskbell_store::Store;
@@ -64,6 +65,8 @@ async fn run_with_restarts(
         tracing::info!("restarting with the new Twilio and email settings");
         if settings.bus.is_memory() {
             store.reclaim(clock.now()).await?;
+            // Otherwise, email would count as connected for two more minutes, in case another notifier has it.
+            store.heartbeat(EMAIL, Timestamp::default()).await?;
         }
         services = match Services::build(&settings, store, Arc::clone(clock), shutdown.child_token()).await {
             Ok(services) => services,

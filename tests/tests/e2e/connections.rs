@@ -260,6 +260,12 @@ async fn email_password_goes_only_to_its_own_server_over_tls() {
     let notification =
         eventually("the owner is emailed", SOON, async || site.deskbell.smtp.emails().get(3).cloned());
     assert_eq!(notification.await.sender_name, "Office");
+
+    site.change(Method::DELETE, "/email", &json!({})).await;
+    eventually("email is off", SOON, async || {
+        (site.admin.get("/api/v1/notifications/recipients").await["can_mail"] == false).then_some(())
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
