@@ -32,7 +32,10 @@ impl Doctor {
                 .with_remedy("Texts are sent by sms-notifier, so run `deskbell doctor` with its settings."),
             ],
             Ok(SmsProviderSettings::DryRun { reason }) => {
-                vec![Check::warning(Subject::Sms, format!("texts are logged but not sent because {reason}"))]
+                vec![
+                    Check::warning(Subject::Sms, format!("texts are logged but not sent because {reason}"))
+                        .with_remedy("Connect your account in Settings > Twilio and email."),
+                ]
             }
             Ok(SmsProviderSettings::Twilio(account)) => {
                 let mut checks = vec![twilio::check_credentials(account).await];

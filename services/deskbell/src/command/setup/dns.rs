@@ -32,7 +32,8 @@ pub(super) async fn check(hostnames: &Hostnames) -> anyhow::Result<()> {
     ensure!(
         records.is_empty(),
         "nothing was changed. Add these DNS records where you manage your domain:\n\n{}\n\nWait a few minutes, then \
-         run this command again. If a CDN or load balancer forwards to this server, add --skip-checks.",
+         run this command again. To use other names, add --chat and --desk. \
+         If a CDN or load balancer forwards to this server, add --skip-checks.",
         records.join("\n")
     );
     Ok(())
