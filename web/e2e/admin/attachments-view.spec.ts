@@ -111,7 +111,7 @@ test("missing file storage hides attachment buttons and explains why", async ({ 
   db.files.storage = undefined;
   await page.goto(`${server.url}/widget`);
   const allowed = page.getByRole("switch", { name: "Let customers send photos, files, and voice messages" });
-  await expect(allowed).toHaveAccessibleDescription(/administrator to set DESKBELL__FILES__STORE\./);
+  await expect(allowed).toHaveAccessibleDescription(/Set DESKBELL__FILES__STORE on the server/);
   await expect(allowed).toBeChecked();
   await allowed.click();
   await page.getByRole("button", { name: "Save", exact: true }).click();
@@ -121,6 +121,6 @@ test("missing file storage hides attachment buttons and explains why", async ({ 
   await page.getByRole("link", { name: "Live Chat" }).click();
   await page.getByRole("link", { name: "Maria" }).click();
   await dispatchFile(replyBox(page), "drop", PDF);
-  await expect(page.getByText("File storage isn't set up. Contact your")).toBeVisible();
+  await expect(page.getByText("File storage isn't set up. See Settings")).toBeVisible();
   await expect(page.getByRole("button", { name: /Photo, video, or file|Voice message/ })).toHaveCount(0);
 });

@@ -61,9 +61,9 @@ test("health page shows problems with their fixes and refreshes automatically", 
     }).toPass();
   await eventually(() => expect(page.getByText("Something isn't working")).toBeVisible({ timeout: 500 }));
   const issues = page.getByRole("region", { name: "Issues" });
-  await expect(issues).toContainText(/Error.*Texts aren't going out.*Contact your server administrator/);
+  await expect(issues).toContainText(/Error.*Texts aren't going out.*This needs a change on the server/);
   await expect(issues.getByText("Start RabbitMQ again")).toBeHidden();
-  await issues.getByText("For your server administrator").click();
+  await issues.getByText("Technical details").click();
   await expect(issues.getByText("Start RabbitMQ again")).toBeVisible();
   server.down = true;
   await eventually(() =>

@@ -247,7 +247,7 @@ const PAGES: PageCase[] = [
       org.invite({ name: IMAGE, email: ADDRESS, role: "agent" });
     },
     expectedTexts: { "li bdi": XSS_PAYLOADS },
-    steps: [{ run: (page) => press(page, "Invite"), until: "Cancel" }],
+    steps: [{ run: (page) => press(page, "Add teammate"), until: "Cancel" }],
     agent: { sees: ["Luis Ortega"], noButton: /Invite|Manage/ },
   },
   { path: "/integrations", seed: () => undefined, expectedTexts: { h1: ["Integrations"] } },
@@ -269,7 +269,7 @@ const PAGES: PageCase[] = [
       });
     },
     steps: [
-      { run: (page) => page.getByText("For your server administrator").click(), until: SCRIPT },
+      { run: (page) => page.getByText("Technical details").click(), until: SCRIPT },
       { run: (page) => press(page, "Run diagnostics"), until: "Found issues in 1 of 3 checks." },
     ],
     agent: { sees: ["Everything is working"], noButton: /diagnostics/ },

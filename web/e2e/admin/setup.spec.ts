@@ -16,9 +16,9 @@ async function fillAccount(page: Page, password = "four words in a row"): Promis
   await page.getByLabel("Password", { exact: true }).fill(password);
 }
 
-async function skipHours(page: Page): Promise<void> {
+async function acceptHours(page: Page): Promise<void> {
   await expect(page.getByRole("heading", { name: "When are you open?" })).toBeVisible();
-  await page.getByRole("button", { name: "Skip for now" }).click();
+  await page.getByRole("button", { name: "Continue" }).click();
 }
 
 async function continueFromTwilio(page: Page): Promise<void> {
@@ -65,7 +65,7 @@ test("setup completes the account, phone, Twilio, test, and website steps", { ta
   await page.getByLabel("Emergency phone number").fill("(415) 555-0100");
   await expectAccessibleEverywhere(page);
   await page.getByRole("button", { name: "Continue" }).click();
-  await skipHours(page);
+  await acceptHours(page);
   await expect(page.getByText("Twilio is connected and ready.")).toBeVisible();
   expect(orgOf(db).site.emergency_phone).toBe("(415) 555-0100");
   await page.getByRole("button", { name: "Continue" }).click();
@@ -136,11 +136,11 @@ test("setup resumes where it left off, and steps can be skipped", async ({ page,
   await page.goto(`${server.url}/setup`);
   await expect(page.getByRole("heading", { name: "Where should we text you?" })).toBeVisible();
   await page.getByRole("button", { name: "Skip for now" }).click();
-  await skipHours(page);
+  await acceptHours(page);
   await continueFromTwilio(page);
   await expect(
     page.getByRole("navigation", { name: "Steps" }).getByRole("listitem").filter({ hasText: "done" }),
-  ).toHaveText([/Account/, /Twilio/]);
+  ).toHaveText([/Account/, /Hours/, /Twilio/]);
   await expect(page.getByRole("heading", { name: "Add chat to your website" })).toBeVisible();
   await page.getByRole("button", { name: "Phone" }).click();
   await page.getByLabel("Your mobile number").fill("not a number");
@@ -150,14 +150,12 @@ test("setup resumes where it left off, and steps can be skipped", async ({ page,
   await page.getByRole("button", { name: "Continue" }).click();
   await expect(page.getByRole("heading", { name: "When are you open?" })).toBeVisible();
   await page.goto(`${server.url}/setup`);
-  await skipHours(page);
-  await continueFromTwilio(page);
   await expect(page.getByRole("heading", { name: "Test your notifications" })).toBeVisible();
   notices.isDryRun = true;
   await page.getByRole("button", { name: /Send a test/ }).click();
   await expect(page.getByText("Logged only.")).toBeVisible();
   await page.getByRole("button", { name: "Change number" }).click();
-  await expect(page.getByLabel("Mobile number for")).toHaveValue("(415) 555-2671");
+  await expect(page.getByLabel("Mobile number for")).toHaveValue("+1 415 555 2671");
   await page.getByRole("button", { name: "Keep current number" }).click();
   await page.getByRole("button", { name: "Continue" }).click();
   await expect(page.getByRole("heading", { name: "Add chat to your website" })).toBeVisible();

@@ -34,7 +34,7 @@ test("inviting a teammate shows the link once", { tag: "@quick" }, async ({ page
   await dialog.getByRole("button", { name: "Done" }).click();
   const row = page.getByRole("listitem").filter({ hasText: /Kim Park/ });
   await expect(row).toContainText("in 7 days");
-  await expect(row).toContainText("(415) 555-0101");
+  await expect(row).toContainText("+1 415 555 0101");
   await row.getByRole("button", { name: "Manage" }).click();
   await page.getByRole("menuitem", { name: "Revoke invitation" }).click();
   await expect(page.getByText("Invitation revoked")).toBeVisible();

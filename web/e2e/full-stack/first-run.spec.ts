@@ -65,7 +65,8 @@ test("owner finishes setup in the browser and replies by text", { tag: "@quick" 
   // An emergency is texted whatever the time of day.
   const [context, visitor] = await startChat(browser, site, "Burst pipe in the basement");
   await waitForSmsLink(site, "Burst pipe");
-  await page.request.post(`${twilio}/control/inbound`, { data: { from: owner, body: "On my way" } });
+  // No person replies this quickly, so without the name, Deskbell would ask who it's for.
+  await page.request.post(`${twilio}/control/inbound`, { data: { from: owner, body: "Maria: On my way" } });
   await expect(visitor.page.getByText("On my way").first()).toBeVisible();
   await page.getByRole("link", { name: /Urgent.*On my way|On my way.*Urgent/ }).click();
   await expect(bubbles(page).last()).toHaveText("On my way");

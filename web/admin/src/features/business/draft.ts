@@ -87,5 +87,10 @@ function toChange(base: Settings, draft: Draft): Partial<SettingsValues> {
       opening_hours: alwaysOpen ? null : toWire(hours),
     },
   });
-  return changedLabels(base, draft).includes(TIME_ZONE) ? { ...change, time_zone: hours.timeZone } : change;
+  if (!changedLabels(base, draft).includes(TIME_ZONE)) return change;
+  const time_zone = hours.timeZone;
+  // Quiet hours that were in the business's time zone move with it.
+  const quiet = base.quiet_hours;
+  const followsBusiness = quiet && quiet.time_zone === getBusinessTimeZone(base);
+  return { ...change, time_zone, ...(followsBusiness && { quiet_hours: { ...quiet, time_zone } }) };
 }

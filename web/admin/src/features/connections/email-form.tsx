@@ -18,10 +18,11 @@ const PORT_MAX = 65_535;
 
 interface Props {
   saved: Schemas["EmailStatus"]["account"];
+  onSaved: (() => void) | undefined;
   onClose: () => void;
 }
 
-export function EmailForm({ saved, onClose }: Props) {
+export function EmailForm({ saved, onSaved, onClose }: Props) {
   const me = useMe();
   const [host, setHost] = useState(saved?.host ?? "");
   const [portText, setPortText] = useState(String(saved?.port ?? DEFAULT_PORT));
@@ -36,6 +37,7 @@ export function EmailForm({ saved, onClose }: Props) {
     },
     onSuccess: async () => {
       await refetchAll();
+      onSaved?.();
       toast({ title: "Email is connected", text: `We sent a test to ${me.email}.` });
       onClose();
     },

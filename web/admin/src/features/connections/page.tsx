@@ -49,7 +49,12 @@ function TestText() {
   const me = useMe();
   const own = useQuery(recipientsQuery).data?.find(({ user_id }) => user_id === me.id);
   const test = useTestNotification();
-  if (!own) return <Link to="/team">Add your mobile number to get a test text</Link>;
+  if (!own)
+    return (
+      <p>
+        To get a test text, <Link to="/team">add your mobile number</Link>.
+      </p>
+    );
   return (
     <>
       <div>

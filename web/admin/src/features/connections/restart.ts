@@ -5,13 +5,18 @@ import { api, unwrap } from "../../api/client.ts";
 import { queryClient } from "../../app/query-client.ts";
 
 const POLL_INTERVAL_MS = 500;
-/** A restart first waits up to 25 seconds for uploads to finish. */
+/** A restart first waits for texts and emails that are being sent. */
 const TIMEOUT_MS = 90_000;
 
 type Change = Schemas["ConnectionChange"];
 
 export async function waitForRestart(saving: Promise<Change>): Promise<Change> {
-  const change = await saving;
+  const change = await saving.catch((error: unknown) => {
+    const isUnavailable = Problem.is(error, "unavailable");
+    throw isUnavailable
+      ? new Error("Couldn't save. The server's disk may be full, so check Settings > Health.")
+      : error;
+  });
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   while (!signal.aborted) {
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));

@@ -24,7 +24,7 @@ const CALL_OPTIONS = [
   { id: "text", label: "No, only text" },
 ] as const;
 
-export function HoursStep({ onDone }: { onDone: () => void }) {
+export function HoursStep({ hasPhone, onDone }: { hasPhone: boolean; onDone: () => void }) {
   const { data: settings } = useSuspenseQuery(settingsQuery);
   const { routing, can_call } = useSuspenseQuery(routingQuery).data;
   const isNew = !hasNightSettings(settings, routing);
@@ -73,11 +73,11 @@ export function HoursStep({ onDone }: { onDone: () => void }) {
       <Notice>
         <p role="status">{describeNight(quiet_hours, call_after_min)}</p>
       </Notice>
+      {!hasPhone && (
+        <Notice kind="warning">We can't text or call you until you add your number in the Phone step.</Notice>
+      )}
       {error && <Notice kind="bad">{error}</Notice>}
       <div className={styles.actions}>
-        <Button variant="quiet" onClick={onDone}>
-          Skip for now
-        </Button>
         <Button variant="primary" type="submit" busy={save.isPending}>
           {save.isPending ? "Saving…" : "Continue"}
         </Button>

@@ -14,6 +14,9 @@ import type { Recipient } from "../notifications/types.ts";
 export function OtherChannels({ me, recipients }: { me: Me; recipients: readonly Recipient[] }) {
   const own = recipients.find(({ user_id }) => user_id === me.id);
   const canEmail = useQuery(sendersQuery).data?.can_mail;
+  const edit = useEditRecipient();
+  const emailMe = () =>
+    own && edit.mutate({ id: own.id, change: { email: own.email ?? me.email, email_when: "at_once" } });
   return (
     <Section title="Get notified in the meantime" text="Push notifications and email work without Twilio.">
       {!own && <p>First add your own number in the Phone step, because both are linked to it.</p>}
@@ -24,7 +27,7 @@ export function OtherChannels({ me, recipients }: { me: Me; recipients: readonly
         on your phone or this computer.
       </p>
       {canEmail && own && <EmailMe recipient={own} address={own.email ?? me.email} />}
-      {canEmail === false && <EmailConnection />}
+      {canEmail === false && <EmailConnection onSaved={emailMe} />}
     </Section>
   );
 }

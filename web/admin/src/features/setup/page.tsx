@@ -72,12 +72,12 @@ export function SetupPage() {
   };
   const next = () => goToStep(nextStep(step));
   return (
-    <div className={styles.page}>
+    <div className={styles.page} key={step}>
       <header className={styles.top}>
         <img src="/icon.svg" alt="" width="34" height="34" />
         <Stepper step={step} onStep={loggedIn ? goToStep : undefined} progress={progress} />
       </header>
-      <main className={styles.main} key={step}>
+      <main className={styles.main}>
         <PageHeader {...STEP_HEADERS[step]} />
         <NestedDialogContext value={<ReauthPrompt />}>
           {step === "account" && <AccountStep onDone={() => goToStep("phone")} />}
@@ -89,7 +89,7 @@ export function SetupPage() {
               onDone={isChanging ? () => goToStep("test") : next}
             />
           )}
-          {step === "hours" && <HoursStep onDone={next} />}
+          {step === "hours" && <HoursStep hasPhone={progress.phone} onDone={next} />}
           {step === "twilio" && me && <TwilioStep me={me} recipients={recipients ?? []} onDone={next} />}
           {step === "test" && (
             <TestStep recipients={recipients ?? []} onDone={next} onBack={() => goToStep("phone", true)} />

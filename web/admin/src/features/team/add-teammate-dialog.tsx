@@ -33,9 +33,14 @@ interface Props {
 export function AddTeammateDialog({ open, invitee, onClose }: Props) {
   const add = useMutation({
     mutationFn: (person: NewTeammate) => addTeammate(person, invitee?.recipient),
-    onSuccess: (link, { name }) => {
+    onSuccess: (link, { name, verified }) => {
       if (link) return;
-      toast({ title: `${name} was added` });
+      toast({
+        title: `${name} was added`,
+        text: verified
+          ? "Send a test to check delivery."
+          : "They'll only get test texts until you edit their number and confirm it.",
+      });
       onClose();
     },
   });

@@ -75,6 +75,7 @@ interface FoldedUpdatesProps extends Pick<Props, "conversation" | "thread"> {
 function FoldedUpdates({ items, ...chat }: FoldedUpdatesProps) {
   const [isOpen, setOpen] = useState(false);
   const latest = items.findLast(({ kind }) => kind !== "message");
+  const notices = latest?.kind === "notices" && summarizeDeliveries(latest.deliveries);
   return (
     <details
       className={styles.notified}
@@ -90,7 +91,7 @@ function FoldedUpdates({ items, ...chat }: FoldedUpdatesProps) {
         ) : (
           <span>
             {latest?.kind === "change" && <ChangeText item={latest} />}
-            {latest?.kind === "notices" && summarizeDeliveries(latest.deliveries).summary}
+            {notices && [notices.summary, notices.others].filter(Boolean).join(" · ")}
             {!latest && "Auto-reply"} · {items.length - 1} more {items.length > 2 ? "updates" : "update"}
           </span>
         )}
