@@ -98,7 +98,6 @@ test("consecutive system lines fold into one, except for a failed delivery", () 
     const delivery = {
       id: "d",
       event_id: "e",
-      channel: "sms",
       step,
       recipient: { id: "r", name: "Sam" },
     } as Delivery;

@@ -3,12 +3,12 @@ import { bubbles } from "../admin/live-chat-helpers.ts";
 import { test as base, expect, Harness } from "./harness.ts";
 import { collectErrors, expectMobileFriendly, PHONE, startChat, waitForSmsLink } from "./helpers.ts";
 
-const test = base.extend<{ site: Harness }>({
-  site: async ({ network }, use, info) => {
+const test = base.extend<{ newServer: Harness }>({
+  newServer: async ({ network }, use, info) => {
     info.skip(info.project.metadata.mode !== "embedded", "Separate services use environment variables.");
-    const site = await Harness.start("unconfigured", network);
-    await use(site);
-    await site.stop();
+    const newServer = await Harness.start("unconfigured", network);
+    await use(newServer);
+    await newServer.stop();
   },
 });
 
@@ -17,9 +17,9 @@ test.use({ viewport: PHONE.viewport, timezoneId: "America/Los_Angeles" });
 test("owner finishes setup in the browser and replies by text", { tag: "@quick" }, async ({
   page,
   browser,
-  site,
+  newServer,
 }) => {
-  const { setupLink = "", email, password, owner, accountSid, authToken, admin, twilio } = site.config;
+  const { setupLink = "", email, password, owner, accountSid, authToken, admin, twilio } = newServer.config;
   const errors = collectErrors(page);
   const press = (name: string) => page.getByRole("button", { name }).click();
   await page.goto(setupLink);
@@ -63,8 +63,8 @@ test("owner finishes setup in the browser and replies by text", { tag: "@quick" 
   });
 
   // An emergency is texted whatever the time of day.
-  const [context, visitor] = await startChat(browser, site, "Burst pipe in the basement");
-  await waitForSmsLink(site, "Burst pipe");
+  const [context, visitor] = await startChat(browser, newServer, "Burst pipe in the basement");
+  await waitForSmsLink(newServer, "Burst pipe");
   // No person replies this quickly, so without the name, Deskbell would ask who it's for.
   await page.request.post(`${twilio}/control/inbound`, { data: { from: owner, body: "Maria: On my way" } });
   await expect(visitor.page.getByText("On my way").first()).toBeVisible();
