@@ -51,6 +51,12 @@ impl SqliteFile {
         self.connect("mode=rw").and_then(|mut database| quick_check(&mut database)).map_err(with_remedy)
     }
 
+    /// Scans the whole database. A scan that can't run, for example because of a lock, isn't damage.
+    pub fn is_damaged(&self) -> bool {
+        let scanned = self.connect("mode=rw").and_then(|mut database| quick_check(&mut database));
+        scanned.is_err_and(|error| is_corruption(&error))
+    }
+
     fn chown_advice(&self) -> String {
         format!("make the deskbell user the owner: sudo chown -R deskbell {}", self.folder().display())
     }
@@ -62,9 +68,14 @@ pub(crate) fn quick_check(database: &mut SqliteConnection) -> anyhow::Result<()>
     Ok(())
 }
 
+fn is_corruption(error: &anyhow::Error) -> bool {
+    let message = format!("{error:#}");
+    message.contains("malformed") || message.contains("file is not a database")
+}
+
 /// Adds restore instructions to a corruption error from the live database.
 pub(crate) fn with_remedy(error: anyhow::Error) -> anyhow::Error {
-    if format!("{error:#}").contains("malformed") {
+    if is_corruption(&error) {
         return anyhow::anyhow!("the SQLite file is corrupted; {RESTORE_ADVICE}");
     }
     error

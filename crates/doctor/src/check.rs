@@ -30,6 +30,15 @@ impl Check {
         Self { subject, status: Status::Failed, title: title.into(), remedy: None }
     }
 
+    /// The title with a capital letter and a period.
+    pub fn sentence(&self) -> String {
+        if self.title.starts_with("http") {
+            return format!("{}.", self.title);
+        }
+        let mut characters = self.title.chars();
+        characters.next().into_iter().flat_map(char::to_uppercase).chain(characters).chain(['.']).collect()
+    }
+
     #[must_use]
     pub fn with_remedy(mut self, remedy: impl Into<String>) -> Self {
         self.remedy = Some(remedy.into());

@@ -13,6 +13,7 @@ mod email;
 mod files;
 mod integrations;
 mod offline_replies;
+mod outage;
 mod public_urls;
 mod push;
 mod sms_provider;
@@ -26,6 +27,7 @@ pub use database_contents::{
 pub use email::{check_email_queue, email_form_remedy};
 pub use integrations::check_integrations;
 pub use offline_replies::check_text_consent;
+pub use outage::{Cause, Outage, database_damaged, scan_for_damage};
 pub use twilio::{ConnectError, NumberChoice, Takeover, TwilioConnector, awaits_registration};
 
 use std::path::PathBuf;
@@ -107,6 +109,7 @@ impl Doctor {
     }
 
     pub async fn run_all(&self, store: &Store, bus: &Bus, now: Timestamp) -> Vec<Check> {
+        scan_for_damage(store).await;
         let mut checks = vec![self.check_database(store, now).await];
         checks.extend(self.check_services(store, now).await);
         checks.extend(self.check_clock(store).await);
@@ -115,16 +118,21 @@ impl Doctor {
         checks.extend(self.check_disk());
         checks.push(self.check_broker(bus).await);
         checks.extend(self.check_settings());
+        checks.extend(self.probe_public_urls().await);
         checks.extend(self.check_sms().await);
         checks.extend(self.check_calls(store).await);
         checks.extend(self.check_email_server().await);
         checks.push(self.check_push(store).await);
+        checks.extend(check_integrations(store, now).await.ok().flatten());
         checks.extend(self.check_data(store, now).await);
         checks
     }
 
     /// Checks that the database is reachable, has the right schema and accepts writes.
     pub async fn check_database(&self, store: &Store, now: Timestamp) -> Check {
+        if store.is_damaged() {
+            return database_damaged();
+        }
         match store.check_schema().await {
             Ok(()) => {}
             Err(error @ (StoreError::Schema(_) | StoreError::Query(_))) => return unusable_database(error),
@@ -142,9 +150,7 @@ impl Doctor {
             (Ok(()) | Err(StoreError::Query(_)), _) => {
                 Check::ok(Subject::Database, "connected and accepting writes")
             }
-            (_, Err(refusal)) => Check::failed(Subject::Database, refusal.to_string()).with_remedy(
-                "Free up disk space on the database server, or point DATABASE_URL to a writable server.",
-            ),
+            (_, Err(refusal)) => writes_rejected(refusal),
             (Err(error), Ok(())) => database_unreachable(error),
         }
     }
@@ -165,9 +171,7 @@ impl Doctor {
         } else if !is_running {
             not_running()
         } else {
-            let (services, are) = (missing.join(" and "), if missing.len() > 1 { "are" } else { "is" });
-            Check::failed(Subject::Services, format!("{services} {are} not running"))
-                .with_remedy(format!("Start {services}, or check the server log."))
+            services_down(&missing)
         };
         Some(check)
     }
@@ -192,16 +196,8 @@ impl Doctor {
         if !self.needs_broker {
             return Check::ok(Subject::Broker, "not needed when Deskbell runs as a single process");
         }
-        let is_connected = tokio::time::timeout(self.broker_timeout, bus.wait_connected()).await.is_ok();
-        let health = bus.health();
-        match (is_connected, health.blocked) {
-            (true, None) => Check::ok(Subject::Broker, "connected"),
-            (true, Some(reason)) => {
-                Check::failed(Subject::Broker, format!("not accepting messages: {reason}"))
-                    .with_remedy("Free up memory or disk space on the RabbitMQ server.")
-            }
-            (false, _) => broker_unreachable(health.last_error.unwrap_or_else(|| "timed out".to_owned())),
-        }
+        let _reported_below = tokio::time::timeout(self.broker_timeout, bus.wait_connected()).await;
+        broker_problem(bus.health()).unwrap_or_else(|| Check::ok(Subject::Broker, "connected"))
     }
 
     /// Checks the public URLs, the proxies, and misspelled variables.
@@ -253,7 +249,9 @@ impl Doctor {
 
     /// A service's own database user may not see every table; that gives a warning, not a failure.
     pub async fn check_data(&self, store: &Store, now: Timestamp) -> Vec<Check> {
-        database_contents::checks(store, self.default_country, now).await
+        let mut checks = database_contents::checks(store, self.default_country, now).await;
+        checks.extend(self.check_notifier_credentials(store).await.ok().flatten());
+        checks
     }
 }
 
@@ -261,7 +259,7 @@ pub fn missing_services(heartbeats: &[(String, Timestamp)], now: Timestamp) -> V
     services_silent_for(HEARTBEAT_TIMEOUT, heartbeats, now)
 }
 
-pub fn services_silent_for(
+fn services_silent_for(
     timeout: Duration,
     heartbeats: &[(String, Timestamp)],
     now: Timestamp,
@@ -270,6 +268,26 @@ pub fn services_silent_for(
         heartbeats.iter().any(|(known, beat_at)| known == service && now.since(*beat_at) <= timeout)
     };
     SERVICES.into_iter().filter(|service| !is_running(service)).collect()
+}
+
+fn services_down(missing: &[&str]) -> Check {
+    let services = missing.join(" and ");
+    let are = if missing.len() > 1 { "are" } else { "is" };
+    Check::failed(Subject::Services, format!("{services} {are} not running"))
+        .with_remedy(format!("Start {services}, or check the server log."))
+}
+
+fn writes_rejected(error: impl std::fmt::Display) -> Check {
+    Check::failed(Subject::Database, error.to_string())
+        .with_remedy("Free up disk space on the database server, or point DATABASE_URL to a writable server.")
+}
+
+fn broker_problem(health: deskbell_bus::Health) -> Option<Check> {
+    if !health.connected {
+        return Some(broker_unreachable(health.last_error.as_deref().unwrap_or("timed out")));
+    }
+    let check = Check::failed(Subject::Broker, format!("not accepting messages: {}", health.blocked?));
+    Some(check.with_remedy("Free up memory or disk space on the RabbitMQ server."))
 }
 
 pub fn not_running() -> Check {

@@ -63,6 +63,12 @@ impl Doctor {
         self.number_checks.borrow().clone()
     }
 
+    /// Warns about a simulator on a real server, where it's easy to forget.
+    pub fn check_simulator(&self) -> Option<Check> {
+        let Ok(SmsProviderSettings::Twilio(account)) = &self.sms else { return None };
+        twilio::check_simulator(&account.api_base_url).filter(|_| self.public.chat_url.scheme() == "https")
+    }
+
     /// The lines that the settings file lacks for two-way texts and calls. Values to replace are examples.
     pub fn missing_sms_settings(&self) -> Vec<String> {
         let account: &[&str] = match &self.sms {

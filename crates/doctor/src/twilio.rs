@@ -93,7 +93,7 @@ pub(crate) async fn fix_webhooks(
 }
 
 /// A simulator passes every other check, so warn about it here.
-fn check_simulator(api: &Url) -> Option<Check> {
+pub(crate) fn check_simulator(api: &Url) -> Option<Check> {
     let is_twilio = api.host_str().is_some_and(|host| host.ends_with(".twilio.com"));
     let check = Check::warning(
         Subject::Sms,

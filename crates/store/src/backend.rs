@@ -1,6 +1,7 @@
 //! Opens a database and dispatches queries to PostgreSQL or SQLite.
 
 use std::path::Path;
+use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -10,7 +11,7 @@ use diesel_async::pooled_connection::deadpool::PoolError as GetError;
 use tokio::sync::watch;
 use tokio::time::Instant;
 
-use crate::error::{DAMAGED, StoreError, StoreResult};
+use crate::error::{DAMAGED, StoreError, StoreResult, is_corruption_message};
 use crate::{pg, sqlite};
 
 #[derive(Clone, Debug)]
@@ -44,6 +45,7 @@ pub struct Store {
     pub(crate) backend: Backend,
     /// The error of the latest heartbeat, if it failed.
     pub(crate) write_error: Arc<Mutex<Option<String>>>,
+    pub(crate) is_damaged: Arc<AtomicBool>,
 }
 
 #[derive(Clone)]
@@ -73,7 +75,7 @@ impl Store {
                 return Err(StoreError::UnknownScheme(scheme));
             }
         };
-        Ok(Self { backend, write_error: Arc::default() })
+        Ok(Self { backend, write_error: Arc::default(), is_damaged: Arc::default() })
     }
 
     /// The SQLite file; `None` for PostgreSQL and in-memory databases.
@@ -148,9 +150,7 @@ impl From<GetError> for StoreError {
         match error {
             GetError::Backend(PoolError::QueryError(error)) => error.into(),
             GetError::Timeout(_) => Self::Unavailable("timed out waiting for a connection".to_owned()),
-            other if other.to_string().contains("disk image is malformed") => {
-                Self::Schema(DAMAGED.to_owned())
-            }
+            other if is_corruption_message(&other.to_string()) => Self::Schema(DAMAGED.to_owned()),
             other => Self::Unavailable(format!("{other}{}", crate::error::remedy_for(&other))),
         }
     }
@@ -179,7 +179,13 @@ macro_rules! methods {
                     let ($($arg,)*) = arguments.take().expect("the caller always passes Some");
                     Box::pin(async move { methods!(@$how store, $subject$(::$module)?::$name($($arg),*)) })
                 }
-                boxed(self, &mut Some(($($arg,)*))).await
+                let result = boxed(self, &mut Some(($($arg,)*))).await;
+                if let Err(error) = &result
+                    && error.is_corruption()
+                {
+                    self.mark_damaged();
+                }
+                result
             }
         )+}
     };

@@ -32,6 +32,10 @@ impl StoreError {
         self.to_string().contains(TRANSACTION_POOLING)
     }
 
+    pub(crate) fn is_corruption(&self) -> bool {
+        matches!(self, Self::Schema(message) if message == DAMAGED)
+    }
+
     pub fn is_lock_timeout(&self) -> bool {
         matches!(self, Self::Unavailable(message) if message.contains("lock timeout"))
     }
@@ -51,9 +55,7 @@ impl From<diesel::result::Error> for StoreError {
             Error::DatabaseError(Kind::Unknown, info) if is_transient_message(info.message()) => {
                 Self::Unavailable(info.message().to_owned())
             }
-            Error::DatabaseError(Kind::Unknown, info)
-                if info.message().contains("disk image is malformed") =>
-            {
+            Error::DatabaseError(Kind::Unknown, info) if is_corruption_message(info.message()) => {
                 Self::Schema(DAMAGED.to_owned())
             }
             Error::BrokenTransactionManager => Self::Unavailable(error.to_string()),
@@ -79,6 +81,10 @@ pub(crate) fn remedy_for(error: &dyn std::fmt::Display) -> &'static str {
 
 pub(crate) const DAMAGED: &str =
     "the SQLite file is damaged: stop Deskbell and run `deskbell restore FILE` with the latest backup";
+
+pub(crate) fn is_corruption_message(message: &str) -> bool {
+    message.contains("disk image is malformed") || message.contains("file is not a database")
+}
 
 /// Transient failures that have no error kind of their own: shutdown, startup, lost connection, locks, full disk.
 fn is_transient_message(message: &str) -> bool {

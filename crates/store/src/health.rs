@@ -2,6 +2,7 @@
 //! a failover, it still serves reads.
 
 use std::sync::PoisonError;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
@@ -9,6 +10,7 @@ use deskbell_domain::incoming_calls::CallLimit;
 
 use crate::backend::{Backend, Store, methods};
 use crate::error::{StoreError, StoreResult};
+use crate::model::marker::Marker;
 
 /// Matches the timeout for customers' requests.
 const HEARTBEAT_TIMEOUT: Duration = Duration::from_secs(5);
@@ -21,6 +23,8 @@ methods! {
     pub read time() -> Timestamp;
     /// When each service was last able to write.
     pub read heartbeats() -> Vec<(String, Timestamp)>;
+    pub read marker(marker: Marker) -> Option<Timestamp>;
+    pub heartbeat set_marker(marker: Marker, at: Option<Timestamp>) -> ();
     pub change record_call_limit(limit: CallLimit, now: Timestamp) -> ();
     /// The limits that affected a call in the last 24 hours.
     pub read reached_call_limits(now: Timestamp) -> Vec<CallLimit>;
@@ -47,6 +51,15 @@ impl Store {
         });
         *self.write_error.lock().unwrap_or_else(PoisonError::into_inner) = write_error;
         beat
+    }
+
+    /// Whether this process has found the SQLite file corrupt. That lasts, because a restore needs a restart.
+    pub fn is_damaged(&self) -> bool {
+        self.is_damaged.load(Ordering::Relaxed)
+    }
+
+    pub fn mark_damaged(&self) {
+        self.is_damaged.store(true, Ordering::Relaxed);
     }
 
     /// Returns the error of this process's latest heartbeat, if it failed.

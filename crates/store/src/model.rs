@@ -15,6 +15,7 @@ pub mod incoming_call;
 pub mod integration;
 pub mod invitation;
 pub mod link;
+pub mod marker;
 pub mod new_text;
 pub mod note;
 pub mod offline_reply;

@@ -1,7 +1,8 @@
 use std::sync::Arc;
+use std::time::Duration;
 
 use deskbell_bus::Bus;
-use deskbell_doctor::Check;
+use deskbell_doctor::{Cause, Check, Outage, database_unreachable};
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_files::Files;
@@ -19,6 +20,9 @@ use crate::live::Live;
 use crate::outbound_clients::OutboundClients;
 use crate::rate_limits::Limits;
 use crate::site_config::SiteConfig;
+
+/// How long monitoring waits for a database that has stopped responding.
+pub(crate) const DATABASE_TIMEOUT: Duration = Duration::from_secs(10);
 
 pub(crate) struct AppState {
     pub(crate) store: Store,
@@ -39,6 +43,16 @@ pub(crate) struct AppState {
 impl AppState {
     pub(crate) fn now(&self) -> Timestamp {
         self.clock.now()
+    }
+
+    pub(crate) async fn find_outage(&self) -> Option<Outage> {
+        let found = self.site.doctor.find_outage(&self.store, &self.bus, self.now());
+        tokio::time::timeout(DATABASE_TIMEOUT, found).await.unwrap_or_else(|_| {
+            Some(Outage {
+                cause: Cause::Database,
+                check: database_unreachable("the database isn't responding"),
+            })
+        })
     }
 
     /// Write the entry in the same transaction as the change it records.

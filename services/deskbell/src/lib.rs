@@ -13,6 +13,7 @@ use deskbell_domain::{Clock, Timestamp};
 use deskbell_http::KeptSockets;
 use deskbell_runtime::{Settings, Tasks};
 use deskbell_store::Store;
+use deskbell_store::model::marker::Marker;
 use tokio_util::sync::CancellationToken;
 
 use crate::services::Services;
@@ -59,7 +60,15 @@ async fn run_with_restarts(
         let previous = settings.connections.clone();
         let Some(file) = previous.file else { return Ok(()) };
         settings = settings.with_saved_connections();
-        if shutdown.is_cancelled() || settings.connections.saved.revision == previous.saved.revision {
+        let saved = &settings.connections.saved;
+        if saved.revision > previous.saved.revision
+            && previous.saved.twilio.is_some()
+            && saved.twilio.is_none()
+        {
+            // An admin disconnected Twilio, so the missing credentials aren't an outage.
+            store.set_marker(Marker::TwilioInUse, None).await?;
+        }
+        if shutdown.is_cancelled() || saved.revision == previous.saved.revision {
             return Ok(());
         }
         tracing::info!("restarting with the new Twilio and email settings");

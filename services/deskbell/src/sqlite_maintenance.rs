@@ -48,9 +48,11 @@ async fn back_up_if_due(store: &ExclusiveStore) -> anyhow::Result<()> {
     let zone = store.settings().await?.settings.local_time_zone();
     let now = jiff::Timestamp::from_microsecond(SystemClock.now().as_micros())?.to_zoned_datetime(zone);
     let files = store.files.clone();
-    if let Some((path, files)) =
-        spawn_blocking(move || backups.create_if_due(&now, files.as_deref())).await??
-    {
+    let created = spawn_blocking(move || backups.create_if_due(&now, files.as_deref())).await?;
+    if created.is_err() {
+        deskbell_doctor::scan_for_damage(store).await;
+    }
+    if let Some((path, files)) = created? {
         tracing::info!("backed up the database to {}", path.display());
         if files.missing > 0 {
             tracing::warn!(

@@ -25,6 +25,7 @@ pub(crate) fn start(tasks: &mut Tasks, engine: &Engine, oldest_due_alarm: Durati
         tasks.every("push key creation", Schedule::ONCE, engine, Engine::ensure_push_key);
         tasks.every("sender registration", Schedule::ONCE, engine, Engine::register_sender);
         tasks.every("email registration", renewal, engine, Engine::register_email_sender);
+        tasks.every("credential registration", renewal.starting_now(), engine, Engine::register_credentials);
         tasks.every("rescheduling", EVERY_SECOND, engine, Engine::reschedule);
         tasks.every("lease expiry", EVERY_SECOND, engine, Engine::expire_leases);
         tasks.every("unreachable recipients", EVERY_SECOND, engine, Engine::warn_about_unreachable);

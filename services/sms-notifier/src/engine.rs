@@ -71,6 +71,8 @@ pub struct EngineOptions {
     pub default_country: Country,
     /// Earlier texts and calls were meant for another system, so they aren't recovered.
     pub connected_at: Option<Timestamp>,
+    /// Whether the server settings turn texting off.
+    pub is_sms_disabled: bool,
 }
 
 impl EngineOptions {
@@ -117,6 +119,7 @@ impl From<&Settings> for EngineOptions {
             has_email: settings.email.account().is_some(),
             stores_files: settings.file_location().is_some(),
             default_country: settings.notifications.default_country(),
+            is_sms_disabled: !settings.notifications.enabled,
             connected_at: settings.twilio_connection().and_then(|connection| connection.connected_at),
         }
     }

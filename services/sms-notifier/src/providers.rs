@@ -92,6 +92,15 @@ pub struct ReceivedSms {
     pub keyword: Option<SmsKeyword>,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ListError {
+    /// The credentials are invalid, so sending will fail too.
+    Unauthorized,
+    /// The credentials are valid, but may not read messages.
+    Forbidden,
+    Unavailable,
+}
+
 /// A call to the business that has ended.
 #[derive(Clone, Debug)]
 pub struct ReceivedCall {
@@ -144,9 +153,9 @@ pub trait SmsProvider: Provider {
         None
     }
 
-    /// Lists inbound SMS, oldest first; `None` if the provider doesn't respond.
-    async fn received_since(&self, _since: Timestamp) -> Option<Vec<ReceivedSms>> {
-        Some(Vec::new())
+    /// Lists inbound SMS, oldest first.
+    async fn received_since(&self, _since: Timestamp) -> Result<Vec<ReceivedSms>, ListError> {
+        Ok(Vec::new())
     }
 
     /// Lists the calls that weren't forwarded to anyone who picked up; `None` if the provider doesn't respond.

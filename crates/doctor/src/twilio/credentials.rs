@@ -6,9 +6,6 @@ use deskbell_twilio::{Account, Auth, ListFilter, ReadError};
 use super::{client, client_with};
 use crate::{Check, Subject};
 
-/// A valid API key lacks a permission.
-const NOT_AUTHORIZED: u32 = 70_051;
-
 /// Most API keys can't read the Account resource, so the credentials that send texts are tested by listing one.
 /// The account is read with the auth token, which also signs callbacks.
 pub(crate) async fn check_credentials(account: &TwilioAccount) -> Check {
@@ -35,7 +32,7 @@ fn evaluate(list_error: Option<ReadError>, details: &Result<Account, ReadError>)
             .with_remedy("Check your account status in the Twilio Console.");
     }
     match (list_error, details) {
-        (Some(ReadError::Api { status: 403, .. } | ReadError::Api { code: Some(NOT_AUTHORIZED), .. }), _) => {
+        (Some(error), _) if error.is_forbidden() => {
             Check::warning(Subject::TwilioAccount, "the credentials can't read messages, so missed texts can't be recovered")
                 .with_remedy("Use a Standard API key, or allow your Restricted key to read messages.")
         }
@@ -80,7 +77,7 @@ mod tests {
             (None, account("active", "Trial"), Status::Warning, "trial"),
             (None, Err(refused(403, 20_403)), Status::Ok, "unknown"),
             (None, Err(refused(401, 20_003)), Status::Warning, "auth token"),
-            (Some(refused(401, NOT_AUTHORIZED)), account("active", "Full"), Status::Warning, "can't read"),
+            (Some(refused(401, 70_051)), account("active", "Full"), Status::Warning, "can't read"),
             (Some(refused(401, 20_003)), account("active", "Full"), Status::Failed, "rejected"),
             (Some(refused(401, 20_003)), account("suspended", "Full"), Status::Failed, "suspended"),
         ] {

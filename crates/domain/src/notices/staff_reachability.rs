@@ -49,7 +49,7 @@ impl NotificationBlocker {
 }
 
 /// Whether anyone is notified when a customer starts a chat.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[cfg_attr(feature = "openapi", schema(as = StaffReach))]
 pub struct StaffReachability {

@@ -5,10 +5,14 @@ use diesel::dsl::sql;
 use diesel::prelude::*;
 
 use super::{Conn, DISK_PROBE_SQL, NOW_SQL};
+use crate::model::marker::Marker;
 use crate::run_query::RunQueryDsl;
 use crate::schema::heartbeats::dsl;
 use crate::schema::{heartbeats, reached_limits};
 use crate::sql::Instant;
+
+/// The time of a cleared marker. The services may not delete heartbeats.
+const CLEARED: Timestamp = Timestamp::from_micros(0);
 
 /// The main tables each service writes to. Its heartbeat fails if it can't write to them.
 const MAIN_TABLES: [(&str, &str); 4] = [
@@ -45,6 +49,18 @@ pub(crate) async fn time(conn: &mut Conn) -> QueryResult<Timestamp> {
 
 pub(crate) async fn heartbeats(conn: &mut Conn) -> QueryResult<Vec<(String, Timestamp)>> {
     heartbeats::table.order(dsl::service).select((dsl::service, dsl::beat_at)).load(conn).await
+}
+
+pub(crate) async fn marker(conn: &mut Conn, marker: Marker) -> QueryResult<Option<Timestamp>> {
+    let row = heartbeats::table.find(marker.key()).filter(dsl::beat_at.ne(CLEARED));
+    row.select(dsl::beat_at).first(conn).await.optional()
+}
+
+pub(crate) async fn set_marker(conn: &mut Conn, marker: Marker, at: Option<Timestamp>) -> QueryResult<()> {
+    if self::marker(conn, marker).await? == at {
+        return Ok(());
+    }
+    write_heartbeat(conn, marker.key(), at.unwrap_or(CLEARED)).await
 }
 
 pub(crate) async fn record_call_limit(conn: &mut Conn, limit: CallLimit, now: Timestamp) -> QueryResult<()> {

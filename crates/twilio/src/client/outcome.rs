@@ -81,6 +81,13 @@ pub enum ReadError {
     InvalidResponse(String),
 }
 
+impl ReadError {
+    /// Whether a valid API key lacks a permission.
+    pub const fn is_forbidden(&self) -> bool {
+        matches!(self, Self::Api { status: 403, .. } | Self::Api { code: Some(70_051), .. })
+    }
+}
+
 #[derive(Default, Deserialize)]
 pub(super) struct ApiError {
     pub(super) code: Option<u32>,

@@ -98,7 +98,19 @@ impl From<Subject> for Component {
 }
 
 /// The status of a system component.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema, strum::EnumMessage, strum::VariantArray)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    ToSchema,
+    strum::EnumMessage,
+    strum::VariantArray,
+)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum HealthStatus {
     /// Working normally.
@@ -110,18 +122,15 @@ pub(crate) enum HealthStatus {
 }
 
 impl From<&Check> for HealthItem {
-    fn from(Check { subject, status, title, remedy }: &Check) -> Self {
-        let mut characters = title.chars();
-        let title: String =
-            characters.next().into_iter().flat_map(char::to_uppercase).chain(characters).collect();
+    fn from(check: &Check) -> Self {
         Self {
-            status: match status {
+            status: match check.status {
                 Status::Ok => HealthStatus::Ok,
                 Status::Warning => HealthStatus::Warning,
                 Status::Failed => HealthStatus::Alarm,
             },
-            remedy: remedy.clone(),
-            ..ok(*subject, &format!("{title}."))
+            remedy: check.remedy.clone(),
+            ..ok(check.subject, &check.sentence())
         }
     }
 }
@@ -143,6 +152,15 @@ impl From<CallLimit> for HealthItem {
                 "This limit lifts within a day. Block any spam callers in Live Chat.",
             )
         }
+    }
+}
+
+/// Shows a problem in place of its subject's line, unless that line is already as severe.
+pub(crate) fn include_problem(items: &mut Vec<HealthItem>, problem: HealthItem) {
+    match items.iter_mut().find(|item| item.label == problem.label) {
+        Some(item) if item.status >= problem.status => {}
+        Some(item) => *item = problem,
+        None => items.push(problem),
     }
 }
 

@@ -7,10 +7,11 @@ use deskbell_domain::Timestamp;
 use deskbell_domain::incoming_calls::Voicemail;
 use deskbell_store::model::inbound_sms::Recovered;
 use deskbell_store::model::incoming_call::Call;
+use deskbell_store::model::marker::Marker;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 
 use super::{Engine, StepError};
-use crate::providers::ReceivedCall;
+use crate::providers::{ListError, ReceivedCall};
 
 /// A list may not have the latest texts yet, and the latest calls may not have ended.
 const LIST_DELAY_MAX: Duration = Duration::from_mins(10);
@@ -22,9 +23,15 @@ impl Engine {
     /// Returns `false` if the provider didn't respond.
     pub async fn recover_missed_inbound(&self) -> Result<bool, StepError> {
         let now = self.clock().now();
+        // If the credentials went missing, keep the position, so that the gap is recovered when they're back.
+        if !self.has_credentials() && self.store.marker(Marker::TwilioInUse).await?.is_some() {
+            return Ok(true);
+        }
         let mut history = self.store.poll_history().await?;
         history.recorded_since = history.recorded_since.max(self.options.connected_at);
-        let Some(listed) = self.sms.received_since(history.texts_since(now)).await else { return Ok(false) };
+        let listed = self.sms.received_since(history.texts_since(now)).await;
+        self.record_credential_status(listed.as_ref().err()).await?;
+        let Ok(listed) = listed else { return Ok(false) };
         let missed = self.unrecorded(listed, |sms| &sms.sid).await?;
         let texts: Vec<_> = stream::iter(missed)
             .map(|sms| self.inspect(sms))
@@ -49,6 +56,16 @@ impl Engine {
             self.store.finish_poll(now.minus(LIST_DELAY_MAX), now).await?;
         }
         Ok(calls.is_some())
+    }
+
+    /// On a quiet day, the poll is the first request to notice a rotated token.
+    async fn record_credential_status(&self, error: Option<&ListError>) -> Result<(), StepError> {
+        let rejected_at = match error {
+            Some(ListError::Unavailable) => return Ok(()),
+            Some(ListError::Unauthorized) => Some(self.clock().now()),
+            Some(ListError::Forbidden) | None => None,
+        };
+        Ok(self.store.set_marker(Marker::TwilioRejected, rejected_at).await?)
     }
 
     async fn missed_calls(&self, since: Timestamp) -> Result<Option<Vec<ReceivedCall>>, StepError> {

@@ -3,6 +3,7 @@
 use std::sync::atomic::Ordering;
 
 use deskbell_domain::offline_replies::{EmailAudience, SenderKind};
+use deskbell_store::model::marker::Marker;
 
 use super::{Engine, StepError};
 
@@ -23,6 +24,20 @@ impl Engine {
             kind => Some(kind),
         };
         Ok(self.store.announce_sender(self.sms.sender(), kind, self.sms.defers_to().is_none()).await?)
+    }
+
+    pub(super) fn has_credentials(&self) -> bool {
+        self.sms.kind() != SenderKind::Simulated
+    }
+
+    /// Lets admin-api tell lost credentials from an installation that doesn't text.
+    pub(crate) async fn register_credentials(&self) -> Result<(), StepError> {
+        if self.has_credentials() {
+            self.store.set_marker(Marker::TwilioInUse, Some(self.clock().now())).await?;
+        } else if self.options.is_sms_disabled {
+            self.store.set_marker(Marker::TwilioInUse, None).await?;
+        }
+        Ok(())
     }
 
     pub(crate) async fn register_email_sender(&self) -> Result<(), StepError> {

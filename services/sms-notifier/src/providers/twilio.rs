@@ -17,8 +17,8 @@ use deskbell_twilio::{
 use url::Url;
 
 use super::{
-    CallProvider, LookupQuery, LookupResult, MmsMedia, Provider, ReceivedCall, ReceivedSms, SendRequest,
-    SendResult, SmsProvider,
+    CallProvider, ListError, LookupQuery, LookupResult, MmsMedia, Provider, ReceivedCall, ReceivedSms,
+    SendRequest, SendResult, SmsProvider,
 };
 
 pub(crate) use inbound::sms_from_webhook;
@@ -164,7 +164,7 @@ impl SmsProvider for Twilio {
         }
     }
 
-    async fn received_since(&self, since: Timestamp) -> Option<Vec<ReceivedSms>> {
+    async fn received_since(&self, since: Timestamp) -> Result<Vec<ReceivedSms>, ListError> {
         self.list_received(since).await
     }
 

@@ -11,15 +11,15 @@ use utoipa::ToSchema;
 use crate::background::staff_reachability;
 use crate::state::AppState;
 use crate::view::health::HealthSnapshot;
-use crate::view::health_item::HealthItem;
+use crate::view::health_item::{HealthItem, include_problem};
 
 /// Under heavy load, sms-notifier may take this long to pick up an event.
 const CONSUME_GRACE_PERIOD: Duration = Duration::from_secs(30);
 
 /// The health of notification delivery and the services it depends on.
-#[derive(Serialize, ToSchema)]
+#[derive(Default, Serialize, ToSchema)]
 pub(crate) struct Health {
-    /// Either `ok` or `alarm`. The status is `alarm` if the database is rejecting writes, a service is down,
+    /// Either `ok` or `alarm`. The status is `alarm` if the database is damaged or rejecting writes, a service is down,
     /// a notification is overdue, `sms-notifier` isn't consuming events, texts are on hold or failing, no one can be
     /// texted, Twilio is misconfigured, phones can't open the links in texts, or the message broker is unavailable.
     #[schema(example = "ok")]
@@ -70,8 +70,23 @@ struct FileStorage {
     responses((status = 200, description = "The current health status.", body = Health))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Problem> {
+    let mut health = match read(&state).await {
+        Err(_) if state.store.is_damaged() => Health::default(),
+        health => health?,
+    };
+    if let Some(outage) = state.find_outage().await {
+        health.status = "alarm";
+        include_problem(&mut health.words, HealthItem::from(&outage.check));
+    }
+    if let Some(simulator) = state.site.doctor.check_simulator() {
+        include_problem(&mut health.words, HealthItem::from(&simulator));
+    }
+    Ok(Json(health))
+}
+
+async fn read(state: &AppState) -> Result<Health, Problem> {
     let now = state.now();
-    let (notices, staff_reach) = staff_reachability::read_with_health(&state).await?;
+    let (notices, staff_reach) = staff_reachability::read_with_health(state).await?;
     let age = notices.oldest_due_at.map(|due| now.since(due));
     let broker = state.bus.health();
     let broker_ready = broker.is_ready();
@@ -87,14 +102,14 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
         || unrecorded.is_some()
         || emails.as_ref().is_some_and(|emails| emails.status == Status::Failed);
     let config_check = state.site.doctor.first_settings_issue();
-    let twilio = twilio_checks(&state).await?;
+    let twilio = twilio_checks(state).await?;
     let is_misconfigured = config_check.iter().chain(&twilio).any(|check| check.status == Status::Failed);
     let alarm = is_late || is_on_hold || !broker_ready || !is_writable || is_missing || is_misconfigured;
     let settings = state.store.settings().await?.settings;
     let used = state.store.file_usage(None).await?;
     let files =
         state.file_store_error.borrow().clone().unwrap_or_else(|| state.site.doctor.check_file_quota(used));
-    Ok(Json(Health {
+    Ok(Health {
         status: if alarm { "alarm" } else { "ok" },
         oldest_due_at: notices.oldest_due_at,
         oldest_due_age_s: age.map(|age| age.as_secs_f64()),
@@ -131,10 +146,10 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
         .into_iter()
         .chain(twilio.iter().map(HealthItem::from))
         .chain(emails.as_ref().map(HealthItem::from))
-        .chain(optional_items(&state, now).await?)
+        .chain(optional_items(state, now).await?)
         .chain([HealthItem::from(&files)])
         .collect(),
-    }))
+    })
 }
 
 /// The registration status, and any problem with the numbers or with consent.

@@ -9,10 +9,10 @@ use deskbell_domain::conversations::files::FILES_PER_MESSAGE;
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_store::model::inbound_sms::SmsKeyword;
 use deskbell_twilio::callback::{InboundMessage, OptOutType, opt_out_keyword};
-use deskbell_twilio::{Client, ListFilter, Message, MessageStatus, Sender};
+use deskbell_twilio::{Client, ListFilter, Message, MessageStatus, ReadError, Sender};
 
 use super::Twilio;
-use crate::providers::{MmsMedia, ReceivedSms, SmsProvider as _};
+use crate::providers::{ListError, MmsMedia, ReceivedSms, SmsProvider as _};
 
 /// 10 pages of 1,000. For a Messaging Service the list includes outbound messages.
 pub(super) const PAGES_MAX: usize = 10;
@@ -45,22 +45,26 @@ fn to_keyword(word: OptOutType, body: &str) -> SmsKeyword {
 
 impl Twilio {
     /// Lists SMS sent to our numbers or to those of our Messaging Service.
-    pub(super) async fn list_received(&self, since: Timestamp) -> Option<Vec<ReceivedSms>> {
+    pub(super) async fn list_received(&self, since: Timestamp) -> Result<Vec<ReceivedSms>, ListError> {
         if self.kind() == SenderKind::OneWay {
-            return Some(Vec::new());
+            return Ok(Vec::new());
         }
         let to = self.sole_number();
-        let day = jiff::Timestamp::from_microsecond(since.as_micros()).ok()?;
+        let day = jiff::Timestamp::from_microsecond(since.as_micros()).map_err(|_| ListError::Unavailable)?;
         let filter =
             ListFilter { to, since_day_of: Some(day), page_size: Some(PAGE_SIZE), ..ListFilter::default() };
         match self.client.list_messages(&filter, PAGES_MAX).await {
-            Ok(messages) => Some(filter_received(&self.sender, &self.chat_numbers, messages, since)),
+            Ok(messages) => Ok(filter_received(&self.sender, &self.chat_numbers, messages, since)),
             Err(error) => {
                 tracing::warn!(
                     error = %error,
                     "failed to list inbound texts from Twilio; will check again later"
                 );
-                None
+                Err(match error {
+                    _ if error.is_forbidden() => ListError::Forbidden,
+                    ReadError::Api { status: 401, .. } => ListError::Unauthorized,
+                    _ => ListError::Unavailable,
+                })
             }
         }
     }

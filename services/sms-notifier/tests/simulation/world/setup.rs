@@ -18,6 +18,7 @@ pub fn engine_options(is_multi_day: bool, texts_max: usize) -> EngineOptions {
         has_email: is_multi_day,
         default_country: "US".parse().unwrap(),
         connected_at: None,
+        is_sms_disabled: false,
         in_flight: 1,
         urgent_in_flight: 1,
         flood: FloodRules { texts_max },
