@@ -14,7 +14,7 @@ use crate::SqliteFile;
 pub type Migrate<'a> = dyn Fn(&Path) -> anyhow::Result<()> + 'a;
 
 /// Pairs of (table that must exist, statement). The later of STOP and START wins.
-const STEPS: [(&str, &str); 5] = [
+const STEPS: [(&str, &str); 6] = [
     (
         "silenced",
         "INSERT INTO main.silenced AS kept (address, reason, since) SELECT address, reason, since FROM replaced.silenced WHERE true \
@@ -39,6 +39,12 @@ const STEPS: [(&str, &str); 5] = [
     (
         "settings",
         "REPLACE INTO main.settings SELECT * FROM replaced.settings WHERE section = 'contact_forms'",
+    ),
+    // The self-check has yet to announce that the damage is repaired.
+    (
+        "users",
+        "REPLACE INTO main.settings SELECT * FROM replaced.settings WHERE section = 'self_check' \
+           AND EXISTS (SELECT 1 FROM main.users JOIN replaced.users AS later USING (id))",
     ),
     // Treat a token as revoked only if the replaced database's audit log mentions it.
     (

@@ -8,6 +8,7 @@ use crate::{Check, Status, Subject};
 
 /// One day, plus time for a retry.
 const LATE_AFTER_HOURS: u64 = 26;
+const FAILED_AFTER_HOURS: u64 = 48;
 
 pub(crate) fn check(database: &SqliteFile, settings: &BackupSettings, now: Timestamp) -> Check {
     let Some(nightly) = NightlyBackups::new(database, settings.folder.as_deref(), settings.days.into())
@@ -52,7 +53,8 @@ fn check_age(age: Option<Duration>, folder: &str) -> Check {
     if hours.is_some_and(|hours| hours < LATE_AFTER_HOURS) {
         return Check::ok(Subject::Backup, title);
     }
-    Check::warning(Subject::Backup, title).with_remedy(format!(
+    let status = if hours >= Some(FAILED_AFTER_HOURS) { Status::Failed } else { Status::Warning };
+    Check { status, ..Check::ok(Subject::Backup, title) }.with_remedy(format!(
         "Backups run nightly while Deskbell is running. Make sure {folder} is writable and the disk has \
          free space. Check the server log for errors."
     ))
@@ -67,7 +69,7 @@ mod tests {
         for (hours, status, expected) in [
             (Some(25), Status::Ok, "25 hours old"),
             (Some(26), Status::Warning, "26 hours old"),
-            (Some(80), Status::Warning, "3 days old"),
+            (Some(80), Status::Failed, "3 days old"),
             (None, Status::Warning, "no backup"),
         ] {
             let check = check_age(hours.map(Duration::from_hours), "backups");

@@ -71,6 +71,7 @@ macro_rules! subjects {
 }
 
 subjects! {
+    Alerts = "alerts", "Outage alerts", "Outage alerts";
     Backup = "backup", "Backup", "Backup";
     Broker = "broker", "Message queue", "Broker";
     Calls = "calls", "Calls", "Calls";

@@ -9,6 +9,7 @@ use deskbell_store::model::widget_settings::Installation;
 use deskbell_store::{Store, StoreError, StoreResult};
 use deskbell_twilio::{ErrorClass, lookup_code};
 
+use crate::findings::widget_stopped;
 use crate::offline_replies;
 use crate::{Check, Subject};
 
@@ -125,6 +126,7 @@ async fn check_websites(store: &Store, now: Timestamp) -> StoreResult<Check> {
             "If this is your website, add it to Allowed websites in Settings > Chat widget. You \
              can also add it to ALLOWED_ORIGINS.",
         ),
+        (None, 0) if store.self_check_state().await?.0.widget.has_stopped(now) => widget_stopped(),
         (None, 0) => Check::ok(Subject::Websites, "the chat widget hasn't loaded on any website recently"),
         (None, count) => Check::ok(
             Subject::Websites,

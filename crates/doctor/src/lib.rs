@@ -11,6 +11,7 @@ mod database_contents;
 mod disk;
 mod email;
 mod files;
+mod findings;
 mod integrations;
 mod offline_replies;
 mod outage;
@@ -113,7 +114,7 @@ impl Doctor {
         let mut checks = vec![self.check_database(store, now).await];
         checks.extend(self.check_services(store, now).await);
         checks.extend(self.check_clock(store).await);
-        checks.extend(self.check_backup(store, now));
+        checks.extend(self.check_backup(store));
         checks.push(self.check_files(store).await);
         checks.extend(self.check_disk());
         checks.push(self.check_broker(bus).await);
@@ -188,8 +189,9 @@ impl Doctor {
     }
 
     /// Checks the age of the last nightly backup. `None` for PostgreSQL, which Deskbell doesn't back up.
-    pub fn check_backup(&self, store: &Store, now: Timestamp) -> Option<Check> {
-        Some(backups::check(&SqliteFile::new(store.file()?), &self.backup, now))
+    pub fn check_backup(&self, store: &Store) -> Option<Check> {
+        // The backups are dated by the system clock.
+        Some(backups::check(&SqliteFile::new(store.file()?), &self.backup, SystemClock.now()))
     }
 
     pub async fn check_broker(&self, bus: &Bus) -> Check {
@@ -213,6 +215,11 @@ impl Doctor {
     /// Reports public URLs that don't reach their service. Deskbell must be running.
     pub async fn probe_public_urls(&self) -> Vec<Check> {
         public_urls::probe_all(&self.public).await
+    }
+
+    /// Whether customers can send messages, or `None` if this server can't reach the chat's public URL.
+    pub async fn is_chat_ready(&self) -> Option<bool> {
+        public_urls::is_ready(&self.public.chat_url).await
     }
 
     fn warnings_for(&self, topic: WarningTopic, subject: Subject) -> impl Iterator<Item = Check> {

@@ -57,9 +57,17 @@ async fn probe(setting: &str, url: Option<&Url>, path: &str, status: u16) -> Opt
         Ok(response) => format!("returned an unexpected response ({})", response.status()),
         Err(_) => "is unreachable from this server or has an invalid certificate".to_owned(),
     };
-    let remedy =
-        format!("Check {setting} for typos, and make sure the proxy is running and forwards this hostname.");
+    let remedy = format!(
+        "Make sure that the hostname points to this server, and that the proxy is running, forwards it, and \
+         has a valid certificate. Check {setting} for typos."
+    );
     Some(Check::warning(Subject::PublicUrls, format!("{url} {found}")).with_remedy(remedy))
+}
+
+pub(crate) async fn is_ready(url: &Url) -> Option<bool> {
+    let url = format!("{}/readyz", url.as_str().trim_end_matches('/'));
+    let response = http_client(PROBE_TIMEOUT).ok()?.get(url).send().await.ok()?;
+    Some(response.status().is_success())
 }
 
 /// `None` if the URL is reachable from everywhere.

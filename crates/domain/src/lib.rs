@@ -19,6 +19,7 @@ pub mod openapi;
 pub mod phone;
 pub mod reports;
 pub mod routing;
+pub mod self_check;
 pub mod settings;
 pub mod sms;
 pub mod team;

@@ -28,6 +28,7 @@ mod retention;
 mod routing;
 mod run_query;
 mod schema;
+mod self_check;
 mod sql;
 mod sqlite;
 mod sqlite_to_postgres;

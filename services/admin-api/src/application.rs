@@ -77,6 +77,7 @@ impl Application {
             store,
             files,
             file_store_error: Default::default(),
+            is_recheck_requested: false.into(),
             bus,
             clock,
             outbox: relay.events,

@@ -8,6 +8,7 @@ mod offline_replies;
 mod outbound_jobs;
 mod retention;
 mod search_index;
+pub(crate) mod self_check;
 pub(crate) mod shift_notifications;
 pub(crate) mod sms_replies;
 pub(crate) mod staff_reachability;
@@ -39,6 +40,8 @@ pub(crate) fn start(tasks: &mut Tasks, state: &Arc<AppState>, settings: &Setting
     if state.files.has_storage() {
         tasks.every("file storage check", file_maintenance::PROBE, state, file_maintenance::probe_storage);
     }
+
+    self_check::start(tasks, state, Duration::from_millis(settings.admin_api.self_check_interval_ms));
 
     let assigner =
         AutoAssigner { state: Arc::clone(state), started_at: state.now(), last_seen: Mutex::default() };

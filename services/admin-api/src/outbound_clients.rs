@@ -1,10 +1,11 @@
-//! The HTTP and email clients for webhooks and transcripts.
+//! The HTTP and email clients for webhooks, transcripts, and alerts.
 
 use std::sync::OnceLock;
 use std::time::Duration;
 
-use deskbell_http::ssrf::SsrfGuard;
-use deskbell_mail::{Mailer, SendError};
+use deskbell_domain::{Clock, EventId};
+use deskbell_http::ssrf::{SsrfGuard, UrlRejection};
+use deskbell_mail::{Email, Mailer, SendError};
 use deskbell_runtime::Settings;
 
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(15);
@@ -12,7 +13,7 @@ pub(crate) const TIMEOUT: Duration = Duration::from_secs(15);
 pub(crate) struct OutboundClients {
     pub(crate) guard: SsrfGuard,
     /// Built lazily, because it loads all root certificates.
-    pub(crate) http: OnceLock<reqwest::Result<reqwest::Client>>,
+    http: OnceLock<reqwest::Result<reqwest::Client>>,
     pub(crate) mailer: Option<Result<Mailer, SendError>>,
 }
 
@@ -25,7 +26,37 @@ impl OutboundClients {
         }
     }
 
+    pub(crate) fn http(&self) -> Result<&reqwest::Client, &'static str> {
+        let client = self.http.get_or_init(|| self.guard.client(TIMEOUT)).as_ref();
+        client.map_err(
+            |_| "The Deskbell server has no trusted certificates. Install the ca-certificates package.",
+        )
+    }
+
     pub(crate) const fn has_email(&self) -> bool {
         self.mailer.is_some()
     }
+}
+
+pub(crate) fn describe_request_error(error: reqwest::Error) -> String {
+    match UrlRejection::from_request_error(&error) {
+        Some(rejection) => rejection.to_string(),
+        None if error.is_timeout() => "The endpoint didn't respond within 15 seconds.".to_owned(),
+        None if format!("{:?}", error.without_url()).contains("Certificate") => {
+            "The endpoint's certificate is invalid. Contact its administrator.".to_owned()
+        }
+        None => "Couldn't reach the endpoint. Check the URL and make sure the app is running.".to_owned(),
+    }
+}
+
+/// Sends an email from Deskbell itself, rather than from the business.
+pub(crate) async fn send_email(
+    clock: &dyn Clock,
+    mailer: &Mailer,
+    to: &str,
+    subject: &str,
+    body: &str,
+) -> Result<(), SendError> {
+    let id = EventId::mint(clock).to_string();
+    mailer.send(&Email { id: &id, thread: None, sender_name: "Deskbell", to, subject, body }).await
 }

@@ -221,6 +221,8 @@ api! {
     User:          operations::show_health,
     Admin:         operations::run_doctor,
     Admin:         operations::check_texting,
+    AdminSession: operations::show_heartbeat,
+    AdminSession: operations::save_heartbeat,
     AdminSession: connections::show,
     AdminSession: connections::list_numbers,
     AdminSession: connections::connect_twilio,

@@ -1,4 +1,5 @@
 use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use deskbell_bus::Bus;
@@ -29,6 +30,8 @@ pub(crate) struct AppState {
     pub(crate) files: Files,
     /// The problem found by the last file store check, if any.
     pub(crate) file_store_error: watch::Sender<Option<Check>>,
+    /// Makes the next self-check refresh its findings.
+    pub(crate) is_recheck_requested: AtomicBool,
     pub(crate) bus: Bus,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) outbox: mpsc::Sender<OutboxEvent>,

@@ -73,6 +73,8 @@ impl ScriptRunner {
             .with("MANAGER_PHONE_NUMBERS", &managers)
             .with("DESKBELL__CHAT_API__URGENT_MARKS_PER_HOUR", "5")
             .with("DESKBELL__NOTIFIER__CLAIM_POLL_MS", "20")
+            // The self-check runs in real time, so its emails would have no fixed place in a script.
+            .with("DESKBELL__ADMIN_API__SELF_CHECK_INTERVAL_MS", "3600000")
             .without("DESKBELL__NOTIFIER__CHAT_TEXTS_PER_10_MIN");
         let deskbell = Deployment::prepare(Mode::Embedded, setup).await;
         let day: Timestamp = format!("{first_day}T00:00:00Z").parse().expect("valid date");

@@ -240,6 +240,19 @@ kinds! {
             admin_page: Some(("connections?", "")),
             ..plain("Webhook turned off", ": ")
         },
+        /// The self-check found a problem with Deskbell.
+        SystemProblem = "system_problem" => KindRules {
+            segments: 2,
+            reserve: Reserve::FULL,
+            admin_page: Some(("health?", "")),
+            ..plain("Deskbell needs attention", ": ")
+        },
+        /// That problem is over.
+        SystemRecovered = "system_recovered" => KindRules {
+            can_wait: true,
+            admin_page: Some(("health?", "")),
+            ..plain("Deskbell problem fixed", ": ")
+        },
     }
 }
 

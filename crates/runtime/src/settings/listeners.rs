@@ -252,10 +252,12 @@ pub struct AdminApiSettings {
     pub workers: usize,
     /// Requests from one address in a minute; 0 sets no limit.
     pub requests_per_ip_per_minute: u32,
+    pub self_check_interval_ms: u64,
 }
 
 impl Section for AdminApiSettings {
     fn check(&self, check: &mut Validator<'_>) {
+        check.in_range("self_check_interval_ms", self.self_check_interval_ms, 1, 3_600_000);
         check.in_range("workers", self.workers, 0, 1024);
     }
 }

@@ -45,4 +45,5 @@ pub(crate) mod push;
 pub(crate) mod reports;
 pub(crate) mod retention;
 pub(crate) mod routing;
+pub(crate) mod self_check;
 pub(crate) mod team;

@@ -3,7 +3,7 @@
 /// Pairs of a description printed by `deskbell import` and the tables it covers.
 pub const EXCLUDED: [(&str, &str); 8] = [
     (
-        "Webhooks, API tokens, the contact form URL, and the identity verification secret. Recreate them in the admin panel.",
+        "Webhooks, API tokens, the contact form URL, the heartbeat URL, and the identity verification secret. Recreate them in the admin panel.",
         "hooks api_tokens",
     ),
     (

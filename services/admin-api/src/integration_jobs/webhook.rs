@@ -5,7 +5,6 @@ use deskbell_domain::integrations::webhooks::{
     TEST_EVENT, Webhook, WebhookEvent, parse_retry_after, sanitize_for_chat_service,
 };
 use deskbell_domain::{Timestamp, WebhookId};
-use deskbell_http::ssrf::UrlRejection;
 use deskbell_store::StoreResult;
 use deskbell_store::model::integration::{AttemptResult, OutboundJob};
 use reqwest::header::{CONTENT_TYPE, RETRY_AFTER};
@@ -15,7 +14,7 @@ use utoipa::ToSchema;
 
 use super::webhook_format::RequestBody;
 use super::{chat_deleted, failed, failed_permanently, load_chat};
-use crate::outbound_clients::TIMEOUT;
+use crate::outbound_clients::describe_request_error;
 use crate::state::AppState;
 use crate::view::conversation_summary::{ConversationFormatter, ConversationSummary, MESSAGES_MAX};
 
@@ -130,12 +129,9 @@ async fn post(
 ) -> Result<Response, String> {
     let (clients, now) = (&state.outbound, state.now());
     let url = clients.guard.validate_url(&webhook.url).map_err(|rejection| rejection.to_string())?;
-    let http = clients.http.get_or_init(|| clients.guard.client(TIMEOUT)).as_ref();
-    let http = http.map_err(
-        |_| "The Deskbell server has no trusted certificates. Install the ca-certificates package.",
-    )?;
     let seconds = now.as_unix_millis() / 1_000;
-    let request = http
+    let request = clients
+        .http()?
         .post(url)
         .header(CONTENT_TYPE, content_type)
         .header("webhook-id", job.id.to_string())
@@ -145,14 +141,7 @@ async fn post(
         Some((name, value)) => request.header(name, value),
         None => request,
     };
-    request.body(body).send().await.map_err(|error| match UrlRejection::from_request_error(&error) {
-        Some(rejection) => rejection.to_string(),
-        None if error.is_timeout() => "The endpoint didn't respond within 15 seconds.".to_owned(),
-        None if format!("{:?}", error.without_url()).contains("Certificate") => {
-            "The endpoint's certificate is invalid. Contact its administrator.".to_owned()
-        }
-        None => "Couldn't reach the endpoint. Check the URL and make sure the app is running.".to_owned(),
-    })
+    request.body(body).send().await.map_err(describe_request_error)
 }
 
 fn status_error(status: StatusCode) -> Option<String> {

@@ -2,6 +2,7 @@
 
 use deskbell_doctor::{Check, Status, Subject};
 use deskbell_domain::incoming_calls::CallLimit;
+use deskbell_domain::self_check::{Finding, Severity};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -79,7 +80,8 @@ impl From<Subject> for Component {
             Subject::Registration => Self::Registration,
             Subject::Services => Self::Services,
             Subject::OfflineReplies | Subject::Recipients | Subject::Sms => Self::Sms,
-            Subject::Clock
+            Subject::Alerts
+            | Subject::Clock
             | Subject::Proxies
             | Subject::PublicUrls
             | Subject::Settings
@@ -132,6 +134,24 @@ impl From<&Check> for HealthItem {
             remedy: check.remedy.clone(),
             ..ok(check.subject, &check.sentence())
         }
+    }
+}
+
+impl HealthItem {
+    /// Returns the findings of checks that are too slow to run for every request.
+    pub(crate) fn from_finding(finding: &Finding) -> Option<Self> {
+        let slow = [Subject::EmailServer, Subject::PublicUrls, Subject::Websites];
+        let subject = slow.into_iter().find(|subject| subject.id() == finding.subject)?;
+        let is_alarm = finding.is_confirmed && finding.severity != Severity::Change;
+        Some(Self {
+            status: if is_alarm { HealthStatus::Alarm } else { HealthStatus::Warning },
+            remedy: finding.remedy.clone(),
+            ..ok(subject, &finding.description)
+        })
+    }
+
+    pub(crate) fn is_alarm(&self) -> bool {
+        self.status == HealthStatus::Alarm
     }
 }
 

@@ -48,7 +48,7 @@ pub(super) async fn execute(
             let others = [
                 services,
                 doctor.check_clock(store).await,
-                doctor.check_backup(store, now),
+                doctor.check_backup(store),
                 Some(doctor.check_files(store).await),
             ];
             std::iter::once(database).chain(others.into_iter().flatten()).collect()

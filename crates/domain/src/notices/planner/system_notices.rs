@@ -8,6 +8,7 @@ use crate::notices::budget::CapWarning;
 use crate::notices::kind::NoticeKind;
 use crate::notices::recipients::Notice;
 use crate::notices::template_facts::NoticeFacts;
+use crate::self_check::Alert;
 use crate::team::recipient::{DisabledReason, EmailPolicy, Recipient, RecipientRole};
 
 impl Planner<'_> {
@@ -24,6 +25,14 @@ impl Planner<'_> {
         let cause =
             if reason == WebhookDisabledReason::Gone { "returned 410 Gone" } else { "has failed for 5 days" };
         self.system_notice(NoticeKind::WebhookDisabled, to.id, &format!("{host} {cause}."))
+    }
+
+    pub fn self_check_alert(&self, alert: &Alert, to: &[RecipientId]) -> Vec<NewDelivery> {
+        let kind = match alert {
+            Alert::Broken(_) => NoticeKind::SystemProblem,
+            Alert::Recovered(_) => NoticeKind::SystemRecovered,
+        };
+        to.iter().flat_map(|to| self.system_notice(kind, *to, &alert.summary())).collect()
     }
 
     /// Warns everyone else that a recipient can't be texted, and the recipient too if they opted out.

@@ -2,10 +2,8 @@
 
 use std::time::Duration;
 
-use deskbell_domain::EventId;
 use deskbell_domain::team::user::UserRole;
 use deskbell_http::Problem;
-use deskbell_mail::{Email, Mailer, SendError};
 use futures_util::future::join_all;
 use serde::Serialize;
 use serde_json::Value;
@@ -13,6 +11,7 @@ use utoipa::ToSchema;
 
 use super::twilio_account::release_dropped_numbers;
 use crate::connections::{Edit, Provider};
+use crate::outbound_clients::send_email;
 use crate::principal::CurrentUser;
 use crate::state::AppState;
 
@@ -72,23 +71,13 @@ async fn announce(state: &AppState, subject: &str) -> Result<(), Problem> {
         format!("{subject}.\n\nIf you didn't expect this, review it at {}/twilio-and-email", state.site.url);
     let users = state.store.users(USERS_MAX).await?;
     let admins = users.iter().filter(|user| user.role == UserRole::Admin && user.disabled_at.is_none());
-    let emails = join_all(admins.map(|admin| send_email(state, mailer, &admin.email, subject, &body)));
+    let emails =
+        join_all(admins.map(|admin| send_email(&*state.clock, mailer, &admin.email, subject, &body)));
     let results = tokio::time::timeout(ANNOUNCE_TIMEOUT, emails).await;
     if !results.is_ok_and(|results| results.iter().all(Result::is_ok)) {
         tracing::warn!("couldn't email every admin about the change to the Twilio or email settings");
     }
     Ok(())
-}
-
-pub(super) async fn send_email(
-    state: &AppState,
-    mailer: &Mailer,
-    to: &str,
-    subject: &str,
-    body: &str,
-) -> Result<(), SendError> {
-    let id = EventId::mint(&*state.clock).to_string();
-    mailer.send(&Email { id: &id, thread: None, sender_name: "Deskbell", to, subject, body }).await
 }
 
 pub(super) fn not_connected() -> Problem {

@@ -14,6 +14,7 @@ use validator::Validate;
 use super::change::{self, ConnectionChange, Description};
 use crate::connections::Provider;
 use crate::outbound_clients::TIMEOUT;
+use crate::outbound_clients::send_email;
 use crate::principal::AdminUser;
 use crate::state::AppState;
 
@@ -87,7 +88,7 @@ async fn send_test(state: &AppState, account: Account, to: &str) -> Result<(), P
     let server = account.server.clone();
     let mailer = Mailer::new(account, TIMEOUT).map_err(Problem::internal)?;
     let sent =
-        change::send_email(state, &mailer, to, "Test email from Deskbell", "Your email settings work.").await;
+        send_email(&*state.clock, &mailer, to, "Test email from Deskbell", "Your email settings work.").await;
     sent.map_err(|error| {
         let remedy = email_form_remedy(&server, &error);
         Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "connection_failed", "Couldn't connect")

@@ -1,5 +1,7 @@
 //! Rate limited, because each run queries the Twilio account.
 
+use std::sync::atomic::Ordering;
+
 use actix_web::web::{Data, Json};
 use deskbell_doctor::{Check, Status};
 use deskbell_http::Problem;
@@ -56,6 +58,7 @@ pub(crate) enum CheckStatus {
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Diagnosis>, Problem> {
     state.limits.doctor.check(&())?;
+    state.is_recheck_requested.store(true, Ordering::Relaxed);
     let checks = state.site.doctor.run_all(&state.store, &state.bus, state.now()).await;
     Ok(Json(Diagnosis { checks: checks.into_iter().map(CheckView::from).collect() }))
 }

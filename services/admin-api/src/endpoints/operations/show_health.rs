@@ -8,7 +8,7 @@ use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::background::staff_reachability;
+use crate::background::{self_check, staff_reachability};
 use crate::state::AppState;
 use crate::view::health::HealthSnapshot;
 use crate::view::health_item::{HealthItem, include_problem};
@@ -80,6 +80,14 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
     }
     if let Some(simulator) = state.site.doctor.check_simulator() {
         include_problem(&mut health.words, HealthItem::from(&simulator));
+    }
+    if let Ok((self_check, _)) = state.store.self_check_state().await {
+        for item in self_check.findings.iter().filter_map(HealthItem::from_finding) {
+            if item.is_alarm() {
+                health.status = "alarm";
+            }
+            include_problem(&mut health.words, item);
+        }
     }
     Ok(Json(health))
 }
@@ -168,9 +176,10 @@ async fn optional_items(state: &AppState, now: Timestamp) -> Result<Vec<HealthIt
     let items = [
         disk.as_ref().map(HealthItem::from),
         push.as_ref().map(HealthItem::from),
+        self_check::check_alert_channels(state).await?.as_ref().map(HealthItem::from),
         deskbell_doctor::check_chat_numbers(store, now).await?.as_ref().map(HealthItem::from),
         store.reached_call_limits(now).await?.first().copied().map(HealthItem::from),
-        doctor.check_backup(store, now).as_ref().map(HealthItem::from),
+        doctor.check_backup(store).as_ref().map(HealthItem::from),
         deskbell_doctor::check_integrations(store, now).await?.as_ref().map(HealthItem::from),
     ];
     Ok(items.into_iter().flatten().collect())

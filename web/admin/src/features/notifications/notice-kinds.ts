@@ -75,6 +75,8 @@ export const NOTICE_KINDS: {
     title: "Recipient unreachable",
     timelineSuffix: " about an unreachable recipient",
   },
+  system_problem: { title: "Deskbell needs attention", timelineSuffix: "" },
+  system_recovered: { title: "Deskbell problem fixed", timelineSuffix: "" },
   hook_off: { title: "Webhook turned off", timelineSuffix: "" },
   customer_answer: { title: "Offline reply", timelineSuffix: " to the customer", forCustomer: true },
   customer_receipt: {

@@ -1,0 +1,89 @@
+//! Decides when admins hear about a problem with Deskbell itself.
+
+mod alert_log;
+mod widget_activity;
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+pub use self::alert_log::{Alert, AlertLog, Situation};
+pub use self::widget_activity::WidgetActivity;
+use crate::{ConversationId, EventId, Timestamp};
+
+/// The local hour in which problems other than outages are announced, and reminders are sent.
+pub const DAILY_HOUR: i8 = 9;
+
+/// What the self-check remembers across restarts.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct SelfCheckState {
+    /// The process that sends alerts, if several are running.
+    pub lease: Option<Lease>,
+    /// The results of the latest diagnostics, without outages.
+    pub findings: Vec<Finding>,
+    /// The subjects that have passed. Some count as broken only after that.
+    pub has_worked: BTreeSet<String>,
+    pub widget: WidgetActivity,
+    pub emailed: AlertLog,
+    pub texted: AlertLog,
+    pub pushed: AlertLog,
+    /// Whether an alert was due, and no channel could send it.
+    pub has_unsent_alert: bool,
+    pub emailed_chats: Vec<EmailedChat>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Lease {
+    pub holder: EventId,
+    pub renewed_at: Timestamp,
+}
+
+/// An urgent chat that admins were emailed about because texts were failing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EmailedChat {
+    pub id: ConversationId,
+    pub waiting_since: Option<Timestamp>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Finding {
+    /// Identifies the problem while its wording changes.
+    pub subject: String,
+    pub label: String,
+    pub description: String,
+    pub remedy: Option<String>,
+    pub severity: Severity,
+    /// Whether a later check found it too.
+    pub is_confirmed: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Severity {
+    /// Announced at any hour, and repeated weekly.
+    Outage,
+    /// Announced in the morning, and repeated weekly.
+    Problem,
+    /// Announced in the morning, and only once, because it may be deliberate.
+    Change,
+}
+
+impl SelfCheckState {
+    /// Replaces the findings, confirming those that were found last time too.
+    pub fn record_findings(&mut self, mut findings: Vec<Finding>) {
+        for finding in &mut findings {
+            finding.is_confirmed = self.findings.iter().any(|earlier| earlier.subject == finding.subject);
+        }
+        self.findings = findings;
+    }
+
+    /// Call after trying every channel.
+    pub fn update_unsent(&mut self, is_daily_hour: bool) {
+        let logs = [&self.emailed, &self.texted, &self.pushed];
+        let is_unsent =
+            |finding: &Finding| finding.is_confirmed && !logs.iter().any(|log| log.contains(finding));
+        self.has_unsent_alert =
+            (is_daily_hour || self.has_unsent_alert) && self.findings.iter().any(is_unsent);
+    }
+}

@@ -1,0 +1,77 @@
+use deskbell_domain::delivery::TWILIO;
+use deskbell_domain::notices::planner::Planner;
+use deskbell_domain::self_check::{Alert, SelfCheckState};
+use deskbell_domain::{Clock, RecipientId, Timestamp};
+use diesel::QueryResult;
+use serde::{Deserialize, Serialize};
+
+use super::business::settings;
+use super::notices::enqueue::enqueue;
+use super::team::recipients;
+use super::{Conn, audit};
+use crate::model::settings_and_audit::AuditEntry;
+
+const SELF_CHECK: &str = "self_check";
+const HEARTBEAT: &str = "heartbeat";
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+struct HeartbeatSettings {
+    url: Option<String>,
+}
+
+pub(crate) async fn self_check_state(conn: &mut Conn) -> QueryResult<(SelfCheckState, i64)> {
+    settings::section(conn, SELF_CHECK).await
+}
+
+pub(crate) async fn save_self_check_state(
+    conn: &mut Conn,
+    state: &SelfCheckState,
+    version: i64,
+    now: Timestamp,
+) -> QueryResult<Option<i64>> {
+    settings::save_section(conn, SELF_CHECK, state, version, now).await
+}
+
+pub(crate) async fn enqueue_alert(
+    conn: &mut Conn,
+    alert: &Alert,
+    provider: &str,
+    to: &[RecipientId],
+    clock: &dyn Clock,
+) -> QueryResult<bool> {
+    let planner = Planner {
+        settings: &settings::settings(conn).await?.settings,
+        recipients: &recipients::recipients(conn).await?,
+        sms_provider: TWILIO,
+        has_email: false,
+        bundles_backlog: false,
+        clock,
+        now: clock.now(),
+    };
+    let mut planned = planner.self_check_alert(alert, to);
+    planned.retain(|delivery| delivery.provider == provider && delivery.suppressed.is_none());
+    if planned.is_empty() {
+        return Ok(false);
+    }
+    enqueue(conn, planned, planner.now).await?;
+    Ok(true)
+}
+
+pub(crate) async fn heartbeat_url(conn: &mut Conn) -> QueryResult<Option<String>> {
+    Ok(settings::section::<HeartbeatSettings>(conn, HEARTBEAT).await?.0.url)
+}
+
+pub(crate) async fn set_heartbeat_url(
+    conn: &mut Conn,
+    url: Option<String>,
+    entry: &AuditEntry,
+) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        settings::lock(conn).await?;
+        let (_, version) = settings::section::<HeartbeatSettings>(conn, HEARTBEAT).await?;
+        settings::save_section(conn, HEARTBEAT, &HeartbeatSettings { url }, version, entry.at).await?;
+        audit::write_audit(conn, entry).await
+    })
+    .await
+}

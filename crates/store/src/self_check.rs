@@ -1,0 +1,20 @@
+//! The self-check's memory, its alerts, and the heartbeat URL.
+
+use deskbell_domain::self_check::{Alert, SelfCheckState};
+use deskbell_domain::{Clock, RecipientId, Timestamp};
+
+use crate::backend::methods;
+use crate::model::settings_and_audit::AuditEntry;
+
+methods! {
+    in self_check:
+
+    /// With its version.
+    pub read self_check_state() -> (SelfCheckState, i64);
+    /// Returns the new version, or `None` if `version` is stale.
+    pub heartbeat save_self_check_state(state: &SelfCheckState, version: i64, now: Timestamp) -> Option<i64>;
+    /// Queues the alert with one provider. Returns false if that reaches no one.
+    pub change enqueue_alert(alert: &Alert, provider: &str, to: &[RecipientId], clock: &dyn Clock) -> bool;
+    pub read heartbeat_url() -> Option<String>;
+    pub change set_heartbeat_url(url: Option<String>, entry: &AuditEntry) -> ();
+}

@@ -1,0 +1,62 @@
+//! Sends alerts by every channel that still works. An alert queued on a broken one would arrive after the fix.
+
+use deskbell_doctor::{Cause, Subject};
+use deskbell_domain::delivery::{PUSH, TWILIO};
+use deskbell_domain::self_check::{Alert, AlertLog, SelfCheckState, Situation};
+
+use super::bounded;
+use super::contacts::Contacts;
+use crate::state::AppState;
+
+pub(super) struct Channels<'a> {
+    pub(super) app: &'a AppState,
+    pub(super) contacts: &'a Contacts,
+    pub(super) outage: Option<Cause>,
+}
+
+impl Channels<'_> {
+    pub(super) async fn send_due(
+        &self,
+        situation: Situation<'_>,
+        state: &mut SelfCheckState,
+    ) -> anyhow::Result<()> {
+        self.email(situation, &mut state.emailed).await;
+        if self.outage != Some(Cause::Notifier) {
+            self.enqueue(PUSH, situation, &mut state.pushed).await?;
+        }
+        let are_texts_down = matches!(self.outage, Some(Cause::Notifier | Cause::Texts | Cause::DailyLimit));
+        if self.contacts.has_twilio && !self.app.site.doctor.is_dry_run() && !are_texts_down {
+            self.enqueue(TWILIO, situation, &mut state.texted).await?;
+        }
+        state.update_unsent(situation.is_daily_hour);
+        Ok(())
+    }
+
+    async fn email(&self, situation: Situation<'_>, log: &mut AlertLog) {
+        // An email about the email server could only arrive once it's untrue.
+        let mut findings = situation.findings.to_vec();
+        findings.retain(|finding| finding.subject != Subject::EmailServer.id());
+        let Some(alert) = log.next(Situation { findings: &findings, ..situation }) else { return };
+        let body = format!("{}\n\nCurrent status: {}/health", alert.email_body(), self.app.site.url);
+        if self.contacts.email(self.app, &alert.email_subject(), &body).await {
+            log.record(&alert, situation.now);
+        }
+    }
+
+    async fn enqueue(
+        &self,
+        provider: &str,
+        situation: Situation<'_>,
+        log: &mut AlertLog,
+    ) -> anyhow::Result<()> {
+        let Some(alert) = log.next(situation) else { return Ok(()) };
+        let to: Vec<_> = self.contacts.recipients.iter().map(|person| person.id).collect();
+        let is_queued =
+            bounded(self.app.store.enqueue_alert(&alert, provider, &to, &*self.app.clock)).await?;
+        // A recovery that reaches no one must not keep the problem's next alert from being sent.
+        if is_queued || matches!(alert, Alert::Recovered(_)) {
+            log.record(&alert, situation.now);
+        }
+        Ok(())
+    }
+}
