@@ -86,6 +86,9 @@ methods! {
     pub change purge_inbound_sms(before: Timestamp) -> usize => inbound_recovery;
     /// When a backup was last restored.
     pub read restored_at(now: Timestamp) -> Option<Timestamp> => last_restore;
+    pub read restore_awaiting_opt_outs(now: Timestamp) -> Option<Timestamp> => last_restore;
+    /// Applies only a text's opt-out or opt-in, without storing it. Safe to repeat, in any order.
+    pub change replay_opt_out(phone: &str, is_stop: bool, at: Timestamp, now: Timestamp) -> () => inbound_sms;
 
     pub change reschedule(now: Timestamp) -> usize => reschedule;
 

@@ -9,6 +9,7 @@ mod hints;
 mod inbound;
 mod inbound_recovery;
 mod offline_replies;
+mod opt_out_replay;
 mod poll_status;
 mod reconcile;
 mod register_capabilities;

@@ -32,6 +32,8 @@ use crate::settings::NotificationSettings;
 use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
 
+const OPT_OUT_REPLAY_WAIT: Duration = Duration::from_secs(5);
+
 /// How long a notice waits for room under the daily cap. Only a tiny cap makes it wait more than a day.
 const MAX_CAP_WAIT: Duration = Duration::from_secs(3 * 86_400);
 
@@ -217,6 +219,12 @@ impl<'a> Dispatch<'a> {
             if let Err(reason) = checks.check(&delivery, attempt.segments) {
                 let end = cancel_obsolete(&delivery.progress(), reason);
                 self.record_unsent(delivery, &end, UnsentOutcome::Canceled);
+            } else if checks.awaits_opt_outs {
+                self.record_unsent(
+                    delivery,
+                    &postpone(now.plus(OPT_OUT_REPLAY_WAIT)),
+                    UnsentOutcome::HeldBack,
+                );
             } else if let Admission::Wait(until) = self.budget.admit_uncapped(attempt.segments, &rules, now) {
                 self.wait_until = Some(until);
             } else {

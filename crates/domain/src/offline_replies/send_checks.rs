@@ -26,6 +26,8 @@ pub struct CustomerChecks<'a> {
     pub suppressed: Vec<(String, DeliveryReason)>,
     /// Conversations whose customer has declined texts.
     pub declined: HashSet<ConversationId>,
+    /// Whether a restore may have lost opt-outs that have yet to be replayed.
+    pub awaits_opt_outs: bool,
     pub sent: Vec<SentText>,
     pub now: Timestamp,
 }

@@ -5,6 +5,8 @@ pub enum Marker {
     TwilioInUse,
     /// When Twilio last rejected the notifier's credentials. Cleared when it accepts them.
     TwilioRejected,
+    /// The time of the latest restore whose missed opt-outs were read from Twilio.
+    OptOutsReplayed,
 }
 
 impl Marker {
@@ -12,6 +14,7 @@ impl Marker {
         match self {
             Self::TwilioInUse => "twilio_in_use",
             Self::TwilioRejected => "twilio_rejected",
+            Self::OptOutsReplayed => "opt_outs_replayed",
         }
     }
 }

@@ -14,7 +14,7 @@ use crate::providers::ReceivedSms;
 
 /// Normalizes to the current E.164 form, as stored for recipients; carriers still send older forms. Short codes
 /// are unchanged.
-fn normalize_number(from: &str) -> String {
+pub(super) fn normalize_number(from: &str) -> String {
     PhoneNumber::parse(from, Country::US)
         .map_or_else(|_| from.to_owned(), |number| number.as_e164().to_owned())
 }

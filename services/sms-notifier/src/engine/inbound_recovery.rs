@@ -23,14 +23,22 @@ impl Engine {
     /// Returns `false` if the provider didn't respond.
     pub async fn recover_missed_inbound(&self) -> Result<bool, StepError> {
         let now = self.clock().now();
+        let restored_at = self.store.restore_awaiting_opt_outs(now).await?;
         // If the credentials went missing, keep the position, so that the gap is recovered when they're back.
-        if !self.has_credentials() && self.store.marker(Marker::TwilioInUse).await?.is_some() {
+        if !self.has_credentials()
+            && (restored_at.is_some() || self.store.marker(Marker::TwilioInUse).await?.is_some())
+        {
             return Ok(true);
         }
         let mut history = self.store.poll_history().await?;
         history.recorded_since = history.recorded_since.max(self.options.connected_at);
         let listed = self.sms.received_since(history.texts_since(now)).await;
         self.record_credential_status(listed.as_ref().err()).await?;
+        if let Some(restored_at) = restored_at
+            && !self.replay_opt_outs(restored_at, history.complete_until).await?
+        {
+            return Ok(false);
+        }
         let Ok(listed) = listed else { return Ok(false) };
         let missed = self.unrecorded(listed, |sms| &sms.sid).await?;
         let texts: Vec<_> = stream::iter(missed)
@@ -85,7 +93,7 @@ impl Engine {
         Ok(Some(Vec::new()))
     }
 
-    async fn unrecorded<T: Send>(
+    pub(super) async fn unrecorded<T: Send>(
         &self,
         mut listed: Vec<T>,
         sid: fn(&T) -> &String,

@@ -50,6 +50,20 @@ pub(super) async fn receive(
     Ok(if is_stored { InboundSmsOutcome::Stored } else { InboundSmsOutcome::Ignored })
 }
 
+pub(crate) async fn replay_opt_out(
+    conn: &mut Conn,
+    phone: &str,
+    is_stop: bool,
+    at: Timestamp,
+    now: Timestamp,
+) -> QueryResult<()> {
+    // A teammate's "stop texting" is a reply to a customer, and Twilio itself rejects texts after their STOP.
+    if recipients::id_by_phone(conn, phone).await?.is_some() {
+        return Ok(());
+    }
+    suppressions::set(conn, phone, is_stop.then_some(OptOutReason::Stopped), at, now).await
+}
+
 /// Returns whether a recipient was opted out or in.
 async fn apply_staff_keyword(
     conn: &mut Conn,

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, EMAIL};
+use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, EMAIL, TWILIO};
 use deskbell_domain::notices::dispatch::ClaimRequest;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::offline_replies::{
@@ -12,7 +12,7 @@ use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::notices::dispatch_context;
+use super::notices::{dispatch_context, last_restore};
 use super::{Conn, suppressions};
 use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::OfflineReplyRow;
@@ -47,7 +47,10 @@ pub(crate) async fn load<'a>(
         .select(customer_reach::conversation_id)
         .load(conn)
         .await?;
+    let awaits_opt_outs = texts.iter().any(|text| text.provider == TWILIO)
+        && last_restore::restore_awaiting_opt_outs(conn, request.now).await?.is_some();
     Ok(CustomerChecks {
+        awaits_opt_outs,
         declined: declined.into_iter().collect(),
         texting,
         seen: seen.into_iter().collect(),
