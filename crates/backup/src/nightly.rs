@@ -1,10 +1,10 @@
 //! Daily backups, named by date (`deskbell-2027-01-31.sqlite`). The folder is the only state.
 
 use std::cmp::Reverse;
-use std::fs::{self, DirBuilder};
+use std::fs::{self, DirBuilder, File};
 use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
-use std::time::SystemTime;
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use anyhow::Context as _;
 use deskbell_runtime::disk_space::DiskSpace;
@@ -16,6 +16,7 @@ use crate::{FileCounts, SqliteFile};
 /// How long after midnight the day's backup is due.
 const DUE_AFTER: SignedDuration = SignedDuration::from_hours(3);
 const ARCHIVE_FOLDER: &str = "earlier";
+const BEFORE_UPGRADE: &str = "before-upgrade-";
 
 #[derive(Clone, Debug)]
 pub struct NightlyBackups {
@@ -93,7 +94,37 @@ impl NightlyBackups {
             fs::remove_file(&old.path)?;
         }
         self.remove_orphaned_files()?;
+        self.remove_upgrade_backups(now)?;
         Ok(Some((path, counts?)))
+    }
+
+    /// Saves the database as it is before migrating to `version`. Attachments don't change, so they're left out.
+    pub fn create_before_upgrade(&self, version: &str) -> anyhow::Result<PathBuf> {
+        let path = self.folder.join(format!("{}{BEFORE_UPGRADE}{version}.sqlite", self.prefix()));
+        // After a failed attempt, the database may be partly migrated.
+        if !path.exists() {
+            if !self.folder.exists() {
+                DirBuilder::new().recursive(true).mode(0o700).create(&self.folder)?;
+                self.database.chown_to_folder_owner(&File::open(&self.folder)?);
+            }
+            self.database.back_up(&path, &[]).map(drop)?;
+        }
+        Ok(path)
+    }
+
+    /// They expire with the nightly backups, so that deleted chats don't stay in them.
+    fn remove_upgrade_backups(&self, now: &ZonedDateTime) -> anyhow::Result<()> {
+        let prefix = format!("{}{BEFORE_UPGRADE}", self.prefix());
+        let now = UNIX_EPOCH + Duration::from_secs(now.timestamp().as_second().unsigned_abs());
+        let expired_at = now - Duration::from_hours(24 * self.days as u64);
+        for entry in fs::read_dir(&self.folder)?.flatten() {
+            if entry.file_name().to_string_lossy().starts_with(&prefix)
+                && entry.metadata()?.modified()? < expired_at
+            {
+                fs::remove_file(entry.path())?;
+            }
+        }
+        Ok(())
     }
 
     /// Keeps the rotation going while no new backup fits, or deleted attachments would never free their space. The

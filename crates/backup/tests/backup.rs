@@ -266,3 +266,19 @@ fn scrub_removes_stale_rows_once_per_deletion() {
         );
     }
 }
+
+#[test]
+fn backup_before_an_upgrade_survives_a_retry_and_expires() {
+    let (fixture, mut connection) = Fixture::running();
+    let nightly = NightlyBackups::new(&fixture.database, None, 3).unwrap();
+    let path = nightly.create_before_upgrade("7").unwrap();
+    connection.batch_execute("DELETE FROM notes").unwrap();
+    nightly.create_before_upgrade("7").unwrap();
+    assert_eq!(sql::<Text>(NOTES).get_result::<String>(&mut open(&path)).unwrap(), "early");
+
+    fs::File::open(&path).unwrap().set_modified(std::time::UNIX_EPOCH).unwrap();
+    for (day, is_kept) in [(3, true), (4, false)] {
+        nightly.create_if_due(&format!("1970-01-0{day}T12:00[UTC]").parse().unwrap(), None).unwrap();
+        assert_eq!(path.exists(), is_kept, "day {day}");
+    }
+}

@@ -10,7 +10,7 @@ use deskbell_backup::{InUseError, Lock, NightlyBackups, SqliteFile};
 use deskbell_domain::Clock;
 use deskbell_relay::{open_store, open_store_unchecked};
 use deskbell_runtime::Settings;
-use deskbell_store::Store;
+use deskbell_store::{MigrationStatus, Store};
 use tokio_util::sync::CancellationToken;
 
 /// The store, plus the lock that keeps a second process off its SQLite file.
@@ -59,7 +59,7 @@ pub async fn open_exclusive_store(
     let backups = NightlyBackups::new(&file, settings.backup.folder.as_deref(), settings.backup.days.into());
     let store = open_store_unchecked(settings, shutdown).await?;
     let was_empty = store.migrations().await?.is_empty;
-    let migrations = store.migrate().await?.len();
+    let migrations = back_up_and_migrate(settings, &store).await?.len();
     store.check_schema().await?;
     if was_empty {
         tracing::info!("created a new, empty database");
@@ -86,4 +86,26 @@ pub async fn open_exclusive_store(
         files: settings.file_folder(),
         last_scrubbed: 0.into(),
     })
+}
+
+/// Returns the applied migrations. A failed backup doesn't stop them, because each is a transaction, and refusing to
+/// start would turn customers away.
+pub async fn back_up_and_migrate(settings: &Settings, store: &Store) -> anyhow::Result<Vec<String>> {
+    let backups = store.file().and_then(|file| {
+        NightlyBackups::new(
+            &SqliteFile::new(file),
+            settings.backup.folder.as_deref(),
+            settings.backup.days.into(),
+        )
+    });
+    if let Some(backups) = backups
+        && let MigrationStatus { is_empty: false, pending, .. } = store.migrations().await?
+        && let Some(version) = pending.iter().max()
+    {
+        match backups.create_before_upgrade(version) {
+            Ok(path) => tracing::info!("backed up the database to {} before upgrading it", path.display()),
+            Err(error) => tracing::error!("upgrading the database without a backup: {error:#}"),
+        }
+    }
+    Ok(store.migrate().await?)
 }

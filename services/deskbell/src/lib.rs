@@ -4,7 +4,7 @@ mod exclusive_store;
 mod services;
 mod sqlite_maintenance;
 
-pub use exclusive_store::{ExclusiveStore, open_exclusive_store};
+pub use exclusive_store::{ExclusiveStore, back_up_and_migrate, open_exclusive_store};
 
 use std::sync::Arc;
 

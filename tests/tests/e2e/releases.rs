@@ -193,7 +193,14 @@ async fn sqlite_data_upgrades_and_moves_to_postgres(release: &Path) {
     let stored = read_tables(&deskbell.database()).await;
     deskbell.run(&["backup", "before-the-upgrade"]).unwrap();
     deskbell.run(&["restore", "before-the-upgrade"]).unwrap();
+    let migrations = deskbell.database().count("__diesel_schema_migrations").await;
     deskbell.start_all().await;
+    let was_migrated = deskbell.database().count("__diesel_schema_migrations").await > migrations;
+    let mut backups = fs::read_dir(deskbell.folder().join("backups")).into_iter().flatten().flatten();
+    assert_eq!(
+        backups.any(|file| file.file_name().to_string_lossy().contains("before-upgrade")),
+        was_migrated
+    );
     let on_sqlite = assert_api_returns(&deskbell, release, &stored).await;
     deskbell.stop();
 

@@ -10,7 +10,7 @@ pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -
         SqliteFile::new(file).check_before_opening()?;
     }
     let store = open_store_unchecked(settings, shutdown).await?;
-    let applied = store.migrate().await?;
+    let applied = deskbell::back_up_and_migrate(settings, &store).await?;
     if applied.is_empty() {
         return print_line("The database is up to date.");
     }
