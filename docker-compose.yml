@@ -88,7 +88,7 @@ services:
       OWNER_PHONE_NUMBER: ${OWNER_PHONE_NUMBER:-}
       MANAGER_PHONE_NUMBERS: ${MANAGER_PHONE_NUMBERS:-}
       SMS_NOTIFICATION_TYPES: ${SMS_NOTIFICATION_TYPES:-}
-      # Used for transcripts. All other email is sent by sms-notifier.
+      # Used for transcripts and alerts. All other email is sent by sms-notifier.
       MAIL_URL: ${MAIL_URL:-}
       MAIL_FROM: ${MAIL_FROM:-}
       MAIL_REPLY_TO: ${MAIL_REPLY_TO:-}
@@ -233,6 +233,23 @@ services:
     logging: { driver: none }
     # Without nocopy, Docker would make root the owner of an empty volume.
     volumes: ["files:/var/lib/deskbell:nocopy"]
+
+  # Uploads and downloads off-site backups for those scripts. No running service has the bucket's keys.
+  offsite:
+    <<: *deskbell
+    profiles: [tools]
+    restart: "no"
+    networks: [edge, data]
+    mem_limit: 256m
+    volumes: ["./deploy/deskbell.toml:/etc/deskbell.toml:ro", "files:/var/lib/deskbell"]
+    environment:
+      <<: *settings
+      DATABASE_URL: postgres://admin_api:${POSTGRES_ADMIN_API_PASSWORD}@postgres/deskbell
+      DESKBELL__BACKUP__STORE: ${DESKBELL__BACKUP__STORE:-}
+      DESKBELL__BACKUP__S3_ENDPOINT: ${DESKBELL__BACKUP__S3_ENDPOINT:-}
+      DESKBELL__BACKUP__S3_REGION: ${DESKBELL__BACKUP__S3_REGION:-us-east-1}
+      DESKBELL__BACKUP__S3_ACCESS_KEY: ${DESKBELL__BACKUP__S3_ACCESS_KEY:-}
+      DESKBELL__BACKUP__S3_SECRET_KEY: ${DESKBELL__BACKUP__S3_SECRET_KEY:-}
 
   # --profile demo: the Twilio simulator, with simulated phones at http://127.0.0.1:8090
   twilio-sim:

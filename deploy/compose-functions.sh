@@ -12,6 +12,7 @@ quietly() {
 in_postgres() { docker compose exec -T --env PGUSER=deskbell postgres "$@"; }
 sql() { in_postgres psql --no-psqlrc --quiet --no-align --tuples-only --set=ON_ERROR_STOP=1 "$@"; }
 in_files() { docker compose --progress quiet run --rm -T files-shell "$1"; }
+offsite() { docker compose --progress quiet run --rm -T offsite "$@"; }
 
 # require_space KILOBYTES DF_OUTPUT: fails unless the data fits on that disk beside Deskbell's reserve, which is defined
 # in crates/runtime/src/disk_space.rs.

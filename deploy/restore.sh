@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Restores a Docker Compose installation from a folder written by backup.sh, or from a SQLite backup. The live database is
-# replaced only after the backup has loaded. See docs/backup-and-restore.md.
+# Restores a Docker Compose installation from a folder written by backup.sh, a SQLite backup, or an S3 bucket. The live
+# database is replaced only after the backup has loaded. See docs/backup-and-restore.md.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 # shellcheck source=deploy/compose-functions.sh
@@ -19,9 +19,13 @@ extract_files() {
     find restoring/files -type f -exec mv --target-directory=files {} +'
 }
 
+load_dump() {
+  in_postgres pg_restore --exit-on-error --no-owner --dbname=$staging
+  deskbell "$staging_url" migrate </dev/null
+}
+
 load_folder() {
-  in_postgres pg_restore --exit-on-error --no-owner --dbname=$staging <"$backup/deskbell.dump"
-  deskbell "$staging_url" migrate
+  load_dump <"$backup/deskbell.dump"
   extract_files <"$backup/files.tar"
 }
 
@@ -35,18 +39,37 @@ load_sqlite() {
   fi
 }
 
+load_bucket() {
+  in_files 'mkdir restoring'
+  offsite restore "$backup" --download-to restoring/database "$@"
+  require_space $(($(in_files 'wc -c <restoring/database') * 10 / 1024)) "$(in_files 'df -Pk .')"
+  if [ "$(in_files 'head -c 6 restoring/database')" = SQLite ]; then
+    deskbell sqlite://restoring/database move --to "$staging_url"
+  else
+    in_files 'cat restoring/database' | load_dump
+  fi
+}
+
 clean_up() {
   quietly in_postgres dropdb --if-exists --force $staging
   in_files 'rm -rf restoring'
 }
 
-[[ $# -eq 1 && $1 == [!-]* ]] || fail "Usage: deploy/restore.sh BACKUP_FOLDER or deploy/restore.sh BACKUP.sqlite"
-[ -r "$1" ] || fail "Couldn't read $1. Check the path, or use sudo."
-backup=$(realpath "$1")
+if [[ ${1:-} == s3://* ]]; then
+  backup=$1
+else
+  [[ $# -eq 1 && $1 == [!-]* ]] ||
+    fail "Usage: deploy/restore.sh BACKUP_FOLDER | BACKUP.sqlite | s3://BUCKET [--list | --backup ID]"
+  [ -r "$1" ] || fail "Couldn't read $1. Check the path, or use sudo."
+  backup=$(realpath "$1")
+fi
 cd "$root"
 exec </dev/null
 
-if [ -f "$backup/SHA256SUMS" ]; then
+if [[ $backup == s3://* ]]; then
+  load=load_bucket
+  needed_kb=0
+elif [ -f "$backup/SHA256SUMS" ]; then
   (cd "$backup" && quietly sha256sum --check SHA256SUMS) || fail "$1 is damaged or incomplete. Nothing was changed."
   load=load_folder
   # A dump is compressed and has no indexes.
@@ -64,6 +87,10 @@ docker compose config --quiet || fail "Create .env first, with deploy/make-env.s
 echo "Loading the backup..."
 # On a new server, this builds the image, starts PostgreSQL, and makes Deskbell the owner of the files volume.
 deskbell "" --version
+if [[ " ${*:2} " == *" --list "* ]]; then
+  offsite restore "$backup" --list
+  exit
+fi
 require_space "$needed_kb" "$(in_files 'df -Pk .')"
 staging_url=postgres://deskbell:$(in_postgres printenv POSTGRES_PASSWORD)@postgres/$staging
 trap 'clean_up; fail "The restore failed. Your current data is unchanged."' EXIT
@@ -74,7 +101,7 @@ sql --dbname=postgres <<'SQL'
 ALTER ROLE deskbell PASSWORD :'password';
 SQL
 in_postgres createdb $staging
-$load
+$load "${@:2}"
 
 echo "Stopping the services..."
 start=(docker compose up --detach)
@@ -107,8 +134,9 @@ quietly "${start[@]}"
 trap - EXIT
 cat <<TEXT
 Restored $1.
-- Opt-outs, blocks, and API token revocations that were recorded on this server still apply. If another server recorded
-  any after the backup, block those numbers and revoke those tokens again.
+- Opt-outs, blocks, and API token revocations that were recorded on this server still apply.
+- On a new server, blocks, deletions, token revocations, and opt-outs that your team recorded after the backup are lost,
+  so make those changes again. Deskbell reads texted opt-outs from Twilio before it texts any customer.
 - Teammates, recipients, and webhooks are as they were in the backup. Review who has access.
 - Once you've verified the restore, delete the previous data:
 TEXT

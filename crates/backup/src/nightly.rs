@@ -48,6 +48,11 @@ impl NightlyBackups {
         (days > 0).then(|| Self { database: database.clone(), folder, days })
     }
 
+    /// The date of the latest backup that's due at this time.
+    pub fn day_of(time: &ZonedDateTime) -> Date {
+        time.saturating_sub(DUE_AFTER).date()
+    }
+
     pub fn folder(&self) -> &Path {
         &self.folder
     }
@@ -62,7 +67,7 @@ impl NightlyBackups {
         now: &ZonedDateTime,
         files: Option<&Path>,
     ) -> anyhow::Result<Option<(PathBuf, FileCounts)>> {
-        let today = now.saturating_sub(DUE_AFTER).date();
+        let today = Self::day_of(now);
         let mut older = self.list();
         if older.iter().any(|backup| backup.day == today && !backup.is_incomplete()) {
             return Ok(None);

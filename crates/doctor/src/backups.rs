@@ -41,19 +41,32 @@ pub fn check_archived_backups(nightly: &NightlyBackups) -> Option<Check> {
     ))
 }
 
+pub(crate) fn describe_age(age: Duration) -> String {
+    match age.as_secs() / 3_600 {
+        0 => "less than an hour old".to_owned(),
+        1 => "an hour old".to_owned(),
+        hours @ ..48 => format!("{hours} hours old"),
+        hours => format!("{} days old", hours / 24),
+    }
+}
+
+pub(crate) fn status_for_age(age: Option<Duration>) -> Status {
+    match age.map(|age| age.as_secs() / 3_600) {
+        Some(..LATE_AFTER_HOURS) => Status::Ok,
+        Some(FAILED_AFTER_HOURS..) => Status::Failed,
+        _ => Status::Warning,
+    }
+}
+
 fn check_age(age: Option<Duration>, folder: &str) -> Check {
-    let hours = age.map(|age| age.as_secs() / 3_600);
-    let title = match hours {
+    let title = match age {
         None => "no backups yet".to_owned(),
-        Some(0) => format!("the last backup is less than an hour old (saved in {folder})"),
-        Some(1) => format!("the last backup is an hour old (saved in {folder})"),
-        Some(hours @ ..48) => format!("the last backup is {hours} hours old (saved in {folder})"),
-        Some(hours) => format!("the last backup is {} days old (saved in {folder})", hours / 24),
+        Some(age) => format!("the last backup is {} (saved in {folder})", describe_age(age)),
     };
-    if hours.is_some_and(|hours| hours < LATE_AFTER_HOURS) {
+    let status = status_for_age(age);
+    if status == Status::Ok {
         return Check::ok(Subject::Backup, title);
     }
-    let status = if hours >= Some(FAILED_AFTER_HOURS) { Status::Failed } else { Status::Warning };
     Check { status, ..Check::ok(Subject::Backup, title) }.with_remedy(format!(
         "Backups run nightly while Deskbell is running. Make sure {folder} is writable and the disk has \
          free space. Check the server log for errors."

@@ -88,6 +88,7 @@ subjects! {
     Integrations = "integrations", "Integrations", "Connections";
     Notices = "notices", "Notification queue", "Notices";
     OfflineReplies = "offline_replies", "Offline replies", "Customers who have left";
+    OffsiteBackup = "offsite_backup", "Off-site backup", "Off-site backup";
     Proxies = "proxies", "Proxies", "Proxies";
     PublicUrls = "public_urls", "Public URLs", "Public addresses";
     Push = "push", "Push notifications", "Alerts in the app";
@@ -117,6 +118,7 @@ impl Subject {
                 | Self::Database
                 | Self::Disk
                 | Self::Files
+                | Self::OffsiteBackup
                 | Self::Proxies
                 | Self::PublicUrls
                 | Self::Services

@@ -40,6 +40,7 @@ impl Doctor {
         checks.push(unreachable.unwrap_or_else(|| Check::ok(Subject::PublicUrls, "reachable")));
         checks.extend(self.check_disk());
         checks.extend(self.check_backup(store));
+        checks.extend(self.check_offsite_backup(store).await);
         checks.push(self.check_files(store).await);
         checks.extend(self.check_email_server().await);
         checks.extend(state.widget.has_stopped(now).then(widget_stopped));

@@ -14,6 +14,7 @@ mod files;
 mod findings;
 mod integrations;
 mod offline_replies;
+mod offsite_backups;
 mod outage;
 mod public_urls;
 mod push;
@@ -25,6 +26,7 @@ pub use check::{Check, Status, Subject};
 pub use database_contents::{
     check_chat_numbers, check_sms_rejection, is_sending_broken, is_waiting_for_provider, late_remedy,
 };
+pub use deskbell_offsite::DAYS_KEPT as OFFSITE_BACKUP_DAYS;
 pub use email::{check_email_queue, email_form_remedy};
 pub use integrations::check_integrations;
 pub use offline_replies::check_text_consent;
@@ -115,6 +117,8 @@ impl Doctor {
         checks.extend(self.check_services(store, now).await);
         checks.extend(self.check_clock(store).await);
         checks.extend(self.check_backup(store));
+        checks.extend(self.check_offsite_backup(store).await);
+        checks.extend(self.probe_backup_bucket().await);
         checks.push(self.check_files(store).await);
         checks.extend(self.check_disk());
         checks.push(self.check_broker(bus).await);
@@ -188,7 +192,7 @@ impl Doctor {
         (skew > CLOCK_SKEW_MAX).then(|| check.with_remedy("Sync both clocks, for example with NTP."))
     }
 
-    /// Checks the age of the last nightly backup. `None` for PostgreSQL, which Deskbell doesn't back up.
+    /// Checks the age of the last nightly backup. `None` for PostgreSQL, which has no nightly backups.
     pub fn check_backup(&self, store: &Store) -> Option<Check> {
         // The backups are dated by the system clock.
         Some(backups::check(&SqliteFile::new(store.file()?), &self.backup, SystemClock.now()))

@@ -14,6 +14,7 @@ use deskbell_runtime::settings::FileLocation;
 use futures_util::stream::BoxStream;
 
 use bucket::Bucket;
+pub use bucket::Listing;
 
 pub type ByteStream = BoxStream<'static, io::Result<Bytes>>;
 
@@ -43,7 +44,8 @@ impl Storage {
         }
     }
 
-    pub(crate) fn prepare(&self) -> io::Result<()> {
+    /// Creates the folder, if the storage is one.
+    pub fn prepare(&self) -> io::Result<()> {
         self.folder().map_or(Ok(()), folder::create)
     }
 
@@ -63,7 +65,7 @@ impl Storage {
     }
 
     /// Like [`Self::write`], in constant memory. `source` must be positioned at its start.
-    pub(crate) async fn copy(&self, name: &str, source: File, length: u64) -> io::Result<()> {
+    pub async fn copy(&self, name: &str, source: File, length: u64) -> io::Result<()> {
         match &self.0 {
             Backend::Folder(path) => folder::write(path.join(name), source).await,
             Backend::Bucket(bucket) => {
@@ -77,6 +79,14 @@ impl Storage {
         match &self.0 {
             Backend::Folder(path) => folder::read(path.join(name), range).await,
             Backend::Bucket(bucket) => bucket.read(name, range).await,
+        }
+    }
+
+    /// Only for buckets. `folder` is empty or ends with a slash.
+    pub async fn list(&self, folder: &str) -> io::Result<Listing> {
+        match &self.0 {
+            Backend::Folder(_) => Err(io::ErrorKind::Unsupported.into()),
+            Backend::Bucket(bucket) => bucket.list(folder).await,
         }
     }
 

@@ -5,6 +5,8 @@
 //! the process, with a message that names each such key, where it was set and what is expected.
 
 mod admin;
+mod backup;
+mod bucket;
 mod deserializers;
 mod dotenv;
 mod email;
@@ -32,10 +34,12 @@ use std::path::Path;
 use serde::de::DeserializeOwned;
 
 pub use admin::AdminSettings;
+pub use backup::BackupSettings;
+pub use bucket::Bucket;
 pub use email::EmailSettings;
 pub use env_names::{SHORT_NAMES, environment_name};
 pub use error::{SettingProblem, SettingsError};
-pub use files::{Bucket, FileLocation, FilesSettings};
+pub use files::{FileLocation, FilesSettings};
 pub use first_start::{FirstStartSettings, SeedRecipients};
 pub use layers::{SettingsFile, SettingsFormat, keys};
 pub use listeners::{
@@ -46,7 +50,7 @@ pub use notifier::NotifierSettings;
 pub use process::{LogFormat, ProcessSettings, TelemetrySettings};
 pub use push::PushSettings;
 pub use saved_connections::ConnectionSettings;
-pub use storage::{BackupSettings, BusSettings, DatabaseSettings, OutboxSettings, RetentionSettings};
+pub use storage::{BusSettings, DatabaseSettings, OutboxSettings, RetentionSettings};
 pub use twilio::TwilioSettings;
 pub use url_reachability::Reachability;
 pub use warnings::{SettingsWarning, WarningTopic};

@@ -21,6 +21,7 @@ mod links;
 pub mod model;
 mod notices;
 mod offline_replies;
+mod offsite_backups;
 mod pg;
 mod push;
 mod reports;

@@ -19,6 +19,7 @@ pub mod marker;
 pub mod new_text;
 pub mod note;
 pub mod offline_reply;
+pub mod offsite_backup;
 pub mod push;
 pub mod recipient;
 pub mod report;

@@ -8,11 +8,11 @@ mod import;
 mod migrate;
 mod move_to_postgres;
 mod open_database;
+mod restore;
 mod run;
 mod setup;
 
 use std::io::Write as _;
-use std::path::PathBuf;
 
 use clap::{Parser, Subcommand};
 use deskbell_runtime::Settings;
@@ -46,10 +46,10 @@ enum Command {
     Healthcheck,
     /// Apply pending database migrations.
     Migrate,
-    /// Back up the SQLite database to a file (safe while Deskbell is running).
-    Backup { file: PathBuf },
-    /// Restore the SQLite database from a backup (stop Deskbell first).
-    Restore { file: PathBuf },
+    /// Back up to a file or to your S3 bucket (safe while Deskbell is running).
+    Backup(backup::BackupArgs),
+    /// Restore the SQLite database from a file or an S3 bucket (stop Deskbell first).
+    Restore(restore::RestoreArgs),
     /// Copy all data from SQLite to PostgreSQL (safe to rerun until you start Deskbell on PostgreSQL).
     Move {
         /// URL of an empty database: postgres://user:password@host/database
@@ -83,8 +83,8 @@ pub(crate) async fn execute(
         Command::SmsNotifier => deskbell_sms_notifier::run(settings, Faults::none(), shutdown).await,
         Command::Healthcheck => healthcheck::execute(&settings).await,
         Command::Migrate => migrate::execute(&settings, &shutdown).await,
-        Command::Backup { file } => backup::back_up(&settings, &file),
-        Command::Restore { file } => backup::restore(&settings, &file),
+        Command::Backup(args) => backup::execute(args, &settings, &shutdown).await,
+        Command::Restore(args) => restore::execute(args, &settings, &shutdown).await,
         Command::Move { to } => move_to_postgres::execute(&settings, to, &shutdown).await,
         Command::Import(command) => import::execute(command, &settings, &shutdown).await,
         Command::Admin(command) => admin::execute(command, &settings, &shutdown).await,

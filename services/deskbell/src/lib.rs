@@ -39,6 +39,7 @@ pub async fn run_services(
         drop(sockets);
     });
     sqlite_maintenance::start(&mut maintenance, &store);
+    sqlite_maintenance::start_offsite(&mut maintenance, &store, settings)?;
     let result = Box::pin(run_with_restarts(services, settings.clone(), &store, &clock, &shutdown)).await;
     shutdown.cancel();
     let result = result.and(maintenance.finish().await);

@@ -1,5 +1,6 @@
 //! S3-compatible storage. The bucket stays private: presigned URLs never leave this module.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::time::Duration;
 use std::{fmt, io};
@@ -9,6 +10,7 @@ use futures_util::{StreamExt as _, stream};
 use reqwest::header::{CONTENT_LENGTH, RANGE};
 use reqwest::redirect::Policy;
 use reqwest::{Body, Client, RequestBuilder, Response, StatusCode};
+use rusty_s3::actions::{ListObjectsV2, ListObjectsV2Response};
 use rusty_s3::{Credentials, S3Action as _, UrlStyle};
 use secrecy::ExposeSecret as _;
 
@@ -21,6 +23,17 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 const TIMEOUT: Duration = Duration::from_secs(60);
 /// A streamed write gets extra time at this rate (2 Mbit/s).
 const BYTES_PER_SECOND_MIN: u64 = 250_000;
+
+/// Up to a million objects.
+const LIST_PAGES_MAX: usize = 1_000;
+const LIST_PAGE_BYTES_MAX: usize = 4_000_000;
+
+/// The direct children of a folder, by their names within it.
+#[derive(Debug, Default)]
+pub struct Listing {
+    pub sizes: BTreeMap<String, u64>,
+    pub folders: Vec<String>,
+}
 
 #[derive(Debug)]
 pub(super) struct Bucket {
@@ -73,6 +86,47 @@ impl Bucket {
         send(self.http.delete(url).timeout(TIMEOUT)).await.map(drop)
     }
 
+    pub(super) async fn list(&self, folder: &str) -> io::Result<Listing> {
+        let prefix = self.key(folder);
+        let child = |key: &str| {
+            let name = key.strip_prefix(&prefix)?.trim_end_matches('/');
+            (!name.is_empty()).then(|| name.to_owned())
+        };
+        let mut listing = Listing::default();
+        let mut token = None;
+        for _ in 0..LIST_PAGES_MAX {
+            let page = self.list_page(&prefix, token).await?;
+            listing.folders.extend(page.common_prefixes.iter().filter_map(|folder| child(&folder.prefix)));
+            listing
+                .sizes
+                .extend(page.contents.iter().filter_map(|object| child(&object.key).zip(object.size)));
+            token = page.next_continuation_token.filter(|token| !token.is_empty());
+            if token.is_none() {
+                return Ok(listing);
+            }
+        }
+        Err(io::Error::other("the bucket has too many objects to list"))
+    }
+
+    async fn list_page(&self, prefix: &str, token: Option<String>) -> io::Result<ListObjectsV2Response> {
+        let mut action = self.bucket.list_objects_v2(Some(&self.credentials));
+        action.with_prefix(prefix);
+        action.with_delimiter("/");
+        if let Some(token) = token {
+            action.with_continuation_token(token);
+        }
+        let mut response = send(self.http.get(action.sign(SIGNATURE_TTL)).timeout(TIMEOUT)).await?;
+        let mut body = Vec::new();
+        while body.len() < LIST_PAGE_BYTES_MAX
+            && let Some(chunk) = response.chunk().await.map_err(transport_error)?
+        {
+            body.extend(chunk);
+        }
+        ListObjectsV2::parse_response(&String::from_utf8_lossy(&body)).map_err(|error| {
+            io::Error::other(format!("the storage server returned an invalid listing: {error}"))
+        })
+    }
+
     fn key(&self, name: &str) -> String {
         format!("{}{name}", self.prefix)
     }
@@ -94,9 +148,12 @@ async fn send(request: RequestBuilder) -> io::Result<Response> {
     let body = String::from_utf8_lossy(&body);
     let code =
         body.split_once("<Code>").and_then(|(_, rest)| rest.split_once('<')).map_or("", |(code, _)| code);
-    // A missing bucket also returns 404, and must not look like a deleted file.
-    let is_missing = status == StatusCode::NOT_FOUND && code == "NoSuchKey";
-    let kind = if is_missing { io::ErrorKind::NotFound } else { io::ErrorKind::Other };
+    let kind = match status {
+        // A missing bucket also returns 404, and must not look like a deleted file.
+        StatusCode::NOT_FOUND if code == "NoSuchKey" => io::ErrorKind::NotFound,
+        StatusCode::RANGE_NOT_SATISFIABLE => io::ErrorKind::UnexpectedEof,
+        _ => io::ErrorKind::Other,
+    };
     Err(io::Error::new(kind, format!("the storage server returned {status} {code}").trim_end()))
 }
 

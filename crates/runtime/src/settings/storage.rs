@@ -1,4 +1,4 @@
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::Duration;
 
 use secrecy::{ExposeSecret, SecretString};
@@ -38,21 +38,6 @@ impl Section for DatabaseSettings {
         check.scheme("url", &self.url, &["postgres://", "postgresql://", "sqlite://"]);
         check.in_range("pool_size", self.pool_size, 1, 1000);
         check.positive("connect_timeout_ms", self.connect_timeout_ms);
-    }
-}
-
-/// `[backup]`: the nightly backups of a SQLite database.
-#[derive(Debug, Clone, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct BackupSettings {
-    /// How many backups to keep; 0 disables them.
-    pub days: u16,
-    pub folder: Option<PathBuf>,
-}
-
-impl Section for BackupSettings {
-    fn check(&self, check: &mut Validator<'_>) {
-        check.in_range("days", self.days, 0, 366);
     }
 }
 

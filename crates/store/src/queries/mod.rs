@@ -41,6 +41,7 @@ pub(crate) mod integrations;
 pub(crate) mod links;
 pub(crate) mod notices;
 pub(crate) mod offline_replies;
+pub(crate) mod offsite_backups;
 pub(crate) mod push;
 pub(crate) mod reports;
 pub(crate) mod retention;

@@ -47,7 +47,7 @@ pub(crate) enum Component {
     Settings,
     /// The three services.
     Services,
-    /// Nightly backups.
+    /// Nightly and off-site backups.
     Backup,
     /// Attachment storage.
     Files,
@@ -66,7 +66,7 @@ pub(crate) enum Component {
 impl From<Subject> for Component {
     fn from(subject: Subject) -> Self {
         match subject {
-            Subject::Backup => Self::Backup,
+            Subject::Backup | Subject::OffsiteBackup => Self::Backup,
             Subject::Broker => Self::Broker,
             Subject::ChatNumbers => Self::ChatNumbers,
             Subject::Database => Self::Database,

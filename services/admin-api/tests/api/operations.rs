@@ -162,8 +162,8 @@ async fn health_and_doctor_explain_problems(app: TestApp) {
         findings.as_array().unwrap().iter().map(|finding| finding["part"].as_str().unwrap()).collect();
     assert_eq!(
         parts[7..],
-        ["backup", "files"][usize::from(app.store.file().is_none())..],
-        "only SQLite is backed up"
+        ["backup", "backup", "files"][usize::from(app.store.file().is_none())..],
+        "both have off-site backups, and only SQLite has nightly ones"
     );
     assert_eq!(findings.to_string().contains("chats are text only"), app.store.file().is_none());
     assert_eq!(parts[..7], ["database", "broker", "sms", "notices", "dead_letters", "settings", "services"]);

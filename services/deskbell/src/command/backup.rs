@@ -1,18 +1,44 @@
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, ensure};
-use deskbell_backup::{FileCounts, RestoreOutcome, SqliteFile};
+use anyhow::{Context as _, bail, ensure};
+use clap::Args;
+use deskbell_backup::{FileCounts, SqliteFile};
 use deskbell_domain::{Clock as _, SystemClock};
+use deskbell_files::Storage;
+use deskbell_offsite::{Format, OffsiteBackups, Source, Uploaded};
 use deskbell_runtime::Settings;
+use tokio_util::sync::CancellationToken;
 
 use super::{open_database, print_line};
 
-pub(super) fn back_up(settings: &Settings, to: &Path) -> anyhow::Result<()> {
+#[derive(Debug, Args)]
+pub(super) struct BackupArgs {
+    /// The SQLite backup to write. With --upload and PostgreSQL, the dump to send.
+    #[arg(required_unless_present = "upload")]
+    file: Option<PathBuf>,
+    /// Send the backup, with attachments, to the bucket in DESKBELL__BACKUP__STORE.
+    #[arg(long)]
+    upload: bool,
+}
+
+pub(super) async fn execute(
+    args: BackupArgs,
+    settings: &Settings,
+    shutdown: &CancellationToken,
+) -> anyhow::Result<()> {
+    match args.file {
+        Some(file) if !args.upload => back_up(settings, &file),
+        dump => upload(settings, dump, shutdown).await,
+    }
+}
+
+fn back_up(settings: &Settings, to: &Path) -> anyhow::Result<()> {
     let file = open_database::existing_file(settings)?.context(
         "with Docker Compose, run deploy/backup.sh. To back up another PostgreSQL server, run: pg_dump \
          --format=custom --no-privileges --file=deskbell.dump \"$DATABASE_URL\"",
     )?;
     ensure!(to != Path::new("-"), "can't write a backup to standard output; specify a file");
+    ensure!(!to.starts_with("s3:"), "to back up to your bucket, run `deskbell backup --upload`");
     let folder = settings.file_folder();
     let (bytes, attachments) = file.back_up(to, folder.as_deref().as_slice()).context("backup failed")?;
     print_line(format_args!(
@@ -42,47 +68,38 @@ pub(super) fn back_up(settings: &Settings, to: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-pub(super) fn restore(settings: &Settings, from: &Path) -> anyhow::Result<()> {
-    let file = settings.database.file().map(SqliteFile::new).context(
-        "with Docker Compose, run deploy/restore.sh. For another PostgreSQL server, use pg_restore. See \
-         \"Restoring\" in deploy/postgres/README.md",
+async fn upload(
+    settings: &Settings,
+    dump: Option<PathBuf>,
+    shutdown: &CancellationToken,
+) -> anyhow::Result<()> {
+    let bucket = settings.backup.bucket().context(
+        "set DESKBELL__BACKUP__STORE and its keys first. See \"Off-site backups\" in docs/backup-and-restore.md",
     )?;
-    let now = jiff::Timestamp::from_microsecond(SystemClock.now().as_micros())?;
-    let migrate = |path: &Path| Ok(deskbell_store::migrate_sqlite_file(path).map(drop)?);
-    let RestoreOutcome { replaced, files: attachments, carried_over } =
-        file.lock()?.restore(from, settings.file_folder().as_deref(), now, &migrate)?;
+    let (format, database) = match (settings.database.file(), dump) {
+        (Some(file), None) => (Format::Sqlite, file.to_owned()),
+        (None, Some(dump)) => (Format::PgDump, dump),
+        (Some(_), Some(_)) => bail!("with SQLite, run `deskbell backup --upload` without a file"),
+        (None, None) => bail!(
+            "with Docker Compose, run deploy/backup.sh --upload. For another PostgreSQL server, specify a new file \
+             from `pg_dump --format=custom --no-privileges`"
+        ),
+    };
+    let store = open_database::open(settings, shutdown).await?;
+    let files = settings.file_location().map(Storage::open).transpose()?;
+    let source = Source { store, files, format, database };
+    let backups = OffsiteBackups::open(bucket)?;
+    let result = shutdown.run_until_cancelled(backups.upload(&source, SystemClock.now())).await;
+    let Uploaded { id, chats, attachments, missing_attachments } = result
+        .context("the upload was interrupted; earlier backups are unchanged")?
+        .with_context(|| format!("couldn't finish the backup to {backups}"))?;
     print_line(format_args!(
-        "Restored {} from {}. You can start Deskbell now.",
-        file.path().display(),
-        from.display()
+        "Uploaded and verified {id} in {backups} (chats: {chats}, attachments: {attachments})."
     ))?;
-    match carried_over {
-        Ok(()) => {
-            print_line("Opt-outs, blocked numbers, and API token revocations since the backup still apply.")?;
-        }
-        Err(error) => print_line(format_args!(
-            "Warning: couldn't carry over opt-outs, blocked numbers, or API token revocations ({error:#}). \
-             If there were any since the backup, block those numbers and revoke those tokens again."
-        ))?,
-    }
-    print_line(
-        "Teammates, recipients, and webhooks are as they were in the backup. Remove any that should no \
-         longer have access.",
-    )?;
-    if attachments.missing > 0 {
+    if missing_attachments > 0 {
         print_line(format_args!(
-            "Missing attachments: {}. If you have the backup's attachments folder, move it to {} and \
-             restore again.",
-            attachments.missing,
-            SqliteFile::new(from).files_dir().display()
+            "Attachments missing from this server and not backed up: {missing_attachments}."
         ))?;
     }
-    match replaced {
-        Some(previous) => print_line(format_args!(
-            "The previous database was saved as {}. Once you've verified the restore, delete it and any \
-             files or folders that start with that name.",
-            previous.display()
-        )),
-        None => Ok(()),
-    }
+    Ok(())
 }

@@ -49,12 +49,14 @@ pub(super) async fn execute(
                 services,
                 doctor.check_clock(store).await,
                 doctor.check_backup(store),
+                doctor.check_offsite_backup(store).await,
                 Some(doctor.check_files(store).await),
             ];
             std::iter::once(database).chain(others.into_iter().flatten()).collect()
         }
         Err(check) => vec![check.clone()],
     };
+    checks.extend(doctor.probe_backup_bucket().await);
     checks.extend(doctor.check_disk());
     checks.push(check_broker(&doctor, settings).await);
     checks.extend(doctor.check_settings());

@@ -1,7 +1,7 @@
 use std::time::Duration;
 
 use actix_web::web::{Data, Json};
-use deskbell_doctor::{Check, Status, Subject, is_sending_broken};
+use deskbell_doctor::{Check, OFFSITE_BACKUP_DAYS, Status, Subject, is_sending_broken};
 use deskbell_domain::Timestamp;
 use deskbell_domain::notices::staff_reachability::StaffReachability;
 use deskbell_http::Problem;
@@ -117,6 +117,7 @@ async fn read(state: &AppState) -> Result<Health, Problem> {
     let used = state.store.file_usage(None).await?;
     let files =
         state.file_store_error.borrow().clone().unwrap_or_else(|| state.site.doctor.check_file_quota(used));
+    let offsite_days = state.store.offsite_status().await?.uploaded_at.map_or(0, |_| OFFSITE_BACKUP_DAYS);
     Ok(Health {
         status: if alarm { "alarm" } else { "ok" },
         oldest_due_at: notices.oldest_due_at,
@@ -137,7 +138,7 @@ async fn read(state: &AppState) -> Result<Health, Problem> {
         files: state.files.has_storage().then(|| FileStorage {
             used_bytes: used.bytes,
             max_bytes: state.files.max_total_bytes,
-            backup_days: state.site.backup_days,
+            backup_days: state.site.backup_days.max(offsite_days),
             reads_heic: deskbell_files::SUPPORTS_HEIC,
         }),
         words: HealthSnapshot {
@@ -180,6 +181,7 @@ async fn optional_items(state: &AppState, now: Timestamp) -> Result<Vec<HealthIt
         deskbell_doctor::check_chat_numbers(store, now).await?.as_ref().map(HealthItem::from),
         store.reached_call_limits(now).await?.first().copied().map(HealthItem::from),
         doctor.check_backup(store).as_ref().map(HealthItem::from),
+        doctor.check_offsite_backup(store).await.as_ref().map(HealthItem::from),
         deskbell_doctor::check_integrations(store, now).await?.as_ref().map(HealthItem::from),
     ];
     Ok(items.into_iter().flatten().collect())
