@@ -321,7 +321,10 @@ impl Deployment {
             (self.ledger.sent(), invariant_checker::texts(&self.twilio.messages()), self.smtp.emails());
         let stored = self.database().snapshot().await;
         let transcripts = self.database().outbound_job_ids().await;
-        let notices = emails.into_iter().map(|email| invariant_checker::Text::from_email(email, &stored));
+        // The self-check's emails bypass the delivery log.
+        let health_page = format!("{}/health", self.url(Service::AdminApi));
+        let emails = emails.into_iter().filter(|email| !email.body.contains(&health_page));
+        let notices = emails.map(|email| invariant_checker::Text::from_email(email, &stored));
         texts.extend(notices.filter(|email| !transcripts.iter().any(|id| email.sid.contains(id))));
         let placed = self.twilio.calls().into_iter().filter(|call| call.direction == "outbound-api");
         texts.extend(placed.map(invariant_checker::Text::from_call));

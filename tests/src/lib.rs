@@ -14,6 +14,7 @@ pub mod invariant_checker;
 mod load_generator;
 mod message_ledger;
 mod mobile_app_client;
+mod self_check;
 mod visitor_client;
 mod wait;
 

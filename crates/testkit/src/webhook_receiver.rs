@@ -79,7 +79,7 @@ impl WebhookReceiver {
             );
             line.clear();
         }
-        let mut body = vec![0; request.header("content-length").parse().map_err(io::Error::other)?];
+        let mut body = vec![0; request.header("content-length").parse().unwrap_or(0)];
         socket.read_exact(&mut body).await?;
         let response_status = self.state().statuses.pop_front().unwrap_or(Some(200));
         self.state().requests.push(WebhookRequest {

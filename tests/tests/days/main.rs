@@ -2,6 +2,7 @@
 //! `.txt` files show the effect of any change to notification or SMS reply routing.
 
 mod runner;
+mod self_check;
 
 use deskbell_e2e::Setup;
 use runner::{CHAT_NUMBERS, ScriptRunner};

@@ -362,7 +362,7 @@ fn every_day(from: &str, to: &str) -> Value {
 }
 
 /// The settings that the deployment's binary would start with.
-fn settings(deskbell: &Deployment) -> Settings {
+pub fn settings(deskbell: &Deployment) -> Settings {
     let command = deskbell.command("deskbell");
     let text = |text: &std::ffi::OsStr| text.to_str().expect("settings are UTF-8").to_owned();
     let environment = command.get_envs().filter_map(|(name, value)| Some((text(name), text(value?))));
@@ -370,7 +370,7 @@ fn settings(deskbell: &Deployment) -> Settings {
 }
 
 /// Runs the services on their own thread and runtime, like the binary.
-fn spawn_services(
+pub fn spawn_services(
     settings: Settings,
     clock: Arc<dyn Clock>,
     shutdown: CancellationToken,

@@ -141,6 +141,7 @@ async fn failed_changes_leave_the_working_account_in_use() {
     assert_eq!(site.webhooks(SENDER), working);
 
     let disconnected = site.change(Method::DELETE, "/twilio", &json!({})).await;
+    assert_eq!(crate::uptime_status::status(&site.deskbell, Method::GET).await, 200, "this is no outage");
     assert!(disconnected["warning"].to_string().contains("may still point to Deskbell"), "{disconnected}");
 }
 

@@ -38,6 +38,7 @@ mod releases;
 mod reply_side_effects;
 mod round_trips;
 mod routing;
+mod self_check;
 mod shutdown;
 mod sms_replies;
 mod startup;

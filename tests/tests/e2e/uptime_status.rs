@@ -20,7 +20,7 @@ services_e2e_tests! {
     stopped_notifier_is_down_until_restarted,
 }
 
-async fn status(deskbell: &Deployment, method: Method) -> u16 {
+pub async fn status(deskbell: &Deployment, method: Method) -> u16 {
     let request =
         deskbell_e2e::client().request(method, format!("{}/statusz", deskbell.url(Service::AdminApi)));
     request.send().await.expect("admin-api responds").status().as_u16()

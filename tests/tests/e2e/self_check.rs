@@ -1,0 +1,183 @@
+//! Who hears about an outage, and when. Problems that wait for the morning are in `days/self_check.rs`.
+
+use std::os::unix::fs::FileExt as _;
+
+use deskbell_e2e::{
+    ADMIN_EMAIL, AUTH_TOKEN, Deployment, EVENTUALLY, FirstMessage, MobileApp, Mode, OWNER, SOON, Service,
+    Setup, e2e_tests, eventually,
+};
+use deskbell_testkit::{WebhookReceiver, wait_until};
+use reqwest::Method;
+use serde_json::{Value, json};
+
+use crate::uptime_status::status;
+
+/// With the five minutes that it can take to notice an outage, this makes the promised fifteen.
+const ALERT_RUNS: u64 = 9;
+const TEXTS_BROKEN: &str = "Deskbell needs attention: Texts";
+const TEXTS_FIXED: &str = "Deskbell problem fixed: Texts";
+const DATABASE_BROKEN: &str = "Deskbell needs attention: Database";
+const DATABASE_FIXED: &str = "Deskbell problem fixed: Database";
+const URGENT: &str = "URGENT chat: a customer is waiting";
+
+e2e_tests! {
+    rotated_token_is_reported_by_email_and_push with setup(),
+    lost_twilio_settings_are_an_outage_unless_texts_are_off with setup(),
+}
+
+/// The self-check starts out slow, because a fast one would report the services that are still starting.
+fn setup() -> Setup {
+    Setup::standard().with_email()
+}
+
+async fn restart_with_fast_self_check(deskbell: &mut Deployment) {
+    wait_for_marker(deskbell, "twilio_in_use").await;
+    deskbell.stop();
+    deskbell.set_env("DESKBELL__ADMIN_API__SELF_CHECK_INTERVAL_MS", "200");
+    deskbell.start_all().await;
+}
+
+async fn wait_for_marker(deskbell: &Deployment, name: &str) {
+    let row = format!("heartbeats WHERE service = '{name}'");
+    wait_until(name, SOON, async || deskbell.database().count(&row).await == 1).await;
+}
+
+async fn assert_down_everywhere(deskbell: &Deployment, cause: &str) {
+    assert_eq!(status(deskbell, Method::GET).await, 503);
+    let admin = deskbell.admin().await;
+    let health = admin.get("/api/v1/health").await;
+    assert!(health["status"] == "alarm" && health["words"].to_string().contains(cause), "{health:#}");
+    let diagnostics = admin.get("/api/v1/doctor").await;
+    assert!(diagnostics.to_string().contains(cause), "{diagnostics:#}");
+    assert!(deskbell.run(&["doctor"]).is_err());
+    let email = &deskbell.smtp.emails()[0].body;
+    assert!(email.contains(cause) && email.contains("What to do: "), "{email}");
+}
+
+async fn assert_emails(deskbell: &Deployment, subjects: &[&str]) {
+    deskbell.wait_for_self_checks(ALERT_RUNS).await;
+    assert_eq!(deskbell.subjects_to(ADMIN_EMAIL), subjects);
+}
+
+async fn rotated_token_is_reported_by_email_and_push(deskbell: &mut Deployment) {
+    let app = MobileApp::install(deskbell, "Sam", OWNER, 0).await;
+    deskbell.set_env("TWILIO_AUTH_TOKEN", "no-longer-valid");
+    restart_with_fast_self_check(deskbell).await;
+    wait_for_marker(deskbell, "twilio_rejected").await;
+    assert_emails(deskbell, &[TEXTS_BROKEN]).await;
+    assert_down_everywhere(deskbell, "rejected your credentials").await;
+    wait_until("the push arrives", SOON, async || deskbell.twilio.pushes(app.device).len() == 1).await;
+
+    deskbell.website.start_chat(FirstMessage::new("A quote, please")).await;
+    deskbell.website.start_chat(FirstMessage::new("Water everywhere").urgent()).await;
+    assert_emails(deskbell, &[TEXTS_BROKEN, URGENT]).await;
+    let urgent = deskbell.smtp.emails().pop().expect("an email was sent").body;
+    assert!(urgent.contains("> Water everywhere") && !urgent.contains("quote"), "{urgent}");
+
+    deskbell.set_env("TWILIO_AUTH_TOKEN", AUTH_TOKEN);
+    restart_with_fast_self_check(deskbell).await;
+    deskbell.wait_for_texts(OWNER, 2).await;
+    deskbell.wait_until_settled().await;
+    assert_emails(deskbell, &[TEXTS_BROKEN, URGENT, TEXTS_FIXED]).await;
+    assert!(deskbell.texts_to(OWNER).iter().all(|text| !text.body.contains("Deskbell")), "no stale alert");
+}
+
+async fn lost_twilio_settings_are_an_outage_unless_texts_are_off(deskbell: &mut Deployment) {
+    deskbell.set_env("TWILIO_ACCOUNT_SID", "");
+    deskbell.set_env("TWILIO_AUTH_TOKEN", "");
+    restart_with_fast_self_check(deskbell).await;
+    let database = deskbell.database();
+    let earlier = database.seconds_ago(90);
+    database
+        .execute(&format!("UPDATE heartbeats SET beat_at = {earlier} WHERE service = 'twilio_in_use'"))
+        .await;
+    assert_emails(deskbell, &[TEXTS_BROKEN]).await;
+    assert_down_everywhere(deskbell, "Twilio settings are missing").await;
+
+    deskbell.set_env("ENABLE_SMS_NOTIFICATIONS", "false");
+    restart_with_fast_self_check(deskbell).await;
+    assert_emails(deskbell, &[TEXTS_BROKEN, TEXTS_FIXED]).await;
+    assert_eq!(status(deskbell, Method::GET).await, 200);
+}
+
+/// Overwrites a table's first page while Deskbell is stopped.
+async fn damage(deskbell: &mut Deployment, table: &str) {
+    const PAGE_BYTES: usize = 4_096;
+    wait_for_marker(deskbell, "twilio_in_use").await;
+    deskbell.stop();
+    deskbell.run(&["backup", "copy.sqlite"]).expect("backup succeeds");
+    let database = deskbell.database();
+    database.execute("PRAGMA wal_checkpoint(TRUNCATE)").await;
+    let rows: Vec<Value> =
+        database.rows("'page', rootpage", &format!("FROM sqlite_schema WHERE name = '{table}'")).await;
+    let offset = (rows[0]["page"].as_u64().expect("the table exists") - 1) * PAGE_BYTES as u64;
+    let file = std::fs::OpenOptions::new().write(true).open(deskbell.folder().join("deskbell.sqlite"));
+    file.and_then(|file| file.write_all_at(&[0xff; PAGE_BYTES], offset)).expect("the file is writable");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn damage_that_no_query_touches_is_found_by_the_scan() {
+    let deskbell = &mut Deployment::start(Mode::Embedded, setup().with("DESKBELL__BACKUP__DAYS", "0")).await;
+    damage(deskbell, "notes").await;
+    restart_with_fast_self_check(deskbell).await;
+    assert_emails(deskbell, &[DATABASE_BROKEN]).await;
+    assert_down_everywhere(deskbell, "database is damaged").await;
+    assert!(deskbell.first_text(OWNER).await.body.contains("The database is damaged"));
+
+    deskbell.stop();
+    deskbell.run(&["restore", "copy.sqlite"]).unwrap();
+    deskbell.start_all().await;
+    assert_emails(deskbell, &[DATABASE_BROKEN, DATABASE_FIXED]).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn corruption_error_from_any_query_is_an_outage() {
+    let deskbell = &mut Deployment::start(Mode::Embedded, setup().with("DESKBELL__BACKUP__DAYS", "0")).await;
+    deskbell.website.start_chat(FirstMessage::new("Hello")).await;
+    damage(deskbell, "conversations").await;
+    deskbell.start_all().await;
+    let admin = deskbell.admin().await;
+    assert!(admin.send(Method::GET, "/api/v1/conversations", None).await.status.is_server_error());
+    assert_eq!(status(deskbell, Method::GET).await, 503);
+    assert!(admin.get("/api/v1/health").await["words"].to_string().contains("database is damaged"));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn email_works_without_the_database() {
+    let deskbell = &mut Deployment::start(Mode::Services, setup()).await;
+    restart_with_fast_self_check(deskbell).await;
+    deskbell.wait_for_self_checks(1).await;
+    deskbell.database().execute("ALTER SCHEMA public RENAME TO gone").await;
+    eventually("the admin is emailed", EVENTUALLY, async || deskbell.smtp.emails().pop()).await;
+    deskbell.database().execute("ALTER SCHEMA gone RENAME TO public").await;
+    wait_until("the recovery is announced", EVENTUALLY, async || deskbell.smtp.emails().len() > 1).await;
+    assert_emails(deskbell, &[DATABASE_BROKEN, DATABASE_FIXED]).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn heartbeat_url_is_tested_and_pinged_only_while_healthy() {
+    let deskbell = &mut Deployment::start(Mode::Services, setup()).await;
+    restart_with_fast_self_check(deskbell).await;
+    let monitor = WebhookReceiver::start().await;
+    let admin = deskbell.admin().await;
+    let save =
+        async |url: &str| admin.send(Method::PUT, "/api/v1/heartbeat", Some(&json!({ "url": url }))).await;
+    monitor.queue_statuses([Some(404)]);
+    assert_eq!(save(&monitor.url).await.status, 422);
+    assert_eq!(save(&monitor.url.replace("127.0.0.1", "localhost")).await.status, 422, "not an allowed host");
+    save(&format!(" {} ", monitor.url)).await.assert_success();
+    assert!(!admin.get("/api/v1/audit").await.to_string().contains("/hook"));
+    wait_until("the monitor is pinged", SOON, async || monitor.requests().len() > 3).await;
+
+    // A restart makes the self-check see the chat's URL working.
+    deskbell.terminate(Service::AdminApi);
+    deskbell.start_all().await;
+    deskbell.wait_for_self_checks(1).await;
+    deskbell.kill9(Service::ChatApi);
+    deskbell.wait_for_self_checks(2).await;
+    let pings = monitor.requests().len();
+    deskbell.wait_for_self_checks(3).await;
+    assert_eq!(monitor.requests().len(), pings);
+    deskbell.start_all().await;
+    wait_until("the pings resume", SOON, async || monitor.requests().len() > pings).await;
+}
