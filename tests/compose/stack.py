@@ -21,6 +21,10 @@ ENVIRONMENT = {
     "COMPOSE_ENV_FILES": "deploy/demo.env",
     "COMPOSE_PROFILES": "demo",
     "TIME_ZONE": "America/Chicago",
+    "DESKBELL__BACKUP__STORE": "s3://backups",
+    "DESKBELL__BACKUP__S3_ENDPOINT": "http://s3:8333",
+    "DESKBELL__BACKUP__S3_ACCESS_KEY": "deskbell",
+    "DESKBELL__BACKUP__S3_SECRET_KEY": "for/tests+only",
 }
 
 
@@ -50,7 +54,15 @@ def scale(replicas: int) -> None:
 
 
 def remove() -> None:
-    compose("down", "--volumes")
+    compose("--profile=demo", "--profile=s3", "down", "--volumes")
+
+
+def start_s3(folder: Path) -> None:
+    ENVIRONMENT.update(S3_FOLDER=str(folder), S3_USER=str(os.getuid()))
+    compose("up", "--detach", "s3")
+    # The test file that doctor writes also creates the bucket.
+    doctor = ("run", "--rm", "-T", "offsite", "doctor")
+    wait_until("the bucket works", lambda: "accepts backups" in compose(*doctor, check=False))
 
 
 def wait_until(description: str, condition: Callable[[], object]) -> None:

@@ -195,6 +195,30 @@ class Recovery(unittest.TestCase):
                 run("deploy/restore.sh", str(path))
         self.assertEqual(client.admin("GET", chat.path)["name"], "Kept")
 
+    def test_offsite_backup_survives_the_loss_of_every_volume(self) -> None:
+        client = Client()
+        client.start_chat_with_file("Offsite", "photo", samples.photo(600, 400))
+        stack.start_s3(self.folder)
+        self.addCleanup(compose, "rm", "--stop", "--force", "s3")
+        before = self.contents(client)
+        self.assertIn("Uploaded and verified", run("deploy/backup.sh", "--upload"))
+        self.assertIn("off-site backup is less than an hour old", str(client.admin("GET", "health")))
+
+        stack.remove()
+        stack.start_s3(self.folder)
+        self.assertIn("/000001-", run("deploy/restore.sh", "s3://backups", "--list"))
+        run("deploy/restore.sh", "s3://backups")
+        client = Client()
+        self.assertTrue(self.contents(client) == before)
+        self.assert_working(client)
+
+    def contents(self, client: Client) -> list[object]:
+        """Every chat, its messages from people, and its attachments."""
+        chats = sql("SELECT id, name FROM conversations ORDER BY id")
+        messages = sql("SELECT id, body FROM messages WHERE author IN ('visitor', 'agent') ORDER BY id")
+        with_files = sql("SELECT DISTINCT conversation_id FROM files WHERE conversation_id IS NOT NULL ORDER BY 1")
+        return [chats, messages, *(client.download_files(f"conversations/{chat}") for chat in with_files)]
+
     def test_sqlite_backup_restores_even_without_a_database(self) -> None:
         release = Path("tests/releases/1.0.0")
         shutil.copy(release / "deskbell.sqlite", self.folder / "copy.sqlite")

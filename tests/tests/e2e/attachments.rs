@@ -32,7 +32,7 @@ pub async fn download(url: &Value) -> reqwest::Response {
     client.get(url.as_str().expect("file has a URL")).send().await.expect("chat-api responds")
 }
 
-async fn start_chat_with_photo(deskbell: &Deployment) -> Chat {
+pub async fn start_chat_with_photo(deskbell: &Deployment) -> Chat {
     let file = declared_file("photo");
     let chat =
         deskbell.website.start_chat(FirstMessage::new("").with_files(std::slice::from_ref(&file))).await;
@@ -43,7 +43,7 @@ async fn start_chat_with_photo(deskbell: &Deployment) -> Chat {
     chat
 }
 
-async fn first_url(chat: &Chat) -> Value {
+pub async fn first_url(chat: &Chat) -> Value {
     chat.messages().await[0]["files"][0]["url"].take()
 }
 

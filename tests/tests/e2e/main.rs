@@ -30,6 +30,7 @@ mod native_push;
 mod new_text;
 mod notification_settings;
 mod offline_replies;
+mod offsite_backups;
 mod opt_outs;
 mod post_chat;
 mod push_notifications;

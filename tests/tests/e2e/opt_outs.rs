@@ -1,7 +1,7 @@
 //! Customer opt-outs are honored in any wording and survive a restore.
 
 use deskbell_e2e::{Deployment, FirstMessage, Mode, OWNER, SENDER, SOON, Setup, e2e_tests, eventually};
-use deskbell_twilio_sim::NewInbound;
+use deskbell_twilio_sim::{FaultKind, FaultSpec, NewInbound, Operation};
 use reqwest::Method;
 use serde_json::json;
 
@@ -133,4 +133,40 @@ async fn restore_keeps_later_opt_outs_and_revocations() {
     // Tokens missing from an unrelated database don't count as revoked.
     assert!(deskbell.run(&["restore", "copy.sqlite"]).unwrap().contains("Warning: couldn't carry over"));
     assert_eq!(deskbell.database().count("api_tokens").await, 2);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn opt_out_is_replayed_on_a_blank_server_before_any_text_to_a_customer() {
+    let mut deskbell = Deployment::start(Mode::Embedded, Setup::standard()).await;
+    let admin = enable_offline_replies(&deskbell, json!(["text"])).await;
+    deskbell.stop();
+    let month_ago = deskbell.database().seconds_ago(30 * 86_400);
+    deskbell.database().execute(&format!("UPDATE inbound_sms SET received_at = {month_ago}")).await;
+    deskbell.run(&["backup", "copy.sqlite"]).unwrap();
+    // Twilio doesn't enforce these words, and they're too old to be recovered as a missed text.
+    text_from_boris(&deskbell, "Don't text me again").await;
+    deskbell.twilio.backdate(std::time::Duration::from_hours(20 * 24));
+    deskbell.use_database(&format!("sqlite://{}/blank.sqlite", deskbell.folder().display()));
+    let output = deskbell.run(&["restore", "copy.sqlite"]).unwrap();
+    assert!(output.contains("opt-outs that your team recorded are lost"), "{output}");
+
+    deskbell.twilio.inject_fault(FaultSpec { on: Operation::List, ..FaultSpec::new(FaultKind::Html502) });
+    deskbell.start_all().await;
+    let mut chats = Vec::new();
+    for phone in [BORIS, "+14155550102"] {
+        let chat = deskbell.website.start_chat(FirstMessage::new("Hello").with_phone(phone, true)).await;
+        admin.reply_now(chat.id, "We can come at ten").await;
+        chats.push(chat);
+    }
+    let decided = "deliveries WHERE kind = 'customer_answer' AND updated_at > created_at";
+    eventually("the notifier has seen both texts", SOON, async || {
+        (deskbell.database().count(decided).await == 2).then_some(())
+    })
+    .await;
+    deskbell.stop();
+    deskbell.twilio.clear_faults();
+    deskbell.start_all().await;
+    deskbell.first_text("+14155550102").await;
+    assert!(deskbell.texts_to(BORIS).is_empty());
+    assert!(admin.deliveries_for(&chats[0]).await.iter().any(|delivery| delivery["reason"] == "silenced"));
 }
