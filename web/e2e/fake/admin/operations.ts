@@ -45,6 +45,7 @@ export const OPERATIONS_ROUTES = [
     ok({ revision: 0, twilio: { editable: false }, email: { editable: false } }),
   ),
   route("GET", "/doctor/texting", ({ db }) => ok(orgOf(db).texting)),
+  route("GET", "/heartbeat", () => ok({ url: null })),
   route("GET", "/dead-letters", ({ db }) => ok({ dead_letters: orgOf(db).deadLetters })),
   route("DELETE", "/dead-letters/{id}", ({ db, params }) => {
     const org = orgOf(db);

@@ -121,7 +121,7 @@ export const SETTINGS: readonly Page[] = [
       [
         "",
         "Twilio and system status",
-        "sms account diagnostics doctor failed events registration 10DLC uptime monitor",
+        "sms account diagnostics doctor failed events registration 10DLC uptime monitor heartbeat backup",
       ],
     ],
   },

@@ -63,6 +63,7 @@ const ACTION_PATHS: Readonly<Record<string, Path>> = {
   contact_forms: "/integrations",
   identity: "/integrations",
   dead_letter: "/health",
+  heartbeat: "/health",
 };
 
 /** Settings that are edited somewhere other than their action's page. */

@@ -71,6 +71,8 @@ export const INTEGRATION_ACTIONS: Readonly<Record<string, ActionFormatter>> = {
   "twilio.webhooks": () => [phrase`set Twilio's webhooks`],
   "email.connect": () => [phrase`connected an email account`],
   "email.disconnect": () => [phrase`disconnected email`],
+  "heartbeat.set": () => [phrase`set the heartbeat URL`],
+  "heartbeat.remove": () => [phrase`removed the heartbeat URL`],
   "identity.renew": () => [phrase`created a new identity verification secret`],
   "identity.remove": () => [phrase`removed the identity verification secret`],
 };

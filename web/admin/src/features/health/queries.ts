@@ -19,3 +19,8 @@ export const deadLettersQuery = queryOptions({
   queryKey: ["dead-letters"],
   queryFn: ({ signal }) => unwrap(api.GET("/api/v1/dead-letters", { signal })),
 });
+
+export const heartbeatQuery = queryOptions({
+  queryKey: ["heartbeat"],
+  queryFn: ({ signal }) => unwrap(api.GET("/api/v1/heartbeat", { signal })),
+});

@@ -45,7 +45,7 @@ const INTEGRATIONS = { to: "/integrations", label: "Integrations" } as const;
 const CONNECTIONS = { to: "/twilio-and-email", label: "Twilio and email" } as const;
 
 export function asSentence(text: string): string {
-  const start = /^[a-z]+-/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
+  const start = /^[a-z]+(-|:\/\/)/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
   return /[.!?]$/.test(start) ? start : `${start}.`;
 }
 
