@@ -52,7 +52,8 @@ impl Services {
             clock,
             Faults::none(),
             shutdown.clone(),
-        )?;
+        )
+        .await?;
         let services = vec![chat.probes(), admin.probes(), notifier.probes()];
         let monitoring = monitoring::start(settings, services, shutdown.clone())?;
         tracing::info!(

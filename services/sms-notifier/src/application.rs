@@ -43,7 +43,7 @@ pub struct Application {
 
 impl Application {
     /// Fails if the address is in use or the settings are inconsistent. Doesn't consume or send anything yet.
-    pub fn build(
+    pub async fn build(
         settings: &Settings,
         store: Store,
         bus: Bus,
@@ -51,7 +51,7 @@ impl Application {
         faults: Faults,
         shutdown: CancellationToken,
     ) -> anyhow::Result<Self> {
-        let (provider, auth_token) = providers::open(settings, Arc::clone(&clock))?;
+        let (provider, auth_token) = providers::open(settings, &store, Arc::clone(&clock)).await?;
         let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
         let mms = provider.media().map(|media| MmsFetcher { media, files, store: store.clone() });
         // Without an account, calls are left to the notifier that has one.

@@ -17,7 +17,9 @@ use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::sms_provider::{DryRunReason, SmsProviderSettings};
+use deskbell_store::Store;
 use deskbell_store::model::inbound_sms::SmsKeyword;
+use deskbell_store::model::marker::Marker;
 use secrecy::SecretString;
 
 pub use call::CallProvider;
@@ -192,8 +194,9 @@ pub trait MmsMedia: Send + Sync {
 pub(crate) const SMS_PROVIDER_NAMES: &[&str] = &[TWILIO, DRY_RUN];
 
 /// Returns the configured provider and the secret that signs its callbacks.
-pub fn open(
+pub async fn open(
     settings: &Settings,
+    store: &Store,
     clock: Arc<dyn Clock>,
 ) -> anyhow::Result<(Arc<dyn SmsProvider>, Option<SecretString>)> {
     match settings.sms_provider()? {
@@ -203,12 +206,20 @@ pub fn open(
             Ok((Arc::new(twilio), Some(token)))
         }
         SmsProviderSettings::DryRun { reason } => {
-            tracing::warn!(
-                reason = %reason,
-                "no SMS will be sent; texts are only logged here and in the delivery log"
-            );
+            let has_no_account = reason == DryRunReason::NoAccount;
+            let is_account_lost = has_no_account && store.marker(Marker::TwilioInUse).await?.is_some();
+            if is_account_lost {
+                tracing::error!(
+                    "the Twilio settings are missing; texts will wait for a notifier that has them"
+                );
+            } else {
+                tracing::warn!(
+                    reason = %reason,
+                    "no SMS will be sent; texts are only logged here and in the delivery log"
+                );
+            }
             // With a shared broker, another notifier may have the account that this one lacks.
-            let defers_to = reason == DryRunReason::NoAccount && !settings.bus.is_memory();
+            let defers_to = is_account_lost || (has_no_account && !settings.bus.is_memory());
             Ok((Arc::new(DryRun { defers_to: defers_to.then_some(TWILIO) }), None))
         }
     }

@@ -3,13 +3,15 @@
 use std::os::unix::fs::FileExt as _;
 
 use deskbell_e2e::{
-    ADMIN_EMAIL, AUTH_TOKEN, Deployment, EVENTUALLY, FirstMessage, MobileApp, Mode, OWNER, SOON, Service,
-    Setup, e2e_tests, eventually,
+    ACCOUNT_SID, ADMIN_EMAIL, AUTH_TOKEN, Deployment, EVENTUALLY, FirstMessage, MobileApp, Mode, OWNER, SOON,
+    Service, Setup, e2e_tests, eventually,
 };
 use deskbell_testkit::{WebhookReceiver, wait_until};
 use reqwest::Method;
 use serde_json::{Value, json};
 
+use crate::offline_replies::enable_offline_replies;
+use crate::opt_outs::BORIS;
 use crate::uptime_status::status;
 
 /// With the five minutes that it can take to notice an outage, this makes the promised fifteen.
@@ -98,6 +100,32 @@ async fn lost_twilio_settings_are_an_outage_unless_texts_are_off(deskbell: &mut 
     restart_with_fast_self_check(deskbell).await;
     assert_emails(deskbell, &[TEXTS_BROKEN, TEXTS_FIXED]).await;
     assert_eq!(status(deskbell, Method::GET).await, 200);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn texts_wait_until_a_restored_server_has_its_twilio_settings() {
+    let deskbell = &mut Deployment::start(Mode::Embedded, Setup::standard()).await;
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    wait_for_marker(deskbell, "twilio_in_use").await;
+    deskbell.stop();
+    deskbell.run(&["backup", "copy.sqlite"]).unwrap();
+    deskbell.run(&["restore", "copy.sqlite"]).unwrap();
+    deskbell.set_env("TWILIO_ACCOUNT_SID", "");
+    deskbell.set_env("TWILIO_AUTH_TOKEN", "");
+    deskbell.start_all().await;
+    let answered = deskbell.website.start_chat(FirstMessage::new("Hello").with_phone(BORIS, true)).await;
+    admin.reply_now(answered.id, "We can come at ten").await;
+    deskbell.website.start_chat(FirstMessage::new("Water everywhere").urgent()).await;
+    let planned = "deliveries WHERE kind IN ('urgent_chat', 'customer_answer') AND provider = 'twilio'";
+    wait_until("both texts are queued", SOON, async || deskbell.database().count(planned).await == 2).await;
+    assert_eq!(admin.get("/api/v1/health").await["staff_reach"]["by_text"], 0);
+
+    deskbell.stop();
+    deskbell.set_env("TWILIO_ACCOUNT_SID", ACCOUNT_SID);
+    deskbell.set_env("TWILIO_AUTH_TOKEN", AUTH_TOKEN);
+    deskbell.start_all().await;
+    assert!(deskbell.first_text(OWNER).await.body.contains("Water everywhere"));
+    assert!(deskbell.first_text(BORIS).await.body.contains("We can come at ten"));
 }
 
 /// Overwrites a table's first page while Deskbell is stopped.

@@ -8,6 +8,7 @@ use deskbell_live::hint;
 use deskbell_runtime::Schedule;
 use deskbell_store::StoreResult;
 use deskbell_store::model::delivery::NoticeHealth;
+use deskbell_store::model::marker::Marker;
 
 use crate::state::AppState;
 
@@ -45,6 +46,10 @@ pub(crate) async fn channels(state: &AppState) -> StoreResult<ChannelStatus> {
     let is_notifier_missing = missing.contains(&"sms-notifier") && !missing.contains(&"admin-api");
     channels.outage =
         (is_notifier_missing || !state.bus.health().is_ready()).then_some(NotificationBlocker::NotifierDown);
+    // The last sender stays registered while its credentials are missing.
+    if state.site.doctor.is_dry_run() && state.store.marker(Marker::TwilioInUse).await?.is_some() {
+        channels.text_blocker = Some(NotificationBlocker::TextsNotSetUp);
+    }
     if state.site.push_disabled_reason.is_some() {
         channels.push_to.clear();
     }
