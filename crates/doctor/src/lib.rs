@@ -289,8 +289,9 @@ fn services_down(missing: &[&str]) -> Check {
 }
 
 fn writes_rejected(error: impl std::fmt::Display) -> Check {
-    Check::failed(Subject::Database, error.to_string())
-        .with_remedy("Free up disk space on the database server, or point DATABASE_URL to a writable server.")
+    Check::failed(Subject::Database, format!("customers can't send messages because {error}")).with_remedy(
+        "Free up disk space on the server. With PostgreSQL, also check that DATABASE_URL isn't read-only.",
+    )
 }
 
 fn broker_problem(health: deskbell_bus::Health) -> Option<Check> {

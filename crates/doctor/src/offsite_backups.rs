@@ -45,8 +45,9 @@ fn evaluate(status: &OffsiteStatus, now: Timestamp) -> Check {
     let check = Check { status: status_for_age(age), ..Check::ok(Subject::OffsiteBackup, title) };
     if let Some(error) = &status.error {
         let status = if age.is_some() { check.status.max(Status::Warning) } else { Status::Failed };
-        return Check { status, ..check }
-            .with_remedy(format!("Fix the last attempt's error: {error}. {GUIDE}"));
+        return Check { status, ..check }.with_remedy(format!(
+            "The last attempt failed: {error}. The next successful upload clears this. {GUIDE}"
+        ));
     }
     match check.status {
         Status::Ok if status.other_folders.is_empty() => check,

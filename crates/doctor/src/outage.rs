@@ -32,6 +32,7 @@ pub enum Cause {
     Broker,
     Notifier,
     OtherService,
+    Credentials,
     Texts,
     DailyLimit,
     Email,
@@ -76,7 +77,7 @@ impl Doctor {
             ));
         }
         if let Some(check) = self.check_notifier_credentials(store).await? {
-            return Ok(Some(Cause::Texts.with(check)));
+            return Ok(Some(Cause::Credentials.with(check)));
         }
         let health = store.notice_health(now).await?;
         if let Some(outage) = sending_outage(&health)
@@ -124,7 +125,10 @@ impl Doctor {
         };
         let rejected =
             Check::failed(Subject::Sms, "Twilio rejected your credentials, so no texts are being sent");
-        Ok(store.marker(Marker::TwilioRejected).await?.map(|_| rejected.with_remedy(remedy)))
+        // Diagnostics can notice before the notifier's next poll, and a one-way sender has no poll.
+        let is_rejected = store.marker(Marker::TwilioRejected).await?.is_some()
+            || self.last_number_checks().iter().any(|check| check.subject == Subject::TwilioAccount);
+        Ok(is_rejected.then(|| rejected.with_remedy(remedy)))
     }
 }
 
@@ -170,6 +174,7 @@ pub async fn scan_for_damage(store: &Store) {
 
 pub fn database_damaged() -> Check {
     Check::failed(Subject::Database, "the database is damaged, so chats and notifications may fail").with_remedy(
-        "Stop Deskbell and run `deskbell restore FILE` with the latest backup. See docs/backup-and-restore.md.",
+        "Stop Deskbell and run `deskbell restore FILE` with the latest backup. By default, backups are in \
+         the `backups` folder next to the database. See \"Restoring\" in docs/backup-and-restore.md.",
     )
 }

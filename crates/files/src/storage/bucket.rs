@@ -154,7 +154,13 @@ async fn send(request: RequestBuilder) -> io::Result<Response> {
         StatusCode::RANGE_NOT_SATISFIABLE => io::ErrorKind::UnexpectedEof,
         _ => io::ErrorKind::Other,
     };
-    Err(io::Error::new(kind, format!("the storage server returned {status} {code}").trim_end()))
+    let hint = match code {
+        "SignatureDoesNotMatch" => "; check the secret key and the region",
+        "InvalidAccessKeyId" => "; check the access key",
+        "NoSuchBucket" | "AccessDenied" => "; check the bucket's name and the key's permissions",
+        _ => "",
+    };
+    Err(io::Error::new(kind, format!("the storage server returned {status} {code}{hint}").trim_end()))
 }
 
 fn transport_error(error: reqwest::Error) -> io::Error {

@@ -177,8 +177,13 @@ impl From<CallLimit> for HealthItem {
 
 /// Shows a problem in place of its subject's line, unless that line is already as severe.
 pub(crate) fn include_problem(items: &mut Vec<HealthItem>, problem: HealthItem) {
+    if !items.iter().any(|item| item.label == problem.label && item.status >= problem.status) {
+        replace_item(items, problem);
+    }
+}
+
+pub(crate) fn replace_item(items: &mut Vec<HealthItem>, problem: HealthItem) {
     match items.iter_mut().find(|item| item.label == problem.label) {
-        Some(item) if item.status >= problem.status => {}
         Some(item) => *item = problem,
         None => items.push(problem),
     }

@@ -24,7 +24,10 @@ impl Channels<'_> {
         if self.outage != Some(Cause::Notifier) {
             self.enqueue(PUSH, situation, &mut state.pushed).await?;
         }
-        let are_texts_down = matches!(self.outage, Some(Cause::Notifier | Cause::Texts | Cause::DailyLimit));
+        let are_texts_down = matches!(
+            self.outage,
+            Some(Cause::Notifier | Cause::Credentials | Cause::Texts | Cause::DailyLimit)
+        );
         if self.contacts.has_twilio && !self.app.site.doctor.is_dry_run() && !are_texts_down {
             self.enqueue(TWILIO, situation, &mut state.texted).await?;
         }
@@ -37,7 +40,11 @@ impl Channels<'_> {
         let mut findings = situation.findings.to_vec();
         findings.retain(|finding| finding.subject != Subject::EmailServer.id());
         let Some(alert) = log.next(Situation { findings: &findings, ..situation }) else { return };
-        let body = format!("{}\n\nCurrent status: {}/health", alert.email_body(), self.app.site.url);
+        let body = format!(
+            "{}\n\nIf someone else manages your server, forward this email to them.\nCurrent status: {}/health",
+            alert.email_body(),
+            self.app.site.url
+        );
         if self.contacts.email(self.app, &alert.email_subject(), &body).await {
             log.record(&alert, situation.now);
         }

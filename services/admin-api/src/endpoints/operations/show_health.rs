@@ -1,7 +1,7 @@
 use std::time::Duration;
 
 use actix_web::web::{Data, Json};
-use deskbell_doctor::{Check, OFFSITE_BACKUP_DAYS, Status, Subject, is_sending_broken};
+use deskbell_doctor::{Cause, Check, OFFSITE_BACKUP_DAYS, Status, Subject, is_sending_broken};
 use deskbell_domain::Timestamp;
 use deskbell_domain::notices::staff_reachability::StaffReachability;
 use deskbell_http::Problem;
@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 use crate::background::{self_check, staff_reachability};
 use crate::state::AppState;
 use crate::view::health::HealthSnapshot;
-use crate::view::health_item::{HealthItem, include_problem};
+use crate::view::health_item::{HealthItem, include_problem, replace_item};
 
 /// Under heavy load, sms-notifier may take this long to pick up an event.
 const CONSUME_GRACE_PERIOD: Duration = Duration::from_secs(30);
@@ -76,7 +76,13 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
     };
     if let Some(outage) = state.find_outage().await {
         health.status = "alarm";
-        include_problem(&mut health.words, HealthItem::from(&outage.check));
+        let item = HealthItem::from(&outage.check);
+        // These explain whatever else their line would say.
+        if outage.cause == Cause::Credentials || state.store.is_damaged() {
+            replace_item(&mut health.words, item);
+        } else {
+            include_problem(&mut health.words, item);
+        }
     }
     if let Some(simulator) = state.site.doctor.check_simulator() {
         include_problem(&mut health.words, HealthItem::from(&simulator));
