@@ -106,7 +106,8 @@ async fn open_all(job: Job) -> Result<Vec<WidgetClient>> {
     let pending = Rc::new(RefCell::new(job.openings));
     let workers: Vec<_> = (0..CONCURRENCY)
         .map(|_| {
-            let (pending, windows) = (Rc::clone(&pending), Rc::clone(&windows));
+            let pending = Rc::clone(&pending);
+            let windows = Rc::clone(&windows);
             spawn_local(async move {
                 loop {
                     let next = pending.borrow_mut().pop();

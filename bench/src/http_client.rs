@@ -82,7 +82,8 @@ pub fn message_size(received: &[u8]) -> Result<Option<MessageSize>> {
     let mut body = 0;
     for line in received[..end].split(|byte| *byte == b'\n') {
         let Some(colon) = line.iter().position(|byte| *byte == b':') else { continue };
-        let (name, value) = (&line[..colon], line[colon + 1..].trim_ascii());
+        let name = &line[..colon];
+        let value = line[colon + 1..].trim_ascii();
         if name.eq_ignore_ascii_case(b"content-length") {
             body = std::str::from_utf8(value)?.parse()?;
         } else if name.eq_ignore_ascii_case(b"transfer-encoding") {

@@ -114,7 +114,8 @@ pub async fn open_loop(
     let mut tasks = Vec::new();
     for number in numbers {
         on_scheduled(number, ticks.tick().await.into_std());
-        let (idle, request) = (Rc::clone(&idle), Rc::clone(&request));
+        let idle = Rc::clone(&idle);
+        let request = Rc::clone(&request);
         tasks.push(spawn_local(async move {
             idle.borrow_mut().retain(|connection| !connection.is_closed());
             let pooled = idle.borrow_mut().pop();

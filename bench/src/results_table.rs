@@ -77,7 +77,9 @@ impl fmt::Display for Report {
                 .filter(|ratio| ratio.is_finite())
                 .map(|ratio| format!("{ratio:.2}"))
                 .unwrap_or_default();
-            let (name, unit, ours) = (row.metric.name, row.metric.unit, format_value(median(&row.ours)));
+            let name = row.metric.name;
+            let unit = row.metric.unit;
+            let ours = format_value(median(&row.ours));
             writeln!(f, "| {name} | {unit} | {ours} | {baseline} | {ratio} | {target} | {mark} |")?;
         }
         Ok(())

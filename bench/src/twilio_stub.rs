@@ -62,7 +62,8 @@ impl Drop for SmsSink {
 async fn accept(listener: TcpListener, arrivals: UnboundedSender<Arrival>, delay: Duration) {
     let next_sid = Rc::new(Cell::new(1_u64));
     while let Ok((stream, _)) = listener.accept().await {
-        let (arrivals, next_sid) = (arrivals.clone(), Rc::clone(&next_sid));
+        let arrivals = arrivals.clone();
+        let next_sid = Rc::clone(&next_sid);
         spawn_local(async move {
             // An error only means that the client has disconnected.
             let _disconnected = serve(stream, &arrivals, &next_sid, delay).await;

@@ -136,7 +136,8 @@ impl Deployment {
     }
 
     pub async fn wait_until_ready(&mut self, service: Service) {
-        let (program, url) = (self.program(service), self.url(service));
+        let program = self.program(service);
+        let url = self.url(service);
         let process = self.processes.get_mut(program).expect("service was started");
         eventually(&format!("{program} is ready"), SOON * 2, async || {
             if let Some(status) = process.status() {
@@ -287,7 +288,8 @@ impl Deployment {
     /// Waits until every event is published and recorded and every notice is settled. The timeout restarts
     /// whenever the backlog shrinks.
     pub async fn wait_until_settled(&self) {
-        let (database, mut smallest) = (self.database(), None::<Backlog>);
+        let database = self.database();
+        let mut smallest = None::<Backlog>;
         while smallest.is_none_or(|smallest| smallest.total() > 0) {
             let what = format!("the backlog drops below {smallest:?}");
             let smaller = eventually(&what, EVENTUALLY, async || {
@@ -317,8 +319,9 @@ impl Deployment {
     }
 
     pub async fn snapshot(&self) -> DatabaseSnapshot {
-        let (sent, mut texts, emails) =
-            (self.ledger.sent(), invariant_checker::texts(&self.twilio.messages()), self.smtp.emails());
+        let sent = self.ledger.sent();
+        let mut texts = invariant_checker::texts(&self.twilio.messages());
+        let emails = self.smtp.emails();
         let stored = self.database().snapshot().await;
         let transcripts = self.database().outbound_job_ids().await;
         // The self-check's emails bypass the delivery log.

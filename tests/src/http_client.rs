@@ -35,7 +35,8 @@ pub struct TestResponse {
 impl TestResponse {
     pub(crate) async fn fetch(request: RequestBuilder) -> reqwest::Result<Self> {
         let response = request.send().await?;
-        let (status, headers) = (response.status(), response.headers().clone());
+        let status = response.status();
+        let headers = response.headers().clone();
         Ok(Self { status, headers, text: response.text().await? })
     }
 

@@ -45,7 +45,8 @@ impl Load {
 
     /// Waits for `duration` and asserts that messages were acknowledged meanwhile.
     pub async fn run_for(&self, duration: Duration) {
-        let (before, deadline) = (self.ledger.ack_count(), Instant::now() + duration);
+        let before = self.ledger.ack_count();
+        let deadline = Instant::now() + duration;
         wait_until("the duration has elapsed", duration * 2, async || Instant::now() >= deadline).await;
         assert!(self.ledger.ack_count() > before, "no message was acknowledged within {duration:?}");
     }
@@ -84,7 +85,8 @@ async fn start_chat_with_retry(website: &Website, new_chat: &FirstMessage) -> Ch
 }
 
 async fn send_with_retry(chat: &Chat, body: &str) {
-    let (id, mut retry) = (Uuid::new_v4(), RetryTimer::new());
+    let id = Uuid::new_v4();
+    let mut retry = RetryTimer::new();
     loop {
         retry.pause().await;
         match chat.try_send(id, body).await {

@@ -121,7 +121,8 @@ impl Website {
             "email": email, "urgent": urgent, "files": files,
         });
         if let Some((phone, sms_consent)) = phone {
-            (request["phone"], request["sms_consent"]) = (json!(phone), json!(sms_consent));
+            request["phone"] = json!(phone);
+            request["sms_consent"] = json!(sms_consent);
         }
         if let Some(token) = customer_token {
             request["customer_token"] = json!(token);

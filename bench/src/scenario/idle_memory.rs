@@ -21,7 +21,8 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let server = stack.chat(&sandbox).start().await?;
     let notifier = stack.notifier(&sandbox, sink.address).start().await?;
     sleep(SETTLE).await;
-    let (server, notifier) = (memory(server.pid())?, memory(notifier.pid())?);
+    let server = memory(server.pid())?;
+    let notifier = memory(notifier.pid())?;
     Ok(vec![
         (&metrics::IDLE_MEMORY, megabytes(server.resident + notifier.resident)),
         (&metrics::IDLE_PSS, megabytes(server.proportional + notifier.proportional)),

@@ -30,8 +30,8 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
 
     let texts = measure_after_warmup(bench, &mut running.twilio, running.chat, stack).await?;
     ensure!(texts.count() as u64 == bench.options.rate * bench.options.seconds, "texts are missing");
-    let (request, until) =
-        (stack.request(running.chat), StopAfter::Elapsed(Duration::from_secs(bench.options.seconds)));
+    let request = stack.request(running.chat);
+    let until = StopAfter::Elapsed(Duration::from_secs(bench.options.seconds));
     let load = closed_loop(running.chat, bench.options.connections, request, WARMUP, until, || {}).await?;
     Ok(vec![
         (&metrics::SQLITE_IDLE_MEMORY, idle_memory),

@@ -33,7 +33,8 @@ struct Timing {
 
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let mut installation = Installation::create(&bench.servers, Deployment::Sqlite).await?;
-    let (chat_proxy, admin_proxy) = (free_address(), free_address());
+    let chat_proxy = free_address();
+    let admin_proxy = free_address();
     installation.admin_proxy = Some(admin_proxy);
     let mut running = installation.start().await?;
     start_chats::start_many(stack, running.chat, CHATS).await?;

@@ -80,9 +80,11 @@ async fn seeded(bench: &Bench, deployment: Deployment, messages: u64) -> Result<
 async fn worst_slowdown([small, large]: &mut [PageReader; 2], pages: &[Page]) -> Result<f64> {
     let mut worst = 0.0_f64;
     for page in pages {
-        let (mut times, mut ratios) = (Vec::new(), Vec::new());
+        let mut times = Vec::new();
+        let mut ratios = Vec::new();
         for _ in 0..ROUNDS {
-            let (small, large) = (small.median_ms(*page, READS).await?, large.median_ms(*page, READS).await?);
+            let small = small.median_ms(*page, READS).await?;
+            let large = large.median_ms(*page, READS).await?;
             times.push(large);
             ratios.push(large / small);
         }

@@ -33,7 +33,9 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
 /// One, two, and four notifiers, and a Twilio stub with a realistic response time.
 pub(super) async fn run_scaled_out(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let with = async |notifiers| drain(bench, stack, SLOW_BACKLOG, notifiers, TWILIO_DELAY).await;
-    let (one, two, four) = (with(1).await?, with(2).await?, with(4).await?);
+    let one = with(1).await?;
+    let two = with(2).await?;
+    let four = with(4).await?;
     Ok(vec![
         (&metrics::ONE_NOTIFIER, one.per_second),
         (&metrics::TWO_NOTIFIERS, two.per_second),
@@ -53,7 +55,8 @@ async fn drain(
     let sandbox = bench.servers.sandbox()?;
     stack.prepare(&sandbox).await?;
     let server = stack.chat(&sandbox).start().await?;
-    let (request, until) = (stack.request(server.address), StopAfter::Sent(count));
+    let request = stack.request(server.address);
+    let until = StopAfter::Sent(count);
     closed_loop(server.address, bench.options.connections, request, Duration::ZERO, until, || {}).await?;
     if stack.is_deskbell() {
         // Deskbell acknowledges a message before publishing its event; the baseline publishes first.
@@ -77,7 +80,9 @@ async fn drain(
 /// Measures from the first text until every chat has had one.
 async fn receive_all(sink: &mut SmsSink, count: u64) -> Option<Drained> {
     let first = sink.arrivals.recv().await?;
-    let (mut texted, mut last_at, mut duplicates) = (HashSet::from([first.number()?]), first.at, 0);
+    let mut texted = HashSet::from([first.number()?]);
+    let mut last_at = first.at;
+    let mut duplicates = 0;
     while (texted.len() as u64) < count {
         let text = sink.arrivals.recv().await?;
         duplicates += u32::from(!texted.insert(text.number()?));

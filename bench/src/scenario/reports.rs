@@ -53,11 +53,16 @@ async fn median_ms(staff: &mut StaffClient, days: u32, expected_chats: Option<u6
 /// One chat in ten has no reply, one in five has a rating, one in seven came by text, and one in eleven is urgent.
 /// Five teammates reply, after an auto-reply in a third of the chats.
 fn seed_statements(sql: Deployment, chats: u64) -> [String; 5] {
-    let (numbers, bytes) = (with_numbers(chats), sql.bytes(&[1; 32]));
+    let numbers = with_numbers(chats);
+    let bytes = sql.bytes(&[1; 32]);
     let ago = format!("(n - {chats}) * {SPAN_SECONDS} / {chats} - 7200");
-    let (id, message_id, teammate) = (sql.id("n"), sql.id("seq"), sql.id("1 + n / 10 % 5"));
-    let (is_auto, is_reply) = ("seq = 2 AND n % 3 = 0", "seq % 2 = 0 AND n % 10 > 0");
-    let (began, answered) = (sql.time(&ago), sql.time(&format!("{ago} + 1 + n * n % 2000")));
+    let id = sql.id("n");
+    let message_id = sql.id("seq");
+    let teammate = sql.id("1 + n / 10 % 5");
+    let is_auto = "seq = 2 AND n % 3 = 0";
+    let is_reply = "seq % 2 = 0 AND n % 10 > 0";
+    let began = sql.time(&ago);
+    let answered = sql.time(&format!("{ago} + 1 + n * n % 2000"));
     [
         format!(
             "{numbers} INSERT INTO conversations (id, start_client_message_id, token_hash, status, name, known_email, known_phone, \

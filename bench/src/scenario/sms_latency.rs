@@ -46,7 +46,8 @@ pub(super) async fn measure_after_warmup(
     server: SocketAddr,
     stack: &Stack,
 ) -> Result<Latencies> {
-    let (request, rate) = (stack.request(server), bench.options.rate);
+    let request = stack.request(server);
+    let rate = bench.options.rate;
     measure(sink, server, &request, 0..WARMUP_MESSAGES, WARMUP_RATE).await?;
     measure(sink, server, &request, WARMUP_MESSAGES..WARMUP_MESSAGES + rate * bench.options.seconds, rate)
         .await

@@ -61,7 +61,8 @@ async fn soak(
     };
     let cpu_time = || pids.iter().copied().chain(database).map(procfs::cpu_time).sum::<Duration>();
     let watch = async {
-        let (mut readings, interval) = (Vec::new(), duration / u32::try_from(READINGS)?);
+        let mut readings = Vec::new();
+        let interval = duration / u32::try_from(READINGS)?;
         while readings.len() < READINGS {
             let before = cpu_time();
             sleep(interval).await;
@@ -79,7 +80,8 @@ async fn soak(
 }
 
 fn read(pids: &[u32], wal: &Path) -> Result<[f64; 3]> {
-    let (mut memory, mut connections) = (0, 0);
+    let mut memory = 0;
+    let mut connections = 0;
     for pid in pids {
         memory += procfs::memory(*pid)?.resident;
         connections += procfs::open_sockets(*pid)?;

@@ -34,17 +34,23 @@ impl Upload {
 }
 
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
-    let (resized, heavy) = (Upload::resized_photo(), Rc::new(heavy()));
-    let (sandbox, folder, mut sink) =
-        (bench.servers.sandbox()?, tempfile::tempdir()?, SmsSink::listen().await?);
+    let resized = Upload::resized_photo();
+    let heavy = Rc::new(heavy());
+    let sandbox = bench.servers.sandbox()?;
+    let folder = tempfile::tempdir()?;
+    let mut sink = SmsSink::listen().await?;
     stack.prepare(&sandbox).await?;
     let mut chat = stack.chat(&sandbox);
     chat.command.env("DESKBELL__FILES__STORE", folder.path());
-    let (server, notifier) = (chat.start().await?, stack.notifier(&sandbox, sink.address).start().await?);
-    let (address, rate, mut last) = (server.address, bench.options.rate, 0);
+    let server = chat.start().await?;
+    let notifier = stack.notifier(&sandbox, sink.address).start().await?;
+    let address = server.address;
+    let rate = bench.options.rate;
+    let mut last = 0;
     let request = stack.request(address);
     let mut measure_texts = async |seconds: u64| {
-        let (first, count) = (last, seconds * rate);
+        let first = last;
+        let count = seconds * rate;
         last += count;
         let latencies = measure(&mut sink, address, &request, first..last, rate).await?;
         ensure!(latencies.count() as u64 == count, "{} of {count} texts arrived", latencies.count());
@@ -64,9 +70,11 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let with_uploads = measure_texts(bench.options.seconds).await?;
     stop(&mut senders).await?;
 
-    let (completed, start) = (Rc::new(Cell::new(0_u32)), Instant::now());
+    let completed = Rc::new(Cell::new(0_u32));
+    let start = Instant::now();
     for first in 0..SENDERS {
-        let (heavy, completed) = (Rc::clone(&heavy), Rc::clone(&completed));
+        let heavy = Rc::clone(&heavy);
+        let completed = Rc::clone(&completed);
         senders.spawn_local(async move {
             for file in heavy.iter().cycle().skip(first) {
                 send(address, file).await?;
@@ -112,7 +120,8 @@ async fn stop(senders: &mut JoinSet<Result<()>>) -> Result<()> {
 
 /// Starts a chat with one file.
 pub(super) async fn send(server: SocketAddr, Upload { kind, bytes, expected_status }: &Upload) -> Result<()> {
-    let (mut connection, id) = (Connection::open(server).await?, uuid(rand::random()));
+    let mut connection = Connection::open(server).await?;
+    let id = uuid(rand::random());
     let message =
         format!(r#"{{"client_message_id":"{id}","body":"","files":[{{"id":"{id}","kind":"{kind}"}}]}}"#);
     let created =

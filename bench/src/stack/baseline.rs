@@ -69,6 +69,8 @@ pub(super) fn message_frame(chat: &Chat, number: u64, urgency: Urgency) -> Strin
 }
 
 fn message(chat: &Chat, number: u64, urgency: Urgency) -> String {
-    let (visitor, tag, urgent) = (&chat.id, message_tag::encode(number), urgency == Urgency::Urgent);
+    let visitor = &chat.id;
+    let tag = message_tag::encode(number);
+    let urgent = urgency == Urgency::Urgent;
     format!(r#"{{"visitorId":"{visitor}","name":"{visitor}","body":"{tag} {TEXT}","urgent":{urgent}}}"#)
 }

@@ -117,7 +117,8 @@ pub(super) fn request(server: SocketAddr) -> RequestFactory {
     // Keeps ids distinct from those of earlier runs on the same database.
     let run: u32 = rand::random();
     Rc::new(move |number| {
-        let (high, low) = ((number >> 48) & 0xfff, number & 0xffff_ffff_ffff);
+        let high = (number >> 48) & 0xfff;
+        let low = number & 0xffff_ffff_ffff;
         let json = format!(
             r#"{{"client_message_id":"{run:08x}-0000-4{high:03x}-8000-{low:012x}","name":"Visitor {number}","body":"{} {TEXT}"}}"#,
             message_tag::encode(number)
@@ -146,8 +147,10 @@ pub(super) fn handshake(chat: &Chat) -> Handshake {
 }
 
 pub(super) fn message_frame(number: u64, urgency: Urgency) -> String {
-    let (id, tag): (u128, _) = (rand::random(), message_tag::encode(number));
-    let (id, urgent) = (uuid(id), urgency == Urgency::Urgent);
+    let id: u128 = rand::random();
+    let tag = message_tag::encode(number);
+    let id = uuid(id);
+    let urgent = urgency == Urgency::Urgent;
     format!(r#"{{"type":"send","client_message_id":"{id}","body":"{tag} {TEXT}","urgent":{urgent}}}"#)
 }
 

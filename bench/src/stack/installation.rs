@@ -46,7 +46,8 @@ pub struct Running {
 impl Installation {
     /// Creates the schema and one owner who gets every notice.
     pub async fn create(servers: &Servers, deployment: Deployment) -> Result<Self> {
-        let (sandbox, folder) = (servers.sandbox()?, tempfile::tempdir()?);
+        let sandbox = servers.sandbox()?;
+        let folder = tempfile::tempdir()?;
         let installation = Self { deployment, admin_proxy: None, sandbox, folder };
         prepare(&installation.database_url()).await?;
         Ok(installation)
@@ -82,8 +83,11 @@ impl Installation {
 
     /// The first start also creates the admin account.
     pub async fn start(&self) -> Result<Running> {
-        let (deskbell, twilio) = (Deskbell::locate(), SmsSink::listen().await?);
-        let (chat, notifier, admin) = (free_address(), free_address(), free_address());
+        let deskbell = Deskbell::locate();
+        let twilio = SmsSink::listen().await?;
+        let chat = free_address();
+        let notifier = free_address();
+        let admin = free_address();
         let programs: &[_] = match self.deployment {
             Deployment::Postgres => &[("admin-api", admin), ("sms-notifier", notifier), ("chat-api", chat)],
             Deployment::Sqlite => &[("deskbell", chat)],

@@ -36,7 +36,9 @@ pub struct Service {
 
 impl ServiceSpec {
     pub async fn start(self) -> Result<Service> {
-        let (address, ready, name) = (self.address, self.ready, self.name);
+        let address = self.address;
+        let ready = self.ready;
+        let name = self.name;
         let mut service = self.spawn();
         match ready {
             ReadinessProbe::Http(path) => {
@@ -55,7 +57,8 @@ impl ServiceSpec {
 
     /// Measures the time from start to first response, then kills the process.
     pub async fn measure_startup(self) -> Result<Duration> {
-        let (address, liveness_path) = (self.address, self.liveness_path);
+        let address = self.address;
+        let liveness_path = self.liveness_path;
         ensure!(!responds_ok(address, liveness_path).await, "{address} is already in use");
         let mut command = tokio::process::Command::from(self.command);
         command.stdout(std::process::Stdio::null()).stderr(std::process::Stdio::null()).kill_on_drop(true);

@@ -93,7 +93,8 @@ pub(crate) fn sync_files(
 
 /// Returns false if no source folder has the file, which may have just been deleted.
 fn link_or_copy(name: &str, from: &[&Path], to: &Path, on_created: impl Fn(&File)) -> io::Result<bool> {
-    let (mut sources, target) = (from.iter().map(|folder| folder.join(name)), to.join(name));
+    let mut sources = from.iter().map(|folder| folder.join(name));
+    let target = to.join(name);
     if !sources.clone().any(|source| fs::hard_link(source, &target).is_ok()) {
         let Some(source) = sources.find(|source| source.exists()) else { return Ok(false) };
         DiskSpace::at(to)?.require(source.metadata()?.len())?;

@@ -182,7 +182,8 @@ impl NightlyBackups {
 
     fn list(&self) -> Vec<Backup> {
         let backup = |entry: fs::DirEntry| {
-            let (day, file) = (self.parse_day(entry.file_name().to_str()?)?, entry.metadata().ok()?);
+            let day = self.parse_day(entry.file_name().to_str()?)?;
+            let file = entry.metadata().ok()?;
             Some(Backup { day, bytes: file.len(), created_at: file.modified().ok()?, path: entry.path() })
         };
         fs::read_dir(&self.folder).into_iter().flatten().flatten().filter_map(backup).collect()

@@ -35,7 +35,8 @@ impl Lock {
         now: Timestamp,
         migrate: &Migrate<'_>,
     ) -> anyhow::Result<RestoreOutcome> {
-        let (database, backup) = (&self.database, SqliteFile::new(backup));
+        let database = &self.database;
+        let backup = SqliteFile::new(backup);
         let display_path = backup.path.display();
         ensure!(backup.path != database.path, "{display_path} is the live database; specify a backup file");
         ensure!(
@@ -52,7 +53,8 @@ impl Lock {
         })?;
         let carried_over = snapshot.copy.carry_over(database, migrate);
         database.chown_to_folder_owner(&snapshot.file);
-        let (archived, names) = (database.archive_path(now), snapshot.copy.file_names()?);
+        let archived = database.archive_path(now);
+        let names = snapshot.copy.file_names()?;
         if let Some(files) = files {
             let present = list_files(files);
             sync_files(&(&present | &names), &[&backup.files_dir()], files, |file| {

@@ -107,7 +107,8 @@ fn restore_starts_new_epoch_flags_queued_notices_and_keeps_old_database() {
 
     let kept = lock.restore(&fixture.file("backup"), None, NOW, &|_| Ok(())).unwrap().replaced.unwrap();
     fixture.database.check_before_opening().unwrap();
-    let (restored, epoch) = (fixture.database.path(), query_text(fixture.database.path(), EPOCH));
+    let restored = fixture.database.path();
+    let epoch = query_text(fixture.database.path(), EPOCH);
     assert_eq!(query_text(restored, NOTES), "early");
     assert_ne!(epoch, "first");
     assert_eq!(
@@ -220,7 +221,8 @@ fn corruption_errors_suggest_restore() {
 #[test]
 fn nightly_backups_hard_link_attachments_and_age_out_deleted_ones() {
     let (fixture, mut connection) = Fixture::running();
-    let (files, name) = (fixture.file("files"), "00000000-0000-0000-0000-000000000007.full");
+    let files = fixture.file("files");
+    let name = "00000000-0000-0000-0000-000000000007.full";
     fs::create_dir(&files).unwrap();
     fs::write(files.join(name), "a PDF").unwrap();
     let table = "CREATE TABLE files AS SELECT x'00000000000000000000000000000007' AS key, 0 AS small_bytes, \
@@ -252,7 +254,8 @@ fn nightly_backups_hard_link_attachments_and_age_out_deleted_ones() {
 #[test]
 fn scrub_removes_stale_rows_once_per_deletion() {
     let (fixture, mut connection) = Fixture::running();
-    let (lock, mut handled) = (fixture.database.lock().unwrap(), 0);
+    let lock = fixture.database.lock().unwrap();
+    let mut handled = 0;
     connection.batch_execute("CREATE TABLE audit (action, at)").unwrap();
     for (action, remains) in [("user.update", true), ("customer.delete", false), ("user.update", true)] {
         let stale_copy = "INSERT INTO notes VALUES ('from Marisol'); DELETE FROM notes WHERE note <> 'early'";

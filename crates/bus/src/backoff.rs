@@ -35,7 +35,8 @@ mod tests {
     #[test]
     fn jitter_never_lengthens_and_at_most_halves() {
         for failures in 0..100 {
-            let (full, jittered) = (BACKOFF.delay(failures), BACKOFF.jittered_delay(failures));
+            let full = BACKOFF.delay(failures);
+            let jittered = BACKOFF.jittered_delay(failures);
             assert!(jittered <= full && jittered >= full / 2, "{jittered:?} of {full:?}");
         }
     }

@@ -159,7 +159,8 @@ impl Drop for MemoryDelivery {
             dead_letter(&self.bus, message, slot, "delivery_limit");
             return;
         }
-        let (queue, prefetch_permit) = (Arc::clone(&self.queue), self.prefetch_permit.take());
+        let queue = Arc::clone(&self.queue);
+        let prefetch_permit = self.prefetch_permit.take();
         if delay.is_zero() {
             queue.push_front(message, slot);
         } else if let Ok(runtime) = tokio::runtime::Handle::try_current() {

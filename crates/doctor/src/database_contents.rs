@@ -141,7 +141,8 @@ fn is_related(origin: &str, other: &str) -> bool {
         let host = origin.split_once("://").map_or(origin, |(_, host)| host);
         format!(".{}", host.trim_start_matches("www."))
     };
-    let (one, other) = (name(origin), name(other));
+    let one = name(origin);
+    let other = name(other);
     one.ends_with(&other) || other.ends_with(&one)
 }
 

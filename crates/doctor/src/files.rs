@@ -110,7 +110,8 @@ async fn probe(storage: &Storage) -> io::Result<()> {
         storage.write(&name, PROBE.to_vec()).await?;
         storage.read(&name, 0..PROBE.len() as u64).await?.try_collect::<Vec<_>>().await
     };
-    let (read, deleted) = (read.await, storage.delete(&name).await);
+    let read = read.await;
+    let deleted = storage.delete(&name).await;
     if read?.concat() == PROBE {
         deleted
     } else {

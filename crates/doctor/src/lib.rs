@@ -183,7 +183,8 @@ impl Doctor {
 
     /// Compares this machine's clock with the database's; `None` if they agree.
     pub async fn check_clock(&self, store: &Store) -> Option<Check> {
-        let (database_time, local_time) = (store.time().await.ok()?, SystemClock.now());
+        let database_time = store.time().await.ok()?;
+        let local_time = SystemClock.now();
         let skew = local_time.since(database_time).max(database_time.since(local_time));
         let check = Check::warning(
             Subject::Clock,

@@ -14,7 +14,8 @@ const TEMPLATES_ONLY: [&str; 1] = ["IN"];
 /// Reports nothing before the first start.
 pub(crate) async fn check(store: &Store, default_country: Country) -> StoreResult<Option<Check>> {
     let stored = store.settings().await?;
-    let (sender, email) = (store.sender_kind().await?, store.email_audience().await?);
+    let sender = store.sender_kind().await?;
+    let email = store.email_audience().await?;
     let texting =
         OfflineReplyPolicy { settings: &stored.settings, default_country, sender, email, recipients: &[] };
     Ok((stored.version > 0).then(|| evaluate(&texting)))
@@ -22,7 +23,8 @@ pub(crate) async fn check(store: &Store, default_country: Country) -> StoreResul
 
 /// Recommends the consent checkbox where carriers expect one.
 pub async fn check_text_consent(store: &Store, default_country: Country) -> StoreResult<Option<Check>> {
-    let (settings, sender) = (&store.settings().await?.settings, store.sender_kind().await?);
+    let settings = &store.settings().await?.settings;
+    let sender = store.sender_kind().await?;
     let texting = OfflineReplyPolicy { settings, default_country, sender, email: None, recipients: &[] };
     let is_missing = sender == Some(SenderKind::TwoWay)
         && texting.terms_to_show().is_some()
@@ -37,7 +39,8 @@ pub async fn check_text_consent(store: &Store, default_country: Country) -> Stor
 }
 
 fn evaluate(texting: &OfflineReplyPolicy<'_>) -> Check {
-    let (settings, by_email) = (texting.settings, texting.emails_enabled());
+    let settings = texting.settings;
+    let by_email = texting.emails_enabled();
     if texting.texts_enabled() {
         let mut countries = settings.customer_texts.countries.iter().copied().chain([texting.country()]);
         if let Some(country) = countries.find(|country| TEMPLATES_ONLY.contains(&country.code())) {
@@ -77,7 +80,8 @@ mod tests {
 
     #[test]
     fn check_identifies_offline_reply_misconfiguration() {
-        let (number, email) = (Some(SenderKind::TwoWay), Some(EmailAudience::Everyone));
+        let number = Some(SenderKind::TwoWay);
+        let email = Some(EmailAudience::Everyone);
         for (country, is_on, sender, email, title, remedy) in [
             ("GB", true, number, email, "by text or email", None),
             ("GB", true, None, email, "by email only", None),

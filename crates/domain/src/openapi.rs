@@ -57,7 +57,8 @@ pub fn describe_values<T: ToSchema + Serialize + EnumMessage + VariantArray>(com
 }
 
 fn list_item(value: &impl Serialize, documentation: Option<&str>) -> String {
-    let (name, words) = (serde_json::json!(value), documentation.unwrap_or_default().split_whitespace());
+    let name = serde_json::json!(value);
+    let words = documentation.unwrap_or_default().split_whitespace();
     format!("\n- `{}`: {}", name.as_str().unwrap_or_default(), Vec::from_iter(words).join(" "))
 }
 

@@ -219,7 +219,8 @@ impl NotificationSettings {
             return reject("customer_reply_after_s", format!("at most {CUSTOMER_REPLY_AFTER_S_MAX} seconds"));
         }
         if !UNASSIGNED_AFTER_S.contains(&self.unassigned_after_s) {
-            let (min, max) = (UNASSIGNED_AFTER_S.start(), UNASSIGNED_AFTER_S.end());
+            let min = UNASSIGNED_AFTER_S.start();
+            let max = UNASSIGNED_AFTER_S.end();
             return reject("unassigned_after_s", format!("{min} to {max} seconds"));
         }
         if self.daily_cap_segments > DAILY_CAP_SEGMENTS_MAX {

@@ -172,7 +172,8 @@ mod tests {
 
     #[test]
     fn arithmetic_saturates() {
-        let (early, late) = (Timestamp::from_micros(1), Timestamp::from_micros(5));
+        let early = Timestamp::from_micros(1);
+        let late = Timestamp::from_micros(5);
         assert_eq!(late.since(early), Duration::from_micros(4));
         assert_eq!(early.since(late), Duration::ZERO);
         assert_eq!(Timestamp::from_micros(i64::MAX).plus(Duration::MAX).as_micros(), i64::MAX);

@@ -23,8 +23,11 @@ const WEB: &str = "../../web";
 /// On an I/O error.
 #[expect(clippy::print_stdout, reason = "build scripts send instructions to Cargo on stdout")]
 pub fn embed(part: &str, required_files: &[&str]) {
-    let (package, out) = (env_path("CARGO_MANIFEST_DIR"), env_path("OUT_DIR"));
-    let (web, build_dir, copy) = (package.join(WEB), out.join("npm"), out.join("web"));
+    let package = env_path("CARGO_MANIFEST_DIR");
+    let out = env_path("OUT_DIR");
+    let web = package.join(WEB);
+    let build_dir = out.join("npm");
+    let copy = out.join("web");
     let dist = web.join(part).join("dist");
     let source = choose_source(&dist, required_files, env_path("PROFILE") == Path::new("release"));
     let (root, watched) = match source {
@@ -66,7 +69,8 @@ fn copy_folder(from: &Path, to: &Path) {
     fs::create_dir_all(to).expect("the output folder should be writable");
     for entry in fs::read_dir(from).expect("the folder should be readable") {
         let entry = entry.expect("the folder should be readable");
-        let (path, copy) = (entry.path(), to.join(entry.file_name()));
+        let path = entry.path();
+        let copy = to.join(entry.file_name());
         if !path.is_dir() {
             fs::copy(&path, &copy).expect("the file should be readable");
         } else if entry.file_name() != "node_modules" {

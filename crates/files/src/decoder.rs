@@ -99,7 +99,8 @@ mod tests {
 
     #[test]
     fn only_file_caused_failures_are_permanent() {
-        let (exit, started) = (|code: i32| code << 8, output::STARTED);
+        let exit = |code: i32| code << 8;
+        let started = output::STARTED;
         for (status, output, expected) in [
             (Signal::ABORT.as_raw(), started, 413),
             (Signal::XCPU.as_raw(), started, 413),

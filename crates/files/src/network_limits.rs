@@ -62,7 +62,8 @@ impl NetworkUpload<'_> {
     }
 
     pub(crate) fn charge(&self, bytes: usize) -> Result<(), FileError> {
-        let (limits, amount) = (self.limits, kilobytes(bytes));
+        let limits = self.limits;
+        let amount = kilobytes(bytes);
         limits.all_chats.check_many(self.network, amount).map_err(|_| FileError::OverQuota)?;
         if !self.has_reply && limits.unanswered_chats.check_many(self.network, amount).is_err() {
             limits.all_chats.refund_many(self.network, amount);

@@ -124,7 +124,8 @@ fn rewound(mut file: &File) -> io::Result<File> {
 }
 
 async fn read_head(file: &File) -> io::Result<Vec<u8>> {
-    let (file, mut head) = (rewound(file)?, Vec::new());
+    let file = rewound(file)?;
+    let mut head = Vec::new();
     blocking(move || file.take(HEAD_BYTES as u64).read_to_end(&mut head).map(|_| head)).await
 }
 

@@ -140,7 +140,8 @@ impl Files {
 
     /// Moves a downloaded file out of memory.
     pub(crate) async fn spool(&self, bytes: Vec<u8>) -> Result<SpooledFile, FileError> {
-        let (storage, length) = (self.storage()?.clone(), bytes.len());
+        let storage = self.storage()?.clone();
+        let length = bytes.len();
         let write = move || {
             storage.temp_file().and_then(|file| SpaceCheckedWriter(&file).write_all(&bytes).map(|()| file))
         };
@@ -172,7 +173,8 @@ async fn read_chunks<E>(
     bytes_max: usize,
     mut on_chunk: impl AsyncFnMut(Bytes) -> Result<(), FileError>,
 ) -> Result<usize, FileError> {
-    let (started, mut length) = (Instant::now(), 0);
+    let started = Instant::now();
+    let mut length = 0;
     let deadline = |length| {
         Instant::now().min(started + Duration::from_millis(length as u64).min(DURATION_MAX)) + IDLE_TIMEOUT
     };

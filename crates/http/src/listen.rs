@@ -129,8 +129,10 @@ where
     F: Fn(&mut ServiceConfig) + Clone + Send + 'static,
 {
     let stopping = stopping.clone();
-    let (proxies, open) = (TrustedProxies::new(http), OpenConnections::global());
-    let (settings, upgraded) = (http.clone(), routes.clone());
+    let proxies = TrustedProxies::new(http);
+    let open = OpenConnections::global();
+    let settings = http.clone();
+    let upgraded = routes.clone();
     let upgrades = fn_factory(move || {
         let requests = app_factory(&settings, &upgraded).new_service(());
         async move {

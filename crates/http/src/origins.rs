@@ -93,7 +93,8 @@ impl Origins {
 }
 
 fn matches_pattern(listed: &str, origin: &str) -> bool {
-    let (listed, origin) = (listed.to_ascii_lowercase(), origin.to_ascii_lowercase());
+    let listed = listed.to_ascii_lowercase();
+    let origin = origin.to_ascii_lowercase();
     let Some((scheme, parent)) = listed.split_once("*.") else { return listed == origin };
     let subdomain = origin.strip_prefix(scheme).and_then(|host| host.strip_suffix(parent));
     subdomain.is_some_and(|names| {

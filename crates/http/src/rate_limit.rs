@@ -58,7 +58,8 @@ impl<K: Hash> RateLimiter<K> {
 impl<K: Hash, C: Clock + Clone> RateLimiter<K, C> {
     pub fn with_clock(times: u32, period: fn(NonZeroU32) -> Quota, clock: C) -> Self {
         let inner = NonZeroU32::new(times).map(|times| {
-            let (quota, cells) = (period(times), RateCells::new());
+            let quota = period(times);
+            let cells = RateCells::new();
             let governor = Governor::new(quota, cells.clone(), clock.clone());
             let interval = quota.replenish_interval();
             Inner { times, governor, cells, interval, hasher: RandomState::new(), clock }

@@ -110,7 +110,8 @@ impl SsrfGuard {
 
     async fn resolve_allowed(&self, name: &str) -> Result<Vec<SocketAddr>, UrlRejection> {
         let found = tokio::time::timeout(DNS_TIMEOUT, tokio::net::lookup_host((name, 0))).await;
-        let (host, mut rejection) = (Host::Domain(name.to_owned()), UrlRejection::UnknownHost);
+        let host = Host::Domain(name.to_owned());
+        let mut rejection = UrlRejection::UnknownHost;
         let is_allowed = |address: &SocketAddr| {
             self.check_ip(&host, address.ip()).map_err(|reason| rejection = reason).is_ok()
         };

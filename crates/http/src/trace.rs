@@ -66,7 +66,9 @@ impl FromRequest for RequestTrace {
 /// The trace id of `00-<32 hex>-<16 hex>-<2 hex>`; `None` when it is anything else or all zero.
 fn trace_id(traceparent: &str) -> Option<u128> {
     let mut parts = traceparent.split('-');
-    let (version, trace, span) = (parts.next()?, parts.next()?, parts.next()?);
+    let version = parts.next()?;
+    let trace = parts.next()?;
+    let span = parts.next()?;
     let lowercase_hex = |text: &str, length: usize| {
         text.len() == length && text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'))
     };

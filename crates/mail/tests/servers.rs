@@ -107,7 +107,8 @@ async fn wrong_settings_send_nothing() {
 
 #[tokio::test]
 async fn encoded_words_in_headers_are_neutralized() {
-    let (server, name) = (SmtpServer::start(SmtpSecurity::Plain).await, "=?utf-8?q?evil=2Eexample?=");
+    let server = SmtpServer::start(SmtpSecurity::Plain).await;
+    let name = "=?utf-8?q?evil=2Eexample?=";
     mailer(&server.url()).send(&Email { sender_name: name, subject: name, ..EMAIL }).await.unwrap();
     let email = server.emails().pop().unwrap();
     assert_eq!([&*email.sender_name, &*email.subject], ["= ?utf-8?q?evil=2Eexample?="; 2]);

@@ -66,7 +66,8 @@ fn declared_packets(mp4: &[u8]) -> u64 {
 fn read_track(mut reader: impl FormatReader) -> Option<(AudioCodecParameters, Vec<Packet>)> {
     let [track] = reader.tracks() else { return None };
     let audio = track.codec_params.as_ref()?.audio()?.clone();
-    let (mut packets, mut bytes) = (Vec::new(), 0);
+    let mut packets = Vec::new();
+    let mut bytes = 0;
     while let Ok(Some(packet)) = reader.next_packet() {
         // A crafted index can reference the same bytes repeatedly.
         bytes += packet.data.len();

@@ -106,7 +106,8 @@ impl ExpoClient {
             request = request.bearer_auth(token.expose_secret());
         }
         let response = request.send().await.map_err(|error| unanswered(NAME, &error))?;
-        let (status, retry_after) = (response.status(), retry_after(&response));
+        let status = response.status();
+        let retry_after = retry_after(&response);
         let mut body: Value = ssrf::read_body_prefix(response).await.parse().unwrap_or_default();
         let code = body["errors"][0]["code"].as_str();
         let failure =

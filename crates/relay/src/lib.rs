@@ -96,7 +96,8 @@ struct Worker {
 
 impl Worker {
     async fn drain(&self, mut queue: mpsc::Receiver<OutboxEvent>, shutdown: CancellationToken) {
-        let (batches, slots) = (TaskTracker::new(), Arc::new(Semaphore::new(BATCHES_MAX)));
+        let batches = TaskTracker::new();
+        let slots = Arc::new(Semaphore::new(BATCHES_MAX));
         loop {
             let mut batch = Vec::new();
             let received = tokio::select! {

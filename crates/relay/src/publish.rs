@@ -30,7 +30,8 @@ where
             async move { (id, published.await) }
         })
         .collect();
-    let (mut confirmed, mut failed) = (Vec::new(), Vec::new());
+    let mut confirmed = Vec::new();
+    let mut failed = Vec::new();
     while let Some((id, result)) = results.next().await {
         match result {
             Ok(()) => confirmed.push(id),

@@ -23,7 +23,8 @@ impl SharedClock {
     pub async fn sync_with_database(store: &Store, stop: CancellationToken) -> Arc<Self> {
         let clock = Arc::new(Self::default());
         clock.sync(store).await;
-        let (store, shared) = (store.clone(), Arc::clone(&clock));
+        let store = store.clone();
+        let shared = Arc::clone(&clock);
         tokio::spawn(async move {
             while stop.run_until_cancelled(sleep(SYNC_INTERVAL)).await.is_some() {
                 shared.sync(&store).await;
@@ -71,7 +72,8 @@ mod tests {
 
     #[test]
     fn large_skew_is_corrected_until_clocks_agree() {
-        let (clock, day_us) = (SharedClock::default(), 86_400_000_000);
+        let clock = SharedClock::default();
+        let day_us = 86_400_000_000;
         let offset_s = |clock: &SharedClock| {
             let seconds = (clock.now().as_micros() - SystemClock.now().as_micros()) / 1_000_000;
             (seconds + 30).div_euclid(60) * 60

@@ -33,7 +33,8 @@ impl Sweeper {
             let now = clock.now();
             let page = i64::try_from(limit).unwrap_or(i64::MAX);
             let batch = store.claim_outbox(now, now.plus(self.settings.lease), page).await?;
-            let (found, confirmed) = (batch.len(), publish_batch(store, clock, batch, &publish).await);
+            let found = batch.len();
+            let confirmed = publish_batch(store, clock, batch, &publish).await;
             if found < limit || confirmed == 0 {
                 return Ok(());
             }

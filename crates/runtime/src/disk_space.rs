@@ -36,7 +36,9 @@ impl DiskSpace {
         if self.free_bytes.saturating_sub(bytes) >= self.reserve_bytes {
             return Ok(());
         }
-        let (needed, reserve, free) = (bytes.div_ceil(MB), self.reserve_bytes / MB, self.free_bytes / MB);
+        let needed = bytes.div_ceil(MB);
+        let reserve = self.reserve_bytes / MB;
+        let free = self.free_bytes / MB;
         let message = format!(
             "not enough disk space: this needs {needed} MB plus a reserve of {reserve} MB, and {free} MB is free"
         );

@@ -83,10 +83,13 @@ impl Tasks {
         context: &Arc<Context>,
         job: impl for<'a> Job<'a, Context, Result<T, E>> + Send + Sync + 'static,
     ) {
-        let (task, context, stop) = (name.to_owned(), Arc::clone(context), self.shutdown.clone());
+        let task = name.to_owned();
+        let context = Arc::clone(context);
+        let stop = self.shutdown.clone();
         let last_change = self.last_change.clone();
         let repeat = async move {
-            let (mut delay, mut is_failing) = (schedule.first_delay, false);
+            let mut delay = schedule.first_delay;
+            let mut is_failing = false;
             while stop.run_until_cancelled(poll_delay(delay, last_change.clone())).await.is_some() {
                 let result = tokio::select! {
                     result = async { job(&context).await.map(drop).map_err(Into::into) } => result,
@@ -143,7 +146,8 @@ mod tests {
         async fn report((start, runs): &(Instant, mpsc::Sender<u64>)) -> anyhow::Result<()> {
             Ok(runs.send(start.elapsed().as_secs()).await?)
         }
-        let ((sender, mut runs), last_change) = (mpsc::channel(4), watch::Sender::new(Instant::now()));
+        let (sender, mut runs) = mpsc::channel(4);
+        let last_change = watch::Sender::new(Instant::now());
         let mut tasks = Tasks::new(CancellationToken::new()).slower_while_idle(Some(last_change.subscribe()));
         tasks.every("test", Schedule::every(SECOND), &Arc::new((Instant::now(), sender)), report);
         for expected in (1..=30).chain([35, 40]) {
@@ -163,7 +167,8 @@ mod tests {
             std::future::pending().await
         }
         for (schedule, stops) in [(Schedule::POLL, false), (Schedule::POLL.interruptible(), true)] {
-            let (mut tasks, started) = (Tasks::new(CancellationToken::new()), Arc::new(Notify::new()));
+            let mut tasks = Tasks::new(CancellationToken::new());
+            let started = Arc::new(Notify::new());
             tasks.every("test", schedule, &started, hang);
             started.notified().await;
             tasks.shutdown.cancel();

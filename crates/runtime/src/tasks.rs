@@ -31,7 +31,8 @@ impl Tasks {
     }
 
     pub fn watch(&mut self, what: &str, task: JoinHandle<()>) {
-        let (what, shutdown) = (what.to_owned(), self.shutdown.clone());
+        let what = what.to_owned();
+        let shutdown = self.shutdown.clone();
         self.watched.push(tokio::spawn(async move {
             let outcome = task.await;
             let is_early = !shutdown.is_cancelled();

@@ -93,7 +93,8 @@ impl TestService {
 
     /// Starts another service on the same database, bus and clock.
     pub async fn start_secondary(&self, service: Service, settings: &[(&str, &str)]) -> Self {
-        let (database, clock) = (Arc::clone(&self.database), Arc::clone(&self.clock));
+        let database = Arc::clone(&self.database);
+        let clock = Arc::clone(&self.clock);
         Self::run(service, database, self.store.clone(), self.bus.clone(), clock, settings, true).await
     }
 
@@ -113,7 +114,9 @@ impl TestService {
         let settings = settings_for(&url, settings);
         let shutdown = CancellationToken::new();
         let (sender, port) = oneshot::channel();
-        let (service_bus, service_clock, stop) = (bus.clone(), Arc::clone(&clock), shutdown.clone());
+        let service_bus = bus.clone();
+        let service_clock = Arc::clone(&clock);
+        let stop = shutdown.clone();
         let thread = thread::spawn(move || {
             let runtime = Builder::new_multi_thread()
                 .worker_threads(2)
@@ -171,7 +174,8 @@ impl Drop for TestService {
         if self.is_secondary {
             return;
         }
-        let (url, now) = (self.database.url(), self.clock.now());
+        let url = self.database.url();
+        let now = self.clock.now();
         let read_outbox = move || {
             let runtime =
                 Builder::new_current_thread().enable_all().build().expect("failed to build the runtime");

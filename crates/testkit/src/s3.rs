@@ -32,7 +32,8 @@ impl S3Server {
         let key = json!({ "accessKey": Self::ACCESS_KEY, "secretKey": Self::SECRET_KEY });
         let users = json!({ "identities": [{ "name": "tests", "credentials": [key], "actions": ["Admin", "Read", "Write"] }] });
         fs::write(folder.path().join("users.json"), users.to_string()).expect("failed to write users.json");
-        let (mut command, port) = (Command::new(weed), free_port());
+        let mut command = Command::new(weed);
+        let port = free_port();
         command.current_dir(folder.path()).args([
             "server",
             "-s3",

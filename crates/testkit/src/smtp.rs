@@ -51,7 +51,8 @@ pub struct ReceivedEmail {
 impl ReceivedEmail {
     fn parse(to: String, raw: String) -> Option<Self> {
         let email = MessageParser::default().parse(&raw)?;
-        let (sender_name, subject) = (email.from()?.first()?.name()?.to_owned(), email.subject()?.to_owned());
+        let sender_name = email.from()?.first()?.name()?.to_owned();
+        let subject = email.subject()?.to_owned();
         let body = email.body_text(0)?.trim_end().replace("\r\n", "\n");
         Some(Self { to, sender_name, subject, body, raw })
     }
@@ -106,8 +107,8 @@ impl SmtpServer {
 
     /// The `MAIL_URL` for this server.
     pub fn url(&self) -> String {
-        let (authority, ca) =
-            (format!("{USER}:{PASSWORD}@127.0.0.1:{}", self.port), self.certificate.path().display());
+        let authority = format!("{USER}:{PASSWORD}@127.0.0.1:{}", self.port);
+        let ca = self.certificate.path().display();
         match self.security {
             SmtpSecurity::Plain => format!("smtp://{authority}"),
             SmtpSecurity::Tls => format!("smtps://{authority}?ca={ca}"),
@@ -158,8 +159,10 @@ impl SmtpServer {
         let stream = &mut BufReader::new(stream);
         stream.write_all(greeting.as_bytes()).await?;
         let ehlo_response = format!("250-hello\r\n250 AUTH {mechanism}");
-        let (mut command, mut is_logged_in, mut to, mut fault) =
-            (read_line(stream).await?, false, String::new(), None);
+        let mut command = read_line(stream).await?;
+        let mut is_logged_in = false;
+        let mut to = String::new();
+        let mut fault = None;
         loop {
             let response = match command.split_once(' ').unwrap_or((&command, "")) {
                 ("EHLO", name) if name.contains('.') && !name.starts_with('[') => &ehlo_response,
@@ -188,7 +191,8 @@ impl SmtpServer {
         to: String,
         fault: Option<SmtpFault>,
     ) -> io::Result<&'static str> {
-        let (mut raw, mut next) = (String::new(), exchange(stream, "354 go on").await?);
+        let mut raw = String::new();
+        let mut next = exchange(stream, "354 go on").await?;
         while next != "." {
             raw.extend([next.strip_prefix('.').unwrap_or(&next), "\r\n"]);
             next = read_line(stream).await?;

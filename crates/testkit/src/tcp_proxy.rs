@@ -75,7 +75,8 @@ impl TcpProxy {
 }
 
 async fn connect(client: TcpStream, server: TcpStream, state: &watch::Sender<ProxyState>) -> io::Result<()> {
-    let ((from_client, to_client), (from_server, to_server)) = (client.into_split(), server.into_split());
+    let (from_client, to_client) = client.into_split();
+    let (from_server, to_server) = server.into_split();
     tokio::select! {
         result = forward(from_client, to_server, state, true) => result,
         result = forward(from_server, to_client, state, false) => result,
@@ -88,7 +89,9 @@ async fn forward(
     state: &watch::Sender<ProxyState>,
     is_upload: bool,
 ) -> io::Result<()> {
-    let (mut buffer, mut forwarded, mut changes) = (vec![0; 4 * 1024], 0, state.subscribe());
+    let mut buffer = vec![0; 4 * 1024];
+    let mut forwarded = 0;
+    let mut changes = state.subscribe();
     loop {
         let read = from.read(&mut buffer).await?;
         let current = *changes.wait_for(|state| !state.is_paused).await.map_err(io::Error::other)?;

@@ -62,7 +62,8 @@ pub enum ManagementApi {
 impl Account {
     /// An account whose owner has bought a number and submitted a campaign, but configured nothing.
     pub fn unconfigured() -> Self {
-        let (sms_url, voice_url) = (Some(DEMO_SMS_URL.to_owned()), Some(DEMO_VOICE_URL.to_owned()));
+        let sms_url = Some(DEMO_SMS_URL.to_owned());
+        let voice_url = Some(DEMO_VOICE_URL.to_owned());
         Self {
             default_webhooks: NumberWebhooks { sms_url, voice_url, status_callback: None },
             discards_texts: true,

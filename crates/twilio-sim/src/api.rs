@@ -95,7 +95,8 @@ impl<'a> ApiRequest<'a> {
 }
 
 pub(crate) async fn handle(sim: &Arc<Sim>, path: &str, request: &Request<Bytes>) -> WireResponse {
-    let (api_request, method) = (ApiRequest::new(path, request), request.method().as_str());
+    let api_request = ApiRequest::new(path, request);
+    let method = request.method().as_str();
     if api_request.account.is_empty() || api_request.resource.starts_with("/IncomingPhoneNumbers") {
         return full_response(manage(sim, &api_request, request).await.unwrap_or_else(ApiError::into_reply));
     }

@@ -159,7 +159,8 @@ pub(crate) async fn place(sim: &Arc<Sim>, new: NewIncomingCall) -> Result<SimCal
     }
     let (index, voice_url) = {
         let mut state = sim.state();
-        let (account_sid, webhooks) = (sim.owner_sid(&state), state.account.webhooks(&new.to).clone());
+        let account_sid = sim.owner_sid(&state);
+        let webhooks = state.account.webhooks(&new.to).clone();
         let leg = Leg::Inbound { forwarded_from: new.forwarded_from };
         let call = PhoneCall::new(&mut state, &account_sid, leg, &new.from, &new.to);
         state.calls.push(PhoneCall { status_callback: webhooks.status_callback, ..call });

@@ -105,10 +105,14 @@ impl Device {
     }
 
     fn decrypt(&self, body: &[u8]) -> Option<Value> {
-        let (salt, sender, sealed) = (body.get(..16)?, body.get(21..86)?, body.get(86..)?);
+        let salt = body.get(..16)?;
+        let sender = body.get(21..86)?;
+        let sealed = body.get(86..)?;
         let shared = self.key.diffie_hellman(&PublicKey::from_sec1_bytes(sender).ok()?);
         let own = self.key.public_key().to_sec1_point(false);
-        let (mut secret, mut key, mut nonce) = ([0; 32], [0; 16], [0; 12]);
+        let mut secret = [0; 32];
+        let mut key = [0; 16];
+        let mut nonce = [0; 12];
         let info = [b"WebPush: info\0", own.as_bytes(), sender];
         shared.extract::<Sha256>(Some(&self.auth)).expand_multi_info(&info, &mut secret).ok()?;
         let record = Hkdf::<Sha256>::new(Some(salt), &secret);
@@ -124,8 +128,8 @@ impl Device {
 fn verify_vapid(authorization: &str) -> Option<(Vec<u8>, Value)> {
     let (token, key) = authorization.strip_prefix("vapid t=")?.split_once(", k=")?;
     let (signed, signature) = token.rsplit_once('.')?;
-    let (key, signature) =
-        (BASE64.decode(key).ok()?, Signature::from_slice(&BASE64.decode(signature).ok()?).ok()?);
+    let key = BASE64.decode(key).ok()?;
+    let signature = Signature::from_slice(&BASE64.decode(signature).ok()?).ok()?;
     VerifyingKey::from_sec1_bytes(&key).ok()?.verify(signed.as_bytes(), &signature).ok()?;
     Some((key, serde_json::from_slice(&BASE64.decode(signed.split_once('.')?.1).ok()?).ok()?))
 }

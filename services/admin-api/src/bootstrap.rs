@@ -171,7 +171,8 @@ async fn add_admin(
         created_at: clock.now(),
         disabled_at: None,
     };
-    let (target, detail) = (audit::user_target(user.id), audit::user_detail(&user));
+    let target = audit::user_target(user.id);
+    let detail = audit::user_detail(&user);
     let entry = audit::entry(clock, &Actor::system(actor_name), "user.create", target, detail);
     Ok(store.add_user(&user, &entry).await?.then_some(user.id))
 }

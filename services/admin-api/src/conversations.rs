@@ -18,7 +18,8 @@ use crate::view::conversation::ConversationView;
 use crate::view::user::Names;
 
 pub(crate) async fn load_view(state: &AppState, chat: Conversation) -> Result<ConversationView, Problem> {
-    let (store, country) = (&state.store, state.site.default_country);
+    let store = &state.store;
+    let country = state.site.default_country;
     let names = Names::load(store).await?;
     Ok(ConversationView::load_all(store, vec![chat], &names, state.now(), country).await?.remove(0))
 }

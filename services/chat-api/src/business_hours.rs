@@ -32,7 +32,8 @@ impl BusinessHours {
     }
 
     pub(crate) fn availability(&self) -> Availability {
-        let (settings, now) = (self.settings.current(), self.clock.now());
+        let settings = self.settings.current();
+        let now = self.clock.now();
         let hours = settings.opening_hours.as_ref();
         let open = business_hours::is_open(hours, now);
         let open_again_at = hours.filter(|_| !open).and_then(|hours| hours.next_change(now));

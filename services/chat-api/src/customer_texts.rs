@@ -33,7 +33,8 @@ const BATCH_SIZE: i64 = 100;
 
 /// A failed text blocks only later texts from the same sender.
 pub(crate) async fn process_batch(state: &AppState) -> Result<(), Problem> {
-    let (mut result, mut failed_senders) = (Ok(()), HashSet::new());
+    let mut result = Ok(());
+    let mut failed_senders = HashSet::new();
     for text in run_query(state.store.inbound_texts(state.clock.now(), BATCH_SIZE)).await? {
         if !failed_senders.contains(&text.phone)
             && let Err(problem) = process_text(state, &text).await

@@ -63,8 +63,10 @@ async fn build_command(
         _ => settings.routing.group_for(visitor.page_url.as_deref(), body.as_str()).map(|group| group.id),
     };
     let visitor = Visitor { group_id, ..visitor };
-    let (clock, now) = (&*state.clock, state.clock.now());
-    let (conversation_id, message_id) = (ConversationId::mint(clock), MessageId::mint(clock));
+    let clock = &*state.clock;
+    let now = state.clock.now();
+    let conversation_id = ConversationId::mint(clock);
+    let message_id = MessageId::mint(clock);
     let shares = state.emergency_limiter.shares_for(source, &settings, now).await?;
     let network = urgent_chat_limits::event_network_hash(source, &shares);
     let usage = match urgency {

@@ -17,7 +17,8 @@ use crate::static_files::{FILES, PAGE_CSP};
 pub(crate) struct BasePath(pub(crate) String);
 
 pub(crate) async fn handle(state: Data<AppState>, base: Data<BasePath>) -> HttpResponse {
-    let (settings, site) = (state.settings.current(), state.settings.site());
+    let settings = state.settings.current();
+    let site = state.settings.site();
     let phone = site.emergency_phone.as_deref().unwrap_or("");
     let phone_uri = tel_uri(phone, settings.country.unwrap_or(state.default_country));
     let values = [

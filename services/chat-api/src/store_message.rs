@@ -101,8 +101,10 @@ pub(crate) async fn append(
     trace: RequestTrace,
     message: IncomingMessage,
 ) -> Result<StoredMessage, Problem> {
-    let (clock, now) = (&*state.clock, state.clock.now());
-    let (message_id, text) = (MessageId::mint(clock), message.body.as_str());
+    let clock = &*state.clock;
+    let now = state.clock.now();
+    let message_id = MessageId::mint(clock);
+    let text = message.body.as_str();
     let urgency = message.urgency.filter(|_| !message.is_silent);
     let context = EventContext { clock, now, trace };
     let (urgent_event, raises_priority) = match urgency {

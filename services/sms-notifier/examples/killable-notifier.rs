@@ -10,7 +10,8 @@ fn main() -> ExitCode {
     deskbell_runtime::main("sms-notifier", async |settings, shutdown| {
         let argument = std::env::args().nth(1).unwrap_or_default();
         let (point, times) = argument.split_once(':').context("usage: killable-notifier POINT:N")?;
-        let (point, times): (FaultPoint, u32) = (point.parse()?, times.parse()?);
+        let point: FaultPoint = point.parse()?;
+        let times: u32 = times.parse()?;
         let hits = AtomicU32::new(0);
         let faults = Faults::scripted(move |current| {
             if current == point && hits.fetch_add(1, Ordering::SeqCst) + 1 == times {

@@ -154,14 +154,16 @@ impl Application {
     }
 
     fn start_engine(&self, tasks: &mut Tasks, engine: &Engine, event_consumed: &Arc<Notify>) {
-        let (channel, stop) = (engine.channel(), || self.shutdown.clone());
+        let channel = engine.channel();
+        let stop = || self.shutdown.clone();
         let wake = || match channel {
             Channel::Sms | Channel::Email => Arc::clone(event_consumed),
             Channel::Push | Channel::Voice => Arc::clone(&engine.push_or_call_planned),
         };
         let ([lane, urgent_lane], recorder) = dispatcher::open_lanes(engine, self.claim_poll);
         if channel == Channel::Sms {
-            let (sms, bus) = (|| engine.clone(), || self.bus.clone());
+            let sms = || engine.clone();
+            let bus = || self.bus.clone();
             tasks.spawn("event consumer", consumer::run(sms(), bus(), Arc::clone(&lane), wake(), stop()));
             tasks.spawn("dead letter consumer", consumer::run_dead_letters(sms(), bus(), wake(), stop()));
             tasks.spawn("inbound SMS poller", Arc::clone(&self.inbound_sms).run_poller(sms(), stop()));
@@ -188,14 +190,17 @@ fn native_push(
     if settings.native_push_disabled_reason().is_some() {
         return Ok(None);
     }
-    let (push, timeout) = (&settings.push, settings.sms.twilio.request_timeout());
+    let push = &settings.push;
+    let timeout = settings.sms.twilio.request_timeout();
     let expo = deskbell_push::ExpoClient::new(&push.expo_url, push.expo_access_token.clone(), timeout)?;
     Ok(Some(Arc::new(NativePush { expo, store: store.clone(), clock: Arc::clone(clock) })))
 }
 
 /// Only the database makes the service unready, because that's all it needs to answer calls and store incoming texts.
 fn dependencies(store: &Store, bus: &Bus, clock: Arc<dyn Clock>, alarm: Duration) -> Vec<Dependency> {
-    let (database, notices, bus) = (store.clone(), store.clone(), bus.clone());
+    let database = store.clone();
+    let notices = store.clone();
+    let bus = bus.clone();
     vec![
         Dependency::new(
             "database",
@@ -213,7 +218,8 @@ fn dependencies(store: &Store, bus: &Bus, clock: Arc<dyn Clock>, alarm: Duration
             "notices",
             "Check the delivery log and this service's logs to see why notifications are delayed.",
             move || {
-                let (store, clock) = (notices.clone(), Arc::clone(&clock));
+                let store = notices.clone();
+                let clock = Arc::clone(&clock);
                 async move {
                     let now = clock.now();
                     let health = store.notice_health(now).await.map_err(|error| error.to_string())?;

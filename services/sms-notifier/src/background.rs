@@ -11,7 +11,8 @@ use crate::engine::{Engine, StepError};
 const EVERY_SECOND: Schedule = Schedule::every(Duration::from_secs(1));
 
 pub(crate) fn start(tasks: &mut Tasks, engine: &Engine, oldest_due_alarm: Duration) {
-    let (channel, engine) = (engine.channel(), &Arc::new(engine.clone()));
+    let channel = engine.channel();
+    let engine = &Arc::new(engine.clone());
     tasks.every(&format!("{channel} reconciliation"), EVERY_SECOND, engine, Engine::reconcile);
     if channel.has_status_lookup() {
         tasks.every(&format!("{channel} status polling"), EVERY_SECOND, engine, Engine::poll_statuses);

@@ -59,7 +59,8 @@ mod tests {
         let slots = Slots::new(2);
         let mut claimed = slots.claim().await;
         assert_eq!(claimed.num_permits(), 16);
-        let (first, second) = (claimed.split(1), claimed.split(1));
+        let first = claimed.split(1);
+        let second = claimed.split(1);
         drop(claimed);
         assert!(slots.claim().now_or_never().is_none(), "both requests are in flight");
         drop(first);

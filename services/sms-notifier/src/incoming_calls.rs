@@ -81,8 +81,11 @@ impl IncomingCalls {
     }
 
     pub(crate) async fn start(&self, call: &IncomingCall) -> Result<String, StepError> {
-        let (store, now, number) = (self.engine.store(), self.engine.clock().now(), self.caller(call));
-        let (context, from) = (self.context(call).await?, number.as_ref().map(PhoneNumber::as_e164));
+        let store = self.engine.store();
+        let now = self.engine.clock().now();
+        let number = self.caller(call);
+        let context = self.context(call).await?;
+        let from = number.as_ref().map(PhoneNumber::as_e164);
         if context.recipients.iter().any(|person| Some(&person.phone) == number.as_ref()) {
             return Ok(twiml::say(RECIPIENT_PROMPT));
         }

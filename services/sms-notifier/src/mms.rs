@@ -36,7 +36,8 @@ impl MmsFetcher {
             let files = self.store.lease_mms(&sid, now(), now().plus(LEASE)).await?;
             let Some(received_at) = files.first().and_then(|file| file.key.minted_at()) else { continue };
             let retry_at = self.fetch(&sid, &files).await.err().and_then(|error| {
-                let (age, error) = (now().since(received_at), format!("{error:#}"));
+                let age = now().since(received_at);
+                let error = format!("{error:#}");
                 tracing::warn!(error, sms.sid = sid, "failed to move MMS attachments from the provider");
                 (age < RETRY_WINDOW).then(|| now().plus(age.clamp(RETRY_DELAY_MIN, RETRY_DELAY_MAX)))
             });
@@ -58,7 +59,8 @@ impl MmsFetcher {
             .filter_map(|(id, content_type)| Some((id, FileKind::from_mms_type(&content_type)?)));
         let is_fetched = files.iter().all(|file| file.is_fetched);
         anyhow::ensure!(is_fetched || is_complete, "the provider hasn't listed the attachments yet");
-        let (mut stored, mut all_stored) = (Vec::new(), true);
+        let mut stored = Vec::new();
+        let mut all_stored = true;
         for (file, (media_id, kind)) in files.iter().zip(supported) {
             if !file.is_fetched {
                 match self.files.save_fetched(file.key, kind, self.media.fetch(sid, &media_id).await?).await {

@@ -112,7 +112,8 @@ pub(super) fn check_texts(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
     }
     let mismatches =
         snapshot.stored.deliveries.iter().filter(|delivery| !is_push(delivery)).filter_map(|delivery| {
-            let (id, texts) = (delivery.id, texts.get(&delivery.id).copied().unwrap_or(0));
+            let id = delivery.id;
+            let texts = texts.get(&delivery.id).copied().unwrap_or(0);
             // A text that failed at the carrier can be canceled before its retry.
             let failed = usize::from(delivery.resend.as_deref() == Some("after_carrier_failure"));
             match delivery.state.as_str() {

@@ -21,7 +21,8 @@ fn sent(client_message_id: Uuid, body: &str, seq: i64) -> SentMessage {
 }
 
 fn message(client_message_id: Uuid, body: &str, seq: i64) -> Message {
-    let (author, body) = ("visitor".to_owned(), body.to_owned());
+    let author = "visitor".to_owned();
+    let body = body.to_owned();
     Message { conversation_id: CONVERSATION, seq, client_message_id, author, body }
 }
 

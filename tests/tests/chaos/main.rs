@@ -57,7 +57,8 @@ async fn stop_and_verify(deskbell: &Deployment, load: Load, label: &str) {
     deskbell.wait_until_settled().await;
     deskbell.check_invariants().await;
     let facts = deskbell.snapshot().await;
-    let (notices, texts) = (&facts.stored.deliveries, facts.texts.len());
+    let notices = &facts.stored.deliveries;
+    let texts = facts.texts.len();
     let flagged = notices.iter().filter(|notice| notice.resend.is_some()).count();
     let unsent =
         notices.iter().filter(|notice| matches!(notice.state.as_str(), "suppressed" | "failed")).count();

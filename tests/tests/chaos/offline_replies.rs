@@ -11,7 +11,8 @@ use crate::{chaos_setup, start};
 async fn customer_texts_are_not_lost_or_duplicated() {
     let mut deskbell = start(Mode::Services, chaos_setup().with("DEFAULT_COUNTRY", "GB")).await;
     deskbell.twilio.update_behavior(|behavior| behavior.latency_ms = 300);
-    let (admin, database) = (deskbell.admin().await, deskbell.database());
+    let admin = deskbell.admin().await;
+    let database = deskbell.database();
     let mut phones = Vec::new();
     for service in [Service::SmsNotifier, Service::AdminApi, Service::ChatApi] {
         for _customer in 0..5 {
@@ -19,12 +20,14 @@ async fn customer_texts_are_not_lost_or_duplicated() {
             let chat = deskbell.website.start_chat(FirstMessage::new("Hello")).await;
             chat.set_phone(&phone).await;
             admin.reply_now(chat.id, "At ten").await;
-            let (from, to) = (phone.clone(), Some(SENDER.to_owned()));
+            let from = phone.clone();
+            let to = Some(SENDER.to_owned());
             let thanks = NewInbound { from, to, body: "Thanks".to_owned(), ..NewInbound::default() };
             deskbell.twilio.receive(thanks).await.expect("simulator accepts the text");
             phones.push(phone);
         }
-        let (from, to) = (format!("+4474001235{:02}", phones.len()), Some(SENDER.to_owned()));
+        let from = format!("+4474001235{:02}", phones.len());
+        let to = Some(SENDER.to_owned());
         let new_customer = NewInbound { from, to, body: "My tap drips".to_owned(), ..NewInbound::default() };
         deskbell.twilio.receive(new_customer).await.expect("simulator accepts the text");
         deskbell.kill9(service);
@@ -53,7 +56,8 @@ async fn customer_texts_are_not_lost_or_duplicated() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn emails_are_not_lost_and_duplicates_are_flagged() {
     let mut deskbell = start(Mode::Services, chaos_setup().with_email()).await;
-    let (admin, smtp) = (deskbell.admin().await, deskbell.smtp.clone());
+    let admin = deskbell.admin().await;
+    let smtp = deskbell.smtp.clone();
     admin
         .edit_owner(&json!({ "email": "sam@bright.example", "email_when": "at_once" }))
         .await

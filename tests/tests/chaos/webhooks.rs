@@ -19,7 +19,8 @@ async fn webhooks_survive_single_process_crash() {
 }
 
 async fn kill_repeatedly(mode: Mode) {
-    let (mut deskbell, receiver) = (start(mode, chaos_setup()).await, WebhookReceiver::start().await);
+    let mut deskbell = start(mode, chaos_setup()).await;
+    let receiver = WebhookReceiver::start().await;
     deskbell
         .admin()
         .await

@@ -192,7 +192,8 @@ impl ScriptRunner {
     /// Saves the customer's phone or email and marks them offline directly, since presence expiry ignores the
     /// manual clock.
     async fn leave(&mut self, customer: &str, number: &str) {
-        let (chat, database) = (&self.chats[customer], self.deskbell.database());
+        let chat = &self.chats[customer];
+        let database = self.deskbell.database();
         if number.contains('@') {
             chat.set_email(number).await;
         } else {
@@ -262,7 +263,8 @@ impl ScriptRunner {
 
     /// Waits until nothing is due, adds new texts to the transcript, and returns the next due time.
     async fn settle(&mut self) -> Option<Timestamp> {
-        let (database, now) = (self.deskbell.database(), self.clock.now());
+        let database = self.deskbell.database();
+        let now = self.clock.now();
         let next = eventually("all due work is done", EVENTUALLY, async || {
             let work = database.scheduled_work(now.as_micros()).await;
             (work.due == 0).then_some(work.next)

@@ -48,7 +48,8 @@ pub async fn first_url(chat: &Chat) -> Value {
 }
 
 async fn sms_is_sent_before_files_upload(deskbell: &mut Deployment) {
-    let (url, mut files) = (deskbell.url(Service::ChatApi), [declared_file("photo"), declared_file("voice")]);
+    let url = deskbell.url(Service::ChatApi);
+    let mut files = [declared_file("photo"), declared_file("voice")];
     files[1]["duration_ms"] = 6_200.into();
     let chat = deskbell
         .website
@@ -79,7 +80,8 @@ async fn sms_is_sent_before_files_upload(deskbell: &mut Deployment) {
             .files()
             .contains(&download(&address).await.bytes().await.expect("download completes").into())
     );
-    let (admin, path) = (deskbell.admin().await, format!("/api/v1/conversations/{}", chat.id));
+    let admin = deskbell.admin().await;
+    let path = format!("/api/v1/conversations/{}", chat.id);
     assert_eq!(admin.get(&path).await["preview"]["body"], "(photo, voice 0:06) Water under the sink");
 }
 
@@ -88,9 +90,11 @@ async fn sms_is_sent_before_files_upload(deskbell: &mut Deployment) {
 async fn files_are_deleted_with_erased_or_expired_chat() {
     let setup = Setup::standard().with("DESKBELL__RETENTION__SWEEP_INTERVAL_MS", "200");
     let mut deskbell = Deployment::start(Mode::Services, setup).await;
-    let (erased, _old, database) =
-        (start_chat_with_photo(&deskbell).await, start_chat_with_photo(&deskbell).await, deskbell.database());
-    let (address, path) = (first_url(&erased).await, format!("/api/v1/conversations/{}", erased.id));
+    let erased = start_chat_with_photo(&deskbell).await;
+    let _old = start_chat_with_photo(&deskbell).await;
+    let database = deskbell.database();
+    let address = first_url(&erased).await;
+    let path = format!("/api/v1/conversations/{}", erased.id);
     deskbell.admin().await.send(Method::DELETE, &path, None).await.assert_success();
     assert_eq!(download(&address).await.status(), 404);
     wait_until("one row is left", MINUTE, async || database.count("files").await == 1).await;
@@ -101,7 +105,8 @@ async fn files_are_deleted_with_erased_or_expired_chat() {
 }
 
 async fn upload_survives_dropped_connection_and_crash(deskbell: &mut Deployment) {
-    let (file, bytes) = (declared_file("photo"), photo(400, 300));
+    let file = declared_file("photo");
+    let bytes = photo(400, 300);
     let chat =
         deskbell.website.start_chat(FirstMessage::new("").with_files(std::slice::from_ref(&file))).await;
     let proxy = TcpProxy::start(&deskbell.url(Service::ChatApi)).await;
@@ -136,7 +141,8 @@ async fn admin_can_send_and_remove_file(deskbell: &mut Deployment) {
     let admin = enable_offline_replies(deskbell, json!(["text"])).await;
     let chat = deskbell.website.start_chat(FirstMessage::new("What would it cost?")).await;
     chat.set_phone("415 555 0101").await;
-    let (path, mut quote) = (format!("/api/v1/conversations/{}", chat.id), declared_file("document"));
+    let path = format!("/api/v1/conversations/{}", chat.id);
+    let mut quote = declared_file("document");
     quote["name"] = "Quote für \"you\".pdf".into();
     admin
         .post(
@@ -180,7 +186,8 @@ async fn link_page_uploads_once_without_javascript(deskbell: &mut Deployment) {
     let chat = deskbell.website.start_chat(FirstMessage::new("Which tap?")).await;
     let phone =
         ChatLink::open(&ChatLink::find(&deskbell.first_text(OWNER).await.body)).await.expect("link opens");
-    let (form, tap) = (Uuid::new_v4(), photo(60, 40));
+    let form = Uuid::new_v4();
+    let tap = photo(60, 40);
     for (files, message) in [
         (
             &[("tap.jpg", &tap[..]), ("x.jpg", b"<html>")][..],
@@ -222,7 +229,8 @@ async fn backup_and_move_include_files() {
     start_chat_with_photo(&deskbell).await;
     deskbell.stop();
 
-    let (files, moved) = (deskbell.folder().join("copy.files"), deskbell.folder().join("away"));
+    let files = deskbell.folder().join("copy.files");
+    let moved = deskbell.folder().join("away");
     std::fs::rename(&files, &moved).unwrap();
     assert!(deskbell.run(&["restore", "copy"]).unwrap().contains("Missing attachments: 1."));
     std::fs::rename(moved, files).unwrap();

@@ -54,7 +54,8 @@ async fn epoch(database: &Database) -> Value {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn backup_taken_under_load_can_be_restored() {
     let (mut deskbell, load) = start_seeded_with_load().await;
-    let (before, first_epoch) = (acknowledged(&deskbell), epoch(&deskbell.database()).await);
+    let before = acknowledged(&deskbell);
+    let first_epoch = epoch(&deskbell.database()).await;
     deskbell.run(&["backup", "copy.sqlite"]).unwrap();
     load.stop().await;
     let late = deskbell.website.start_chat(FirstMessage::new("After the backup")).await;
@@ -77,8 +78,9 @@ async fn backup_taken_under_load_can_be_restored() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn move_to_postgres_and_backup_preserve_data() {
     let (mut deskbell, load) = start_seeded_with_load().await;
-    let (target, before, owner) =
-        (shared_servers::database(), acknowledged(&deskbell), deskbell.admin().await);
+    let target = shared_servers::database();
+    let before = acknowledged(&deskbell);
+    let owner = deskbell.admin().await;
     let move_args = ["move", "--to", target.url()];
     let trial = deskbell.run(&move_args).unwrap();
     assert!(trial.contains("stop Deskbell and run this command again"), "{trial}");
@@ -86,7 +88,8 @@ async fn move_to_postgres_and_backup_preserve_data() {
 
     load.wait_for_acks(10).await;
     deskbell.stop();
-    let (output, messages) = (deskbell.run(&move_args).unwrap(), deskbell.database().count("messages").await);
+    let output = deskbell.run(&move_args).unwrap();
+    let messages = deskbell.database().count("messages").await;
     assert!(
         output.contains(&format!("{messages:>10} {messages:>10}")) && output.contains("Set DATABASE_URL"),
         "{output}"
@@ -113,7 +116,8 @@ async fn move_to_postgres_and_backup_preserve_data() {
 
 /// Follows deploy/postgres/README.md.
 async fn back_up_and_restore_postgresql(deskbell: &Deployment, url: &str) {
-    let (before, restored) = (acknowledged(deskbell), shared_servers::database());
+    let before = acknowledged(deskbell);
+    let restored = shared_servers::database();
     let hint = deskbell.run(&["backup", "copy"]).expect_err("backup refers to pg_dump");
     let dump = ["--format=custom", "--no-privileges", "--file=deskbell.dump"];
     assert!(hint.contains(&format!("pg_dump {}", dump.join(" "))), "{hint}");
@@ -143,7 +147,8 @@ async fn backups_run_automatically_and_stale_copies_are_detected() {
             .then_some(())
     })
     .await;
-    let (file, copy) = (deskbell.folder().join("deskbell.sqlite"), deskbell.folder().join("by-hand"));
+    let file = deskbell.folder().join("deskbell.sqlite");
+    let copy = deskbell.folder().join("by-hand");
     deskbell.website.start_chat(FirstMessage::new("Copied by hand")).await;
     eventually("a manual copy contains the message", EVENTUALLY, async || {
         fs::copy(&file, &copy).unwrap();

@@ -172,7 +172,8 @@ const DUE: &str = "conversations WHERE unassigned_due_at IS NOT NULL";
 async fn backdate_wait(deskbell: &Deployment, minutes: u32) {
     let database = deskbell.database();
     assert_eq!(database.count(DUE).await, 1);
-    let (due, since) = (database.seconds_ago(1), database.seconds_ago(60 * minutes));
+    let due = database.seconds_ago(1);
+    let since = database.seconds_ago(60 * minutes);
     let urgent = format!("CASE WHEN urgent_since IS NULL THEN NULL ELSE {since} END");
     // A check between these statements must still find the messages within the wait.
     database.execute(&format!("UPDATE conversations SET waiting_since = {since}")).await;

@@ -80,7 +80,8 @@ async fn lead_who_opted_out_is_to_be_called(deskbell: &mut Deployment) {
 
 async fn only_the_current_url_accepts_leads(deskbell: &mut Deployment) {
     let admin = enable_offline_replies(deskbell, json!(["text"])).await;
-    let (replaced, url) = (create_url(&admin).await, create_url(&admin).await);
+    let replaced = create_url(&admin).await;
+    let url = create_url(&admin).await;
     let lead = &*format!("phone=4155550134&sms_consent=on&emergency=1&webhookURL={url}");
     for (url, body, status) in
         [(&replaced, lead, 404), (&url, "name=", 422), (&url, "{", 400), (&url, lead, 200)]

@@ -5,7 +5,8 @@ use std::process::Command;
 
 #[test]
 fn make_env_writes_all_required_compose_variables() {
-    let (source, folder) = (Path::new(env!("CARGO_MANIFEST_DIR")).join(".."), tempfile::tempdir().unwrap());
+    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let folder = tempfile::tempdir().unwrap();
     std::os::unix::fs::symlink(source.join("deploy"), folder.path().join("deploy")).unwrap();
     let make = |domain| {
         Command::new(folder.path().join("deploy/make-env.sh")).arg(domain).output().unwrap().status.success()

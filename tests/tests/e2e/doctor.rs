@@ -49,7 +49,8 @@ async fn failures_include_suggested_fix() {
 async fn restricted_database_user_gets_skipped_check_note() {
     let deskbell = Deployment::prepare(Mode::Services, Setup::standard()).await;
     let database = shared_servers::postgres().create_test_database().unwrap();
-    let (user, password) = (format!("{}_blind", database.name()), "blind");
+    let user = format!("{}_blind", database.name());
+    let password = "blind";
     let mut migrate = deskbell.command("deskbell");
     assert!(migrate.arg("migrate").env("DATABASE_URL", database.url()).status().unwrap().success());
     create_restricted_role(&database, &user, password);
@@ -105,7 +106,8 @@ async fn misdirected_public_url_is_reported(deskbell: &mut Deployment) {
         !healthy.contains("for typos") && healthy.contains("a simulator doesn't text real phones"),
         "{healthy}"
     );
-    let (chat, panel) = (deskbell.url(Service::ChatApi), deskbell.url(Service::AdminApi));
+    let chat = deskbell.url(Service::ChatApi);
+    let panel = deskbell.url(Service::AdminApi);
     let wrong = [("PUBLIC_CHAT_URL", &panel), ("PUBLIC_ADMIN_URL", &chat), ("PUBLIC_NOTIFIER_URL", &chat)];
     let mixed_up = combined_output(
         &deskbell.command("deskbell").arg("doctor").envs(wrong).output().expect("doctor runs"),

@@ -39,7 +39,8 @@ async fn deskbell_rings_without_twilio(deskbell: &mut Deployment) {
         .start_chat(FirstMessage::new("My tap drips, see evil.example").with_name("Łucja"))
         .await;
 
-    let (first, again) = (wait_for_email(deskbell, 0).await, wait_for_email(deskbell, 1).await);
+    let first = wait_for_email(deskbell, 0).await;
+    let again = wait_for_email(deskbell, 1).await;
     assert_eq!((&*first.to, &*first.subject), (SAM, "New chat from Łucja"));
     assert!(first.body.starts_with("My tap drips, see evil. example\n"), "{}", first.body);
     assert_eq!(first.header("Message-ID"), again.header("Message-ID"));

@@ -61,7 +61,8 @@ async fn unfinished_uploads_leave_room_for_chats() {
 async fn failed_save_leaves_no_partial_file() {
     on_small_disk(DISK_MB, async || {
         let deskbell = Deployment::start(Mode::Embedded, Setup::standard()).await;
-        let ((chat, file), url) = (announce_video(&deskbell).await, deskbell.url(Service::ChatApi));
+        let (chat, file) = announce_video(&deskbell).await;
+        let url = deskbell.url(Service::ChatApi);
         let link = ChatLink::open(&ChatLink::find(&deskbell.first_text(OWNER).await.body)).await.unwrap();
         leave_free(&deskbell, 5);
         // The upload fits, but its stored copy doesn't.

@@ -24,7 +24,8 @@ async fn import_yields_to_traffic_stops_on_sigterm_and_resumes() {
     ];
     std::fs::write(deskbell.folder().join("chats.jsonl"), lines.map(|line| line.to_string()).join("\n"))
         .unwrap();
-    let (arguments, database) = (["import", "chats.jsonl"], deskbell.database());
+    let arguments = ["import", "chats.jsonl"];
+    let database = deskbell.database();
     let import = deskbell
         .command("deskbell")
         .args(arguments)

@@ -70,7 +70,8 @@ async fn only_take_messages(admin: &Admin) {
 }
 
 async fn missed_and_answered_calls_become_chats(deskbell: &mut Deployment) {
-    let (twilio, _admin) = (&deskbell.twilio, enable_offline_replies(deskbell, json!(["text"])).await);
+    let twilio = &deskbell.twilio;
+    let _admin = enable_offline_replies(deskbell, json!(["text"])).await;
     let (_, owner) = ring_owner(deskbell, "+14155550102").await;
     let answered = twilio.respond_to_call(&owner, PressAfterScreening('1')).await;
     assert!(
@@ -119,7 +120,8 @@ async fn text_after_a_call_needs_a_name(deskbell: &mut Deployment) {
 }
 
 async fn each_way_to_miss_a_call_leaves_one_message(deskbell: &mut Deployment) {
-    let (twilio, _admin) = (&deskbell.twilio, enable_offline_replies(deskbell, json!(["text"])).await);
+    let twilio = &deskbell.twilio;
+    let _admin = enable_offline_replies(deskbell, json!(["text"])).await;
     twilio.update_behavior(|behavior| behavior.callbacks = CallbackMode::Duplicated);
     for (index, action) in [Voicemail, Busy, RingOut, Press('2')].into_iter().enumerate() {
         let (customer, owner) = ring_owner(deskbell, &format!("+1415555011{index}")).await;
@@ -160,7 +162,8 @@ async fn kill_while_ringing_leaves_one_message(deskbell: &mut Deployment) {
 }
 
 async fn urgent_words_get_through_quiet_hours(deskbell: &mut Deployment) {
-    let (twilio, admin) = (&deskbell.twilio, enable_offline_replies(deskbell, json!(["text"])).await);
+    let twilio = &deskbell.twilio;
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
     admin.change_settings(|settings| settings["quiet_hours"] = quiet_for_days()).await;
     admin.change_routing(|routing| routing["urgent"]["call_after_min"] = json!(0)).await;
     for (from, words) in [("+14155550102", "I'd like a quote"), (BORIS, "We have a burst pipe")] {
@@ -199,7 +202,8 @@ async fn known_customers_call_is_hidden_from_the_widget(deskbell: &mut Deploymen
 }
 
 async fn refused_callers_and_our_own_calls_leave_no_message(deskbell: &mut Deployment) {
-    let (twilio, admin) = (&deskbell.twilio, deskbell.admin().await);
+    let twilio = &deskbell.twilio;
+    let admin = deskbell.admin().await;
     admin.send(Method::PUT, &format!("/api/v1/blocked-numbers/{BORIS}"), None).await.assert_success();
     assert_eq!(call_from(deskbell, BORIS).await.status, "busy");
     assert!(call_from(deskbell, OWNER).await.said.contains("reply by text"));
@@ -217,7 +221,8 @@ async fn refused_callers_and_our_own_calls_leave_no_message(deskbell: &mut Deplo
 }
 
 async fn forwarding_loop_ends_and_daily_limit_spares_urgent_calls(deskbell: &mut Deployment) {
-    let (twilio, admin) = (&deskbell.twilio, deskbell.admin().await);
+    let twilio = &deskbell.twilio;
+    let admin = deskbell.admin().await;
     let (customer, owner) = ring_owner(deskbell, BORIS).await;
     assert_eq!(call_from(deskbell, BORIS).await.status, "busy", "the owner's phone forwards the call back");
     twilio.respond_to_call(&owner, Busy).await;
@@ -253,7 +258,8 @@ async fn callers_without_a_usable_number_ring_and_leave_messages(deskbell: &mut 
 }
 
 async fn emergency_key_works_at_every_prompt(deskbell: &mut Deployment) {
-    let (twilio, admin) = (&deskbell.twilio, enable_offline_replies(deskbell, json!(["text"])).await);
+    let twilio = &deskbell.twilio;
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
     only_take_messages(&admin).await;
     deskbell.website.wait_until_staff_can_be_notified().await;
     for prompts_skipped in 0..4 {
@@ -278,7 +284,8 @@ async fn emergency_key_works_at_every_prompt(deskbell: &mut Deployment) {
 }
 
 async fn speaking_to_a_caller_counts_as_a_response(deskbell: &mut Deployment) {
-    let (twilio, admin) = (&deskbell.twilio, deskbell.admin().await);
+    let twilio = &deskbell.twilio;
+    let admin = deskbell.admin().await;
     let (_, owner) = ring_owner(deskbell, "+14155550102").await;
     for action in [Press('1'), HangUp] {
         twilio.respond_to_call(&owner, action).await;

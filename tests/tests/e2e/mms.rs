@@ -119,7 +119,8 @@ async fn customer_mms_is_visible_only_to_staff(deskbell: &mut Deployment) {
 
 async fn video_audio_and_cards_reach_the_chat(deskbell: &mut Deployment) {
     let admin = deskbell.admin().await;
-    let (video, map) = (b"\0\0\0\x10ftyp3gp4\0\0\0\0", "https://maps.google.com/?q=37.774900,-122.419400");
+    let video = b"\0\0\0\x10ftyp3gp4\0\0\0\0";
+    let map = "https://maps.google.com/?q=37.774900,-122.419400";
     let attached = vec![
         media("text/x-vcard", b"BEGIN:VCARD\r\nGEO:37.7749;-122.4194\r\nEND:VCARD\r\n"),
         media("video/3gpp", video),

@@ -37,7 +37,8 @@ async fn failing(user: &Admin) -> Vec<bool> {
 }
 
 async fn check_receipt(deskbell: &Deployment) {
-    let (database, pending) = (deskbell.database(), "push_devices WHERE ticket IS NOT NULL");
+    let database = deskbell.database();
+    let pending = "push_devices WHERE ticket IS NOT NULL";
     eventually("a ticket is saved", SOON, async || (database.count(pending).await == 1).then_some(())).await;
     database.execute(&format!("UPDATE push_devices SET ticket_at = {}", database.seconds_ago(901))).await;
     eventually("it's checked", SOON, async || (database.count(pending).await == 0).then_some(())).await;
@@ -52,8 +53,8 @@ async fn urgent_push_breaks_through_and_names_no_one_without_previews(deskbell: 
     let user = install(deskbell, "ios", false).await;
     install(deskbell, "android", true).await;
     let chat = deskbell.website.start_chat(FirstMessage::new("My tap drips").with_name("Łucja")).await;
-    let (iphone, android) =
-        (wait_for_push(deskbell, "ios", 0).await, wait_for_push(deskbell, "android", 0).await);
+    let iphone = wait_for_push(deskbell, "ios", 0).await;
+    let android = wait_for_push(deskbell, "android", 0).await;
     let fields =
         |push: &Value, names: &[&str]| json!(names.iter().map(|name| &push[name]).collect::<Vec<_>>());
     let tag = format!("chat-{}", chat.id);

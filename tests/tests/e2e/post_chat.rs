@@ -36,7 +36,8 @@ async fn post_chat_options(chat: &Chat) -> Value {
 }
 
 async fn rating_is_requested_once_and_triggers_webhook(deskbell: &mut Deployment) {
-    let (admin, receiver) = (deskbell.admin().await, WebhookReceiver::start().await);
+    let admin = deskbell.admin().await;
+    let receiver = WebhookReceiver::start().await;
     admin.post("/api/v1/webhooks", &json!({ "url": receiver.url, "events": ["chat.rated"] })).await;
     let settings = json!({ "version": 0, "ask_rating": true, "review_url": " reviews.example/us", "customer_transcripts": false });
     admin.send(Method::PUT, "/api/v1/after-chat", Some(&settings)).await.assert_success();
@@ -118,8 +119,8 @@ async fn transcript_is_available_only_after_reply(deskbell: &mut Deployment) {
         .await
     };
     email_to("ada@exampel.com").await;
-    let (customer_copy, office_copy) =
-        (email_to("ada@example.com").await, email_to("office@bright.example").await);
+    let customer_copy = email_to("ada@example.com").await;
+    let office_copy = email_to("office@bright.example").await;
     assert!(
         customer_copy.body.contains("Bright Homes: See bright.example")
             && !customer_copy.body.contains("evil.example"),
@@ -203,7 +204,8 @@ async fn identity_verification_requires_valid_token(deskbell: &mut Deployment) {
 }
 
 async fn plus_addresses_do_not_bypass_limits_or_opt_outs(deskbell: &mut Deployment) {
-    let (admin, database) = (deskbell.admin().await, deskbell.database());
+    let admin = deskbell.admin().await;
+    let database = deskbell.database();
     let settings = json!({ "version": 0, "ask_rating": false, "customer_transcripts": true });
     admin.send(Method::PUT, "/api/v1/after-chat", Some(&settings)).await.assert_success();
     database

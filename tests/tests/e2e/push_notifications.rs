@@ -93,10 +93,8 @@ async fn any_push_failure_sends_text_immediately(deskbell: &mut Deployment) {
 }
 
 async fn device_needs_valid_subscription_and_is_removed_on_logout(deskbell: &mut Deployment) {
-    let (lost, app) = (
-        MobileApp::install(deskbell, "Sam", OWNER, 0).await,
-        MobileApp::install(deskbell, "Sam", OWNER, 0).await,
-    );
+    let lost = MobileApp::install(deskbell, "Sam", OWNER, 0).await;
+    let app = MobileApp::install(deskbell, "Sam", OWNER, 0).await;
     let (_, subscription) = deskbell.twilio.subscribe(&[]);
     let with = |name: &str, value: Value| {
         let mut changed = subscription.clone();
@@ -139,8 +137,8 @@ async fn expired_session_gets_no_push(deskbell: &mut Deployment) {
 }
 
 async fn relinking_user_releases_pending_text_and_is_audited(deskbell: &mut Deployment) {
-    let (app, admin) =
-        (MobileApp::install(deskbell, "Sam", OWNER, TEXT_AFTER_S).await, deskbell.admin().await);
+    let app = MobileApp::install(deskbell, "Sam", OWNER, TEXT_AFTER_S).await;
+    let admin = deskbell.admin().await;
     deskbell.website.start_chat(FirstMessage::new("My tap drips")).await;
     assert_eq!(wait_for_push(deskbell, &app, 0).await.content["deskbell"]["own"], false);
     let user = app.user.get("/api/v1/me").await["id"].take();

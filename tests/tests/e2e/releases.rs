@@ -217,7 +217,8 @@ async fn sqlite_data_upgrades_and_moves_to_postgres(release: &Path) {
 }
 
 async fn postgres_data_upgrades(release: &Path) {
-    let (database, vhost) = (shared_servers::database(), shared_servers::vhost());
+    let database = shared_servers::database();
+    let vhost = shared_servers::vhost();
     database.execute_file(&release.join("postgres.sql")).unwrap();
     let stored = read_tables(&Database::from_url(database.url())).await;
     let mut deskbell = Deployment::prepare(

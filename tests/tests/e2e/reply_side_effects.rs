@@ -61,7 +61,8 @@ async fn only_phone_owner_sees_replies_to_texts(deskbell: &mut Deployment) {
     assert_eq!(wait_for_reply_state(&admin, eve.id, "not_reached").await["next"]["reason"], "silenced");
     assert!(deskbell.smtp.emails().is_empty());
 
-    let (path, other) = (format!("/api/v1/conversations/{}/contact", eve.id), "+14155550102");
+    let path = format!("/api/v1/conversations/{}/contact", eve.id);
+    let other = "+14155550102";
     admin.send(reqwest::Method::PUT, &path, Some(&json!({ "phone": other }))).await.assert_success();
     admin.reply_now(eve.id, "Hello Eve").await;
     let link = wait_for_text(deskbell, other, "Hello Eve").await;

@@ -21,8 +21,9 @@ const CHATS_MAX: usize = 40;
 async fn single_notice_stays_within_round_trip_and_write_limits() {
     let server = PostgresServer::start().expect("PostgreSQL starts");
     let database = server.create_database("way").expect("database is created");
-    let (broker, proxy, mut twilio) =
-        (shared_servers::vhost(), CountingProxy::to(database.url()).await, ManualTwilio::listen().await);
+    let broker = shared_servers::vhost();
+    let proxy = CountingProxy::to(database.url()).await;
+    let mut twilio = ManualTwilio::listen().await;
     let poll_settings = ["OUTBOX__SWEEP_INTERVAL_MS", "NOTIFIER__CLAIM_POLL_MS"];
     let setup = poll_settings
         .iter()
@@ -65,7 +66,8 @@ impl CountingProxy {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("port is available");
         let local_address = listener.local_addr().expect("listener has an address").to_string();
         let url = database_url.replace(address, &local_address);
-        let (address, round_trips) = (address.to_owned(), Arc::<AtomicUsize>::default());
+        let address = address.to_owned();
+        let round_trips = Arc::<AtomicUsize>::default();
         let counter = Arc::clone(&round_trips);
         tokio::spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
@@ -82,7 +84,8 @@ impl CountingProxy {
 }
 
 async fn forward(mut client: TcpStream, mut server: TcpStream, round_trips: Arc<AtomicUsize>) {
-    let (mut request, mut response) = (vec![0; 65_536], vec![0; 65_536]);
+    let mut request = vec![0; 65_536];
+    let mut response = vec![0; 65_536];
     let mut is_waiting = false;
     loop {
         let result = tokio::select! {

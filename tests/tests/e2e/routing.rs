@@ -12,7 +12,8 @@ async fn chat_is_routed_as_previewed_and_can_be_transferred(deskbell: &mut Deplo
     let admin = deskbell.admin().await;
     let mia = json!({ "name": "Mia", "phone": MANAGER, "role": "manager", "verified": true });
     let mia = admin.post("/api/v1/notifications/recipients", &mia).await["id"].take();
-    let (owner, plumbers) = (admin.recipients().await[0]["id"].take(), Uuid::new_v4());
+    let owner = admin.recipients().await[0]["id"].take();
+    let plumbers = Uuid::new_v4();
     let groups = json!([
         { "id": plumbers, "name": "Plumbers", "members": [owner] },
         { "id": Uuid::new_v4(), "name": "Electricians", "members": [mia], "words": ["socket"] },

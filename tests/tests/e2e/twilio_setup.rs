@@ -82,7 +82,8 @@ async fn each_registration_status_has_its_finding() {
         (Registration::Rejected, Hanging, true, "is unknown"),
     ] {
         deskbell.twilio.update_account(|account| {
-            (account.registration, account.management_api) = (registration, management_api);
+            account.registration = registration;
+            account.management_api = management_api;
         });
         for (number, kind) in
             [("+14155550100", "A2P 10DLC campaign"), ("+18885550100", "toll-free verification")]

@@ -15,10 +15,12 @@ pub(super) const VISITOR_TOKEN: &str = "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA
 pub(super) const LONG_CONVERSATION: &str = "01900000-0000-7000-8000-000000000001";
 
 pub(super) fn statements(sql: Deployment, messages: u64) -> Result<[String; 2]> {
-    let (chats, long) = ((messages / MESSAGES_EACH).max(2), messages / 10);
+    let chats = (messages / MESSAGES_EACH).max(2);
+    let long = messages / 10;
     let each = (messages - long) / (chats - 1);
     let token_hash = sql.bytes(VisitorToken::parse(VISITOR_TOKEN)?.hash().as_bytes());
-    let (id, began) = (sql.id("n"), sql.time(&format!("(n - {chats}) * 10")));
+    let id = sql.id("n");
+    let began = sql.time(&format!("(n - {chats}) * 10"));
     Ok([
         format!(
             "{} INSERT INTO conversations (id, start_client_message_id, token_hash, status, assignee_id, name, email, \

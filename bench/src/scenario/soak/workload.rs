@@ -26,7 +26,8 @@ const STEP_TIMEOUT: Duration = Duration::from_secs(20);
 /// Fails if a request is rejected, or if a text or a reply doesn't arrive.
 pub(super) async fn run(running: &mut Running, stack: &Stack, duration: Duration) -> Result<()> {
     let mut staff = StaffClient::log_in(running.admin).await?;
-    let (origin, live) = (format!("http://{}", running.admin), format!("ws://{}/api/v1/live", running.admin));
+    let origin = format!("http://{}", running.admin);
+    let live = format!("ws://{}/api/v1/live", running.admin);
     let panel = WebSocket::connect(&live, &[("Cookie", &staff.cookie), ("Origin", &origin)]).await;
     let mut panel = panel.map_err(|rejection| anyhow!("the admin panel was rejected: {rejection:?}"))?;
     ensure!(panel.send_text(r#"{"type":"hello"}"#).await, "the admin panel was disconnected");
@@ -42,7 +43,9 @@ async fn chat_until(
     staff: &mut StaffClient,
     end: Instant,
 ) -> Result<()> {
-    let (photo, mut widgets, mut ticks) = (Upload::resized_photo(), VecDeque::new(), interval(CHAT_INTERVAL));
+    let photo = Upload::resized_photo();
+    let mut widgets = VecDeque::new();
+    let mut ticks = interval(CHAT_INTERVAL);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let mut number = 0;
     while ticks.tick().await < end {
@@ -80,7 +83,8 @@ async fn chat(
     let path = format!("conversations/{}", chat.id);
     staff.get("conversations?needs_answer=true&order=waiting").await?;
     staff.get(&format!("{path}/messages")).await?;
-    let (id, tag) = (uuid(rand::random()), message_tag::encode(number));
+    let id = uuid(rand::random());
+    let tag = message_tag::encode(number);
     let reply = format!(r#"{{"client_message_id":"{id}","body":"{tag} We can come on Thursday."}}"#);
     staff.post(&format!("{path}/messages"), &reply).await?;
     while message_tag::find(widget.receive().await?.as_bytes()) != Some(number) {}

@@ -43,7 +43,8 @@ impl Drop for RabbitDelivery {
         let Some(acker) = self.acker.take() else { return };
         // No runtime means the process is exiting; the broker requeues on disconnect.
         let Ok(runtime) = tokio::runtime::Handle::try_current() else { return };
-        let (channel, delay) = (self.channel.clone(), self.retry_delay);
+        let channel = self.channel.clone();
+        let delay = self.retry_delay;
         runtime.spawn(async move {
             tokio::time::sleep(delay).await;
             // If this fails the session is over, and the broker has already requeued the delivery.

@@ -55,7 +55,8 @@ impl RabbitConsumer {
 
     /// Cancel safe.
     async fn subscribe(&mut self) -> Option<Subscription> {
-        let (connections, prefetch) = (&self.connections, self.bus.consume.prefetch);
+        let connections = &self.connections;
+        let prefetch = self.bus.consume.prefetch;
         let subscribing = self
             .subscribing
             .get_or_insert_with(|| tokio::spawn(subscribe(connections.clone(), self.queue, prefetch)));

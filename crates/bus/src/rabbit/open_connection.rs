@@ -24,7 +24,8 @@ pub(super) struct FailureSignal {
 
 impl OpenConnection {
     pub(super) fn new(connection: Connection, limits: PublishLimits) -> Self {
-        let (connection, failure) = (Arc::new(connection), Arc::<FailureSignal>::default());
+        let connection = Arc::new(connection);
+        let failure = Arc::<FailureSignal>::default();
         let publisher = Publisher::spawn(Arc::clone(&connection), Arc::clone(&failure), limits);
         Self { connection, publisher, failure }
     }

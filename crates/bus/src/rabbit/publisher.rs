@@ -103,7 +103,8 @@ impl Publisher {
             None => self.open_channel().await?,
         };
         let confirms = try_join_all(group.iter().map(|job| publish_on(&channel, &job.event))).await?;
-        let (mut acked, mut returned) = (Vec::with_capacity(group.len()), HashSet::new());
+        let mut acked = Vec::with_capacity(group.len());
+        let mut returned = HashSet::new();
         for confirm in confirms {
             let confirmation: Confirmation = confirm.await?;
             acked.push(confirmation.is_ack());

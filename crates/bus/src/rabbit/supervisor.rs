@@ -151,7 +151,8 @@ impl Supervisor {
     }
 
     async fn run_event_loop(&mut self, session: &mut Session) -> String {
-        let (mut to_send, mut send_at) = (Vec::with_capacity(HINTS_MAX), Instant::now());
+        let mut to_send = Vec::with_capacity(HINTS_MAX);
+        let mut send_at = Instant::now();
         loop {
             let pending_hints = async {
                 sleep_until(send_at).await;
@@ -201,7 +202,8 @@ impl Supervisor {
 
     async fn send_hints(&self, channel: &Channel, hints: &[Hint]) {
         let blocked = self.senders.health.borrow().blocked.is_some();
-        let (options, body) = (BasicPublishOptions::default(), encode(hints));
+        let options = BasicPublishOptions::default();
+        let body = encode(hints);
         let publish = channel.basic_publish(
             LIVE_EXCHANGE.into(),
             "".into(),

@@ -157,9 +157,12 @@ struct Load {
 
 impl Load {
     fn start(bus: &Bus, publishers: usize) -> Self {
-        let (stopping, flowing) = (Arc::<AtomicBool>::default(), Arc::<AtomicBool>::default());
+        let stopping = Arc::<AtomicBool>::default();
+        let flowing = Arc::<AtomicBool>::default();
         let publish = || {
-            let (bus, stopping, flowing) = (bus.clone(), Arc::clone(&stopping), Arc::clone(&flowing));
+            let bus = bus.clone();
+            let stopping = Arc::clone(&stopping);
+            let flowing = Arc::clone(&flowing);
             async move {
                 let mut confirmed = Vec::new();
                 let mut pace = tokio::time::interval(PUBLISH_INTERVAL);

@@ -178,7 +178,8 @@ async fn acked_dead_letter_is_removed(backend: Backend) {
 }
 
 async fn consumers_compete_for_events(backend: Backend) {
-    let (mut one, mut other) = (backend.bus.events(), backend.bus.events());
+    let mut one = backend.bus.events();
+    let mut other = backend.bus.events();
     // Subscribe both before the first event.
     tokio::join!(wait_until_subscribed(&mut one), wait_until_subscribed(&mut other));
     publish(&backend.bus, "a").await;

@@ -69,7 +69,8 @@ mod tests {
     fn only_credentials_that_cannot_send_fail() {
         let refused = |status, code| ReadError::Api { status, code: Some(code), retry_after: None };
         let account = |status: &str, kind: &str| {
-            let (status, kind) = (Some(status.to_owned()), Some(kind.to_owned()));
+            let status = Some(status.to_owned());
+            let kind = Some(kind.to_owned());
             Ok(Account { sid: String::new(), status, kind })
         };
         for (list_error, details, status, title) in [

@@ -200,7 +200,8 @@ impl NumberReview<'_> {
         let replaceable =
             webhooks.iter().filter(|it| matches!(self.target(**it), Target::Unset | Target::Demo));
         let fix = |&webhook| {
-            let (number, sid) = (self.number.to_owned(), self.config.sid.clone());
+            let number = self.number.to_owned();
+            let sid = self.config.sid.clone();
             Some(Fix::SetWebhook { number, sid, webhook, url: self.expected(webhook)? })
         };
         let remedy = if self.base_url.is_some() { RUN_FIX } else { SET_URL_AND_FIX };
@@ -258,7 +259,8 @@ impl NumberReview<'_> {
     }
 
     fn number_texts(&self) -> Finding {
-        let (number, webhook) = (self.number, NumberWebhook::IncomingText);
+        let number = self.number;
+        let webhook = NumberWebhook::IncomingText;
         match self.target(webhook) {
             Target::Deskbell => self.texts_arrive().into(),
             Target::Unset => {
@@ -280,7 +282,8 @@ impl NumberReview<'_> {
     }
 
     fn calls(&self) -> Finding {
-        let (number, webhooks) = (self.number, [NumberWebhook::IncomingCall, NumberWebhook::CallStatus]);
+        let number = self.number;
+        let webhooks = [NumberWebhook::IncomingCall, NumberWebhook::CallStatus];
         let warning = |title| Check::warning(Subject::IncomingCalls, title);
         let late = || warning(format!("missed calls to {number} can take three minutes to appear"));
         match webhooks.map(|webhook| self.target(webhook)) {

@@ -119,7 +119,8 @@ impl SearchQuery {
     fn find_match(&self, text: &str, in_note: bool) -> Option<SearchMatch> {
         let (offsets, written): (Vec<usize>, Vec<char>) = folded_chars(text).unzip();
         let first = written.windows(self.letters.len().max(1)).position(|part| part == self.letters)?;
-        let (from, last) = (offsets[first], offsets[first + self.letters.len() - 1]);
+        let from = offsets[first];
+        let last = offsets[first + self.letters.len() - 1];
         let to = offsets[first..].iter().copied().find(|offset| *offset > last).unwrap_or(text.len());
         let before = match text[..from].char_indices().rev().nth(SNIPPET_CONTEXT.0) {
             Some((cut, _)) => {

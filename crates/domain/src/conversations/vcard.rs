@@ -89,7 +89,8 @@ fn coordinates_in_url(url: &str) -> Option<(f64, f64)> {
 fn coordinates(text: &str) -> Option<(f64, f64)> {
     let mut numbers =
         text.split([',', ';']).map(|number| number.trim_matches(['\\', ' ', '+']).parse::<f64>().ok());
-    let (north, east) = (numbers.next()??, numbers.next()??);
+    let north = numbers.next()??;
+    let east = numbers.next()??;
     (north.abs() <= 90.0 && east.abs() <= 180.0).then_some((north, east))
 }
 

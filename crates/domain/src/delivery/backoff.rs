@@ -28,8 +28,8 @@ mod tests {
     fn delay_grows_to_cap_within_jitter_bounds() {
         let backoff = Backoff { initial: Duration::from_secs(1), max: Duration::from_secs(60) };
         for attempts in 1..100 {
-            let (least, most) =
-                (backoff.delay_after(attempts, Jitter(0)), backoff.delay_after(attempts, Jitter(255)));
+            let least = backoff.delay_after(attempts, Jitter(0));
+            let most = backoff.delay_after(attempts, Jitter(255));
             assert!(least >= Duration::from_millis(500) && most <= Duration::from_secs(60));
             assert!(least < most);
         }

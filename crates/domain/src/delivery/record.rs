@@ -199,7 +199,8 @@ impl Delivery {
         if self.reason.is_none() {
             self.due_at = self.due_without_push();
             self.next_at = Some(self.due_at);
-            (self.text_after_s, self.updated_at) = (0, now);
+            self.text_after_s = 0;
+            self.updated_at = now;
         }
     }
 

@@ -122,7 +122,8 @@ mod tests {
 
     #[test]
     fn accepts_only_valid_unexpired_tokens() {
-        let (secrets, others) = (rotate(Secrets::default()), rotate(Secrets::default()));
+        let secrets = rotate(Secrets::default());
+        let others = rotate(Secrets::default());
         let ada = json!({ "sub": 42, "name": " Ada ", "exp": SECONDS + 86_400 });
         let verified = verify(&token("HS256", &ada, &secrets), &secrets, NOW).unwrap();
         assert_eq!((&*verified.id, verified.name.as_deref(), verified.email), ("42", Some("Ada"), None));
@@ -149,8 +150,8 @@ mod tests {
     #[test]
     fn previous_secret_is_valid_for_one_day() {
         let first = rotate(Secrets::default());
-        let (second, hours) =
-            (rotate(first.clone()), |hours: u64| NOW.plus(Duration::from_secs(hours * 3_600)));
+        let second = rotate(first.clone());
+        let hours = |hours: u64| NOW.plus(Duration::from_secs(hours * 3_600));
         let old = token("HS256", &json!({ "sub": "1", "exp": SECONDS + 30 * 3_600 }), &first);
         assert!(verify(&old, &second, hours(23)).is_ok());
         assert_eq!(verify(&old, &second, hours(24)), Err(IdentityTokenError::Signature));
@@ -164,7 +165,8 @@ mod tests {
         fn tampered_token_is_rejected(name in ".{0,30}", at in any::<prop::sample::Index>(), edit in "[a-zA-Z0-9._é-]{0,3}") {
             let secrets = rotate(Secrets::default());
             let original = token("HS256", &json!({ "sub": 7, "name": name, "exp": SECONDS + 60 }), &secrets);
-            let (mut edited, at) = (original.clone(), at.index(original.len()));
+            let mut edited = original.clone();
+            let at = at.index(original.len());
             edited.replace_range(at..=at, &edit);
             prop_assert!(verify(&original, &secrets, NOW).is_ok());
             prop_assert_eq!(verify(&edited, &secrets, NOW).is_ok(), edited == original);

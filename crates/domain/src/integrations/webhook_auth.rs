@@ -63,7 +63,8 @@ impl WebhookAuth {
                 Ok(Self::Basic { username: username.trim().to_owned(), password })
             }
             Self::Header { name, value } => {
-                let (name, value) = (name.trim().trim_end_matches(':'), value.trim());
+                let name = name.trim().trim_end_matches(':');
+                let value = value.trim();
                 let is_name = (1..=NAME_BYTES_MAX).contains(&name.len())
                     && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
                 require(

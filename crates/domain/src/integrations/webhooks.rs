@@ -219,7 +219,8 @@ mod tests {
 
     #[test]
     fn webhook_is_disabled_once_after_410_or_five_days_of_failures() {
-        let (mut failing, mut gone) = (webhook("https://a.example"), webhook("https://a.example"));
+        let mut failing = webhook("https://a.example");
+        let mut gone = webhook("https://a.example");
         assert_eq!(failing.record_failure(Some(404), 3, NOW), None);
         assert_eq!(
             failing.record_failure(None, 3, NOW.plus(DISABLE_AFTER).minus(Duration::from_secs(1))),

@@ -119,7 +119,8 @@ impl SenderBudget {
             return Admission::Wait(until);
         }
         self.roll_over(rules.today);
-        let (total, (common_cap, hazard_cap)) = (self.segments.saturating_add(segments), rules.caps(reserve));
+        let total = self.segments.saturating_add(segments);
+        let (common_cap, hazard_cap) = rules.caps(reserve);
         let excess = total.saturating_sub(self.hazard_segments + common_cap).min(segments);
         if total > rules.daily_cap || (excess > 0 && self.hazard_segments + excess > hazard_cap) {
             return Admission::CapReached;
@@ -175,7 +176,10 @@ impl SenderBudget {
     fn roll_over(&mut self, today: LocalDay) {
         // A stored day beyond tomorrow means that the clock has since been set back.
         if today.number > self.day || today.number + 1 < self.day {
-            (self.day, self.segments, self.hazard_segments, self.warned_segments) = (today.number, 0, 0, 0);
+            self.day = today.number;
+            self.segments = 0;
+            self.hazard_segments = 0;
+            self.warned_segments = 0;
         }
     }
 }
@@ -330,7 +334,8 @@ mod tests {
         #[test]
         fn rate_and_cap_hold_for_any_sequence(requests in prop::collection::vec((1u32..4, any::<bool>(), 0u64..900_000), 1..200)) {
             let mut budget = SenderBudget::unused();
-            let (mut now, mut granted) = (START, Vec::new());
+            let mut now = START;
+            let mut granted = Vec::new();
             for (segments, urgent, gap_us) in requests {
                 now = now.plus(Duration::from_micros(gap_us));
                 let reserve = if urgent { Reserve::FULL } else { Reserve::NOTHING };

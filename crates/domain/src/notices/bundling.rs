@@ -190,7 +190,8 @@ mod tests {
 
     /// The second at which each notice is sent, given its arrival second and text.
     fn send_times(kind: NoticeType, arrivals: &[(i64, &str)]) -> Vec<i64> {
-        let (mut last_bundle_at, mut waits_until): (Option<i64>, Option<i64>) = (None, None);
+        let mut last_bundle_at: Option<i64> = None;
+        let mut waits_until: Option<i64> = None;
         let mut send_times = Vec::new();
         for (index, (at, text)) in arrivals.iter().enumerate() {
             if let Some(until) = waits_until.take_if(|until| *until <= *at) {
@@ -315,7 +316,9 @@ mod tests {
             ..NoticeFacts::default()
         };
         let at = |time: &str| format!("2026-03-01T{time}Z").parse::<Timestamp>().unwrap();
-        let (ada, ben, anonymous) = (facts(Some("Ada"), 0), facts(Some("Ben"), 3_600), facts(None, 0));
+        let ada = facts(Some("Ada"), 0);
+        let ben = facts(Some("Ben"), 3_600);
+        let anonymous = facts(None, 0);
         let notices = [(&ada, at("22:00:00")), (&ben, at("22:40:00")), (&anonymous, at("23:00:00"))];
         let clock = NotificationSettings::default()
             .clock("DE".parse().unwrap(), "2026-03-02T07:00:00Z".parse().unwrap());

@@ -114,7 +114,8 @@ mod tests {
 
     #[test]
     fn chat_repeats_at_most_every_three_minutes_and_four_times_per_hour() {
-        let (mut calls, to) = (RecentCalls::default(), RecipientId::mint(&ManualClock::new(NOW)));
+        let mut calls = RecentCalls::default();
+        let to = RecipientId::mint(&ManualClock::new(NOW));
         let mut is_admitted = |minute: &u64| {
             let now = NOW.plus(Duration::from_mins(*minute));
             calls.admit(UrgentCall { to, chat: None, priority: Emergency }, true, now) == Ok(now)

@@ -36,7 +36,9 @@ pub(super) fn plan_all_channels(
         for other in planned.iter_mut().filter(|other| is_to(other, person)) {
             // Releases that predate push treat this delivery as a text, and would let it supersede one with a
             // lower ID.
-            (push.id, other.id) = (push.id.min(other.id), push.id.max(other.id));
+            if other.id < push.id {
+                std::mem::swap(&mut push.id, &mut other.id);
+            }
             delay_after_push(other, person);
         }
         planned.push(push);

@@ -209,8 +209,10 @@ impl<'a> Dispatch<'a> {
 
     /// Processes texts to customers, using the send capacity left after staff notices.
     pub fn dispatch_to_customers(&mut self, due: Vec<Delivery>, mut checks: CustomerChecks<'_>) {
-        let (request, settings) = (self.request, checks.texting.settings);
-        let (rules, now) = (request.rules(settings), request.now);
+        let request = self.request;
+        let settings = checks.texting.settings;
+        let rules = request.rules(settings);
+        let now = request.now;
         for mut delivery in due {
             if self.granted.len() >= request.limit {
                 break;
@@ -301,8 +303,11 @@ impl<'a> Dispatch<'a> {
 
     /// Reserves budget for a text and, if granted, starts its attempt.
     fn admit(&mut self, mut text: Bundle, earlier: &LatestNotices) {
-        let (request, settings) = (self.request, &self.business.settings);
-        let (rules, now, kind) = (request.rules(settings), request.now, text.delivery.kind);
+        let request = self.request;
+        let settings = &self.business.settings;
+        let rules = request.rules(settings);
+        let now = request.now;
+        let kind = text.delivery.kind;
         text.merge_quotes();
         if text.others.is_empty() && earlier.is_repeated_by(&text.delivery) {
             text.delivery.facts.length = TextLength::Repeat;

@@ -132,7 +132,8 @@ impl Planner<'_> {
         to: &RecipientPlan<'_>,
         late: Duration,
     ) -> NewDelivery {
-        let (Notification { notice, conversation_id, mut facts }, now) = (notification.clone(), self.now);
+        let Notification { notice, conversation_id, mut facts } = notification.clone();
+        let now = self.now;
         let (kind, mut due_at, suppressed) = match to.disposition {
             Disposition::Send { kind, not_before } => (kind, not_before, None),
             Disposition::Suppress(reason) => (notice.kind, now, Some(reason)),

@@ -71,7 +71,8 @@ fn texting_follows_settings_and_requires_terms_in_north_america() {
 }
 
 fn replied_at(at: Timestamp) -> UnseenReplies {
-    let (presence, customer_wrote_at) = (CustomerPresence::Left, march("28T10:00:00"));
+    let presence = CustomerPresence::Left;
+    let customer_wrote_at = march("28T10:00:00");
     UnseenReplies {
         first_at: at,
         last_at: at,
@@ -153,7 +154,8 @@ fn emails_and_receipts_have_separate_limits() {
     settings.customer_texts.daily_cap_segments = 100;
     let sent =
         |to: usize, day| SentText { phone: to.to_string(), is_confirmed: true, segments: 1, at: march(day) };
-    let (yesterday, today) = ("01T12:00:00", "02T12:00:00");
+    let yesterday = "01T12:00:00";
+    let today = "02T12:00:00";
     let room = |check: fn(&SentText, &[SentText], &NotificationSettings) -> Result<(), DeliveryReason>,
                 addresses: usize| {
         let all: Vec<_> =

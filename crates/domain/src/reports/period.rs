@@ -78,8 +78,8 @@ impl Period {
     /// The three-hour slot of the week that contains a Unix time in this period. Monday at midnight is 0.
     pub fn cell_at(&self, second: i64) -> u8 {
         let offset = self.offsets.iter().find(|(_, until)| second < *until).map_or(0, |(offset, _)| *offset);
-        let (slot, cells_in_day) =
-            ((second + i64::from(offset)) / (i64::from(HOURS_IN_CELL) * 3_600), i64::from(CELLS_IN_DAY));
+        let slot = (second + i64::from(offset)) / (i64::from(HOURS_IN_CELL) * 3_600);
+        let cells_in_day = i64::from(CELLS_IN_DAY);
         // The Unix epoch was a Thursday.
         (slot + 3 * cells_in_day).rem_euclid(7 * cells_in_day) as u8
     }
@@ -87,8 +87,10 @@ impl Period {
     fn between(from: Date, to: Date, zone: TimeZone) -> Self {
         let midnight =
             |day: Date| zone.to_timestamp(day.to_datetime(Time::MIN)).expect("the date is near this century");
-        let (first, end) = (midnight(from), midnight(to + 1.day()));
-        let (mut offsets, mut offset) = (Vec::new(), zone.to_offset(first));
+        let first = midnight(from);
+        let end = midnight(to + 1.day());
+        let mut offsets = Vec::new();
+        let mut offset = zone.to_offset(first);
         for change in zone.following(first).take_while(|change| change.timestamp() < end) {
             offsets.push((offset.seconds(), change.timestamp().as_second()));
             offset = change.offset();

@@ -22,7 +22,8 @@ pub struct ResponseStats {
 
 impl ResponseStats {
     pub fn of<'a>(chats: impl IntoIterator<Item = &'a ReportChat>, now: Timestamp) -> Self {
-        let (mut stats, mut waits) = (Self::default(), Vec::new());
+        let mut stats = Self::default();
+        let mut waits = Vec::new();
         for chat in chats {
             stats.chats += 1;
             stats.slow += usize::from(chat.is_slow(now));
@@ -41,7 +42,8 @@ impl ResponseStats {
 /// Interpolates like a spreadsheet's `PERCENTILE`, so that an export gives the same figure.
 fn percentile(sorted: &[u32], percent: usize) -> Option<u32> {
     let rank = sorted.len().checked_sub(1)? * percent;
-    let (below, above) = (sorted[rank / 100], sorted[rank.div_ceil(100)]);
+    let below = sorted[rank / 100];
+    let above = sorted[rank.div_ceil(100)];
     Some(below + ((u64::from(above - below) * (rank % 100) as u64 + 50) / 100) as u32)
 }
 

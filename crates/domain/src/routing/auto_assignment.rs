@@ -54,7 +54,8 @@ impl AutoAssignment {
                 .filter(is_free)
                 .min_by_key(|agent| (agent.chats, agent.last_offer_at, agent.user));
             let to = next.map(|agent| {
-                (agent.chats, agent.last_offer_at) = (agent.chats + 1, Some(now));
+                agent.chats += 1;
+                agent.last_offer_at = Some(now);
                 agent.user
             });
             (to.is_some() || chat.offer.is_some()).then_some((chat.id, to))

@@ -42,7 +42,8 @@ impl<'a> EscalationSteps<'a> {
         let mut steps =
             Self { handler, first: Vec::new(), notify_step: None, call_step: None, on_call: None, now };
         let (NoticeKind::Chat(kind), None) = (notice.kind, notice.only) else { return steps };
-        let (group, urgent) = (settings.routing.group(notice.group), settings.routing.urgent);
+        let group = settings.routing.group(notice.group);
+        let urgent = settings.routing.urgent;
         if let Some(group) = group {
             let rotation = Rotation::for_group(group, recipients, settings.local_time_zone());
             steps.on_call = rotation.as_ref().and_then(|rotation| rotation.at(now).recipient);
@@ -72,7 +73,9 @@ impl<'a> EscalationSteps<'a> {
         let (round, before) = rounds(notice.waited_s);
         let may_call = matches!(notice.occasion, None | Some(Occasion::Escalation));
         let calls = kind == NoticeType::UrgentChat && may_call && is_reached(urgent.call_after_min, round);
-        (steps.notify_step, steps.call_step) = (step_for(round), calls.then(|| step_for(before)));
+        let notify_step = step_for(round);
+        steps.call_step = calls.then(|| step_for(before));
+        steps.notify_step = notify_step;
         steps.on_call.take_if(|_| steps.notify_step == Some(Step::Handler));
         steps
     }

@@ -73,7 +73,8 @@ mod tests {
     }
 
     fn next_while_quiet(quiet: &[usize], kind: NoticeType, notices: &[[Outcome; 4]]) -> String {
-        let (clock, mut all) = (ManualClock::new(NOW), Vec::new());
+        let clock = ManualClock::new(NOW);
+        let mut all = Vec::new();
         let person = |index| {
             let role = if index == 0 { RecipientRole::Owner } else { RecipientRole::Manager };
             let quiet_hours = quiet.contains(&index).then(|| hours("20:00", "22:00"));

@@ -122,7 +122,8 @@ impl<'a> Rotation<'a> {
         let id = |shift: &Shift<'_>| shift.recipient.map(|person| person.id);
         let group = group.map(|name| format!(" ({name})")).unwrap_or_default();
         // `handoff_messages` already announces a shift that starts now.
-        let (first, ahead) = (id(&self.at(now)), self.shifts(now, now.plus(SCHEDULE_HORIZON)));
+        let first = id(&self.at(now));
+        let ahead = self.shifts(now, now.plus(SCHEDULE_HORIZON));
         let begun = ahead.iter().take_while(|shift| id(shift) == first && first != id(&before.at(now)));
         let announced_until = begun.last().map_or(now, |shift| shift.until);
         // Each person's first change, plus the end of their last change if there are several.

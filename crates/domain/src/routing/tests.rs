@@ -52,7 +52,8 @@ fn business() -> (NotificationSettings, Vec<Recipient>) {
 }
 
 fn group(name: &str, mut rest: Value) -> Group {
-    (rest["id"], rest["name"]) = (json!(GroupId::mint(&ManualClock::new(NOW))), json!(name));
+    rest["id"] = json!(GroupId::mint(&ManualClock::new(NOW)));
+    rest["name"] = json!(name);
     serde_json::from_value(rest).unwrap()
 }
 
@@ -129,7 +130,9 @@ fn assignee_and_on_call_are_both_notified() {
 #[test]
 fn outgoing_on_call_is_notified_unless_shift_ends_on_schedule() {
     let (settings, mut people) = business();
-    let (ana, sam, now) = (people[0].id, people[1].id, at(SUNDAY_NIGHT));
+    let ana = people[0].id;
+    let sam = people[1].id;
+    let now = at(SUNDAY_NIGHT);
     let messages = |people: &[Recipient], before| {
         let rotation =
             Rotation::for_group(&settings.routing.groups[0], people, settings.local_time_zone()).unwrap();
@@ -150,7 +153,8 @@ fn outgoing_on_call_is_notified_unless_shift_ends_on_schedule() {
 
 #[test]
 fn substitute_is_notified_when_shift_is_added_or_canceled() {
-    let ((settings, usual), now) = (business(), at(SUNDAY_NIGHT));
+    let (settings, usual) = business();
+    let now = at(SUNDAY_NIGHT);
     let messages = |before: &[Recipient], after: &[Recipient]| {
         let rotation = |people| {
             Rotation::for_group(&settings.routing.groups[0], people, settings.local_time_zone()).unwrap()
@@ -167,7 +171,8 @@ fn substitute_is_notified_when_shift_is_added_or_canceled() {
         people[0].time_off.push(TimeOff { substitute: Some(usual[1].id), ..time_off(at(from), at(until)) });
         people
     };
-    let (sam, two_days) = (usual[1].id, with("2026-12-29T07:00:00Z", "2026-12-31T07:00:00Z"));
+    let sam = usual[1].id;
+    let two_days = with("2026-12-29T07:00:00Z", "2026-12-31T07:00:00Z");
     assert_eq!(
         messages(&usual, &two_days),
         [(sam, "you're covering for Ana from Tue 08:00 until Thu 08:00.".to_owned())]
@@ -205,7 +210,9 @@ fn shifts_change_at_local_time_across_dst() {
 #[test]
 fn away_member_is_skipped_and_latest_substitute_wins() {
     let (settings, mut people) = business();
-    let (ana, sam, ben) = (people[0].id, people[1].id, people[2].id);
+    let ana = people[0].id;
+    let sam = people[1].id;
+    let ben = people[2].id;
     let clock = ManualClock::new(NOW);
     let entry = |from: u8, until: u8, substitute| {
         clock.advance(MINUTE);
@@ -259,7 +266,8 @@ fn chat_is_offered_to_least_busy_agent_and_never_reoffered() {
     let agent =
         |user| AvailableAgent { user, chats: 0, last_offer_at: (user == ana).then_some(NOW.minus(MINUTE)) };
     let chat = |index: u32| {
-        let (id, since) = (ConversationId::mint(&clock), NOW.minus(MINUTE * (9 - index)));
+        let id = ConversationId::mint(&clock);
+        let since = NOW.minus(MINUTE * (9 - index));
         UnclaimedChat { id, is_urgent: index == 4, since, offer: None, excluded: Vec::new() }
     };
     let mut chats: Vec<_> = (0..5).map(chat).collect();

@@ -9,7 +9,8 @@ pub(crate) const LEFT_TO_RIGHT: char = '\u{200e}';
 /// Adds marks to a name or list of names, so that right-to-left names do not reorder what follows.
 pub(crate) fn isolate_rtl_names(text: &str) -> String {
     let mut marked = String::with_capacity(text.len());
-    let (mut in_rtl_run, mut is_quoted) = (false, false);
+    let mut in_rtl_run = false;
+    let mut is_quoted = false;
     for (at, c) in text.char_indices() {
         is_quoted ^= c == '"';
         // A comma inside a customer's quoted words is not a list separator, unless a number follows.

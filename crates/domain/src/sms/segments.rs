@@ -81,7 +81,9 @@ fn separate_line_ends(cluster: &str) -> impl Iterator<Item = &str> {
 /// The first segment is larger until a second one is needed: then it needs a header as well, and what no longer fits
 /// moves to the second.
 fn tally(encoding: Encoding, costs: impl Iterator<Item = u32>, single: u32, part: u32) -> SegmentCount {
-    let (mut segments, mut units, mut used) = (1_u32, 0_u32, 0_u32);
+    let mut segments = 1_u32;
+    let mut units = 0_u32;
+    let mut used = 0_u32;
     let mut fits_with_header = 0;
     for cost in costs {
         units = units.saturating_add(cost);

@@ -154,7 +154,8 @@ mod tests {
     #[test]
     fn different_tokens_do_not_match() {
         let mut rng = StdRng::seed_from_u64(2);
-        let (one, two) = (LinkToken::generate(&mut rng), LinkToken::generate(&mut rng));
+        let one = LinkToken::generate(&mut rng);
+        let two = LinkToken::generate(&mut rng);
         assert_eq!(one.reveal().len(), LinkToken::CHARS);
         assert!(!one.hash().matches(&two.hash()));
         assert!(TokenHash::from_bytes(*one.hash().as_bytes()).matches(&one.hash()));

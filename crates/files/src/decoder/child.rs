@@ -35,7 +35,8 @@ pub fn run_if_requested() -> Option<ExitCode> {
 
 impl Job {
     fn run(&self) -> io::Result<()> {
-        let (mut bytes, mut stdout) = (Vec::new(), io::stdout().lock());
+        let mut bytes = Vec::new();
+        let mut stdout = io::stdout().lock();
         // Unlike `Stdin`, a `File` allocates exactly its size.
         File::from(io::stdin().as_fd().try_clone_to_owned()?).read_to_end(&mut bytes)?;
         self.restrict_process()?;

@@ -42,7 +42,8 @@ pub(super) async fn read(path: PathBuf, range: Range<u64>) -> io::Result<ByteStr
 }
 
 pub(super) fn stream(file: File, range: Range<u64>) -> ByteStream {
-    let (file, end) = (Arc::new(file), range.end);
+    let file = Arc::new(file);
+    let end = range.end;
     let chunks = stream::iter(range.step_by(CHUNK_BYTES)).then(move |at| {
         let file = Arc::clone(&file);
         blocking(move || {

@@ -94,7 +94,8 @@ async fn untrusted_cdn_is_detected() {
         );
         ProxyWarnings::current().cdn
     };
-    let (one, other) = ("198.51.100.1", "198.51.100.2");
+    let one = "198.51.100.1";
+    let other = "198.51.100.2";
     for spoofed in [one, "127.0.0.1", "203.0.113.8", "203.0.113.9"] {
         assert_eq!(request_via(one, spoofed).await, None, "any client can set this header");
     }

@@ -43,12 +43,16 @@ async fn ipv6_wildcard_accepts_ipv4() {
 
 #[tokio::test]
 async fn shutdown_finishes_in_flight_requests_and_frees_port() {
-    let (entered, proceed) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
-    let (signal_entered, wait) = (Arc::clone(&entered), Arc::clone(&proceed));
+    let entered = Arc::new(Notify::new());
+    let proceed = Arc::new(Notify::new());
+    let signal_entered = Arc::clone(&entered);
+    let wait = Arc::clone(&proceed);
     let server = TestServer::start_with(http_settings(&[]), move |routes| {
-        let (entered, proceed) = (Arc::clone(&signal_entered), Arc::clone(&wait));
+        let entered = Arc::clone(&signal_entered);
+        let proceed = Arc::clone(&wait);
         let slow = move || {
-            let (entered, proceed) = (Arc::clone(&entered), Arc::clone(&proceed));
+            let entered = Arc::clone(&entered);
+            let proceed = Arc::clone(&proceed);
             async move {
                 entered.notify_one();
                 proceed.notified().await;

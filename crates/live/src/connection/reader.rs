@@ -175,7 +175,8 @@ mod tests {
     }
 
     fn decoded(bytes: &[u8], read_size: usize) -> String {
-        let (mut reader, mut frames) = (FrameReader::new(&Bytes::new()), String::new());
+        let mut reader = FrameReader::new(&Bytes::new());
+        let mut frames = String::new();
         for chunk in bytes.chunks(read_size) {
             reader.received.extend_from_slice(chunk);
             while let Some(frame) = reader.take_frame().transpose() {

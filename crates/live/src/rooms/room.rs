@@ -112,7 +112,8 @@ impl Room {
         let state = ConversationState::from_view(view);
         if self.last_seq.is_none() {
             self.last_seq = Some(view.last_seq);
-            (self.seen_by_visitor, self.seen_by_agent) = (view.seen_by_visitor, view.seen_by_agent);
+            self.seen_by_visitor = view.seen_by_visitor;
+            self.seen_by_agent = view.seen_by_agent;
             self.state = state;
             return;
         }

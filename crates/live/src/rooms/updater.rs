@@ -99,7 +99,8 @@ impl Reader<'_> {
     async fn read_queued(&self, mut read_queue: mpsc::Receiver<ConversationId>) {
         let mut batch = Vec::new();
         while read_queue.recv_many(&mut batch, BATCH_MAX).await > 0 {
-            let (mut changed, mut behind) = (Vec::new(), Vec::new());
+            let mut changed = Vec::new();
+            let mut behind = Vec::new();
             for id in batch.drain(..) {
                 let Some(plan) = self.rooms.begin_reading(id) else { continue };
                 if plan.view {

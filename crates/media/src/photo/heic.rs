@@ -16,7 +16,8 @@ const TILE_PIXELS_MAX: u64 = 5_000_000;
 
 pub(super) fn decode(bytes: &[u8]) -> Result<Decoded, MediaRejection> {
     let file = Context::open(bytes)?;
-    let (id, props) = (file.meta.primary, file.props(file.meta.primary)?);
+    let id = file.meta.primary;
+    let props = file.props(file.meta.primary)?;
     let (columns, tiles) = file.grid(id)?.map_or((1, vec![id]), |(grid, tiles)| (grid.columns, tiles));
     let (width, height) = file.coded_size(id, &props)?;
     if width.max(height) > SIDE_MAX || u64::from(width) * u64::from(height) > PIXELS_MAX {
@@ -57,7 +58,8 @@ pub(super) fn decode(bytes: &[u8]) -> Result<Decoded, MediaRejection> {
 }
 
 fn decode_tile(file: &Context<'_>, id: u32, colors: Option<Nclx>) -> Result<RgbImage, MediaRejection> {
-    let (props, data) = (file.props(id)?, file.item_data(id)?);
+    let props = file.props(id)?;
+    let data = file.item_data(id)?;
     let codec = props.hvcc.as_ref().ok_or(MediaRejection::Unreadable)?;
     let frame = heic_rs::hevc::decode_still(&codec.parameter_sets(), &codec.split_nals(&data)?)?;
     // iPhones omit the color information and use JPEG's defaults.

@@ -22,7 +22,8 @@ struct Track {
 pub(super) fn write(config: &[u8], packets: &[Packet]) -> Option<(Vec<u8>, u32)> {
     // Five bits for the profile, four for the rate, four for the channels. The last three are cleared.
     let config = u16::from_be_bytes(*config.first_chunk()?) & !7;
-    let (rate, channels) = (*RATES.get(usize::from(config >> 7 & 15))?, u32::from(config >> 3 & 15));
+    let rate = *RATES.get(usize::from(config >> 7 & 15))?;
+    let channels = u32::from(config >> 3 & 15);
     if config >> 11 != LOW_COMPLEXITY || !(1..=2).contains(&channels) {
         return None;
     }
@@ -38,10 +39,13 @@ pub(super) fn write(config: &[u8], packets: &[Packet]) -> Option<(Vec<u8>, u32)>
 impl Track {
     fn movie(&self, data_offset: u32) -> Vec<u8> {
         let Self { rate, samples, .. } = *self;
-        let (speed, volume, matrix) = (0x1_0000, 0x100_0000, be_u32s(&IDENTITY_MATRIX));
+        let speed = 0x1_0000;
+        let volume = 0x100_0000;
+        let matrix = be_u32s(&IDENTITY_MATRIX);
         let movie = be_u32s(&[0, 0, 0, rate, samples, speed, volume, 0, 0]);
         let movie = mp4_box(b"mvhd", &[&movie, &matrix, &[0; 24], &be_u32s(&[2])]);
-        let (flags, id) = (3, 1);
+        let flags = 3;
+        let id = 1;
         let track = be_u32s(&[flags, 0, 0, id, 0, samples, 0, 0, 0, volume]);
         let track = mp4_box(b"tkhd", &[&track, &matrix, &[0; 8]]);
         let no_language = 0x55c4_0000;

@@ -47,7 +47,8 @@ fn tracks(channels: u8, pre_skip: u16) -> Vec<u8> {
 type Cluster = (u32, Vec<u8>);
 
 fn clusters(packets: &[Packet]) -> Option<(Vec<Cluster>, u32)> {
-    let (mut clusters, mut samples): (Vec<Cluster>, u32) = (Vec::new(), 0);
+    let mut clusters: Vec<Cluster> = Vec::new();
+    let mut samples: u32 = 0;
     for packet in packets {
         let ms = samples / SAMPLES_PER_MS;
         if clusters.last().is_none_or(|(start_ms, _)| ms - start_ms >= CLUSTER_MS) {

@@ -71,7 +71,8 @@ impl FirstStartSettings {
 
     /// Also returns the key and problem of each invalid number, unless its shape was already reported.
     pub(super) fn parse_numbers(&self) -> (SeedRecipients, Vec<(&'static str, String)>) {
-        let (country, mut problems) = (self.default_country(), Vec::new());
+        let country = self.default_country();
+        let mut problems = Vec::new();
         let mut parse = |key, number: &str, index: Option<usize>| {
             let parsed = PhoneNumber::parse(number, country).map_err(|error| error.to_string());
             if let Err(detail) = &parsed

@@ -79,7 +79,8 @@ mod tests {
             let environment = variables.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
             Settings::from_sources(None, environment).map(|settings| settings.push_contact().ok()).ok()
         };
-        let (panel, contact_variable) = ("PUBLIC_ADMIN_URL", "DESKBELL__PUSH__CONTACT");
+        let panel = "PUBLIC_ADMIN_URL";
+        let contact_variable = "DESKBELL__PUSH__CONTACT";
         let public = (panel, "https://panel.example.com/");
         assert_eq!(contact(&[public]), Some(Some("https://panel.example.com".to_owned())));
         for input in ["sam@example.com", "mailto:sam@example.com", "mailto: Sam@example.com"] {

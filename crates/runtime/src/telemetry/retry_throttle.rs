@@ -47,7 +47,8 @@ mod tests {
 
     #[test]
     fn identical_failure_is_logged_once_per_minute() {
-        let (throttle, start) = (RetryThrottle::default(), Instant::now());
+        let throttle = RetryThrottle::default();
+        let start = Instant::now();
         let passes =
             |line: &str, second| throttle.should_log(line.to_owned(), start + Duration::from_secs(second));
         let passed: Vec<u64> = (0..130).filter(|second| passes("refused; retrying", *second)).collect();

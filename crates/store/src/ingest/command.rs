@@ -273,7 +273,8 @@ fn start_wait(state: &mut ConversationState, now: Timestamp, auto_due_at: Option
         state.status = ConversationStatus::Waiting;
         state.closed_at = None;
         // Discard the wait and urgency from before it was closed.
-        (state.waiting_since, state.urgent_since) = (None, None);
+        state.waiting_since = None;
+        state.urgent_since = None;
     }
     if state.waiting_since.is_none() {
         state.urgent_since = state.urgent_since.filter(|notified_at| stays_urgent(*notified_at, now));

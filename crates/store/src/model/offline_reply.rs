@@ -94,7 +94,8 @@ impl PlanningContext {
             Some(SenderKind::Simulated) | None => DRY_RUN,
         };
         let Self { settings, recipients, email, .. } = self;
-        let (has_email, now) = (email.is_some(), clock.now());
+        let has_email = email.is_some();
+        let now = clock.now();
         Planner { settings, recipients, sms_provider, has_email, bundles_backlog: false, clock, now }
     }
 }

@@ -32,7 +32,8 @@ pub(crate) fn merge_settings<T: Default + Serialize + DeserializeOwned>(
     settings: &T,
 ) -> Value {
     let to_json = |settings: &T| serde_json::to_value(settings).expect("settings are plain JSON");
-    let (known, mut document) = (to_json(&read_settings(stored.clone())), to_json(settings));
+    let known = to_json(&read_settings(stored.clone()));
+    let mut document = to_json(settings);
     let Value::Object(fields) = stored else { return document };
     for (name, value) in fields {
         if document.get(&name) == known.get(&name) {

@@ -203,7 +203,8 @@ pub(crate) async fn remove_file(
     entry: &AuditEntry,
 ) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
-        let (chat, seq) = (files::conversation_id.eq(place.conversation_id), files::seq.eq(place.seq));
+        let chat = files::conversation_id.eq(place.conversation_id);
+        let seq = files::seq.eq(place.seq);
         diesel::update(files::table.filter(chat).filter(seq).filter(files::position.eq(place.position)))
             .set(files::conversation_id.eq(None::<ConversationId>))
             .execute(conn)

@@ -38,7 +38,8 @@ pub(crate) async fn report_chats(
     counts_calls: bool,
 ) -> QueryResult<Vec<ReportChat>> {
     let response = FirstResponse::new(counts_calls, str::to_owned);
-    let (FirstResponse { at, by }, step) = (&response, response.funnel_step());
+    let FirstResponse { at, by } = &response;
+    let step = response.funnel_step();
     let [good, bad] = Rating::ALL;
     // One decimal digit each. Grouping by one integer is faster than by five columns.
     let traits = format!(
@@ -98,7 +99,8 @@ async fn load_chats(
 }
 
 fn decode_chat(traits: usize, responder: Uuid, times: &str) -> Option<ReportChat> {
-    let (digit, (started_s, wait_s)) = (|place: usize| traits / place % 10, times.split_once(' ')?);
+    let digit = |place: usize| traits / place % 10;
+    let (started_s, wait_s) = times.split_once(' ')?;
     Some(ReportChat {
         started_s: started_s.parse().ok()?,
         wait_s: wait_s.parse().ok(),
@@ -143,7 +145,8 @@ fn top_pages_sql(period: &Period) -> String {
 
 /// The redundant `last_message_at` bound lets this use the inbox index, so ingest doesn't maintain another.
 fn period_sql(period: &Period) -> String {
-    let (first, end) = (instant_sql(period.seconds.0), instant_sql(period.seconds.1));
+    let first = instant_sql(period.seconds.0);
+    let end = instant_sql(period.seconds.1);
     format!(
         "conversations.last_message_at >= {first} AND conversations.created_at >= {first} AND conversations.created_at < {end} \
          AND NOT conversations.is_blocked \

@@ -23,7 +23,8 @@ pub(crate) async fn insert_starts(
     starts: &[&StartConversation],
     lease_until: Timestamp,
 ) -> QueryResult<(HashSet<ConversationId>, Vec<OutboxEvent>)> {
-    let (mut inserted, mut events) = (HashSet::new(), Vec::new());
+    let mut inserted = HashSet::new();
+    let mut events = Vec::new();
     for start in starts {
         let insert = diesel::insert_into(conversations::table).values(ConversationInsert::new(start));
         if insert.on_conflict(conversations::start_client_message_id).do_nothing().execute(conn).await? == 0 {

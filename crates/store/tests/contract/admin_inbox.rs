@@ -59,8 +59,10 @@ async fn apply_change(db: &Db, chat: &StartConversation, change: ConversationCha
 }
 
 async fn list_filters_by_assignee(db: Db) {
-    let (ann, bo) = (user(&db, "ann@example.com").id, user(&db, "bo@example.com").id);
-    let (anns, bos) = (start_chat(&db, "A", "1").await, start_chat(&db, "B", "2").await);
+    let ann = user(&db, "ann@example.com").id;
+    let bo = user(&db, "bo@example.com").id;
+    let anns = start_chat(&db, "A", "1").await;
+    let bos = start_chat(&db, "B", "2").await;
     let unassigned = start_chat(&db, "C", "3").await;
     apply_change(&db, &anns, ConversationChange::Claim(ann)).await;
     apply_change(&db, &bos, ConversationChange::Claim(bo)).await;
@@ -79,7 +81,8 @@ async fn list_filters_by_urgency(db: Db) {
 }
 
 async fn urgent_chat_stays_listed_until_its_reply_is_delivered(db: Db) {
-    let (chat, me) = (start_chat(&db, "A", "Hello").await, user(&db, "ann@example.com").id);
+    let chat = start_chat(&db, "A", "Hello").await;
+    let me = user(&db, "ann@example.com").id;
     expect_created(db.store.append_message(urgent_append(&db, &chat, "It burns")).await);
     apply_change(&db, &chat, ConversationChange::Claim(me)).await;
     db.store.create_reply(&reply(&db, &chat, None, "On our way")).await.unwrap();
@@ -114,12 +117,10 @@ async fn longest_waiting_sorts_first(db: Db) {
 
 async fn claimed_chat_needs_reply_until_replied_to(db: Db) {
     let ann = user(&db, "ann@example.com").id;
-    let (claimed, asks_again, answered, closed) = (
-        start_chat(&db, "A", "1").await,
-        start_chat(&db, "B", "2").await,
-        start_chat(&db, "C", "3").await,
-        start_chat(&db, "D", "4").await,
-    );
+    let claimed = start_chat(&db, "A", "1").await;
+    let asks_again = start_chat(&db, "B", "2").await;
+    let answered = start_chat(&db, "C", "3").await;
+    let closed = start_chat(&db, "D", "4").await;
     apply_change(&db, &claimed, ConversationChange::Claim(ann)).await;
     apply_change(&db, &closed, ConversationChange::Close { seen: None, request_rating: true }).await;
     for chat in [&asks_again, &answered] {
@@ -215,7 +216,8 @@ async fn counts_exclude_closed_chats(db: Db) {
 }
 
 async fn preview_is_truncated_last_message(db: Db) {
-    let (short, long) = (start_chat(&db, "A", "Hello").await, start_chat(&db, "B", "Hello").await);
+    let short = start_chat(&db, "A", "Hello").await;
+    let long = start_chat(&db, "B", "Hello").await;
     db.store.create_reply(&reply(&db, &long, None, &"🔥".repeat(300))).await.unwrap();
     let ids = [short.conversation_id, long.conversation_id, ConversationId::mint(&db.clock)];
     let expected = HashMap::from([
@@ -241,7 +243,8 @@ async fn preview_is_truncated_last_message(db: Db) {
 }
 
 async fn add_note_is_idempotent(db: Db) {
-    let (chat, other) = (create_chat(&db, "Hello").await, create_chat(&db, "Hello").await);
+    let chat = create_chat(&db, "Hello").await;
+    let other = create_chat(&db, "Hello").await;
     let ann = user(&db, "ann@example.com").id;
     let note = |body: &str| Note {
         id: NoteId::mint(&db.clock),

@@ -29,8 +29,11 @@ on_both_databases![
 async fn settings_change_writes_audit_entry_and_event(db: Db) {
     let settings = NotificationSettings::default();
     let change = async |version| {
-        let (entry, event) = (db.audit_entry("settings.update"), event(&db, "settings_changed"));
-        let (settings, entry, event) = (&settings, &entry, &event);
+        let entry = db.audit_entry("settings.update");
+        let event = event(&db, "settings_changed");
+        let settings = &settings;
+        let entry = &entry;
+        let event = &event;
         let change =
             SettingsChange { settings, version, entry, event, now: db.now(), lease_until: db.in_s(30) };
         db.store.update_settings(&change).await.unwrap()
@@ -55,7 +58,8 @@ async fn concurrent_seeds_have_one_winner(db: Db) {
 }
 
 async fn edit_with_duplicate_number_changes_nothing(db: Db) {
-    let (person, other) = (recipient(&db, Owner, 1), recipient(&db, Manager, 2));
+    let person = recipient(&db, Owner, 1);
+    let other = recipient(&db, Manager, 2);
     for person in [&person, &other] {
         assert!(db.store.add_recipient(person, &db.audit_entry("recipient.add")).await.unwrap());
     }

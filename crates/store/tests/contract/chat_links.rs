@@ -61,7 +61,8 @@ async fn expired_link_is_rejected(db: Db) {
 
 async fn revoked_link_is_rejected(db: Db) {
     let attempts = send_links(&db, 2).await;
-    let (revoked, other) = (&attempts[0], &attempts[1]);
+    let revoked = &attempts[0];
+    let other = &attempts[1];
     let chat = revoked.delivery.conversation_id.unwrap();
     assert_eq!(db.store.revoke_links(chat, &db.audit_entry("links.revoke")).await.unwrap(), 1);
     assert_eq!(db.store.revoke_links(chat, &db.audit_entry("links.revoke")).await.unwrap(), 0);

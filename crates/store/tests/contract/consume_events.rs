@@ -25,7 +25,8 @@ on_both_databases![
 
 async fn event_is_planned_once(db: Db) {
     let owner = recipient(&db, Owner, 1);
-    let (first, second) = (EventId::mint(&db.clock), EventId::mint(&db.clock));
+    let first = EventId::mint(&db.clock);
+    let second = EventId::mint(&db.clock);
     let plan = |event_id, _: &NotificationSettings, _: &[_]| vec![delivery(&db, event_id, &owner, NEW_CHAT)];
     let record = async |events: &[EventId]| {
         let recorded = db.store.record_events("notifier", events, db.now(), &plan).await.unwrap();
@@ -70,7 +71,8 @@ async fn events_are_deduplicated_per_consumer(db: Db) {
 async fn planner_gets_current_settings_and_recipients(db: Db) {
     let settings = NotificationSettings { business_name: "Acme".to_owned(), ..Default::default() };
     db.save_settings(&settings, 0).await;
-    let (manager, owner) = (recipient(&db, Manager, 2), recipient(&db, Owner, 3));
+    let manager = recipient(&db, Manager, 2);
+    let owner = recipient(&db, Owner, 3);
     assert!(db.store.add_recipient(&manager, &db.audit_entry("recipient.add")).await.unwrap());
     assert!(db.store.add_recipient(&owner, &db.audit_entry("recipient.add")).await.unwrap());
     let event_id = EventId::mint(&db.clock);

@@ -56,7 +56,8 @@ async fn pagination_has_no_gaps_or_duplicates(db: Db) {
 }
 
 async fn list_filters_by_status(db: Db) {
-    let (waiting, closed) = (create_chat(&db, "Hello").await, create_chat(&db, "Hello").await);
+    let waiting = create_chat(&db, "Hello").await;
+    let closed = create_chat(&db, "Hello").await;
     let close = ConversationChange::Close { seen: None, request_rating: true };
     db.store
         .change_conversation(closed.conversation_id, close, &db.audit_entry("conversation"))

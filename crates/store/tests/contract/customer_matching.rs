@@ -12,7 +12,8 @@ on_both_databases![chats_match_by_email_or_phone, country_change_reindexes_natio
 
 async fn start_with_contact(db: &Db, email: Option<&str>, phone: Option<&str>) -> StartConversation {
     let mut chat = start(db, "Hello");
-    (chat.visitor.email, chat.visitor.phone) = (email.map(str::to_owned), phone.map(str::to_owned));
+    chat.visitor.email = email.map(str::to_owned);
+    chat.visitor.phone = phone.map(str::to_owned);
     expect_created(db.store.start_conversation(chat.clone()).await);
     db.advance_s(1);
     chat
@@ -45,12 +46,14 @@ async fn chats_match_by_email_or_phone(db: Db) {
     assert_eq!(index_contacts(&db.store).await, 1);
 
     let others = async |chat: &StartConversation, email: Option<&str>, phone: Option<&str>| {
-        let (email, phone) = (email.map(str::to_owned), phone.map(str::to_owned));
+        let email = email.map(str::to_owned);
+        let phone = phone.map(str::to_owned);
         let contact = Contact { conversation_id: chat.conversation_id, email, phone };
         let others = db.store.related_conversations(&contact, 10).await.unwrap();
         others.into_iter().map(|other| other.id).collect::<Vec<_>>()
     };
-    let (email, phone) = (Some("ada@example.com"), Some("+14155550199"));
+    let email = Some("ada@example.com");
+    let phone = Some("+14155550199");
     assert_eq!(others(&ada, email, None).await, [at_work.conversation_id]);
     assert_eq!(others(&at_work, email, phone).await, [called.conversation_id, ada.conversation_id]);
     assert_eq!(others(&ben, Some("ben@example.com"), None).await, []);
@@ -64,7 +67,8 @@ async fn country_change_reindexes_national_numbers(db: Db) {
     let set_country = async |country| {
         let known = db.store.settings().await.unwrap();
         let settings = NotificationSettings { country: Some(country), ..known.settings };
-        let (entry, event) = (db.audit_entry("settings.update"), event(&db, "settings_changed"));
+        let entry = db.audit_entry("settings.update");
+        let event = event(&db, "settings_changed");
         let change = SettingsChange {
             settings: &settings,
             version: known.version,

@@ -72,7 +72,8 @@ async fn suppression_reasons(db: &Db, chat: ConversationId) -> Vec<Option<Delive
 
 async fn notice_is_suppressed_after_reply(db: Db) {
     let owner = recipient(&db, Owner, 1);
-    let (answered, waiting) = (create_chat(&db, "Hello").await, create_chat(&db, "Hello").await);
+    let answered = create_chat(&db, "Hello").await;
+    let waiting = create_chat(&db, "Hello").await;
     for chat in [&answered, &waiting] {
         plan_deferred(&db, &owner, chat, &[NEW_CHAT]).await;
     }
@@ -84,7 +85,8 @@ async fn notice_is_suppressed_after_reply(db: Db) {
 }
 
 async fn ambiguous_text_ends_as_unknown_after_reply(db: Db) {
-    let (owner, chat) = (recipient(&db, Owner, 1), create_chat(&db, "Hello").await);
+    let owner = recipient(&db, Owner, 1);
+    let chat = create_chat(&db, "Hello").await;
     plan_deferred(&db, &owner, &chat, &[URGENT_CHAT]).await;
     db.advance_s(60);
     let [first] = <[_; 1]>::try_from(claim_due(&db).await).unwrap();
@@ -99,7 +101,8 @@ async fn ambiguous_text_ends_as_unknown_after_reply(db: Db) {
 }
 
 async fn notice_uses_current_phone_number(db: Db) {
-    let (owner, chat) = (recipient(&db, Owner, 1), create_chat(&db, "Hello").await);
+    let owner = recipient(&db, Owner, 1);
+    let chat = create_chat(&db, "Hello").await;
     plan_deferred(&db, &owner, &chat, &[NEW_CHAT]).await;
     let correct = |person: &mut Recipient| {
         person.phone = PhoneNumber::from_e164_stored("+14155559999").unwrap();
@@ -114,7 +117,8 @@ async fn notice_uses_current_phone_number(db: Db) {
 }
 
 async fn removed_recipient_is_not_texted(db: Db) {
-    let (owner, chat) = (recipient(&db, Owner, 1), create_chat(&db, "Hello").await);
+    let owner = recipient(&db, Owner, 1);
+    let chat = create_chat(&db, "Hello").await;
     plan_deferred(&db, &owner, &chat, &[URGENT_CHAT]).await;
     db.store.remove_recipient(owner.id, &db.audit_entry("recipient.remove")).await.unwrap();
     db.advance_s(60);
@@ -126,7 +130,8 @@ async fn removed_recipient_is_not_texted(db: Db) {
 }
 
 async fn disabling_texts_suppresses_notices(db: Db) {
-    let (owner, chat) = (recipient(&db, Owner, 1), create_chat(&db, "Hello").await);
+    let owner = recipient(&db, Owner, 1);
+    let chat = create_chat(&db, "Hello").await;
     plan_deferred(&db, &owner, &chat, &[NEW_CHAT]).await;
     let off = NotificationSettings { enabled: false, ..NotificationSettings::default() };
     db.save_settings(&off, 0).await.unwrap();
@@ -136,7 +141,8 @@ async fn disabling_texts_suppresses_notices(db: Db) {
 }
 
 async fn latest_notice_supersedes_earlier_ones(db: Db) {
-    let (owner, chat) = (recipient(&db, Owner, 1), create_chat(&db, "Hello").await);
+    let owner = recipient(&db, Owner, 1);
+    let chat = create_chat(&db, "Hello").await;
     plan_deferred(&db, &owner, &chat, &[URGENT_CHAT, NEW_CHAT, NEW_CHAT]).await;
     db.advance_s(60);
     let sent: Vec<_> = claim_due(&db).await.iter().map(|attempt| attempt.delivery.kind).collect();
@@ -154,7 +160,8 @@ fn always_quiet() -> Option<QuietHours> {
 async fn lifting_quiet_hours_releases_notices(db: Db) {
     let quiet = NotificationSettings { quiet_hours: always_quiet(), ..NotificationSettings::default() };
     db.save_settings(&quiet, 0).await.unwrap();
-    let (owner, chat) = (recipient(&db, Owner, 1), create_chat(&db, "Hello").await);
+    let owner = recipient(&db, Owner, 1);
+    let chat = create_chat(&db, "Hello").await;
     plan_deferred(&db, &owner, &chat, &[NEW_CHAT]).await;
     let reschedule_and_claim = async || {
         db.advance_s(1);
@@ -178,7 +185,8 @@ async fn lifting_quiet_hours_releases_notices(db: Db) {
 async fn removing_recipient_suppresses_notice_during_quiet_hours(db: Db) {
     let quiet = NotificationSettings { quiet_hours: always_quiet(), ..NotificationSettings::default() };
     db.save_settings(&quiet, 0).await.unwrap();
-    let (owner, chat) = (recipient(&db, Owner, 1), create_chat(&db, "Hello").await);
+    let owner = recipient(&db, Owner, 1);
+    let chat = create_chat(&db, "Hello").await;
     plan_deferred(&db, &owner, &chat, &[NEW_CHAT]).await;
     db.advance_s(600);
     assert_eq!(claim_due(&db).await, []);
@@ -208,7 +216,8 @@ async fn three_deferred_chats(db: &Db, owner: &Recipient) -> [StartConversation;
 }
 
 async fn sent_notice_supersedes_deferred_one(db: Db) {
-    let (owner, chat) = (recipient(&db, Owner, 1), create_chat(&db, "Hello").await);
+    let owner = recipient(&db, Owner, 1);
+    let chat = create_chat(&db, "Hello").await;
     plan_deferred(&db, &owner, &chat, &[NEW_CHAT]).await;
     let immediate = NewDelivery {
         conversation_id: Some(chat.conversation_id),
@@ -233,7 +242,8 @@ async fn deferred_notices_are_bundled(db: Db) {
     let bundled: i64 = db.count("deliveries WHERE state = 'suppressed' AND reason = 'overtaken'").await;
     assert_eq!(bundled, 2);
 
-    let (token, browser) = (TokenHash::from_bytes(link_hash(&attempt.delivery)), random_hash());
+    let token = TokenHash::from_bytes(link_hash(&attempt.delivery));
+    let browser = random_hash();
     let used =
         db.store.open_link(token, browser, db.now(), &|_, _| db.audit_entry("link.open")).await.unwrap();
     assert!(matches!(used, OpenLinkOutcome::Spent(_)), "{used:?}");
@@ -304,7 +314,8 @@ async fn bodies(db: &Db) -> Vec<String> {
 }
 
 async fn flood_is_limited_to_one_text_every_two_minutes(db: Db) {
-    let (owner, manager) = (recipient(&db, Owner, 1), recipient(&db, Owner, 2));
+    let owner = recipient(&db, Owner, 1);
+    let manager = recipient(&db, Owner, 2);
     let mut sent = Vec::new();
     for _ in 0..5 {
         plan_notices(&db, &owner, NEW_CHAT, 1).await;

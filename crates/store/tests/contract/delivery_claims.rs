@@ -136,7 +136,8 @@ pub async fn stored_delivery(db: &Db, attempt: &ClaimedAttempt) -> Delivery {
 }
 
 async fn highest_priority_is_claimed_first(db: Db) {
-    let (owner, manager) = (recipient(&db, Owner, 1), recipient(&db, Manager, 2));
+    let owner = recipient(&db, Owner, 1);
+    let manager = recipient(&db, Manager, 2);
     for (person, kind) in
         [(&manager, NEW_CHAT), (&owner, NEW_CHAT), (&manager, URGENT_CHAT), (&owner, URGENT_CHAT)]
     {
@@ -161,7 +162,8 @@ async fn highest_priority_is_claimed_first(db: Db) {
 }
 
 async fn urgent_lane_claims_only_urgent_notices(db: Db) {
-    let (owner, manager) = (recipient(&db, Owner, 1), recipient(&db, Manager, 2));
+    let owner = recipient(&db, Owner, 1);
+    let manager = recipient(&db, Manager, 2);
     plan_notices(&db, &owner, NEW_CHAT, 3).await;
     plan_notices(&db, &manager, URGENT_CHAT, 2).await;
     let urgent = ClaimOptions { urgent_only: true, ..ClaimOptions::default() };

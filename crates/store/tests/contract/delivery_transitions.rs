@@ -117,7 +117,8 @@ async fn rate_limited_attempt_refunds_segments_once(db: Db) {
         let outcome = SendOutcome::RateLimited { retry_after: Some(Duration::from_secs(5)) };
         [send_result(&db, attempts[0].attempt_id, outcome)]
     };
-    let (one, other) = (limited(), limited());
+    let one = limited();
+    let other = limited();
     let twice = tokio::join!(
         db.store.apply_delivery_changes(SENDER, &one),
         db.store.apply_delivery_changes(SENDER, &other)
@@ -177,7 +178,8 @@ async fn number_is_disabled_after_third_failure(db: Db) {
 
 async fn repeated_failures_flag_recipient_until_next_delivery(db: Db) {
     let owner = recipient(&db, Owner, 1);
-    let (failed, arrived) = (ProviderStatus::Undelivered, ProviderStatus::Delivered);
+    let failed = ProviderStatus::Undelivered;
+    let arrived = ProviderStatus::Delivered;
     for (status, texts_fail) in [(failed, false), (failed, false), (failed, true), (arrived, false)] {
         plan_notices(&db, &owner, NEW_CHAT, 1).await;
         let [attempt] = <[_; 1]>::try_from(claim_due(&db).await).unwrap();
@@ -305,8 +307,8 @@ async fn concurrent_response_and_callback_are_both_recorded(db: Db) {
     let attempts = claim_due(&db).await;
     let other = db.open_second_store();
     let both = async |attempt: &ClaimedAttempt| {
-        let (response, callback) =
-            ([accepted(&db, attempt.attempt_id)], [delivered(&db, attempt.attempt_id)]);
+        let response = [accepted(&db, attempt.attempt_id)];
+        let callback = [delivered(&db, attempt.attempt_id)];
         let (one, two) = tokio::join!(
             db.store.apply_delivery_changes(SENDER, &response),
             other.apply_delivery_changes(SENDER, &callback)

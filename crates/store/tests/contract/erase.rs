@@ -41,7 +41,8 @@ fn event_for(db: &Db, chat: &StartConversation) -> OutboxEvent {
 }
 
 async fn pending_events_are_deleted_and_marked_recorded(db: Db) {
-    let (ada, ben) = (create_chat(&db, "Hello").await, create_chat(&db, "Hello").await);
+    let ada = create_chat(&db, "Hello").await;
+    let ben = create_chat(&db, "Hello").await;
     let events = [event_for(&db, &ada), event_for(&db, &ben)];
     for event in &events {
         db.store.write_event(event, &db.audit_entry("event"), db.now()).await.unwrap();
@@ -145,7 +146,8 @@ async fn sent_bundle_is_reassigned_and_its_body_cleared(db: Db) {
         assert_eq!((&*attempt.body, delivery.conversation_id), ("", Some(remaining.conversation_id)));
         assert_eq!(claim_due(&db).await, [], "erasing sends no texts");
 
-        let (token, browser) = (TokenHash::from_bytes(link_hash(&text.delivery)), random_hash());
+        let token = TokenHash::from_bytes(link_hash(&text.delivery));
+        let browser = random_hash();
         let used =
             db.store.open_link(token, browser, db.now(), &|_, _| db.audit_entry("link.open")).await.unwrap();
         assert!(matches!(used, OpenLinkOutcome::Spent(_)), "{used:?}");
@@ -205,8 +207,9 @@ async fn queued_question_is_sent_without_the_customer(db: Db) {
 }
 
 async fn multiple_chats_are_erased_atomically(db: Db) {
-    let (one, other, remaining) =
-        (create_chat(&db, "Hello").await, create_chat(&db, "Hello").await, create_chat(&db, "Hello").await);
+    let one = create_chat(&db, "Hello").await;
+    let other = create_chat(&db, "Hello").await;
+    let remaining = create_chat(&db, "Hello").await;
     assert_eq!(erase(&db, &[&one, &other]).await, 2);
     assert_eq!(erase(&db, &[&one, &other]).await, 0);
     assert_eq!(db.count("audit").await, 1, "repeat erasure isn't audited");

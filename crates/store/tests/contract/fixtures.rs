@@ -19,7 +19,8 @@ use uuid::Uuid;
 use crate::test_database::Db;
 
 pub fn random_hash() -> TokenHash {
-    let (one, other) = (Uuid::new_v4(), Uuid::new_v4());
+    let one = Uuid::new_v4();
+    let other = Uuid::new_v4();
     let bytes: Vec<u8> = one.as_bytes().iter().chain(other.as_bytes()).copied().collect();
     TokenHash::from_bytes(bytes.try_into().expect("two UUIDs are 32 bytes"))
 }

@@ -134,7 +134,8 @@ async fn reused_client_id_conflicts(db: Db) {
 }
 
 async fn wrong_token_cannot_read_or_write(db: Db) {
-    let (chat, other) = (create_chat(&db, "Hello").await, create_chat(&db, "Hi").await);
+    let chat = create_chat(&db, "Hello").await;
+    let other = create_chat(&db, "Hi").await;
     let wrong_token = AppendMessage { token_hash: other.token_hash, ..append(&db, &chat, "psst") };
     assert_eq!(db.store.append_message(wrong_token).await, Err(IngestError::NotFound));
     let unknown_chat =

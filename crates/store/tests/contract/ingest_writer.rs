@@ -54,7 +54,8 @@ struct Blocker {
 fn blocker(db: &Db) -> Blocker {
     let (reached_tx, reached) = threads::channel();
     let (release, released) = threads::channel();
-    let (reached_tx, released) = (Mutex::new(reached_tx), Mutex::new(released));
+    let reached_tx = Mutex::new(reached_tx);
+    let released = Mutex::new(released);
     let encode = move |_| {
         reached_tx.lock().unwrap().send(()).unwrap();
         released.lock().unwrap().recv().unwrap();
@@ -67,7 +68,8 @@ fn blocker(db: &Db) -> Blocker {
 impl Blocker {
     /// Returns once the writer is blocked.
     fn block(&self, writer: &Writer) -> JoinHandle<Result<IngestedMessage, IngestError>> {
-        let (handle, command) = (writer.handle.clone(), self.command.clone());
+        let handle = writer.handle.clone();
+        let command = self.command.clone();
         let task = tokio::spawn(async move { handle.start(command).await });
         self.reached.recv_timeout(Duration::from_secs(20)).expect("the writer should reach the blocker");
         task
@@ -257,7 +259,8 @@ async fn locked_conversation_does_not_block_others(db: Db) {
         return; // SQLite has no row-level locks.
     }
     let writer = writer(&db, IngestLimits::default());
-    let (held, free) = (create_chat(&db, "Hello").await, create_chat(&db, "Hello").await);
+    let held = create_chat(&db, "Hello").await;
+    let free = create_chat(&db, "Hello").await;
     let lock = db.lock_conversation(held.conversation_id).await;
 
     let mut alone = Box::pin(writer.handle.append(append(&db, &held, "one")));

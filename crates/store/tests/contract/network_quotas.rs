@@ -37,7 +37,8 @@ async fn count(db: &Db, network: i64) -> UrgentQuotaUsage {
 }
 
 async fn daily_secret_is_shared_and_rotates_daily(db: Db) {
-    let (today, tomorrow) = (db.in_s(3_600), db.in_s(90_000));
+    let today = db.in_s(3_600);
+    let tomorrow = db.in_s(90_000);
     let mut secrets = Vec::new();
     for (byte, day) in [(1, today), (2, today), (3, tomorrow), (4, today)] {
         secrets.push(db.store.daily_secret(day, secret(byte)).await.unwrap().as_bytes()[0]);

@@ -205,8 +205,8 @@ async fn undelivered_reply_is_included_with_next_reply(db: Db) {
 
 async fn handled_or_long_reply_is_not_included_with_next_reply(db: Db) {
     let services = Services::new(db).await;
-    let (called, long) =
-        (services.replied_chat("020 7946 0001").await, services.replied_chat("020 7946 0002").await);
+    let called = services.replied_chat("020 7946 0001").await;
+    let long = services.replied_chat("020 7946 0002").await;
     let done = ConversationChange::EndWait { seen: 2 };
     services
         .admin
@@ -301,7 +301,8 @@ async fn customer_texts_do_not_block_staff_notifications(db: Db) {
 async fn undelivered_chat_needs_reply_until_handled(db: Db) {
     let services = Services::new(db).await;
     let mut owner = recipient(&services.db, Owner, 1);
-    (owner.email, owner.email_when) = (Some("sam@example.com".to_owned()), EmailPolicy::IfTextFails);
+    owner.email = Some("sam@example.com".to_owned());
+    owner.email_when = EmailPolicy::IfTextFails;
     services.notifier.announce_email(Some(EmailAudience::Everyone), services.db.now()).await.unwrap();
     services.admin.add_recipient(&owner, &services.db.audit_entry("recipient.add")).await.unwrap();
     let called = services.replied_chat("020 7946 0001").await.conversation_id;
@@ -348,11 +349,9 @@ async fn undelivered_chat_needs_reply_until_handled(db: Db) {
 async fn customer_link_works_until_reported_as_wrong_number(db: Db) {
     let services = Services::new(db).await;
     let id = services.replied_chat(BORIS).await.conversation_id;
-    let (link, key, now) = (
-        TokenHash::from_bytes(link_hash(&services.claim_texts().await[0].delivery)),
-        random_hash(),
-        services.db.now(),
-    );
+    let link = TokenHash::from_bytes(link_hash(&services.claim_texts().await[0].delivery));
+    let key = random_hash();
+    let now = services.db.now();
     let another = services.replied_chat(BORIS).await.conversation_id;
     assert_eq!(
         services.chat.open_customer_link(link, key, services.db.in_s(31 * 86_400)).await.unwrap(),

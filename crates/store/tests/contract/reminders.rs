@@ -110,7 +110,8 @@ async fn added_messages_notify_once(db: Db) {
 }
 
 async fn reply_or_close_cancels_reminder(db: Db) {
-    let (answered, closed) = (start_waiting_chat(&db).await, start_waiting_chat(&db).await);
+    let answered = start_waiting_chat(&db).await;
+    let closed = start_waiting_chat(&db).await;
     db.store.create_reply(&reply(&db, &answered, None, "Here")).await.unwrap();
     let close = ConversationChange::Close { seen: None, request_rating: true };
     db.store
@@ -176,7 +177,8 @@ async fn message_after_reply_starts_new_wait(db: Db) {
 }
 
 async fn thank_you_does_not_start_wait(db: Db) {
-    let (answered, closed) = (start_waiting_chat(&db).await, start_waiting_chat(&db).await);
+    let answered = start_waiting_chat(&db).await;
+    let closed = start_waiting_chat(&db).await;
     db.store.create_reply(&reply(&db, &answered, None, "Done")).await.unwrap();
     let close = ConversationChange::Close { seen: None, request_rating: true };
     db.store

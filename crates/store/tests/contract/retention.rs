@@ -44,7 +44,8 @@ async fn purging_conversation_deletes_dependents(db: Db) {
 async fn chat_is_kept_for_its_reminder(db: Db) {
     let ann = user(&db, "ann@example.com");
     db.store.add_user(&ann, &db.audit_entry("user.add")).await.unwrap();
-    let (conversation_id, user_id) = (create_chat(&db, "See you next year").await.conversation_id, ann.id);
+    let conversation_id = create_chat(&db, "See you next year").await.conversation_id;
+    let user_id = ann.id;
     db.store.set_follow_up(FollowUp { conversation_id, user_id, due_at: db.in_s(20) }).await.unwrap();
     assert_eq!(db.store.purge_conversations(db.in_s(10)).await.unwrap(), 0);
     assert_eq!(db.store.purge_conversations(db.in_s(30)).await.unwrap(), 1);
@@ -55,7 +56,8 @@ async fn concurrently_updated_conversation_is_kept(db: Db) {
     let chat = create_chat(&db, "Hello").await;
     db.advance_s(10);
     let lock = db.lock_for_writing().await;
-    let (store, before) = (db.store.clone(), db.now());
+    let store = db.store.clone();
+    let before = db.now();
     let purge = tokio::spawn(async move { store.purge_conversations(before).await });
     if db.is_postgres() {
         let blocked = "pg_locks WHERE NOT granted AND database = (SELECT oid FROM pg_database \

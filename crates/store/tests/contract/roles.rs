@@ -218,14 +218,16 @@ pub fn store_as(role: &str, db: &Db) -> Store {
 #[tokio::test]
 async fn admin_api_can_purge_old_rows() {
     let db = database().await;
-    let (chat, owner) = (create_chat(&db, "Hello").await, recipient(&db, RecipientRole::Owner, 1));
+    let chat = create_chat(&db, "Hello").await;
+    let owner = recipient(&db, RecipientRole::Owner, 1);
     db.store.add_recipient(&owner, &db.audit_entry("recipient.add")).await.unwrap();
     plan_notices(&db, &owner, NEW_CHAT, 1).await;
     db.store
         .apply_delivery_changes(SENDER, &[accepted(&db, claim_due(&db).await[0].attempt_id)])
         .await
         .unwrap();
-    let (store, later) = (store_as("admin_api", &db), db.in_s(9_999));
+    let store = store_as("admin_api", &db);
+    let later = db.in_s(9_999);
     assert_eq!(store.purge_links(later).await.unwrap(), 1);
     assert_eq!(store.purge_deliveries(later).await.unwrap(), 1);
     assert_eq!(store.purge_audit_log(later).await.unwrap(), 1);

@@ -83,7 +83,8 @@ async fn sqlite_matches_diesel_schema() {
 
 #[tokio::test]
 async fn indexes_match_across_databases() {
-    let (postgres, sqlite) = (Db::postgres().await, Db::sqlite());
+    let postgres = Db::postgres().await;
+    let sqlite = Db::sqlite();
     let named = postgres
         .query_strings(&format!(
             "SELECT indexname::text AS value FROM pg_indexes WHERE schemaname = 'public' AND tablename <> '{MIGRATIONS_TABLE}' \

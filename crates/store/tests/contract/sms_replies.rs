@@ -37,7 +37,8 @@ on_both_databases![
 
 /// A recipient who was texted about a conversation.
 pub async fn notified_recipient(db: &Db) -> (Recipient, StartConversation) {
-    let (person, chat) = (recipient(db, Owner, 1), create_chat(db, "Hello").await);
+    let person = recipient(db, Owner, 1);
+    let chat = create_chat(db, "Hello").await;
     notify(db, &person, &chat, NEW_CHAT).await;
     (person, chat)
 }

@@ -75,7 +75,8 @@ async fn reply_is_idempotent(db: Db) {
     let chat = create_chat(&db, "Hello").await;
     let new_reply = reply(&db, &chat, None, "Hi");
     let results = join_all((0..10).map(|_| db.store.create_reply(&new_reply))).await;
-    let (mut new, mut duplicates) = (Vec::new(), Vec::new());
+    let mut new = Vec::new();
+    let mut duplicates = Vec::new();
     for replied in results {
         match replied.unwrap() {
             ReplyOutcome::Created(message) => new.push(message),
@@ -154,7 +155,8 @@ async fn concurrent_claims_have_one_winner(db: Db) {
 async fn conversation_can_be_assigned_and_released(db: Db) {
     let chat = StartConversation { urgent: true, unassigned_due_at: Some(db.in_s(60)), ..start(&db, "Fire") };
     expect_created(db.store.start_conversation(chat.clone()).await);
-    let (ann, bob) = (UserId::mint(&db.clock), UserId::mint(&db.clock));
+    let ann = UserId::mint(&db.clock);
+    let bob = UserId::mint(&db.clock);
     expect_done(change(&db, &chat, ConversationChange::Claim(ann)).await);
     let assigned = expect_done(change(&db, &chat, ConversationChange::Assign(Assignee::User(bob))).await);
     assert_eq!((assigned.assignee_id, assigned.status), (Some(bob), ConversationStatus::Open));
@@ -185,7 +187,8 @@ async fn conversation_can_be_assigned_and_released(db: Db) {
 
 async fn first_recipient_to_claim_keeps_conversation(db: Db) {
     let chat = create_chat(&db, "Hello").await;
-    let (owner, manager) = (RecipientId::mint(&db.clock), RecipientId::mint(&db.clock));
+    let owner = RecipientId::mint(&db.clock);
+    let manager = RecipientId::mint(&db.clock);
     let claimed = expect_done(change(&db, &chat, ConversationChange::ClaimByLink(owner)).await);
     assert_eq!(
         (claimed.assignee(), claimed.status),

@@ -48,7 +48,8 @@ pub async fn seed_settings(db: &Db) {
 pub async fn set_up(db: &Db, code: TokenHash, email: &str) -> SetupOutcome {
     let user = User { role: UserRole::Admin, ..user(db, email) };
     let settings = NotificationSettings { business_name: email.to_owned(), ..Default::default() };
-    let (entry, settings_entry) = (db.audit_entry("user.create"), db.audit_entry("settings.update"));
+    let entry = db.audit_entry("user.create");
+    let settings_entry = db.audit_entry("settings.update");
     let settings_event = event(db, "settings_changed");
     let version = db.store.settings().await.unwrap().version;
     let settings = SettingsChange {
@@ -120,12 +121,11 @@ async fn concurrent_demotions_leave_one_admin(db: Db) {
 }
 
 async fn disabling_user_unassigns_their_chats(db: Db) {
-    let (ann, _) = (
-        add_user(&db, "ann@example.com", UserRole::Agent).await,
-        add_user(&db, "bob@example.com", UserRole::Admin).await,
-    );
-    let (waiting, answered, closed) =
-        (create_chat(&db, "Hello").await, create_chat(&db, "Hello").await, create_chat(&db, "Hello").await);
+    let ann = add_user(&db, "ann@example.com", UserRole::Agent).await;
+    let _ = add_user(&db, "bob@example.com", UserRole::Admin).await;
+    let waiting = create_chat(&db, "Hello").await;
+    let answered = create_chat(&db, "Hello").await;
+    let closed = create_chat(&db, "Hello").await;
     db.store.create_reply(&reply(&db, &answered, Some(ann.id), "Hi")).await.unwrap();
     let change = async |chat: &StartConversation, change| {
         db.store
@@ -190,7 +190,8 @@ async fn accept_invitation(db: &Db, token: TokenHash) -> AcceptInvitationOutcome
 
 async fn new_invitation_replaces_older_ones(db: Db) {
     let store = &db.store;
-    let (older, newer) = (random_hash(), random_hash());
+    let older = random_hash();
+    let newer = random_hash();
     for token in [older, newer] {
         let invited = store
             .add_invitation(&invitation(&db, "ann@example.com", None), token, &db.audit_entry("invite"))
@@ -290,11 +291,13 @@ async fn challenge_is_single_use_and_bound_to_user(db: Db) {
         id
     };
     let consume = async |id, user| db.store.consume_challenge(id, user, db.now()).await.unwrap();
-    let (hers, open) = (add(Some(ann.id)).await, add(None).await);
+    let hers = add(Some(ann.id)).await;
+    let open = add(None).await;
     assert_eq!(consume(hers, Some(ann.id)).await.as_ref(), Some(&state));
     assert_eq!(consume(hers, Some(ann.id)).await, None);
     assert_eq!(consume(open, None).await.as_ref(), Some(&state));
-    let (hers, open) = (add(Some(ann.id)).await, add(None).await);
+    let hers = add(Some(ann.id)).await;
+    let open = add(None).await;
     assert_eq!(consume(hers, None).await, None, "a user's challenge isn't valid for login");
     assert_eq!(consume(open, Some(ann.id)).await, None);
     assert_eq!(consume(hers, Some(ann.id)).await, None, "a failed attempt consumes the challenge");

@@ -120,8 +120,10 @@ impl Db {
 
     /// Returns the new version, or `None` on a version conflict.
     pub async fn save_settings(&self, settings: &NotificationSettings, version: i64) -> Option<i64> {
-        let (audit_entry, event) = (&self.audit_entry("settings.update"), &event(self, "settings_changed"));
-        let (now, lease_until) = (self.now(), self.in_s(30));
+        let audit_entry = &self.audit_entry("settings.update");
+        let event = &event(self, "settings_changed");
+        let now = self.now();
+        let lease_until = self.in_s(30);
         let change = SettingsChange { settings, version, entry: audit_entry, event, now, lease_until };
         self.store.update_settings(&change).await.unwrap()
     }

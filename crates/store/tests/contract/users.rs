@@ -53,7 +53,8 @@ async fn session_is_valid_until_ended_or_expired(db: Db) {
     let ann = user(&db, "ann@example.com");
     db.store.add_user(&ann, &db.audit_entry("user.add")).await.unwrap();
     let session = new_session(&db, &ann);
-    let (token, other) = (random_hash(), random_hash());
+    let token = random_hash();
+    let other = random_hash();
     db.store.add_session(token, &session, &db.audit_entry("test")).await.unwrap();
     db.store.add_session(other, &session, &db.audit_entry("test")).await.unwrap();
     assert_eq!(db.store.session(token, db.now()).await.unwrap(), Some((session.clone(), ann)));
@@ -79,8 +80,10 @@ async fn disabled_user_session_is_invalid(db: Db) {
 }
 
 async fn password_change_ends_user_sessions(db: Db) {
-    let (ann, bob) = (user(&db, "ann@example.com"), user(&db, "bob@example.com"));
-    let (ann_token, bob_token) = (random_hash(), random_hash());
+    let ann = user(&db, "ann@example.com");
+    let bob = user(&db, "bob@example.com");
+    let ann_token = random_hash();
+    let bob_token = random_hash();
     for (user, token) in [(&ann, ann_token), (&bob, bob_token)] {
         db.store.add_user(user, &db.audit_entry("user.add")).await.unwrap();
         db.store.add_session(token, &new_session(&db, user), &db.audit_entry("test")).await.unwrap();

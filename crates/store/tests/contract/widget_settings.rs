@@ -33,7 +33,8 @@ fn settings_for(name: &str) -> WidgetSettings {
 }
 
 async fn change(db: &Db, name: &str, settings: &WidgetSettings, version: i64) -> Option<i64> {
-    let (entry, event) = (db.audit_entry("site.update"), event(db, "settings_changed"));
+    let entry = db.audit_entry("site.update");
+    let event = event(db, "settings_changed");
     let lease_until = db.in_s(30);
     let change = WidgetSettingsChange {
         business_name: name,
@@ -167,7 +168,8 @@ async fn daily_usage_counts_sent_and_possibly_sent_segments(db: Db) {
 }
 
 async fn deliveries_filter_by_recipient_kind_and_state(db: Db) {
-    let (owner, manager) = (recipient(&db, Owner, 1), recipient(&db, Manager, 2));
+    let owner = recipient(&db, Owner, 1);
+    let manager = recipient(&db, Manager, 2);
     plan_notices(&db, &owner, NEW_CHAT, 2).await;
     plan_notices(&db, &manager, URGENT_CHAT, 1).await;
     let count = async |filter: DeliveryFilter| db.store.deliveries(&filter, 10).await.unwrap().len();

@@ -21,7 +21,8 @@ on_both_databases![
 
 async fn visitor_stays_online_after_reconnecting_to_another_process(db: Db) {
     let id = create_chat(&db, "Hello").await.conversation_id;
-    let (local_expiry, remote_expiry) = (db.in_s(60), db.in_s(90));
+    let local_expiry = db.in_s(60);
+    let remote_expiry = db.in_s(90);
     let online_until = async || db.store.visitors_online_until(&[id]).await.unwrap()[&id];
     db.store.set_visitors_online_until(&[id], remote_expiry).await.unwrap();
     db.store.record_visitors_left(&[id], db.now(), local_expiry).await.unwrap();
@@ -66,7 +67,8 @@ async fn live_view_reflects_conversation_state(db: Db) {
 }
 
 async fn live_view_requires_matching_token(db: Db) {
-    let (chat, other) = (create_chat(&db, "Hello").await, create_chat(&db, "Hello").await);
+    let chat = create_chat(&db, "Hello").await;
+    let other = create_chat(&db, "Hello").await;
     let id = chat.conversation_id;
     for hash in [other.token_hash, random_hash()] {
         assert_eq!(db.store.live_view(id, hash).await.unwrap(), None);

@@ -141,8 +141,9 @@ async fn finish_script(sim: &Arc<Sim>, index: usize, hangs_up: bool) {
 fn start_dial(sim: &Arc<Sim>, parent: usize, dial: Dial) -> Option<usize> {
     let mut state = sim.state();
     let PhoneCall { account_sid, from: caller, to: ours, .. } = state.calls[parent].clone();
-    let (from, to, timeout) =
-        (dial.caller_id.clone().unwrap_or_else(|| caller.clone()), dial.number.clone(), dial.timeout);
+    let from = dial.caller_id.clone().unwrap_or_else(|| caller.clone());
+    let to = dial.number.clone();
+    let timeout = dial.timeout;
     let leg = Leg::Dialed { parent, dial: Box::new(dial), is_bridged: false };
     let call = PhoneCall::new(&mut state, &account_sid, leg, &from, &to);
     state.calls.push(call);

@@ -36,7 +36,8 @@ impl Harness {
             settings.callback_target = format!("http://{}", listener.local_addr().unwrap()).parse().ok();
             settings.account.default_webhooks.sms_url = Some(format!("{PUBLIC_URL}/inbound"));
         });
-        let (sim, (sender, posts)) = (sim.await, unbounded_channel());
+        let sim = sim.await;
+        let (sender, posts) = unbounded_channel();
         tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
                 let sender = sender.clone();

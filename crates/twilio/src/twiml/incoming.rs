@@ -70,7 +70,8 @@ pub fn screen(prompt: Speech<'_>, time_left: Duration, action: &Url) -> String {
 }
 
 fn gather_key(verbs: &str, timeout: Duration, action: &Url) -> String {
-    let (timeout, action) = (timeout.as_secs(), attribute(action.as_str()));
+    let timeout = timeout.as_secs();
+    let action = attribute(action.as_str());
     response(&format!(
         r#"<Gather numDigits="1" finishOnKey="" timeout="{timeout}" actionOnEmptyResult="true" action="{action}">{verbs}</Gather>"#
     ))

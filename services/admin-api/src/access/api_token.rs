@@ -28,7 +28,8 @@ pub(super) async fn authenticate(
         Problem::unauthorized(format!("{why}; create a new token in Settings > Integrations > API tokens"))
     };
     let unknown = || reject("this token is invalid or was revoked");
-    let (hash, now) = (ApiSecret::parse(secret).map_err(|_| unknown())?.hash(), state.now());
+    let hash = ApiSecret::parse(secret).map_err(|_| unknown())?.hash();
+    let now = state.now();
     let token = state.store.api_token(hash).await?.ok_or_else(unknown)?;
     if now >= token.expires_at {
         return Err(reject("this token has expired"));

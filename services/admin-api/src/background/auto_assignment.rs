@@ -26,7 +26,8 @@ pub(super) struct AutoAssigner {
 pub(super) async fn assign_waiting_chats(
     AutoAssigner { state, started_at, last_seen }: &AutoAssigner,
 ) -> StoreResult<()> {
-    let (routing, now) = (state.store.settings().await?.settings.routing, state.now());
+    let routing = state.store.settings().await?.settings.routing;
+    let now = state.now();
     if !routing.share.on || (*started_at..started_at.plus(STARTUP_DELAY)).contains(&now) {
         return Ok(());
     }

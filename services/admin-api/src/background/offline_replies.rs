@@ -12,7 +12,9 @@ const BATCH: i64 = 100;
 
 /// A failure in one chat does not block the others.
 pub(super) async fn process_due(state: &AppState) -> StoreResult<()> {
-    let (store, clock, country) = (&state.store, &*state.clock, state.site.default_country);
+    let store = &state.store;
+    let clock = &*state.clock;
+    let country = state.site.default_country;
     let publish_change = |id| hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
     let mut result = Ok(());
     for id in store.unseen_replies_due(state.now(), BATCH).await? {

@@ -37,7 +37,8 @@ pub(super) async fn spawn_workers(WorkerPool { state, workers, stop }: &WorkerPo
     let mut workers = workers.lock().await;
     workers.retain(|_, worker| !worker.is_finished());
     for webhook in state.store.due_outbound_targets(state.now()).await? {
-        let (state, stop) = (Arc::clone(state), stop.clone());
+        let state = Arc::clone(state);
+        let stop = stop.clone();
         workers.entry(webhook).or_insert_with(|| {
             tokio::spawn(async move {
                 if let Err(error) = run_worker(&state, webhook, &stop).await {

@@ -24,7 +24,8 @@ const INBOUND_SMS_RETENTION: Duration = LOOK_BACK_MAX.saturating_add(DAY.saturat
 const PRESENCE_RETENTION: Duration = Duration::from_secs(7 * 86_400);
 
 pub(super) async fn sweep((state, retention): &(Arc<AppState>, RetentionSettings)) -> StoreResult<()> {
-    let (store, now) = (&state.store, state.now());
+    let store = &state.store;
+    let now = state.now();
     store.purge_sessions(now).await?;
     store.purge_failing_devices(now.minus(FAILING_MAX)).await?;
     store.purge_time_off(now).await?;

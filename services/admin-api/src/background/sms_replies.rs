@@ -106,7 +106,8 @@ async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
             reply::broadcast(state, customer.conversation.id, messages, by).await;
         }
         SmsReplyOutcome::Claimed { customer, by: None } => {
-            let (id, seq) = (customer.conversation.id, customer.conversation.seen_by_agent);
+            let id = customer.conversation.id;
+            let seq = customer.conversation.seen_by_agent;
             hint::publish_activity(&state.bus, id, ConversationActivity::Seen { author: Author::Agent, seq });
             change_state::broadcast(state, id, ConversationChange::ClaimByLink(sms.sender.id), by).await;
         }

@@ -27,7 +27,8 @@ pub(super) async fn publish(state: &AppState) -> StoreResult<()> {
 
 /// Also returns the queue's health, with `is_dry_run` set only if texting isn't set up now.
 pub(crate) async fn read_with_health(state: &AppState) -> StoreResult<(NoticeHealth, StaffReachability)> {
-    let (mut health, reach) = (state.store.notice_health(state.now()).await?, read(state).await?);
+    let mut health = state.store.notice_health(state.now()).await?;
+    let reach = read(state).await?;
     let doctor = &state.site.doctor;
     health.is_dry_run =
         reach.by_text == 0 && !doctor.has_provider() && (health.is_dry_run || doctor.is_dry_run());
@@ -35,7 +36,8 @@ pub(crate) async fn read_with_health(state: &AppState) -> StoreResult<(NoticeHea
 }
 
 pub(crate) async fn read(state: &AppState) -> StoreResult<StaffReachability> {
-    let (stored, recipients) = (state.store.settings().await?, state.store.recipients().await?);
+    let stored = state.store.settings().await?;
+    let recipients = state.store.recipients().await?;
     Ok(channels(state).await?.reachability(&stored.settings, &recipients))
 }
 

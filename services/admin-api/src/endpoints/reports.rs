@@ -57,8 +57,10 @@ pub(crate) async fn handle(
     QueryParams(query): QueryParams<ReportQuery>,
 ) -> Result<Json<Report>, Problem> {
     let guard = tokio::time::timeout(LOCK_TIMEOUT, state.limits.report_lock.lock()).await;
-    let (store, _guard) = (&state.store, guard.map_err(|_| Problem::too_many_requests(LOCK_TIMEOUT))?);
-    let (settings, now) = (store.settings().await?.settings, state.now());
+    let store = &state.store;
+    let _guard = guard.map_err(|_| Problem::too_many_requests(LOCK_TIMEOUT))?;
+    let settings = store.settings().await?.settings;
+    let now = state.now();
     let period = query.period(settings.local_time_zone(), now)?;
     let previous_period = if query.month.is_some() { period.preceding_month() } else { period.preceding() };
     let default_interval = if period.days() <= DAILY_DAYS_MAX { Interval::Day } else { Interval::Week };

@@ -19,7 +19,8 @@ use crate::view::user::USERS_MAX;
 const DELIVERY_PAGE_SIZE: i64 = 500;
 
 pub(crate) async fn write(download: &mut Download) -> anyhow::Result<()> {
-    let (store, now) = (download.state.store.clone(), download.state.now());
+    let store = download.state.store.clone();
+    let now = download.state.now();
     let mut out = Writer { download, lines: 0 };
     out.write([Line::Deskbell { format: FORMAT, exported_at: Some(now) }]).await?;
     out.write(store.users(USERS_MAX).await?.into_iter().map(user)).await?;
@@ -69,8 +70,10 @@ impl Writer<'_> {
 
     /// Streams the messages into the line's last field, so a long chat is never in memory as a whole.
     async fn write_chat(&mut self, mut record: FullConversation) -> anyhow::Result<()> {
-        let (mut page, last_seq) = (std::mem::take(&mut record.messages), record.conversation.last_seq);
-        let (line, mut separator) = (serde_json::to_string(&chat(record))?, "");
+        let mut page = std::mem::take(&mut record.messages);
+        let last_seq = record.conversation.last_seq;
+        let line = serde_json::to_string(&chat(record))?;
+        let mut separator = "";
         self.download.send(line.strip_suffix("]}").expect("`messages` is the last field")).await?;
         while !page.is_empty() {
             for item in &page {

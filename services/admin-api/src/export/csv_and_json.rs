@@ -22,7 +22,8 @@ const MESSAGE_COLUMNS: &[&str] =
     &["sent_local", "customer_name", "author", "by", "text", "sent_at", "chat_id", "seq"];
 
 pub(crate) async fn chats_as_json(download: &mut Download) -> anyhow::Result<()> {
-    let (formatter, mut delimiter) = (load_formatter(&download.state).await?, "");
+    let formatter = load_formatter(&download.state).await?;
+    let mut delimiter = "";
     download.send("[").await?;
     while let Some(chats) = download.next_chats(MESSAGES_MAX).await? {
         for chat in chats {
@@ -86,7 +87,8 @@ async fn write_csv(
         FullConversation,
     ) -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
-    let (formatter, mut has_rows) = (load_formatter(&download.state).await?, false);
+    let formatter = load_formatter(&download.state).await?;
+    let mut has_rows = false;
     let table = CsvFormat { columns, separator, country: formatter.clock.country() };
     download.send(&table.header()).await?;
     while let Some(chats) = download.next_chats(messages_max).await? {

@@ -184,7 +184,8 @@ impl Pass<'_> {
     }
 
     async fn flush_chats(&mut self) -> anyhow::Result<()> {
-        let (chats, summary) = (std::mem::take(&mut self.chats), &mut self.summary);
+        let chats = std::mem::take(&mut self.chats);
+        let summary = &mut self.summary;
         let count = chats.len();
         summary.oldest =
             chats.iter().map(|chat| chat.conversation.last_message_at).chain(summary.oldest).min();

@@ -30,7 +30,8 @@ pub(super) async fn send(state: &AppState, job: &OutboundJob) -> StoreResult<Att
                 for withheld in
                     chat.messages.iter_mut().filter(|message| message.by_text == Some(TextPrivacy::Withheld))
                 {
-                    (withheld.body, withheld.files) = ("(SMS)".to_owned(), Attachments::default());
+                    withheld.body = "(SMS)".to_owned();
+                    withheld.files = Attachments::default();
                 }
             }
             let write = if job.event == RequestedBy::Customer.as_str() { for_customer } else { for_business };
@@ -41,7 +42,8 @@ pub(super) async fn send(state: &AppState, job: &OutboundJob) -> StoreResult<Att
         (None, None) => None,
     };
     let Some(text) = text else { return Ok(chat_deleted()) };
-    let ((subject, body), id) = (EmailText::parts(&text), &job.id.to_string());
+    let (subject, body) = EmailText::parts(&text);
+    let id = &job.id.to_string();
     let to = job.address.as_deref().unwrap_or_default();
     let Err(error) = mailer
         .send(&Email { id, thread: None, sender_name: &formatter.business_name, to, subject, body })

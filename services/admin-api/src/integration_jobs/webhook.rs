@@ -86,10 +86,8 @@ async fn body(state: &AppState, job: &OutboundJob) -> StoreResult<Option<String>
 fn summarize(job: &OutboundJob, chat: &ConversationSummary) -> String {
     let customer =
         sanitize_for_chat_service(chat.customer_name.as_deref().unwrap_or("a customer"), QUOTED_MAX);
-    let (message, label) = (
-        sanitize_for_chat_service(&chat.first_message, QUOTED_MAX),
-        if chat.is_urgent { "URGENT chat" } else { "New chat" },
-    );
+    let message = sanitize_for_chat_service(&chat.first_message, QUOTED_MAX);
+    let label = if chat.is_urgent { "URGENT chat" } else { "New chat" };
     match job.event.parse() {
         Ok(WebhookEvent::Started) => format!("{label} from {customer}: {message}"),
         Ok(WebhookEvent::Waiting) => format!("Chat with {customer} still needs a reply."),
@@ -127,7 +125,8 @@ async fn post(
     job: &OutboundJob,
     RequestBody { content_type, body }: RequestBody,
 ) -> Result<Response, String> {
-    let (clients, now) = (&state.outbound, state.now());
+    let clients = &state.outbound;
+    let now = state.now();
     let url = clients.guard.validate_url(&webhook.url).map_err(|rejection| rejection.to_string())?;
     let seconds = now.as_unix_millis() / 1_000;
     let request = clients

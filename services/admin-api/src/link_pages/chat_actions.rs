@@ -63,7 +63,8 @@ pub(crate) async fn stop_texting(state: Data<AppState>, holder: LinkHolder) -> H
 }
 
 pub(crate) async fn log_call(state: Data<AppState>, holder: LinkHolder, body: BoundedBody) -> HttpResponse {
-    let (id, by) = (holder.conversation_id, Assignee::Recipient(holder.recipient_id));
+    let id = holder.conversation_id;
+    let by = Assignee::Recipient(holder.recipient_id);
     let logged = async { log_call::log_call(&state, id, by, parse_form::parse(&body)?).await };
     logged.await.map_or_else(|problem| problem_page(&problem), |_| see_other(&chat_path(id)))
 }

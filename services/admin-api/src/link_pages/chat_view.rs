@@ -273,7 +273,8 @@ impl ChatPage<'_> {
 
     fn reply_form(&self, draft: Draft<'_>) -> Markup {
         let name = self.conversation.name.as_deref();
-        let (chat, has_files) = (chat_path(self.holder.conversation_id), self.files.has_storage());
+        let chat = chat_path(self.holder.conversation_id);
+        let has_files = self.files.has_storage();
         let (action, encoding) =
             if has_files { ("files", Some("multipart/form-data")) } else { ("reply", None) };
         html! {

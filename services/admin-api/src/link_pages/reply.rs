@@ -57,7 +57,8 @@ pub(super) async fn submit(
             return show(state, holder, StatusCode::UNPROCESSABLE_ENTITY, draft, true).await;
         }
     };
-    let (id, by) = (holder.conversation_id, Assignee::Recipient(holder.recipient_id));
+    let id = holder.conversation_id;
+    let by = Assignee::Recipient(holder.recipient_id);
     let reply = reply::new_reply(state, id, by, input.client_message_id, (message, files));
     match reply::send_reply(state, by, &reply).await? {
         ReplyOutcome::Created(_) | ReplyOutcome::Duplicate(_) => {

@@ -109,7 +109,8 @@ impl Form {
     async fn send(&mut self, state: &AppState, holder: LinkHolder) -> Result<HttpResponse, Problem> {
         let id: Uuid =
             self.client_message_id.as_ref().and_then(|id| id.parse().ok()).ok_or_else(parse_form::invalid)?;
-        let (chat, mut attachments) = (holder.conversation_id, Vec::new());
+        let chat = holder.conversation_id;
+        let mut attachments = Vec::new();
         // Validate every file before the customer sees the reply. Discard the results, because holding them
         // would block other uploads.
         for (index, (name, received)) in (0..).zip(&self.files) {

@@ -219,7 +219,8 @@ impl Broadcaster {
             self.panels.broadcast(&Frame::json(&ServerFrame::Deleted { conversation_id }));
         }
         let names = self.name_cache.names();
-        let (now, country) = (self.clock.now(), self.default_country);
+        let now = self.clock.now();
+        let country = self.default_country;
         for conversation in &ConversationView::load_all(&self.store, rows, &names, now, country).await? {
             self.panels.broadcast(&Frame::json(&ServerFrame::Conversation { conversation }));
         }

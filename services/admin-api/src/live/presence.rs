@@ -69,7 +69,8 @@ mod tests {
 
     #[test]
     fn users_are_deduplicated_across_processes() {
-        let (mut presence, now) = (Presence::new(1), Instant::now());
+        let mut presence = Presence::new(1);
+        let now = Instant::now();
         presence.apply(report(2, vec![present(1, Some(7)), present(2, None)]), now);
         presence.apply(report(1, vec![present(9, None)]), now);
         let local = vec![present(1, None), present(3, Some(8))];
@@ -81,7 +82,8 @@ mod tests {
 
     #[test]
     fn silent_process_expires() {
-        let (mut presence, now) = (Presence::new(1), Instant::now());
+        let mut presence = Presence::new(1);
+        let now = Instant::now();
         presence.apply(report(2, vec![present(1, None)]), now);
         let later = now + REPORT_TTL;
         assert_eq!(presence.merged(vec![], later - Duration::from_millis(1)), [present(1, None)]);
@@ -90,7 +92,8 @@ mod tests {
 
     #[test]
     fn peer_count_is_capped() {
-        let (mut presence, now) = (Presence::new(0), Instant::now());
+        let mut presence = Presence::new(0);
+        let now = Instant::now();
         for instance in 1..1_000 {
             presence.apply(report(instance, vec![present(instance.into(), None)]), now);
         }

@@ -119,7 +119,8 @@ mod tests {
 
     #[test]
     fn at_most_one_step_of_skew_is_allowed() {
-        let (seconds, code) = (1_111_111_110, "050471");
+        let seconds = 1_111_111_110;
+        let code = "050471";
         for (offset, accepted) in [(-60, false), (-30, true), (0, true), (30, true), (59, true), (60, false)]
         {
             let step = matching_step(SECRET, code, at(seconds + offset));

@@ -111,7 +111,8 @@ impl ConversationFormatter {
     }
 
     pub(crate) fn summary(&self, record: &FullConversation) -> ConversationSummary {
-        let (chat, extras) = (record.conversation.clone(), record.extras.clone());
+        let chat = record.conversation.clone();
+        let extras = record.extras.clone();
         let reply =
             record.messages.iter().find(|message| message.author == Author::Agent && message.auto.is_none());
         let number = |raw: String| {

@@ -310,7 +310,8 @@ mod tests {
             let Explanation { title, remedy, .. } = explanation(reason, code);
             (&*title.leak(), remedy)
         };
-        let (busy, rejected) = (DeliveryReason::CarrierBusy, DeliveryReason::CarrierRefused);
+        let busy = DeliveryReason::CarrierBusy;
+        let rejected = DeliveryReason::CarrierRefused;
         let unreachable = lookup_code(30_003).unwrap();
         assert_eq!(explain(busy, Some(30_003)), (unreachable.title, busy.remedy()));
         assert_eq!(explain(rejected, Some(30_003)), (unreachable.title, rejected.remedy()), "not retried");

@@ -166,7 +166,8 @@ impl ReportData {
     pub(crate) fn into_report(mut self, interval: Interval, settings: &NotificationSettings) -> Report {
         let staff_started = self.chats.extract_if(.., |chat| chat.source == ChatSource::Staff).count();
         self.chats.sort_unstable_by_key(|chat| chat.started_s);
-        let (TextUsage { messages, segments }, now) = (self.texts, self.now);
+        let TextUsage { messages, segments } = self.texts;
+        let now = self.now;
         let waited = |waited: WaitBucket| ResponseTimeCount {
             waited,
             up_to_s: waited.upper_bound_s(),
@@ -254,7 +255,8 @@ impl ReportData {
         let mut cells = BTreeMap::new();
         for chat in &self.chats {
             let cell = self.period.cell_at(chat.started_s);
-            let (weekday, hour) = (cell / CELLS_IN_DAY + 1, cell % CELLS_IN_DAY * HOURS_IN_CELL);
+            let weekday = cell / CELLS_IN_DAY + 1;
+            let hour = cell % CELLS_IN_DAY * HOURS_IN_CELL;
             let count =
                 cells.entry(cell).or_insert(CellCount { weekday, hour, chats: 0, over_15_min: 0, slow: 0 });
             count.chats += 1;

@@ -10,7 +10,9 @@ const ID: &str = "01919191-9191-7191-9191-919191919191";
 #[tokio::test]
 async fn problem_responses_match_snapshot() {
     let app = TestApp::on_sqlite().await;
-    let (anonymous, agent, admin) = (app.anonymous(), app.agent("Ada").await, app.admin().await);
+    let anonymous = app.anonymous();
+    let agent = app.agent("Ada").await;
+    let admin = app.admin().await;
     let chat = app.chat("Maria", "Hello").await;
     agent.post(&chat.path("/claim"), json!({})).await.ok(200);
     let recipient = |phone: &str| json!({ "name": "Mo", "phone": phone, "role": "owner" });

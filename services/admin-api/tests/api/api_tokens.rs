@@ -57,7 +57,8 @@ async fn read_only_token_reads_but_changes_nothing(app: TestApp) {
 }
 
 async fn token_is_limited_to_creators_permissions(app: TestApp) {
-    let (admin, ben) = (app.admin().await, app.agent("Ben").await);
+    let admin = app.admin().await;
+    let ben = app.agent("Ben").await;
     let ben_path = format!("/api/v1/users/{}", ben.get("/api/v1/me").await.ok(200)["id"].as_str().unwrap());
     admin.patch(&ben_path, json!({ "role": "admin" })).await.ok(200);
     let website = token_client_for(&app, &ben, "admin").await;
@@ -90,7 +91,8 @@ async fn user_access_lists_only_resources_they_created() {
     ];
     let app =
         TestApp::with(deskbell_testkit::in_process_service::Database::postgres().await, &settings).await;
-    let (admin, ben) = (app.admin().await, app.agent("Ben").await);
+    let admin = app.admin().await;
+    let ben = app.agent("Ben").await;
     let ben_path = format!("/api/v1/users/{}", ben.get("/api/v1/me").await.ok(200)["id"].as_str().unwrap());
     admin.patch(&ben_path, json!({ "role": "admin" })).await.ok(200);
     for (index, user) in [&admin, &ben].into_iter().enumerate() {

@@ -36,7 +36,8 @@ async fn scheduled_notices(app: &TestApp, chat: &Chat) -> Vec<(String, u64)> {
 }
 
 async fn assignment_is_flagged_until_claimed_and_open_panel_delays_text(app: TestApp) {
-    let (ana, ben) = (app.agent("Ana").await, app.agent("Ben").await);
+    let ana = app.agent("Ana").await;
+    let ben = app.agent("Ben").await;
     let to_ana = json!({ "user_id": id_of(&ana).await });
     add_phone(&app, "Ana", 1, true, &to_ana["user_id"]).await;
     let first = app.chat("Maria", "Hello").await;
@@ -49,7 +50,8 @@ async fn assignment_is_flagged_until_claimed_and_open_panel_delays_text(app: Tes
 
     let mut panel = app.connect_panel(&ana).await;
     while panel.frame_of_type("presence").await["agents"] == json!([]) {}
-    let (second, own) = (app.chat("Tom", "Hello").await, app.chat("Uma", "Hello").await);
+    let second = app.chat("Tom", "Hello").await;
+    let own = app.chat("Uma", "Hello").await;
     ben.post(&second.path("/assign"), to_ana.clone()).await.ok(200);
     assert_eq!(scheduled_notices(&app, &second).await, [("Ana".to_owned(), 120)]);
     assert_eq!(ana.post(&own.path("/assign"), to_ana).await.ok(200).get("hand_over"), None);

@@ -78,7 +78,8 @@ async fn closed_reply_is_localized_and_sent_once_across_processes(app: TestApp) 
 
 async fn auto_reply_does_not_count_as_reply(app: TestApp) {
     close_for_the_night(&app).await;
-    let (admin, chat) = (app.admin().await, app.chat("Ada", "Hello?").await);
+    let admin = app.admin().await;
+    let chat = app.chat("Ada", "Hello?").await;
     app.store.mark_seen(chat.id, Author::Agent, 1).await.unwrap();
     let before = admin.get(&chat.path("")).await.ok(200);
     advance(&app, 2).await;
@@ -97,7 +98,8 @@ async fn auto_reply_does_not_count_as_reply(app: TestApp) {
 
 async fn auto_reply_does_not_count_as_unread(app: TestApp) {
     close_for_the_night(&app).await;
-    let (ada, ben) = (app.chat("Ada", "Hello?").await, app.chat("Ben", "Hello?").await);
+    let ada = app.chat("Ada", "Hello?").await;
+    let ben = app.chat("Ben", "Hello?").await;
     advance(&app, 2).await;
     assert_eq!(app.store.conversation(ada.id).await.unwrap().unwrap().seen_by_agent, 0);
     app.store.mark_seen(ada.id, Author::Agent, 1).await.unwrap();
@@ -122,7 +124,8 @@ async fn auto_reply_is_skipped_after_human_reply_or_outage(app: TestApp) {
 async fn late_reply_is_sent_unless_chat_is_claimed(app: TestApp) {
     enable(&app).await;
     update_settings(&app, PATH, |body| body["late"]["texts"] = json!({ "en": "Sorry. Call {phone}." })).await;
-    let (ada, ben) = (app.chat("Ada", "Hello?").await, app.chat("Ben", "Hello?").await);
+    let ada = app.chat("Ada", "Hello?").await;
+    let ben = app.chat("Ben", "Hello?").await;
     advance(&app, 480).await;
     assert!(auto_replies(&app, &ada).await.is_empty());
     app.admin().await.post(&ben.path("/claim"), json!({})).await.ok(200);
@@ -132,7 +135,8 @@ async fn late_reply_is_sent_unless_chat_is_claimed(app: TestApp) {
 }
 
 async fn admins_can_edit_and_agents_can_only_read(app: TestApp) {
-    let (admin, agent) = (app.admin().await, app.agent("Ada").await);
+    let admin = app.admin().await;
+    let agent = app.agent("Ada").await;
     let mut body = agent.get(PATH).await.ok(200);
     body["urgent"]["texts"] = json!({ "en": "Hello {name}" });
     admin.put(PATH, body.clone()).await.assert_field("/urgent/texts/en");
@@ -148,7 +152,8 @@ async fn urgent_reply_waits_for_staff_text(database: Arc<Database>) {
     let app = TestApp::with(database, &[("OWNER_PHONE_NUMBER", "+14155552671")]).await;
     close_for_the_night(&app).await;
     update_settings(&app, "/api/v1/site", |site| site["emergency_phone"] = json!("(415) 555-2671")).await;
-    let (texted, not_texted) = (app.urgent_chat("Burst pipe!").await, app.urgent_chat("Gas!").await);
+    let texted = app.urgent_chat("Burst pipe!").await;
+    let not_texted = app.urgent_chat("Gas!").await;
     let text = notify_urgent_chat(&app, texted.id).await.remove(0);
     advance(&app, 2).await;
     assert!(auto_replies(&app, &texted).await.is_empty());

@@ -127,8 +127,8 @@ async fn first_recipient_to_claim_gets_chat(app: TestApp) {
     app.admin().await.post("/api/v1/notifications/recipients", manager).await.ok(201);
     let chat = app.chat("Maria", "My sink leaks").await;
     let notice = fake_notifier::notify_new_chat(&app, chat.id).await;
-    let (olga, milo) =
-        (open_in_new_browser(&app, &notice[0]).await, open_in_new_browser(&app, &notice[1]).await);
+    let olga = open_in_new_browser(&app, &notice[0]).await;
+    let milo = open_in_new_browser(&app, &notice[1]).await;
     let claim = async |client: &Client<'_>| client.submit(&chat.page("/take"), &[]).await.status;
     assert_eq!((claim(&olga).await, claim(&milo).await), (303, 303));
     assert!(olga.get(&chat.page("")).await.text.contains("assigned to you"));
@@ -179,8 +179,8 @@ async fn link_can_be_revoked(app: TestApp) {
     let (chat, notice) = chat_with_notice(&app).await;
     let (other_chat, elsewhere) = self::chat_with_notice(&app).await;
     let unused = fake_notifier::notify_new_chat(&app, chat.id).await.remove(0);
-    let (client, other) =
-        (open_in_new_browser(&app, &notice).await, open_in_new_browser(&app, &elsewhere).await);
+    let client = open_in_new_browser(&app, &notice).await;
+    let other = open_in_new_browser(&app, &elsewhere).await;
     let agent = app.agent("Ada").await;
     let revoked = agent.delete(&chat.path("/links")).await.ok(200);
     assert_eq!(revoked["revoked"], 2);
@@ -280,7 +280,8 @@ async fn browser_keeps_access_to_all_opened_chats(app: TestApp) {
     let reply = [("client_message_id", key.as_str()), ("body", "For Maria")];
     assert_eq!(client.submit(&maria.page("/reply"), &reply).await.status, 303);
     let list = client.get("/r/chat").await;
-    let (first, second) = (list.text.find(&jonas.page("")), list.text.find(&maria.page("")));
+    let first = list.text.find(&jonas.page(""));
+    let second = list.text.find(&maria.page(""));
     assert!(list.text.contains("1 customer waiting") && first.is_some() && first < second, "{list:?}");
     assert!(list.text.contains("For Maria"), "{list:?}");
 

@@ -93,7 +93,8 @@ impl<'a> Client<'a> {
 
 async fn send(request: reqwest::RequestBuilder) -> TestResponse {
     let response = request.send().await.unwrap();
-    let (status, headers) = (response.status().as_u16(), response.headers().clone());
+    let status = response.status().as_u16();
+    let headers = response.headers().clone();
     TestResponse { status, headers, text: response.text().await.unwrap() }
 }
 

@@ -37,7 +37,8 @@ async fn customer_with_hundreds_of_chats_is_fully_deleted() {
 on_each_database!(shared_contact_details_do_not_merge_customer_ids);
 
 async fn shared_contact_details_do_not_merge_customer_ids(app: TestApp) {
-    let (nines_email, sevens_phone) = (Some("nine@example.com"), Some("+14155550107"));
+    let nines_email = Some("nine@example.com");
+    let sevens_phone = Some("+14155550107");
     let chats = [
         (Some("7"), nines_email, sevens_phone),
         (Some("7"), None, None),
@@ -53,7 +54,8 @@ async fn shared_contact_details_do_not_merge_customer_ids(app: TestApp) {
     });
     run_import(&app, &build_export_file(&lines.collect::<Vec<_>>()), WITH_SETTINGS).await.unwrap();
 
-    let (admin, paths) = (app.admin().await, ids.map(|id| format!("/api/v1/conversations/{id}")));
+    let admin = app.admin().await;
+    let paths = ids.map(|id| format!("/api/v1/conversations/{id}"));
     assert_eq!(admin.get(&format!("{}/same-customer", paths[4])).await.ok(200)["conversations"], json!([]));
     admin.delete(&format!("{}?same_customer=true", paths[0])).await.ok(204);
     for (path, status) in paths.iter().zip([404, 404, 404, 200, 200]) {

@@ -196,8 +196,11 @@ async fn opt_outs_consent_and_schedules_survive_a_round_trip(app: TestApp) {
     add_recipient(&app).await;
     let mut recipient = exported_lines(&app, &json!("recipient")).await.remove(0);
     recipient["disabled_reason"] = json!("opted_out");
-    let (at, later) = (app.clock.now(), app.clock.now().plus(Duration::from_hours(48)));
-    let (user, phone, owner) = (Uuid::new_v4(), "+14155550101", recipient["id"].clone());
+    let at = app.clock.now();
+    let later = app.clock.now().plus(Duration::from_hours(48));
+    let user = Uuid::new_v4();
+    let phone = "+14155550101";
+    let owner = recipient["id"].clone();
     let lines = [
         json!({ "type": "user", "id": user, "name": "Sam", "email": "sam@example.com", "role": "agent" }),
         recipient,

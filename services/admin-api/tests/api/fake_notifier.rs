@@ -78,7 +78,8 @@ async fn plan(
 ) {
     let now = app.clock.now();
     let plan = |event_id: EventId, _: &_, recipients: &[Recipient]| {
-        let (business_name, preview) = ("Acme".to_owned(), "Hello".to_owned());
+        let business_name = "Acme".to_owned();
+        let preview = "Hello".to_owned();
         let facts = NoticeFacts { business_name, preview, ..NoticeFacts::default() };
         let to = |recipient: &Recipient| NewDelivery {
             event_id,
@@ -96,7 +97,8 @@ async fn send_due(app: &TestApp) -> Vec<SentNotice> {
     let now = app.clock.now();
     let sent = Mutex::new(Vec::new());
     let prepare = |delivery: &Delivery, _: Option<&BundleSummary>, _: &NotificationSettings| {
-        let (id, link) = (AttemptId::mint(&*app.clock), LinkToken::generate(&mut rand::rng()));
+        let id = AttemptId::mint(&*app.clock);
+        let link = LinkToken::generate(&mut rand::rng());
         let body = format!("Acme: New chat http://panel.example/r/{}", link.reveal());
         let attempt = NewAttempt {
             id,

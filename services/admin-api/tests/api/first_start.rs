@@ -86,7 +86,8 @@ async fn owner_number_is_seeded_later_if_no_recipients_exist() {
 
 #[tokio::test]
 async fn business_settings_can_be_seeded_after_blank_start() {
-    let (database, no_admin) = (Database::sqlite(), [("ADMIN_EMAIL", ""), ("ADMIN_PASSWORD", "")]);
+    let database = Database::sqlite();
+    let no_admin = [("ADMIN_EMAIL", ""), ("ADMIN_PASSWORD", "")];
     drop(TestApp::with(database.clone(), &no_admin).await);
     let filled_in = [("BUSINESS_NAME", "Rohr frei"), ("OWNER_PHONE_NUMBER", "+4915123456789")];
     let mut app = TestApp::with(database, &[no_admin, filled_in].concat()).await;

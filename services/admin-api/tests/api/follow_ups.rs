@@ -36,8 +36,10 @@ async fn follow_up_customers(user: &Client<'_>) -> Vec<Value> {
 }
 
 async fn follow_ups_are_per_user_and_kept_until_removed(app: TestApp) {
-    let (ana, ben) = (app.agent("Ana").await, app.agent("Ben").await);
-    let (maria, tom) = (app.chat("Maria", "Hello").await, app.chat("Tom", "Hello").await);
+    let ana = app.agent("Ana").await;
+    let ben = app.agent("Ben").await;
+    let maria = app.chat("Maria", "Hello").await;
+    let tom = app.chat("Tom", "Hello").await;
     set_follow_up(&app, &ana, &maria, HOUR).await;
     set_follow_up(&app, &ana, &tom, 2 * HOUR).await;
     set_follow_up(&app, &ben, &tom, HOUR).await;
@@ -68,7 +70,8 @@ async fn requester_is_texted_once_when_due(app: TestApp) {
     let ana = app.agent("Ana").await;
     add_phone(&app, "Ana", 1, true, &id_of(&ana).await).await;
     add_phone(&app, "Sam", 2, true, &Value::Null).await;
-    let (maria, tom) = (app.chat("Maria", "The boiler hums").await, app.chat("Tom", "Hello").await);
+    let maria = app.chat("Maria", "The boiler hums").await;
+    let tom = app.chat("Tom", "Hello").await;
     set_follow_up(&app, &ana, &maria, HOUR).await;
     set_follow_up(&app, &ana, &tom, 2 * HOUR).await;
     let is_notified = async |chat| !notices(&app, chat).await.is_empty();
@@ -86,9 +89,11 @@ async fn requester_is_texted_once_when_due(app: TestApp) {
 }
 
 async fn follow_up_syncs_to_devices_and_clears_on_reply_or_close_when_due(app: TestApp) {
-    let (ana, ben) = (app.agent("Ana").await, app.agent("Ben").await);
+    let ana = app.agent("Ana").await;
+    let ben = app.agent("Ben").await;
     add_phone(&app, "Ana", 1, true, &id_of(&ana).await).await;
-    let (maria, tom) = (app.chat("Maria", "Hello").await, app.chat("Tom", "Hello").await);
+    let maria = app.chat("Maria", "Hello").await;
+    let tom = app.chat("Tom", "Hello").await;
     let notice = fake_notifier::notify_new_chat(&app, maria.id).await.remove(0);
     let mut other_device = app.connect_panel(&ana).await;
     set_follow_up(&app, &ana, &tom, HOUR).await;

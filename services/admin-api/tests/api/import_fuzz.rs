@@ -26,7 +26,9 @@ fn replace_random_leaf(value: &mut Value, new: &Value, rng: &mut StdRng) {
 on_each_database!(corrupt_file_is_rejected_up_front_or_fully_imported);
 
 async fn corrupt_file_is_rejected_up_front_or_fully_imported(app: TestApp) {
-    let (admin, at, phone) = (app.admin().await, app.clock.now(), "+14155550101");
+    let admin = app.admin().await;
+    let at = app.clock.now();
+    let phone = "+14155550101";
     let mut rng = StdRng::seed_from_u64(1);
     let long: String = (0..400).map(|_| Uuid::new_v4().to_string()).collect();
     let extremes = json!([
@@ -48,7 +50,8 @@ async fn corrupt_file_is_rejected_up_front_or_fully_imported(app: TestApp) {
         "9999-12-30T00:00:00Z",
     ]);
     for _ in 0..Config::default().cases {
-        let (id, user) = (Uuid::new_v4(), Uuid::new_v4());
+        let id = Uuid::new_v4();
+        let user = Uuid::new_v4();
         let chat = json!({
             "type": "chat", "id": id, "status": "open", "customer_name": "Ada", "customer_id": "7", "customer_phone": phone,
             "assignee_id": user, "waiting_since": at, "urgent_since": at, "rating": "good", "rating_words": "Fast", "rated_at": at,

@@ -59,7 +59,8 @@ async fn inbox_supports_filters_search_and_pagination(app: TestApp) {
 }
 
 async fn inbox_filters_by_assignee_and_sorts_by_wait(app: TestApp) {
-    let (ada, bo) = (app.agent("Ada").await, app.agent("Bo").await);
+    let ada = app.agent("Ada").await;
+    let bo = app.agent("Bo").await;
     let mut chats = Vec::new();
     for name in ["Anna", "Bert", "Carla", "Dora"] {
         app.clock.advance(Duration::from_secs(1));
@@ -219,10 +220,12 @@ async fn conversation_reports_visitor_presence(app: TestApp) {
 
 async fn deleting_chat_removes_related_data(app: TestApp) {
     add_recipient(&app).await;
-    let (chat, other) = (app.chat("Maria", "Forget me").await, app.chat("Jonas", "Hello").await);
+    let chat = app.chat("Maria", "Forget me").await;
+    let other = app.chat("Jonas", "Hello").await;
     let notice = fake_notifier::notify_new_chat(&app, chat.id).await.remove(0);
     let link_client = open_in_new_browser(&app, &notice).await;
-    let (agent, admin) = (app.agent("Ada").await, app.admin().await);
+    let agent = app.agent("Ada").await;
+    let admin = app.admin().await;
     agent.delete(&chat.path("")).await.assert_problem(403, "forbidden");
     let mut panel = app.connect_panel(&agent).await;
     admin.delete(&chat.path("")).await.ok(204);

@@ -166,7 +166,8 @@ async fn reset_sets_password_and_clears_sessions_and_second_factors(app: TestApp
 async fn reset_expires_after_one_day_or_when_user_is_disabled(app: TestApp) {
     let admin = app.admin().await;
     let id = app.agent("Ada").await.get("/api/v1/me").await.ok(200)["id"].as_str().unwrap().to_owned();
-    let (user, reset) = (format!("/api/v1/users/{id}"), format!("/api/v1/users/{id}/reset"));
+    let user = format!("/api/v1/users/{id}");
+    let reset = format!("/api/v1/users/{id}/reset");
     let expired = token_from_link(&admin.post(&reset, json!({})).await.ok(200));
     app.clock.advance(DAY);
     app.anonymous().post(ACCEPT, accept_body(&expired)).await.assert_problem(410, "invitation_expired");
@@ -181,7 +182,8 @@ async fn reset_expires_after_one_day_or_when_user_is_disabled(app: TestApp) {
 }
 
 async fn password_change_invalidates_reset(app: TestApp) {
-    let (admin, agent) = (app.admin().await, app.agent("Ada").await);
+    let admin = app.admin().await;
+    let agent = app.agent("Ada").await;
     let reset = async |client: &Client<'_>| {
         let id = client.get("/api/v1/me").await.ok(200)["id"].as_str().unwrap().to_owned();
         admin.post(&format!("/api/v1/users/{id}/reset"), json!({})).await

@@ -73,12 +73,14 @@ async fn dead_letter_is_replayed_once_or_dismissed(mut app: TestApp) {
 #[tokio::test]
 async fn health_reports_disabled_notifications() {
     let app = TestApp::on_sqlite().await;
-    let (admin, path) = (app.admin().await, "/api/v1/notifications/settings");
+    let admin = app.admin().await;
+    let path = "/api/v1/notifications/settings";
     for (enabled, types, is_off) in
         [(false, json!(["new_chat"]), true), (true, json!([]), true), (true, json!(["new_chat"]), false)]
     {
         let mut settings = admin.get(path).await.ok(200);
-        (settings["enabled"], settings["types"]) = (enabled.into(), types);
+        settings["enabled"] = enabled.into();
+        settings["types"] = types;
         admin.put(path, settings).await.ok(200);
         let findings = admin.get("/api/v1/health").await.ok(200)["words"].to_string();
         assert_eq!(findings.contains("Notifications are off"), is_off, "{findings}");
@@ -156,7 +158,8 @@ async fn audit_log_is_paginated(app: TestApp) {
 }
 
 async fn health_and_doctor_explain_problems(app: TestApp) {
-    let (admin, agent) = (app.admin().await, app.agent("Ada").await);
+    let admin = app.admin().await;
+    let agent = app.agent("Ada").await;
     let findings = agent.get("/api/v1/health").await.ok(200)["words"].clone();
     let parts: Vec<&str> =
         findings.as_array().unwrap().iter().map(|finding| finding["part"].as_str().unwrap()).collect();

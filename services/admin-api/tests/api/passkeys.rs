@@ -73,7 +73,8 @@ async fn passkey_logs_in_without_email_password_or_code(app: TestApp) {
 }
 
 async fn only_own_passkey_confirms_identity(app: TestApp) {
-    let (admin, agent) = (app.admin().await, app.agent("Ada").await);
+    let admin = app.admin().await;
+    let agent = app.agent("Ada").await;
     let (mut own, _) = register_passkey(&admin, "Phone").await;
     let (mut foreign, _) = register_passkey(&agent, "Phone").await;
     app.clock.advance(Duration::from_secs(601));
@@ -94,7 +95,8 @@ async fn only_own_passkey_confirms_identity(app: TestApp) {
 }
 
 async fn challenge_is_single_use_expires_and_is_bound_to_user(app: TestApp) {
-    let (admin, agent) = (app.admin().await, app.agent("Ada").await);
+    let admin = app.admin().await;
+    let agent = app.agent("Ada").await;
     let (mut device, _) = register_passkey(&admin, "Phone").await;
     let challenge = app.anonymous().post(BEGIN_LOG_IN, json!({})).await.ok(200);
     let credential = device.get(&challenge["options"]);
@@ -186,7 +188,8 @@ async fn invalid_assertions_are_rejected(app: TestApp) {
     device.counter = 10;
     log_in(&app, &mut device).await.ok(204);
 
-    let (path, own) = (format!("{PASSKEYS}/{id}"), app.agent("Ada").await);
+    let path = format!("{PASSKEYS}/{id}");
+    let own = app.agent("Ada").await;
     own.delete(&path).await.assert_problem(404, "passkey_not_found");
     admin.delete(&path).await.ok(204);
     admin.delete(&path).await.assert_problem(404, "passkey_not_found");
@@ -194,7 +197,8 @@ async fn invalid_assertions_are_rejected(app: TestApp) {
 }
 
 async fn deactivation_or_reset_invalidates_passkey(app: TestApp) {
-    let (admin, agent) = (app.admin().await, app.agent("Ada").await);
+    let admin = app.admin().await;
+    let agent = app.agent("Ada").await;
     let (mut device, _) = register_passkey(&agent, "Phone").await;
     log_in(&app, &mut device).await.ok(204);
     let id = agent.get("/api/v1/me").await.ok(200)["id"].as_str().unwrap().to_owned();
@@ -208,7 +212,8 @@ async fn deactivation_or_reset_invalidates_passkey(app: TestApp) {
 }
 
 async fn registration_rejects_duplicate_or_unverified_device(app: TestApp) {
-    let (admin, agent) = (app.admin().await, app.agent("Ada").await);
+    let admin = app.admin().await;
+    let agent = app.agent("Ada").await;
     let (mut device, _) = register_passkey(&admin, "Phone").await;
     let challenge = agent.post(BEGIN, password()).await.ok(200);
     let credential = device.create(&challenge["options"]);
@@ -219,7 +224,8 @@ async fn registration_rejects_duplicate_or_unverified_device(app: TestApp) {
 
     for (flags, origin) in [(PRESENT, "http://panel.example"), (5, "http://evil.example")] {
         let mut device = Authenticator::new();
-        (device.flags, device.origin) = (flags, origin.to_owned());
+        device.flags = flags;
+        device.origin = origin.to_owned();
         let challenge = admin.post(BEGIN, password()).await.ok(200);
         let known = &challenge["options"]["excludeCredentials"];
         assert_eq!(known.as_array().unwrap().len(), 1, "existing credentials are excluded");

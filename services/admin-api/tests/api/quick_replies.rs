@@ -6,7 +6,8 @@ use crate::harness::TestApp;
 const PATH: &str = "/api/v1/quick-replies";
 
 async fn admin_edits_and_agents_read_quick_replies(app: TestApp) {
-    let (admin, agent) = (app.admin().await, app.agent("Ada").await);
+    let admin = app.admin().await;
+    let agent = app.agent("Ada").await;
     let first = agent.get(PATH).await.ok(200);
     assert_eq!(first["replies"].as_array().unwrap().len(), 4);
     let mut new = first.clone();

@@ -14,7 +14,8 @@ const TEN_MINUTES: Duration = Duration::from_secs(600);
 on_each_database![access_changes_require_recent_authentication];
 
 async fn access_changes_require_recent_authentication(app: TestApp) {
-    let (admin, ada) = (app.admin().await, app.agent("Ada").await);
+    let admin = app.admin().await;
+    let ada = app.agent("Ada").await;
     let ada = ada.get("/api/v1/me").await.ok(200)["id"].as_str().unwrap().to_owned();
     let ada = format!("/api/v1/users/{ada}");
     let ben = json!({ "email": "ben@example.com", "name": "Ben", "role": "admin" });

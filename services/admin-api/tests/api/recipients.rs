@@ -151,7 +151,8 @@ async fn patch_is_partial_and_new_number_is_unverified(app: TestApp) {
 async fn disabled_recipient_can_be_reenabled(app: TestApp) {
     let admin = app.admin().await;
     let created = create_recipient(&admin, recipient("Mo", "+14155552671")).await;
-    let (from, received_at) = ("+14155552671", app.clock.now());
+    let from = "+14155552671";
+    let received_at = app.clock.now();
     let stop = InboundSms {
         sid: "SM1",
         from,

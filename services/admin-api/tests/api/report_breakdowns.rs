@@ -139,7 +139,8 @@ fn is_slow(row: &Value) -> bool {
 
 fn percentile(sorted: &[f64], share: f64) -> Option<u64> {
     let rank = sorted.len().checked_sub(1)? as f64 * share;
-    let (below, above) = (sorted[rank.floor() as usize], sorted[rank.ceil() as usize]);
+    let below = sorted[rank.floor() as usize];
+    let above = sorted[rank.ceil() as usize];
     Some((below + (above - below) * rank.fract() + 1e-6).round() as u64)
 }
 

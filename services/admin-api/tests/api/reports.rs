@@ -44,7 +44,8 @@ struct SeededChat {
 
 async fn seed_chat(app: &TestApp, number: usize, at: Timestamp) -> SeededChat {
     app.clock.set(at);
-    let ((address, page), step) = (PAGES[number % 3], (number % 7).min(4));
+    let (address, page) = PAGES[number % 3];
+    let step = (number % 7).min(4);
     let visitor = Visitor { page_url: Some(format!("https://example.com{address}")), ..Visitor::default() };
     let chat = app.chat_by(visitor, "Hello", VisitorToken::generate(&mut rand::rng())).await;
     let mut seeded = SeededChat {
@@ -75,7 +76,8 @@ async fn seed_chat(app: &TestApp, number: usize, at: Timestamp) -> SeededChat {
             app.post_action(&seeded.chat, "/close").await;
             let rating = Rating::ALL[number % 2];
             app.store.rate_conversation(seeded.chat.id, rating, None, at).await.unwrap();
-            (seeded.waited, seeded.rating) = (waited, Some(rating));
+            seeded.waited = waited;
+            seeded.rating = Some(rating);
         }
         _ => {}
     }
@@ -136,10 +138,8 @@ async fn verify_report(app: &TestApp, zone: &str, seeded: &[SeededChat]) {
                 .to_zoned_datetime(TimeZone::get(zone).unwrap());
             cell["weekday"] == local.weekday().to_monday_one_offset() && cell["hour"] == local.hour() / 3 * 3
         };
-        let (query, slow) = (
-            format!("weekday={}&hour={}", cell["weekday"], cell["hour"]),
-            ["hour", "day", "longer", "never"],
-        );
+        let query = format!("weekday={}&hour={}", cell["weekday"], cell["hour"]);
+        let slow = ["hour", "day", "longer", "never"];
         checker.check(&cell["chats"], &query, is_in_cell).await;
         checker
             .check(&cell["over_15_min"], &format!("{query}&waited={}", slow.join(",")), |entry| {
@@ -196,7 +196,8 @@ async fn figures_match_independent_count_and_filtered_chats(app: TestApp) {
         .ok(200);
     app.chat("Before", "the period").await;
     // Every 37 minutes through the night that daylight saving time ends in Europe.
-    let (evening, mut seeded) = ("2026-10-24T20:00:00Z".parse::<Timestamp>().unwrap(), Vec::new());
+    let evening = "2026-10-24T20:00:00Z".parse::<Timestamp>().unwrap();
+    let mut seeded = Vec::new();
     for number in 0..21 {
         seeded
             .push(seed_chat(&app, number, evening.plus(Duration::from_secs(37 * 60 * number as u64))).await);
@@ -219,7 +220,8 @@ async fn figures_match_independent_count_and_filtered_chats(app: TestApp) {
 }
 
 async fn incomplete_or_invalid_filter_is_rejected(app: TestApp) {
-    let (admin, days) = (app.admin().await, "from=2026-01-01&to=2026-01-02");
+    let admin = app.admin().await;
+    let days = "from=2026-01-01&to=2026-01-02";
     for query in [
         "waited=never",
         "from=2026-01-01",

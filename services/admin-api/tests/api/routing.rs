@@ -68,7 +68,8 @@ async fn routing_is_validated_and_preserved_by_other_settings_updates(app: TestA
 }
 
 async fn time_off_returns_affected_shifts_and_covering_ends_own_time_off(app: TestApp) {
-    let (admin, ben) = (app.admin().await, app.agent("Ben").await);
+    let admin = app.admin().await;
+    let ben = app.agent("Ben").await;
     let ben_id = create_recipient(&admin, "Ben", 1, ben.get("/api/v1/me").await.ok(200)["id"].take()).await;
     let ana_id = create_recipient(&admin, "Ana", 2, Value::Null).await;
     let day = |days| app.clock.now().plus(Duration::from_secs(86_400) * days);
@@ -110,7 +111,9 @@ async fn time_off_returns_affected_shifts_and_covering_ends_own_time_off(app: Te
 }
 
 async fn offer_moves_to_next_agent_when_panel_closes(app: TestApp) {
-    let (admin, ana, ben) = (app.admin().await, app.agent("Ana").await, app.agent("Ben").await);
+    let admin = app.admin().await;
+    let ana = app.agent("Ana").await;
+    let ben = app.agent("Ben").await;
     admin
         .put(
             ROUTING,
@@ -149,7 +152,8 @@ async fn claim_and_reply(client: &Client<'_>, chat: &Chat) {
 }
 
 async fn returning_customer_with_offline_assignee_is_reoffered_and_triggers_notice(app: TestApp) {
-    let (admin, ben) = (app.admin().await, app.agent("Ben").await);
+    let admin = app.admin().await;
+    let ben = app.agent("Ben").await;
     let chat = app.chat("Maria", "Hello").await;
     claim_and_reply(&ben, &chat).await;
     app.clock.advance(Duration::from_secs(3_600));
@@ -162,7 +166,8 @@ async fn returning_customer_with_offline_assignee_is_reoffered_and_triggers_noti
 }
 
 async fn transfer_after_reply_restarts_wait(app: TestApp) {
-    let (admin, electricians) = (app.admin().await, Uuid::new_v4());
+    let admin = app.admin().await;
+    let electricians = Uuid::new_v4();
     let sam = create_recipient(&admin, "Sam", 1, Value::Null).await;
     let group = |id, name| json!({ "id": id, "name": name, "members": [sam] });
     let groups = json!([group(Uuid::new_v4(), "Plumbers"), group(electricians, "Electricians")]);
@@ -176,12 +181,12 @@ async fn transfer_after_reply_restarts_wait(app: TestApp) {
 }
 
 async fn offers_skip_other_groups_and_users_on_time_off(app: TestApp) {
-    let (admin, ana, ben) = (app.admin().await, app.agent("Ana").await, app.agent("Ben").await);
+    let admin = app.admin().await;
+    let ana = app.agent("Ana").await;
+    let ben = app.agent("Ben").await;
     let id = async |user: &Client<'_>| user.get("/api/v1/me").await.ok(200)["id"].take();
-    let (ana_id, ben_id) = (
-        create_recipient(&admin, "Ana", 1, id(&ana).await).await,
-        create_recipient(&admin, "Ben", 2, id(&ben).await).await,
-    );
+    let ana_id = create_recipient(&admin, "Ana", 1, id(&ana).await).await;
+    let ben_id = create_recipient(&admin, "Ben", 2, id(&ben).await).await;
     let group = |name, member| json!({ "id": Uuid::new_v4(), "name": name, "members": [member] });
     let groups = json!([group("Plumbers", &ana_id), group("Electricians", &ben_id)]);
     admin.put(ROUTING, routing_with(&admin, "groups", groups).await).await.ok(200);

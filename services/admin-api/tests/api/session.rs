@@ -116,7 +116,8 @@ async fn active_session_expires_at_max_lifetime(app: TestApp) {
 }
 
 async fn password_change_ends_all_sessions(app: TestApp) {
-    let (client, other) = (app.admin().await, app.admin().await);
+    let client = app.admin().await;
+    let other = app.admin().await;
     let path = "/api/v1/me/password";
     let change = |current: &str, new: &str| json!({ "current": current, "new": new });
     client.put(path, change("wrong password", "another password")).await.assert_field("/current");

@@ -37,7 +37,8 @@ fn with_field(mut body: Value, key: &str, value: &str) -> Value {
 
 async fn assert_code_creates_first_user_once(database: std::sync::Arc<Database>) {
     let mut app = TestApp::with(database, &NO_ADMIN_ENV).await;
-    let (first, second) = (create_setup_code(&app).await, create_setup_code(&app).await);
+    let first = create_setup_code(&app).await;
+    let second = create_setup_code(&app).await;
     assert_eq!(app.anonymous().get(PATH).await.ok(200), json!({ "needed": true, "business_name": "Acme" }));
 
     let planted = "A".repeat(43);

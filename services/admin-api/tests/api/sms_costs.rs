@@ -73,7 +73,8 @@ async fn preview_matches_text_that_would_be_sent(app: TestApp) {
 
 async fn spend_totals_sent_segments(app: TestApp) {
     add_recipient(&app).await;
-    let (admin, agent) = (app.admin().await, app.agent("Ada").await);
+    let admin = app.admin().await;
+    let agent = app.agent("Ada").await;
     set_price(&admin, json!("0.05"), "EUR").await;
     let get_spend = async || agent.get("/api/v1/notifications/spend").await.ok(200);
     let zero = json!({ "amount": "0.00", "currency": "EUR" });

@@ -7,7 +7,8 @@ use crate::live::send_reply;
 on_each_database![queued_reply_is_rejected_after_newer_message];
 
 async fn queued_reply_is_rejected_after_newer_message(app: TestApp) {
-    let (ana, ben) = (app.agent("Ana").await, app.agent("Ben").await);
+    let ana = app.agent("Ana").await;
+    let ben = app.agent("Ben").await;
     let chat = app.chat("Maria", "Hello").await;
     let path = chat.path("/messages");
     let after = |seq: i64| json!({ "client_message_id": Uuid::new_v4(), "body": "At five", "last_seen_seq": seq, "claim": true });

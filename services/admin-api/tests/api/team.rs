@@ -19,7 +19,8 @@ pub(crate) async fn audit_entries(admin: &Client<'_>, action: &str) -> Vec<Value
 }
 
 async fn name_and_role_changes_apply_immediately(app: TestApp) {
-    let (admin, agent) = (app.admin().await, app.agent("Ada").await);
+    let admin = app.admin().await;
+    let agent = app.agent("Ada").await;
     let path = user_path(&agent).await;
     agent.patch(&path, json!({ "role": "admin" })).await.assert_problem(403, "forbidden");
     let changed = admin.patch(&path, json!({ "name": " Ada L. ", "role": "admin" })).await.ok(200);
@@ -90,7 +91,9 @@ async fn user_can_change_own_name(app: TestApp) {
 }
 
 async fn user_can_list_and_end_all_sessions(app: TestApp) {
-    let (one, other, agent) = (app.admin().await, app.admin().await, app.agent("Ada").await);
+    let one = app.admin().await;
+    let other = app.admin().await;
+    let agent = app.agent("Ada").await;
     app.clock.advance(std::time::Duration::from_secs(300));
     one.get("/api/v1/me").await.ok(200);
     let listed = one.get("/api/v1/me/sessions").await;
@@ -113,7 +116,9 @@ async fn user_can_list_and_end_all_sessions(app: TestApp) {
 }
 
 async fn user_can_end_single_session(app: TestApp) {
-    let (current, lost, agent) = (app.admin().await, app.admin().await, app.agent("Ada").await);
+    let current = app.admin().await;
+    let lost = app.admin().await;
+    let agent = app.agent("Ada").await;
     let listed = current.get("/api/v1/me/sessions").await.ok(200)["sessions"].clone();
     let other = listed.as_array().unwrap().iter().find(|session| session["current"] == false).unwrap();
     let path = format!("/api/v1/me/sessions/{}", other["id"].as_str().unwrap());
@@ -125,7 +130,8 @@ async fn user_can_end_single_session(app: TestApp) {
 }
 
 async fn login_methods_are_visible_only_to_admins(app: TestApp) {
-    let (admin, agent) = (app.admin().await, app.agent("Ada").await);
+    let admin = app.admin().await;
+    let agent = app.agent("Ada").await;
     crate::totp::enable_totp(&app, &agent).await;
     let find_user = |users: Value, email: &str| {
         users["users"].as_array().unwrap().iter().find(|user| user["email"] == email).unwrap().clone()

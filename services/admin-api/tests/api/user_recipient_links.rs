@@ -26,7 +26,8 @@ async fn add_linked_recipient(app: &TestApp, ada: &Client<'_>) -> String {
 }
 
 async fn claim_by_link_assigns_chat_to_linked_user(app: TestApp) {
-    let (ada, bert) = (app.agent("Ada").await, app.agent("Bert").await);
+    let ada = app.agent("Ada").await;
+    let bert = app.agent("Bert").await;
     add_linked_recipient(&app, &ada).await;
     let (chat, notice) = chat_with_notice(&app).await;
     let phone = open_in_new_browser(&app, &notice).await;
@@ -47,7 +48,8 @@ async fn claim_by_link_assigns_chat_to_linked_user(app: TestApp) {
 }
 
 async fn deactivating_user_stops_their_texts(app: TestApp) {
-    let (admin, ada) = (app.admin().await, app.agent("Ada").await);
+    let admin = app.admin().await;
+    let ada = app.agent("Ada").await;
     let path = add_linked_recipient(&app, &ada).await;
     let (chat, notice) = chat_with_notice(&app).await;
     let phone = open_in_new_browser(&app, &notice).await;
@@ -71,7 +73,8 @@ async fn deactivating_user_stops_their_texts(app: TestApp) {
 }
 
 async fn user_links_to_at_most_one_recipient(app: TestApp) {
-    let (admin, ada) = (app.admin().await, app.agent("Ada").await);
+    let admin = app.admin().await;
+    let ada = app.agent("Ada").await;
     add_linked_recipient(&app, &ada).await;
     let id = id_of(&ada).await;
     let new = json!({ "name": "Ada's new phone", "phone": "+14155552672", "role": "manager", "user_id": id });

@@ -111,7 +111,8 @@ async fn retry_after_holds_every_event_for_the_endpoint(app: TestApp) {
 }
 
 async fn summary_formats_and_credentials_are_sent_but_not_shown(app: TestApp) {
-    let (receiver, admin) = (WebhookReceiver::start().await, app.admin().await);
+    let receiver = WebhookReceiver::start().await;
+    let admin = app.admin().await;
     let (path, _) = create_webhook(&app, &receiver).await;
     let basic =
         json!({ "format": "text", "auth": { "type": "basic", "username": "ada", "password": "hunter2" } });
@@ -175,7 +176,8 @@ async fn five_days_of_failures_disable_webhook_and_notify_owner(app: TestApp) {
 }
 
 async fn slow_webhook_does_not_block_others_and_deleting_chat_purges_jobs(app: TestApp) {
-    let (hanging, fast) = (WebhookReceiver::start().await, WebhookReceiver::start().await);
+    let hanging = WebhookReceiver::start().await;
+    let fast = WebhookReceiver::start().await;
     hanging.queue_statuses([None; 9]);
     for receiver in [&hanging, &fast] {
         create_webhook(&app, receiver).await;
@@ -194,7 +196,8 @@ async fn slow_webhook_does_not_block_others_and_deleting_chat_purges_jobs(app: T
 }
 
 async fn private_address_is_rejected_and_test_event_uses_real_delivery(app: TestApp) {
-    let (admin, receiver) = (app.admin().await, WebhookReceiver::start().await);
+    let admin = app.admin().await;
+    let receiver = WebhookReceiver::start().await;
     let by_name = receiver.url.replace("127.0.0.1", "localhost");
     let rejected = admin.post(WEBHOOKS, json!({ "url": by_name, "events": ["chat.closed"] })).await;
     rejected.assert_problem(422, "address_not_allowed");

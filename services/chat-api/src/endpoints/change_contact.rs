@@ -111,7 +111,9 @@ impl ChangeContact {
             verified_customer::verify_identity(state, self.customer_token.as_deref()).await?;
         if let Some(customer) = verified {
             if !run_query(state.store.set_verified_customer(id, &customer)).await? {
-                (self.name, self.email, self.phone) = (None, None, None);
+                self.name = None;
+                self.email = None;
+                self.phone = None;
                 return Ok(Some(
                     "this chat belongs to another customer; call reset() when a customer logs out".to_owned(),
                 ));

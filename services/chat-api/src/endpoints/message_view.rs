@@ -48,7 +48,8 @@ pub(crate) fn author_schema() -> Object {
 impl MessageView {
     pub(crate) fn new(message: &Message, addresses: &FileUrlSigner) -> Self {
         let files = addresses.views(message.files_for_visitor());
-        let (body, via) = (message.body_for_visitor().to_owned(), message.via());
+        let body = message.body_for_visitor().to_owned();
+        let via = message.via();
         let Message { id, seq, author, created_at, client_message_id, .. } = *message;
         // Client IDs of staff messages aren't exposed to customers.
         let client_message_id = (author == Author::Visitor).then_some(client_message_id);

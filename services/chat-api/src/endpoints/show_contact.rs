@@ -50,7 +50,8 @@ pub(crate) struct Contact {
 
 impl Contact {
     pub(super) async fn load(chat: Conversation, state: &AppState) -> Result<Self, Problem> {
-        let (settings, now) = (state.settings.current(), state.clock.now());
+        let settings = state.settings.current();
+        let now = state.clock.now();
         let offer_at = run_query(state.store.urgent_offer_at(&chat, &settings, now)).await?;
         let offer_at = offer_at.filter(|_| state.settings.capabilities().can_notify);
         let Conversation { id, name, phone, email, .. } = chat;

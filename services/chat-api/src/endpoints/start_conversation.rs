@@ -111,8 +111,8 @@ impl FirstMessage {
         let (Some(body), Some(files), Some(token)) = (body, files, token) else {
             return Err(fields.into_problem());
         };
-        let (client_message_id, urgency) =
-            (*client_message_id, detect_urgency(body.as_str(), *urgent, settings));
+        let client_message_id = *client_message_id;
+        let urgency = detect_urgency(body.as_str(), *urgent, settings);
         Ok((
             Self {
                 client_message_id,
@@ -193,8 +193,9 @@ pub(crate) async fn handle(
             .then_some(TextConsent::CheckboxDeclined),
     };
     if let Some(VerifiedCustomer { name, email, phone, .. }) = verified.clone() {
-        (request.name, request.email, request.phone) =
-            (name.or(request.name), email.or(request.email), phone.or(request.phone));
+        request.name = name.or(request.name);
+        request.email = email.or(request.email);
+        request.phone = phone.or(request.phone);
     }
     let (mut first, token) = FirstMessage::parse(request, &state.settings.current())?;
     first.visitor = Visitor { consent, verified, ..first.visitor };

@@ -43,7 +43,8 @@ pub(crate) async fn handle(
     length: Option<Header<ContentLength>>,
     body: Payload,
 ) -> Result<HttpResponse, Problem> {
-    let ((chat, file), network) = (path.into_inner(), client.network());
+    let (chat, file) = path.into_inner();
+    let network = client.network();
     let length = length.map_or(FILE_BYTES_MAX, |length| length.0.0);
     if length > MEDIA_BYTES_MAX {
         return Err(FileError::TooLarge { bytes_max: MEDIA_BYTES_MAX }.into());

@@ -108,7 +108,8 @@ impl VisitorPresence {
         for id in self.rooms.subscribed_ids() {
             entries.entry(id).or_insert(PresenceEntry { seen_at: now, online_until: None }).seen_at = now;
         }
-        let (mut due, mut left) = (Vec::new(), BTreeMap::<_, Vec<_>>::new());
+        let mut due = Vec::new();
+        let mut left = BTreeMap::<_, Vec<_>>::new();
         for (id, entry) in &mut *entries {
             // The clock may have been set back.
             entry.seen_at = entry.seen_at.min(now);

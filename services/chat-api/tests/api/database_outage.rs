@@ -20,7 +20,8 @@ fn assert_unavailable(response: &TestResponse, since: Instant) {
 
 async fn assert_everything_unavailable(app: &TestApp, chat: &Chat, first: &serde_json::Value) {
     let since = Instant::now();
-    let (second, urgent) = (message("Hello?"), message("It is an emergency"));
+    let second = message("Hello?");
+    let urgent = message("It is an emergency");
     let (started, sent, sent_urgently, read) =
         tokio::join!(app.start(first), app.send(chat, &second), app.send(chat, &urgent), app.list(chat, ""),);
     for response in [started, sent, sent_urgently, read] {

@@ -44,7 +44,8 @@ on_each_database!(retried_message_must_have_same_files);
 async fn retried_message_must_have_same_files(app: TestApp) {
     let mut first = message_with_files("", &["photo"]);
     first["visitor_token"] = token('a').into();
-    let (chat, second) = (app.start_chat(&first).await, message_with_files("", &["voice", "photo"]));
+    let chat = app.start_chat(&first).await;
+    let second = message_with_files("", &["voice", "photo"]);
     assert_eq!((app.start(&first).await.status, app.send(&chat, &second).await.status), (200, 201));
     assert_eq!(app.send(&chat, &second).await.json()["files"][1]["state"], "coming");
     first["files"] = second["files"].clone();
@@ -93,8 +94,9 @@ async fn upload_must_match_declared_file_and_sender() {
     }
     assert_eq!(app.store.file_usage(None).await.unwrap().files, 0);
     let request = message_with_files("", &["document"]);
-    let (chat, other, file) =
-        (app.start_chat(&request).await, app.start_chat(&message("Hi")).await, &request["files"][0]);
+    let chat = app.start_chat(&request).await;
+    let other = app.start_chat(&message("Hi")).await;
+    let file = &request["files"][0];
     // Large enough that the upload is still in progress when the server responds.
     upload(&app, &other, file, &PDF.repeat(500_000)).await.assert_problem(404, "file_not_found");
     upload(&app, &Chat { token: other.token, ..chat.clone() }, file, PDF)
@@ -187,8 +189,10 @@ async fn first_message_can_have_a_large_video_and_an_empty_body_cancels() {
 async fn cancel_discards_an_upload_that_is_still_running() {
     let app = TestApp::on_sqlite().await;
     let request = message_with_files("", &["video"]);
-    let (chat, file) = (app.start_chat(&request).await, &request["files"][0]);
-    let (id, key) = (file["id"].as_str().unwrap().parse().unwrap(), FileId::mint(&*app.clock));
+    let chat = app.start_chat(&request).await;
+    let file = &request["files"][0];
+    let id = file["id"].as_str().unwrap().parse().unwrap();
+    let key = FileId::mint(&*app.clock);
     let running = app.store.announced_file(chat.id.parse().unwrap(), id, None).await.unwrap().unwrap();
     let facts = FileMetadata { media_type: Some("video/mp4".to_owned()), ..FileMetadata::default() };
     app.store.begin_file(key, &running, &facts, app.clock.now()).await.unwrap();
@@ -214,8 +218,8 @@ async fn file_limits_do_not_block_text_messages() {
     assert_eq!(app.send(&chat, &message("Still here")).await.status, 201);
 
     let app = TestApp::on_sqlite().await;
-    let ((chat, _), more) =
-        (start_and_upload(&app, "document", PDF).await, message_with_files("", &["document"]));
+    let (chat, _) = start_and_upload(&app, "document", PDF).await;
+    let more = message_with_files("", &["document"]);
     app.execute("UPDATE files SET bytes = 500000000").await;
     app.send(&chat, &more).await;
     upload(&app, &chat, &more["files"][0], PDF).await.assert_problem(409, "chat_files_full");
@@ -262,7 +266,8 @@ fn webm_with_many_tags() -> Vec<u8> {
     let tags =
         element(b"\x12\x54\xc3\x67", &element(b"\x73\x73", &[element(b"\x63\xc0", &targets), tags].concat()));
     let info = webm[..at].windows(4).rposition(|id| id == b"\x15\x49\xa9\x66").unwrap();
-    let (segment, cluster) = (b"\x18\x53\x80\x67", at + position(&webm[at..], b"\x1f\x43\xb6\x75"));
+    let segment = b"\x18\x53\x80\x67";
+    let cluster = at + position(&webm[at..], b"\x1f\x43\xb6\x75");
     let body = [&webm[info..cluster], &tags, &webm[cluster..]].concat();
     [&webm[..position(webm, segment)], &element(segment, &body)].concat()
 }
@@ -271,7 +276,9 @@ fn webm_with_many_tags() -> Vec<u8> {
 async fn decoder_exhaustion_does_not_affect_other_uploads() {
     let app = TestApp::on_sqlite().await;
     // The pixels fit in memory, but a progressive JPEG's coefficients double the requirement.
-    let (mut progressive, ordinary, webm) = (photo(8, 8), photo(64, 48), webm_with_many_tags());
+    let mut progressive = photo(8, 8);
+    let ordinary = photo(64, 48);
+    let webm = webm_with_many_tags();
     let frame = position(&progressive, &[0xff, 0xc0, 0, 17]);
     progressive[frame + 1..frame + 9].copy_from_slice(&[0xc2, 0, 17, 8, 0x15, 0, 0x15, 0]);
     let last_coefficient = position(&progressive, &[0xff, 0xda]) + 12;
@@ -288,7 +295,8 @@ async fn decoder_exhaustion_does_not_affect_other_uploads() {
 
 #[tokio::test]
 async fn missing_or_wrong_file_store_is_not_reported_as_deletion() {
-    let (database, folder) = (Database::postgres().await, tempfile::tempdir().unwrap());
+    let database = Database::postgres().await;
+    let folder = tempfile::tempdir().unwrap();
     let start =
         async |store: &str| TestApp::with(database.clone(), &[("DESKBELL__FILES__STORE", store)]).await;
     let folder = folder.path().to_str().unwrap();

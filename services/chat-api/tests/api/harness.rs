@@ -99,7 +99,8 @@ impl TestApp {
             request = request.header(*name, *value);
         }
         let response = request.send().await?;
-        let (status, headers) = (response.status().as_u16(), response.headers().clone());
+        let status = response.status().as_u16();
+        let headers = response.headers().clone();
         Ok(TestResponse { status, headers, text: response.text().await? })
     }
 

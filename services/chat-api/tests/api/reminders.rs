@@ -68,7 +68,8 @@ async fn save_types(app: &TestApp, types: &[&str], version: i64) {
     let marker = version % 2 == 1;
     settings["visitor_may_mark_urgent"] = json!(marker);
     let settings = serde_json::from_value(settings).unwrap();
-    let (now, entry) = (app.clock.now(), &AuditEntry::new(&*app.clock, "owner", "settings.update"));
+    let now = app.clock.now();
+    let entry = &AuditEntry::new(&*app.clock, "owner", "settings.update");
     let id = EventId::mint(&*app.clock);
     let changed = Event::SettingsChanged(SettingsChanged::default());
     let payload = Envelope::new(id.as_uuid(), now.as_micros(), changed).encode_to_bytes().into();

@@ -111,7 +111,8 @@ on_each_database!(
 async fn chat_is_never_saved_without_its_consent_record() {
     let app = TestApp::on_sqlite().await;
     let mut request = message("Please don't text me");
-    (request["phone"], request["sms_consent"]) = ("+14155550101".into(), false.into());
+    request["phone"] = "+14155550101".into();
+    request["sms_consent"] = false.into();
     app.execute(
         "CREATE TRIGGER fail BEFORE INSERT ON customer_reach BEGIN SELECT RAISE(ABORT, 'crash'); END",
     )

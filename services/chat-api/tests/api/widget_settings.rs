@@ -175,8 +175,8 @@ async fn installation_writes_are_limited_per_network(app: TestApp) {
 async fn forged_origins_cannot_crowd_out_real_website() {
     let app = TestApp::with(Database::sqlite(), &[("DESKBELL__HTTP__TRUSTED_PROXIES", "127.0.0.1")]).await;
     for number in 0..150 {
-        let (origin, from) =
-            (format!("https://stranger-{number}.example"), format!("2001:db8:0:{number:x}::1"));
+        let origin = format!("https://stranger-{number}.example");
+        let from = format!("2001:db8:0:{number:x}::1");
         get_with_headers(&app, "/widget.js", &[("origin", &origin), ("x-forwarded-for", &from)]).await;
     }
     get_with_headers(&app, "/widget.js", &[("origin", SITE), ("x-forwarded-for", "198.51.100.7")]).await;

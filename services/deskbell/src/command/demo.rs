@@ -49,7 +49,8 @@ pub(super) async fn execute(settings: &Settings, shutdown: CancellationToken) ->
 }
 
 async fn seed_demo(settings: &Settings, store: &Store, clock: &DemoClock) -> anyhow::Result<()> {
-    let (mut client, history_end) = (DemoClient::connect(settings).await?, clock.now());
+    let mut client = DemoClient::connect(settings).await?;
+    let history_end = clock.now();
     configure::run(&mut client).await.context("couldn't set up the demo business")?;
     seed::run(&client, clock).await.context("couldn't load the demo data")?;
     phones::run(&client, settings, store).await.context("couldn't set up the simulated phones")?;

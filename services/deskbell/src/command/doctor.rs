@@ -156,7 +156,8 @@ fn print_check(check: &Check) -> anyhow::Result<()> {
         Status::Warning => "note",
         Status::Failed => "FAIL",
     };
-    let (name, title) = (check.subject.label(), &check.title);
+    let name = check.subject.label();
+    let title = &check.title;
     match &check.remedy {
         Some(remedy) => print_line(format_args!("{mark}  {name}: {title}. {remedy}")),
         None => print_line(format_args!("{mark}  {name}: {title}")),

@@ -21,7 +21,8 @@ impl EngineOptions {
                 policy.request_timeout = policy.lease * 2 / 3;
                 self.segment_time = self.segment_time.min(Duration::from_millis(200));
                 // Microsoft allows three concurrent connections per mailbox.
-                (self.in_flight, self.urgent_in_flight) = (2, 1);
+                self.in_flight = 2;
+                self.urgent_in_flight = 1;
             }
             Channel::Push => policy.expire_after = PushProvider::RETRY_WINDOW,
             Channel::Voice => {
@@ -36,7 +37,8 @@ impl EngineOptions {
             }
         }
         if !channel.has_status_lookup() {
-            (policy.reconcile_window, policy.resend_when_unresolved) = (Duration::ZERO, true);
+            policy.reconcile_window = Duration::ZERO;
+            policy.resend_when_unresolved = true;
         }
         self
     }
@@ -53,7 +55,8 @@ impl Engine {
     /// Without a `service`, pushes fail and the fallback texts go out immediately.
     #[must_use]
     pub fn for_pushes(&self, service: Option<Arc<dyn PushService>>, native: Option<Arc<NativePush>>) -> Self {
-        let (store, clock) = (self.store.clone(), Arc::clone(&self.clock));
+        let store = self.store.clone();
+        let clock = Arc::clone(&self.clock);
         let are_texts_sent = self.sms.kind() != SenderKind::Simulated;
         self.with_provider(Arc::new(PushProvider { store, clock, service, native, are_texts_sent }))
     }

@@ -81,7 +81,8 @@ impl Engine {
     /// count.
     pub async fn reschedule(&self) -> Result<usize, StepError> {
         let now = self.clock().now();
-        let (postponed, next) = (self.store.reschedule(now).await?, self.store.failover_texts(now).await?);
+        let postponed = self.store.reschedule(now).await?;
+        let next = self.store.failover_texts(now).await?;
         Ok(postponed + if next.is_empty() { 0 } else { self.store.schedule_failover(&next, now).await? })
     }
 
@@ -122,7 +123,8 @@ impl Engine {
         let text = match summary {
             None => render(&single_input),
             Some(BundleSummary { names, latest, .. }) => {
-                let (is_urgent, names) = (delivery.kind.is_urgent(), names.join(", "));
+                let is_urgent = delivery.kind.is_urgent();
+                let names = names.join(", ");
                 // Quote the latest urgent message: earlier ones may be spam meant to hide it.
                 let (customer_name, preview) =
                     if is_urgent { (latest.0.as_deref(), &latest.1) } else { (None, &names) };
@@ -142,7 +144,8 @@ impl Engine {
     /// The admin panel path that a notice links to. Push devices are logged in, so their links need no token.
     fn link_path(&self, delivery: &Delivery, summary: Option<&BundleSummary>, token: &LinkToken) -> String {
         let secret = token.reveal();
-        let (is_test, chat) = (delivery.kind == NoticeKind::Test, delivery.conversation_id);
+        let is_test = delivery.kind == NoticeKind::Test;
+        let chat = delivery.conversation_id;
         match (delivery.is_push(), delivery.kind.rules().admin_page, chat) {
             (true, Some((path, anchor)), _) => format!("{}{anchor}", path.trim_end_matches('?')),
             (true, None, Some(chat)) if summary.is_none() => format!("inbox/{chat}"),

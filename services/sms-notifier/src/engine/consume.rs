@@ -158,7 +158,8 @@ impl Engine {
         settings: &'a NotificationSettings,
         recipients: &'a [Recipient],
     ) -> Planner<'a> {
-        let (clock, has_email) = (self.clock(), self.is_email_enabled.load(Ordering::Relaxed));
+        let clock = self.clock();
+        let has_email = self.is_email_enabled.load(Ordering::Relaxed);
         let bundles_backlog = self.options.flood.texts_max > 0;
         Planner { settings, recipients, sms_provider, has_email, bundles_backlog, clock, now: clock.now() }
     }

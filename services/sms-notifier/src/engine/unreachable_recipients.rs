@@ -6,7 +6,8 @@ use super::{Engine, StepError};
 impl Engine {
     /// Warns the other recipients when one becomes unreachable. Returns the number of texts planned.
     pub async fn warn_about_unreachable(&self) -> Result<usize, StepError> {
-        let (now, provider) = (self.clock().now(), self.planning_provider().await?);
+        let now = self.clock().now();
+        let provider = self.planning_provider().await?;
         let plan = |unreachable: &Recipient, settings: &NotificationSettings, people: &[Recipient]| {
             tracing::warn!(
                 recipient.id = %unreachable.id,

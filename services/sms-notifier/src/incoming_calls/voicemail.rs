@@ -25,8 +25,10 @@ pub(super) fn begin(context: &CallContext) -> Voicemail {
 
 impl IncomingCalls {
     pub(super) fn greet(&self, call: &IncomingCall, context: &CallContext) -> String {
-        let (rules, voicemail) = (&context.rules, begin(context));
-        let (voice, business) = (Voice::new(rules), &rules.settings.business_name);
+        let rules = &context.rules;
+        let voicemail = begin(context);
+        let voice = Voice::new(rules);
+        let business = &rules.settings.business_name;
         if self.is_own(call) {
             return twiml::say_all(&[voice.say(&voice.prompts.hidden_number(business))]);
         }
@@ -46,7 +48,8 @@ impl IncomingCalls {
         call: &IncomingCall,
         before: Voicemail,
     ) -> Result<String, StepError> {
-        let (digits, speech) = (call.digits.as_deref(), call.speech.as_deref().unwrap_or_default());
+        let digits = call.digits.as_deref();
+        let speech = call.speech.as_deref().unwrap_or_default();
         let voicemail = before.after_digits(digits);
         let record = |event| self.record(call, voicemail, event);
         if voicemail != before {
@@ -68,7 +71,8 @@ impl IncomingCalls {
         if let Some(turn) = next_turn {
             return Ok(self.listen(call, &rules, turn));
         }
-        let (voice, now) = (Voice::new(&rules), self.engine.clock().now());
+        let voice = Voice::new(&rules);
+        let now = self.engine.clock().now();
         let advice = rules.safety_advice(&[speech.to_owned()], Some(voice.prompts.language), None, now);
         // A key pressed during speech may be ignored, so it's offered again.
         let key_offer = voicemail

@@ -18,8 +18,8 @@ impl Provider for Smtp {
     }
 
     async fn send(&self, request: &SendRequest<'_>) -> SendResult {
-        let (id, thread) =
-            (request.delivery.id.to_string(), request.delivery.conversation_id.map(|id| id.to_string()));
+        let id = request.delivery.id.to_string();
+        let thread = request.delivery.conversation_id.map(|id| id.to_string());
         let (subject, body) = EmailText::parts(request.body);
         let sender_name = &request.delivery.facts.business_name;
         let email = Email { id: &id, thread: thread.as_deref(), sender_name, to: request.to, subject, body };

@@ -97,7 +97,8 @@ impl PushProvider {
             (Some(platform), Some(native)) => return native.push(push, device, platform).await,
             (Some(_), None) => PushOutcome::Rejected("DESKBELL__PUSH__EXPO_ENABLED is false".to_owned()),
             (None, _) => {
-                let (content, topic) = (push.web_payload(device), push.topic());
+                let content = push.web_payload(device);
+                let topic = push.topic();
                 let message =
                     Message { content: content.as_bytes(), time_to_live: push.time_to_live, topic: &topic };
                 service.push(key, device, &message, self.clock.now()).await

@@ -30,7 +30,8 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let callback = form.parse(CallCallback::parse)?;
     let attempt_id = AttemptId::from_uuid(*path);
-    let (report, status_text) = (call_status_report(&callback.status), callback.status.as_str().to_owned());
+    let report = call_status_report(&callback.status);
+    let status_text = callback.status.as_str().to_owned();
     let report = AttemptReport { attempt_id, sid: callback.call_sid, status_text, report };
     state.engine.apply_report(report).await.map_err(storage_unavailable)?;
     Ok(HttpResponse::NoContent().finish())

@@ -21,7 +21,8 @@ use super::{AppState, storage_unavailable, twiml_response};
     )
 )]
 pub(crate) async fn handle(state: Data<AppState>, form: SignedForm) -> Result<HttpResponse, Problem> {
-    let (call, calls) = (form.parse(IncomingCall::parse)?, state.incoming_calls()?);
+    let call = form.parse(IncomingCall::parse)?;
+    let calls = state.incoming_calls()?;
     let twiml = state.inbound_sms.persist(async || calls.start(&call).await).await;
     twiml.map(twiml_response).map_err(storage_unavailable)
 }

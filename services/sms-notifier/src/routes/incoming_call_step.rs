@@ -42,7 +42,8 @@ pub(crate) async fn handle(
     Query(customer): Query<CustomerCall>,
     Query(voicemail): Query<Voicemail>,
 ) -> Result<HttpResponse, Problem> {
-    let (call, calls) = (form.parse(IncomingCall::parse)?, state.incoming_calls()?);
+    let call = form.parse(IncomingCall::parse)?;
+    let calls = state.incoming_calls()?;
     let call = IncomingCall { call_sid: customer.call.unwrap_or(call.call_sid), ..call };
     let advance =
         async || calls.advance(*step, &call, voicemail, customer.rang_at.map(Timestamp::from_micros)).await;

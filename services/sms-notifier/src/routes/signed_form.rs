@@ -39,7 +39,8 @@ impl FromRequest for SignedForm {
     type Future = LocalBoxFuture<'static, Result<Self, Problem>>;
 
     fn from_request(request: &HttpRequest, payload: &mut Payload) -> Self::Future {
-        let (request, body) = (request.clone(), BoundedBody::from_request(request, payload));
+        let body = BoundedBody::from_request(request, payload);
+        let request = request.clone();
         Box::pin(async move { Self::verify(&request, &body.await?.0).ok_or_else(forbidden) })
     }
 }

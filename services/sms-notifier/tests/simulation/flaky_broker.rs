@@ -37,7 +37,9 @@ impl Broker {
     pub fn publisher(
         &self,
     ) -> impl Fn(Event) -> futures_util::future::BoxFuture<'static, Result<(), PublishError>> + use<> {
-        let (bus, rng, faulty) = (self.bus.clone(), Arc::clone(&self.rng), self.faulty);
+        let bus = self.bus.clone();
+        let rng = Arc::clone(&self.rng);
+        let faulty = self.faulty;
         move |event| {
             let roll: u32 = if faulty { rng.lock().unwrap().random_range(0..100) } else { 100 };
             let bus = bus.clone();

@@ -183,7 +183,8 @@ impl SmsProvider for FlakyProvider {
 
 impl FlakyProvider {
     fn find(&self, to: &str, query: &LookupQuery<'_>) -> LookupResult {
-        let (now, records) = (self.clock.now(), self.records.lock().unwrap());
+        let now = self.clock.now();
+        let records = self.records.lock().unwrap();
         let is_match = |accepted: &&AcceptedMessage| {
             accepted.to == to
                 && accepted.body.contains(query.reference)

@@ -53,7 +53,8 @@ impl StateTracker {
 pub async fn check_final_state(world: &mut World) -> Result<(), String> {
     let accepted = world.provider.records.lock().unwrap().accepted.clone();
     let mut counted = count_cap_warnings(&world.store, &accepted).await;
-    let (mut known, mut texts) = (HashMap::new(), reminders::SendTimes::new());
+    let mut known = HashMap::new();
+    let mut texts = reminders::SendTimes::new();
     for Chat { event_id, conversation_id, is_external } in world.started.clone() {
         let messages = world.store.messages(conversation_id, 0, 100).await.unwrap().messages;
         let written = world.histories.get(&conversation_id).map_or(1, |history| history.messages);
@@ -140,10 +141,8 @@ fn check_replies_sent_once(messages: &[Message], deliveries: &[Delivery]) -> Res
     }
     for reply in messages.iter().filter(|message| message.author == Author::Agent) {
         let matching = || texts().filter(|text| text.facts.preview.lines().any(|line| line == reply.body));
-        let (planned, live) = (
-            matching().count(),
-            matching().filter(|text| !text.is_email() && !text.is_definitely_undelivered()).count(),
-        );
+        let planned = matching().count();
+        let live = matching().filter(|text| !text.is_email() && !text.is_definitely_undelivered()).count();
         if planned == 0 || live > 1 {
             return Err(format!(
                 "{reply:?} appears in {planned} deliveries, of which {live} texts may arrive"

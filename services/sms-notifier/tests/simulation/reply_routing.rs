@@ -70,7 +70,8 @@ enum Action {
 }
 
 fn random_action(rng: &mut StdRng, model: &Model) -> Action {
-    let (customer, mobile) = (rng.random_range(0..CUSTOMERS.len()), rng.random_range(0..MOBILES));
+    let customer = rng.random_range(0..CUSTOMERS.len());
+    let mobile = rng.random_range(0..MOBILES);
     let staff = model.notified_staff().choose(rng).copied().unwrap_or_default();
     if let Some((_, customer)) = model.offered_to(staff).choose(rng).filter(|_| rng.random()) {
         return Action::Choose { staff, customer: *customer };
@@ -101,7 +102,8 @@ fn seeds_for(shard: u64) -> Vec<u64> {
 
 #[tokio::main(flavor = "current_thread")]
 async fn run_shard(shard: u64) {
-    let (seeds, mut forwarded) = (seeds_for(shard), 0);
+    let seeds = seeds_for(shard);
+    let mut forwarded = 0;
     for seeds in seeds.chunks(SEEDS_PER_DATABASE) {
         let mut system = System::new().await;
         for seed in seeds {
@@ -121,7 +123,8 @@ shards!(run_shard);
 
 /// Returns how many staff texts were forwarded.
 async fn run_script(has_rotation: bool, actions: &[Action]) -> usize {
-    let (mut system, mut model) = (System::new().await, Model::new("script"));
+    let mut system = System::new().await;
+    let mut model = Model::new("script");
     system.reset(has_rotation).await;
     for action in actions {
         model.step(&mut system, *action).await;

@@ -82,7 +82,8 @@ impl SmsProvider for RecordingProvider {
 
 #[tokio::main(flavor = "current_thread")]
 async fn compare(shard: u64) {
-    let (mut calls, mut texts) = (0, 0);
+    let mut calls = 0;
+    let mut texts = 0;
     let count = crate::env_u64("DESKBELL_SIM_SEEDS").unwrap_or(SEEDS_PER_SHARD);
     for first in (0..count).step_by(SEEDS_PER_DATABASE.try_into().unwrap()) {
         let store = Store::open(&StoreOptions::new("sqlite::memory:")).unwrap();
@@ -122,9 +123,11 @@ async fn predict_notices(
     settings: &NotificationSettings,
     scenario: PreviewInput<'_>,
 ) -> NoticeLog {
-    let (recipients, mut all) = (store.recipients().await.unwrap(), NoticeLog::new());
+    let recipients = store.recipients().await.unwrap();
+    let mut all = NoticeLog::new();
     for round in preview_routing(scenario, settings, &recipients).rounds {
-        let (business_name, preview) = (settings.business_name.clone(), scenario.message.to_owned());
+        let business_name = settings.business_name.clone();
+        let preview = scenario.message.to_owned();
         let facts = NoticeFacts {
             business_name,
             preview,
@@ -167,7 +170,8 @@ async fn simulate_notices(
     );
     let calls = texts.with_provider(provider(CALL));
     let start = first_message(clock, settings, scenario);
-    let (id, mut events) = (start.conversation_id, vec![(start.event.encode)(1)]);
+    let id = start.conversation_id;
+    let mut events = vec![(start.event.encode)(1)];
     let mut next_check_at = start.unassigned_due_at;
     store.start_conversation(start).await.unwrap();
     while clock.now().since(scenario.at) < COMPARISON_WINDOW {
@@ -217,8 +221,9 @@ fn first_message(
     let PreviewInput { at: now, message, page_url, is_marked } = scenario;
     let raised = notice_for_first_message(detect_urgency(message, is_marked, settings), settings, now);
     let group_id = settings.routing.group_for(page_url, message).map(|group| group.id);
-    let (conversation_id, message_id, event_id) =
-        (ConversationId::mint(clock), MessageId::mint(clock), EventId::mint(clock));
+    let conversation_id = ConversationId::mint(clock);
+    let message_id = MessageId::mint(clock);
+    let event_id = EventId::mint(clock);
     let chat = ChatEvent {
         conversation_id: conversation_id.to_string(),
         seq: 1,

@@ -109,7 +109,8 @@ impl World {
         save_settings(&store, &clock, &settings).await;
         let recipients = replace_recipients(&store, &clock, &rng).await;
         let provider = Arc::new(FlakyProvider::new(Arc::clone(&clock), Arc::clone(&rng)));
-        let (crashes, crash_rate) = (Arc::default(), Arc::new(Mutex::new(8)));
+        let crashes = Arc::default();
+        let crash_rate = Arc::new(Mutex::new(8));
         let options = engine_options(is_multi_day, rng.lock().unwrap().random_range(0..3));
         let faults = random_crashes(&rng, &crashes, &crash_rate);
         let engine = Engine::new(
@@ -332,7 +333,9 @@ fn random_crashes(
     crashes: &Arc<Mutex<[usize; FaultPoint::ALL.len()]>>,
     rate: &Arc<Mutex<u32>>,
 ) -> Faults {
-    let (rng, crashes, rate) = (Arc::clone(rng), Arc::clone(crashes), Arc::clone(rate));
+    let rng = Arc::clone(rng);
+    let crashes = Arc::clone(crashes);
+    let rate = Arc::clone(rate);
     Faults::scripted(move |point| {
         if rng.lock().unwrap().random_range(0..100) >= *rate.lock().unwrap() {
             return Ok(());

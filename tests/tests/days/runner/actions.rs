@@ -151,10 +151,9 @@ impl ScriptRunner {
         }
         self.last_text_at = self.clock.now();
         self.renew_presence().await;
-        let (from, to) = (
-            self.offline_customers.get(person).map_or_else(|| phone(person), String::as_str).to_owned(),
-            Some(to.to_owned()),
-        );
+        let from =
+            self.offline_customers.get(person).map_or_else(|| phone(person), String::as_str).to_owned();
+        let to = Some(to.to_owned());
         let text = NewInbound { from, to, body: body.to_owned(), ..NewInbound::default() };
         self.deskbell.twilio.receive(text).await.expect("simulator accepts the text");
     }

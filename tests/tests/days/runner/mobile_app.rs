@@ -23,7 +23,8 @@ impl ScriptRunner {
     }
 
     pub(super) async fn use_app(&self, person: &str, verb: &str, customer: &str, text: &str) {
-        let (app, chat) = (&self.apps[person].0, self.chats[customer].id);
+        let app = &self.apps[person].0;
+        let chat = self.chats[customer].id;
         let (path, body) = match verb {
             "opens" => return app.view_chat(chat, None).await,
             "takes" => ("claim", json!({})),

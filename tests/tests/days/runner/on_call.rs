@@ -38,8 +38,8 @@ impl ScriptRunner {
     /// `when` is like "until 20:00" or "from 18:00 until 20:00".
     pub(super) async fn cover_shift(&self, person: &str, other: &str, when: &str) {
         let (from, until) = when.split_once("until ").expect("shift has an end time");
-        let (from, until) =
-            (from.trim().strip_prefix("from ").map(|from| self.parse_time(from)), self.parse_time(until));
+        let from = from.trim().strip_prefix("from ").map(|from| self.parse_time(from));
+        let until = self.parse_time(until);
         let time_off = json!({ "recipient_id": self.recipient_id(other).await, "instead_id": self.recipient_id(person).await, "from": from, "until": until });
         self.deskbell.admin().await.post("/api/v1/time-off", &time_off).await;
     }

@@ -63,7 +63,8 @@ impl Comparison<'_> {
     }
 
     fn compare_schema(&mut self, at: &str, side: Side, before: &Value, after: &Value, depth: usize) {
-        let (before, after) = (Shape::resolve(self.old, before), Shape::resolve(self.new, after));
+        let before = Shape::resolve(self.old, before);
+        let after = Shape::resolve(self.new, after);
         // The server must still accept old requests and return the old response fields. New enum values are
         // allowed.
         let (sent, accepted) = if side == Side::Request { (&before, &after) } else { (&after, &before) };

@@ -182,7 +182,8 @@ fn minute_of_day(text: &str) -> Option<u16> {
         [b'0'..=b'9', b'0'..=b'9'] => digits.parse::<u16>().ok(),
         _ => None,
     };
-    let (hour, minute) = (number(hour)?, number(minute)?);
+    let hour = number(hour)?;
+    let minute = number(minute)?;
     let minutes = hour * 60 + minute;
     (minute < 60 && minutes <= MINUTES_PER_DAY).then_some(minutes)
 }

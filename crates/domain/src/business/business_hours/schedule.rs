@@ -104,7 +104,8 @@ impl Schedule {
 
     fn instant(&self, date: Date, minute: u16, edge: Edge) -> Option<Timestamp> {
         let date = if minute < MINUTES_PER_DAY { date } else { date.tomorrow().ok()? };
-        let (hour, minute) = ((minute % MINUTES_PER_DAY) / 60, minute % 60);
+        let hour = (minute % MINUTES_PER_DAY) / 60;
+        let minute = minute % 60;
         let time = Time::new(i8::try_from(hour).ok()?, i8::try_from(minute).ok()?, 0, 0).ok()?;
         let ambiguous = self.zone.to_ambiguous_timestamp(date.to_datetime(time));
         let instant = match edge {

@@ -73,7 +73,8 @@ impl AutoReplySettings {
     pub fn validate(&self) -> Result<(), InvalidAutoReply> {
         let reject = |field, expected| Err(InvalidAutoReply { field, expected });
         if !LATE_AFTER_MIN.contains(&self.late_after_min) {
-            let (min, max) = (LATE_AFTER_MIN.start(), LATE_AFTER_MIN.end());
+            let min = LATE_AFTER_MIN.start();
+            let max = LATE_AFTER_MIN.end();
             return reject("late_after_min".to_owned(), format!("must be {min} to {max} minutes"));
         }
         for kind in AutoReplyKind::ALL {

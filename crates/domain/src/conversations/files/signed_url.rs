@@ -136,7 +136,8 @@ impl Grant<'_> {
     pub fn verify(self, file: &StoredFile, now: Timestamp) -> Result<FileVariant, GrantError> {
         let signed = || {
             let mut parts = self.0.splitn(3, '-');
-            let (size, until) = (parts.next()?.parse().ok()?, parts.next()?.parse().ok()?);
+            let size = parts.next()?.parse().ok()?;
+            let until = parts.next()?.parse().ok()?;
             bool::from(signature(file, size, until).as_bytes().ct_eq(parts.next()?.as_bytes()))
                 .then_some((size, until))
         };

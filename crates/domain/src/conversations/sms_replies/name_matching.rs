@@ -147,7 +147,8 @@ pub(super) fn is_question_to(text: &str, name: &str) -> bool {
 
 /// Whether the text contains a part of `name` that `own_name` doesn't share.
 pub(super) fn mentions(text: &str, name: &str, own_name: Option<&str>) -> bool {
-    let (text, own) = (simplify(text), spellings(own_name.unwrap_or_default()).concat());
+    let text = simplify(text);
+    let own = spellings(own_name.unwrap_or_default()).concat();
     spellings(name).concat().iter().any(|part| {
         let is_distinctive = part.chars().count() >= MIN_NAME_LETTERS && !COMMON_WORDS.contains(&&**part);
         is_distinctive && !own.contains(part) && text.contains(&format!(" {part} "))

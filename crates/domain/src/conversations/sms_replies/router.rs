@@ -178,7 +178,8 @@ impl ReplyRouter<'_> {
     }
 
     fn restarted(&self, options: Vec<Option<ConversationId>>) -> Question {
-        let (written_at, asked_at) = (self.now, self.processed_at);
+        let written_at = self.now;
+        let asked_at = self.processed_at;
         let is_revised = matches!(self.state, Asking(_) | DeadEnd { .. });
         Question {
             options,

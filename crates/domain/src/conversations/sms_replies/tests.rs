@@ -50,14 +50,19 @@ impl Phone {
     }
 
     fn record(&mut self, kind: ActivityKind, chat: Option<usize>) {
-        let (at, mut chat) = (self.clock.now(), chat.map(|index| &mut self.chats[index]));
+        let at = self.clock.now();
+        let mut chat = chat.map(|index| &mut self.chats[index]);
         match (kind, &mut chat) {
             (Notification, Some(chat)) => {
-                (chat.notified_at, chat.is_unanswered, chat.wait) = (at, true, WaitKind::Team);
+                chat.notified_at = at;
+                chat.is_unanswered = true;
+                chat.wait = WaitKind::Team;
             }
             (Reply, Some(chat)) => {
-                (chat.replied_at, chat.is_claimed_by_sender) = (Some(at), true);
-                (chat.is_unanswered, chat.wait) = (false, WaitKind::None);
+                chat.replied_at = Some(at);
+                chat.is_claimed_by_sender = true;
+                chat.is_unanswered = false;
+                chat.wait = WaitKind::None;
             }
             _ => {}
         }
@@ -232,7 +237,8 @@ fn question_is_repeated_once_after_urgent_alert() {
     let mut phone = Phone::notified_of(&["Ada", "Ben"]);
     phone.expect(&[("At ten", "ask 1 Ben 2 Ada")]);
     phone.new_chat("Cyd");
-    (phone.history.last_mut().unwrap().is_urgent, phone.chats[2].is_newly_urgent) = (true, true);
+    phone.history.last_mut().unwrap().is_urgent = true;
+    phone.chats[2].is_newly_urgent = true;
     phone.expect(&[
         ("1", "ask 1 Ben 2 Ada"),
         ("1", "Ben < At ten"),

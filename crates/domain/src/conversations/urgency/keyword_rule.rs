@@ -141,7 +141,8 @@ impl Phrase {
     /// Whether the clause contains the phrase, not negated and not about another time.
     fn occurs_in(&self, clause: &Clause) -> bool {
         let Some((first, rest)) = self.words.split_first() else { return false };
-        let (words, stems) = (&clause.words, clause.stems(self.language));
+        let words = &clause.words;
+        let stems = clause.stems(self.language);
         (0..words.len()).any(|index| {
             matches_stem(first, &stems[index])
                 && matches_rest(rest, &stems[index + 1..])

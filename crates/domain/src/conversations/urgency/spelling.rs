@@ -27,7 +27,8 @@ const NOT_TYPOS: &str = "baking balking banking barking basking bucking boiled b
 
 /// `None` if there is nothing to correct.
 pub(super) fn correct_typos(text: &str) -> Option<String> {
-    let (text, mut has_typo) = (text.to_ascii_lowercase(), false);
+    let text = text.to_ascii_lowercase();
+    let mut has_typo = false;
     let mut corrected = String::with_capacity(text.len());
     for piece in text.split_inclusive(|c: char| !c.is_alphabetic()) {
         let word = piece.trim_end_matches(|c: char| !c.is_alphabetic());

@@ -51,7 +51,8 @@ fn defaults_distinguish_emergencies_from_routine_questions() {
     let halves: Vec<_> = SENTENCES.split("\n\n").collect();
     assert_eq!(halves.len(), 2);
     for (half, expected) in halves.iter().flat_map(|half| [(half, "u"), (half, "n")]) {
-        let (mut all, mut wrong) = (0, Vec::new());
+        let mut all = 0;
+        let mut wrong = Vec::new();
         for line in half.lines() {
             let [language, kind, text] = line.splitn(3, '\t').collect::<Vec<_>>()[..] else {
                 panic!("{line}")

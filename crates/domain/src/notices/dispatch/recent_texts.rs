@@ -72,7 +72,8 @@ impl RecentTexts {
     ) -> Option<Timestamp> {
         let facts = &delivery.facts;
         let may_wait = delivery.attempts == 0 && facts.is_overdue();
-        let (recipient, chat) = (delivery.recipient_id?, delivery.conversation_id.filter(|_| may_wait)?);
+        let recipient = delivery.recipient_id?;
+        let chat = delivery.conversation_id.filter(|_| may_wait)?;
         // Texts before this time were about an earlier wait.
         let waits_since = delivery.created_at.minus(Duration::from_secs(facts.waiting_s));
         let is_urgent = delivery.kind.is_urgent();

@@ -124,8 +124,8 @@ impl RecheckContext {
         );
         let person = recipients.iter().find(|person| person.id == recipient);
         let non_sms = person.filter(|_| !delivery.is_text()).map(Recipient::for_non_sms);
-        let (notice, people) =
-            ((delivery.kind, &delivery.facts), (non_sms.as_ref().or(person), &**recipients));
+        let notice = (delivery.kind, &delivery.facts);
+        let people = (non_sms.as_ref().or(person), &**recipients);
         // Evaluate a text that follows a push as of the push, so quiet hours that began since don't delay it.
         let (to, not_before) = recheck(notice, settings, people, chat, now.minus(delivery.text_after()))?;
         let was_seen = (delivery.text_after_s > 0 || delivery.is_call()) && delivery.seen_at.is_some();

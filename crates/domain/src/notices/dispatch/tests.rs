@@ -88,7 +88,8 @@ impl Fixture {
             plan_cap_warning: &|_, _, _| Vec::new(),
         };
         self.conversations.first_urgent = FirstUrgentChats::from_deliveries(&self.earlier_urgent, &request);
-        let (new, count) = (self.due.iter().map(|delivery| delivery.id).collect(), self.due.len());
+        let new = self.due.iter().map(|delivery| delivery.id).collect();
+        let count = self.due.len();
         let later = merge_due(&mut Vec::new(), self.due.clone(), &request);
         assert_eq!(later.len(), count.saturating_sub(self.limit), "selection respects the limit");
         let mut dispatch = Dispatch::new(&request, &self.business, self.budget, &new);
@@ -183,7 +184,8 @@ fn each_rank_has_a_share_of_the_reserve_that_lower_ranks_cannot_use() {
         for (used, texts) in [(limit - 1, 1), (limit, 0)] {
             let mut fixture = Fixture::fresh(&[URGENT]);
             fixture.budget.day = fixture.business.settings.day_at(NOW).number;
-            (fixture.budget.segments, fixture.business.settings.daily_cap_segments) = (used, 100);
+            fixture.budget.segments = used;
+            fixture.business.settings.daily_cap_segments = 100;
             fixture.due[0].facts = NoticeFacts { is_hazard, emergency_share, ..NoticeFacts::default() };
             assert_eq!(fixture.dispatch().0.len(), texts, "{used} of {limit}");
         }
@@ -201,7 +203,8 @@ fn only_a_text_that_flood_control_held_delays_the_next_summary() {
         let mut recent = RecentTexts::new(FloodRules { texts_max: 10 }, &notices, &texts);
         recent.held_until(&next, NOW).unwrap().since(NOW).as_secs()
     };
-    let (on_time, delayed) = ((NEW, seconds(60), Duration::ZERO), (NEW, seconds(11), seconds(1)));
+    let on_time = (NEW, seconds(60), Duration::ZERO);
+    let delayed = (NEW, seconds(11), seconds(1));
     let reminder = (NoticeKind::Chat(NoticeType::UnassignedChat), seconds(11), seconds(1));
     assert_eq!(wait_after(&[delayed]), 1, "after a late first notification");
     assert_eq!(wait_after(&[(NEW, seconds(300), seconds(290))]), 1, "after quiet hours");

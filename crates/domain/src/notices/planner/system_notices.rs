@@ -96,7 +96,8 @@ impl Planner<'_> {
     }
 
     fn without_chat(&self, notice: Notice, name: Option<&str>, body: &str) -> Vec<NewDelivery> {
-        let (customer_name, preview) = (name.map(str::to_owned), body.to_owned());
+        let customer_name = name.map(str::to_owned);
+        let preview = body.to_owned();
         let facts = NoticeFacts { customer_name, preview, ..NoticeFacts::default() };
         self.event(
             EventId::mint(self.clock),

@@ -171,8 +171,8 @@ fn delayed_notice_is_rechecked() {
             .map(|(to, _)| to.phone.as_e164().to_owned())
     };
     let waits = ChatChanges::default();
-    let (settled, superseded) =
-        (ChatChanges { is_settled: true, ..waits }, ChatChanges { is_superseded: true, ..waits });
+    let settled = ChatChanges { is_settled: true, ..waits };
+    let superseded = ChatChanges { is_superseded: true, ..waits };
     let to_owner = Ok("+14155552671".to_owned());
     assert_eq!(run_recheck(kind, &settings, Some(&owner), waits), to_owner);
     assert_eq!(run_recheck(kind, &settings, None, waits), Err(DeliveryReason::RecipientRemoved));

@@ -23,8 +23,8 @@ pub struct CallScript {
 
 impl CallScript {
     pub fn notice(input: &ComposeInput<'_>, capability: Option<CallCapability>) -> Self {
-        let (business, has_keypad) =
-            (for_speech(input.business_name, MESSAGE_MAX), capability == Some(CallCapability::WithKeypad));
+        let business = for_speech(input.business_name, MESSAGE_MAX);
+        let has_keypad = capability == Some(CallCapability::WithKeypad);
         if input.kind == NoticeKind::Test {
             let closing = if has_keypad { "Press 1 if you can hear this." } else { "Goodbye." };
             let message = "Calls about urgent chats will sound like this.".to_owned();

@@ -96,7 +96,8 @@ pub(crate) async fn save_section<T: Default + Serialize + DeserializeOwned>(
     version: i64,
     now: Timestamp,
 ) -> QueryResult<Option<i64>> {
-    let (new_version, updated_at) = (version.saturating_add(1), now);
+    let new_version = version.saturating_add(1);
+    let updated_at = now;
     let at_version = table::table.filter(table::section.eq(section)).filter(table::version.eq(version));
     let stored: Option<SqlJson> = at_version.select(table::value).first(conn).await.optional()?;
     let written = match stored {

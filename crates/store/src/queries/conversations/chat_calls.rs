@@ -118,7 +118,8 @@ async fn call_only_chat(conn: &mut Conn, call: &InboundText) -> QueryResult<(Con
         diesel::update(latest).set(conversations::last_message_at.eq(call.received_at)).execute(conn).await?;
         return Ok((id, false));
     }
-    let (at, clock) = (call.received_at, ManualClock::new(call.received_at));
+    let at = call.received_at;
+    let clock = ManualClock::new(call.received_at);
     let id = ConversationId::mint(&clock);
     let chat = (
         conversations::id.eq(id),

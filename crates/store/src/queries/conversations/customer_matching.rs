@@ -22,8 +22,10 @@ pub(crate) async fn related_conversations(
     contact: &Contact,
     limit: i64,
 ) -> QueryResult<Vec<Conversation>> {
-    let (mut email, mut phone) = (contact.email.as_deref(), contact.phone.as_deref());
-    let (chat, mut account_chats) = (conversation_extras::conversation_id, Vec::<ConversationId>::new());
+    let mut email = contact.email.as_deref();
+    let mut phone = contact.phone.as_deref();
+    let chat = conversation_extras::conversation_id;
+    let mut account_chats = Vec::<ConversationId>::new();
     let mut query = conversations::table.select(Conversation::as_select()).into_boxed();
     if let Some(id) = chat_extras::find(conn, contact.conversation_id).await?.customer_id {
         let is_shared = |ids: Vec<String>| ids.iter().any(|other| *other != id);

@@ -139,7 +139,8 @@ fn quotes_name(receipt: &str, label: &str) -> bool {
 /// Whether a prompt lists this customer among its numbered choices: `1 Ada, 2 Ben`.
 fn lists_choice(question: &str, label: &str) -> bool {
     question.match_indices(label).any(|(at, _)| {
-        let (before, after) = (&question[..at], &question[at + label.len()..]);
+        let before = &question[..at];
+        let after = &question[at + label.len()..];
         let is_numbered =
             before.strip_suffix(' ').is_some_and(|before| before.ends_with(|c: char| c.is_ascii_digit()));
         // The label must be followed by the next choice, a remark, another sentence or a time.

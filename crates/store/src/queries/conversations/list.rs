@@ -83,7 +83,8 @@ pub(crate) async fn list_conversations(
 fn merge(found: &mut Vec<Conversation>, page: Vec<Conversation>, order: ConversationOrder, limit: u16) {
     found.extend(page);
     found.sort_by(|one, next| {
-        let (one, next) = (order.sort_key(one), order.sort_key(next));
+        let one = order.sort_key(one);
+        let next = order.sort_key(next);
         match order {
             ConversationOrder::Recent => next.cmp(&one),
             ConversationOrder::Waiting => one.cmp(&next),

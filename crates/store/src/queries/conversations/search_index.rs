@@ -19,7 +19,8 @@ pub(super) const NOTES_MAX: i64 = 500;
 
 /// An SQL expression for the text of a part.
 fn text_sql(id: ConversationId, part: i64) -> String {
-    let (id, first) = (uuid_sql(id.as_uuid()), part * MESSAGES_PER_PART);
+    let id = uuid_sql(id.as_uuid());
+    let first = part * MESSAGES_PER_PART;
     format!(
         "concat_ws('\n', \
             (SELECT concat_ws('\n', name, email, phone) FROM conversations WHERE id = {id} AND {part} = 0), \
@@ -35,7 +36,8 @@ pub(crate) async fn unindexed_parts(conn: &mut Conn) -> QueryResult<Vec<ChatPart
     let queued = format!(
         "SELECT DISTINCT conversation_id, part FROM search_queue ORDER BY 1 DESC, 2 DESC LIMIT {BATCH_PARTS_MAX}"
     );
-    let (mut parts, mut bytes) = (Vec::new(), 0);
+    let mut parts = Vec::new();
+    let mut bytes = 0;
     for (conversation_id, number) in sql::<(Id, BigInt)>(&queued).load(conn).await? {
         let text: String =
             diesel::select(sql::<Text>(&text_sql(conversation_id, number))).get_result(conn).await?;
@@ -62,7 +64,8 @@ pub(crate) async fn index_parts(conn: &mut Conn, parts: &[(ChatPart, SearchDocum
 }
 
 async fn index_part(conn: &mut Conn, part: &ChatPart, document: &SearchDocument) -> QueryResult<()> {
-    let (id, number) = (uuid_sql(part.conversation_id.as_uuid()), part.number);
+    let id = uuid_sql(part.conversation_id.as_uuid());
+    let number = part.number;
     // One statement sees one snapshot, so it removes exactly the changes that the text includes.
     let dequeue = sql_query(format!(
         "DELETE FROM search_queue WHERE conversation_id = {id} AND part = {number} AND {} = $1",

@@ -103,8 +103,8 @@ pub(crate) async fn on_close(
     ask_rating: bool,
     now: Timestamp,
 ) -> QueryResult<()> {
-    let (current, (settings, _)) =
-        (chat_extras::find(conn, id).await?, settings_sections::post_chat_settings(conn).await?);
+    let current = chat_extras::find(conn, id).await?;
+    let (settings, _) = settings_sections::post_chat_settings(conn).await?;
     if current.imported_at.is_some() {
         return Ok(());
     }

@@ -106,7 +106,9 @@ pub(crate) async fn settle_outbound_job(
     default_country: Country,
 ) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
-        let (now, has_failed, is_test) = (clock.now(), result.error.is_some(), job.event == TEST_EVENT);
+        let now = clock.now();
+        let has_failed = result.error.is_some();
+        let is_test = job.event == TEST_EVENT;
         // Lock the webhook before its jobs, in the same order as edits do.
         let mut webhook = match job.hook_id {
             Some(id) => webhooks::lock(conn, id).await?,

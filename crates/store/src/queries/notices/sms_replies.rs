@@ -107,7 +107,9 @@ async fn process(
     sms: &SmsReplyRow,
     options: &SettleSmsReply<'_>,
 ) -> QueryResult<SmsReply> {
-    let (now, text, has_files) = (options.clock.now(), sms.body.trim(), !sms.files.is_empty());
+    let now = options.clock.now();
+    let text = sms.body.trim();
+    let has_files = !sms.files.is_empty();
     let mut reply = SmsReply {
         sender,
         outcome: SmsReplyOutcome::Quiet,
@@ -154,7 +156,8 @@ async fn apply(
     mut reply: SmsReply,
     options: &SettleSmsReply<'_>,
 ) -> QueryResult<SmsReply> {
-    let (chats, sender) = (&thread.chats, sms.recipient_id);
+    let chats = &thread.chats;
+    let sender = sms.recipient_id;
     // A question, and its answer, leave postponed texts alone.
     let postponed = match action {
         ReplyAction::Select(_) | ReplyAction::Decline(Reason::Discarded) => thread.state.postponed(),

@@ -100,7 +100,8 @@ impl Thread {
 
 /// Returns one held text from each thread that no longer has an open question.
 pub(crate) async fn overdue_sms_replies(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<String>> {
-    let (mut held, mut overdue) = (held(conn).await?, Vec::new());
+    let mut held = held(conn).await?;
+    let mut overdue = Vec::new();
     held.sort_by(|one, other| one.thread().cmp(&other.thread()));
     held.dedup_by(|one, other| one.thread() == other.thread());
     for sms in held {

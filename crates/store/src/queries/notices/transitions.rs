@@ -42,7 +42,8 @@ pub(crate) async fn apply_transitions(
         let mut by_id: HashMap<AttemptId, Attempt> =
             stored.into_iter().map(|attempt| (attempt.id, attempt)).collect();
         let mut side_effects = SideEffects::default();
-        let (mut ended, mut changed) = (HashSet::new(), HashSet::new());
+        let mut ended = HashSet::new();
+        let mut changed = HashSet::new();
         let mut results = Vec::with_capacity(changes.len());
         for change in changes {
             let Some(attempt) = by_id.get_mut(&change.attempt_id) else {

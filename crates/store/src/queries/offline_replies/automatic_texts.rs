@@ -84,7 +84,8 @@ pub(crate) async fn plan(
         recent.iter().filter(|(_, facts)| facts.0["answer"][flag] == true).map(|(at, _)| *at).collect()
     };
     let (rules, _) = auto_reply_rules::auto_reply_rules(conn, default_country).await?;
-    let (business, locale) = (&rules.settings.business_name, chat.locale.as_deref().unwrap_or("en"));
+    let business = &rules.settings.business_name;
+    let locale = chat.locale.as_deref().unwrap_or("en");
     let visitor_texts = auto_replies::recent_visitor_messages(conn, chat, true, now).await?;
     let is_advised = !sent_with("is_safety_advice").is_empty();
     let hazard = visitor_texts.iter().find(|text| !is_advised && is_hazard(text));

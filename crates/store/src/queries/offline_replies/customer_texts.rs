@@ -168,7 +168,8 @@ pub(super) async fn chats_with_entered_number(
     since: Timestamp,
     default_country: Country,
 ) -> QueryResult<Vec<Candidate>> {
-    let (settings, sender) = (&settings::settings(conn).await?.settings, budgets::announced(conn).await?);
+    let settings = &settings::settings(conn).await?.settings;
+    let sender = budgets::announced(conn).await?;
     let texting = OfflineReplyPolicy { settings, default_country, sender, email: None, recipients: &[] };
     let chats: Vec<(ConversationId, Option<String>, Timestamp)> = conversations::table
         .filter(

@@ -33,7 +33,8 @@ pub(crate) async fn preview_new_text(
     default_country: Country,
     now: Timestamp,
 ) -> QueryResult<TextPreview> {
-    let (setup, chat) = (planning_context(conn, default_country).await?, own_chat(conn, phone, now).await?);
+    let setup = planning_context(conn, default_country).await?;
+    let chat = own_chat(conn, phone, now).await?;
     let row = reachability::rows(conn, chat.iter().map(|chat| chat.id).collect()).await?.pop();
     let wrote_at = match &chat {
         Some(chat) => unseen_replies::visitor_location(conn, chat.id, now).await?.2,
@@ -75,7 +76,8 @@ pub(crate) async fn open_chat_with_number(
 }
 
 pub(crate) async fn send_new_text(conn: &mut Conn, text: &NewText) -> QueryResult<NewTextOutcome> {
-    let (phone, now) = (text.phone.as_e164(), text.reply.now);
+    let phone = text.phone.as_e164();
+    let now = text.reply.now;
     in_transaction!(conn, async |conn| {
         lock_name(conn, phone).await?;
         if let Some(outcome) = earlier_outcome(conn, text).await? {
@@ -143,7 +145,9 @@ async fn has_queued_text(conn: &mut Conn, phone: &str, now: Timestamp) -> QueryR
 }
 
 async fn create_chat(conn: &mut Conn, text: &NewText) -> QueryResult<ConversationId> {
-    let (id, phone, now) = (text.reply.conversation_id, text.phone.as_e164(), text.reply.now);
+    let id = text.reply.conversation_id;
+    let phone = text.phone.as_e164();
+    let now = text.reply.now;
     let known_name = customer_matching::name_for_number(conn, phone).await?;
     let chat = (
         conversations::id.eq(id),
@@ -167,7 +171,8 @@ async fn create_chat(conn: &mut Conn, text: &NewText) -> QueryResult<Conversatio
 
 /// `None` if the chat was just deleted or given another number.
 async fn add_to_chat(conn: &mut Conn, id: ConversationId, text: &NewText) -> QueryResult<Option<Message>> {
-    let (phone, now) = (text.phone.as_e164(), text.reply.now);
+    let phone = text.phone.as_e164();
+    let now = text.reply.now;
     let locked = reachability::lock(conn, id).await?;
     let Some((chat, row)) = locked.filter(|(_, row)| row.phone.as_deref() == Some(phone)) else {
         return Ok(None);

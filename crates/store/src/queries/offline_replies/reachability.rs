@@ -175,8 +175,9 @@ pub(crate) async fn customer_reachability(
 
     let text_only = reply_visibility::text_only_chats(conn, &rows).await?;
     let reach = chats.iter().map(|chat| {
-        let (phone, email, is_text_only) =
-            (chat.phone.as_deref(), chat.email.as_deref(), text_only.contains(&chat.id));
+        let phone = chat.phone.as_deref();
+        let email = chat.email.as_deref();
+        let is_text_only = text_only.contains(&chat.id);
         let last_text = texts.iter().find(|text| text.conversation_id == Some(chat.id) && text.is_text());
         let row = rows.iter().find(|row| row.conversation_id == chat.id);
         let declined = rules.consent_suppression(phone, row.and_then(OfflineReplyRow::consent));

@@ -124,7 +124,8 @@ pub(super) async fn history(
 
     let mut history = ContactHistory::default();
     for row in chats {
-        let (phone, confirmed_at) = (row.phone.clone().unwrap_or_default(), row.confirmed_at);
+        let phone = row.phone.clone().unwrap_or_default();
+        let confirmed_at = row.confirmed_at;
         let last = attempted.iter().rfind(|(text, _, at, _)| text.phone == phone && Some(*at) > confirmed_at);
         if last.is_some_and(|(text, ..)| text.reason == Some(DeliveryReason::BadNumber)) {
             history.suppressed.push((phone.clone(), DeliveryReason::BadNumber));

@@ -47,7 +47,8 @@ pub(crate) async fn follow_up_undelivered(
         let is_first = diesel::update(missed).set(acknowledged).execute(conn).await? > 0;
         let Some((chat, _)) = locked.filter(|_| is_first) else { return Ok(()) };
 
-        let (seq, reason) = (text.reply_seq(), text.reason.unwrap_or(DeliveryReason::CarrierRefused));
+        let seq = text.reply_seq();
+        let reason = text.reason.unwrap_or(DeliveryReason::CarrierRefused);
         if reason == DeliveryReason::OptedOut {
             suppressions::set(conn, &text.phone, Some(OptOutReason::Stopped), text.created_at, clock.now())
                 .await?;

@@ -100,7 +100,8 @@ pub(crate) async fn outlook(
     clock: &dyn Clock,
     default_country: Country,
 ) -> QueryResult<(ReplyForecast, bool)> {
-    let (now, sent) = (clock.now(), (ReplyForecast::Sent, false));
+    let now = clock.now();
+    let sent = (ReplyForecast::Sent, false);
     let Some((chat, row)) = reachability::lock(conn, id).await? else { return Ok(sent) };
     let Some(pending) = PendingReplies::load(conn, &chat, row, now, default_country).await? else {
         return Ok(sent);

@@ -29,7 +29,8 @@ pub(crate) fn condition(
     let response = FirstResponse::new(filter.counts_calls, |column| {
         format!("(SELECT {column} FROM chat_calls WHERE {IS_FIRST_CALL} LIMIT 1)")
     });
-    let (FirstResponse { at, by }, step) = (&response, response.funnel_step());
+    let FirstResponse { at, by } = &response;
+    let step = response.funnel_step();
     let is = |condition: &str, wanted: bool| format!("{}({condition})", if wanted { "" } else { "NOT " });
     let conditions = [
         Some(format!("{} AND NOT {IS_IMPORTED}", period_sql(period))),
@@ -48,7 +49,8 @@ pub(crate) fn condition(
         filter.was_urgent.map(|wanted| is(WAS_URGENT, wanted)),
         filter.source.map(|wanted| format!("{} = {}", source_sql(STORED_SOURCE), wanted as u8)),
         (!responders.is_empty()).then(|| {
-            let (unknown, ids) = (uuid_sql(Uuid::nil()), join_commas(responders.iter().copied().map(uuid_sql)));
+            let unknown = uuid_sql(Uuid::nil());
+            let ids = join_commas(responders.iter().copied().map(uuid_sql));
             format!("{at} IS NOT NULL AND coalesce({by}, {unknown}) IN ({ids})")
         }),
     ];
@@ -67,7 +69,8 @@ pub(crate) fn condition(
 
 /// The index of a chat's response-time bucket.
 fn wait_bucket_sql(filter: &ReportFilter, response: &FirstResponse) -> String {
-    let (at, wait_s) = (&response.at, response.wait_s());
+    let at = &response.at;
+    let wait_s = response.wait_s();
     let cutoff = instant_sql(cutoff_s(filter.now, UNANSWERED_AFTER));
     let within = WaitBucket::ALL.into_iter().filter_map(|bucket| {
         Some(format!("WHEN {wait_s} <= {} THEN {} ", bucket.upper_bound_s()?, bucket as u8))
@@ -96,7 +99,8 @@ fn heatmap_cell_sql(period: &Period) -> String {
             format!("WHEN conversations.created_at < {} THEN {offset} ", instant_sql(*until))
         })
         .collect();
-    let (length, cells_per_day) = (u32::from(HOURS_IN_CELL) * 3_600, u32::from(CELLS_IN_DAY));
+    let length = u32::from(HOURS_IN_CELL) * 3_600;
+    let cells_per_day = u32::from(CELLS_IN_DAY);
     format!(
         "((({} + CASE {offset}END) / {length} + 3 * {cells_per_day}) % (7 * {cells_per_day}))",
         seconds_sql("conversations.created_at")

@@ -85,8 +85,11 @@ pub(crate) async fn schedule_failover(
         let mut due = lock_deliveries(conn, ids.to_vec()).await?;
         due.retain(|text| matches!(text.reason, Some(DeliveryReason::NotInTurn | DeliveryReason::Away)));
         for text in &mut due {
-            (text.state, text.reason) = (DeliveryState::Ready, None);
-            (text.due_at, text.next_at, text.updated_at) = (now, Some(now), now);
+            text.state = DeliveryState::Ready;
+            text.reason = None;
+            text.due_at = now;
+            text.next_at = Some(now);
+            text.updated_at = now;
         }
         write_deliveries(conn, &due.iter().collect::<Vec<_>>()).await.map(|()| due.len())
     })

@@ -41,7 +41,8 @@ pub(crate) async fn remove_from_rotations(
     now: Timestamp,
 ) -> QueryResult<()> {
     settings::lock(conn).await?;
-    let (stored, people) = (settings::settings(conn).await?, recipients::recipients(conn).await?);
+    let stored = settings::settings(conn).await?;
+    let people = recipients::recipients(conn).await?;
     let mut changed = stored.settings.clone();
     for group in changed.routing.groups.iter_mut().filter(|group| group.turns.is_some()) {
         group.members.retain(|member| *member != id && people.iter().any(|person| person.id == *member));

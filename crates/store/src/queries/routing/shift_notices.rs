@@ -31,8 +31,8 @@ pub(crate) async fn has_on_call_changed(conn: &mut Conn, now: Timestamp) -> Quer
     if settings.routing.groups.iter().all(|group| group.turns.is_none()) {
         return Ok(false);
     }
-    let (people, notified): (_, Vec<ShiftRow>) =
-        (recipients::recipients(conn).await?, duties::table.load(conn).await?);
+    let people = recipients::recipients(conn).await?;
+    let notified: Vec<ShiftRow> = duties::table.load(conn).await?;
     Ok(settings.routing.groups.iter().any(|group| {
         let rotation = Rotation::for_group(group, &people, settings.local_time_zone());
         rotation.is_some_and(|rotation| !notified.contains(&current_shift(group.id, &rotation, now)))
@@ -46,8 +46,10 @@ pub(crate) async fn notify_on_call(
 ) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
         settings::lock(conn).await?;
-        let (setup, now) = (planning_context(conn, default_country).await?, clock.now());
-        let (settings, notified) = (&setup.settings, duties::table.load::<ShiftRow>(conn).await?);
+        let setup = planning_context(conn, default_country).await?;
+        let now = clock.now();
+        let settings = &setup.settings;
+        let notified = duties::table.load::<ShiftRow>(conn).await?;
         for group in &settings.routing.groups {
             let Some(rotation) = Rotation::for_group(group, &setup.recipients, settings.local_time_zone())
             else {
@@ -84,8 +86,10 @@ pub(crate) async fn notify_substitutes(
     clock: &dyn Clock,
     default_country: Country,
 ) -> QueryResult<()> {
-    let (setup, now) = (planning_context(conn, default_country).await?, clock.now());
-    let (settings, people) = (&setup.settings, &setup.recipients);
+    let setup = planning_context(conn, default_country).await?;
+    let now = clock.now();
+    let settings = &setup.settings;
+    let people = &setup.recipients;
     let author = people.iter().find(|person| person.user_id == Some(author));
     let mut planned = Vec::new();
     for group in &settings.routing.groups {

@@ -269,7 +269,8 @@ pub(crate) async fn edit_locked_recipient(
     let Some(mut recipient) = lock(conn, id).await? else {
         return Ok(RecipientEditOutcome::NotFound);
     };
-    let (before, was_notifying) = (recipient.clone(), settings::is_anyone_notified(conn).await?);
+    let before = recipient.clone();
+    let was_notifying = settings::is_anyone_notified(conn).await?;
     let entry = edit(&mut recipient);
     if recipient.user_id != before.user_id {
         // The text delay was the previous user's preference.

@@ -34,8 +34,8 @@ pub(crate) async fn add_time_off(
     entry: &AuditEntry,
 ) -> QueryResult<bool> {
     in_transaction!(conn, async |conn| {
-        let (now, for_recipient) =
-            (entry.at, |person| absences::table.filter(absences::recipient_id.eq(person)));
+        let now = entry.at;
+        let for_recipient = |person| absences::table.filter(absences::recipient_id.eq(person));
         let upcoming: i64 =
             for_recipient(owner_id).filter(absences::until_at.gt(now)).count().get_result(conn).await?;
         if usize::try_from(upcoming).is_ok_and(|upcoming| upcoming >= TIME_OFF_MAX) {

@@ -32,7 +32,8 @@ struct Fixture {
 impl Fixture {
     async fn new(db: Db) -> Self {
         let services = Services::new(db).await;
-        let (ben, ana) = (user(&services.db, "ben@example.com"), user(&services.db, "ana@example.com"));
+        let ben = user(&services.db, "ben@example.com");
+        let ana = user(&services.db, "ana@example.com");
         for user in [&ben, &ana] {
             services.db.store.add_user(user, &services.db.audit_entry("user.add")).await.unwrap();
         }
@@ -42,7 +43,8 @@ impl Fixture {
     }
 
     async fn assign(&self, id: ConversationId, to: Assignee, is_online: bool) {
-        let (assignment, db) = (Assignment { by: (self.ben, "Ben"), to, is_online }, &self.services.db);
+        let assignment = Assignment { by: (self.ben, "Ben"), to, is_online };
+        let db = &self.services.db;
         let chat = self
             .services
             .admin
@@ -144,7 +146,8 @@ async fn quiet_hours_hold(db: Db) {
 
 async fn follow_up_is_texted_once_unless_removed_or_postponed(db: Db) {
     let fixture = Fixture::new(db).await;
-    let (admin, db) = (&fixture.services.admin, &fixture.services.db);
+    let admin = &fixture.services.admin;
+    let db = &fixture.services.db;
     let mut follow_ups = Vec::new();
     for _ in 0..3 {
         let conversation_id = create_chat(db, "My tap drips").await.conversation_id;

@@ -35,8 +35,8 @@ impl Services {
 async fn declined_customer_is_not_texted_until_they_agree(db: Db) {
     let services = Services::new(db).await;
     let mut chat = start(&services.db, "My tap drips");
-    (chat.visitor.phone, chat.visitor.consent) =
-        (Some(BORIS.to_owned()), Some(TextConsent::CheckboxDeclined));
+    chat.visitor.phone = Some(BORIS.to_owned());
+    chat.visitor.consent = Some(TextConsent::CheckboxDeclined);
     services.chat.start_conversation(chat.clone()).await.unwrap();
     let id = chat.conversation_id;
     services.change_as_staff(id, &phone_change(OTHER)).await;

@@ -99,7 +99,8 @@ async fn receipt_is_sent_once_daily_to_waiting_customers(db: Db) {
 async fn blocking_sms_chat_blocks_its_number(db: Db) {
     let services = Services::new(db).await;
     let chat = services.start_chat_by_text(BORIS).await;
-    let (id, entry) = (chat.conversation_id, || services.db.audit_entry("number.block"));
+    let id = chat.conversation_id;
+    let entry = || services.db.audit_entry("number.block");
     services.change(id, ConversationChange::Block).await;
     services.notifier.apply_sms_keyword(&services.sms(BORIS, "START"), SmsKeyword::Start).await.unwrap();
     assert_eq!((services.block_status(id).await, services.claim_texts().await), ((true, true), vec![]));

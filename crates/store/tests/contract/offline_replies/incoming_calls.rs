@@ -50,7 +50,8 @@ impl Services {
     async fn post_call(&self) -> StartConversation {
         let call = self.due().await.remove(0);
         let mut chat = crate::fixtures::start(&self.db, &call.body);
-        (chat.token_hash, chat.visitor.phone) = (TokenHash::NONE, Some(call.phone.clone()));
+        chat.token_hash = TokenHash::NONE;
+        chat.visitor.phone = Some(call.phone.clone());
         self.db.store.start_conversation(chat.clone()).await.unwrap();
         let message = self.chat.messages(chat.conversation_id, 0, 1).await.unwrap().messages.remove(0);
         self.chat.settle_text(&call, &message, self.db.now()).await.unwrap();
@@ -87,7 +88,8 @@ impl Services {
 
 async fn each_call_is_due_once_whatever_its_webhooks(db: Db) {
     let services = Services::new(db).await;
-    let (silent, leak) = (Some("(Missed call)"), Some("(Missed call) A leak"));
+    let silent = Some("(Missed call)");
+    let leak = Some("(Missed call) A leak");
     let cases: [(&[CallEvent<'_>], _, _); 10] = [
         (&[NotConnected, PressedEmergencyKey], 45, silent),
         (&[NotConnected, Speaking("A lea", 2), Spoke("A leak"), Speaking("A", 1)], 45, leak),

@@ -54,7 +54,8 @@ impl Services {
 
 async fn concurrent_texts_share_one_chat_and_retries_are_ignored(db: Db) {
     let services = Services::with_daily_cap(db, 100).await;
-    let (first, second) = (services.new_text("On my way"), services.new_text("Outside"));
+    let first = services.new_text("On my way");
+    let second = services.new_text("Outside");
     let send = |text| services.admin.send_new_text(text);
     tokio::try_join!(send(&first), send(&first), send(&second), send(&second)).unwrap();
     assert_eq!((services.db.count("conversations").await, services.db.count("messages").await), (1, 2));

@@ -53,13 +53,14 @@ pub(crate) async fn handle(
     AdminUser(admin): AdminUser,
     JsonBody(body): JsonBody<NewApiToken>,
 ) -> Result<HttpResponse, Problem> {
-    let (now, name) = (state.now(), single_line(&body.name).collect::<String>().trim().to_owned());
+    let now = state.now();
+    let name = single_line(&body.name).collect::<String>().trim().to_owned();
     admin.require_recent_auth(now)?;
     if name.is_empty() {
         return Err(Problem::invalid_field("/name", "must name the app that will use this token"));
     }
-    let (id, expires_at) =
-        (ApiTokenId::mint(&*state.clock), now.plus(Duration::from_secs(86_400) * body.days));
+    let id = ApiTokenId::mint(&*state.clock);
+    let expires_at = now.plus(Duration::from_secs(86_400) * body.days);
     let new = ApiToken {
         id,
         name,
@@ -70,10 +71,8 @@ pub(crate) async fn handle(
         last_used_at: None,
         is_read_only: body.read_only,
     };
-    let (secret, entry) = (
-        ApiSecret::generate(&mut rand::rng()),
-        super::audit_entry(&state, &admin.actor(), "token.add", &new),
-    );
+    let secret = ApiSecret::generate(&mut rand::rng());
+    let entry = super::audit_entry(&state, &admin.actor(), "token.add", &new);
     if !state.store.add_api_token(&new, secret.hash(), &entry).await? {
         return Err(Problem::conflict(
             "too_many_tokens",

@@ -46,12 +46,14 @@ pub(crate) async fn handle(
     id: Path<ConversationId>,
     JsonBody(body): JsonBody<Assign>,
 ) -> Result<Json<ConversationView>, Problem> {
-    let (id, me) = (*id, Assignee::User(user.id));
+    let id = *id;
+    let me = Assignee::User(user.id);
     let Some((to, name)) = body.assignee(&state).await? else {
         return apply_change::apply(&state, &user, id, ConversationChange::Release, json!({ "to": null }))
             .await;
     };
-    let (change, detail) = (ConversationChange::Assign(to), json!({ "to": name }));
+    let change = ConversationChange::Assign(to);
+    let detail = json!({ "to": name });
     if to == me {
         return apply_change::apply(&state, &user, id, ConversationChange::TakeOver(user.id), detail).await;
     }

@@ -51,7 +51,8 @@ pub(crate) async fn handle(
     let number = match PhoneNumber::parse(&query.phone, state.country().await?) {
         Ok(number) => number,
         Err(error) => {
-            let (reason, why) = (Some(DeliveryReason::NoNumber), Some(error.to_string()));
+            let reason = Some(DeliveryReason::NoNumber);
+            let why = Some(error.to_string());
             return Ok(Json(NewTextPreview {
                 needs_consent: true,
                 reason,

@@ -76,7 +76,8 @@ pub(crate) async fn handle(
     let phone = PhoneNumber::parse(&request.phone, state.country().await?)
         .map_err(|error| invalid("/phone", error.to_string()))?;
     let body = MessageBody::parse(&request.body).map_err(|error| invalid("/body", error.to_string()))?;
-    let (id, sender) = (ConversationId::mint(&*state.clock), Assignee::User(user.id));
+    let id = ConversationId::mint(&*state.clock);
+    let sender = Assignee::User(user.id);
     // A prompt response notifies only this phone. A token's creator isn't expecting one.
     let own_phone = state.store.recipient_for_user(user.id).await?.filter(|_| !user.is_api_token());
     let text = NewText {

@@ -53,8 +53,8 @@ pub(crate) async fn handle(
     AdminUser(admin): AdminUser,
     QueryParams(query): QueryParams<ExportChats>,
 ) -> Result<HttpResponse, Problem> {
-    let (filter, separator) =
-        (date_range_filter(&state, query.from, query.to).await?, separator(query.separator));
+    let filter = date_range_filter(&state, query.from, query.to).await?;
+    let separator = separator(query.separator);
     match query.format {
         Some(Format::Json) => start(state, &admin, ("chats.json", filter), csv_and_json::chats_as_json).await,
         _ => {

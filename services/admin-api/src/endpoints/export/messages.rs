@@ -41,8 +41,8 @@ pub(crate) async fn handle(
     AdminUser(admin): AdminUser,
     QueryParams(query): QueryParams<ExportMessages>,
 ) -> Result<HttpResponse, Problem> {
-    let (filter, separator) =
-        (date_range_filter(&state, query.from, query.to).await?, separator(query.separator));
+    let filter = date_range_filter(&state, query.from, query.to).await?;
+    let separator = separator(query.separator);
     start(state, &admin, ("messages.csv", filter), async move |to| {
         csv_and_json::messages_as_csv(to, separator).await
     })

@@ -49,7 +49,8 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
             UserRole::Admin => RecipientView::from(recipient),
             UserRole::Agent => RecipientView::masked(recipient),
         };
-        (view.away_until, view.alerts_fail) = (away_until, alerts_fail);
+        view.away_until = away_until;
+        view.alerts_fail = alerts_fail;
         view
     });
     Ok(Json(Recipients {

@@ -48,7 +48,8 @@ pub(crate) async fn change_settings(
     let detail = audit::diff(&as_json(&before.settings), &as_json(settings));
     let entry = state.audit_entry(&admin.actor(), action, "settings:notifications", detail);
     let event = outbox_events::settings_changed(&*state.clock, trace);
-    let (now, lease_until) = (state.now(), state.lease_until());
+    let now = state.now();
+    let lease_until = state.lease_until();
     let change = SettingsChange { settings, version, entry: &entry, event: &event, now, lease_until };
     let saved = state.store.update_settings(&change).await?;
     let version = saved.ok_or_else(|| version_conflict(version.saturating_add(1)))?;

@@ -19,7 +19,8 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let letter = state.store.dead_letter(*id).await?.ok_or_else(no_such_dead_letter)?;
     let detail = json!({ "event_id": letter.event_id, "name": letter.name, "reason": letter.reason });
-    let (actor, target) = (admin.actor(), audit_target(*id));
+    let actor = admin.actor();
+    let target = audit_target(*id);
     let entry = state.audit_entry(&actor, "dead_letter.dismiss", target, detail);
     if !state.store.dismiss_dead_letter(*id, &entry).await? {
         return Err(no_such_dead_letter());

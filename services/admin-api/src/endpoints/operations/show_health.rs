@@ -177,7 +177,8 @@ async fn twilio_checks(state: &AppState) -> Result<Vec<Check>, Problem> {
 
 /// Items that appear only if they apply, and that never raise the alarm.
 async fn optional_items(state: &AppState, now: Timestamp) -> Result<Vec<HealthItem>, Problem> {
-    let (store, doctor) = (&state.store, &state.site.doctor);
+    let store = &state.store;
+    let doctor = &state.site.doctor;
     let push = Some(doctor.check_push(store).await).filter(|check| check.status != Status::Ok);
     let disk = doctor.check_disk().filter(|check| check.status != Status::Ok);
     let items = [

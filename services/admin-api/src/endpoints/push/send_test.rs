@@ -55,8 +55,10 @@ pub(crate) async fn handle(
         return Err(Problem::conflict("no_device", "turn on push notifications first"));
     }
     state.limits.test_pushes.check(&user.id)?;
-    let (clock, now) = (&*state.clock, state.now());
-    let (event_id, due_at) = (EventId::mint(clock), now.plus(Duration::from_secs(body.in_s.into())));
+    let clock = &*state.clock;
+    let now = state.now();
+    let event_id = EventId::mint(clock);
+    let due_at = now.plus(Duration::from_secs(body.in_s.into()));
     let chats = if body.urgent { "urgent" } else { "new" };
     let preview = format!("This is how you'll be notified of {chats} chats.");
     let facts = NoticeFacts { preview, is_urgent_test: body.urgent, ..NoticeFacts::default() };

@@ -56,8 +56,10 @@ pub(crate) async fn handle(
     user: CurrentUser,
     JsonBody(body): JsonBody<NewTimeOff>,
 ) -> Result<HttpResponse, Problem> {
-    let (now, store) = (state.now(), &state.store);
-    let (from, until) = (body.from.unwrap_or(now).max(now), body.until);
+    let now = state.now();
+    let store = &state.store;
+    let from = body.from.unwrap_or(now).max(now);
+    let until = body.until;
     let absence = TimeOff {
         id: TimeOffId::mint(&*state.clock),
         substitute: body.instead_id,

@@ -56,8 +56,10 @@ pub(crate) struct StoredRouting {
 
 impl StoredRouting {
     pub(crate) async fn read(state: &AppState) -> StoreResult<Self> {
-        let (stored, recipients) = (state.store.settings().await?, state.store.recipients().await?);
-        let (time_zone, calling) = (stored.settings.known_time_zone(), state.store.call_capability().await?);
+        let stored = state.store.settings().await?;
+        let recipients = state.store.recipients().await?;
+        let time_zone = stored.settings.known_time_zone();
+        let calling = state.store.call_capability().await?;
         let Routing { mut groups, urgent, share, incoming_calls } = stored.settings.routing;
         for group in &mut groups {
             group.members = group.members_among(&recipients).iter().map(|member| member.id).collect();

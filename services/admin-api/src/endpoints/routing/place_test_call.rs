@@ -24,7 +24,9 @@ pub(crate) async fn handle(
     AdminUser(admin): AdminUser,
     id: Path<RecipientId>,
 ) -> Result<HttpResponse, Problem> {
-    let (store, clock, now) = (&state.store, &*state.clock, state.now());
+    let store = &state.store;
+    let clock = &*state.clock;
+    let now = state.now();
     let recipient = store.recipients().await?.into_iter().find(|person| person.id == *id);
     let recipient = recipient.ok_or_else(|| Problem::not_found("recipient not found"))?;
     if store.call_capability().await?.is_none() {
@@ -34,7 +36,8 @@ pub(crate) async fn handle(
         ));
     }
     state.limits.tests.check(&())?;
-    let (event_id, business_name) = (EventId::mint(clock), store.settings().await?.settings.business_name);
+    let event_id = EventId::mint(clock);
+    let business_name = store.settings().await?.settings.business_name;
     let test = NewDelivery::new(
         CALL,
         NoticeKind::Test,

@@ -134,7 +134,8 @@ impl StepBuilder<'_> {
         let input = |kind: NoticeKind, at: Timestamp| {
             ComposeInput::new((kind, &facts), at.since(round.at), &self.link, self.settings.other_scripts)
         };
-        let (mut told, mut not_told) = (Vec::new(), Vec::new());
+        let mut told = Vec::new();
+        let mut not_told = Vec::new();
         for outcome in &round.people {
             let recipient = NamedRecipient::from(outcome.recipient);
             match outcome.text {

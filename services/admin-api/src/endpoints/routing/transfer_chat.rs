@@ -40,7 +40,8 @@ pub(crate) async fn handle(
     id: Path<ConversationId>,
     JsonBody(body): JsonBody<Transfer>,
 ) -> Result<Json<ConversationView>, Problem> {
-    let (store, clock) = (&state.store, &*state.clock);
+    let store = &state.store;
+    let clock = &*state.clock;
     let chat = store.conversation(*id).await?.ok_or_else(no_such_conversation)?;
     let routing = store.settings().await?.settings.routing;
     let group = routing.groups.iter().find(|group| group.id == body.group_id);

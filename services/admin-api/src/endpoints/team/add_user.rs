@@ -49,7 +49,8 @@ pub(crate) async fn handle(
         created_at: state.now(),
         disabled_at: None,
     };
-    let (target, detail) = (audit::user_target(user.id), audit::user_detail(&user));
+    let target = audit::user_target(user.id);
+    let detail = audit::user_detail(&user);
     let entry = state.audit_entry(&admin.actor(), "user.create", target, detail);
     if !state.store.add_user(&user, &entry).await? {
         return Err(email_taken());

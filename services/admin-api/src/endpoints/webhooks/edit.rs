@@ -67,7 +67,8 @@ pub(crate) async fn handle(
             webhook.options.auth = auth.clone();
         }
         if url.is_some() || body.on == Some(webhook.off_reason.is_some()) {
-            (webhook.failing_since, webhook.paused_until) = (None, None);
+            webhook.failing_since = None;
+            webhook.paused_until = None;
         }
         if let Some(url) = &url {
             webhook.url.clone_from(url);

@@ -77,7 +77,8 @@ impl<'a> BusinessImporter<'a> {
             self.active.extend(existing.disabled_at.is_none().then_some(existing.id));
             return Ok(false);
         }
-        let (is_active, now) = (line.active && self.options.with_settings, self.clock.now());
+        let is_active = line.active && self.options.with_settings;
+        let now = self.clock.now();
         self.users.insert(line.id, line.id);
         self.active.extend(is_active.then_some(line.id));
         if self.options.is_dry_run {
@@ -109,8 +110,8 @@ impl<'a> BusinessImporter<'a> {
         exported_at: Timestamp,
     ) -> anyhow::Result<bool> {
         check_times(line.verified_at.into_iter().chain([exported_at]))?;
-        let (phone, existing) =
-            (PhoneNumber::from_e164_stored(&line.phone).context("phone")?, self.store.recipients().await?);
+        let phone = PhoneNumber::from_e164_stored(&line.phone).context("phone")?;
+        let existing = self.store.recipients().await?;
         if let Some(existing) =
             existing.iter().find(|existing| existing.id == line.id || existing.phone == phone)
         {

@@ -30,7 +30,8 @@ pub(super) fn to_rows(
     now: Timestamp,
 ) -> anyhow::Result<FullConversation> {
     validate(&chat, now)?;
-    let (id, is_closed) = (chat.id, chat.status == ConversationStatus::Closed);
+    let id = chat.id;
+    let is_closed = chat.status == ConversationStatus::Closed;
     let messages = (1..).zip(chat.messages).map(|(seq, line)| message(id, seq, line, importer));
     let messages: Vec<Message> = messages.collect::<anyhow::Result<_>>()?;
     let (first, last) =
@@ -153,7 +154,8 @@ fn message(
     line: ChatMessage,
     importer: &BusinessImporter<'_>,
 ) -> anyhow::Result<Message> {
-    let (clock, is_reply) = (ManualClock::new(line.at), line.author == Author::Agent);
+    let clock = ManualClock::new(line.at);
+    let is_reply = line.author == Author::Agent;
     Ok(Message {
         conversation_id: chat,
         seq,

@@ -29,7 +29,8 @@ pub(super) struct LineReader {
 impl LineReader {
     pub(super) fn open(path: &Path, warns: bool) -> anyhow::Result<Self> {
         let file = File::open(path).with_context(|| format!("couldn't read {}", path.display()))?;
-        let (size, unknown) = (file.metadata()?.len(), warns.then(BTreeSet::new));
+        let size = file.metadata()?.len();
+        let unknown = warns.then(BTreeSet::new);
         Ok(Self {
             file: BufReader::new(file),
             number: 0,

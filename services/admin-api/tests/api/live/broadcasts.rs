@@ -10,9 +10,11 @@ use crate::live::{send_reply, wait_for_frame};
 
 async fn claim_is_broadcast_across_instances(app: TestApp) {
     let other = app.second_instance().await;
-    let (ada, bo) = (app.agent("Ada").await, app.agent("Bo").await);
+    let ada = app.agent("Ada").await;
+    let bo = app.agent("Bo").await;
     let chat = app.chat("Maria", "Hello").await;
-    let (mut ada_panel, mut bo_panel) = (app.connect_panel(&ada).await, other.connect_panel(&bo).await);
+    let mut ada_panel = app.connect_panel(&ada).await;
+    let mut bo_panel = other.connect_panel(&bo).await;
     let claim = chat.path("/claim");
     let (one, two) = tokio::join!(ada.post(&claim, json!({})), bo.post(&claim, json!({})));
     let won = if one.status == 200 { one.json() } else { two.json() };

@@ -38,8 +38,10 @@ async fn socket_requires_session_and_same_origin(app: TestApp) {
 }
 
 async fn logout_closes_only_that_sessions_socket(app: TestApp) {
-    let (one, other) = (app.admin().await, app.admin().await);
-    let (mut logged_out, mut still_open) = (app.connect_panel(&one).await, app.connect_panel(&other).await);
+    let one = app.admin().await;
+    let other = app.admin().await;
+    let mut logged_out = app.connect_panel(&one).await;
+    let mut still_open = app.connect_panel(&other).await;
     one.delete("/api/v1/session").await.ok(204);
     assert_eq!(logged_out.wait_for_close().await, Some(4401));
     let chat = app.chat("Maria", "Hello").await;
@@ -48,9 +50,11 @@ async fn logout_closes_only_that_sessions_socket(app: TestApp) {
 }
 
 async fn password_change_closes_all_sockets(app: TestApp) {
-    let (one, other) = (app.admin().await, app.admin().await);
+    let one = app.admin().await;
+    let other = app.admin().await;
     let peer = app.second_instance().await;
-    let (mut local, mut remote) = (app.connect_panel(&one).await, peer.connect_panel(&other).await);
+    let mut local = app.connect_panel(&one).await;
+    let mut remote = peer.connect_panel(&other).await;
     let change = json!({ "current": crate::harness::ADMIN_PASSWORD, "new": "another password" });
     one.put("/api/v1/me/password", change).await.ok(204);
     assert_eq!((local.wait_for_close().await, remote.wait_for_close().await), (Some(4401), Some(4401)));

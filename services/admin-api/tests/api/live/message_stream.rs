@@ -36,7 +36,8 @@ async fn follow_sends_backlog_then_new_messages(app: TestApp) {
 
 async fn concurrent_writes_are_delivered_exactly_once(app: TestApp) {
     const MESSAGES_PER_AGENT: usize = 60;
-    let (ada, bo) = (app.agent("Ada").await, app.agent("Bo").await);
+    let ada = app.agent("Ada").await;
+    let bo = app.agent("Bo").await;
     let chats = [app.chat("Maria", "One").await, app.chat("Tom", "One").await];
     let mut panel = app.connect_panel(&ada).await;
     let write = async |client| {
@@ -71,7 +72,8 @@ async fn concurrent_writes_are_delivered_exactly_once(app: TestApp) {
 
 async fn only_followed_conversations_send_messages(app: TestApp) {
     let agent = app.agent("Ada").await;
-    let (chat, other) = (app.chat("Maria", "One").await, app.chat("Tom", "One").await);
+    let chat = app.chat("Maria", "One").await;
+    let other = app.chat("Tom", "One").await;
     let mut panel = app.connect_panel(&agent).await;
     for chat in [&chat, &other] {
         panel.send_json(&follow_frame(chat, 1)).await;

@@ -20,7 +20,8 @@ async fn wait_for_presence(panel: &mut WebSocket, expected: &[(&str, Value)]) {
 
 async fn agents_see_each_other_across_instances(app: TestApp) {
     let other = app.second_instance().await;
-    let (ada, bo) = (app.agent("Ada").await, app.agent("Bo").await);
+    let ada = app.agent("Ada").await;
+    let bo = app.agent("Bo").await;
     let chat = app.chat("Maria", "Hello").await;
     let mut ada_panel = app.connect_panel(&ada).await;
     wait_for_presence(&mut ada_panel, &[("Ada", Value::Null)]).await;

@@ -35,7 +35,8 @@ async fn hello_returns_welcome_status_and_backlog(app: TestApp) {
 }
 
 async fn invalid_tokens_all_close_with_4401(app: TestApp) {
-    let (chat, other) = (app.start_chat(&message("Hello")).await, app.start_chat(&message("Hello")).await);
+    let chat = app.start_chat(&message("Hello")).await;
+    let other = app.start_chat(&message("Hello")).await;
     let stranger = Chat { token: other.token.clone(), ..chat.clone() };
     let unknown = Chat { id: "0190b2f4-6a5e-7c3d-8e9f-0a1b2c3d4e5f".to_owned(), ..chat.clone() };
     let guess = Chat { token: token('z'), ..chat.clone() };

@@ -12,10 +12,12 @@ use crate::live::{collect_seqs, send_frame};
 
 async fn message_is_acknowledged_and_sent_to_all_widgets(app: TestApp) {
     let chat = app.start_chat(&message("One")).await;
-    let (mut sender, mut other) = (app.connect_widget(&chat, 1).await, app.connect_widget(&chat, 1).await);
+    let mut sender = app.connect_widget(&chat, 1).await;
+    let mut other = app.connect_widget(&chat, 1).await;
     let id = Uuid::new_v4().to_string();
     sender.send_json(&send_frame(&id, "  Two ")).await;
-    let (mut ack, mut echo) = (Value::Null, Value::Null);
+    let mut ack = Value::Null;
+    let mut echo = Value::Null;
     while ack.is_null() || echo.is_null() {
         let frame = sender.frame().await;
         match frame["type"].as_str().unwrap() {
@@ -89,7 +91,8 @@ async fn reply_arrives_after_hint_with_read_receipt(app: TestApp) {
 async fn typing_and_read_receipts_reach_both_sides(app: TestApp) {
     let chat = app.start_chat(&message("One")).await;
     let id = chat.id.parse().unwrap();
-    let (mut sender, mut other) = (app.connect_widget(&chat, 1).await, app.connect_widget(&chat, 1).await);
+    let mut sender = app.connect_widget(&chat, 1).await;
+    let mut other = app.connect_widget(&chat, 1).await;
     let mut hints = app.bus.hints();
     for _ in 0..5 {
         sender.send_json(&json!({ "type": "typing" })).await;

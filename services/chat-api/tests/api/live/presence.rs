@@ -54,7 +54,8 @@ async fn visit_between_polls_is_recorded() {
 #[tokio::test]
 async fn departure_is_recorded_for_http_only_visitor() {
     let app = TestApp::with(Database::sqlite(), &FAST_POLLING).await;
-    let (chat, arrived_at) = (app.start_chat(&message("One")).await, app.clock.now());
+    let chat = app.start_chat(&message("One")).await;
+    let arrived_at = app.clock.now();
     wait_until("the visit is recorded", TIMEOUT, async || online_until(&app, &chat).await.is_some()).await;
     app.clock.advance(Duration::from_secs(60));
     let left_at = async || online_until(&app, &chat).await.filter(|until| *until < app.clock.now());

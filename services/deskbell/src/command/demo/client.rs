@@ -183,7 +183,9 @@ pub(super) async fn send_json(request: RequestBuilder, body: Option<Value>) -> a
         None => request,
     };
     let response = request.send().await?;
-    let (status, url, text) = (response.status(), response.url().clone(), response.text().await?);
+    let status = response.status();
+    let url = response.url().clone();
+    let text = response.text().await?;
     ensure!(status.is_success(), "{url}: {status} {text}");
     if text.is_empty() { Ok(Value::Null) } else { Ok(serde_json::from_str(&text)?) }
 }

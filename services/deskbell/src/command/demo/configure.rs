@@ -73,10 +73,8 @@ async fn add_team(client: &mut DemoClient) -> anyhow::Result<()> {
     let listed =
         client.admin_request(StaffMember::Owner, Method::GET, "/notifications/recipients", None).await?;
     if let Some(id) = listed["recipients"][0]["id"].as_str() {
-        let (path, owner) = (
-            format!("/notifications/recipients/{id}"),
-            json!({ "name": OWNER, "user_id": user_named(OWNER) }),
-        );
+        let path = format!("/notifications/recipients/{id}");
+        let owner = json!({ "name": OWNER, "user_id": user_named(OWNER) });
         client.admin_request(StaffMember::Owner, Method::PATCH, &path, Some(owner)).await?;
     }
     for (name, phone) in MANAGERS {

@@ -75,7 +75,8 @@ impl History {
         let hour = self.pick(&HOURS);
         let since_midnight = Duration::from_secs(hour * 3_600 + self.random.random_range(0..3_600));
         let started = Timestamp::from_micros(day.seconds.0 * 1_000_000).plus(since_midnight);
-        let (is_urgent, is_night) = (self.random.random_bool(0.13), !(7..18).contains(&hour));
+        let is_urgent = self.random.random_bool(0.13);
+        let is_night = !(7..18).contains(&hour);
         let topic = self.pick(if is_urgent { &URGENT_TOPICS } else { &ROUTINE_TOPICS });
         let source = match self.random.random_range(0..10) {
             0 => ChatSource::Call,
@@ -125,7 +126,8 @@ fn closed_chat(
     let by_text = (source != ChatSource::Website).then_some(TextPrivacy::Withheld);
     let mut messages = vec![Message { by_text, ..message(id, None, started, question) }];
     messages.extend(reply.map(|(user, at)| message(id, Some(user), at, answer.to_owned())));
-    let (last_seq, last_message_at) = (messages.len() as i64, reply.map_or(started, |(_, at)| at));
+    let last_seq = messages.len() as i64;
+    let last_message_at = reply.map_or(started, |(_, at)| at);
     let conversation = Conversation {
         id,
         status: ConversationStatus::Closed,

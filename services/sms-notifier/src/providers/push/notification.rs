@@ -38,7 +38,9 @@ impl Notification<'_> {
     pub(super) fn web_payload(&self, device: &Device) -> String {
         let Self { delivery, text, waiting, .. } = self;
         let written_at = delivery.created_at.minus(Duration::from_secs(delivery.facts.waiting_s));
-        let (id, kind, own) = (delivery.id, delivery.kind.as_str(), delivery.facts.is_in_conversation);
+        let id = delivery.id;
+        let kind = delivery.kind.as_str();
+        let own = delivery.facts.is_in_conversation;
         let metadata =
             json!({ "delivery": id, "device": device.id, "chat": self.chat(), "kind": kind, "own": own });
         let content = json!({

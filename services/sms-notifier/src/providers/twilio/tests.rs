@@ -61,7 +61,9 @@ fn inbound_list_keeps_order_and_skips_other_numbers() {
                 "messaging_service_sid": service, "date_created": format!("Thu, 28 May 2026 20:26:{second} +0000"),
             })
         };
-        let (owner, ours, other) = ("+14155552671", "+15005550006", "+15005550099");
+        let owner = "+14155552671";
+        let ours = "+15005550006";
+        let other = "+15005550099";
         let messages = serde_json::json!([
             message("SM5", "inbound", owner, other, "To somebody else", 59, None),
             message("SM4", "inbound", owner, ours, "Second", 50, None),

@@ -54,7 +54,8 @@ impl System {
 
     /// Returns false if the customer can't be texted.
     pub async fn text_first(&mut self, staff: usize, customer: usize, body: &str) -> bool {
-        let ((name, phone), id) = (CUSTOMERS[customer], ConversationId::mint(&*self.clock));
+        let (name, phone) = CUSTOMERS[customer];
+        let id = ConversationId::mint(&*self.clock);
         let text = NewText {
             phone: PhoneNumber::from_e164_stored(phone.unwrap()).unwrap(),
             name: Some(name.to_owned()),
@@ -87,9 +88,12 @@ impl System {
     }
 
     pub async fn start(&mut self, customer: usize, token_hash: TokenHash, body: &str) -> ConversationId {
-        let (clock, now, urgent) = (&*self.clock, self.clock.now(), self.is_urgent(body));
-        let (id, event_id, (name, phone)) =
-            (ConversationId::mint(clock), EventId::mint(clock), CUSTOMERS[customer]);
+        let clock = &*self.clock;
+        let now = self.clock.now();
+        let urgent = self.is_urgent(body);
+        let id = ConversationId::mint(clock);
+        let event_id = EventId::mint(clock);
+        let (name, phone) = CUSTOMERS[customer];
         let chat = ChatEvent {
             conversation_id: id.to_string(),
             seq: 1,

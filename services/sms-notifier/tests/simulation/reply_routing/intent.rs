@@ -182,15 +182,18 @@ impl<'a> Day<'a> {
 
     /// The oracle.
     async fn check_chats(&mut self) {
-        (self.delivered, self.is_anyone_unanswered) = (Vec::new(), false);
+        self.delivered = Vec::new();
+        self.is_anyone_unanswered = false;
         for &(customer, id) in &self.system.chats {
-            let (chat, messages) = (self.system.store.conversation(id).await, self.system.messages(id).await);
+            let chat = self.system.store.conversation(id).await;
+            let messages = self.system.messages(id).await;
             self.is_anyone_unanswered |= chat.unwrap().unwrap().needs_reply_since().is_some();
             let replies = messages.iter().filter(|message| message.author == Author::Agent);
             for tag in replies.flat_map(|reply| tags(&reply.body)) {
                 let text = &self.owner.texts[tag];
                 let is_right = text.intended_for == Some(customer) && !text.is_reported;
-                let (name, log) = (CUSTOMERS[customer].0, &self.log);
+                let name = CUSTOMERS[customer].0;
+                let log = &self.log;
                 assert!(is_right && !self.delivered.contains(&tag), "{name} got #{tag}#\n{}", log.join("\n"));
                 self.delivered.push(tag);
             }
@@ -218,12 +221,14 @@ impl<'a> Day<'a> {
 
 #[tokio::main(flavor = "current_thread")]
 async fn run_shard(shard: u64) {
-    let (seeds, mut delivered) = (seeds_for(shard), 0);
+    let seeds = seeds_for(shard);
+    let mut delivered = 0;
     for seeds in seeds.chunks(SEEDS_PER_DATABASE) {
         let mut system = System::new().await;
         for seed in seeds {
             let mut rng = StdRng::seed_from_u64(*seed);
-            let (staff, has_rotation) = (rng.random_range(0..2), rng.random_ratio(1, 4));
+            let staff = rng.random_range(0..2);
+            let has_rotation = rng.random_ratio(1, 4);
             let mut day = Day::start(&mut system, staff, has_rotation, format!("seed {seed}")).await;
             for _ in 0..STEPS {
                 day.step(day.random_step(&mut rng)).await;

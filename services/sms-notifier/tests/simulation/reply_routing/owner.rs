@@ -67,7 +67,8 @@ impl Owner {
         let question = self.question.take()?;
         let latest = self.texts.len().checked_sub(1)?;
         let tag = tags(&question).last().unwrap_or(latest);
-        let (who, options) = (self.texts[tag].intended_for, question.rsplit('#').next()?);
+        let who = self.texts[tag].intended_for;
+        let options = question.rsplit('#').next()?;
         let is_first = who.is_some() && first_named(options) == who;
         let offers_yes = options.contains("yes");
         if (is_first && offers_yes) || (from_habit && !offers_yes) {

@@ -33,7 +33,8 @@ impl Provider for Phones {
 
     async fn send(&self, sent: &SendRequest<'_>) -> SendResult {
         let words: Vec<_> = sent.body.split_whitespace().filter(|word| !word.contains("://")).collect();
-        let (to, attempt) = (sent.to.to_owned(), Some(sent.attempt_id));
+        let to = sent.to.to_owned();
+        let attempt = Some(sent.attempt_id);
         self.received.lock().unwrap().push(Received {
             channel: self.name(),
             to,

@@ -123,7 +123,8 @@ impl Model {
             Action::Write { customer, .. } | Action::CustomerText(customer) => {
                 let state = &mut self.customers[customer];
                 state.has_widget.get_or_insert(false);
-                (state.needs_notice, state.has_unanswered_text) = (true, true);
+                state.needs_notice = true;
+                state.has_unanswered_text = true;
                 system.customer_text(customer, &words).await;
                 state.private.push(words);
             }

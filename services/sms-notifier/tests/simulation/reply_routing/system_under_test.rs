@@ -129,7 +129,8 @@ impl System {
 
     /// Someone texts the business.
     pub async fn text(&mut self, from: &str, body: &str) {
-        let (clock, now) = (&*self.clock, self.clock.now());
+        let clock = &*self.clock;
+        let now = self.clock.now();
         let sms = ReceivedSms {
             sid: EventId::mint(clock).to_string(),
             from: from.to_owned(),
@@ -170,7 +171,8 @@ impl System {
 
     /// Returns the call's ID.
     pub async fn answer_call(&self, staff: usize, from: Option<&str>) -> String {
-        let (sid, now) = (EventId::mint(&*self.clock).to_string(), self.clock.now());
+        let sid = EventId::mint(&*self.clock).to_string();
+        let now = self.clock.now();
         self.store.start_forwarded_call(&sid, self.staff[staff], from, now).await.unwrap();
         sid
     }
@@ -181,13 +183,15 @@ impl System {
 
     pub async fn confirm_delivery(&self, text: &Received) {
         let Some(attempt_id) = text.attempt.filter(|_| text.channel == TWILIO) else { return };
-        let (sid, report) = (attempt_id.to_string(), ProviderStatus::Delivered.into());
+        let sid = attempt_id.to_string();
+        let report = ProviderStatus::Delivered.into();
         let report = AttemptReport { attempt_id, sid, status_text: "delivered".to_owned(), report };
         self.engines[0].apply_report(report).await.unwrap();
     }
 
     pub async fn cover(&self, staff: usize) {
-        let (from, substitute) = (self.clock.now(), Some(self.staff[(staff + 1) % STAFF.len()]));
+        let from = self.clock.now();
+        let substitute = Some(self.staff[(staff + 1) % STAFF.len()]);
         let absence = TimeOff {
             id: TimeOffId::mint(&*self.clock),
             substitute,

@@ -51,8 +51,9 @@ async fn randomize_recipient(
     person: &Recipient,
     people: &[Recipient],
 ) {
-    let (variant, now, entry) =
-        (rng.random_range(0..10), clock.now(), || AuditEntry::new(clock, "owner", "recipient.update"));
+    let variant = rng.random_range(0..10);
+    let now = clock.now();
+    let entry = || AuditEntry::new(clock, "owner", "recipient.update");
     let types = NoticeType::ALL.into_iter().filter(|_| rng.random()).collect::<Vec<_>>();
     let edit = |person: &mut Recipient| {
         match variant {

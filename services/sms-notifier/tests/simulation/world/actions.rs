@@ -21,7 +21,8 @@ use super::{Chat, ChatHistory, World};
 impl World {
     pub(super) async fn start_chat(&mut self) {
         let clock = &*self.clock;
-        let (conversation_id, event_id) = (ConversationId::mint(clock), EventId::mint(clock));
+        let conversation_id = ConversationId::mint(clock);
+        let event_id = EventId::mint(clock);
         let message_id = MessageId::mint(clock);
         let is_urgent = self.roll(4) == 0;
         let kind = if is_urgent { NoticeType::UrgentChat } else { NoticeType::NewChat };
@@ -106,7 +107,8 @@ impl World {
     /// Another program publishes an event; once it is confirmed, we are responsible for it.
     pub(super) async fn publish_external_event(&mut self) {
         let clock = &*self.clock;
-        let (conversation_id, event_id) = (ConversationId::mint(clock), EventId::mint(clock));
+        let conversation_id = ConversationId::mint(clock);
+        let event_id = EventId::mint(clock);
         let body = self
             .encode_chat_event(NoticeType::NewChat, event_id, conversation_id, MessageId::mint(clock))
             .into();

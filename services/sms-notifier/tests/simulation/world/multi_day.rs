@@ -62,7 +62,8 @@ impl World {
 
     async fn append_visitor_message(&mut self) {
         let Some(id) = self.random_chat() else { return };
-        let (clock, now) = (&*self.clock, self.clock.now());
+        let clock = &*self.clock;
+        let now = self.clock.now();
         let history = self.histories.get_mut(&id).unwrap();
         let command = AppendMessage {
             conversation_id: id,
@@ -88,7 +89,8 @@ impl World {
     async fn reply(&mut self) {
         let Some(id) = self.random_chat() else { return };
         let number = usize::try_from(self.roll(4)).unwrap();
-        let (clock, now) = (&*self.clock, self.clock.now());
+        let clock = &*self.clock;
+        let now = self.clock.now();
         let reply = NewReply {
             conversation_id: id,
             id: MessageId::mint(clock),
@@ -108,7 +110,8 @@ impl World {
     }
 
     pub(super) async fn check_waits(&mut self) {
-        let (clock, now) = (&*self.clock, self.clock.now());
+        let clock = &*self.clock;
+        let now = self.clock.now();
         let lease_until = now.plus(Duration::from_secs(30));
         let raised = self
             .store
@@ -124,7 +127,8 @@ impl World {
 
     /// No customer is on the website, so every reply is sent by text or email.
     pub(super) async fn send_offline_replies(&self) {
-        let (store, clock) = (&self.store, &*self.clock);
+        let store = &self.store;
+        let clock = &*self.clock;
         for id in store.unseen_replies_due(clock.now(), 100).await.unwrap() {
             store.check_unseen_replies(id, clock, Country::US, None).await.unwrap();
         }
@@ -153,7 +157,8 @@ impl World {
             self.fault_free_round().await?;
             self.fault_free_round().await?;
         }
-        let (clock, now) = (&*self.clock, self.clock.now());
+        let clock = &*self.clock;
+        let now = self.clock.now();
         for (id, history) in &mut self.histories {
             let entry = AuditEntry::new(clock, "owner", "conversation.close");
             let close = ConversationChange::Close { seen: None, request_rating: true };

@@ -22,11 +22,12 @@ impl World {
             let user =
                 user_with_device(&self.store, &self.clock, token, &self.recipients[index].id.to_string())
                     .await;
-            let (clock, text_after_s) =
-                (&*self.clock, [0, 30, 60, 300][usize::try_from(self.roll(4)).unwrap()]);
+            let clock = &*self.clock;
+            let text_after_s = [0, 30, 60, 300][usize::try_from(self.roll(4)).unwrap()];
             // Edit twice, because linking a user resets `text_after_s`.
             let edit = |person: &mut Recipient| {
-                (person.user_id, person.text_after_s) = (Some(user), text_after_s);
+                person.user_id = Some(user);
+                person.text_after_s = text_after_s;
                 AuditEntry::new(clock, "owner", "recipient.update")
             };
             for _ in 0..2 {
@@ -55,8 +56,11 @@ pub async fn user_with_device(
     endpoint: &str,
 ) -> UserId {
     let now = clock.now();
-    let (id, entry) = (UserId::mint(clock), || AuditEntry::new(clock, "owner", "user.add"));
-    let (email, name, role) = (format!("{id}@acme.example"), "Sam".to_owned(), UserRole::Agent);
+    let id = UserId::mint(clock);
+    let entry = || AuditEntry::new(clock, "owner", "user.add");
+    let email = format!("{id}@acme.example");
+    let name = "Sam".to_owned();
+    let role = UserRole::Agent;
     let user =
         User { id, email, name, role, password_hash: String::new(), created_at: now, disabled_at: None };
     store.add_user(&user, &entry()).await.unwrap();

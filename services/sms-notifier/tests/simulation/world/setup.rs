@@ -26,7 +26,8 @@ pub fn engine_options(is_multi_day: bool, texts_max: usize) -> EngineOptions {
 }
 
 pub async fn save_settings(store: &Store, clock: &ManualClock, settings: &NotificationSettings) {
-    let (now, version) = (clock.now(), store.settings().await.unwrap().version);
+    let now = clock.now();
+    let version = store.settings().await.unwrap().version;
     let entry = &AuditEntry::new(clock, "owner", "settings.update");
     let id = EventId::mint(clock);
     let changed = Event::SettingsChanged(SettingsChanged::default());
