@@ -2,6 +2,7 @@
 
 mod accounts;
 mod attachments;
+mod chats;
 mod integrations;
 mod offline_replies;
 mod push;
@@ -9,84 +10,11 @@ mod routing;
 
 pub use accounts::*;
 pub use attachments::*;
+pub use chats::*;
 pub use integrations::*;
 pub use offline_replies::*;
 pub use push::*;
 pub use routing::*;
-
-diesel::table! {
-    use crate::sql::{BigInt, Binary, Bool, Id, Instant, Integer, Json, Nullable, Text};
-    conversations (id) {
-        id -> Id,
-        start_client_message_id -> Id,
-        token_hash -> Binary,
-        status -> Text,
-        name -> Nullable<Text>,
-        email -> Nullable<Text>,
-        phone -> Nullable<Text>,
-        page_url -> Nullable<Text>,
-        locale -> Nullable<Text>,
-        created_at -> Instant,
-        last_seq -> BigInt,
-        last_message_at -> Instant,
-        waiting_since -> Nullable<Instant>,
-        urgent_since -> Nullable<Instant>,
-        assignee_id -> Nullable<Id>,
-        first_reply_at -> Nullable<Instant>,
-        closed_at -> Nullable<Instant>,
-        unassigned_due_at -> Nullable<Instant>,
-        unassigned_repeat -> Integer,
-        seen_by_visitor -> BigInt,
-        seen_by_agent -> BigInt,
-        taker_id -> Nullable<Id>,
-        known_email -> Nullable<Text>,
-        known_phone -> Nullable<Text>,
-        told_seq -> BigInt,
-        added_due_at -> Nullable<Instant>,
-        unreached_seq -> BigInt,
-        is_blocked -> Bool,
-        group_id -> Nullable<Id>,
-        hand_over_id -> Nullable<Id>,
-        handed_over_by -> Nullable<Id>,
-        auto_due_at -> Nullable<Instant>,
-    }
-}
-
-diesel::table! {
-    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
-    messages (conversation_id, seq) {
-        conversation_id -> Id,
-        seq -> BigInt,
-        id -> Id,
-        author -> Text,
-        author_id -> Nullable<Id>,
-        client_message_id -> Id,
-        body -> Text,
-        created_at -> Instant,
-        recipient_id -> Nullable<Id>,
-        via -> Nullable<Text>,
-        files -> Nullable<Text>,
-        auto -> Nullable<Text>,
-    }
-}
-
-diesel::table! {
-    use crate::sql::{Id, Instant, Nullable};
-    follow_ups (conversation_id, user_id) {
-        conversation_id -> Id,
-        user_id -> Id,
-        due_at -> Instant,
-        notice_id -> Nullable<Id>,
-    }
-}
-
-diesel::table! {
-    use crate::sql::{Id, Instant};
-    visitor_presence (conversation_id) {
-        conversation_id -> Id,
-        online_until -> Instant,
-    }
-}
 
 diesel::table! {
     use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
@@ -146,7 +74,9 @@ diesel::table! {
         created_at -> Instant,
         quiet_hours -> Json,
         texts_fail -> Bool,
-        unreachable_told -> Bool,
+        /// Whether the team was notified that texts don't reach this phone.
+        #[sql_name = "unreachable_told"]
+        is_unreachable_reported -> Bool,
         user_id -> Nullable<Id>,
         opted_at -> Nullable<Instant>,
         email -> Nullable<Text>,
@@ -178,12 +108,15 @@ diesel::table! {
         next_at -> Nullable<Instant>,
         created_at -> Instant,
         updated_at -> Instant,
-        told_with -> Nullable<Id>,
+        /// The delivery whose text included this one.
+        #[sql_name = "told_with"]
+        bundled_with -> Nullable<Id>,
         acknowledged_at -> Nullable<Instant>,
         text_after_s -> Integer,
         shown_at -> Nullable<Instant>,
         seen_at -> Nullable<Instant>,
         taken_by -> Nullable<Text>,
+        /// Overrides `reason`, where a release stored a substitute that its predecessor could read.
         new_reason -> Nullable<Text>,
     }
 }
@@ -229,7 +162,9 @@ diesel::table! {
         segments -> Integer,
         circuit_until -> Nullable<Instant>,
         circuit_code -> Nullable<Integer>,
-        told_segments -> Integer,
+        /// The usage that the owner was last warned about on `day`.
+        #[sql_name = "told_segments"]
+        warned_segments -> Integer,
         kind -> Nullable<Text>,
         hazard_segments -> Integer,
     }

@@ -91,7 +91,7 @@ async fn add_to_chat(
         files: text.files.clone(),
         urgency: urgency(state, text, chat.has_urgent_offer),
         callback: callback(text, was_textable),
-        by_text: Some(chat.privacy),
+        privacy: Some(chat.privacy),
         is_reaction: !is_blocked && is_approving_reaction(&text.body, &settings),
         is_silent: is_blocked
             || (text.files.is_empty()

@@ -94,7 +94,7 @@ async fn build_command(
         files,
         visitor,
         now,
-        unassigned_due_at: settings.new_chat_reminder_at(notice.urgency.is_some(), now),
+        repeat_at: settings.new_chat_reminder_at(notice.urgency.is_some(), now),
         urgent: notice.urgency.is_some(),
         event: outbox_events::first_message_event(
             EventContext { clock, now: delayed_since.unwrap_or(now), trace },

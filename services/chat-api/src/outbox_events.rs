@@ -95,7 +95,7 @@ pub fn wait_event(due: &DueNotice<'_>, clock: &dyn Clock) -> OutboxEvent {
     }
     if notice.occasion != Occasion::Message {
         chat.waiting_seconds = now.since(due.trigger.created_at).as_secs().max(1);
-        chat.repeat = conversation.unassigned_repeat.unsigned_abs() + 1;
+        chat.repeat = conversation.reminders_sent.unsigned_abs() + 1;
     }
     let event = match notice.occasion {
         _ if notice.is_urgent => urgent_wait_event(due, chat),

@@ -68,7 +68,7 @@ pub(crate) async fn send(
         files,
         urgency,
         callback: None,
-        by_text: None,
+        privacy: None,
         is_silent: false,
         is_reaction: false,
     };
@@ -88,7 +88,7 @@ pub(crate) struct IncomingMessage {
     pub(crate) urgency: Option<Urgency>,
     /// Set for a missed call.
     pub(crate) callback: Option<Callback>,
-    pub(crate) by_text: Option<TextPrivacy>,
+    pub(crate) privacy: Option<TextPrivacy>,
     /// The text is never urgent and starts no wait: a phone generated it, or its sender is blocked.
     pub(crate) is_silent: bool,
     /// A Like or similar, which counts as an "OK".
@@ -117,7 +117,7 @@ pub(crate) async fn append(
         client_message_id: message.client_message_id,
         token_hash: message.token_hash,
         now,
-        by_text: message.by_text,
+        privacy: message.privacy,
         needs_reply: urgent_event.is_some()
             || !(message.is_silent || (message.files.is_empty() && needs_no_reply(text))),
         is_acknowledgment: message.is_reaction || (!message.is_silent && is_acknowledgment(text)),
@@ -235,7 +235,7 @@ async fn await_and_publish(
     let ingested = timeout(STORAGE_TIMEOUT, outcome).await.map_err(|_elapsed| storage_timeout())?;
     let ingested = ingested.map_err(ingest_problem)?;
     let (IngestedMessage::Created(message) | IngestedMessage::Duplicate(message)) = &ingested;
-    if message.by_text.is_none() && !(message.seq == 1 && message.body.starts_with(FORM_PREFIX)) {
+    if message.privacy.is_none() && !(message.seq == 1 && message.body.starts_with(FORM_PREFIX)) {
         state.record_visit(message.conversation_id);
     }
     match ingested {

@@ -50,7 +50,7 @@ pub struct Delivery {
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
     /// The delivery whose bundle included this notice.
-    pub told_with: Option<DeliveryId>,
+    pub bundled_with: Option<DeliveryId>,
     /// When someone followed up on a delivery that may not have arrived.
     pub acknowledged_at: Option<Timestamp>,
     /// The delay after the push notification, included in `due_at`. Reset to 0 if the push fails.
@@ -93,7 +93,7 @@ impl Delivery {
             next_at: planned.suppressed.is_none().then_some(planned.due_at),
             created_at: now,
             updated_at: now,
-            told_with: None,
+            bundled_with: None,
             acknowledged_at: None,
             text_after_s: planned.text_after_s,
             shown_at: None,

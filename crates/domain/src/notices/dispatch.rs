@@ -325,7 +325,7 @@ impl<'a> Dispatch<'a> {
                 text.delivery.apply(&begin_attempt(request.policy, now), now);
                 for other in &mut text.others {
                     other.apply(&suppress(DeliveryReason::Overtaken), now);
-                    other.told_with = Some(text.delivery.id);
+                    other.bundled_with = Some(text.delivery.id);
                 }
                 self.granted.push((text, attempt));
             }

@@ -70,7 +70,7 @@ fn message(seq: i64) -> Message {
         files: Default::default(),
         created_at: Timestamp::default(),
         recipient_id: None,
-        by_text: None,
+        privacy: None,
         auto: None,
     }
 }

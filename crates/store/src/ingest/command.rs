@@ -76,7 +76,7 @@ pub struct StartConversation {
     pub visitor: Visitor,
     pub now: Timestamp,
     /// When the reminder is due, if reminders are on.
-    pub unassigned_due_at: Option<Timestamp>,
+    pub repeat_at: Option<Timestamp>,
     pub urgent: bool,
     pub event: PendingEvent,
 }
@@ -93,7 +93,7 @@ pub struct AppendMessage {
     pub files: Attachments,
     pub now: Timestamp,
     /// Set if it came by SMS.
-    pub by_text: Option<TextPrivacy>,
+    pub privacy: Option<TextPrivacy>,
     /// False for messages like "Thank you", which neither start a wait nor reopen a conversation.
     pub needs_reply: bool,
     /// Whether a message that needs no reply should still notify staff, like "OK".
@@ -147,9 +147,9 @@ pub(crate) struct ConversationState {
     pub(crate) waiting_since: Option<Timestamp>,
     pub(crate) urgent_since: Option<Timestamp>,
     pub(crate) last_message_at: Timestamp,
-    pub(crate) unassigned_due_at: Option<Timestamp>,
-    pub(crate) added_due_at: Option<Timestamp>,
-    pub(crate) auto_due_at: Option<Timestamp>,
+    pub(crate) repeat_at: Option<Timestamp>,
+    pub(crate) announce_at: Option<Timestamp>,
+    pub(crate) auto_reply_at: Option<Timestamp>,
     pub(crate) closed_at: Option<Timestamp>,
     pub(crate) is_blocked: bool,
 }
@@ -232,29 +232,28 @@ fn plan_append(
         files: command.files,
         created_at: command.now,
         recipient_id: None,
-        by_text: command.by_text,
+        privacy: command.privacy,
         auto: None,
     };
     state.last_message_at = state.last_message_at.max(command.now);
-    let auto_due_at = auto_due_at(command.by_text, command.now);
+    let auto_reply_at = auto_reply_at(command.privacy, command.now);
     if command.needs_reply && !state.is_blocked {
-        start_wait(state, command.now, auto_due_at);
+        start_wait(state, command.now, auto_reply_at);
     }
     if (command.needs_reply || command.is_acknowledgment) && !state.is_blocked {
         // The message joins a pending announcement, but an emergency's schedule can't wait for that.
-        state.added_due_at =
-            state.added_due_at.filter(|_| state.urgent_since.is_none()).or(Some(command.now));
+        state.announce_at = state.announce_at.filter(|_| state.urgent_since.is_none()).or(Some(command.now));
     }
     if command.urgent_event.is_some() && !state.is_blocked {
         // The message may need safety advice, even if it raises no event.
-        state.auto_due_at = auto_due_at.or(state.auto_due_at);
+        state.auto_reply_at = auto_reply_at.or(state.auto_reply_at);
     }
     plan.created_at = plan.created_at.max(command.now);
     if let Some(event) = command.urgent_event.filter(|_| {
         !state.is_blocked && (command.raises_priority || should_raise_urgent(state.urgent_since, command.now))
     }) {
         state.urgent_since = Some(command.now);
-        state.unassigned_due_at = Some(command.now);
+        state.repeat_at = Some(command.now);
         plan.events.push(event.into_event(message.seq));
     }
     known.insert(key, message.clone());
@@ -263,12 +262,12 @@ fn plan_append(
 }
 
 /// Auto-replies appear only in the widget, so an SMS never triggers one.
-fn auto_due_at(by_text: Option<TextPrivacy>, now: Timestamp) -> Option<Timestamp> {
-    by_text.is_none().then(|| now.plus(auto_replies::POLL_INTERVAL))
+fn auto_reply_at(privacy: Option<TextPrivacy>, now: Timestamp) -> Option<Timestamp> {
+    privacy.is_none().then(|| now.plus(auto_replies::POLL_INTERVAL))
 }
 
 /// Starts a wait, unless one is running. Reopens a closed conversation.
-fn start_wait(state: &mut ConversationState, now: Timestamp, auto_due_at: Option<Timestamp>) {
+fn start_wait(state: &mut ConversationState, now: Timestamp, auto_reply_at: Option<Timestamp>) {
     if state.status == ConversationStatus::Closed {
         state.status = ConversationStatus::Waiting;
         state.closed_at = None;
@@ -279,8 +278,8 @@ fn start_wait(state: &mut ConversationState, now: Timestamp, auto_due_at: Option
     if state.waiting_since.is_none() {
         state.urgent_since = state.urgent_since.filter(|notified_at| stays_urgent(*notified_at, now));
         state.waiting_since = Some(now);
-        state.unassigned_due_at = Some(now);
-        state.auto_due_at = auto_due_at;
+        state.repeat_at = Some(now);
+        state.auto_reply_at = auto_reply_at;
     }
 }
 
@@ -293,12 +292,12 @@ impl StartConversation {
         self.token_hash == TokenHash::FORM
     }
 
-    pub(crate) fn by_text(&self) -> Option<TextPrivacy> {
+    pub(crate) fn privacy(&self) -> Option<TextPrivacy> {
         (self.token_hash == TokenHash::NONE).then_some(TextPrivacy::Shown)
     }
 
-    pub(crate) fn auto_due_at(&self) -> Option<Timestamp> {
-        auto_due_at(self.by_text(), self.now).filter(|_| !self.is_form())
+    pub(crate) fn auto_reply_at(&self) -> Option<Timestamp> {
+        auto_reply_at(self.privacy(), self.now).filter(|_| !self.is_form())
     }
 
     pub(crate) fn first_message(&self) -> Message {
@@ -313,7 +312,7 @@ impl StartConversation {
             files: self.files.clone(),
             created_at: self.now,
             recipient_id: None,
-            by_text: self.by_text(),
+            privacy: self.privacy(),
             auto: None,
         }
     }

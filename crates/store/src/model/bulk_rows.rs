@@ -43,7 +43,7 @@ macro_rules! row {
 
         impl $(<$life>)? BulkRow for $row $(<$life>)? {
             const TABLE: &'static str = stringify!($table);
-            const COLUMNS: &'static [&'static str] = &[$(stringify!($name)),+];
+            const COLUMNS: &'static [&'static str] = &[$(<$table::$name as Column>::NAME),+];
 
             fn arrays(rows: &[Self]) -> Vec<Parameter<'_>> {
                 vec![$({
@@ -73,9 +73,9 @@ row! {
         last_message_at: Timestamp,
         waiting_since: Option<Timestamp>,
         urgent_since: Option<Timestamp>,
-        unassigned_due_at: Option<Timestamp>,
-        unassigned_repeat: i32,
-        auto_due_at: Option<Timestamp>,
+        repeat_at: Option<Timestamp>,
+        reminders_sent: i32,
+        auto_reply_at: Option<Timestamp>,
     }
 }
 
@@ -97,9 +97,9 @@ impl<'a> ConversationInsert<'a> {
             last_message_at: start.now,
             waiting_since: Some(start.now),
             urgent_since: start.urgent.then_some(start.now),
-            unassigned_due_at: start.unassigned_due_at,
-            unassigned_repeat: 0,
-            auto_due_at: start.auto_due_at(),
+            repeat_at: start.repeat_at,
+            reminders_sent: 0,
+            auto_reply_at: start.auto_reply_at(),
         }
     }
 }
@@ -114,9 +114,9 @@ row! {
         last_message_at: Timestamp,
         waiting_since: Option<Timestamp>,
         urgent_since: Option<Timestamp>,
-        unassigned_due_at: Option<Timestamp>,
-        added_due_at: Option<Timestamp>,
-        auto_due_at: Option<Timestamp>,
+        repeat_at: Option<Timestamp>,
+        announce_at: Option<Timestamp>,
+        auto_reply_at: Option<Timestamp>,
         closed_at: Option<Timestamp>,
     }
 }
@@ -130,9 +130,9 @@ impl ConversationUpdate {
             last_message_at: state.last_message_at,
             waiting_since: state.waiting_since,
             urgent_since: state.urgent_since,
-            unassigned_due_at: state.unassigned_due_at,
-            added_due_at: state.added_due_at,
-            auto_due_at: state.auto_due_at,
+            repeat_at: state.repeat_at,
+            announce_at: state.announce_at,
+            auto_reply_at: state.auto_reply_at,
             closed_at: state.closed_at,
         }
     }
@@ -148,7 +148,7 @@ row! {
         author: &'a str,
         client_message_id: ClientMessageId,
         body: &'a str,
-        via: Option<&'a str>,
+        privacy: Option<&'a str>,
         files: Option<String>,
         created_at: Timestamp,
     }
@@ -163,7 +163,7 @@ impl<'a> MessageInsert<'a> {
             author: message.author.as_str(),
             client_message_id: message.client_message_id,
             body: &message.body,
-            via: message.by_text.map(TextPrivacy::as_str),
+            privacy: message.privacy.map(TextPrivacy::as_str),
             files: message.files.to_json(),
             created_at: message.created_at,
         }

@@ -36,30 +36,30 @@ pub struct Conversation {
     pub urgent_since: Option<Timestamp>,
     pub assignee_id: Option<UserId>,
     /// The recipient who claimed the chat by link. Applies only while it is open and not assigned to a user.
-    pub taker_id: Option<RecipientId>,
+    pub assigned_recipient_id: Option<RecipientId>,
     pub first_reply_at: Option<Timestamp>,
     pub closed_at: Option<Timestamp>,
     /// Reminders sent during this wait.
-    pub unassigned_repeat: i32,
+    pub reminders_sent: i32,
     /// Sequence number of the last message seen; 0 for none. Likewise `seen_by_agent`.
     pub seen_by_visitor: i64,
     pub seen_by_agent: i64,
     /// Sequence number of an undelivered reply, until someone handles it; 0 for none.
-    pub unreached_seq: i64,
+    pub undelivered_seq: i64,
     /// A blocked conversation stays closed and notifies nobody, whatever the customer writes.
     pub is_blocked: bool,
     /// See [`Routing::group`](deskbell_domain::routing::Routing::group).
     pub group_id: Option<GroupId>,
     /// Set until the new assignee accepts the chat; unique to each assignment.
-    pub hand_over_id: Option<EventId>,
-    /// Set as long as `hand_over_id` is.
-    pub handed_over_by: Option<UserId>,
+    pub assignment_id: Option<EventId>,
+    /// Set as long as `assignment_id` is.
+    pub assigned_by: Option<UserId>,
 }
 
 impl Conversation {
     /// Whether someone has to contact the customer through another channel.
     pub fn has_undelivered_reply(&self) -> bool {
-        self.unreached_seq > self.seen_by_visitor && self.status != ConversationStatus::Closed
+        self.undelivered_seq > self.seen_by_visitor && self.status != ConversationStatus::Closed
     }
 
     /// The start of the wait, unless the chat is closed.
@@ -78,7 +78,7 @@ impl Conversation {
     }
 
     pub fn assignee(&self) -> Option<Assignee> {
-        let claimant = self.taker_id.filter(|_| self.status == ConversationStatus::Open);
+        let claimant = self.assigned_recipient_id.filter(|_| self.status == ConversationStatus::Open);
         self.assignee_id.map(Assignee::User).or(claimant.map(Assignee::Recipient))
     }
 }
@@ -128,8 +128,7 @@ pub struct Message {
     /// Set if a recipient wrote it through a link.
     pub recipient_id: Option<RecipientId>,
     /// Set if the customer sent it by SMS, or if it's a reply that may only be texted.
-    #[diesel(column_name = via)]
-    pub by_text: Option<TextPrivacy>,
+    pub privacy: Option<TextPrivacy>,
     /// Only [`Store::messages`](crate::Store::messages) loads the files' upload status.
     #[diesel(deserialize_as = Option<String>)]
     pub files: Attachments,
@@ -141,7 +140,7 @@ pub struct Message {
 impl Message {
     /// `None` for the widget.
     pub fn via(&self) -> Option<Via> {
-        self.by_text.map(|_| Via::Text)
+        self.privacy.map(|_| Via::Text)
     }
 
     /// When the provider received a text or call, which is when its ID was minted.
@@ -156,7 +155,7 @@ impl Message {
         let may_be_courtesy = self.seq > 1 && self.files.is_empty();
         if may_be_courtesy && needs_no_reply(body) {
             is_acknowledgment(body).then_some(Intent::Acknowledgment)
-        } else if may_be_courtesy && self.by_text.is_some() && should_ignore(body, "") {
+        } else if may_be_courtesy && self.privacy.is_some() && should_ignore(body, "") {
             Some(Intent::Acknowledgment)
         } else if self.is_call() && without_delay_note(body) == MISSED_CALL_PREFIX {
             Some(Intent::WordlessCall)
@@ -172,27 +171,27 @@ impl Message {
     }
 
     pub fn is_call(&self) -> bool {
-        self.by_text.is_some() && (self.body.starts_with(MISSED_CALL_PREFIX) || self.body == ANSWERED_CALL)
+        self.privacy.is_some() && (self.body.starts_with(MISSED_CALL_PREFIX) || self.body == ANSWERED_CALL)
     }
 
     pub fn is_text_only_reply(&self) -> bool {
-        self.author == Author::Agent && self.by_text.is_some()
+        self.author == Author::Agent && self.privacy.is_some()
     }
 
     /// Makes a text-only reply readable for a visitor who has proved that its number is theirs.
     pub fn reveal(&mut self, proven_after: Option<i64>) {
         if self.is_text_only_reply() && proven_after.is_some_and(|seq| self.seq > seq) {
-            self.by_text = None;
+            self.privacy = None;
         }
     }
 
     /// Empty if the text is withheld from the widget.
     pub fn body_for_visitor(&self) -> &str {
-        if self.by_text == Some(TextPrivacy::Withheld) { "" } else { &self.body }
+        if self.privacy == Some(TextPrivacy::Withheld) { "" } else { &self.body }
     }
 
     pub fn files_for_visitor(&self) -> &[Attachment] {
-        if self.by_text == Some(TextPrivacy::Withheld) { &[] } else { &self.files }
+        if self.privacy == Some(TextPrivacy::Withheld) { &[] } else { &self.files }
     }
 
     /// For example, `(photo) Water under the sink`.

@@ -29,7 +29,7 @@ pub(crate) fn delivery_columns() -> _ {
         deliveries::next_at,
         deliveries::created_at,
         deliveries::updated_at,
-        deliveries::told_with,
+        deliveries::bundled_with,
         deliveries::acknowledged_at,
         deliveries::text_after_s,
         deliveries::shown_at,

@@ -36,7 +36,7 @@ impl FullConversation {
     }
 
     pub fn source(&self) -> ChatSource {
-        match self.messages.first().filter(|first| first.by_text.is_some()) {
+        match self.messages.first().filter(|first| first.privacy.is_some()) {
             Some(first) if first.is_call() => ChatSource::Call,
             Some(_) => ChatSource::Text,
             None => self.extras.source.unwrap_or(ChatSource::Website),

@@ -16,17 +16,17 @@ use diesel::prelude::*;
 use super::conversation::Conversation;
 use crate::schema::{customer_reach, customer_texts};
 
-/// The columns are explained in their migration.
+/// The columns are explained in `schema/offline_replies.rs`.
 #[derive(Clone, Debug, Queryable, Selectable)]
 #[diesel(table_name = customer_reach)]
 pub(crate) struct OfflineReplyRow {
     pub(crate) conversation_id: ConversationId,
-    pub(crate) told_seq: i64,
+    pub(crate) planned_seq: i64,
     pub(crate) urgent_offered_at: Option<Timestamp>,
-    pub(crate) look_at: Option<Timestamp>,
+    pub(crate) check_at: Option<Timestamp>,
     pub(crate) delivery_id: Option<DeliveryId>,
-    unreached_reason: Option<DeliveryReason>,
-    pub(crate) is_untold: bool,
+    undelivered_reason: Option<DeliveryReason>,
+    pub(crate) needs_staff_notice: bool,
     pub(crate) has_new_text: bool,
     pub(crate) phone: Option<String>,
     pub(crate) email: Option<String>,
@@ -51,19 +51,20 @@ impl OfflineReplyRow {
     }
 
     /// Why a reply wasn't delivered. The column holds the form that the previous release can read.
-    pub(crate) fn unreached_reason(&self) -> Option<DeliveryReason> {
+    pub(crate) fn undelivered_reason(&self) -> Option<DeliveryReason> {
         let is_declined = self.consent().is_some_and(TextConsent::is_declined);
-        if is_declined && self.unreached_reason == DeliveryReason::NoConsent.for_previous_release() {
+        if is_declined && self.undelivered_reason == DeliveryReason::NoConsent.for_previous_release() {
             return Some(DeliveryReason::NoConsent);
         }
-        self.unreached_reason
+        self.undelivered_reason
     }
 
     /// Whether a reply failed because the number, which has never texted, can't receive texts.
     pub(crate) fn is_landline(&self) -> bool {
         self.phone.is_some()
             && self.confirmed_at.is_none()
-            && (self.landline_phone == self.phone || self.unreached_reason == Some(DeliveryReason::BadNumber))
+            && (self.landline_phone == self.phone
+                || self.undelivered_reason == Some(DeliveryReason::BadNumber))
     }
 }
 

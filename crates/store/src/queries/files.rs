@@ -63,7 +63,7 @@ pub(crate) async fn announced_file(
     if let Some(author) = by {
         query = query
             .filter(messages::author.eq(author.as_str()))
-            .filter(messages::via.is_null().or(messages::author.eq(Author::Agent.as_str())));
+            .filter(messages::privacy.is_null().or(messages::author.eq(Author::Agent.as_str())));
     }
     let Some(mut message) = query.first(conn).await.optional()? else { return Ok(None) };
     load_attachments(conn, std::slice::from_mut(&mut message)).await?;

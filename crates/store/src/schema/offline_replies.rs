@@ -5,26 +5,45 @@ diesel::table! {
 
     customer_reach (conversation_id) {
         conversation_id -> Id,
-        told_seq -> BigInt,
+        /// The last reply that has a delivery, or needs none.
+        #[sql_name = "told_seq"]
+        planned_seq -> BigInt,
         urgent_offered_at -> Nullable<Instant>,
-        look_at -> Nullable<Instant>,
-        looked_at -> Nullable<Instant>,
+        /// When to check for unseen replies after `planned_seq`.
+        #[sql_name = "look_at"]
+        check_at -> Nullable<Instant>,
+        /// When `check_at` was set, which reveals a clock that ran ahead.
+        #[sql_name = "looked_at"]
+        check_scheduled_at -> Nullable<Instant>,
+        /// The latest text or email with a reply.
         delivery_id -> Nullable<Id>,
-        unreached_reason -> Nullable<Text>,
+        /// Why the chat's undelivered reply failed. Cleared when someone handles it.
+        #[sql_name = "unreached_reason"]
+        undelivered_reason -> Nullable<Text>,
 
-        is_untold -> Bool,
+        /// A reply is undelivered, and admin-api has yet to notify staff.
+        #[sql_name = "is_untold"]
+        needs_staff_notice -> Bool,
+        /// The E.164 number whose texts join this chat.
         phone -> Nullable<Text>,
+        /// When `phone` was last texted, or started the chat.
         texted_at -> Nullable<Instant>,
+        /// When someone last texted from `phone`, or opened a link that was sent to it.
         confirmed_at -> Nullable<Instant>,
+        /// How often the visitor has replaced their number or email address.
         corrections -> Integer,
         consent_phone -> Nullable<Text>,
+        /// A `TextConsent`. With the other `consent_` columns, it's the proof of the customer's choice.
         consent_sentence -> Nullable<Text>,
         consent_at -> Nullable<Instant>,
         consent_by -> Nullable<Text>,
         consent_label -> Nullable<Text>,
         email -> Nullable<Text>,
+        /// Whether to check for automatic texts, such as a receipt or safety advice.
         has_new_text -> Bool,
+        /// The last message before the number was replaced.
         phone_since_seq -> BigInt,
+        /// A number that turned out not to receive texts.
         landline_phone -> Nullable<Text>,
     }
 }

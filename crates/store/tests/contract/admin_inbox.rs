@@ -86,8 +86,8 @@ async fn urgent_chat_stays_listed_until_its_reply_is_delivered(db: Db) {
     expect_created(db.store.append_message(urgent_append(&db, &chat, "It burns")).await);
     apply_change(&db, &chat, ConversationChange::Claim(me)).await;
     db.store.create_reply(&reply(&db, &chat, None, "On our way")).await.unwrap();
-    for (unreached_seq, expected) in [(3, 1), (0, 0)] {
-        db.execute(&format!("UPDATE conversations SET unreached_seq = {unreached_seq}")).await;
+    for (undelivered_seq, expected) in [(3, 1), (0, 0)] {
+        db.execute(&format!("UPDATE conversations SET unreached_seq = {undelivered_seq}")).await;
         for assignee in [None, Some(Some(me))] {
             let filter = ConversationFilter { urgent: true, assignee, ..Default::default() };
             assert_eq!(list_ids(&db, filter).await, vec![chat.conversation_id; expected]);

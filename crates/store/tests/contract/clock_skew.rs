@@ -66,8 +66,8 @@ async fn clock_correction_does_not_delay_reminders(db: Db) {
     for (number, ahead_s) in (0..).zip(AHEAD_S) {
         let correct_time = START.plus(Duration::from_secs(number * HOUR_S));
         db.clock.set(correct_time.plus(Duration::from_secs(ahead_s)));
-        let unassigned_due_at = settings.new_chat_reminder_at(false, db.now());
-        let chat = StartConversation { unassigned_due_at, ..start(&db, "Hello?") };
+        let repeat_at = settings.new_chat_reminder_at(false, db.now());
+        let chat = StartConversation { repeat_at, ..start(&db, "Hello?") };
         expect_created(db.store.start_conversation(chat.clone()).await);
         expect_created(db.store.append_message(urgent_append(&db, &chat, "It smells of gas")).await);
 

@@ -48,7 +48,7 @@ pub fn start_with_clock(clock: &dyn Clock, body: &str) -> StartConversation {
         files: Default::default(),
         visitor: Visitor::default(),
         now: clock.now(),
-        unassigned_due_at: None,
+        repeat_at: None,
         urgent: false,
         event: pending_event(clock, "new_chat"),
     }
@@ -66,7 +66,7 @@ pub fn append(db: &Db, to: &StartConversation, body: &str) -> AppendMessage {
         needs_reply: true,
         is_acknowledgment: false,
         raises_priority: false,
-        by_text: None,
+        privacy: None,
         urgent_event: None,
     }
 }

@@ -31,7 +31,7 @@ on_both_databases![
 const REMINDER: [&str; 1] = ["TeamReminder: Hello?"];
 
 async fn start_waiting_chat(db: &Db) -> StartConversation {
-    let command = StartConversation { unassigned_due_at: Some(db.in_s(300)), ..start(db, "Hello?") };
+    let command = StartConversation { repeat_at: Some(db.in_s(300)), ..start(db, "Hello?") };
     expect_created(db.store.start_conversation(command.clone()).await);
     command
 }

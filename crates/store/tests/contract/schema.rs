@@ -12,6 +12,7 @@ type Columns = BTreeMap<String, String>;
 const SCHEMA: &str = concat!(
     include_str!("../../src/schema.rs"),
     include_str!("../../src/schema/accounts.rs"),
+    include_str!("../../src/schema/chats.rs"),
     include_str!("../../src/schema/push.rs"),
     include_str!("../../src/schema/integrations.rs"),
     include_str!("../../src/schema/routing.rs"),
@@ -140,10 +141,14 @@ fn columns(lines: &[String], name: impl Fn(&str) -> &'static str) -> Columns {
 fn declared() -> Columns {
     let mut columns = Columns::new();
     let mut table = None;
+    let mut sql_name = None;
     for line in SCHEMA.lines().map(str::trim) {
         if let Some((name, _)) = line.strip_suffix(") {").and_then(|line| line.split_once(" (")) {
             table = Some(name).filter(|name| *name != MIGRATIONS_TABLE);
+        } else if line.starts_with("#[sql_name") {
+            sql_name = line.split('"').nth(1);
         } else if let (Some((column, declared)), Some(table)) = (line.split_once(" -> "), table) {
+            let column = sql_name.take().unwrap_or(column);
             let declared = declared.trim_end_matches(',');
             let nullable = declared.strip_prefix("Nullable<").and_then(|inner| inner.strip_suffix('>'));
             let declared = nullable.map_or(declared.to_owned(), |inner| format!("nullable {inner}"));

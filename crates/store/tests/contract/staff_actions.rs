@@ -42,8 +42,7 @@ fn expect_done(changed: ChangeOutcome) -> Conversation {
 }
 
 async fn reply_opens_conversation_and_ends_wait(db: Db) {
-    let urgent =
-        StartConversation { urgent: true, unassigned_due_at: Some(db.in_s(60)), ..start(&db, "Fire") };
+    let urgent = StartConversation { urgent: true, repeat_at: Some(db.in_s(60)), ..start(&db, "Fire") };
     expect_created(db.store.start_conversation(urgent.clone()).await);
     let began_at = db.now();
     db.advance_s(10);
@@ -153,7 +152,7 @@ async fn concurrent_claims_have_one_winner(db: Db) {
 }
 
 async fn conversation_can_be_assigned_and_released(db: Db) {
-    let chat = StartConversation { urgent: true, unassigned_due_at: Some(db.in_s(60)), ..start(&db, "Fire") };
+    let chat = StartConversation { urgent: true, repeat_at: Some(db.in_s(60)), ..start(&db, "Fire") };
     expect_created(db.store.start_conversation(chat.clone()).await);
     let ann = UserId::mint(&db.clock);
     let bob = UserId::mint(&db.clock);

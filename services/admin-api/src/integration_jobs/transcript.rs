@@ -28,7 +28,7 @@ pub(super) async fn send(state: &AppState, job: &OutboundJob) -> StoreResult<Att
             // texted.
             if job.event != RequestedBy::Setting.as_str() {
                 for withheld in
-                    chat.messages.iter_mut().filter(|message| message.by_text == Some(TextPrivacy::Withheld))
+                    chat.messages.iter_mut().filter(|message| message.privacy == Some(TextPrivacy::Withheld))
                 {
                     withheld.body = "(SMS)".to_owned();
                     withheld.files = Attachments::default();

@@ -264,7 +264,7 @@ impl ChatPage<'_> {
                         span.who { bdi { (by) } ", " }
                         time datetime=(message.created_at) { (self.clock.format_time(message.created_at)) }
                         @if seen { " · Seen" }
-                        @if message.by_text.is_some() && !message.is_call() { " · by text" }
+                        @if message.privacy.is_some() && !message.is_call() { " · by text" }
                     }
                 }
             }

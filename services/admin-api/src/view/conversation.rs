@@ -232,7 +232,7 @@ impl ConversationView {
         country: Country,
     ) -> Self {
         let waiting_since = conversation.needs_reply_since();
-        let hand_over = conversation.hand_over_id.zip(conversation.handed_over_by);
+        let hand_over = conversation.assignment_id.zip(conversation.assigned_by);
         // A chat claimed by phone is shown as assigned to the linked user.
         let (assignee, taker) = match conversation.assignee() {
             Some(Assignee::Recipient(id)) => match names.linked_user(id) {
@@ -273,7 +273,7 @@ impl ConversationView {
             first_words: None,
             first_reply_at: conversation.first_reply_at,
             closed_at: conversation.closed_at,
-            reminders: conversation.unassigned_repeat,
+            reminders: conversation.reminders_sent,
             seen_by_visitor: conversation.seen_by_visitor,
             seen_by_agent: conversation.seen_by_agent,
             visitor_online: presence.online,

@@ -168,7 +168,7 @@ impl TestApp {
             files: Default::default(),
             visitor,
             now: clock.now(),
-            unassigned_due_at: Some(clock.now().plus(Duration::from_secs(5 * 60))),
+            repeat_at: Some(clock.now().plus(Duration::from_secs(5 * 60))),
             urgent,
             event: PendingEvent { event_id, name: "new_chat", encode: Arc::new(|_| Vec::new()) },
         };
@@ -202,7 +202,7 @@ impl TestApp {
             needs_reply: true,
             is_acknowledgment: false,
             raises_priority: false,
-            by_text: None,
+            privacy: None,
             urgent_event: None,
         };
         self.store.append_message(append).await.unwrap();

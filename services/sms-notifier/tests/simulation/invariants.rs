@@ -89,7 +89,7 @@ pub async fn check_final_state(world: &mut World) -> Result<(), String> {
             if push_fallback::is_canceled(world, delivery)? {
                 world.fault_counts.canceled += 1;
             } else {
-                known.insert(delivery.id, (delivery.state, delivery.told_with));
+                known.insert(delivery.id, (delivery.state, delivery.bundled_with));
             }
             world.fault_counts.emailed += usize::from(delivery.is_email() && !sent.is_empty());
             world.fault_counts.flagged += usize::from(delivery.resend.is_some());
@@ -136,7 +136,7 @@ fn check_one_per_recipient(deliveries: &[Delivery], event_id: EventId, world: &W
 fn check_replies_sent_once(messages: &[Message], deliveries: &[Delivery]) -> Result<usize, String> {
     let texts = || deliveries.iter().filter(|delivery| delivery.kind == NoticeKind::OfflineReply);
     let receipts = deliveries.iter().filter(|delivery| delivery.kind == NoticeKind::CustomerReceipt).count();
-    if receipts > messages.iter().filter(|message| message.by_text.is_some()).count() {
+    if receipts > messages.iter().filter(|message| message.privacy.is_some()).count() {
         return Err(format!("more receipts ({receipts}) than texts from the customer"));
     }
     for reply in messages.iter().filter(|message| message.author == Author::Agent) {

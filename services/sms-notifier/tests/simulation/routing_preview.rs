@@ -172,7 +172,7 @@ async fn simulate_notices(
     let start = first_message(clock, settings, scenario);
     let id = start.conversation_id;
     let mut events = vec![(start.event.encode)(1)];
-    let mut next_check_at = start.unassigned_due_at;
+    let mut next_check_at = start.repeat_at;
     store.start_conversation(start).await.unwrap();
     while clock.now().since(scenario.at) < COMPARISON_WINDOW {
         let now = clock.now();
@@ -247,7 +247,7 @@ fn first_message(
         files: Default::default(),
         visitor: Visitor { group_id, ..Visitor::default() },
         now,
-        unassigned_due_at: settings.new_chat_reminder_at(raised.urgency.is_some(), now),
+        repeat_at: settings.new_chat_reminder_at(raised.urgency.is_some(), now),
         urgent: raised.urgency.is_some(),
         event: PendingEvent {
             event_id,

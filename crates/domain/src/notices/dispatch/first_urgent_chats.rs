@@ -24,7 +24,7 @@ impl FirstUrgentChats {
     pub fn from_deliveries(urgent: &[Delivery], request: &ClaimRequest<'_>) -> Self {
         let first = urgent.iter().filter(|delivery| delivery.facts.emergency_share.is_untouched());
         let sent = urgent.iter().filter(|delivery| {
-            request.is_same_channel(delivery) && (delivery.attempts > 0 || delivery.told_with.is_some())
+            request.is_same_channel(delivery) && (delivery.attempts > 0 || delivery.bundled_with.is_some())
         });
         Self {
             chats: first.filter_map(key).collect(),

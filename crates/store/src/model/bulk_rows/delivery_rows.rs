@@ -147,7 +147,7 @@ row! {
         due_at: Timestamp,
         next_at: Option<Timestamp>,
         updated_at: Timestamp,
-        told_with: Option<DeliveryId>,
+        bundled_with: Option<DeliveryId>,
         text_after_s: i32,
     }
 }
@@ -172,7 +172,7 @@ impl<'a> DeliveryUpdate<'a> {
             due_at: delivery.due_at,
             next_at: delivery.next_at,
             updated_at: delivery.updated_at,
-            told_with: delivery.told_with,
+            bundled_with: delivery.bundled_with,
             text_after_s: delivery.text_after_s,
         }
     }

@@ -35,10 +35,7 @@ pub(crate) async fn assign_conversation(
         let ChangeOutcome::Done(chat) = changed else { return Ok(None) };
         let event_id = EventId::mint(clock);
         diesel::update(conversations::table.find(id))
-            .set((
-                conversations::hand_over_id.eq(event_id),
-                conversations::handed_over_by.eq(assignment.by.0),
-            ))
+            .set((conversations::assignment_id.eq(event_id), conversations::assigned_by.eq(assignment.by.0)))
             .execute(conn)
             .await?;
         audit::write_audit(conn, entry).await?;

@@ -31,8 +31,8 @@ pub(crate) async fn auto_replies_due(
     limit: i64,
 ) -> QueryResult<Vec<ConversationId>> {
     conversations::table
-        .filter(conversations::auto_due_at.le(now))
-        .order(conversations::auto_due_at.desc())
+        .filter(conversations::auto_reply_at.le(now))
+        .order(conversations::auto_reply_at.desc())
         .limit(limit)
         .select(conversations::id)
         .load(conn)
@@ -59,7 +59,7 @@ pub(crate) async fn send_due_auto_reply(
         let AutoReplyDecision { reply: say, next_check_at } =
             facts.map(|facts| rules.evaluate(&facts, clock.now())).unwrap_or_default();
         let row = conversations::table.find(id);
-        diesel::update(row).set(conversations::auto_due_at.eq(next_check_at)).execute(conn).await?;
+        diesel::update(row).set(conversations::auto_reply_at.eq(next_check_at)).execute(conn).await?;
         match say {
             Some(reply) => insert_auto_reply(conn, &chat, &reply, clock).await.map(Some),
             None => Ok(None),
@@ -106,7 +106,7 @@ pub(crate) async fn recent_visitor_messages(
     let Some(since) = chat.needs_reply_since() else { return Ok(Vec::new()) };
     messages::table
         .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor.as_str())))
-        .filter(messages::via.is_not_null().eq(by_text))
+        .filter(messages::privacy.is_not_null().eq(by_text))
         .filter(messages::created_at.ge(since.max(now.minus(SAFETY_ADVICE_WINDOW))))
         .order(messages::seq.desc())
         .limit(RECENT_MESSAGES_MAX)
@@ -154,7 +154,7 @@ async fn was_staff_notified(conn: &mut Conn, id: ConversationId, since: Timestam
         .filter(deliveries::kind.eq(NoticeType::UrgentChat.as_str()))
         .filter(deliveries::created_at.ge(since.minus(CLOCK_SKEW_MAX)))
         .limit(NOTICES_MAX)
-        .select((deliveries::id, deliveries::told_with))
+        .select((deliveries::id, deliveries::bundled_with))
         .load(conn)
         .await?;
     let sent_ids: Vec<DeliveryId> = notices.into_iter().map(|(own, bundle)| bundle.unwrap_or(own)).collect();

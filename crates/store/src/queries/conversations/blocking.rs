@@ -108,7 +108,7 @@ async fn chats_started_by(conn: &mut Conn, phone: &str) -> QueryResult<Vec<Conve
 fn started_by_text() -> _ {
     let first_text = messages::table
         .filter(messages::conversation_id.eq(customer_reach::conversation_id))
-        .filter(messages::seq.eq(1i64).and(messages::via.is_not_null().or(messages::author.eq("agent"))));
+        .filter(messages::seq.eq(1i64).and(messages::privacy.is_not_null().or(messages::author.eq("agent"))));
     // A call doesn't confirm its number, but records it with the caller's choice about texts. So do staff.
     let by_call: [&'static str; 3] =
         [TextConsent::CallKey, TextConsent::CallDeclined, TextConsent::Staff].map(TextConsent::as_str);

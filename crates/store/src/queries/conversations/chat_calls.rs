@@ -132,7 +132,7 @@ async fn call_only_chat(conn: &mut Conn, call: &InboundText) -> QueryResult<(Con
         conversations::last_seq.eq(1),
         conversations::last_message_at.eq(at),
         conversations::closed_at.eq(Some(at)),
-        conversations::unassigned_repeat.eq(0),
+        conversations::reminders_sent.eq(0),
         conversations::seen_by_agent.eq(1),
     );
     diesel::insert_into(conversations::table).values(chat).execute(conn).await?;
@@ -144,7 +144,7 @@ async fn call_only_chat(conn: &mut Conn, call: &InboundText) -> QueryResult<(Con
         messages::client_message_id.eq(call.id),
         messages::body.eq(ANSWERED_CALL),
         messages::created_at.eq(at),
-        messages::via.eq(TextPrivacy::Shown.as_str()),
+        messages::privacy.eq(TextPrivacy::Shown.as_str()),
     );
     diesel::insert_into(messages::table).values(message).execute(conn).await?;
     consent::record_first(conn, id, call.number(), TextConsent::CallDeclined, at).await?;

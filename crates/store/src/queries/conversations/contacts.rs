@@ -81,7 +81,7 @@ async fn has_texted(conn: &mut Conn, id: ConversationId, calls: Calls) -> QueryR
     let is_text =
         messages::body.not_like(format!("{MISSED_CALL_PREFIX}%")).and(messages::body.ne(ANSWERED_CALL));
     let texts = messages::table
-        .filter(messages::conversation_id.eq(id).and(messages::via.is_not_null()))
+        .filter(messages::conversation_id.eq(id).and(messages::privacy.is_not_null()))
         .filter(is_text.or::<_, Bool>(calls == Calls::Included));
     diesel::select(diesel::dsl::exists(texts)).get_result(conn).await
 }
@@ -113,8 +113,8 @@ pub(crate) async fn apply_change(
     let is_first_number = chat.phone.is_none() && matches!(change.phone, Some(Some(_)));
     let is_first_address = chat.email.is_none() && matches!(change.email, Some(Some(_)));
     let is_unseen = row.delivery_id.is_some()
-        && row.told_seq == chat.last_seq
-        && chat.seen_by_visitor < row.told_seq
+        && row.planned_seq == chat.last_seq
+        && chat.seen_by_visitor < row.planned_seq
         && chat.status != ConversationStatus::Closed;
     let sent_to = customer_links::last_sent_to(conn, chat.id).await?;
     let was_misdelivered = |bound: &Option<String>| {
@@ -122,9 +122,9 @@ pub(crate) async fn apply_change(
             || (is_unseen && bound.is_some() && (sent_to.is_none() || sent_to == *bound))
     };
     if (replaces || is_first_number) && was_misdelivered(&row.phone) {
-        undelivered::mark(conn, chat, row.told_seq, DeliveryReason::WrongNumber, now).await?;
+        undelivered::mark(conn, chat, row.planned_seq, DeliveryReason::WrongNumber, now).await?;
     } else if (replaces_email(chat, change) || is_first_address) && was_misdelivered(&row.email) {
-        undelivered::mark(conn, chat, row.told_seq, DeliveryReason::WrongAddress, now).await?;
+        undelivered::mark(conn, chat, row.planned_seq, DeliveryReason::WrongAddress, now).await?;
     }
     if replaces_email(chat, change) {
         customer_links::revoke(conn, chat.id, row.phone.as_deref(), kept_key).await?;

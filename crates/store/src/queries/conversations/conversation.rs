@@ -33,7 +33,7 @@ pub(crate) async fn visitor_may_read(
 }
 
 pub(crate) async fn started_by_phone(conn: &mut Conn, id: ConversationId) -> QueryResult<bool> {
-    let is_by_phone = messages::via.is_not_null().or(messages::author.eq(Author::Agent.as_str()));
+    let is_by_phone = messages::privacy.is_not_null().or(messages::author.eq(Author::Agent.as_str()));
     diesel::select(diesel::dsl::exists(messages::table.find((id, 1)).filter(is_by_phone)))
         .get_result(conn)
         .await
@@ -228,7 +228,7 @@ async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResul
             messages::files.eq(reply.files.to_json()),
             messages::created_at.eq(reply.now),
             messages::recipient_id.eq(reply.recipient_id),
-            messages::via.eq(is_text_only.then_some(TextPrivacy::Withheld.as_str())),
+            messages::privacy.eq(is_text_only.then_some(TextPrivacy::Withheld.as_str())),
         ))
         .returning(Message::as_returning())
         .get_result(conn)
@@ -242,13 +242,13 @@ async fn end_wait(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<us
         .set((
             conversations::status.eq("open"),
             conversations::waiting_since.eq(None::<Timestamp>),
-            conversations::unassigned_due_at.eq(None::<Timestamp>),
-            conversations::unassigned_repeat.eq(0),
-            conversations::added_due_at.eq(None::<Timestamp>),
-            conversations::auto_due_at.eq(None::<Timestamp>),
+            conversations::repeat_at.eq(None::<Timestamp>),
+            conversations::reminders_sent.eq(0),
+            conversations::announce_at.eq(None::<Timestamp>),
+            conversations::auto_reply_at.eq(None::<Timestamp>),
             conversations::closed_at.eq(None::<Timestamp>),
             conversations::seen_by_agent.eq(seq),
-            conversations::unreached_seq.eq(0),
+            conversations::undelivered_seq.eq(0),
         ))
         .execute(conn)
         .await?;

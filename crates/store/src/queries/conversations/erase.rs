@@ -123,10 +123,10 @@ async fn erase_text_bodies(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryR
         .select(links::attempt_id)
         .load(conn)
         .await?;
-    // Links are deleted long before texts, so also follow `told_with`.
+    // Links are deleted long before texts, so also follow `bundled_with`.
     let bundle_ids: Vec<Option<DeliveryId>> = deliveries::table
         .filter(deliveries::conversation_id.eq_any(keys.clone()))
-        .select(deliveries::told_with)
+        .select(deliveries::bundled_with)
         .load(conn)
         .await?;
     let bundle_ids: Vec<DeliveryId> = bundle_ids.into_iter().flatten().collect();
@@ -147,7 +147,7 @@ async fn reassign_bundles(
 ) -> QueryResult<()> {
     for text in texts {
         let bundled: Vec<DeliveryId> = deliveries::table
-            .filter(deliveries::told_with.eq(text.id))
+            .filter(deliveries::bundled_with.eq(text.id))
             .filter(deliveries::conversation_id.ne_all(keys.clone()))
             .select(deliveries::id)
             .load(conn)

@@ -121,7 +121,7 @@ fn is_open_emergency(chat: &Conversation, now: Timestamp) -> bool {
 async fn lock_conversation(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Conversation>> {
     // A no-op update takes the row lock on both databases.
     diesel::update(row(id))
-        .set(dsl::unassigned_repeat.eq(dsl::unassigned_repeat))
+        .set(dsl::reminders_sent.eq(dsl::reminders_sent))
         .returning(Conversation::as_returning())
         .get_result(conn)
         .await
@@ -151,9 +151,9 @@ pub(crate) async fn is_assigned_to(
     is_same_person(conn, assignee, person).await
 }
 
-fn clear_assignment_notice()
--> (Eq<dsl::hand_over_id, Option<EventId>>, Eq<dsl::handed_over_by, Option<UserId>>) {
-    (dsl::hand_over_id.eq(None), dsl::handed_over_by.eq(None))
+fn clear_assignment_notice() -> (Eq<dsl::assignment_id, Option<EventId>>, Eq<dsl::assigned_by, Option<UserId>>)
+{
+    (dsl::assignment_id.eq(None), dsl::assigned_by.eq(None))
 }
 
 fn assignee_ids(assignee: Assignee) -> (Option<UserId>, Option<RecipientId>) {
@@ -188,9 +188,9 @@ async fn set_assignee(conn: &mut Conn, id: ConversationId, to: Assignee) -> Quer
     diesel::update(row(id))
         .set((
             dsl::assignee_id.eq(user),
-            dsl::taker_id.eq(phone),
+            dsl::assigned_recipient_id.eq(phone),
             dsl::status.eq("open"),
-            dsl::unassigned_repeat.eq(0),
+            dsl::reminders_sent.eq(0),
             dsl::closed_at.eq(None::<Timestamp>),
             clear_assignment_notice(),
         ))
@@ -242,13 +242,13 @@ async fn release(
     diesel::update(row(chat.id))
         .set((
             dsl::assignee_id.eq(None::<UserId>),
-            dsl::taker_id.eq(None::<RecipientId>),
+            dsl::assigned_recipient_id.eq(None::<RecipientId>),
             clear_assignment_notice(),
         ))
         .execute(conn)
         .await?;
     diesel::update(row(chat.id).filter(dsl::status.eq("open").and(dsl::waiting_since.is_not_null())))
-        .set((dsl::status.eq("waiting"), dsl::unassigned_repeat.eq(0)))
+        .set((dsl::status.eq("waiting"), dsl::reminders_sent.eq(0)))
         .execute(conn)
         .await
 }
@@ -273,10 +273,10 @@ pub(super) async fn stop_waiting(conn: &mut Conn, id: ConversationId) -> QueryRe
         .set((
             dsl::status.eq("open"),
             dsl::waiting_since.eq(None::<Timestamp>),
-            dsl::unassigned_due_at.eq(None::<Timestamp>),
-            dsl::added_due_at.eq(None::<Timestamp>),
-            dsl::unreached_seq.eq(0),
-            dsl::unassigned_repeat.eq(0),
+            dsl::repeat_at.eq(None::<Timestamp>),
+            dsl::announce_at.eq(None::<Timestamp>),
+            dsl::undelivered_seq.eq(0),
+            dsl::reminders_sent.eq(0),
         ))
         .execute(conn)
         .await
@@ -286,16 +286,16 @@ pub(super) async fn stop_waiting(conn: &mut Conn, id: ConversationId) -> QueryRe
 pub(crate) async fn close(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
     // Without a wait, the check is for an "OK" that no one may have read.
     diesel::update(row(id).filter(dsl::waiting_since.is_not_null()))
-        .set(dsl::added_due_at.eq(None::<Timestamp>))
+        .set(dsl::announce_at.eq(None::<Timestamp>))
         .execute(conn)
         .await?;
     let closed = diesel::update(row(id))
         .set((
             dsl::status.eq("closed"),
-            dsl::unassigned_due_at.eq(None::<Timestamp>),
-            dsl::unreached_seq.eq(0),
-            dsl::unassigned_repeat.eq(0),
-            dsl::auto_due_at.eq(None::<Timestamp>),
+            dsl::repeat_at.eq(None::<Timestamp>),
+            dsl::undelivered_seq.eq(0),
+            dsl::reminders_sent.eq(0),
+            dsl::auto_reply_at.eq(None::<Timestamp>),
             dsl::closed_at.eq(Some(now)),
             clear_assignment_notice(),
         ))
@@ -314,7 +314,7 @@ async fn reopen(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> QueryRe
         let handler = handling::owner(conn, chat, now).await?.handler();
         handling::hand_off(conn, chat, handler, now).await?;
     }
-    let is_unassigned = chat.assignee_id.is_none() && chat.taker_id.is_none();
+    let is_unassigned = chat.assignee_id.is_none() && chat.assigned_recipient_id.is_none();
     let status = if is_waiting && is_unassigned { "waiting" } else { "open" };
     diesel::update(row(chat.id))
         .set((dsl::status.eq(status), dsl::closed_at.eq(None::<Timestamp>)))
@@ -327,7 +327,11 @@ pub(crate) async fn release_all(conn: &mut Conn, holder: Assignee, now: Timestam
     let (user, phone) = assignee_ids(holder);
     // Lock in ID order, as ingest does.
     let assigned: Vec<ConversationId> = table::table
-        .filter(dsl::assignee_id.eq(user).or(dsl::assignee_id.is_null().and(dsl::taker_id.eq(phone))))
+        .filter(
+            dsl::assignee_id
+                .eq(user)
+                .or(dsl::assignee_id.is_null().and(dsl::assigned_recipient_id.eq(phone))),
+        )
         .filter(dsl::status.eq_any(["waiting", "open"]))
         .order(dsl::id)
         .select(dsl::id)

@@ -153,7 +153,7 @@ async fn page(
 fn is_answered() -> _ {
     conversations::waiting_since
         .is_null()
-        .and(conversations::unreached_seq.le(conversations::seen_by_visitor))
+        .and(conversations::undelivered_seq.le(conversations::seen_by_visitor))
 }
 
 /// SQL literals for the IDs that own a user's chats: their account's first, then their phone's, if any.

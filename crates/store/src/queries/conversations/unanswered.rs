@@ -95,7 +95,7 @@ pub(super) async fn urgent_seq(conn: &mut Conn, chat: &Conversation) -> QueryRes
 /// The last message that raised a notice. A first or urgent message raises its own as it's stored.
 pub(crate) async fn announced_seq(conn: &mut Conn, chat: &Conversation) -> QueryResult<i64> {
     let recorded: i64 =
-        conversations::table.find(chat.id).select(conversations::told_seq).first(conn).await?;
+        conversations::table.find(chat.id).select(conversations::announced_seq).first(conn).await?;
     Ok(recorded.max(urgent_seq(conn, chat).await?.unwrap_or(1)))
 }
 

@@ -38,7 +38,7 @@ pub(crate) async fn is_text_due(
         return Ok(false);
     }
     let last = unanswered::unanswered_messages(conn, chat, now).await?.into_iter().rfind(Message::is_request);
-    let Some(last) = last.filter(|last| last.by_text.is_some() && !last.is_call()) else { return Ok(false) };
+    let Some(last) = last.filter(|last| last.privacy.is_some() && !last.is_call()) else { return Ok(false) };
     let sent: Vec<(Timestamp, SqlJson)> = deliveries::table
         .filter(deliveries::conversation_id.eq(chat.id))
         .filter(deliveries::kind.eq(NoticeKind::CustomerReceipt.as_str()))

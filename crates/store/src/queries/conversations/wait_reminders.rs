@@ -161,18 +161,18 @@ impl<'a> LoadedWait<'a> {
         let check = self.wait.check(self.settings, now);
         let occasion = check.notice.map(|notice| notice.occasion);
         let due_at = check.repeat_at.into_iter().chain(self.request_urgent_offer(conn).await?).min();
-        let reminders = chat.unassigned_repeat + i32::from(occasion.is_some_and(Occasion::is_reminder));
+        let reminders = chat.reminders_sent + i32::from(occasion.is_some_and(Occasion::is_reminder));
         let is_announcement = occasion == Some(Occasion::Message);
         // With announcements off, reminders are what shows the messages.
         let shows_all = is_announcement || (occasion.is_some() && check.announce_at.is_none());
         diesel::update(conversations::table.find(chat.id))
             .set((
-                conversations::unassigned_due_at.eq(due_at),
-                conversations::added_due_at.eq(check.announce_at),
-                conversations::unassigned_repeat.eq(reminders),
+                conversations::repeat_at.eq(due_at),
+                conversations::announce_at.eq(check.announce_at),
+                conversations::reminders_sent.eq(reminders),
                 conversations::waiting_since.eq(chat.waiting_since),
                 conversations::urgent_since.eq(chat.urgent_since),
-                shows_all.then_some(conversations::told_seq.eq(chat.last_seq)),
+                shows_all.then_some(conversations::announced_seq.eq(chat.last_seq)),
             ))
             .execute(conn)
             .await?;
@@ -188,7 +188,7 @@ impl<'a> LoadedWait<'a> {
 
     /// A customer who texts is offered a way to make the chat urgent. Returns when to ask again.
     async fn request_urgent_offer(&self, conn: &mut Conn) -> QueryResult<Option<Timestamp>> {
-        let is_text = |message: &&Message| message.by_text.is_some() && !message.is_call();
+        let is_text = |message: &&Message| message.privacy.is_some() && !message.is_call();
         let Some(since) = self.requests.last().filter(is_text).and(self.chat.open_wait()) else {
             return Ok(None);
         };

@@ -44,10 +44,10 @@ pub(crate) async fn recheck_urgent(conn: &mut Conn, now: Timestamp) -> QueryResu
 
 /// Makes the chats due, if they need a reply.
 pub(crate) async fn recheck(conn: &mut Conn, ids: &[ConversationId], now: Timestamp) -> QueryResult<()> {
-    let needs_reply = conversations::waiting_since.is_not_null().or(conversations::unreached_seq.gt(0));
+    let needs_reply = conversations::waiting_since.is_not_null().or(conversations::undelivered_seq.gt(0));
     diesel::update(conversations::table.filter(conversations::id.eq_any(ids.to_vec())))
         .filter(needs_reply.and(conversations::status.ne("closed")))
-        .set(conversations::unassigned_due_at.eq(Some(now)))
+        .set(conversations::repeat_at.eq(Some(now)))
         .execute(conn)
         .await
         .map(drop)
@@ -70,9 +70,9 @@ pub(crate) async fn resume_wait(conn: &mut Conn, unseen: &[Message], now: Timest
     diesel::update(conversations::table.find(first.conversation_id))
         .set((
             conversations::waiting_since.eq(request.map(|request| request.created_at)),
-            conversations::added_due_at.eq(Some(now)),
+            conversations::announce_at.eq(Some(now)),
             conversations::seen_by_agent.eq(seen),
-            conversations::told_seq.eq(seen),
+            conversations::announced_seq.eq(seen),
         ))
         .execute(conn)
         .await?;

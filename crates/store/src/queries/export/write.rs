@@ -85,7 +85,7 @@ async fn insert_conversation(conn: &mut Conn, chat: &Conversation) -> QueryResul
         conversations::assignee_id.eq(chat.assignee_id),
         conversations::first_reply_at.eq(chat.first_reply_at),
         conversations::closed_at.eq(chat.closed_at),
-        conversations::unassigned_repeat.eq(0),
+        conversations::reminders_sent.eq(0),
         conversations::seen_by_visitor.eq(chat.seen_by_visitor),
         conversations::seen_by_agent.eq(chat.seen_by_agent),
         conversations::is_blocked.eq(chat.is_blocked),
@@ -112,7 +112,7 @@ async fn insert_contact(conn: &mut Conn, chat: &FullConversation) -> QueryResult
     let Conversation { id, last_seq, .. } = chat.conversation;
     if let Some(contact) = &chat.contact {
         // Mark imported replies as sent so they aren't sent again.
-        let row = (customer_reach::conversation_id.eq(id), customer_reach::told_seq.eq(last_seq), contact);
+        let row = (customer_reach::conversation_id.eq(id), customer_reach::planned_seq.eq(last_seq), contact);
         diesel::insert_into(customer_reach::table).values(row).execute(conn).await?;
     }
     for number in &chat.chat_numbers {
@@ -142,7 +142,7 @@ async fn insert_message(conn: &mut Conn, message: &Message) -> QueryResult<usize
         messages::recipient_id.eq(message.recipient_id),
         messages::client_message_id.eq(message.client_message_id),
         messages::body.eq(&message.body),
-        messages::via.eq(message.by_text.map(TextPrivacy::as_str)),
+        messages::privacy.eq(message.privacy.map(TextPrivacy::as_str)),
         messages::auto.eq(message.auto.map(AutoReplyKind::as_str)),
         messages::created_at.eq(message.created_at),
     );

@@ -70,7 +70,7 @@ pub(crate) async fn finish_start(
             conversations::status.eq(ConversationStatus::Closed.as_str()),
             conversations::closed_at.eq(Some(start.now)),
             conversations::waiting_since.eq(None::<Timestamp>),
-            conversations::unassigned_due_at.eq(None::<Timestamp>),
+            conversations::repeat_at.eq(None::<Timestamp>),
         );
         diesel::update(conversations::table.find(id)).set(closed).execute(conn).await?;
         diesel::delete(outbox::table.find(start.event.event_id)).execute(conn).await?;

@@ -36,7 +36,7 @@ pub(crate) async fn budget(conn: &mut impl PipelinedConn, sender: &str) -> Query
             dsl::day,
             dsl::segments,
             dsl::hazard_segments,
-            dsl::told_segments,
+            dsl::warned_segments,
             dsl::circuit_until,
         ));
     let (next_free_at, day, segments, hazard_segments, notified_segments, circuit_until): BudgetRow =
@@ -62,7 +62,7 @@ pub(crate) async fn save(
         dsl::day.eq(budget.day),
         dsl::segments.eq(i32::try_from(budget.segments).unwrap_or(i32::MAX)),
         dsl::hazard_segments.eq(i32::try_from(budget.hazard_segments).unwrap_or(i32::MAX)),
-        dsl::told_segments.eq(i32::try_from(budget.warned_segments).unwrap_or(i32::MAX)),
+        dsl::warned_segments.eq(i32::try_from(budget.warned_segments).unwrap_or(i32::MAX)),
         dsl::circuit_until.eq(budget.circuit_until),
     ));
     Prepared(change).execute(conn).await.map(drop)

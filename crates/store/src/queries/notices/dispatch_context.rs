@@ -57,14 +57,14 @@ pub(crate) async fn add_bundle_members(
         .await?;
     let bundle_ids: Vec<DeliveryId> = candidate_ids.into_iter().chain(due.iter().copied()).collect();
     let bundled: Vec<DeliveryId> = deliveries::table
-        .filter(deliveries::told_with.eq_any(bundle_ids))
+        .filter(deliveries::bundled_with.eq_any(bundle_ids))
         .select(deliveries::id)
         .load(conn)
         .await?;
     let members = lock_deliveries(conn, due.into_iter().chain(bundled).collect()).await?;
     candidates.extend(members.into_iter().filter(can_be_bundled).map(|member| match member.state {
         DeliveryState::Ready => member,
-        _ => Delivery { state: DeliveryState::Ready, reason: None, told_with: None, ..member },
+        _ => Delivery { state: DeliveryState::Ready, reason: None, bundled_with: None, ..member },
     }));
     Ok(())
 }
@@ -114,7 +114,7 @@ pub(crate) async fn settled_chats(
     conn: &mut Conn,
     chats: &[ConversationId],
 ) -> QueryResult<HashSet<ConversationId>> {
-    let was_reached = conversations::unreached_seq.le(conversations::seen_by_visitor);
+    let was_reached = conversations::undelivered_seq.le(conversations::seen_by_visitor);
     let is_over =
         conversations::waiting_since.is_null().and(was_reached).or(conversations::status.eq("closed"));
     let ids: Vec<ConversationId> = conversations::table
@@ -156,8 +156,8 @@ async fn pending_assignments(conn: &mut Conn, due: &[Delivery]) -> QueryResult<V
         return Ok(Vec::new());
     }
     conversations::table
-        .filter(conversations::id.eq_any(chats).and(conversations::hand_over_id.is_not_null()))
-        .select(conversations::hand_over_id.assume_not_null())
+        .filter(conversations::id.eq_any(chats).and(conversations::assignment_id.is_not_null()))
+        .select(conversations::assignment_id.assume_not_null())
         .load(conn)
         .await
 }
@@ -184,7 +184,11 @@ async fn unread(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<Conversati
         .is_null()
         .or(conversations::closed_at.lt(conversations::last_message_at.nullable()));
     conversations::table
-        .filter(conversations::id.eq_any(chats).and(conversations::seen_by_agent.lt(conversations::told_seq)))
+        .filter(
+            conversations::id
+                .eq_any(chats)
+                .and(conversations::seen_by_agent.lt(conversations::announced_seq)),
+        )
         .filter(
             conversations::status
                 .ne("closed")
@@ -204,8 +208,8 @@ async fn undelivered(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<(Conv
     }
     conversations::table
         .filter(conversations::id.eq_any(chats))
-        .filter(conversations::unreached_seq.gt(conversations::seen_by_visitor))
-        .select((conversations::id, conversations::unreached_seq))
+        .filter(conversations::undelivered_seq.gt(conversations::seen_by_visitor))
+        .select((conversations::id, conversations::undelivered_seq))
         .load(conn)
         .await
 }
@@ -303,18 +307,18 @@ async fn record_notified_chats(conn: &mut Conn, recent: &mut RecentTexts) -> Que
     let texts = recent.arrived();
     type NoticeRow = (DeliveryId, Option<DeliveryId>, Option<RecipientId>, Option<ConversationId>);
     let notices: Vec<NoticeRow> = deliveries::table
-        .filter(deliveries::id.eq_any(texts.clone()).or(deliveries::told_with.eq_any(texts)))
+        .filter(deliveries::id.eq_any(texts.clone()).or(deliveries::bundled_with.eq_any(texts)))
         .select((
             deliveries::id,
-            deliveries::told_with,
+            deliveries::bundled_with,
             deliveries::recipient_id,
             deliveries::conversation_id,
         ))
         .load(conn)
         .await?;
-    for (id, told_with, recipient, chat) in notices {
+    for (id, bundled_with, recipient, chat) in notices {
         if let (Some(recipient), Some(chat)) = (recipient, chat) {
-            recent.record_notified(told_with.unwrap_or(id), recipient, chat);
+            recent.record_notified(bundled_with.unwrap_or(id), recipient, chat);
         }
     }
     Ok(())

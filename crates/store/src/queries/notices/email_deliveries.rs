@@ -96,7 +96,7 @@ pub(crate) async fn already_texted(conn: &mut Conn, due: &[Delivery]) -> QueryRe
     let texts =
         deliveries::table.filter(deliveries::event_id.eq_any(events)).filter(deliveries::provider.ne(EMAIL));
     let mut texts: Vec<Delivery> = texts.select(delivery_columns()).load(conn).await?;
-    let sent_id = |text: &Delivery| text.told_with.unwrap_or(text.id);
+    let sent_id = |text: &Delivery| text.bundled_with.unwrap_or(text.id);
     let sent_ids: Vec<DeliveryId> = texts.iter().map(sent_id).collect();
     let arrived =
         deliveries::table.filter(deliveries::id.eq_any(sent_ids)).filter(deliveries::state.eq("delivered"));

@@ -47,20 +47,20 @@ pub(crate) async fn chats(
     now: Timestamp,
     limit: i64,
 ) -> QueryResult<Vec<(Conversation, bool)>> {
-    use conversations::{added_due_at, unassigned_due_at};
+    use conversations::{announce_at, repeat_at};
     let ahead = now.plus(CLOCK_SKEW_MAX);
     let is_ahead = conversations::waiting_since.gt(ahead).or(conversations::urgent_since.gt(ahead));
-    let columns = || (Conversation::as_select(), added_due_at.is_not_null());
+    let columns = || (Conversation::as_select(), announce_at.is_not_null());
     let repeats = conversations::table
-        .filter(unassigned_due_at.is_not_null().and(unassigned_due_at.le(now).or(is_ahead)))
-        .order(unassigned_due_at)
+        .filter(repeat_at.is_not_null().and(repeat_at.le(now).or(is_ahead)))
+        .order(repeat_at)
         .limit(limit)
         .select(columns());
     let mut due: Vec<(Conversation, bool)> = skip_locked!(repeats).load(conn).await?;
 
     let announcements = conversations::table
-        .filter(added_due_at.le(now).or(added_due_at.gt(ahead.plus(BATCHING_MAX))))
-        .order(added_due_at)
+        .filter(announce_at.le(now).or(announce_at.gt(ahead.plus(BATCHING_MAX))))
+        .order(announce_at)
         .limit(limit)
         .select(columns());
     due.extend(skip_locked!(announcements).load::<(Conversation, bool)>(conn).await?);

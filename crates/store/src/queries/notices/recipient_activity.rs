@@ -99,8 +99,8 @@ pub(super) async fn notices_until(
         .load(conn)
         .await?;
     let bundled: Vec<(Option<DeliveryId>, Option<ConversationId>, SqlJson)> = deliveries::table
-        .filter(deliveries::told_with.eq_any(sent.iter().map(|sent| sent.id).collect::<Vec<_>>()))
-        .select((deliveries::told_with, deliveries::conversation_id, deliveries::facts))
+        .filter(deliveries::bundled_with.eq_any(sent.iter().map(|sent| sent.id).collect::<Vec<_>>()))
+        .select((deliveries::bundled_with, deliveries::conversation_id, deliveries::facts))
         .load(conn)
         .await?;
     let mut history = Vec::new();

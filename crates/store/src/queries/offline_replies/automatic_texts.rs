@@ -67,13 +67,13 @@ pub(crate) async fn plan(
         return Ok(());
     }
     let is_waiting = chat.needs_reply_since().is_some()
-        && row.look_at.is_none()
+        && row.check_at.is_none()
         && now.since(chat.last_message_at) < SEND_DEADLINE;
     let started_by_text = conversation::messages(conn, chat.id, 0, 1)
         .await?
         .messages
         .iter()
-        .any(|first| first.by_text.is_some());
+        .any(|first| first.privacy.is_some());
     let recent = deliveries::table
         .filter(deliveries::conversation_id.eq(chat.id))
         .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS.map(NoticeKind::as_str)))
@@ -137,7 +137,7 @@ fn unconfirmed_opt_out<'a>(
 async fn latest_texts(conn: &mut Conn, chat: &Conversation) -> QueryResult<Vec<Message>> {
     let after_seq = (chat.last_seq - i64::from(MESSAGES_CHECKED)).max(0);
     let mut latest = conversation::messages(conn, chat.id, after_seq, MESSAGES_CHECKED).await?.messages;
-    latest.retain(|message| message.author == Author::Visitor && message.by_text.is_some());
+    latest.retain(|message| message.author == Author::Visitor && message.privacy.is_some());
     Ok(latest)
 }
 

@@ -58,8 +58,8 @@ pub(super) async fn record_by_staff(
     let id = row.conversation_id;
     record(conn, id, phone, TextConsent::Staff, entry.at).await?;
     // An earlier reply is still undelivered, but its reason no longer holds.
-    let generic_reason = (row.unreached_reason() == Some(DeliveryReason::NoConsent))
-        .then_some(customer_reach::unreached_reason.eq(DeliveryReason::CarrierRefused.as_str()));
+    let generic_reason = (row.undelivered_reason() == Some(DeliveryReason::NoConsent))
+        .then_some(customer_reach::undelivered_reason.eq(DeliveryReason::CarrierRefused.as_str()));
     diesel::update(reachability::row(id))
         .set((customer_reach::consent_by.eq(&entry.actor), generic_reason))
         .execute(conn)

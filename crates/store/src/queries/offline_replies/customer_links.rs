@@ -122,9 +122,9 @@ pub(crate) async fn decline_customer_link(
             };
             contacts::apply_change(conn, &chat, &row, &removal, None, now).await?;
             // The wrong person may have read the reply, so mark it unseen.
-            let unseen = conversations::seen_by_visitor.eq(chat.seen_by_visitor.min(row.told_seq - 1));
+            let unseen = conversations::seen_by_visitor.eq(chat.seen_by_visitor.min(row.planned_seq - 1));
             diesel::update(conversations::table.find(chat.id)).set(unseen).execute(conn).await?;
-            undelivered::mark(conn, &chat, row.told_seq, reason, now).await?;
+            undelivered::mark(conn, &chat, row.planned_seq, reason, now).await?;
         }
         Ok(Some(chat.id))
     })

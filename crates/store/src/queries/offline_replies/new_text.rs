@@ -160,7 +160,7 @@ async fn create_chat(conn: &mut Conn, text: &NewText) -> QueryResult<Conversatio
         conversations::created_at.eq(now),
         conversations::last_seq.eq(0),
         conversations::last_message_at.eq(now),
-        conversations::unassigned_repeat.eq(0),
+        conversations::reminders_sent.eq(0),
     );
     diesel::insert_into(conversations::table).values(chat).execute(conn).await?;
     chat_extras::set_source(conn, id, ChatSource::Staff).await?;

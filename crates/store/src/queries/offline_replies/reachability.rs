@@ -27,7 +27,7 @@ pub(crate) fn row(id: ConversationId) -> diesel::dsl::Find<customer_reach::table
 
 /// Creates the row if it's missing. Replies up to `notified_seq` predate it and are never sent.
 pub(crate) async fn ensure(conn: &mut Conn, id: ConversationId, notified_seq: i64) -> QueryResult<()> {
-    let new = (customer_reach::conversation_id.eq(id), customer_reach::told_seq.eq(notified_seq));
+    let new = (customer_reach::conversation_id.eq(id), customer_reach::planned_seq.eq(notified_seq));
     diesel::insert_into(customer_reach::table)
         .values(new)
         .on_conflict_do_nothing()
@@ -63,7 +63,7 @@ pub(crate) async fn schedule_check(
     at: Option<Timestamp>,
     now: Timestamp,
 ) -> QueryResult<()> {
-    let when = (customer_reach::look_at.eq(at), customer_reach::looked_at.eq(Some(now)));
+    let when = (customer_reach::check_at.eq(at), customer_reach::check_scheduled_at.eq(Some(now)));
     diesel::update(row(id)).set(when).execute(conn).await.map(drop)
 }
 
@@ -223,9 +223,9 @@ pub(crate) async fn visitor_reachability(
 
 fn progress(chat: &Conversation, row: &OfflineReplyRow, texts: &[Delivery]) -> Option<OfflineReplyProgress> {
     if chat.has_undelivered_reply() {
-        return row.unreached_reason().map(OfflineReplyProgress::Undelivered);
+        return row.undelivered_reason().map(OfflineReplyProgress::Undelivered);
     }
-    if let Some(at) = row.look_at {
+    if let Some(at) = row.check_at {
         return (chat.seen_by_visitor < chat.last_seq && !chat.is_blocked)
             .then_some(OfflineReplyProgress::Waiting(at));
     }

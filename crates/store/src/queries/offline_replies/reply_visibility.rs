@@ -23,7 +23,7 @@ pub(crate) async fn text_only_chats(
             messages::conversation_id.eq_any(rows.iter().map(|row| row.conversation_id).collect::<Vec<_>>()),
         )
         .filter(
-            messages::via
+            messages::privacy
                 .eq(TextPrivacy::Withheld.as_str())
                 .and(messages::author.eq(Author::Visitor.as_str())),
         )
@@ -90,7 +90,7 @@ pub(crate) async fn mark_seen_by_visitor(
         .filter(messages::conversation_id.eq(id).and(messages::seq.le(seq)))
         .filter(messages::author.eq(Author::Agent.as_str()).and(messages::auto.is_null()))
         .order(messages::seq.desc());
-    let is_readable = messages::via.is_null().or(messages::seq.gt(verified_after.unwrap_or(i64::MAX)));
+    let is_readable = messages::privacy.is_null().or(messages::seq.gt(verified_after.unwrap_or(i64::MAX)));
     let seq = match replies.select(is_readable).first(conn).await.optional()? {
         Some(false) => {
             replies.filter(is_readable).select(messages::seq).first(conn).await.optional()?.unwrap_or(0)

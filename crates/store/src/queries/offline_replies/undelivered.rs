@@ -70,9 +70,9 @@ pub(crate) async fn follow_up_undelivered(
             return Ok(());
         }
         // The mark only counts while it is above `seen_by_visitor`.
-        let unreached_seq = seq.max(chat.seen_by_visitor + 1);
-        mark(conn, &chat, unreached_seq, reason, clock.now()).await?;
-        let chat = Conversation { unreached_seq, ..chat };
+        let undelivered_seq = seq.max(chat.seen_by_visitor + 1);
+        mark(conn, &chat, undelivered_seq, reason, clock.now()).await?;
+        let chat = Conversation { undelivered_seq, ..chat };
         notify_staff(conn, &chat, seq, clock, default_country).await
     })
     .await
@@ -118,21 +118,21 @@ pub(crate) async fn mark(
         conversations::waiting_since.eq(None::<Timestamp>),
     ));
     let row = conversations::table.find(chat.id);
-    diesel::update(row).set((conversations::unreached_seq.eq(seq), reopened)).execute(conn).await?;
+    diesel::update(row).set((conversations::undelivered_seq.eq(seq), reopened)).execute(conn).await?;
     let handler = handling::owner(conn, chat, now).await?.handler();
     handling::hand_off(conn, chat, handler, now).await?;
     wait_timers::recheck(conn, &[chat.id], now).await?;
     let reason =
-        customer_reach::unreached_reason.eq(reason.for_previous_release().map(DeliveryReason::as_str));
+        customer_reach::undelivered_reason.eq(reason.for_previous_release().map(DeliveryReason::as_str));
     // If the chat is already marked undelivered, notify again only when it gets its first number.
-    let needs_notice =
-        (!chat.has_undelivered_reply() || chat.phone.is_none()).then_some(customer_reach::is_untold.eq(true));
+    let needs_notice = (!chat.has_undelivered_reply() || chat.phone.is_none())
+        .then_some(customer_reach::needs_staff_notice.eq(true));
     diesel::update(reachability::row(chat.id)).set((reason, needs_notice)).execute(conn).await.map(drop)
 }
 
 /// Marks undelivered replies as handled so they aren't resent. The chat must be locked.
 pub(crate) async fn mark_handled(conn: &mut Conn, id: ConversationId) -> QueryResult<()> {
-    let cleared = customer_reach::unreached_reason.eq(None::<&str>);
+    let cleared = customer_reach::undelivered_reason.eq(None::<&str>);
     diesel::update(reachability::row(id)).set(cleared).execute(conn).await.map(drop)
 }
 
@@ -144,7 +144,10 @@ pub(crate) async fn notify_staff(
     clock: &dyn Clock,
     default_country: Country,
 ) -> QueryResult<()> {
-    diesel::update(reachability::row(chat.id)).set(customer_reach::is_untold.eq(false)).execute(conn).await?;
+    diesel::update(reachability::row(chat.id))
+        .set(customer_reach::needs_staff_notice.eq(false))
+        .execute(conn)
+        .await?;
 
     let Some(reply) = conversation::messages(conn, chat.id, seq - 1, 1).await?.messages.pop() else {
         return Ok(());
@@ -155,8 +158,8 @@ pub(crate) async fn notify_staff(
     let urgent =
         conversation::urgent_message(conn, chat).await?.map(|message| message.body_with_file_labels());
     let undelivered = UndeliveredReply {
-        seq: chat.unreached_seq,
-        reason: reachability::rows(conn, vec![chat.id]).await?.pop().and_then(|row| row.unreached_reason()),
+        seq: chat.undelivered_seq,
+        reason: reachability::rows(conn, vec![chat.id]).await?.pop().and_then(|row| row.undelivered_reason()),
         replied_at: reply.created_at,
         by_phone: reply.recipient_id,
         is_urgent: chat.is_urgent(now),

@@ -1,4 +1,4 @@
-//! Turns unseen replies into deliveries. `told_seq` advances in the same transaction, so none is sent twice.
+//! Turns unseen replies into deliveries. `planned_seq` advances in the same transaction, so none is sent twice.
 
 use deskbell_domain::conversations::{Author, PRESENCE_TTL, Via};
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
@@ -33,22 +33,22 @@ pub(crate) async fn unseen_replies_due(
     now: Timestamp,
     limit: i64,
 ) -> QueryResult<Vec<ConversationId>> {
-    let is_clock_skewed = customer_reach::looked_at.gt(now.plus(CLOCK_SKEW_MAX));
+    let is_clock_skewed = customer_reach::check_scheduled_at.gt(now.plus(CLOCK_SKEW_MAX));
     customer_reach::table
         .filter(
-            customer_reach::look_at
+            customer_reach::check_at
                 .is_not_null()
-                .or(customer_reach::is_untold)
+                .or(customer_reach::needs_staff_notice)
                 .or(customer_reach::has_new_text),
         )
         .filter(
-            customer_reach::look_at
+            customer_reach::check_at
                 .le(now)
                 .or(is_clock_skewed)
-                .or(customer_reach::is_untold)
+                .or(customer_reach::needs_staff_notice)
                 .or(customer_reach::has_new_text),
         )
-        .order(customer_reach::look_at)
+        .order(customer_reach::check_at)
         .limit(limit)
         .select(customer_reach::conversation_id)
         .load(conn)
@@ -65,8 +65,8 @@ pub(crate) async fn check_unseen_replies(
     in_transaction!(conn, async |conn| {
         let Some((chat, row)) = reachability::lock(conn, id).await? else { return Ok(None) };
         let now = clock.now();
-        if row.is_untold {
-            undelivered::notify_staff(conn, &chat, row.told_seq, clock, default_country).await?;
+        if row.needs_staff_notice {
+            undelivered::notify_staff(conn, &chat, row.planned_seq, clock, default_country).await?;
         }
         if row.has_new_text {
             automatic_texts::plan(conn, &chat, &row, clock, default_country).await?;
@@ -74,7 +74,7 @@ pub(crate) async fn check_unseen_replies(
         let mut next_check_at = None;
         if let Some(pending) = PendingReplies::load(conn, &chat, row, now, default_country).await? {
             let is_stale =
-                send_now.is_none() && pending.row.look_at.is_some_and(|due| now.since(due) >= SEND_DEADLINE);
+                send_now.is_none() && pending.row.check_at.is_some_and(|due| now.since(due) >= SEND_DEADLINE);
             match send_now {
                 Some(entry) => audit::write_audit(conn, entry).await?,
                 None if is_stale => {}
@@ -138,7 +138,7 @@ impl PendingReplies {
         let (visitor_location, asked_seq, customer_wrote_at) = visitor_location(conn, chat.id, now).await?;
         let is_reply_to_text = visitor_location == CustomerPresence::Texting;
         let seen = if is_reply_to_text { chat.seen_by_visitor.min(asked_seq) } else { chat.seen_by_visitor };
-        let replies = replies_after(conn, chat.id, row.told_seq.max(seen)).await?;
+        let replies = replies_after(conn, chat.id, row.planned_seq.max(seen)).await?;
         let ([first, ..], [.., last], false) = (&replies[..], &replies[..], chat.is_blocked) else {
             return Ok(None);
         };
@@ -205,7 +205,7 @@ async fn replies_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryRe
 
 /// Returns the chat's latest text or email if the chat has a failure that no one has handled.
 async fn latest_if_undelivered(conn: &mut Conn, row: &OfflineReplyRow) -> QueryResult<Option<Delivery>> {
-    if row.unreached_reason().is_none() {
+    if row.undelivered_reason().is_none() {
         return Ok(None);
     }
     deliveries::table
@@ -228,7 +228,7 @@ pub(super) async fn visitor_location(
         .filter(messages::conversation_id.eq(id))
         .filter(messages::author.eq(Author::Visitor.as_str()))
         .order(messages::seq.desc())
-        .select((messages::via, messages::seq, messages::created_at))
+        .select((messages::privacy, messages::seq, messages::created_at))
         .first(conn)
         .await
         .optional()?;
@@ -269,6 +269,6 @@ async fn plan_delivery(
     let delivery =
         reachability::enqueue_delivery(conn, chat, (NoticeKind::OfflineReply, facts), to, setup, clock)
             .await?;
-    let changes = (customer_reach::told_seq.eq(seq), customer_reach::delivery_id.eq(delivery));
+    let changes = (customer_reach::planned_seq.eq(seq), customer_reach::delivery_id.eq(delivery));
     diesel::update(reachability::row(chat.id)).set(changes).execute(conn).await.map(drop)
 }

@@ -144,7 +144,7 @@ pub(crate) async fn push_target(
     let Some(key) = push_keys::table.select(push_keys::private_key).first(conn).await.optional()? else {
         return Ok(None);
     };
-    let is_undelivered = conversations::unreached_seq.gt(conversations::seen_by_visitor);
+    let is_undelivered = conversations::undelivered_seq.gt(conversations::seen_by_visitor);
     let waiting: Vec<ConversationId> = conversations::table
         .filter(conversations::status.eq_any(["waiting", "open"]))
         .filter(conversations::waiting_since.is_not_null().or(is_undelivered))

@@ -128,7 +128,7 @@ pub(crate) async fn expedite_fallback_texts(
     now: Timestamp,
 ) -> QueryResult<()> {
     let rows: Vec<(EventId, Option<RecipientId>)> = deliveries::table
-        .filter(deliveries::id.eq(push).or(deliveries::told_with.eq(push)))
+        .filter(deliveries::id.eq(push).or(deliveries::bundled_with.eq(push)))
         .select((deliveries::event_id, deliveries::recipient_id))
         .load(conn)
         .await?;

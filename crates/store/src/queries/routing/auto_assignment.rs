@@ -131,7 +131,7 @@ async fn assignable_chats(
 
 /// Whether the customer's last message is unread and the chat hasn't been reassigned.
 fn is_unseen(chat: &Conversation) -> bool {
-    chat.seen_by_agent < chat.last_seq && chat.hand_over_id.is_none()
+    chat.seen_by_agent < chat.last_seq && chat.assignment_id.is_none()
 }
 
 fn unclaimed(chat: &Conversation, recent_offers: &[Offer], outsiders: Vec<UserId>) -> Option<UnclaimedChat> {

@@ -38,8 +38,8 @@ pub(crate) async fn failover_texts(conn: &mut Conn, now: Timestamp) -> QueryResu
     let is_recent = deliveries::id.gt(DeliveryId::lowest_at(now.minus(PLANNED_LOOK_BACK)));
     let needs_attention = conversations::waiting_since
         .is_not_null()
-        .or(conversations::unreached_seq.gt(conversations::seen_by_visitor))
-        .or(conversations::told_seq.gt(conversations::seen_by_agent));
+        .or(conversations::undelivered_seq.gt(conversations::seen_by_visitor))
+        .or(conversations::announced_seq.gt(conversations::seen_by_agent));
     let waiting = conversations::table
         .filter(needs_attention.and(conversations::status.ne("closed")))
         .filter(conversations::id.nullable().eq(deliveries::conversation_id))

@@ -108,7 +108,7 @@ pub(crate) async fn insert(conn: &mut Conn, recipient: &Recipient) -> QueryResul
             dsl::texts_fail.eq(recipient.texts_fail),
             dsl::text_after_s.eq(recipient.text_after_s),
             // Don't notify anyone about a number that was already unreachable when imported.
-            dsl::unreachable_told.eq(recipient.is_sms_unreachable()),
+            dsl::is_unreachable_reported.eq(recipient.is_sms_unreachable()),
             dsl::created_at.eq(recipient.created_at),
         ))
         .on_conflict(dsl::phone)
@@ -195,8 +195,8 @@ pub(crate) async fn plan_unreachable_notices(
     in_transaction!(conn, async |conn| {
         let is_unreachable = dsl::disabled_reason.is_not_null().or(dsl::texts_fail);
         let changed: Vec<RecipientRow> =
-            diesel::update(dsl::recipients.filter(dsl::unreachable_told.ne(is_unreachable)))
-                .set(dsl::unreachable_told.eq(is_unreachable))
+            diesel::update(dsl::recipients.filter(dsl::is_unreachable_reported.ne(is_unreachable)))
+                .set(dsl::is_unreachable_reported.eq(is_unreachable))
                 .returning(RecipientRow::as_returning())
                 .get_results(conn)
                 .await?;

@@ -51,7 +51,7 @@ impl Fixture {
             .assign_conversation(id, assignment, &db.audit_entry("assign"), &db.clock, Country::US)
             .await;
         let chat = chat.unwrap().unwrap();
-        assert_eq!((chat.assignee(), chat.handed_over_by), (Some(to), Some(self.ben)));
+        assert_eq!((chat.assignee(), chat.assigned_by), (Some(to), Some(self.ben)));
     }
 
     async fn assign_new_chat_to_ana(&self, is_online: bool) -> ConversationId {

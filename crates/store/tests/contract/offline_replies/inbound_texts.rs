@@ -51,7 +51,7 @@ impl Services {
         let chat = self.replied_chat(BORIS).await;
         self.claim_texts().await;
         let message = crate::fixtures::append(&self.db, &chat, "Who is this?");
-        let message = AppendMessage { by_text: Some(TextPrivacy::Withheld), ..message };
+        let message = AppendMessage { privacy: Some(TextPrivacy::Withheld), ..message };
         self.db.store.append_message(message).await.unwrap();
         self.receive_text(BORIS, "Who is this?", chat.conversation_id).await;
         chat

@@ -77,7 +77,7 @@ impl Services {
         let message = crate::fixtures::append(&self.db, &chat, &call.body);
         self.db
             .store
-            .append_message(AppendMessage { by_text: Some(TextPrivacy::Withheld), ..message })
+            .append_message(AppendMessage { privacy: Some(TextPrivacy::Withheld), ..message })
             .await
             .unwrap();
         let message = self.chat.messages(chat.conversation_id, 1, 1).await.unwrap().messages.remove(0);

@@ -58,17 +58,17 @@ pub(super) fn to_rows(
             .assignee_id
             .map(|user| importer.user(user))
             .filter(|user| is_closed || importer.is_active(*user)),
-        taker_id: None,
+        assigned_recipient_id: None,
         first_reply_at: reply.map(|reply| reply.created_at),
         closed_at: is_closed.then(|| chat.closed_at.unwrap_or(last_message_at)),
-        unassigned_repeat: 0,
+        reminders_sent: 0,
         seen_by_visitor: last.seq,
         seen_by_agent: if waiting_since.is_some() && !is_closed { 0 } else { last.seq },
-        unreached_seq: 0,
+        undelivered_seq: 0,
         is_blocked: chat.is_blocked && is_closed,
         group_id: chat.group_id,
-        hand_over_id: None,
-        handed_over_by: None,
+        assignment_id: None,
+        assigned_by: None,
     };
     let extras = ConversationExtras {
         rating: chat.rating,
@@ -166,7 +166,7 @@ fn message(
         body: without_nul(&Attachments::parse(line.files)?.with_label(&line.text)),
         created_at: line.at,
         recipient_id: line.recipient_id.filter(|_| is_reply).map(|person| importer.recipient(person)),
-        by_text: line.by_text.then_some(TextPrivacy::Withheld),
+        privacy: line.by_text.then_some(TextPrivacy::Withheld),
         files: Attachments::default(),
         auto: line
             .automatic

@@ -123,8 +123,8 @@ fn closed_chat(
     } else {
         question.to_owned()
     };
-    let by_text = (source != ChatSource::Website).then_some(TextPrivacy::Withheld);
-    let mut messages = vec![Message { by_text, ..message(id, None, started, question) }];
+    let privacy = (source != ChatSource::Website).then_some(TextPrivacy::Withheld);
+    let mut messages = vec![Message { privacy, ..message(id, None, started, question) }];
     messages.extend(reply.map(|(user, at)| message(id, Some(user), at, answer.to_owned())));
     let last_seq = messages.len() as i64;
     let last_message_at = reply.map_or(started, |(_, at)| at);
@@ -134,7 +134,7 @@ fn closed_chat(
         name: None,
         email: None,
         phone: None,
-        page_url: by_text.is_none().then(|| format!("{WEBSITE}{page}")),
+        page_url: privacy.is_none().then(|| format!("{WEBSITE}{page}")),
         locale: Some("en".to_owned()),
         created_at: started,
         last_seq,
@@ -142,17 +142,17 @@ fn closed_chat(
         waiting_since: reply.is_none().then_some(started),
         urgent_since: None,
         assignee_id: reply.map(|(user, _)| user),
-        taker_id: None,
+        assigned_recipient_id: None,
         first_reply_at: reply.map(|(_, at)| at),
         closed_at: Some(last_message_at.plus(CLOSED_AFTER)),
-        unassigned_repeat: 0,
+        reminders_sent: 0,
         seen_by_visitor: last_seq,
         seen_by_agent: last_seq,
-        unreached_seq: 0,
+        undelivered_seq: 0,
         is_blocked: false,
         group_id: None,
-        hand_over_id: None,
-        handed_over_by: None,
+        assignment_id: None,
+        assigned_by: None,
     };
     FullConversation {
         conversation,
@@ -181,7 +181,7 @@ fn message(chat: ConversationId, teammate: Option<UserId>, at: Timestamp, body: 
         body,
         created_at: at,
         recipient_id: None,
-        by_text: None,
+        privacy: None,
         files: Attachments::default(),
         auto: None,
     }

@@ -34,7 +34,7 @@ pub fn check_wait_notices(
         let notified_at: Vec<Timestamp> = own
             .filter(|delivery| matches!(delivery.kind, NoticeKind::Chat(_)))
             .flat_map(|delivery| {
-                let texts = [Some(delivery.id), delivery.told_with]
+                let texts = [Some(delivery.id), delivery.bundled_with]
                     .into_iter()
                     .flatten()
                     .filter_map(|id| texts.get(&id));

@@ -118,7 +118,7 @@ impl System {
                 ..Visitor::default()
             },
             now,
-            unassigned_due_at: self.settings.new_chat_reminder_at(urgent, now),
+            repeat_at: self.settings.new_chat_reminder_at(urgent, now),
             urgent,
             event: PendingEvent { event_id, name: kind, encode: Arc::new(move |_| bytes.clone()) },
         };
@@ -131,7 +131,7 @@ impl System {
         &mut self,
         id: ConversationId,
         token_hash: TokenHash,
-        by_text: Option<TextPrivacy>,
+        privacy: Option<TextPrivacy>,
         body: &str,
     ) -> ConversationId {
         let urgent_event = if self.is_urgent(body) { Some(self.urgent_event(id, body).await) } else { None };
@@ -144,7 +144,7 @@ impl System {
             body: body.to_owned(),
             files: Default::default(),
             now: self.clock.now(),
-            by_text,
+            privacy,
             needs_reply: !needs_no_reply(body),
             is_acknowledgment: is_acknowledgment(body),
             raises_priority: false,

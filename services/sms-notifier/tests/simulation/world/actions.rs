@@ -45,7 +45,7 @@ impl World {
                 ..Visitor::default()
             },
             now: clock.now(),
-            unassigned_due_at: self
+            repeat_at: self
                 .settings
                 .new_chat_reminder_at(is_urgent, clock.now())
                 .filter(|_| self.is_multi_day),

@@ -76,7 +76,7 @@ impl World {
             needs_reply: true,
             is_acknowledgment: false,
             raises_priority: false,
-            by_text: None,
+            privacy: None,
             urgent_event: None,
         };
         self.store.append_message(command).await.unwrap();
