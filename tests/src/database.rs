@@ -84,7 +84,7 @@ impl Database {
              + (SELECT count(*) FROM deliveries WHERE kind = 'customer_answer' AND state = 'suppressed' \
                 AND acknowledged_at IS NULL) \
                + (SELECT count(*) FROM deliveries WHERE state IN ('accepted', 'sent') AND provider = 'twilio') \
-               + (SELECT count(*) FROM deliveries WHERE new_reason = 'not_in_turn' \
+               + (SELECT count(*) FROM deliveries WHERE reason = 'not_in_turn' \
                   AND event_id IN (SELECT event_id FROM deliveries WHERE state = 'failed') \
                   AND event_id NOT IN (SELECT event_id FROM deliveries WHERE state NOT IN ('failed', 'suppressed'))) \
                + (SELECT count(*) FROM deliveries WHERE state IN ('sending', 'ambiguous')) \

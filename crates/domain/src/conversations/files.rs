@@ -71,11 +71,6 @@ impl FileKind {
     pub const fn bytes_max(self) -> usize {
         if matches!(self, Self::Video | Self::Audio) { MEDIA_BYTES_MAX } else { FILE_BYTES_MAX }
     }
-
-    /// The kind to store. The previous release offers newer kinds as downloads.
-    pub const fn for_previous_release(self) -> Self {
-        if matches!(self, Self::Video | Self::Audio) { Self::Document } else { self }
-    }
 }
 
 /// A file declared in a message. After sending the message, upload the file with `PUT …/files/{id}`.

@@ -200,22 +200,6 @@ impl DeliveryReason {
         matches!(self, Self::ManyChats | Self::DailyCap)
     }
 
-    /// The closest reason that the previous release can read. If it differs, the store keeps the exact one
-    /// separately, where queries don't see it, so each such reason must be terminal.
-    pub const fn for_previous_release(self) -> Option<Self> {
-        match self {
-            Self::NotInTurn
-            | Self::Away
-            | Self::CallLimit
-            | Self::NoCaller
-            | Self::CallRefused
-            | Self::NotPickedUp
-            | Self::NoKey => None,
-            Self::NoConsent => Some(Self::CustomerTextsOff),
-            known => Some(known),
-        }
-    }
-
     /// What happened, as a sentence for users.
     pub const fn title(self) -> &'static str {
         self.title_and_remedy().0

@@ -50,10 +50,10 @@ impl OfflineReplyRow {
         self.consent() == Some(TextConsent::Staff) && self.consent_phone.as_deref() == Some(phone)
     }
 
-    /// Why a reply wasn't delivered. The column holds the form that the previous release can read.
+    /// Why a reply wasn't delivered. Version 1.1 stored `NoConsent` as `CustomerTextsOff`.
     pub(crate) fn undelivered_reason(&self) -> Option<DeliveryReason> {
         let is_declined = self.consent().is_some_and(TextConsent::is_declined);
-        if is_declined && self.undelivered_reason == DeliveryReason::NoConsent.for_previous_release() {
+        if is_declined && self.undelivered_reason == Some(DeliveryReason::CustomerTextsOff) {
             return Some(DeliveryReason::NoConsent);
         }
         self.undelivered_reason

@@ -118,7 +118,7 @@ fn new_row(key: FileId, position: i32, kind: FileKind) -> NewRow {
     (
         files::key.eq(key),
         files::position.eq(position),
-        files::kind.eq(kind.for_previous_release().as_str()),
+        files::kind.eq(kind.as_str()),
         files::secret.eq(secret),
     )
 }

@@ -1,28 +1,20 @@
 //! The JSON that lists a message's attachments in its database row.
 
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 
 use super::{Attachment, Attachments, FileKind};
 
-/// The previous release can't load a chat that has a `kind` it doesn't know, but it ignores unknown fields.
-#[derive(Serialize, Deserialize)]
+/// Version 1.1 stored video and audio as documents, with their kind in a second field.
+#[derive(Deserialize)]
 struct StoredAttachment {
     #[serde(flatten)]
     file: Attachment,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     actual_kind: Option<FileKind>,
 }
 
 impl Attachments {
     pub fn to_json(&self) -> Option<String> {
-        let stored = self.iter().map(|file| {
-            let kind = file.kind.for_previous_release();
-            let actual_kind = (kind != file.kind).then_some(file.kind);
-            StoredAttachment { file: Attachment { kind, ..file.clone() }, actual_kind }
-        });
-        (!self.is_empty()).then(|| {
-            serde_json::to_string(&stored.collect::<Vec<_>>()).expect("attachments always serialize")
-        })
+        (!self.is_empty()).then(|| serde_json::to_string(&self.0).expect("attachments always serialize"))
     }
 }
 

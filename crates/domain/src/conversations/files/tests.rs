@@ -52,11 +52,14 @@ fn file_name_is_sanitized_and_ends_in_pdf() {
 }
 
 #[test]
-fn newer_kinds_are_stored_as_documents_for_the_previous_release() {
+fn video_that_was_stored_as_a_document_is_read_as_video() {
     let files = files(&[Video, Photo, Audio]);
-    let as_read_before: Vec<Attachment> = serde_json::from_str(&files.to_json().unwrap()).unwrap();
-    assert_eq!(as_read_before.iter().map(|file| file.kind).collect::<Vec<_>>(), [Document, Photo, Document]);
-    assert_eq!(Attachments::try_from(files.to_json()).unwrap(), files);
+    let json = files.to_json().unwrap();
+    let legacy = json.replace(r#""kind":"video""#, r#""kind":"document","actual_kind":"video""#);
+    assert_ne!(json, legacy);
+    for stored in [json, legacy] {
+        assert_eq!(Attachments::try_from(Some(stored)).unwrap(), files);
+    }
 }
 
 #[test]

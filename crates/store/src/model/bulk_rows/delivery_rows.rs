@@ -18,7 +18,6 @@ row! {
         facts: SqlJson,
         state: &'a str,
         reason: Option<&'static str>,
-        new_reason: Option<&'static str>,
         attempts: i32,
         due_at: Timestamp,
         next_at: Option<Timestamp>,
@@ -44,14 +43,7 @@ impl<'a> DeliveryInsert<'a> {
             priority: delivery.priority(),
             facts: SqlJson(facts),
             state: delivery.state.as_str(),
-            reason: delivery
-                .reason
-                .and_then(DeliveryReason::for_previous_release)
-                .map(DeliveryReason::as_str),
-            new_reason: delivery
-                .reason
-                .filter(|reason| reason.for_previous_release() != Some(*reason))
-                .map(DeliveryReason::as_str),
+            reason: delivery.reason.map(DeliveryReason::as_str),
             attempts: delivery.attempts,
             due_at: delivery.due_at,
             next_at: delivery.next_at,
@@ -158,14 +150,9 @@ impl<'a> DeliveryUpdate<'a> {
             id: delivery.id,
             phone: &delivery.phone,
             state: delivery.state.as_str(),
-            reason: delivery
-                .reason
-                .and_then(DeliveryReason::for_previous_release)
-                .map(DeliveryReason::as_str),
-            new_reason: delivery
-                .reason
-                .filter(|reason| reason.for_previous_release() != Some(*reason))
-                .map(DeliveryReason::as_str),
+            reason: delivery.reason.map(DeliveryReason::as_str),
+            // A value left by an earlier release would hide the reason.
+            new_reason: None,
             code: delivery.code,
             resend: delivery.resend.map(Resend::as_str),
             attempts: delivery.attempts,

@@ -85,9 +85,7 @@ async fn send_safety_advice(
     let Some(advice) = rules.safety_advice(&recent, chat.locale.as_deref(), advised_at, clock.now()) else {
         return Ok(None);
     };
-    // During an upgrade, the previous release must still be able to read the chat.
-    let message =
-        insert_auto_reply(conn, chat, &AutoReply { kind: AutoReplyKind::Urgent, ..advice }, clock).await?;
+    let message = insert_auto_reply(conn, chat, &advice, clock).await?;
     chat_extras::ensure(conn, chat.id).await?;
     diesel::update(conversation_extras::table.find(chat.id))
         .set(conversation_extras::safety_seq.eq(message.seq))

@@ -45,11 +45,9 @@ async fn declined_customer_is_not_texted_until_they_agree(db: Db) {
     assert_eq!(services.undelivered_reason(id).await, Some(DeliveryReason::NoConsent));
     let stored = "SELECT unreached_reason AS value FROM customer_reach \
                   UNION SELECT reason FROM deliveries WHERE kind = 'customer_answer'";
-    assert_eq!(
-        services.db.query_strings(stored).await,
-        ["customer_texts_off"],
-        "the previous release reads this"
-    );
+    assert_eq!(services.db.query_strings(stored).await, ["no_consent"]);
+    services.db.execute("UPDATE customer_reach SET unreached_reason = 'customer_texts_off'").await;
+    assert_eq!(services.undelivered_reason(id).await, Some(DeliveryReason::NoConsent), "as 1.1 stored it");
 
     services.submit_checkbox(id, true).await;
     // A retried first message must not undo the later choice.
