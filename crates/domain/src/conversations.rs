@@ -34,6 +34,10 @@ pub enum ConversationStatus {
     Closed,
 }
 
+impl ConversationStatus {
+    pub const NOT_CLOSED: [Self; 2] = [Self::Waiting, Self::Open];
+}
+
 /// Who sent the message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

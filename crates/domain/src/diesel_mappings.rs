@@ -17,10 +17,11 @@ use diesel::sqlite::{Sqlite, SqliteValue};
 use uuid::Uuid;
 
 use crate::ids::*;
-use crate::notices::kind::NoticeKind;
+use crate::notices::call_limits::CallCapability;
+use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::template_facts::NoticeFacts;
 use crate::time::Timestamp;
-use crate::{conversations, delivery, incoming_calls, integrations, team};
+use crate::{conversations, delivery, incoming_calls, integrations, offline_replies, team};
 
 #[derive(Clone, Copy, Debug, QueryId, SqlType)]
 #[diesel(postgres_type(oid = 2950, array_oid = 2951), sqlite_type(name = "Binary"))]
@@ -87,7 +88,7 @@ ids! {
     DeviceId EventId FileId GroupId InvitationId MessageId NoteId PasskeyId RecipientId UserId
 }
 
-/// Enums are read by their stable names, and written with `as_str`.
+/// Enums are stored as their stable names.
 macro_rules! enums {
     ($($type:ty)*) => {$(
         column!($type as Text);
@@ -100,6 +101,15 @@ macro_rules! enums {
                 Ok(String::from_sql(value)?.parse()?)
             }
         }
+
+        impl<DB: Backend> ToSql<Text, DB> for $type
+        where
+            str: ToSql<Text, DB>,
+        {
+            fn to_sql<'b>(&'b self, out: &mut Output<'b, '_, DB>) -> serialize::Result {
+                self.as_str().to_sql(out)
+            }
+        }
     )*};
 }
 
@@ -109,7 +119,9 @@ enums! {
     incoming_calls::CallOutcome incoming_calls::EmergencyKey integrations::webhooks::WebhookDisabledReason
     delivery::AttemptOutcome delivery::DeliveryReason delivery::DeliveryState delivery::Resend NoticeKind
     team::recipient::DisabledReason team::recipient::RecipientRole team::user::UserRole crate::reports::ChatSource
-    team::push_device::Platform
+    team::push_device::Platform team::recipient::EmailPolicy NoticeType CallCapability
+    offline_replies::EmailAudience offline_replies::SenderKind offline_replies::TextConsent
+    conversations::sms_replies::StaffTextState
 }
 
 column!(Timestamp as Instant);

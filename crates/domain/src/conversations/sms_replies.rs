@@ -171,5 +171,16 @@ pub enum Reason {
     Stale(Staleness),
 }
 
+/// How far a teammate's text has been processed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StaffTextState {
+    New,
+    /// Waiting for its sender to say who it's for.
+    Held,
+    Settled,
+}
+
+crate::stable_names!(StaffTextState { New = "new", Held = "asked", Settled = "settled" });
+
 #[cfg(test)]
 mod tests;

@@ -44,6 +44,9 @@ crate::stable_names!(DeliveryState {
 });
 
 impl DeliveryState {
+    /// The provider isn't yet known to have accepted or rejected these.
+    pub const UNSETTLED: [Self; 3] = [Self::Ready, Self::Sending, Self::Ambiguous];
+
     /// Whether the delivery still needs processing.
     pub const fn is_unsettled(self) -> bool {
         matches!(self, Self::Ready | Self::Sending | Self::Ambiguous)

@@ -1,8 +1,11 @@
 //! Rows for bulk writes. Each declares its columns once for both databases: SQLite writes rows one by one,
 //! and PostgreSQL binds one array per column.
 
-use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
-use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, NewAttempt, Resend};
+use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
+use deskbell_domain::delivery::{
+    AttemptOutcome, Delivery, DeliveryReason, DeliveryState, NewAttempt, Resend,
+};
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{
     AttemptId, ClientMessageId, ConversationId, DeliveryId, EventId, GroupId, MessageId, RecipientId,
     Timestamp,
@@ -61,7 +64,7 @@ row! {
         id: ConversationId,
         start_client_message_id: ClientMessageId,
         token_hash: &'a [u8],
-        status: &'a str,
+        status: ConversationStatus,
         name: Option<&'a str>,
         email: Option<&'a str>,
         phone: Option<&'a str>,
@@ -85,7 +88,7 @@ impl<'a> ConversationInsert<'a> {
             id: start.conversation_id,
             start_client_message_id: start.client_message_id,
             token_hash: start.token_hash.as_bytes(),
-            status: ConversationStatus::Waiting.as_str(),
+            status: ConversationStatus::Waiting,
             name: start.visitor.name.as_deref(),
             email: start.visitor.email.as_deref(),
             phone: start.visitor.phone.as_deref(),
@@ -109,7 +112,7 @@ row! {
     #[derive(AsChangeset)]
     ConversationUpdate in conversations {
         id: ConversationId,
-        status: &'static str,
+        status: ConversationStatus,
         last_seq: i64,
         last_message_at: Timestamp,
         waiting_since: Option<Timestamp>,
@@ -125,7 +128,7 @@ impl ConversationUpdate {
     pub(crate) fn new(state: &ConversationState) -> Self {
         Self {
             id: state.id,
-            status: state.status.as_str(),
+            status: state.status,
             last_seq: state.last_seq,
             last_message_at: state.last_message_at,
             waiting_since: state.waiting_since,
@@ -145,10 +148,10 @@ row! {
         conversation_id: ConversationId,
         seq: i64,
         id: MessageId,
-        author: &'a str,
+        author: Author,
         client_message_id: ClientMessageId,
         body: &'a str,
-        privacy: Option<&'a str>,
+        privacy: Option<TextPrivacy>,
         files: Option<String>,
         created_at: Timestamp,
     }
@@ -160,10 +163,10 @@ impl<'a> MessageInsert<'a> {
             conversation_id: message.conversation_id,
             seq: message.seq,
             id: message.id,
-            author: message.author.as_str(),
+            author: message.author,
             client_message_id: message.client_message_id,
             body: &message.body,
-            privacy: message.privacy.map(TextPrivacy::as_str),
+            privacy: message.privacy,
             files: message.files.to_json(),
             created_at: message.created_at,
         }

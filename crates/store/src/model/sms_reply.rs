@@ -1,7 +1,7 @@
 //! Recipients' SMS replies.
 
 use deskbell_domain::conversations::files::{Attachments, MmsPart};
-use deskbell_domain::conversations::sms_replies::{Note, Reason};
+use deskbell_domain::conversations::sms_replies::{Note, Reason, StaffTextState};
 use deskbell_domain::offline_replies::ReplyForecast;
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::recipient::Recipient;
@@ -45,12 +45,12 @@ pub(crate) struct SmsReplyRow {
     pub(crate) chat_number: Option<String>,
     /// Set if the row is a keypress that claims this chat during a call, rather than an SMS.
     pub(crate) conversation_id: Option<ConversationId>,
-    state: String,
+    state: StaffTextState,
 }
 
 impl SmsReplyRow {
     pub(crate) fn is_held(&self) -> bool {
-        self.state == "asked"
+        self.state == StaffTextState::Held
     }
 
     /// The key in `sms_threads`.

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
-use deskbell_domain::delivery::Delivery;
+use deskbell_domain::delivery::{Delivery, DeliveryState};
 use deskbell_domain::notices::dispatch::BusinessSnapshot;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{DeadLetterId, DeliveryId, EventId, Timestamp};
@@ -176,7 +176,7 @@ pub(crate) async fn reclaim(conn: &mut Conn, now: Timestamp) -> QueryResult<()> 
             .set((outbox::published_at.eq(None::<Timestamp>), outbox::lease_until.eq(now)))
             .execute(conn)
             .await?;
-        diesel::update(deliveries::table.filter(deliveries::state.eq("sending")))
+        diesel::update(deliveries::table.filter(deliveries::state.eq(DeliveryState::Sending)))
             .set(deliveries::next_at.eq(Some(now)))
             .execute(conn)
             .await?;

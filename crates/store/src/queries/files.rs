@@ -62,8 +62,8 @@ pub(crate) async fn announced_file(
         .into_boxed();
     if let Some(author) = by {
         query = query
-            .filter(messages::author.eq(author.as_str()))
-            .filter(messages::privacy.is_null().or(messages::author.eq(Author::Agent.as_str())));
+            .filter(messages::author.eq(author))
+            .filter(messages::privacy.is_null().or(messages::author.eq(Author::Agent)));
     }
     let Some(mut message) = query.first(conn).await.optional()? else { return Ok(None) };
     load_attachments(conn, std::slice::from_mut(&mut message)).await?;
@@ -106,21 +106,12 @@ pub(crate) async fn newest_file(conn: &mut Conn) -> QueryResult<Option<FileId>> 
     stored.order(files::key.desc()).select(files::key).first(conn).await.optional()
 }
 
-type NewRow = (
-    Eq<files::key, FileId>,
-    Eq<files::position, i32>,
-    Eq<files::kind, &'static str>,
-    Eq<files::secret, Vec<u8>>,
-);
+type NewRow =
+    (Eq<files::key, FileId>, Eq<files::position, i32>, Eq<files::kind, FileKind>, Eq<files::secret, Vec<u8>>);
 
 fn new_row(key: FileId, position: i32, kind: FileKind) -> NewRow {
     let secret = rand::random::<[u8; 32]>().to_vec();
-    (
-        files::key.eq(key),
-        files::position.eq(position),
-        files::kind.eq(kind.as_str()),
-        files::secret.eq(secret),
-    )
+    (files::key.eq(key), files::position.eq(position), files::kind.eq(kind), files::secret.eq(secret))
 }
 
 pub(crate) async fn begin_file(

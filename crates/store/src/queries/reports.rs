@@ -118,8 +118,7 @@ pub(crate) async fn top_pages(conn: &mut Conn, period: &Period) -> QueryResult<V
 }
 
 pub(crate) async fn text_usage(conn: &mut Conn, period: &Period) -> QueryResult<TextUsage> {
-    let free =
-        AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
+    let free = AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free());
     let [first, end] =
         <[i64; 2]>::from(period.seconds).map(|second| Timestamp::from_micros(second * 1_000_000));
     // With a join, PostgreSQL would read every delivery instead of only the period's.

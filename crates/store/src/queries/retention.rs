@@ -1,3 +1,4 @@
+use deskbell_domain::delivery::DeliveryState;
 use deskbell_domain::{AuditId, ConversationId, DeadLetterId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::sql;
@@ -73,7 +74,7 @@ pub(crate) async fn purge_dependent_rows(conn: &mut Conn, ids: Vec<ConversationI
 }
 
 pub(crate) async fn purge_deliveries(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    let is_settled = deliveries::state.ne_all(["ready", "sending", "ambiguous"]);
+    let is_settled = deliveries::state.ne_all(DeliveryState::UNSETTLED);
     purge_batch!(conn, deliveries::id as DeliveryId, deliveries::created_at.lt(before).and(is_settled))
 }
 

@@ -135,8 +135,7 @@ pub(crate) async fn segments_by_day(
     only: Option<&[NoticeKind]>,
     settings: &NotificationSettings,
 ) -> QueryResult<BTreeMap<i64, u64>> {
-    let free =
-        AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
+    let free = AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free());
     // Early enough for every time zone.
     let from = Timestamp::from_utc_day(first - 1);
     let other_kinds =
@@ -145,7 +144,7 @@ pub(crate) async fn segments_by_day(
     let quarters: Vec<(i64, Option<i64>)> = attempts::table
         .inner_join(deliveries::table)
         .filter(deliveries::provider.ne_all(NON_SMS_PROVIDERS))
-        .filter(deliveries::kind.ne_all(other_kinds.map(NoticeKind::as_str)))
+        .filter(deliveries::kind.ne_all(other_kinds))
         .filter(attempts::started_at.ge(from))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
         .group_by(sql::<BigInt>(&quarter))

@@ -103,7 +103,7 @@ pub(crate) async fn recent_visitor_messages(
 ) -> QueryResult<Vec<String>> {
     let Some(since) = chat.needs_reply_since() else { return Ok(Vec::new()) };
     messages::table
-        .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor.as_str())))
+        .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor)))
         .filter(messages::privacy.is_not_null().eq(by_text))
         .filter(messages::created_at.ge(since.max(now.minus(SAFETY_ADVICE_WINDOW))))
         .order(messages::seq.desc())
@@ -149,7 +149,7 @@ async fn facts(
 async fn was_staff_notified(conn: &mut Conn, id: ConversationId, since: Timestamp) -> QueryResult<bool> {
     let notices: Vec<(DeliveryId, Option<DeliveryId>)> = deliveries::table
         .filter(deliveries::conversation_id.eq(id))
-        .filter(deliveries::kind.eq(NoticeType::UrgentChat.as_str()))
+        .filter(deliveries::kind.eq(NoticeType::UrgentChat))
         .filter(deliveries::created_at.ge(since.minus(CLOCK_SKEW_MAX)))
         .limit(NOTICES_MAX)
         .select((deliveries::id, deliveries::bundled_with))
@@ -159,7 +159,7 @@ async fn was_staff_notified(conn: &mut Conn, id: ConversationId, since: Timestam
     let accepted = deliveries::table
         .filter(deliveries::id.eq_any(sent_ids))
         .filter(deliveries::provider.ne_all([EMAIL, DRY_RUN]))
-        .filter(deliveries::state.eq_any(ACCEPTED_STATES.map(DeliveryState::as_str)));
+        .filter(deliveries::state.eq_any(ACCEPTED_STATES));
     Ok(accepted.count().get_result::<i64>(conn).await? > 0)
 }
 
@@ -181,11 +181,11 @@ async fn insert_auto_reply(
             messages::conversation_id.eq(chat.id),
             messages::seq.eq(seq),
             messages::id.eq(MessageId::mint(clock)),
-            messages::author.eq(Author::Agent.as_str()),
+            messages::author.eq(Author::Agent),
             messages::client_message_id.eq(ClientMessageId::mint(clock)),
             messages::body.eq(&reply.text),
             messages::created_at.eq(reply.at),
-            messages::auto.eq(reply.kind.as_str()),
+            messages::auto.eq(reply.kind),
         ))
         .returning(Message::as_returning())
         .get_result(conn)

@@ -1,6 +1,7 @@
 //! Blocked chats and numbers. Blocking a chat also blocks the number that started it by text. A number typed
 //! into a chat isn't blocked, even if it texted back, because a spammer can type anyone's.
 
+use deskbell_domain::conversations::Author;
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
@@ -106,12 +107,12 @@ async fn chats_started_by(conn: &mut Conn, phone: &str) -> QueryResult<Vec<Conve
 
 #[diesel::dsl::auto_type(no_type_alias)]
 fn started_by_text() -> _ {
+    let agent: Author = Author::Agent;
     let first_text = messages::table
         .filter(messages::conversation_id.eq(customer_reach::conversation_id))
-        .filter(messages::seq.eq(1i64).and(messages::privacy.is_not_null().or(messages::author.eq("agent"))));
+        .filter(messages::seq.eq(1i64).and(messages::privacy.is_not_null().or(messages::author.eq(agent))));
     // A call doesn't confirm its number, but records it with the caller's choice about texts. So do staff.
-    let by_call: [&'static str; 3] =
-        [TextConsent::CallKey, TextConsent::CallDeclined, TextConsent::Staff].map(TextConsent::as_str);
+    let by_call: [TextConsent; 3] = [TextConsent::CallKey, TextConsent::CallDeclined, TextConsent::Staff];
     let is_caller = customer_reach::consent_sentence
         .eq_any(by_call)
         .and(customer_reach::consent_phone.eq(customer_reach::phone));

@@ -125,7 +125,7 @@ async fn call_only_chat(conn: &mut Conn, call: &InboundText) -> QueryResult<(Con
         conversations::id.eq(id),
         conversations::start_client_message_id.eq(call.id),
         conversations::token_hash.eq(TokenHash::NONE.as_bytes().to_vec()),
-        conversations::status.eq(ConversationStatus::Closed.as_str()),
+        conversations::status.eq(ConversationStatus::Closed),
         conversations::name.eq(customer_matching::name_for_number(conn, &call.phone).await?),
         conversations::phone.eq(call.number()),
         conversations::created_at.eq(at),
@@ -140,11 +140,11 @@ async fn call_only_chat(conn: &mut Conn, call: &InboundText) -> QueryResult<(Con
         messages::conversation_id.eq(id),
         messages::seq.eq(1),
         messages::id.eq(MessageId::mint(&clock)),
-        messages::author.eq(Author::Visitor.as_str()),
+        messages::author.eq(Author::Visitor),
         messages::client_message_id.eq(call.id),
         messages::body.eq(ANSWERED_CALL),
         messages::created_at.eq(at),
-        messages::privacy.eq(TextPrivacy::Shown.as_str()),
+        messages::privacy.eq(TextPrivacy::Shown),
     );
     diesel::insert_into(messages::table).values(message).execute(conn).await?;
     consent::record_first(conn, id, call.number(), TextConsent::CallDeclined, at).await?;
@@ -156,7 +156,7 @@ pub(crate) async fn insert(conn: &mut Conn, chat: ConversationId, call: &ChatCal
         chat_calls::id.eq(MessageId::mint(&ManualClock::new(call.called_at))),
         chat_calls::conversation_id.eq(chat),
         chat_calls::called_at.eq(call.called_at),
-        chat_calls::outcome.eq(call.outcome.as_str()),
+        chat_calls::outcome.eq(call.outcome),
         chat_calls::teammate_id.eq(call.teammate_id),
         chat_calls::teammate_name.eq(&call.teammate_name),
         chat_calls::is_first_response.eq(call.is_first_response),

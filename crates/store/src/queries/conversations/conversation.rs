@@ -1,6 +1,6 @@
 use deskbell_domain::conversations::no_reply_needed::needs_no_reply;
 use deskbell_domain::conversations::urgent_offer::says_only_urgent;
-use deskbell_domain::conversations::{Author, TextPrivacy};
+use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
@@ -33,7 +33,7 @@ pub(crate) async fn visitor_may_read(
 }
 
 pub(crate) async fn started_by_phone(conn: &mut Conn, id: ConversationId) -> QueryResult<bool> {
-    let is_by_phone = messages::privacy.is_not_null().or(messages::author.eq(Author::Agent.as_str()));
+    let is_by_phone = messages::privacy.is_not_null().or(messages::author.eq(Author::Agent));
     diesel::select(diesel::dsl::exists(messages::table.find((id, 1)).filter(is_by_phone)))
         .get_result(conn)
         .await
@@ -75,7 +75,7 @@ pub(crate) async fn urgent_message(conn: &mut Conn, chat: &Conversation) -> Quer
     let Some(since) = chat.urgent_since else { return Ok(None) };
     let written = || {
         messages::table
-            .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor.as_str())))
+            .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor)))
             .select(Message::as_select())
     };
     let cause: Option<Message> =
@@ -153,7 +153,9 @@ pub(crate) async fn create_reply(conn: &mut Conn, reply: &NewReply) -> QueryResu
 const COURTESY_MESSAGES_MAX: u8 = 10;
 
 async fn is_stale_reply(conn: &mut Conn, reply: &NewReply, seen: i64) -> QueryResult<bool> {
-    let closed = conversations::table.find(reply.conversation_id).filter(conversations::status.eq("closed"));
+    let closed = conversations::table
+        .find(reply.conversation_id)
+        .filter(conversations::status.eq(ConversationStatus::Closed));
     let by_others = messages::table
         .filter(messages::conversation_id.eq(reply.conversation_id).and(messages::seq.gt(seen)))
         .filter(messages::auto.is_null())
@@ -221,14 +223,14 @@ async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResul
             messages::conversation_id.eq(reply.conversation_id),
             messages::seq.eq(seq),
             messages::id.eq(reply.id),
-            messages::author.eq("agent"),
+            messages::author.eq(Author::Agent),
             messages::author_id.eq(reply.author_id),
             messages::client_message_id.eq(reply.client_message_id),
             messages::body.eq(&reply.body),
             messages::files.eq(reply.files.to_json()),
             messages::created_at.eq(reply.now),
             messages::recipient_id.eq(reply.recipient_id),
-            messages::privacy.eq(is_text_only.then_some(TextPrivacy::Withheld.as_str())),
+            messages::privacy.eq(is_text_only.then_some(TextPrivacy::Withheld)),
         ))
         .returning(Message::as_returning())
         .get_result(conn)
@@ -240,7 +242,7 @@ async fn end_wait(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<us
     let row = conversations::table.filter(conversations::id.eq(reply.conversation_id));
     diesel::update(row)
         .set((
-            conversations::status.eq("open"),
+            conversations::status.eq(ConversationStatus::Open),
             conversations::waiting_since.eq(None::<Timestamp>),
             conversations::repeat_at.eq(None::<Timestamp>),
             conversations::reminders_sent.eq(0),

@@ -57,9 +57,7 @@ pub(crate) async fn name_for_number(conn: &mut Conn, phone: &str) -> QueryResult
     let by_phone = messages::table
         .filter(messages::conversation_id.eq(dsl::id).and(messages::seq.gt(customer_reach::phone_since_seq)))
         .filter(
-            messages::privacy
-                .is_not_null()
-                .or(messages::seq.eq(1).and(messages::author.eq(Author::Agent.as_str()))),
+            messages::privacy.is_not_null().or(messages::seq.eq(1).and(messages::author.eq(Author::Agent))),
         );
     let name = customer_reach::table
         .inner_join(conversations::table.on(dsl::id.eq(customer_reach::conversation_id)))

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::sms_replies::{choice_label, label, quote_excerpt};
-use deskbell_domain::delivery::Delivery;
+use deskbell_domain::delivery::{Delivery, DeliveryState};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{ConversationId, EventId, Timestamp};
 use diesel::QueryResult;
@@ -23,7 +23,6 @@ use crate::sql::{SqlJson, substr};
 const LABEL_SOURCE_CHARS: i32 = 60;
 /// Excerpt length in legacy choice prompts, which have no names.
 const LEGACY_EXCERPT_CHARS: usize = 14;
-const UNSETTLED: [&str; 3] = ["ready", "sending", "ambiguous"];
 const PLACEHOLDER: &str = "(deleted)";
 
 /// Returns these customers' labels (name or excerpt) in the prompts that ask staff who a reply is for.
@@ -31,7 +30,7 @@ pub(super) async fn labels(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryR
     let content: Vec<(Option<String>, files::MessageContent)> = messages::table
         .inner_join(conversations::table)
         .filter(messages::conversation_id.eq_any(keys))
-        .filter(messages::author.eq(Author::Visitor.as_str()))
+        .filter(messages::author.eq(Author::Visitor))
         .select((conversations::name, (substr(messages::body, 1, LABEL_SOURCE_CHARS), messages::files)))
         .load(conn)
         .await?;
@@ -58,7 +57,7 @@ pub(super) async fn labels(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryR
 
 /// The broker's copy of an event can't be edited, so it's dropped. A held text is still reported when it expires.
 pub(super) async fn erase_events(conn: &mut Conn, labels: &[String], now: Timestamp) -> QueryResult<()> {
-    let receipts = outbox::table.filter(outbox::name.eq(NoticeKind::ReplyReceipt.as_str()));
+    let receipts = outbox::table.filter(outbox::name.eq(NoticeKind::ReplyReceipt));
     let receipts: Vec<(EventId, Vec<u8>)> = receipts.select((outbox::id, outbox::payload)).load(conn).await?;
     let erased = receipts.iter().filter(|(_, payload)| mentions(&String::from_utf8_lossy(payload), labels));
     let erased: Vec<EventId> = erased.map(|(id, _)| *id).collect();
@@ -73,7 +72,7 @@ pub(super) async fn erase_deliveries(
     labels: &[String],
 ) -> QueryResult<()> {
     let receipts: Vec<Delivery> = deliveries::table
-        .filter(deliveries::kind.eq(NoticeKind::ReplyReceipt.as_str()))
+        .filter(deliveries::kind.eq(NoticeKind::ReplyReceipt))
         .select(delivery_columns())
         .load(conn)
         .await?;
@@ -82,7 +81,7 @@ pub(super) async fn erase_deliveries(
         if other_chat == conversation_id && !mentions(&facts.preview, labels) {
             continue;
         }
-        if !UNSETTLED.contains(&state.as_str()) {
+        if !DeliveryState::UNSETTLED.contains(&state) {
             diesel::delete(deliveries::table.find(id)).execute(conn).await?;
             continue;
         }

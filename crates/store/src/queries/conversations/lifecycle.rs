@@ -189,7 +189,7 @@ async fn set_assignee(conn: &mut Conn, id: ConversationId, to: Assignee) -> Quer
         .set((
             dsl::assignee_id.eq(user),
             dsl::assigned_recipient_id.eq(phone),
-            dsl::status.eq("open"),
+            dsl::status.eq(ConversationStatus::Open),
             dsl::reminders_sent.eq(0),
             dsl::closed_at.eq(None::<Timestamp>),
             clear_assignment_notice(),
@@ -247,10 +247,12 @@ async fn release(
         ))
         .execute(conn)
         .await?;
-    diesel::update(row(chat.id).filter(dsl::status.eq("open").and(dsl::waiting_since.is_not_null())))
-        .set((dsl::status.eq("waiting"), dsl::reminders_sent.eq(0)))
-        .execute(conn)
-        .await
+    diesel::update(
+        row(chat.id).filter(dsl::status.eq(ConversationStatus::Open).and(dsl::waiting_since.is_not_null())),
+    )
+    .set((dsl::status.eq(ConversationStatus::Waiting), dsl::reminders_sent.eq(0)))
+    .execute(conn)
+    .await
 }
 
 /// Ends the wait as a reply would, without adding a message.
@@ -271,7 +273,7 @@ pub(super) async fn stop_waiting(conn: &mut Conn, id: ConversationId) -> QueryRe
     undelivered::mark_handled(conn, id).await?;
     diesel::update(row(id))
         .set((
-            dsl::status.eq("open"),
+            dsl::status.eq(ConversationStatus::Open),
             dsl::waiting_since.eq(None::<Timestamp>),
             dsl::repeat_at.eq(None::<Timestamp>),
             dsl::announce_at.eq(None::<Timestamp>),
@@ -291,7 +293,7 @@ pub(crate) async fn close(conn: &mut Conn, id: ConversationId, now: Timestamp) -
         .await?;
     let closed = diesel::update(row(id))
         .set((
-            dsl::status.eq("closed"),
+            dsl::status.eq(ConversationStatus::Closed),
             dsl::repeat_at.eq(None::<Timestamp>),
             dsl::undelivered_seq.eq(0),
             dsl::reminders_sent.eq(0),
@@ -315,7 +317,8 @@ async fn reopen(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> QueryRe
         handling::hand_off(conn, chat, handler, now).await?;
     }
     let is_unassigned = chat.assignee_id.is_none() && chat.assigned_recipient_id.is_none();
-    let status = if is_waiting && is_unassigned { "waiting" } else { "open" };
+    let status =
+        if is_waiting && is_unassigned { ConversationStatus::Waiting } else { ConversationStatus::Open };
     diesel::update(row(chat.id))
         .set((dsl::status.eq(status), dsl::closed_at.eq(None::<Timestamp>)))
         .execute(conn)
@@ -332,7 +335,7 @@ pub(crate) async fn release_all(conn: &mut Conn, holder: Assignee, now: Timestam
                 .eq(user)
                 .or(dsl::assignee_id.is_null().and(dsl::assigned_recipient_id.eq(phone))),
         )
-        .filter(dsl::status.eq_any(["waiting", "open"]))
+        .filter(dsl::status.eq_any(ConversationStatus::NOT_CLOSED))
         .order(dsl::id)
         .select(dsl::id)
         .load(conn)

@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
-use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::auto_replies::MAX_PER_DAY;
+use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ConversationId, RecipientId, UserId};
 use diesel::QueryResult;
 use diesel::dsl::{count, not, sql};
@@ -106,7 +106,7 @@ async fn page(
 ) -> QueryResult<Vec<Conversation>> {
     let mut query = conversations::table.select(Conversation::as_select()).into_boxed();
     if let Some(status) = filter.status {
-        query = query.filter(conversations::status.eq(status.as_str()));
+        query = query.filter(conversations::status.eq(status));
     }
     if let Some(wait) = wait {
         query = query.filter(sql::<Bool>(wait.sql().0));
@@ -188,7 +188,7 @@ async fn owner_conditions(
 pub(crate) async fn conversation_counts(conn: &mut Conn, user: UserId) -> QueryResult<ConversationCounts> {
     let is_mine = format!("{OWNER} IN ({})", owner_ids(conn, user).await?.join(", "));
     let (waiting, answered, mine, unassigned, urgent) = conversations::table
-        .filter(conversations::status.eq_any(["waiting", "open"]))
+        .filter(conversations::status.eq_any(ConversationStatus::NOT_CLOSED))
         .select((
             count(conversations::id).aggregate_filter(not(is_answered())),
             count(conversations::id).aggregate_filter(is_answered()),

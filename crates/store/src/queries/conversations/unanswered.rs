@@ -21,7 +21,7 @@ pub(super) const QUOTED_WITHIN: Duration = Duration::from_hours(20);
 pub(crate) async fn last_reply(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
     messages::table
         .filter(messages::conversation_id.eq(id))
-        .filter(messages::author.eq(Author::Agent.as_str()))
+        .filter(messages::author.eq(Author::Agent))
         .filter(messages::auto.is_null())
         .order(messages::seq.desc())
         .select(Message::as_select())
@@ -46,7 +46,7 @@ pub(super) async fn customer_messages(
 ) -> QueryResult<Vec<Message>> {
     let after = |seq: i64| {
         messages::table
-            .filter(messages::conversation_id.eq(id).and(messages::author.eq(Author::Visitor.as_str())))
+            .filter(messages::conversation_id.eq(id).and(messages::author.eq(Author::Visitor)))
             .filter(messages::seq.gt(seq).and(messages::created_at.ge(since)))
             .limit(EACH_END.into())
             .select(Message::as_select())
@@ -83,7 +83,7 @@ pub(super) fn is_outstanding(chat: &Conversation, message: &Message) -> bool {
 pub(super) async fn urgent_seq(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<i64>> {
     let Some(since) = chat.urgent_since else { return Ok(None) };
     messages::table
-        .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor.as_str())))
+        .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor)))
         .filter(messages::created_at.ge(since))
         .order(messages::seq)
         .select(messages::seq)

@@ -41,7 +41,7 @@ pub(crate) async fn is_text_due(
     let Some(last) = last.filter(|last| last.privacy.is_some() && !last.is_call()) else { return Ok(false) };
     let sent: Vec<(Timestamp, SqlJson)> = deliveries::table
         .filter(deliveries::conversation_id.eq(chat.id))
-        .filter(deliveries::kind.eq(NoticeKind::CustomerReceipt.as_str()))
+        .filter(deliveries::kind.eq(NoticeKind::CustomerReceipt))
         .filter(deliveries::created_at.ge(last.created_at.minus(TEXT_OFFER_COOLDOWN)))
         .select((deliveries::created_at, deliveries::facts))
         .load(conn)

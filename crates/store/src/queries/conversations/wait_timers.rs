@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -21,7 +22,7 @@ const ESCALATION_WINDOW: Duration = Duration::from_mins(30);
 pub(crate) async fn recheck_all(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<ConversationId>> {
     let waiting = conversations::table
         .filter(conversations::waiting_since.gt(now.minus(WAIT_AGE_MAX)))
-        .filter(conversations::status.ne("closed"))
+        .filter(conversations::status.ne(ConversationStatus::Closed))
         .filter(diesel::dsl::sql::<Bool>(&format!("NOT {}", super::reports::IS_IMPORTED)))
         .order(conversations::id)
         .select(conversations::id);
@@ -33,7 +34,7 @@ pub(crate) async fn recheck_all(conn: &mut Conn, now: Timestamp) -> QueryResult<
 /// Repeats unclaimed emergencies, so the new on-call person is notified.
 pub(crate) async fn recheck_urgent(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
     let waiting = conversations::table
-        .filter(conversations::status.eq("waiting"))
+        .filter(conversations::status.eq(ConversationStatus::Waiting))
         .filter(conversations::urgent_since.gt(now.minus(ESCALATION_WINDOW)))
         .order(conversations::id)
         .select(conversations::id);
@@ -46,7 +47,7 @@ pub(crate) async fn recheck_urgent(conn: &mut Conn, now: Timestamp) -> QueryResu
 pub(crate) async fn recheck(conn: &mut Conn, ids: &[ConversationId], now: Timestamp) -> QueryResult<()> {
     let needs_reply = conversations::waiting_since.is_not_null().or(conversations::undelivered_seq.gt(0));
     diesel::update(conversations::table.filter(conversations::id.eq_any(ids.to_vec())))
-        .filter(needs_reply.and(conversations::status.ne("closed")))
+        .filter(needs_reply.and(conversations::status.ne(ConversationStatus::Closed)))
         .set(conversations::repeat_at.eq(Some(now)))
         .execute(conn)
         .await

@@ -62,7 +62,7 @@ pub(crate) async fn import_recipient_opt_out(
     diesel::update(
         recipients::table.find(id).filter(recipients::opted_at.is_null().or(recipients::opted_at.lt(at))),
     )
-    .set((recipients::disabled_reason.eq(DisabledReason::OptedOut.as_str()), recipients::opted_at.eq(at)))
+    .set((recipients::disabled_reason.eq(DisabledReason::OptedOut), recipients::opted_at.eq(at)))
     .execute(conn)
     .await
 }

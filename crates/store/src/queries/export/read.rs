@@ -124,8 +124,7 @@ async fn chat_numbers(
 }
 
 async fn texts(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<Vec<(Option<ConversationId>, i32)>> {
-    let free =
-        AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
+    let free = AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free());
     attempts::table
         .inner_join(deliveries::table)
         .filter(deliveries::conversation_id.eq_any(ids).and(deliveries::provider.ne_all(NON_SMS_PROVIDERS)))

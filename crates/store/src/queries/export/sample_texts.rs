@@ -26,13 +26,13 @@ pub(crate) async fn import_sample_texts(conn: &mut Conn, texts: &[SampleText]) -
                     deliveries::conversation_id.eq(text.conversation_id),
                     deliveries::recipient_id.eq(person.id),
                     deliveries::recipient_name.eq(&person.name),
-                    deliveries::recipient_role.eq(person.role.as_str()),
+                    deliveries::recipient_role.eq(person.role),
                     deliveries::phone.eq(person.phone.as_e164()),
                     deliveries::provider.eq(TWILIO),
-                    deliveries::kind.eq(text.kind.as_str()),
+                    deliveries::kind.eq(text.kind),
                     deliveries::priority.eq(0),
                     deliveries::facts.eq(SqlJson(serde_json::json!(text.facts))),
-                    deliveries::state.eq(DeliveryState::Delivered.as_str()),
+                    deliveries::state.eq(DeliveryState::Delivered),
                     deliveries::attempts.eq(1),
                     deliveries::due_at.eq(text.sent_at),
                     deliveries::created_at.eq(text.sent_at),
@@ -48,8 +48,8 @@ pub(crate) async fn import_sample_texts(conn: &mut Conn, texts: &[SampleText]) -
                     attempts::segments.eq(text.segments),
                     attempts::started_at.eq(text.sent_at),
                     attempts::ended_at.eq(text.sent_at),
-                    attempts::outcome.eq(AttemptOutcome::Accepted.as_str()),
-                    attempts::status.eq(DeliveryState::Delivered.as_str()),
+                    attempts::outcome.eq(AttemptOutcome::Accepted),
+                    attempts::status.eq(DeliveryState::Delivered),
                 );
                 diesel::insert_into(attempts::table).values(attempt).execute(conn).await?;
             }

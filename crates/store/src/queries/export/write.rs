@@ -1,10 +1,6 @@
 //! Imports exported data. Imported chats have no timers or events, so they notify no one, and no visitor
 //! token opens them.
 
-use deskbell_domain::conversations::TextPrivacy;
-use deskbell_domain::conversations::auto_replies::AutoReplyKind;
-use deskbell_domain::conversations::rating::Rating;
-use deskbell_domain::reports::ChatSource;
 use deskbell_domain::team::time_off::TimeOff;
 use deskbell_domain::{ClientMessageId, EventId, ManualClock, RecipientId, Timestamp};
 use diesel::QueryResult;
@@ -71,7 +67,7 @@ async fn insert_conversation(conn: &mut Conn, chat: &Conversation) -> QueryResul
         conversations::id.eq(chat.id),
         conversations::start_client_message_id.eq(ClientMessageId::from_uuid(uuid::Uuid::new_v4())),
         conversations::token_hash.eq(rand::random::<[u8; 32]>().to_vec()),
-        conversations::status.eq(chat.status.as_str()),
+        conversations::status.eq(chat.status),
         conversations::name.eq(&chat.name),
         conversations::email.eq(&chat.email),
         conversations::phone.eq(&chat.phone),
@@ -97,12 +93,12 @@ async fn insert_conversation(conn: &mut Conn, chat: &Conversation) -> QueryResul
 async fn insert_extras(conn: &mut Conn, chat: &FullConversation) -> QueryResult<usize> {
     let row = (
         extras::conversation_id.eq(chat.conversation.id),
-        extras::rating.eq(chat.extras.rating.map(Rating::as_str)),
+        extras::rating.eq(chat.extras.rating),
         extras::rating_words.eq(&chat.extras.rating_words),
         extras::rated_at.eq(chat.extras.rated_at),
         extras::customer_id.eq(&chat.extras.customer_id),
         extras::was_urgent.eq(chat.extras.was_urgent),
-        extras::source.eq(chat.extras.source.map(ChatSource::as_str)),
+        extras::source.eq(chat.extras.source),
         extras::imported_at.eq(chat.extras.imported_at),
     );
     diesel::insert_into(extras::table).values(row).execute(conn).await
@@ -137,13 +133,13 @@ async fn insert_message(conn: &mut Conn, message: &Message) -> QueryResult<usize
         messages::conversation_id.eq(message.conversation_id),
         messages::seq.eq(message.seq),
         messages::id.eq(message.id),
-        messages::author.eq(message.author.as_str()),
+        messages::author.eq(message.author),
         messages::author_id.eq(message.author_id),
         messages::recipient_id.eq(message.recipient_id),
         messages::client_message_id.eq(message.client_message_id),
         messages::body.eq(&message.body),
-        messages::privacy.eq(message.privacy.map(TextPrivacy::as_str)),
-        messages::auto.eq(message.auto.map(AutoReplyKind::as_str)),
+        messages::privacy.eq(message.privacy),
+        messages::auto.eq(message.auto),
         messages::created_at.eq(message.created_at),
     );
     diesel::insert_into(messages::table).values(row).on_conflict_do_nothing().execute(conn).await

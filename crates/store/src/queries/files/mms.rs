@@ -101,8 +101,7 @@ pub(crate) async fn next_missed_mms(conn: &mut Conn) -> QueryResult<Option<(File
 
 pub(crate) async fn settle_missed_mms(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<usize> {
     // Has the automatic texts planned again, which tells a customer about their file.
-    let is_from_customer =
-        messages::table.find((id, seq)).filter(messages::author.eq(Author::Visitor.as_str()));
+    let is_from_customer = messages::table.find((id, seq)).filter(messages::author.eq(Author::Visitor));
     diesel::update(customer_reach::table.find(id).filter(diesel::dsl::exists(is_from_customer)))
         .set(customer_reach::has_new_text.eq(true))
         .execute(conn)

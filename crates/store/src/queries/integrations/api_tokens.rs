@@ -40,7 +40,7 @@ pub(crate) async fn add_api_token(
             table::id.eq(token.id),
             table::token_hash.eq(stored_hash(hash, token.is_read_only)),
             table::name.eq(&token.name),
-            table::role.eq(token.role.as_str()),
+            table::role.eq(token.role),
             table::user_id.eq(token.user_id),
             table::created_at.eq(token.created_at),
             table::expires_at.eq(token.expires_at),

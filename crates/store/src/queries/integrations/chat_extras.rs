@@ -49,7 +49,7 @@ pub(crate) async fn set_source(
     source: ChatSource,
 ) -> QueryResult<usize> {
     ensure(conn, id).await?;
-    diesel::update(table::table.find(id)).set(table::source.eq(source.as_str())).execute(conn).await
+    diesel::update(table::table.find(id)).set(table::source.eq(source)).execute(conn).await
 }
 
 pub(super) async fn request_rating(
@@ -84,7 +84,7 @@ pub(crate) async fn rate_conversation(
             return Ok(RatingOutcome::LimitReached);
         }
         let changes = (
-            table::rating.eq(rating.as_str()),
+            table::rating.eq(rating),
             table::rating_words.eq(comment),
             table::rated_at.eq(now),
             table::rating_changes.eq(current.rating_changes + 1),

@@ -36,7 +36,7 @@ pub(crate) async fn update_form_settings(
 
 pub(crate) async fn last_submission_at(conn: &mut Conn) -> QueryResult<Option<Timestamp>> {
     let from_forms =
-        extras::table.filter(extras::source.eq(ChatSource::Form.as_str())).select(extras::conversation_id);
+        extras::table.filter(extras::source.eq(ChatSource::Form)).select(extras::conversation_id);
     conversations::table
         .filter(conversations::id.eq_any(from_forms))
         .select(diesel::dsl::max(conversations::created_at))
@@ -67,7 +67,7 @@ pub(crate) async fn finish_start(
     }
     if start.visitor.is_blocked {
         let closed = (
-            conversations::status.eq(ConversationStatus::Closed.as_str()),
+            conversations::status.eq(ConversationStatus::Closed),
             conversations::closed_at.eq(Some(start.now)),
             conversations::waiting_since.eq(None::<Timestamp>),
             conversations::repeat_at.eq(None::<Timestamp>),

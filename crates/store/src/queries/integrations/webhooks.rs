@@ -70,7 +70,7 @@ pub(super) async fn save(conn: &mut Conn, webhook: &Webhook) -> QueryResult<()> 
         hooks::options.eq(SqlJson(serde_json::json!(webhook.options))),
         hooks::paused_until.eq(webhook.paused_until),
         hooks::failing_since.eq(webhook.failing_since),
-        hooks::off_reason.eq(webhook.off_reason.map(WebhookDisabledReason::as_str)),
+        hooks::off_reason.eq(webhook.off_reason),
     );
     let row = (hooks::id.eq(webhook.id), hooks::created_at.eq(webhook.created_at), values.clone());
     diesel::insert_into(hooks::table)

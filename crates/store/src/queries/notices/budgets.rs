@@ -107,10 +107,7 @@ pub(crate) async fn announce_sender(
     is_alone: bool,
 ) -> QueryResult<()> {
     budget(conn, sender).await?;
-    diesel::update(dsl::sender_budgets.find(sender))
-        .set(dsl::kind.eq(kind.map(SenderKind::as_str)))
-        .execute(conn)
-        .await?;
+    diesel::update(dsl::sender_budgets.find(sender)).set(dsl::kind.eq(kind)).execute(conn).await?;
     if is_alone {
         let others = dsl::sender_budgets.filter(dsl::sender.ne_all([sender, EMAIL, PUSH, CALL]));
         diesel::update(others).set(dsl::kind.eq(None::<&str>)).execute(conn).await?;
@@ -127,7 +124,7 @@ pub(crate) async fn announced<Kind: FromStr + Ord>(
 }
 
 pub(crate) async fn business_number(conn: &mut Conn) -> QueryResult<Option<String>> {
-    let in_use = dsl::sender_budgets.filter(dsl::kind.eq(SenderKind::TwoWay.as_str()));
+    let in_use = dsl::sender_budgets.filter(dsl::kind.eq(SenderKind::TwoWay));
     let sender: Option<String> = in_use.select(dsl::sender).first(conn).await.optional()?;
     Ok(sender.filter(|sender| sender.starts_with('+')))
 }

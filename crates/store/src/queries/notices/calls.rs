@@ -1,5 +1,6 @@
 //! Phone calls: availability, recent call counts, and claiming a chat by keypress.
 
+use deskbell_domain::conversations::sms_replies::StaffTextState;
 use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery};
 use deskbell_domain::notices::call_limits::{CALL_LIMIT_WINDOW, CallCapability, RecentCalls, UrgentCall};
 use deskbell_domain::notices::kind::NoticeType;
@@ -16,18 +17,17 @@ pub(crate) async fn announce_calling(conn: &mut Conn, calling: Option<CallCapabi
     if calling.is_some() {
         budgets::budget(conn, CALL).await?;
     }
-    let kind = sender_budgets::kind.eq(calling.map(CallCapability::as_str));
+    let kind = sender_budgets::kind.eq(calling);
     diesel::update(sender_budgets::table.find(CALL)).set(kind).execute(conn).await.map(drop)
 }
 
 pub(crate) async fn recent(conn: &mut Conn, now: Timestamp) -> QueryResult<RecentCalls> {
-    let not_made =
-        AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
+    let not_made = AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free());
     let calls = attempts::table
         .inner_join(deliveries::table)
         .filter(attempts::started_at.gt(now.minus(CALL_LIMIT_WINDOW)))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(not_made)))
-        .filter(deliveries::provider.eq(CALL).and(deliveries::kind.eq(NoticeType::UrgentChat.as_str())))
+        .filter(deliveries::provider.eq(CALL).and(deliveries::kind.eq(NoticeType::UrgentChat)))
         .order(attempts::started_at)
         .select((delivery_columns(), attempts::started_at));
     let calls: Vec<(Delivery, Timestamp)> = calls.load(conn).await?;
@@ -62,7 +62,7 @@ pub(crate) async fn record_keypress(
         sms_answers::body.eq("1"),
         sms_answers::has_picture.eq(false),
         sms_answers::received_at.eq(now),
-        sms_answers::state.eq("new"),
+        sms_answers::state.eq(StaffTextState::New),
     );
     diesel::insert_into(sms_answers::table).values(row).on_conflict_do_nothing().execute(conn).await.map(drop)
 }

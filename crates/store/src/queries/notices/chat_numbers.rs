@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use deskbell_domain::delivery::DeliveryState;
 use deskbell_domain::notices::dispatch::{Bundle, ClaimRequest};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
@@ -99,7 +100,11 @@ pub(crate) async fn chat_number_failures(
         .inner_join(deliveries::table)
         .filter(attempts::started_at.gt(since))
         .filter(attempts::chat_number.is_not_null().and(attempts::code.is_not_null()))
-        .filter(deliveries::state.eq_any(["sent", "delivered"]).and(deliveries::attempts.eq(2)))
+        .filter(
+            deliveries::state
+                .eq_any([DeliveryState::Sent, DeliveryState::Delivered])
+                .and(deliveries::attempts.eq(2)),
+        )
         .order(attempts::started_at.desc())
         .limit(FAILURES_MAX)
         .select((attempts::chat_number.assume_not_null(), attempts::code.assume_not_null()))

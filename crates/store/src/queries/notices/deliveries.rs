@@ -1,7 +1,8 @@
 use std::collections::HashMap;
 
 use deskbell_domain::delivery::{
-    CALL, DRY_RUN, Delivery, DeliveryReason, EMAIL, NON_SMS_PROVIDERS, PUSH, URGENT_PRIORITY_LIMIT,
+    CALL, DRY_RUN, Delivery, DeliveryReason, DeliveryState, EMAIL, NON_SMS_PROVIDERS, PUSH,
+    URGENT_PRIORITY_LIMIT,
 };
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::team::recipient::Recipient;
@@ -18,9 +19,6 @@ use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, dead_letters, deliveries, outbox};
 
-/// States of a delivery that still needs work.
-pub(crate) const UNSETTLED: [&str; 3] = ["ready", "sending", "ambiguous"];
-
 pub(crate) async fn lost_attempts(
     conn: &mut Conn,
     now: Timestamp,
@@ -28,7 +26,7 @@ pub(crate) async fn lost_attempts(
 ) -> QueryResult<Vec<AttemptId>> {
     deliveries::table
         .inner_join(attempts::table)
-        .filter(deliveries::state.eq("sending"))
+        .filter(deliveries::state.eq(DeliveryState::Sending))
         .filter(deliveries::next_at.le(now))
         .filter(attempts::number.eq(deliveries::attempts))
         .order(deliveries::next_at)
@@ -46,7 +44,7 @@ pub(crate) async fn next_due_at(
     let priority_limit = if urgent_only { URGENT_PRIORITY_LIMIT } else { i32::MAX };
     let ready = || {
         deliveries::table
-            .filter(deliveries::state.eq("ready"))
+            .filter(deliveries::state.eq(DeliveryState::Ready))
             .filter(deliveries::priority.lt(priority_limit))
     };
     // Thousands may be due, and any one of them will do.
@@ -83,9 +81,8 @@ pub(crate) async fn delivery_attempts(conn: &mut Conn, batch: &[Delivery]) -> Qu
 }
 
 /// Filters out kinds written by a newer release that is running alongside this one.
-pub(crate) fn has_known_kind() -> diesel::dsl::EqAny<deliveries::kind, [&'static str; NoticeKind::ALL.len()]>
-{
-    deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str))
+pub(crate) fn has_known_kind() -> diesel::dsl::EqAny<deliveries::kind, [NoticeKind; NoticeKind::ALL.len()]> {
+    deliveries::kind.eq_any(NoticeKind::ALL)
 }
 
 /// Newest first; ids sort by time.
@@ -103,11 +100,10 @@ pub(crate) async fn deliveries(
         query = query.filter(deliveries::recipient_id.eq(recipient));
     }
     if let Some(kind) = filter.kind {
-        query = query.filter(deliveries::kind.eq(kind.as_str()));
+        query = query.filter(deliveries::kind.eq(kind));
     }
     if !filter.states.is_empty() {
-        let states: Vec<&str> = filter.states.iter().map(|state| state.as_str()).collect();
-        query = query.filter(deliveries::state.eq_any(states));
+        query = query.filter(deliveries::state.eq_any(filter.states.clone()));
     }
     if let Some(text) = &filter.text {
         query = query.filter(search::delivery_condition(text));
@@ -153,34 +149,38 @@ pub(crate) async fn event_deliveries(conn: &mut Conn, id: EventId, limit: i64) -
 
 /// Reasons that require someone to check whether a text arrived. With any other, the text is no longer
 /// needed.
-const NEEDS_REVIEW: [&str; 2] =
-    [DeliveryReason::NeverFound.as_str(), DeliveryReason::ProviderSilent.as_str()];
+const NEEDS_REVIEW: [DeliveryReason; 2] = [DeliveryReason::NeverFound, DeliveryReason::ProviderSilent];
 
 pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResult<NoticeHealth> {
     let is_text = || deliveries::provider.ne_all(NON_SMS_PROVIDERS);
-    let due =
-        || deliveries::table.filter(deliveries::state.eq_any(UNSETTLED)).filter(deliveries::due_at.le(now));
+    let due = || {
+        deliveries::table
+            .filter(deliveries::state.eq_any(DeliveryState::UNSETTLED))
+            .filter(deliveries::due_at.le(now))
+    };
     let (oldest_due_at, unsettled): (Option<Timestamp>, i64) = due()
         .filter(is_text())
         .select((diesel::dsl::min(deliveries::due_at), diesel::dsl::count_star()))
         .first(conn)
         .await?;
     let started = due()
-        .filter(is_text().and(deliveries::state.ne("ready")))
+        .filter(is_text().and(deliveries::state.ne(DeliveryState::Ready)))
         .select(diesel::dsl::min(deliveries::due_at));
     let oldest_started: Option<Timestamp> = started.first(conn).await?;
-    let unsent = due().filter(is_text().and(deliveries::reason.eq(DeliveryReason::NotSent.as_str())));
+    let unsent = due().filter(is_text().and(deliveries::reason.eq(DeliveryReason::NotSent)));
     let cannot_connect = diesel::select(diesel::dsl::exists(unsent)).get_result(conn).await?;
     let oldest_email =
         due().filter(deliveries::provider.eq(EMAIL)).select(diesel::dsl::min(deliveries::due_at));
     let oldest_email_due_at: Option<Timestamp> = oldest_email.first(conn).await?;
     let over_cap = deliveries::table
-        .filter(deliveries::state.eq("ready").and(deliveries::reason.eq(DeliveryReason::DailyCap.as_str())))
+        .filter(
+            deliveries::state.eq(DeliveryState::Ready).and(deliveries::reason.eq(DeliveryReason::DailyCap)),
+        )
         .count()
         .get_result(conn)
         .await?;
     let unknown = deliveries::table
-        .filter(deliveries::state.eq("unknown").and(deliveries::acknowledged_at.is_null()))
+        .filter(deliveries::state.eq(DeliveryState::Unknown).and(deliveries::acknowledged_at.is_null()))
         .filter(deliveries::reason.eq_any(NEEDS_REVIEW).and(deliveries::provider.ne_all([PUSH, CALL])))
         .count()
         .get_result(conn)
@@ -225,10 +225,10 @@ pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResul
 
 pub(crate) async fn has_overdue_notice(conn: &mut Conn, due_before: Timestamp) -> QueryResult<bool> {
     let overdue = deliveries::table
-        .filter(deliveries::state.eq_any(UNSETTLED).and(deliveries::due_at.le(due_before)))
+        .filter(deliveries::state.eq_any(DeliveryState::UNSETTLED).and(deliveries::due_at.le(due_before)))
         .filter(deliveries::recipient_id.is_not_null().and(deliveries::provider.ne_all([PUSH, CALL])))
         // This is one phone that's off or out of range.
-        .filter(deliveries::reason.is_null().or(deliveries::reason.ne(DeliveryReason::CarrierBusy.as_str())));
+        .filter(deliveries::reason.is_null().or(deliveries::reason.ne(DeliveryReason::CarrierBusy)));
     diesel::select(diesel::dsl::exists(overdue)).get_result(conn).await
 }
 
@@ -242,7 +242,7 @@ pub(super) async fn was_dry_run(conn: &mut Conn) -> QueryResult<bool> {
 /// Returns false unless the delivery exists and ended as unknown.
 pub(crate) async fn acknowledge(conn: &mut Conn, id: DeliveryId, now: Timestamp) -> QueryResult<bool> {
     let unknown = deliveries::table.filter(deliveries::id.eq(id));
-    let unknown = unknown.filter(deliveries::state.eq("unknown"));
+    let unknown = unknown.filter(deliveries::state.eq(DeliveryState::Unknown));
     let acknowledged = deliveries::acknowledged_at.eq(Some(now));
     Ok(diesel::update(unknown).set(acknowledged).execute(conn).await? > 0)
 }
@@ -252,7 +252,14 @@ fn count(people: &[Recipient], predicate: impl Fn(&Recipient) -> bool) -> i64 {
 }
 
 /// States in which the recipient is assumed to have been notified.
-const NOTIFIED_STATES: [&str; 6] = ["sending", "ambiguous", "accepted", "sent", "delivered", "simulated"];
+const NOTIFIED_STATES: [DeliveryState; 6] = [
+    DeliveryState::Sending,
+    DeliveryState::Ambiguous,
+    DeliveryState::Accepted,
+    DeliveryState::Sent,
+    DeliveryState::Delivered,
+    DeliveryState::Simulated,
+];
 
 pub(crate) async fn urgent_notice_recipients(
     conn: &mut Conn,

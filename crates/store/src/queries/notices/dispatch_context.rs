@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery, DeliveryReason, DeliveryState};
 use deskbell_domain::notices::bundling::{LOOK_BACK_MAX, WINDOW};
 use deskbell_domain::notices::call_limits::{CALL_LIMIT_WINDOW, RecentCalls};
@@ -24,12 +25,19 @@ use crate::schema::{attempts, chat_handling, conversations, deliveries, follow_u
 const BUNDLED_MAX: i64 = 1_000;
 
 /// Reasons a notice is deferred for bundling.
-pub(crate) const DEFERRED_REASONS: [&str; 2] =
-    [DeliveryReason::ManyChats.as_str(), DeliveryReason::DailyCap.as_str()];
+pub(crate) const DEFERRED_REASONS: [DeliveryReason; 2] =
+    [DeliveryReason::ManyChats, DeliveryReason::DailyCap];
 
 /// States of a notice that has reached or is expected to reach its recipient.
-const ACTIVE_STATES: [&str; 7] =
-    ["ready", "sending", "ambiguous", "accepted", "sent", "delivered", "simulated"];
+const ACTIVE_STATES: [DeliveryState; 7] = [
+    DeliveryState::Ready,
+    DeliveryState::Sending,
+    DeliveryState::Ambiguous,
+    DeliveryState::Accepted,
+    DeliveryState::Sent,
+    DeliveryState::Delivered,
+    DeliveryState::Simulated,
+];
 
 /// Adds the notices to bundle with the candidates: others held back for the same recipients, and those of a
 /// bundle that is being resent.
@@ -46,7 +54,7 @@ pub(crate) async fn add_bundle_members(
     let people: Vec<RecipientId> = bundleable.iter().filter_map(|delivery| delivery.recipient_id).collect();
     let is_due = deliveries::next_at.le(request.now).or(deliveries::reason.eq_any(DEFERRED_REASONS));
     let due: Vec<DeliveryId> = deliveries::table
-        .filter(deliveries::state.eq("ready").and(is_due))
+        .filter(deliveries::state.eq(DeliveryState::Ready).and(is_due))
         .filter(deliveries::recipient_id.eq_any(people))
         .filter(deliveries::id.ne_all(candidate_ids.clone()))
         .filter(deliveries::provider.eq_any(request.providers))
@@ -115,8 +123,10 @@ pub(crate) async fn settled_chats(
     chats: &[ConversationId],
 ) -> QueryResult<HashSet<ConversationId>> {
     let was_reached = conversations::undelivered_seq.le(conversations::seen_by_visitor);
-    let is_over =
-        conversations::waiting_since.is_null().and(was_reached).or(conversations::status.eq("closed"));
+    let is_over = conversations::waiting_since
+        .is_null()
+        .and(was_reached)
+        .or(conversations::status.eq(ConversationStatus::Closed));
     let ids: Vec<ConversationId> = conversations::table
         .filter(conversations::id.eq_any(chats.to_vec()))
         .filter(is_over)
@@ -142,7 +152,7 @@ async fn first_urgent(
         return Ok(FirstUrgentChats::default());
     }
     let urgent: Vec<Delivery> = deliveries::table
-        .filter(deliveries::conversation_id.eq_any(chats).and(deliveries::kind.eq(kind.as_str())))
+        .filter(deliveries::conversation_id.eq_any(chats).and(deliveries::kind.eq(kind)))
         .filter(deliveries::created_at.gt(request.now.minus(CALL_LIMIT_WINDOW)))
         .select(delivery_columns())
         .load(conn)
@@ -191,7 +201,7 @@ async fn unread(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<Conversati
         )
         .filter(
             conversations::status
-                .ne("closed")
+                .ne(ConversationStatus::Closed)
                 .or(wrote_after_closing)
                 .or(conversations::waiting_since.is_null()),
         )
@@ -223,8 +233,10 @@ async fn latest(
 ) -> QueryResult<LatestNotices> {
     let now = request.now;
     // A sent notice isn't deferred, even if a status lookup is still scheduled.
-    let is_not_deferred =
-        deliveries::state.ne("ready").or(deliveries::next_at.is_null()).or(deliveries::next_at.le(now));
+    let is_not_deferred = deliveries::state
+        .ne(DeliveryState::Ready)
+        .or(deliveries::next_at.is_null())
+        .or(deliveries::next_at.le(now));
     let rows: Vec<Delivery> = deliveries::table
         .filter(deliveries::conversation_id.eq_any(chats.to_vec()))
         .filter(deliveries::state.eq_any(ACTIVE_STATES))
@@ -272,8 +284,8 @@ async fn recent_notices(
         .filter(deliveries::recipient_id.eq_any(people.to_vec()))
         .filter(deliveries::provider.eq_any(providers))
         .filter(deliveries::id.gt(DeliveryId::lowest_at(now.minus(WINDOW))))
-        .filter(deliveries::kind.eq_any(rate_limited_kinds.map(NoticeKind::as_str)))
-        .filter(deliveries::state.ne("ready").or(deliveries::reason.is_not_null()))
+        .filter(deliveries::kind.eq_any(rate_limited_kinds))
+        .filter(deliveries::state.ne(DeliveryState::Ready).or(deliveries::reason.is_not_null()))
         .order(deliveries::id.desc())
         .limit(limit)
         .select(delivery_columns())
@@ -288,8 +300,7 @@ async fn texts(
     providers: &[&str],
     now: Timestamp,
 ) -> QueryResult<Vec<(Delivery, Timestamp)>> {
-    let unsent =
-        AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
+    let unsent = AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free());
     attempts::table
         .inner_join(deliveries::table)
         .filter(attempts::started_at.gt(now.minus(WINDOW)))

@@ -6,7 +6,6 @@ use deskbell_domain::{DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::deliveries::UNSETTLED;
 use super::team::recipients;
 use super::transitions::write_deliveries;
 use super::{Conn, budgets, health};
@@ -31,7 +30,7 @@ pub(crate) async fn announce_email(
     } else if health::heartbeats(conn).await?.iter().any(is_current) {
         return Ok(true);
     }
-    let kind = sender_budgets::kind.eq(audience.map(EmailAudience::as_str));
+    let kind = sender_budgets::kind.eq(audience);
     let is_known = diesel::update(sender_budgets::table.find(EMAIL)).set(kind).execute(conn).await? > 0;
     if is_known && audience.is_none() {
         abandon_pending(conn, now).await?;
@@ -42,7 +41,7 @@ pub(crate) async fn announce_email(
 async fn abandon_pending(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
         let waiting = deliveries::table
-            .filter(deliveries::state.eq_any(UNSETTLED))
+            .filter(deliveries::state.eq_any(DeliveryState::UNSETTLED))
             .filter(deliveries::provider.eq(EMAIL))
             .order(deliveries::id)
             .select(delivery_columns());
@@ -65,8 +64,8 @@ async fn abandon_pending(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
 
 pub(crate) async fn retry_rejected_emails(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
     let rejected = deliveries::table
-        .filter(deliveries::state.eq("ready").and(deliveries::provider.eq(EMAIL)))
-        .filter(deliveries::reason.eq(DeliveryReason::Configuration.as_str()));
+        .filter(deliveries::state.eq(DeliveryState::Ready).and(deliveries::provider.eq(EMAIL)))
+        .filter(deliveries::reason.eq(DeliveryReason::Configuration));
     diesel::update(rejected).set(deliveries::next_at.eq(now)).execute(conn).await.map(drop)
 }
 
@@ -77,7 +76,7 @@ pub(crate) async fn oldest_overdue_email(
     let last_attempt = attempts::delivery_id.eq(deliveries::id).and(attempts::ended_at.is_not_null());
     deliveries::table
         .left_join(attempts::table.on(last_attempt))
-        .filter(deliveries::state.eq_any(UNSETTLED).and(deliveries::provider.eq(EMAIL)))
+        .filter(deliveries::state.eq_any(DeliveryState::UNSETTLED).and(deliveries::provider.eq(EMAIL)))
         .filter(deliveries::due_at.le(due_before))
         .order((deliveries::recipient_id.is_null(), deliveries::due_at, attempts::number.desc()))
         .select((delivery_columns(), attempts::status.nullable()))
@@ -98,8 +97,9 @@ pub(crate) async fn already_texted(conn: &mut Conn, due: &[Delivery]) -> QueryRe
     let mut texts: Vec<Delivery> = texts.select(delivery_columns()).load(conn).await?;
     let sent_id = |text: &Delivery| text.bundled_with.unwrap_or(text.id);
     let sent_ids: Vec<DeliveryId> = texts.iter().map(sent_id).collect();
-    let arrived =
-        deliveries::table.filter(deliveries::id.eq_any(sent_ids)).filter(deliveries::state.eq("delivered"));
+    let arrived = deliveries::table
+        .filter(deliveries::id.eq_any(sent_ids))
+        .filter(deliveries::state.eq(DeliveryState::Delivered));
     let arrived: Vec<DeliveryId> = arrived.select(deliveries::id).load(conn).await?;
     texts.retain(|text| arrived.contains(&sent_id(text)));
     let was_texted = |email: &&Delivery| {
@@ -112,16 +112,16 @@ pub(crate) async fn recipients_with_failing_email(conn: &mut Conn) -> QueryResul
     let mut failing = Vec::new();
     for person in recipients::recipients(conn).await? {
         let Some(address) = person.notification_email() else { continue };
-        let latest: Option<String> = deliveries::table
+        let latest: Option<DeliveryState> = deliveries::table
             .filter(deliveries::recipient_id.eq(person.id))
             .filter(deliveries::phone.eq(address))
-            .filter(deliveries::attempts.gt(0).and(deliveries::state.ne_all(UNSETTLED)))
+            .filter(deliveries::attempts.gt(0).and(deliveries::state.ne_all(DeliveryState::UNSETTLED)))
             .order(deliveries::id.desc())
             .select(deliveries::state)
             .first(conn)
             .await
             .optional()?;
-        if latest.is_some_and(|state| state != DeliveryState::Sent.as_str()) {
+        if latest.is_some_and(|state| state != DeliveryState::Sent) {
             failing.push(person.name);
         }
     }

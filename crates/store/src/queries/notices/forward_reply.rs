@@ -6,6 +6,7 @@ use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
 use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::delivery::DeliveryState;
 use deskbell_domain::notices::templates::fits_in_text;
 use deskbell_domain::offline_replies::ReplyForecast;
 use deskbell_domain::{ClientMessageId, Clock, ConversationId, MessageId, RecipientId, Timestamp};
@@ -89,8 +90,8 @@ async fn unseen_messages(
     if known.was_shown {
         return unanswered::unseen_by_phone(conn, &chat, known.notified_at).await.map(Some);
     }
-    let on_hold =
-        deliveries::table.filter(deliveries::conversation_id.eq(id).and(deliveries::state.eq("ready")));
+    let on_hold = deliveries::table
+        .filter(deliveries::conversation_id.eq(id).and(deliveries::state.eq(DeliveryState::Ready)));
     let is_unread = chat.seen_by_agent < chat.last_seq && chat.status != ConversationStatus::Closed;
     if (is_unread || known.is_unannounced)
         && (chat.is_urgent(now) || on_hold.count().get_result::<i64>(conn).await? > 0)

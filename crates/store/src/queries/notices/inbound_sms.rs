@@ -2,6 +2,7 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::files::{Attachments, MmsPart};
+use deskbell_domain::conversations::sms_replies::StaffTextState;
 use deskbell_domain::offline_replies::{OPTED_OUT_PREFIX, is_opt_out_request};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -143,7 +144,7 @@ async fn add_reply(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
             sms_answers::has_picture.eq(has_other_media),
             sms_answers::files.eq(files.to_json()),
             sms_answers::received_at.eq(sms.received_at),
-            sms_answers::state.eq("new"),
+            sms_answers::state.eq(StaffTextState::New),
             sms_answers::chat_number.eq(chat_number),
         ))
         .on_conflict_do_nothing()

@@ -1,6 +1,6 @@
 //! Locks due work without blocking on other workers, by skipping locked rows.
 
-use deskbell_domain::delivery::{Delivery, URGENT_PRIORITY_LIMIT};
+use deskbell_domain::delivery::{Delivery, DeliveryState, URGENT_PRIORITY_LIMIT};
 use deskbell_domain::notices::dispatch::ClaimRequest;
 use deskbell_domain::notices::policy::BATCHING_MAX;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
@@ -29,7 +29,7 @@ pub(crate) async fn notices(
 ) -> QueryResult<Vec<Delivery>> {
     let priority_limit = if request.urgent_only { URGENT_PRIORITY_LIMIT } else { i32::MAX };
     let due = deliveries::table
-        .filter(deliveries::state.eq("ready"))
+        .filter(deliveries::state.eq(DeliveryState::Ready))
         .filter(deliveries::next_at.le(request.now))
         .filter(deliveries::priority.lt(priority_limit))
         .filter(deliveries::provider.eq_any(request.providers))

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{DeliveryId, ManualClock, Timestamp};
@@ -18,13 +19,13 @@ use crate::schema::{conversations, deliveries};
 
 const LOOK_BACK: Duration = Duration::from_hours(7 * 24);
 const DELIVERIES_MAX: i64 = 1_000;
-const OPTED_OUT: [&str; 2] = [DeliveryReason::RecipientDisabled.as_str(), DeliveryReason::OptedOut.as_str()];
+const OPTED_OUT: [DeliveryReason; 2] = [DeliveryReason::RecipientDisabled, DeliveryReason::OptedOut];
 
 pub(super) async fn resend(conn: &mut Conn, phone: &str, now: Timestamp) -> QueryResult<()> {
     let still_waiting = conversations::table
         .filter(conversations::id.nullable().eq(deliveries::conversation_id))
         .filter(conversations::waiting_since.le(deliveries::created_at.nullable()))
-        .filter(conversations::status.ne("closed"))
+        .filter(conversations::status.ne(ConversationStatus::Closed))
         .select(conversations::id);
     let missed: Vec<Delivery> = deliveries::table
         .filter(deliveries::id.gt(DeliveryId::lowest_at(now.minus(LOOK_BACK))))

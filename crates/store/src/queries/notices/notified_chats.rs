@@ -2,9 +2,9 @@
 
 use std::collections::HashMap;
 
-use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::sms_replies::{Activity, ActivityKind, NotifiedChat, may_address};
-use deskbell_domain::delivery::EMAIL;
+use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::delivery::{DeliveryState, EMAIL};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
@@ -20,7 +20,8 @@ use crate::schema::{attempts, audit, conversations, deliveries, link_chats, link
 use crate::sql::SqlJson;
 
 /// States in which a notice hasn't reached the phone.
-const UNDELIVERED_STATES: [&str; 3] = ["ready", "failed", "undelivered"];
+const UNDELIVERED_STATES: [DeliveryState; 3] =
+    [DeliveryState::Ready, DeliveryState::Failed, DeliveryState::Undelivered];
 /// Maximum texts per phone that are scanned for known chats.
 const TEXTS_MAX: i64 = 500;
 
@@ -80,7 +81,7 @@ pub(super) async fn unannounced(
     now: Timestamp,
 ) -> QueryResult<Vec<NotifiedChat>> {
     let others: Vec<(ConversationId, Option<String>, Option<String>)> = conversations::table
-        .filter(conversations::status.eq_any(["waiting", "open"]))
+        .filter(conversations::status.eq_any(ConversationStatus::NOT_CLOSED))
         .filter(conversations::id.ne_all(known.iter().map(|chat| chat.id).collect::<Vec<_>>()))
         .order(conversations::last_message_at.desc())
         .limit(TEXTS_MAX)
@@ -155,7 +156,7 @@ pub(crate) async fn customer(
         known.iter().find(|chat| chat.id == id).map_or(conversation.last_message_at, |chat| chat.notified_at);
     let last: Option<(super::files::MessageContent, Timestamp)> = messages::table
         .filter(messages::conversation_id.eq(id))
-        .filter(messages::author.eq(Author::Visitor.as_str()))
+        .filter(messages::author.eq(Author::Visitor))
         .order((messages::created_at.gt(notified_at), messages::seq.desc()))
         .select(((messages::body, messages::files), messages::created_at))
         .first(conn)
@@ -182,7 +183,9 @@ async fn was_sent_name(
     let notified: Vec<SqlJson> = deliveries::table
         .filter(deliveries::conversation_id.eq(id))
         .filter(deliveries::recipient_id.eq(phone))
-        .filter(deliveries::state.ne_all(UNDELIVERED_STATES).and(deliveries::state.ne("suppressed")))
+        .filter(
+            deliveries::state.ne_all(UNDELIVERED_STATES).and(deliveries::state.ne(DeliveryState::Suppressed)),
+        )
         .order(deliveries::created_at.desc())
         .limit(TEXTS_MAX)
         .select(deliveries::facts)
@@ -205,7 +208,9 @@ async fn notified_in_thread(
         .filter(attempts::chat_number.eq(number).and(attempts::started_at.le(at)))
         .filter(attempts::number.eq(deliveries::attempts).and(deliveries::state.ne_all(UNDELIVERED_STATES)))
         .filter(
-            deliveries::state.ne("suppressed").and(deliveries::kind.ne(NoticeKind::ReplyReceipt.as_str())),
+            deliveries::state
+                .ne(DeliveryState::Suppressed)
+                .and(deliveries::kind.ne(NoticeKind::ReplyReceipt)),
         )
         .order(attempts::started_at.desc())
         .limit(1)
@@ -222,7 +227,7 @@ pub(crate) async fn from_links(conn: &mut Conn, phone: RecipientId, at: Timestam
         .inner_join(deliveries::table.on(deliveries::id.eq(attempts::delivery_id)))
         .filter(links::recipient_id.eq(phone).and(links::revoked_at.is_null()))
         .filter(attempts::started_at.le(at))
-        .filter(deliveries::provider.ne(EMAIL).and(deliveries::kind.ne(NoticeKind::ReplyReceipt.as_str())))
+        .filter(deliveries::provider.ne(EMAIL).and(deliveries::kind.ne(NoticeKind::ReplyReceipt)))
         .filter(deliveries::state.ne_all(UNDELIVERED_STATES))
         .order(attempts::started_at.desc())
         .limit(TEXTS_MAX)
@@ -261,7 +266,9 @@ pub(super) async fn other_names(
 ) -> QueryResult<Vec<String>> {
     conversations::table
         .filter(
-            conversations::last_message_at.ge(since).or(conversations::status.eq_any(["waiting", "open"])),
+            conversations::last_message_at
+                .ge(since)
+                .or(conversations::status.eq_any(ConversationStatus::NOT_CLOSED)),
         )
         .filter(conversations::name.is_not_null())
         .filter(conversations::id.ne_all(known.iter().map(|chat| chat.id).collect::<Vec<_>>()))

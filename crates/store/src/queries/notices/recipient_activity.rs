@@ -75,12 +75,16 @@ pub(super) async fn notices_until(
     at: Timestamp,
 ) -> QueryResult<Vec<Activity>> {
     // A call counts as undelivered unless they pressed 1, but they may have heard it.
-    let may_have_arrived = deliveries::state.ne("undelivered").or(deliveries::provider.eq(CALL));
+    let may_have_arrived = deliveries::state.ne(DeliveryState::Undelivered).or(deliveries::provider.eq(CALL));
     let sent: Vec<SentNotice> = attempts::table
         .inner_join(deliveries::table)
         .filter(deliveries::recipient_id.eq(person.id))
         .filter(deliveries::phone.eq(person.phone.as_e164()).or(deliveries::provider.eq(EMAIL)))
-        .filter(deliveries::state.ne_all(["ready", "failed", "suppressed"]).and(may_have_arrived))
+        .filter(
+            deliveries::state
+                .ne_all([DeliveryState::Ready, DeliveryState::Failed, DeliveryState::Suppressed])
+                .and(may_have_arrived),
+        )
         .filter(attempts::number.eq(deliveries::attempts))
         .filter(attempts::started_at.between(at.minus(LOOK_BACK), at))
         .order(attempts::started_at.desc())

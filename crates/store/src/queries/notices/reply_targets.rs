@@ -112,7 +112,7 @@ async fn introductions(
             messages::conversation_id
                 .eq_any(nameless.take(DETAILED_MAX).map(|chat| chat.id).collect::<Vec<_>>()),
         )
-        .filter(messages::seq.le(INTRODUCTION_SEQ_MAX).and(messages::author.eq(Author::Visitor.as_str())))
+        .filter(messages::seq.le(INTRODUCTION_SEQ_MAX).and(messages::author.eq(Author::Visitor)))
         .select((messages::conversation_id, messages::body))
         .load(conn)
         .await?;
@@ -130,7 +130,7 @@ async fn last_written(
 ) -> QueryResult<HashMap<ConversationId, Timestamp>> {
     let rows: Vec<(ConversationId, Option<Timestamp>)> = messages::table
         .filter(messages::conversation_id.eq_any(chats.to_vec()))
-        .filter(messages::author.eq(author.as_str()).and(messages::auto.is_null()))
+        .filter(messages::author.eq(author).and(messages::auto.is_null()))
         .group_by(messages::conversation_id)
         .select((messages::conversation_id, diesel::dsl::max(messages::created_at)))
         .load(conn)

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use deskbell_domain::delivery::{Delivery, EMAIL};
+use deskbell_domain::delivery::{Delivery, DeliveryState, EMAIL};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{DeliveryId, Timestamp};
@@ -11,7 +11,6 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::settings;
-use super::deliveries::UNSETTLED;
 use super::dispatch_context::DEFERRED_REASONS;
 use super::lock_due::lock_deliveries;
 use super::transitions::write_deliveries;
@@ -40,12 +39,11 @@ pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<u
         let is_outdated = deliveries::updated_at.lt(changed_at.plus(CLOCK_SKEW_MAX));
         let depends_on_settings =
             deliveries::reason.is_null().or(deliveries::reason.eq_any(DEFERRED_REASONS));
-        let grace_kinds = [NoticeKind::ReplyUndelivered, NoticeKind::Assigned, NoticeKind::FollowUp]
-            .map(NoticeKind::as_str);
+        let grace_kinds = [NoticeKind::ReplyUndelivered, NoticeKind::Assigned, NoticeKind::FollowUp];
         let has_grace = deliveries::provider.eq(EMAIL).or(deliveries::kind.eq_any(grace_kinds));
         let is_in_grace = has_grace.and(deliveries::due_at.le(now.plus(GRACE_MAX)));
         let needs_replanning = deliveries::state
-            .eq("ready")
+            .eq(DeliveryState::Ready)
             .and(depends_on_settings)
             .and(is_outdated)
             .and(diesel::dsl::not(is_in_grace));
@@ -54,7 +52,7 @@ pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<u
         let is_push_fallback = deliveries::text_after_s.gt(0).and(deliveries::reason.is_null());
         let is_orphaned_fallback = is_push_fallback.and(deliveries::recipient_id.ne_all(with_device));
         let deferred: Vec<DeliveryId> = deliveries::table
-            .filter(deliveries::state.eq_any(UNSETTLED))
+            .filter(deliveries::state.eq_any(DeliveryState::UNSETTLED))
             .filter(deliveries::next_at.gt(ahead))
             .filter(deliveries::updated_at.gt(ahead).or(needs_replanning).or(is_orphaned_fallback))
             .limit(BATCH_SIZE)

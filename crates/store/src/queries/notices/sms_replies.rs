@@ -4,7 +4,8 @@ use std::slice::from_ref;
 use std::time::Duration;
 
 use deskbell_domain::conversations::sms_replies::{
-    Decision, Note, Reason, ReplyAction, ThreadState, is_same_text, may_address, should_ignore,
+    Decision, Note, Reason, ReplyAction, StaffTextState, ThreadState, is_same_text, may_address,
+    should_ignore,
 };
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{RecipientId, Timestamp};
@@ -31,7 +32,7 @@ const RATE_WINDOW: Duration = Duration::from_secs(10 * 60);
 
 pub(crate) async fn pending_sms_replies(conn: &mut Conn, limit: i64) -> QueryResult<Vec<String>> {
     sms_answers::table
-        .filter(sms_answers::state.eq("new"))
+        .filter(sms_answers::state.eq(StaffTextState::New))
         .order((sms_answers::received_at, sms_answers::sid))
         .limit(limit)
         .select(sms_answers::sid)
@@ -41,7 +42,7 @@ pub(crate) async fn pending_sms_replies(conn: &mut Conn, limit: i64) -> QueryRes
 
 pub(crate) async fn purge_sms_replies(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     diesel::delete(sms_answers::table)
-        .filter(sms_answers::state.eq("settled"))
+        .filter(sms_answers::state.eq(StaffTextState::Settled))
         .filter(sms_answers::received_at.lt(before))
         .execute(conn)
         .await
@@ -53,7 +54,8 @@ pub(crate) async fn settle_sms_reply(
     options: &SettleSmsReply<'_>,
 ) -> QueryResult<Option<(SmsReply, Option<OutboxEvent>)>> {
     in_transaction!(conn, async |conn| {
-        let unsettled = || sms_answers::table.find(sid).filter(sms_answers::state.ne("settled"));
+        let unsettled =
+            || sms_answers::table.find(sid).filter(sms_answers::state.ne(StaffTextState::Settled));
         let sender: Option<RecipientId> =
             unsettled().select(sms_answers::recipient_id).first(conn).await.optional()?;
         let Some(sender) = sender else { return Ok(None) };
@@ -192,7 +194,7 @@ async fn apply(
         ReplyAction::Ask { text, note } => {
             let mut quoted: Vec<_> = held.iter().map(SmsReplyRow::label).collect();
             if let Some(text) = text {
-                let hold = (sms_answers::state.eq("asked"), sms_answers::body.eq(text));
+                let hold = (sms_answers::state.eq(StaffTextState::Held), sms_answers::body.eq(text));
                 diesel::update(sms_answers::table.find(&sms.sid)).set(hold).execute(conn).await?;
                 quoted.push(sms.files.with_localized_label("en", text));
             }
@@ -244,7 +246,7 @@ async fn describe_question(
 async fn mark_settled(conn: &mut Conn, rows: &[SmsReplyRow]) -> QueryResult<usize> {
     diesel::update(sms_answers::table)
         .filter(sms_answers::sid.eq_any(rows.iter().map(|sms| &sms.sid)))
-        .set((sms_answers::state.eq("settled"), sms_answers::body.eq("")))
+        .set((sms_answers::state.eq(StaffTextState::Settled), sms_answers::body.eq("")))
         .execute(conn)
         .await
 }

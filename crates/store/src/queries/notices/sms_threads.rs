@@ -2,7 +2,7 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::sms_replies::{
-    Activity, ActivityKind, Decision, NotifiedChat, ReplyRouter, ThreadState,
+    Activity, ActivityKind, Decision, NotifiedChat, ReplyRouter, StaffTextState, ThreadState,
 };
 use deskbell_domain::team::recipient::Recipient;
 use diesel::QueryResult;
@@ -117,7 +117,7 @@ pub(crate) async fn overdue_sms_replies(conn: &mut Conn, now: Timestamp) -> Quer
 /// The router limits how many texts each thread holds.
 async fn held(conn: &mut Conn) -> QueryResult<Vec<SmsReplyRow>> {
     sms_answers::table
-        .filter(sms_answers::state.eq("asked"))
+        .filter(sms_answers::state.eq(StaffTextState::Held))
         .order((sms_answers::received_at, sms_answers::sid))
         .select(SmsReplyRow::as_select())
         .load(conn)

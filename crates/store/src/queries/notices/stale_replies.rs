@@ -2,7 +2,7 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::recovery::Staleness;
-use deskbell_domain::conversations::sms_replies::should_ignore;
+use deskbell_domain::conversations::sms_replies::{StaffTextState, should_ignore};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
@@ -36,7 +36,11 @@ pub(super) async fn from_sender_of(
         Some(cause) => cause,
     };
     let mut rows: Vec<SmsReplyRow> = sms_answers::table
-        .filter(sms_answers::recipient_id.eq(sms.recipient_id).and(sms_answers::state.ne("settled")))
+        .filter(
+            sms_answers::recipient_id
+                .eq(sms.recipient_id)
+                .and(sms_answers::state.ne(StaffTextState::Settled)),
+        )
         .order((sms_answers::received_at, sms_answers::sid))
         .limit(ROWS_MAX)
         .select(SmsReplyRow::as_select())

@@ -59,7 +59,7 @@ async fn lease_due(
 ) -> QueryResult<Vec<(Delivery, Attempt)>> {
     in_transaction!(conn, async |conn| {
         let due: Vec<DeliveryId> = deliveries::table
-            .filter(deliveries::state.eq_any(states.iter().map(|state| state.as_str())))
+            .filter(deliveries::state.eq_any(states.iter().copied()))
             .filter(deliveries::next_at.le(now))
             .filter(deliveries::provider.eq_any(providers))
             .order(deliveries::next_at)

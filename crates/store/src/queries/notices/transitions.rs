@@ -176,7 +176,7 @@ impl SideEffects {
 }
 
 /// A text's final state and reason.
-type FinalStatus = (String, Option<String>);
+type FinalStatus = (DeliveryState, Option<String>);
 
 /// Records whether texts reach a recipient's number, and disables it on permanent failure.
 async fn record_text_outcome(
@@ -198,8 +198,12 @@ async fn record_text_outcome(
                 reason.failures_needed() == 1
                     || all(&|(_, stored)| stored.as_deref() == Some(reason.as_str()))
             });
-            let texts_fail =
-                all(&|(state, _)| matches!(state.as_str(), "undelivered" | "failed" | "suppressed"));
+            let texts_fail = all(&|(state, _)| {
+                matches!(
+                    state,
+                    DeliveryState::Undelivered | DeliveryState::Failed | DeliveryState::Suppressed
+                )
+            });
             if !texts_fail && disabled.is_none() {
                 return Ok(());
             }
@@ -211,7 +215,7 @@ async fn record_text_outcome(
         .execute(conn)
         .await?;
     if let Some(reason) = disabled {
-        let disabled = recipients::disabled_reason.eq(Some(reason.as_str()));
+        let disabled = recipients::disabled_reason.eq(Some(reason));
         diesel::update(row).set(disabled).execute(conn).await?;
     }
     Ok(())
@@ -223,14 +227,24 @@ async fn recent_statuses(
     recipient: RecipientId,
     phone: &str,
 ) -> QueryResult<Vec<FinalStatus>> {
-    let was_sent = deliveries::reason.is_null().or(deliveries::reason.ne(DeliveryReason::TooOld.as_str()));
+    let was_sent = deliveries::reason.is_null().or(deliveries::reason.ne(DeliveryReason::TooOld));
     // The text failed, and someone replied before the retry.
-    let was_not_retried =
-        deliveries::state.eq("suppressed").and(deliveries::resend.eq(Resend::AfterCarrierFailure.as_str()));
+    let was_not_retried = deliveries::state
+        .eq(DeliveryState::Suppressed)
+        .and(deliveries::resend.eq(Resend::AfterCarrierFailure));
     deliveries::table
         .filter(deliveries::recipient_id.eq(recipient))
         .filter(deliveries::phone.eq(phone).and(deliveries::provider.ne_all(NON_SMS_PROVIDERS)))
-        .filter(deliveries::state.eq_any(["sent", "delivered", "undelivered", "failed"]).or(was_not_retried))
+        .filter(
+            deliveries::state
+                .eq_any([
+                    DeliveryState::Sent,
+                    DeliveryState::Delivered,
+                    DeliveryState::Undelivered,
+                    DeliveryState::Failed,
+                ])
+                .or(was_not_retried),
+        )
         .filter(was_sent)
         .order(deliveries::id.desc())
         .limit(i64::try_from(TEXTS_FAIL_AFTER).unwrap_or(i64::MAX))

@@ -76,7 +76,7 @@ pub(crate) async fn plan(
         .any(|first| first.privacy.is_some());
     let recent = deliveries::table
         .filter(deliveries::conversation_id.eq(chat.id))
-        .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS.map(NoticeKind::as_str)))
+        .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS))
         .filter(deliveries::created_at.gt(now.minus(COOLDOWN)));
     let recent: Vec<(Timestamp, SqlJson)> =
         recent.select((deliveries::created_at, deliveries::facts)).load(conn).await?;

@@ -23,7 +23,7 @@ pub(crate) async fn record(
 ) -> QueryResult<()> {
     let proof = (
         customer_reach::consent_phone.eq(phone),
-        customer_reach::consent_sentence.eq(consent.as_str()),
+        customer_reach::consent_sentence.eq(consent),
         customer_reach::consent_at.eq(Some(at)),
         customer_reach::consent_by.eq(None::<&str>),
         customer_reach::consent_label.eq(None::<&str>),
@@ -59,7 +59,7 @@ pub(super) async fn record_by_staff(
     record(conn, id, phone, TextConsent::Staff, entry.at).await?;
     // An earlier reply is still undelivered, but its reason no longer holds.
     let generic_reason = (row.undelivered_reason() == Some(DeliveryReason::NoConsent))
-        .then_some(customer_reach::undelivered_reason.eq(DeliveryReason::CarrierRefused.as_str()));
+        .then_some(customer_reach::undelivered_reason.eq(DeliveryReason::CarrierRefused));
     diesel::update(reachability::row(id))
         .set((customer_reach::consent_by.eq(&entry.actor), generic_reason))
         .execute(conn)
@@ -97,7 +97,7 @@ pub(super) async fn clear_declined(
     texted_at: Timestamp,
 ) -> QueryResult<()> {
     let declined = customer_reach::consent_sentence
-        .eq_any(TextConsent::DECLINED.map(TextConsent::as_str))
+        .eq_any(TextConsent::DECLINED)
         .and(customer_reach::consent_at.le(texted_at));
     let cleared = (
         customer_reach::consent_phone.eq(None::<&str>),

@@ -173,7 +173,9 @@ pub(super) async fn chats_with_entered_number(
     let texting = OfflineReplyPolicy { settings, default_country, sender, email: None, recipients: &[] };
     let chats: Vec<(ConversationId, Option<String>, Timestamp)> = conversations::table
         .filter(
-            conversations::status.eq_any(["waiting", "open"]).and(conversations::last_message_at.gt(since)),
+            conversations::status
+                .eq_any(ConversationStatus::NOT_CLOSED)
+                .and(conversations::last_message_at.gt(since)),
         )
         .filter(conversations::phone.is_not_null())
         .filter(conversations::known_phone.is_null().or(conversations::known_phone.eq(phone)))

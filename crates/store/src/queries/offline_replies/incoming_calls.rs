@@ -44,7 +44,7 @@ pub(crate) async fn call_context(
 pub(crate) async fn is_ringing_for(conn: &mut Conn, call: Call<'_>, now: Timestamp) -> QueryResult<bool> {
     let other_calls = customer_texts::table
         .filter(customer_texts::phone.eq(call.from).and(customer_texts::call_sid.ne(call.sid)))
-        .filter(customer_texts::call_state.eq(Ringing.as_str()))
+        .filter(customer_texts::call_state.eq(Ringing))
         .filter(customer_texts::received_at.between(now.minus(RINGING_MAX), now.plus(RINGING_MAX)))
         .select(customer_texts::call_sid);
     diesel::select(diesel::dsl::exists(other_calls)).get_result(conn).await
@@ -132,10 +132,10 @@ async fn insert(
         customer_texts::id.eq(new_message_id(now)),
         customer_texts::phone.eq(call.from),
         customer_texts::body.eq(MISSED_CALL_PREFIX),
-        customer_texts::emergency_key.eq(call.voicemail.key.map(EmergencyKey::as_str)),
+        customer_texts::emergency_key.eq(call.voicemail.key),
         customer_texts::received_at.eq(now),
         customer_texts::call_sid.eq(call.sid),
-        customer_texts::call_state.eq(if rung.is_some() { Ringing } else { Missed }.as_str()),
+        customer_texts::call_state.eq(if rung.is_some() { Ringing } else { Missed }),
         customer_texts::teammate_id.eq(rung.map(|person| person.id)),
         customer_texts::teammate_name.eq(rung.map(|person| &person.name)),
         customer_texts::due_at.eq(Some(due_at)),
@@ -150,9 +150,8 @@ async fn transition(
     to: CallState,
     due_at: Timestamp,
 ) -> QueryResult<()> {
-    let from: Vec<&str> = from.iter().map(|state| state.as_str()).collect();
-    let change = (customer_texts::call_state.eq(to.as_str()), customer_texts::due_at.eq(Some(due_at)));
-    diesel::update(row(call).filter(customer_texts::call_state.eq_any(from)))
+    let change = (customer_texts::call_state.eq(to), customer_texts::due_at.eq(Some(due_at)));
+    diesel::update(row(call).filter(customer_texts::call_state.eq_any(from.to_vec())))
         .set(change)
         .execute(conn)
         .await
@@ -161,9 +160,8 @@ async fn transition(
 
 /// Makes an unanswered call due no later than `at`.
 async fn post_by(conn: &mut Conn, call: Call<'_>, at: Timestamp) -> QueryResult<()> {
-    let later =
-        row(call).filter(customer_texts::call_state.ne(Answered.as_str()).and(customer_texts::due_at.gt(at)));
-    let change = (customer_texts::call_state.eq(Missed.as_str()), customer_texts::due_at.eq(Some(at)));
+    let later = row(call).filter(customer_texts::call_state.ne(Answered).and(customer_texts::due_at.gt(at)));
+    let change = (customer_texts::call_state.eq(Missed), customer_texts::due_at.eq(Some(at)));
     diesel::update(later).set(change).execute(conn).await.map(drop)
 }
 
@@ -180,7 +178,7 @@ async fn record_emergency_key(conn: &mut Conn, call: Call<'_>, now: Timestamp) -
     if record_id(conn, &format!("{}/key", call.sid), now).await? {
         revise(conn, call, now).await?;
         diesel::update(row(call))
-            .set(customer_texts::emergency_key.eq(EmergencyKey::Pressed.as_str()))
+            .set(customer_texts::emergency_key.eq(EmergencyKey::Pressed))
             .execute(conn)
             .await?;
     }

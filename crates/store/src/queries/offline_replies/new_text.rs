@@ -153,7 +153,7 @@ async fn create_chat(conn: &mut Conn, text: &NewText) -> QueryResult<Conversatio
         conversations::id.eq(id),
         conversations::start_client_message_id.eq(ClientMessageId::mint(&ManualClock::new(now))),
         conversations::token_hash.eq(TokenHash::NONE.as_bytes().to_vec()),
-        conversations::status.eq(ConversationStatus::Open.as_str()),
+        conversations::status.eq(ConversationStatus::Open),
         conversations::name.eq(text.name.clone().unwrap_or(known_name)),
         conversations::phone.eq(phone),
         conversations::locale.eq(widget_settings::widget_settings_section(conn).await?.0.widget.locale),

@@ -22,11 +22,7 @@ pub(crate) async fn text_only_chats(
         .filter(
             messages::conversation_id.eq_any(rows.iter().map(|row| row.conversation_id).collect::<Vec<_>>()),
         )
-        .filter(
-            messages::privacy
-                .eq(TextPrivacy::Withheld.as_str())
-                .and(messages::author.eq(Author::Visitor.as_str())),
-        )
+        .filter(messages::privacy.eq(TextPrivacy::Withheld).and(messages::author.eq(Author::Visitor)))
         .group_by(messages::conversation_id)
         .select((messages::conversation_id, diesel::dsl::max(messages::seq)))
         .load(conn)
@@ -53,7 +49,7 @@ async fn has_visitor_returned(conn: &mut Conn, id: ConversationId, last_text: i6
     let next = |author: Author, after: i64| {
         messages::table
             .filter(messages::conversation_id.eq(id).and(messages::seq.gt(after)))
-            .filter(messages::author.eq(author.as_str()).and(messages::auto.is_null()))
+            .filter(messages::author.eq(author).and(messages::auto.is_null()))
             .select(diesel::dsl::min(messages::seq))
     };
     let Some(reply) = next(Author::Agent, last_text).first::<Option<i64>>(conn).await? else {
@@ -88,7 +84,7 @@ pub(crate) async fn mark_seen_by_visitor(
 ) -> QueryResult<Option<i64>> {
     let replies = messages::table
         .filter(messages::conversation_id.eq(id).and(messages::seq.le(seq)))
-        .filter(messages::author.eq(Author::Agent.as_str()).and(messages::auto.is_null()))
+        .filter(messages::author.eq(Author::Agent).and(messages::auto.is_null()))
         .order(messages::seq.desc());
     let is_readable = messages::privacy.is_null().or(messages::seq.gt(verified_after.unwrap_or(i64::MAX)));
     let seq = match replies.select(is_readable).first(conn).await.optional()? {

@@ -43,7 +43,7 @@ pub(crate) async fn load<'a>(
         .await?;
     let declined: Vec<ConversationId> = customer_reach::table
         .filter(customer_reach::conversation_id.eq_any(chats))
-        .filter(customer_reach::consent_sentence.eq_any(TextConsent::DECLINED.map(TextConsent::as_str)))
+        .filter(customer_reach::consent_sentence.eq_any(TextConsent::DECLINED))
         .select(customer_reach::conversation_id)
         .load(conn)
         .await?;
@@ -71,15 +71,14 @@ async fn recently_sent(
     numbers: Vec<String>,
     request: &ClaimRequest<'_>,
 ) -> QueryResult<Vec<SentText>> {
-    let free =
-        AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
+    let free = AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free());
     let within = |time| attempts::started_at.gt(request.now.minus(time));
     let sent: Vec<(Delivery, i32, Timestamp)> = attempts::table
         .inner_join(deliveries::table)
         .filter(within(LIMITS_WINDOW))
         .filter(deliveries::provider.eq_any(request.providers))
         .filter(within(LONGEST_DAY).or(deliveries::phone.eq_any(numbers)))
-        .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS.map(NoticeKind::as_str)))
+        .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
         .select((delivery_columns(), attempts::segments, attempts::started_at))
         .load(conn)
@@ -108,7 +107,7 @@ pub(super) async fn history(
         attempts::table
             .inner_join(deliveries::table)
             .filter(deliveries::provider.ne(EMAIL))
-            .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS.map(NoticeKind::as_str)))
+            .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS))
             .order(attempts::started_at)
             .select((delivery_columns(), attempts::segments, attempts::started_at, attempts::outcome))
             .into_boxed()

@@ -113,7 +113,7 @@ pub(crate) async fn mark(
         return Ok(());
     }
     let reopened = (chat.status == ConversationStatus::Closed).then_some((
-        conversations::status.eq(ConversationStatus::Open.as_str()),
+        conversations::status.eq(ConversationStatus::Open),
         conversations::closed_at.eq(None::<Timestamp>),
         conversations::waiting_since.eq(None::<Timestamp>),
     ));
@@ -122,7 +122,7 @@ pub(crate) async fn mark(
     let handler = handling::owner(conn, chat, now).await?.handler();
     handling::hand_off(conn, chat, handler, now).await?;
     wait_timers::recheck(conn, &[chat.id], now).await?;
-    let reason = customer_reach::undelivered_reason.eq(reason.as_str());
+    let reason = customer_reach::undelivered_reason.eq(reason);
     // If the chat is already marked undelivered, notify again only when it gets its first number.
     let needs_notice = (!chat.has_undelivered_reply() || chat.phone.is_none())
         .then_some(customer_reach::needs_staff_notice.eq(true));

@@ -194,7 +194,7 @@ async fn replies_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryRe
     messages::table
         .filter(messages::conversation_id.eq(id))
         .filter(messages::seq.gt(seq))
-        .filter(messages::author.eq(Author::Agent.as_str()))
+        .filter(messages::author.eq(Author::Agent))
         .filter(messages::auto.is_null())
         .order(messages::seq)
         .limit(REPLIES_MAX)
@@ -210,7 +210,7 @@ async fn latest_if_undelivered(conn: &mut Conn, row: &OfflineReplyRow) -> QueryR
     }
     deliveries::table
         .filter(deliveries::conversation_id.eq(row.conversation_id))
-        .filter(deliveries::kind.eq(NoticeKind::OfflineReply.as_str()))
+        .filter(deliveries::kind.eq(NoticeKind::OfflineReply))
         .order((deliveries::created_at.desc(), deliveries::id.desc()))
         .select(delivery_columns())
         .first(conn)
@@ -226,7 +226,7 @@ pub(super) async fn visitor_location(
 ) -> QueryResult<(CustomerPresence, i64, Timestamp)> {
     let last: Option<(Option<String>, i64, Timestamp)> = messages::table
         .filter(messages::conversation_id.eq(id))
-        .filter(messages::author.eq(Author::Visitor.as_str()))
+        .filter(messages::author.eq(Author::Visitor))
         .order(messages::seq.desc())
         .select((messages::privacy, messages::seq, messages::created_at))
         .first(conn)

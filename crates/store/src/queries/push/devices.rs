@@ -1,4 +1,5 @@
-use deskbell_domain::team::push_device::{DEVICES_PER_USER_MAX, Device, DevicePushResult, Platform};
+use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::team::push_device::{DEVICES_PER_USER_MAX, Device, DevicePushResult};
 use deskbell_domain::{ConversationId, DeviceId, RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -87,7 +88,7 @@ pub(crate) async fn save_device(
             devices::auth.eq(&device.auth),
             devices::name.eq(&device.name),
             devices::created_at.eq(device.created_at),
-            devices::platform.eq(device.platform.map(Platform::as_str)),
+            devices::platform.eq(device.platform),
             devices::shows_previews.eq(device.shows_previews),
         );
         diesel::insert_into(devices::table).values(row).execute(conn).await?;
@@ -146,7 +147,7 @@ pub(crate) async fn push_target(
     };
     let is_undelivered = conversations::undelivered_seq.gt(conversations::seen_by_visitor);
     let waiting: Vec<ConversationId> = conversations::table
-        .filter(conversations::status.eq_any(["waiting", "open"]))
+        .filter(conversations::status.eq_any(ConversationStatus::NOT_CLOSED))
         .filter(conversations::waiting_since.is_not_null().or(is_undelivered))
         .limit(BADGE_MAX)
         .select(conversations::id)

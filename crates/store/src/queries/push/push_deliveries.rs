@@ -1,6 +1,6 @@
 //! Tracks push notifications and their fallback texts.
 
-use deskbell_domain::delivery::{CALL, Delivery, PUSH};
+use deskbell_domain::delivery::{CALL, Delivery, DeliveryState, PUSH};
 use deskbell_domain::{ConversationId, DeliveryId, DeviceId, EventId, RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -89,7 +89,7 @@ async fn pending_fallbacks(
     now: Timestamp,
 ) -> QueryResult<Vec<Delivery>> {
     let waiting: Vec<Delivery> = deliveries::table
-        .filter(deliveries::conversation_id.eq(chat).and(deliveries::state.eq("ready")))
+        .filter(deliveries::conversation_id.eq(chat).and(deliveries::state.eq(DeliveryState::Ready)))
         .filter(deliveries::text_after_s.gt(0).or(deliveries::provider.eq(CALL)))
         .filter(deliveries::seen_at.is_null())
         .filter(has_known_kind())
@@ -135,7 +135,7 @@ pub(crate) async fn expedite_fallback_texts(
     let (events, recipients): (Vec<_>, Vec<_>) = rows.into_iter().unzip();
     let waiting = deliveries::table
         .filter(deliveries::event_id.eq_any(events).and(deliveries::recipient_id.eq_any(recipients)))
-        .filter(deliveries::state.eq("ready").and(deliveries::text_after_s.gt(0)))
+        .filter(deliveries::state.eq(DeliveryState::Ready).and(deliveries::text_after_s.gt(0)))
         .filter(deliveries::seen_at.is_null())
         .select(delivery_columns());
     let mut waiting: Vec<Delivery> = skip_locked!(waiting).load(conn).await?;

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
+use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::notices::policy::ACTIVE_CHAT_WINDOW;
 use deskbell_domain::routing::Routing;
 use deskbell_domain::routing::auto_assignment::{AvailableAgent, UnclaimedChat};
@@ -107,7 +108,9 @@ async fn assignable_chats(
 ) -> QueryResult<Vec<Conversation>> {
     let waiting: Vec<Conversation> = conversations::table
         .filter(
-            conversations::waiting_since.is_not_null().and(conversations::status.eq_any(["waiting", "open"])),
+            conversations::waiting_since
+                .is_not_null()
+                .and(conversations::status.eq_any(ConversationStatus::NOT_CLOSED)),
         )
         .order((conversations::urgent_since.is_null(), conversations::waiting_since))
         .limit(WAITING_MAX)
@@ -156,7 +159,9 @@ async fn workloads(
     let is_active = conversations::last_message_at.gt(now.minus(ACTIVE_CHAT_WINDOW));
     let assignees: Vec<Option<UserId>> = conversations::table
         .filter(
-            conversations::assignee_id.eq_any(users).and(conversations::status.eq_any(["waiting", "open"])),
+            conversations::assignee_id
+                .eq_any(users)
+                .and(conversations::status.eq_any(ConversationStatus::NOT_CLOSED)),
         )
         .filter(conversations::waiting_since.is_not_null().or(is_active))
         .select(conversations::assignee_id)

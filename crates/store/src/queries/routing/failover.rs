@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState};
 use deskbell_domain::notices::dispatch::BusinessSnapshot;
 use deskbell_domain::routing::failover::failover_deliveries;
@@ -26,12 +27,12 @@ const FAILURE_LOOK_BACK: Duration = Duration::from_secs(3_600);
 const FAILURES_MAX: i64 = 200;
 
 /// The recipient became unavailable while the text was pending, or their phone is off.
-const UNAVAILABLE_REASONS: [&str; 5] = [
-    DeliveryReason::CarrierBusy.as_str(),
-    DeliveryReason::RecipientRemoved.as_str(),
-    DeliveryReason::RecipientDisabled.as_str(),
-    DeliveryReason::Unverified.as_str(),
-    DeliveryReason::TypeOff.as_str(),
+const UNAVAILABLE_REASONS: [DeliveryReason; 5] = [
+    DeliveryReason::CarrierBusy,
+    DeliveryReason::RecipientRemoved,
+    DeliveryReason::RecipientDisabled,
+    DeliveryReason::Unverified,
+    DeliveryReason::TypeOff,
 ];
 
 pub(crate) async fn failover_texts(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<DeliveryId>> {
@@ -41,14 +42,18 @@ pub(crate) async fn failover_texts(conn: &mut Conn, now: Timestamp) -> QueryResu
         .or(conversations::undelivered_seq.gt(conversations::seen_by_visitor))
         .or(conversations::announced_seq.gt(conversations::seen_by_agent));
     let waiting = conversations::table
-        .filter(needs_attention.and(conversations::status.ne("closed")))
+        .filter(needs_attention.and(conversations::status.ne(ConversationStatus::Closed)))
         .filter(conversations::id.nullable().eq(deliveries::conversation_id))
         .select(conversations::id);
     let became_unavailable =
         deliveries::reason.eq_any(UNAVAILABLE_REASONS).and(deliveries::updated_at.gt(deliveries::created_at));
     let failed: Vec<Option<ConversationId>> = deliveries::table
         .filter(is_recent.and(deliveries::updated_at.gt(now.minus(FAILURE_LOOK_BACK))))
-        .filter(deliveries::state.eq_any(["failed", "undelivered"]).or(became_unavailable))
+        .filter(
+            deliveries::state
+                .eq_any([DeliveryState::Failed, DeliveryState::Undelivered])
+                .or(became_unavailable),
+        )
         .filter(diesel::dsl::exists(waiting))
         .order(deliveries::updated_at.desc())
         .limit(FAILURES_MAX)

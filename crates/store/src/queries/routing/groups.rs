@@ -1,3 +1,4 @@
+use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::{ConversationId, GroupId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -21,7 +22,8 @@ pub(crate) async fn transfer_to_group(
     lease_until: Timestamp,
 ) -> QueryResult<Option<Conversation>> {
     in_transaction!(conn, async |conn| {
-        let open_chat = conversations::table.find(id).filter(conversations::status.ne("closed"));
+        let open_chat =
+            conversations::table.find(id).filter(conversations::status.ne(ConversationStatus::Closed));
         if diesel::update(open_chat).set(conversations::group_id.eq(group)).execute(conn).await? == 0 {
             return Ok(None);
         }

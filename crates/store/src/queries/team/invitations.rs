@@ -56,7 +56,7 @@ async fn insert(conn: &mut Conn, invitation: &Invitation, token: TokenHash) -> Q
             dsl::user_id.eq(invitation.user_id),
             dsl::email.eq(&invitation.email),
             dsl::name.eq(&invitation.name),
-            dsl::role.eq(invitation.role.as_str()),
+            dsl::role.eq(invitation.role),
             dsl::created_at.eq(invitation.created_at),
             dsl::expires_at.eq(invitation.expires_at),
             dsl::created_by.eq(invitation.created_by),

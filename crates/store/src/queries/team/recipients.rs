@@ -98,13 +98,13 @@ pub(crate) async fn insert(conn: &mut Conn, recipient: &Recipient) -> QueryResul
             dsl::user_id.eq(recipient.user_id),
             dsl::phone.eq(recipient.phone.as_e164()),
             dsl::email.eq(&recipient.email),
-            dsl::email_when.eq(recipient.email_when.as_str()),
-            dsl::role.eq(recipient.role.as_str()),
+            dsl::email_when.eq(recipient.email_when),
+            dsl::role.eq(recipient.role),
             dsl::types.eq(to_json(&recipient.types)),
             dsl::quiet_hours.eq(to_json(&recipient.quiet_hours)),
             dsl::position.eq(recipient.position),
             dsl::verified_at.eq(recipient.verified_at),
-            dsl::disabled_reason.eq(recipient.disabled_reason.map(DisabledReason::as_str)),
+            dsl::disabled_reason.eq(recipient.disabled_reason),
             dsl::texts_fail.eq(recipient.texts_fail),
             dsl::text_after_s.eq(recipient.text_after_s),
             // Don't notify anyone about a number that was already unreachable when imported.
@@ -133,13 +133,13 @@ pub(crate) async fn update(conn: &mut Conn, before: &Recipient, recipient: &Reci
             dsl::user_id.eq(recipient.user_id),
             dsl::phone.eq(recipient.phone.as_e164()),
             dsl::email.eq(&recipient.email),
-            dsl::email_when.eq(recipient.email_when.as_str()),
-            dsl::role.eq(recipient.role.as_str()),
+            dsl::email_when.eq(recipient.email_when),
+            dsl::role.eq(recipient.role),
             types,
             quiet_hours,
             dsl::position.eq(recipient.position),
             dsl::verified_at.eq(recipient.verified_at),
-            dsl::disabled_reason.eq(recipient.disabled_reason.map(DisabledReason::as_str)),
+            dsl::disabled_reason.eq(recipient.disabled_reason),
             dsl::texts_fail.eq(recipient.texts_fail),
             dsl::text_after_s.eq(recipient.text_after_s),
         ))
@@ -168,7 +168,6 @@ pub(crate) async fn set_opted_out(
     at: Timestamp,
     now: Timestamp,
 ) -> QueryResult<bool> {
-    const OPTED_OUT: &str = DisabledReason::OptedOut.as_str();
     let row = dsl::recipients.filter(dsl::phone.eq(phone));
     let too_late = now.plus(OPT_OUT_SKEW_MAX);
     let is_latest = dsl::opted_at.is_null().or(dsl::opted_at.le(at)).or(dsl::opted_at.gt(too_late));
@@ -177,9 +176,9 @@ pub(crate) async fn set_opted_out(
         return Ok(false);
     }
     let changed = if opted_out {
-        diesel::update(row).set(dsl::disabled_reason.eq(Some(OPTED_OUT))).execute(conn).await?
+        diesel::update(row).set(dsl::disabled_reason.eq(Some(DisabledReason::OptedOut))).execute(conn).await?
     } else {
-        let row = row.filter(dsl::disabled_reason.eq(OPTED_OUT));
+        let row = row.filter(dsl::disabled_reason.eq(DisabledReason::OptedOut));
         let reachable = (dsl::disabled_reason.eq(None::<&str>), dsl::texts_fail.eq(false));
         diesel::update(row).set(reachable).execute(conn).await?
     };

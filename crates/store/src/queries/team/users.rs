@@ -28,7 +28,7 @@ pub(crate) async fn insert(conn: &mut Conn, user: &User) -> QueryResult<bool> {
             users::id.eq(user.id),
             users::email.eq(&user.email),
             users::name.eq(&user.name),
-            users::role.eq(user.role.as_str()),
+            users::role.eq(user.role),
             users::password_hash.eq(&user.password_hash),
             users::created_at.eq(user.created_at),
             users::disabled_at.eq(user.disabled_at),
@@ -123,7 +123,7 @@ pub(crate) async fn edit_team_member(
         diesel::update(users::table.filter(users::id.eq(id)))
             .set((
                 users::name.eq(&user.name),
-                users::role.eq(user.role.as_str()),
+                users::role.eq(user.role),
                 users::disabled_at.eq(user.disabled_at),
             ))
             .execute(conn)
@@ -152,7 +152,7 @@ pub(crate) async fn edit_team_member(
 /// Locks the active admins with a no-op update.
 pub(crate) async fn lock_admins(conn: &mut Conn) -> QueryResult<Vec<UserId>> {
     diesel::update(users::table)
-        .filter(users::role.eq(UserRole::Admin.as_str()))
+        .filter(users::role.eq(UserRole::Admin))
         .filter(users::disabled_at.is_null())
         .set(users::role.eq(users::role))
         .returning(users::id)
