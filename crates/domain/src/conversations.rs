@@ -1,6 +1,7 @@
 //! Conversation states, message content, and message classification.
 
 pub mod auto_replies;
+pub mod channel;
 pub mod files;
 pub mod message_input;
 pub mod no_reply_needed;

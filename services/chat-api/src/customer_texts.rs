@@ -6,6 +6,7 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
+use deskbell_domain::conversations::channel::is_wordless_call;
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::no_reply_needed::needs_no_reply;
 use deskbell_domain::conversations::recovery::{Staleness, URGENT_AGE_MAX, with_delay_note};
@@ -13,7 +14,7 @@ use deskbell_domain::conversations::sms_replies::{
     is_approving_reaction, is_automatic, own_words, should_ignore,
 };
 use deskbell_domain::conversations::urgent_offer::{accepts_offer, is_acceptance, is_away};
-use deskbell_domain::incoming_calls::{EmergencyKey, MISSED_CALL_PREFIX, WORDLESS_EMERGENCY};
+use deskbell_domain::incoming_calls::{EmergencyKey, WORDLESS_EMERGENCY};
 use deskbell_domain::notices::first_message::{Urgency, detect_call_urgency, detect_urgency};
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::team::bearer_token::TokenHash;
@@ -123,7 +124,7 @@ async fn start_chat(state: &AppState, text: &InboundText, is_stale: bool) -> Res
 }
 
 fn body(state: &AppState, text: &InboundText, is_stale: bool) -> Result<MessageBody, Problem> {
-    let is_only_key = text.emergency_key == Some(EmergencyKey::Pressed) && text.body == MISSED_CALL_PREFIX;
+    let is_only_key = text.emergency_key == Some(EmergencyKey::Pressed) && is_wordless_call(&text.body);
     let words = if is_only_key { WORDLESS_EMERGENCY } else { &text.body };
     // A note would turn a thanks or a reaction into a request.
     if is_stale && !needs_no_reply(words) && !should_ignore(words, "") {

@@ -2,12 +2,12 @@
 
 use actix_web::ResponseError as _;
 use actix_web::http::StatusCode;
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
 use deskbell_domain::conversations::urgency::is_hazard;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
-use deskbell_domain::integrations::contact_form::FORM_PREFIX;
 use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::first_message::{Urgency, detect_urgency};
 use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
@@ -16,14 +16,12 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
 use deskbell_events::v1::{Callback, ChatEvent, Handler};
 use deskbell_http::{NetworkKey, Problem, RequestTrace};
-use deskbell_live::hint;
-use deskbell_live::hint::ConversationActivity;
+use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_store::model::conversation::{Conversation, Message};
 use deskbell_store::{AppendMessage, IngestError, IngestedMessage, PendingEvent};
 use tokio::time::timeout;
 
-use crate::outbox_events;
-use crate::outbox_events::EventContext;
+use crate::outbox_events::{self, EventContext};
 use crate::problems::{STORAGE_TIMEOUT, conversation_not_found, ingest_problem, run_query, storage_timeout};
 use crate::state::AppState;
 use crate::urgent_chat_limits::Source;
@@ -235,7 +233,7 @@ async fn await_and_publish(
     let ingested = timeout(STORAGE_TIMEOUT, outcome).await.map_err(|_elapsed| storage_timeout())?;
     let ingested = ingested.map_err(ingest_problem)?;
     let (IngestedMessage::Created(message) | IngestedMessage::Duplicate(message)) = &ingested;
-    if message.privacy.is_none() && !(message.seq == 1 && message.body.starts_with(FORM_PREFIX)) {
+    if message.channel() == MessageChannel::Widget {
         state.record_visit(message.conversation_id);
     }
     match ingested {

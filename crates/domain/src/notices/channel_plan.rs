@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use super::kind::NoticeKind;
-use crate::delivery::{DRY_RUN, DeliveryRecipient, EMAIL, NewDelivery, PUSH};
+use crate::delivery::{Channel, DRY_RUN, DeliveryRecipient, EMAIL, NewDelivery, PUSH};
 use crate::team::recipient::Recipient;
 
 /// Plans a notice's texts to a list of people.
@@ -64,7 +64,9 @@ fn is_to(notice: &NewDelivery, person: &Recipient) -> bool {
 /// Gives the push a head start over the text and any fallback email. Urgent notices are never delayed.
 fn delay_after_push(notice: &mut NewDelivery, person: &Recipient) {
     let is_ordinary = matches!(notice.kind, NoticeKind::Chat(_)) && !notice.kind.is_urgent();
-    if is_ordinary && (notice.provider != EMAIL || person.uses_email_as_fallback(notice.kind)) {
+    if is_ordinary
+        && (Channel::of(notice.provider) != Channel::Email || person.uses_email_as_fallback(notice.kind))
+    {
         notice.text_after_s = person.text_after_s;
         notice.due_at = notice.due_at.plus(Duration::from_secs(person.text_after_s.unsigned_abs().into()));
     }

@@ -2,9 +2,9 @@ use std::collections::HashMap;
 use std::fmt;
 use std::sync::Arc;
 
-use deskbell_domain::conversations::auto_replies;
+use deskbell_domain::conversations::channel::ChatOrigin;
 use deskbell_domain::conversations::files::Attachments;
-use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
+use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, auto_replies};
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
 use deskbell_domain::notices::policy::{should_raise_urgent, stays_urgent};
 use deskbell_domain::offline_replies::TextConsent;
@@ -288,12 +288,16 @@ impl StartConversation {
         self.visitor.consent.is_some() || self.visitor.verified.is_some()
     }
 
+    fn origin(&self) -> ChatOrigin {
+        ChatOrigin::decode(self.token_hash)
+    }
+
     pub(crate) fn is_form(&self) -> bool {
-        self.token_hash == TokenHash::FORM
+        self.origin() == ChatOrigin::Form
     }
 
     pub(crate) fn privacy(&self) -> Option<TextPrivacy> {
-        (self.token_hash == TokenHash::NONE).then_some(TextPrivacy::Shown)
+        (self.origin() == ChatOrigin::Phone).then_some(TextPrivacy::Shown)
     }
 
     pub(crate) fn auto_reply_at(&self) -> Option<Timestamp> {

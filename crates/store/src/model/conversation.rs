@@ -1,10 +1,9 @@
 use deskbell_domain::conversations::auto_replies::AutoReplyKind;
+use deskbell_domain::conversations::channel::{MessageChannel, is_wordless_call};
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
-use deskbell_domain::conversations::recovery::without_delay_note;
 use deskbell_domain::conversations::sms_replies::should_ignore;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, Via};
-use deskbell_domain::incoming_calls::{ANSWERED_CALL, MISSED_CALL_PREFIX};
 use deskbell_domain::notices::network_hash::NetworkQuota;
 use deskbell_domain::notices::policy::{Intent, stays_urgent};
 use deskbell_domain::reports::ReportFilter;
@@ -155,9 +154,9 @@ impl Message {
         let may_be_courtesy = self.seq > 1 && self.files.is_empty();
         if may_be_courtesy && needs_no_reply(body) {
             is_acknowledgment(body).then_some(Intent::Acknowledgment)
-        } else if may_be_courtesy && self.privacy.is_some() && should_ignore(body, "") {
+        } else if may_be_courtesy && self.channel().is_phone() && should_ignore(body, "") {
             Some(Intent::Acknowledgment)
-        } else if self.is_call() && without_delay_note(body) == MISSED_CALL_PREFIX {
+        } else if self.is_call() && is_wordless_call(body) {
             Some(Intent::WordlessCall)
         } else if body.contains(['?', '؟', '？']) {
             Some(Intent::Question)
@@ -170,8 +169,12 @@ impl Message {
         self.intent().is_some_and(|intent| intent != Intent::Acknowledgment)
     }
 
+    pub fn channel(&self) -> MessageChannel {
+        MessageChannel::decode(self.seq, self.privacy, &self.body)
+    }
+
     pub fn is_call(&self) -> bool {
-        self.privacy.is_some() && (self.body.starts_with(MISSED_CALL_PREFIX) || self.body == ANSWERED_CALL)
+        self.channel() == MessageChannel::Call
     }
 
     pub fn is_text_only_reply(&self) -> bool {

@@ -1,3 +1,4 @@
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::reports::{ChatSource, FunnelStep, ReportFilter};
@@ -36,10 +37,10 @@ impl FullConversation {
     }
 
     pub fn source(&self) -> ChatSource {
-        match self.messages.first().filter(|first| first.privacy.is_some()) {
-            Some(first) if first.is_call() => ChatSource::Call,
-            Some(_) => ChatSource::Text,
-            None => self.extras.source.unwrap_or(ChatSource::Website),
+        match self.messages.first().map(Message::channel) {
+            Some(MessageChannel::Call) => ChatSource::Call,
+            Some(MessageChannel::Sms) => ChatSource::Text,
+            _ => self.extras.source.unwrap_or(ChatSource::Website),
         }
     }
 }

@@ -159,8 +159,14 @@ fn source_sql(stored_source: &str) -> String {
     format!(
         "CASE WHEN {stored_source} = 'form' THEN {form} WHEN {stored_source} = 'staff' THEN {staff} \
          WHEN conversations.page_url IS NOT NULL THEN {website} ELSE coalesce(( \
-            SELECT CASE WHEN substr(body, 1, {}) = '{MISSED_CALL_PREFIX}' OR body = '{ANSWERED_CALL}' THEN {call} ELSE {text} END FROM messages \
+            SELECT CASE WHEN {} THEN {call} ELSE {text} END FROM messages \
             WHERE conversation_id = conversations.id AND seq = 1 AND via IS NOT NULL), {website}) END",
-        MISSED_CALL_PREFIX.len()
+        is_call_sql()
     )
+}
+
+/// Matches `MessageChannel::decode`, for a message that came by phone.
+pub(crate) fn is_call_sql() -> String {
+    let length = MISSED_CALL_PREFIX.len();
+    format!("(substr(body, 1, {length}) = '{MISSED_CALL_PREFIX}' OR body = '{ANSWERED_CALL}')")
 }

@@ -4,6 +4,7 @@ use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use deskbell_domain::ClientMessageId;
 use deskbell_domain::business::local_time::BusinessClock;
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::files::UPLOAD_OVERDUE_AFTER;
 use deskbell_domain::conversations::message_input::mailto_uri;
 use deskbell_domain::conversations::quick_reply::{QuickReply, fill_name};
@@ -11,8 +12,7 @@ use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::phone::extract_number;
 use deskbell_files::Files;
 use deskbell_http::Problem;
-use deskbell_live::hint;
-use deskbell_live::hint::ConversationActivity;
+use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_store::model::chat_call::ChatCall;
 use deskbell_store::model::conversation::{Assignee, Conversation, Message};
 use maud::{Markup, html};
@@ -264,7 +264,7 @@ impl ChatPage<'_> {
                         span.who { bdi { (by) } ", " }
                         time datetime=(message.created_at) { (self.clock.format_time(message.created_at)) }
                         @if seen { " · Seen" }
-                        @if message.privacy.is_some() && !message.is_call() { " · by text" }
+                        @if message.channel() == MessageChannel::Sms { " · by text" }
                     }
                 }
             }

@@ -3,16 +3,16 @@
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::message_input::normalize_email;
 use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::incoming_calls::{ANSWERED_CALL, MISSED_CALL_PREFIX};
 use deskbell_domain::phone::extract_number;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
+use diesel::dsl::{not, sql};
 use diesel::prelude::*;
 use diesel::sql_types::Bool;
 
 use super::offline_replies::{consent, customer_links, reachability, undelivered};
-use super::{Conn, audit};
+use super::{Conn, audit, reports};
 use crate::model::conversation::Conversation;
 use crate::model::offline_reply::{ContactAuthor, ContactChange, ContactChangeOutcome, OfflineReplyRow};
 use crate::model::settings_and_audit::AuditEntry;
@@ -78,8 +78,7 @@ enum Calls {
 
 /// Replies must keep going to the person who texted, who may not be the one using the widget.
 async fn has_texted(conn: &mut Conn, id: ConversationId, calls: Calls) -> QueryResult<bool> {
-    let is_text =
-        messages::body.not_like(format!("{MISSED_CALL_PREFIX}%")).and(messages::body.ne(ANSWERED_CALL));
+    let is_text = not(sql::<Bool>(&reports::is_call_sql()));
     let texts = messages::table
         .filter(messages::conversation_id.eq(id).and(messages::privacy.is_not_null()))
         .filter(is_text.or::<_, Bool>(calls == Calls::Included));

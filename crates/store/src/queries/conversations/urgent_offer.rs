@@ -1,6 +1,7 @@
 //! When a waiting customer is offered a way to make their chat urgent.
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::urgent_offer::{TEXT_OFFER_COOLDOWN, covers, offer_at};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
@@ -38,7 +39,7 @@ pub(crate) async fn is_text_due(
         return Ok(false);
     }
     let last = unanswered::unanswered_messages(conn, chat, now).await?.into_iter().rfind(Message::is_request);
-    let Some(last) = last.filter(|last| last.privacy.is_some() && !last.is_call()) else { return Ok(false) };
+    let Some(last) = last.filter(|last| last.channel() == MessageChannel::Sms) else { return Ok(false) };
     let sent: Vec<(Timestamp, SqlJson)> = deliveries::table
         .filter(deliveries::conversation_id.eq(chat.id))
         .filter(deliveries::kind.eq(NoticeKind::CustomerReceipt))

@@ -1,6 +1,7 @@
 //! Runs the notification policy on the chats that are due.
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::owner::Handling;
 use deskbell_domain::notices::policy::{
     ACTIVE_CHAT_WINDOW, Audience, CustomerMessage, Intent, Occasion, PhoneReply, Wait, WaitNotice,
@@ -188,7 +189,7 @@ impl<'a> LoadedWait<'a> {
 
     /// A customer who texts is offered a way to make the chat urgent. Returns when to ask again.
     async fn request_urgent_offer(&self, conn: &mut Conn) -> QueryResult<Option<Timestamp>> {
-        let is_text = |message: &&Message| message.privacy.is_some() && !message.is_call();
+        let is_text = |message: &&Message| message.channel() == MessageChannel::Sms;
         let Some(since) = self.requests.last().filter(is_text).and(self.chat.open_wait()) else {
             return Ok(None);
         };

@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashSet};
 
 use deskbell_domain::conversations::ConversationStatus;
-use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery, DeliveryReason, DeliveryState};
+use deskbell_domain::delivery::{AttemptOutcome, Channel, Delivery, DeliveryReason, DeliveryState};
 use deskbell_domain::notices::bundling::{LOOK_BACK_MAX, WINDOW};
 use deskbell_domain::notices::call_limits::{CALL_LIMIT_WINDOW, RecentCalls};
 use deskbell_domain::notices::dispatch::{
@@ -108,7 +108,7 @@ pub(crate) async fn conversation_states(
             .concat(),
         latest: latest(conn, &chats, planned, request).await?,
         first_urgent: first_urgent(conn, due, request).await?,
-        calls: if request.sender == CALL {
+        calls: if Channel::of(request.sender) == Channel::Voice {
             calls::recent(conn, request.now).await?
         } else {
             RecentCalls::default()

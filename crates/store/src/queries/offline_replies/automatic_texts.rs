@@ -73,7 +73,7 @@ pub(crate) async fn plan(
         .await?
         .messages
         .iter()
-        .any(|first| first.privacy.is_some());
+        .any(|first| first.channel().is_phone());
     let recent = deliveries::table
         .filter(deliveries::conversation_id.eq(chat.id))
         .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS))
@@ -137,7 +137,7 @@ fn unconfirmed_opt_out<'a>(
 async fn latest_texts(conn: &mut Conn, chat: &Conversation) -> QueryResult<Vec<Message>> {
     let after_seq = (chat.last_seq - i64::from(MESSAGES_CHECKED)).max(0);
     let mut latest = conversation::messages(conn, chat.id, after_seq, MESSAGES_CHECKED).await?.messages;
-    latest.retain(|message| message.author == Author::Visitor && message.privacy.is_some());
+    latest.retain(|message| message.author == Author::Visitor && message.channel().is_phone());
     Ok(latest)
 }
 

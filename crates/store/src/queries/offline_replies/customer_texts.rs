@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use deskbell_domain::conversations::channel::ChatOrigin;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::urgent_offer::TEXT_OFFER_COOLDOWN;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
@@ -9,7 +10,6 @@ use deskbell_domain::incoming_calls::CALL_TIME_LIMIT;
 use deskbell_domain::offline_replies::chat_matching::{Candidate, THREAD_TIMEOUT, chat_for_text};
 use deskbell_domain::offline_replies::{OfflineReplyPolicy, TextConsent, message_from_sms};
 use deskbell_domain::phone::Country;
-use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, Timestamp};
 use diesel::QueryResult;
@@ -104,8 +104,8 @@ pub(crate) async fn find_chat_for_text(
     let Some(id) = chat_for_text(&candidates, text.received_at) else { return Ok(None) };
     let row = reachability::rows(conn, vec![id]).await?.pop();
     Ok(conversation::token_hash(conn, id).await?.map(|token_hash| {
-        let started_by_sender =
-            token_hash == TokenHash::NONE && row.as_ref().is_none_or(|row| row.corrections == 0);
+        let started_by_sender = ChatOrigin::decode(token_hash) == ChatOrigin::Phone
+            && row.as_ref().is_none_or(|row| row.corrections == 0);
         let privacy = if started_by_sender { TextPrivacy::Shown } else { TextPrivacy::Withheld };
         let offered_at = row.as_ref().and_then(|row| row.urgent_offered_at);
         let has_urgent_offer = offered_at.is_some_and(|at| text.received_at.since(at) < TEXT_OFFER_COOLDOWN);
