@@ -5,26 +5,23 @@
 mod drill_down;
 mod first_response;
 
-use deskbell_domain::conversations::rating::Rating;
+use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::{AttemptOutcome, NON_SMS_PROVIDERS};
 use deskbell_domain::incoming_calls::{ANSWERED_CALL, MISSED_CALL_PREFIX};
-use deskbell_domain::reports::{ChatSource, FunnelStep, Period, ReportChat, TOP_PAGES};
-use deskbell_domain::{Timestamp, UserId};
+use deskbell_domain::reports::{ChatSource, Period, ReportChat, TOP_PAGES};
 use diesel::dsl::{count_star, sql, sum};
 use diesel::prelude::*;
 use diesel::result::Error::DeserializationError;
-use diesel::sql_types::{BigInt, Integer, Nullable, Text};
-use uuid::Uuid;
+use diesel::sql_types::{BigInt, Nullable, Text};
+use first_response::IS_FIRST_CALL;
 
 use super::{Conn, Db, PAGE_SQL, instant_sql, seconds_sql, uuid_sql, wait_sql};
-use crate::model::report::TextUsage;
+use crate::model::report::{ChatGroup, TextUsage};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries};
-use crate::sql::Id;
 
 pub(crate) use drill_down::condition;
 pub(crate) use first_response::FirstResponse;
-use first_response::IS_FIRST_CALL;
 
 pub(crate) const IS_IMPORTED: &str = "EXISTS (SELECT 1 FROM conversation_extras WHERE conversation_id = conversations.id AND imported_at IS NOT NULL)";
 pub(crate) const IS_STAFF_STARTED: &str = "EXISTS (SELECT 1 FROM conversation_extras WHERE conversation_id = conversations.id AND source = 'staff')";
@@ -39,19 +36,18 @@ pub(crate) async fn report_chats(
 ) -> QueryResult<Vec<ReportChat>> {
     let response = FirstResponse::new(counts_calls, str::to_owned);
     let FirstResponse { at, by } = &response;
-    let step = response.funnel_step();
-    let [good, bad] = Rating::ALL;
-    // One decimal digit each. Grouping by one integer is faster than by five columns.
-    let traits = format!(
-        "CAST(CASE extras.rating WHEN '{good}' THEN 0 WHEN '{bad}' THEN 1 ELSE 2 END \
-         + 10 * {step} + 100 * {} \
-         + CASE WHEN urgent_since IS NOT NULL OR extras.was_urgent THEN 1000 ELSE 0 END \
-         + CASE WHEN {at} IS NULL AND waiting_since IS NOT NULL AND status <> 'closed' THEN 10000 ELSE 0 END \
-         AS integer)",
-        source_sql("extras.source")
+    let query = format!(
+        "SELECT extras.rating, {step} AS step, {source} AS source, \
+         urgent_since IS NOT NULL OR extras.was_urgent IS TRUE AS was_urgent, \
+         {at} IS NULL AND waiting_since IS NOT NULL AND status <> 'closed' AS is_waiting, \
+         CASE WHEN {at} IS NOT NULL THEN {by} END AS responder, \
+         {times} AS times FROM {chats} GROUP BY 1, 2, 3, 4, 5, 6",
+        step = response.funnel_step(),
+        source = source_sql("extras.source"),
+        times = times_sql(&response),
+        chats = chats_sql(period),
     );
-    let responder = format!("CASE WHEN {at} IS NOT NULL THEN {by} END");
-    load_chats(conn, period, &response, &format!("{traits}, {responder}"), "GROUP BY 1, 2").await
+    decode_groups(diesel::sql_query(query).load(conn).await?)
 }
 
 pub(crate) async fn report_chat_times(
@@ -60,57 +56,32 @@ pub(crate) async fn report_chat_times(
     counts_calls: bool,
 ) -> QueryResult<Vec<ReportChat>> {
     let response = FirstResponse::new(counts_calls, str::to_owned);
-    load_chats(
-        conn,
-        period,
-        &response,
-        &format!("2, {}", uuid_sql(Uuid::nil())),
-        &format!("AND NOT {IS_STAFF_STARTED}"),
-    )
-    .await
+    let query =
+        format!("SELECT {} FROM {} AND NOT {IS_STAFF_STARTED}", times_sql(&response), chats_sql(period));
+    let times = sql::<Nullable<Text>>(&query).get_result(conn).await?;
+    decode_groups(vec![ChatGroup { times, ..ChatGroup::default() }])
 }
 
-/// Each group's times arrive as one string. A row per chat would take several times the memory.
-async fn load_chats(
-    conn: &mut Conn,
-    period: &Period,
-    response: &FirstResponse,
-    group_columns: &str,
-    last_clause: &str,
-) -> QueryResult<Vec<ReportChat>> {
-    let query = format!(
-        "SELECT {group_columns}, string_agg({} || ' ' || coalesce({}, -1), ',') \
-         FROM {FROM_SQL} LEFT JOIN chat_calls ON {IS_FIRST_CALL} WHERE {} AND extras.imported_at IS NULL {last_clause}",
-        seconds_sql("conversations.created_at"),
-        response.wait_s(),
+fn chats_sql(period: &Period) -> String {
+    format!(
+        "{FROM_SQL} LEFT JOIN chat_calls ON {IS_FIRST_CALL} WHERE {} AND extras.imported_at IS NULL",
         period_sql(period)
-    );
-    let groups: Vec<(i32, Option<UserId>, Option<String>)> =
-        sql::<(Integer, Nullable<Id>, Nullable<Text>)>(&query).load(conn).await?;
+    )
+}
+
+fn times_sql(response: &FirstResponse) -> String {
+    let started_s = seconds_sql("conversations.created_at");
+    format!("string_agg({started_s} || ' ' || coalesce({}, -1), ',')", response.wait_s())
+}
+
+fn decode_groups(groups: Vec<ChatGroup>) -> QueryResult<Vec<ReportChat>> {
     let mut chats = Vec::new();
-    for (traits, responder, times) in groups {
-        let responder = responder.map_or(Uuid::nil(), UserId::as_uuid);
-        for times in times.iter().flat_map(|times| times.split(',')) {
-            let chat = decode_chat(traits.unsigned_abs() as usize, responder, times);
-            chats.push(chat.ok_or_else(|| DeserializationError("invalid report row".into()))?);
+    for group in groups {
+        for times in group.times.iter().flat_map(|times| times.split(',')) {
+            chats.push(group.chat(times).ok_or_else(|| DeserializationError("invalid report row".into()))?);
         }
     }
     Ok(chats)
-}
-
-fn decode_chat(traits: usize, responder: Uuid, times: &str) -> Option<ReportChat> {
-    let digit = |place: usize| traits / place % 10;
-    let (started_s, wait_s) = times.split_once(' ')?;
-    Some(ReportChat {
-        started_s: started_s.parse().ok()?,
-        wait_s: wait_s.parse().ok(),
-        responder,
-        rating: Rating::ALL.get(digit(1)).copied(),
-        step: *FunnelStep::ALL.get(digit(10))?,
-        source: *ChatSource::ALL.get(digit(100))?,
-        was_urgent: digit(1_000) == 1,
-        is_waiting: digit(10_000) == 1,
-    })
 }
 
 pub(crate) async fn top_pages(conn: &mut Conn, period: &Period) -> QueryResult<Vec<(String, i64)>> {
