@@ -6,6 +6,7 @@
 mod channel_choice;
 pub mod chat_matching;
 mod consent;
+pub mod consent_rules;
 mod eligibility;
 pub mod failure_recovery;
 mod inbound;

@@ -5,6 +5,7 @@ use deskbell_domain::conversations::{TextPrivacy, Via};
 use deskbell_domain::delivery::{DRY_RUN, DeliveryReason, DeliveryState, TWILIO};
 use deskbell_domain::incoming_calls::{CallState, EmergencyKey};
 use deskbell_domain::notices::planner::Planner;
+use deskbell_domain::offline_replies::consent_rules::ConsentRecord;
 use deskbell_domain::offline_replies::{EmailAudience, OfflineReplyPolicy, SenderKind, TextConsent};
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
@@ -47,12 +48,20 @@ impl OfflineReplyRow {
 
     /// Whether staff recorded consent for this E.164 number.
     pub(crate) fn has_staff_consent(&self, phone: &str) -> bool {
-        self.consent() == Some(TextConsent::Staff) && self.consent_phone.as_deref() == Some(phone)
+        self.consent_record().is_by_staff(phone)
+    }
+
+    pub(crate) fn consent_record(&self) -> ConsentRecord<'_> {
+        ConsentRecord {
+            choice: self.consent(),
+            phone: self.consent_phone.as_deref(),
+            is_confirmed: self.confirmed_at.is_some(),
+        }
     }
 
     /// Why a reply wasn't delivered. Version 1.1 stored `NoConsent` as `CustomerTextsOff`.
     pub(crate) fn undelivered_reason(&self) -> Option<DeliveryReason> {
-        let is_declined = self.consent().is_some_and(TextConsent::is_declined);
+        let is_declined = self.consent_record().is_declined();
         if is_declined && self.undelivered_reason == Some(DeliveryReason::CustomerTextsOff) {
             return Some(DeliveryReason::NoConsent);
         }

@@ -3,6 +3,7 @@
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::message_input::normalize_email;
 use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::offline_replies::consent_rules::ConsentEvent;
 use deskbell_domain::phone::extract_number;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
@@ -39,11 +40,10 @@ pub(crate) async fn update_contact_as_visitor(
         {
             return Ok(ContactChangeOutcome::LimitReached);
         }
-        if let (Some(Some(phone)), Some(consent)) = (&change.phone, author.consent)
-            // A visitor who only typed the number can't stop the replies to whoever texts from it.
-            && !(consent.is_declined() && has_texted(conn, id, Calls::Excluded).await?)
-        {
-            consent::record(conn, id, phone, consent, author.now).await?;
+        if let (Some(Some(phone)), Some(choice)) = (&change.phone, author.consent) {
+            let has_texted = has_texted(conn, id, Calls::Excluded).await?;
+            let event = ConsentEvent::NumberEntered { choice, has_texted };
+            consent::apply(conn, &row, event, phone, author.now).await?;
         }
         diesel::update(reachability::row(id))
             .set(customer_reach::corrections.eq(corrections))

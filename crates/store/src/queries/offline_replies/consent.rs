@@ -2,6 +2,7 @@
 
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::offline_replies::TextConsent;
+use deskbell_domain::offline_replies::consent_rules::{ConsentChange, ConsentEvent};
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -13,8 +14,24 @@ use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
 use crate::schema::customer_reach;
 
-/// The chat must be locked.
-pub(crate) async fn record(
+/// Saves what `consent_rules` decides. The chat must be locked.
+pub(crate) async fn apply(
+    conn: &mut Conn,
+    row: &OfflineReplyRow,
+    event: ConsentEvent,
+    phone: &str,
+    at: Timestamp,
+) -> QueryResult<ConsentChange> {
+    let change = row.consent_record().apply(event, phone, at);
+    match change {
+        ConsentChange::Keep => {}
+        ConsentChange::Record { choice, at } => record(conn, row.conversation_id, phone, choice, at).await?,
+        ConsentChange::ClearUpTo(at) => clear(conn, row.conversation_id, at).await?,
+    }
+    Ok(change)
+}
+
+async fn record(
     conn: &mut Conn,
     id: ConversationId,
     phone: &str,
@@ -45,18 +62,17 @@ pub(crate) async fn record_staff_consent(
     .await
 }
 
-/// Keeps an earlier record by staff. Opt-outs and blocks are stored separately and still apply. The chat must be locked.
+/// The chat must be locked.
 pub(super) async fn record_by_staff(
     conn: &mut Conn,
     row: &OfflineReplyRow,
     phone: &str,
     entry: &AuditEntry,
 ) -> QueryResult<()> {
-    if row.has_staff_consent(phone) {
+    if apply(conn, row, ConsentEvent::ToldStaff, phone, entry.at).await? == ConsentChange::Keep {
         return Ok(());
     }
     let id = row.conversation_id;
-    record(conn, id, phone, TextConsent::Staff, entry.at).await?;
     // An earlier reply is still undelivered, but its reason no longer holds.
     let generic_reason = (row.undelivered_reason() == Some(DeliveryReason::NoConsent))
         .then_some(customer_reach::undelivered_reason.eq(DeliveryReason::CarrierRefused));
@@ -67,7 +83,7 @@ pub(super) async fn record_by_staff(
     audit::write_audit(conn, &AuditEntry { target: format!("conversation:{id}"), ..entry.clone() }).await
 }
 
-/// Does nothing without a number or if the chat already has a record, so a retry can't undo a later choice.
+/// Does nothing without a number.
 pub(crate) async fn record_first(
     conn: &mut Conn,
     id: ConversationId,
@@ -76,8 +92,8 @@ pub(crate) async fn record_first(
     now: Timestamp,
 ) -> QueryResult<()> {
     let Some((chat, row)) = reachability::lock(conn, id).await? else { return Ok(()) };
-    match chat.phone.as_deref().or(phone).filter(|_| row.consent().is_none() && row.confirmed_at.is_none()) {
-        Some(phone) => record(conn, id, phone, consent, now).await,
+    match chat.phone.as_deref().or(phone) {
+        Some(phone) => apply(conn, &row, ConsentEvent::ChatStarted(consent), phone, now).await.map(drop),
         None => Ok(()),
     }
 }
@@ -90,19 +106,12 @@ pub(crate) async fn record_form_label(conn: &mut Conn, id: ConversationId, label
         .map(drop)
 }
 
-/// Someone who texts the business expects a reply by text, unless they declined afterward. The chat must be locked.
-pub(super) async fn clear_declined(
-    conn: &mut Conn,
-    id: ConversationId,
-    texted_at: Timestamp,
-) -> QueryResult<()> {
-    let declined = customer_reach::consent_sentence
-        .eq_any(TextConsent::DECLINED)
-        .and(customer_reach::consent_at.le(texted_at));
+async fn clear(conn: &mut Conn, id: ConversationId, up_to: Timestamp) -> QueryResult<()> {
+    let is_older = customer_reach::consent_at.le(up_to);
     let cleared = (
         customer_reach::consent_phone.eq(None::<&str>),
         customer_reach::consent_sentence.eq(None::<&str>),
         customer_reach::consent_at.eq(None::<Timestamp>),
     );
-    diesel::update(reachability::row(id).filter(declined)).set(cleared).execute(conn).await.map(drop)
+    diesel::update(reachability::row(id).filter(is_older)).set(cleared).execute(conn).await.map(drop)
 }

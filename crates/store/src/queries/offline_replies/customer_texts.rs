@@ -8,6 +8,7 @@ use deskbell_domain::conversations::urgent_offer::TEXT_OFFER_COOLDOWN;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
 use deskbell_domain::incoming_calls::CALL_TIME_LIMIT;
 use deskbell_domain::offline_replies::chat_matching::{Candidate, THREAD_TIMEOUT, chat_for_text};
+use deskbell_domain::offline_replies::consent_rules::{ConsentEvent, may_declining_caller_join};
 use deskbell_domain::offline_replies::{OfflineReplyPolicy, TextConsent, message_from_sms};
 use deskbell_domain::phone::Country;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
@@ -93,13 +94,11 @@ pub(crate) async fn find_chat_for_text(
     candidates.extend(chats_bound_to(conn, &text.phone, is_sender_blocked, text.received_at).await?);
     if text.is_call() && !text.is_answered_call() && text.consent_at.is_none() {
         let rows = reachability::rows(conn, candidates.iter().map(|chat| chat.id).collect()).await?;
-        let with = |consent| rows.iter().filter(move |row| row.consent() == Some(consent));
-        // This customer declined twice. Joining the website chat would hide its replies from the widget, and
-        // joining an earlier one would text them.
-        if with(TextConsent::CheckboxDeclined).next().is_some() && with(TextConsent::Staff).next().is_none() {
-            candidates
-                .retain(|chat| with(TextConsent::CallDeclined).any(|row| row.conversation_id == chat.id));
-        }
+        let choices: Vec<_> = rows.iter().filter_map(OfflineReplyRow::consent).collect();
+        candidates.retain(|chat| {
+            let row = rows.iter().find(|row| row.conversation_id == chat.id);
+            may_declining_caller_join(row.and_then(OfflineReplyRow::consent), &choices)
+        });
     }
     let Some(id) = chat_for_text(&candidates, text.received_at) else { return Ok(None) };
     let row = reachability::rows(conn, vec![id]).await?.pop();
@@ -220,19 +219,13 @@ pub(crate) async fn settle_text(
                 reachability::bind_phone(conn, id, &text.phone, text.received_at).await?;
             }
             // Caller IDs can be forged, so a call doesn't confirm the number.
-            match (text.is_call(), text.consent_at) {
-                (false, _) => {
-                    reachability::confirm_phone(conn, id, &text.phone, now).await?;
-                    consent::clear_declined(conn, id, text.received_at).await?;
-                }
-                (true, _) if row.has_staff_consent(&text.phone) => {}
-                (true, Some(at)) => consent::record(conn, id, &text.phone, TextConsent::CallKey, at).await?,
-                (true, None) if message.seq == 1 => {
-                    consent::record(conn, id, &text.phone, TextConsent::CallDeclined, text.received_at)
-                        .await?;
-                }
-                (true, None) => {}
-            }
+            let event = if text.is_call() {
+                ConsentEvent::Called { agreed_at: text.consent_at, is_first_message: message.seq == 1 }
+            } else {
+                reachability::confirm_phone(conn, id, &text.phone, now).await?;
+                ConsentEvent::Texted
+            };
+            consent::apply(conn, &row, event, &text.phone, text.received_at).await?;
             if !text.is_call() || text.consent_at.is_some() {
                 automatic_texts::request(conn, id).await?;
             }

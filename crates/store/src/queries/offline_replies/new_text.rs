@@ -4,7 +4,7 @@ use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::offline_replies::chat_matching::{THREAD_TIMEOUT, chat_for_text};
 use deskbell_domain::offline_replies::{
-    REPLY_WINDOW, SentText, TextConsent, asleep_until, check_receipt_limit, sms_sender_name,
+    REPLY_WINDOW, SentText, asleep_until, check_receipt_limit, sms_sender_name,
 };
 use deskbell_domain::phone::{Country, extract_number};
 use deskbell_domain::reports::ChatSource;
@@ -42,8 +42,7 @@ pub(crate) async fn preview_new_text(
     };
     let mut history = send_checks::history(conn, vec![phone.to_owned()], now).await?;
     let has_consent = row.is_some_and(|row| {
-        history.confirmed.iter().any(|confirmed| confirmed == phone)
-            && !row.consent().is_some_and(TextConsent::is_declined)
+        history.confirmed.iter().any(|confirmed| confirmed == phone) && !row.consent_record().is_declined()
     });
     history.confirmed.push(phone.to_owned());
     let held_until = asleep_until(wrote_at, &setup.settings, now)

@@ -213,7 +213,7 @@ pub(crate) async fn visitor_reachability(
             .any(|(address, reason)| Some(address) == used.as_ref() && *reason != DeliveryReason::Blocked)
     };
     let is_untextable = is_opted_out(&row.phone) || row.is_landline();
-    let lacks_consent = !is_untextable && row.consent().is_some_and(TextConsent::is_declined);
+    let lacks_consent = !is_untextable && row.consent_record().is_declined();
     let text = is_untextable || lacks_consent;
     let is_text_only = !reply_visibility::text_only_chats(conn, &rows).await?.is_empty();
     let email = is_opted_out(&row.email) || is_text_only;

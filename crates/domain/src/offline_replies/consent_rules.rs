@@ -1,0 +1,123 @@
+//! Decides how a chat's consent record changes. Opt-outs and blocks are stored by number, and apply regardless.
+
+use super::TextConsent;
+use crate::time::Timestamp;
+
+#[derive(Clone, Copy, Debug, Default)]
+pub struct ConsentRecord<'a> {
+    pub choice: Option<TextConsent>,
+    /// The number that the choice was made for.
+    pub phone: Option<&'a str>,
+    /// Whether the chat's number has texted, or opened a link that was sent to it.
+    pub is_confirmed: bool,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub enum ConsentEvent {
+    /// The choice that came with the chat's first message.
+    ChatStarted(TextConsent),
+    /// The visitor saved a number in the widget.
+    NumberEntered {
+        choice: TextConsent,
+        has_texted: bool,
+    },
+    Texted,
+    Called {
+        agreed_at: Option<Timestamp>,
+        is_first_message: bool,
+    },
+    /// A teammate says that the customer agreed.
+    ToldStaff,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ConsentChange {
+    Keep,
+    Record {
+        choice: TextConsent,
+        at: Timestamp,
+    },
+    /// Removes the choice, unless it was made after this time.
+    ClearUpTo(Timestamp),
+}
+
+impl ConsentRecord<'_> {
+    pub fn apply(self, event: ConsentEvent, phone: &str, at: Timestamp) -> ConsentChange {
+        use ConsentChange::{ClearUpTo, Keep, Record};
+        use ConsentEvent::{Called, ChatStarted, NumberEntered, Texted, ToldStaff};
+
+        match event {
+            // A retried first message mustn't undo a later choice.
+            ChatStarted(_) if self.choice.is_some() || self.is_confirmed => Keep,
+            // A visitor who only typed the number can't stop the replies to whoever texts from it.
+            NumberEntered { choice, has_texted: true } if choice.is_declined() => Keep,
+            ChatStarted(choice) | NumberEntered { choice, .. } => Record { choice, at },
+            // Someone who texts the business expects a reply by text.
+            Texted if self.is_declined() => ClearUpTo(at),
+            // The earlier record names the teammate who vouched for it.
+            Called { .. } | ToldStaff if self.is_by_staff(phone) => Keep,
+            ToldStaff => Record { choice: TextConsent::Staff, at },
+            Called { agreed_at: Some(at), .. } => Record { choice: TextConsent::CallKey, at },
+            Called { is_first_message: true, .. } => Record { choice: TextConsent::CallDeclined, at },
+            Called { .. } | Texted => Keep,
+        }
+    }
+
+    pub fn is_declined(self) -> bool {
+        self.choice.is_some_and(TextConsent::is_declined)
+    }
+
+    /// Whether staff recorded consent for this E.164 number.
+    pub fn is_by_staff(self, phone: &str) -> bool {
+        self.choice == Some(TextConsent::Staff) && self.phone == Some(phone)
+    }
+}
+
+/// Whether a caller who didn't agree to texts may join a chat with this `choice`, given those of all their chats.
+///
+/// If they also declined on the website, joining that chat would hide its replies from the widget, and joining an
+/// earlier one would text them.
+pub fn may_declining_caller_join(choice: Option<TextConsent>, all: &[TextConsent]) -> bool {
+    let has_declined_twice =
+        all.contains(&TextConsent::CheckboxDeclined) && !all.contains(&TextConsent::Staff);
+    !has_declined_twice || choice == Some(TextConsent::CallDeclined)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::ConsentChange::{ClearUpTo, Keep, Record};
+    use super::ConsentEvent::{Called, ChatStarted, NumberEntered, Texted, ToldStaff};
+    use super::TextConsent::{Checkbox, CheckboxDeclined, Staff};
+    use super::*;
+
+    const PHONE: &str = "+14155550101";
+    const NOW: Timestamp = Timestamp::from_micros(1);
+
+    fn recorded(choice: TextConsent) -> ConsentRecord<'static> {
+        ConsentRecord { choice: Some(choice), phone: Some(PHONE), is_confirmed: false }
+    }
+
+    #[test]
+    fn refusal_survives_a_retry_and_a_call_but_not_a_text() {
+        let after = |event| recorded(CheckboxDeclined).apply(event, PHONE, NOW);
+        assert_eq!(after(ChatStarted(Checkbox)), Keep);
+        assert_eq!(after(Called { agreed_at: None, is_first_message: false }), Keep);
+        assert_eq!(after(Texted), ClearUpTo(NOW));
+    }
+
+    #[test]
+    fn visitor_cannot_decline_for_a_number_that_has_texted() {
+        let decline = |has_texted| NumberEntered { choice: CheckboxDeclined, has_texted };
+        assert_eq!(recorded(Checkbox).apply(decline(true), PHONE, NOW), Keep);
+        assert_eq!(
+            recorded(Checkbox).apply(decline(false), PHONE, NOW),
+            Record { choice: CheckboxDeclined, at: NOW }
+        );
+    }
+
+    #[test]
+    fn staff_consent_covers_one_number() {
+        assert_eq!(recorded(Staff).apply(ToldStaff, PHONE, NOW), Keep);
+        assert_eq!(recorded(Staff).apply(ToldStaff, "+14155550102", NOW), Record { choice: Staff, at: NOW });
+    }
+}
