@@ -3,6 +3,7 @@
 pub mod auto_replies;
 pub mod channel;
 pub mod files;
+pub mod lifecycle;
 pub mod message_input;
 pub mod no_reply_needed;
 pub mod owner;

@@ -53,7 +53,7 @@ methods! {
     /// Also unblocks the number's chats and returns them. They stay closed until the next message.
     pub change unblock_number(phone: &str, entry: &AuditEntry) -> Vec<ConversationId> => blocking;
 
-    pub change change_conversation(id: ConversationId, change: ConversationChange, entry: &AuditEntry) -> ChangeOutcome => lifecycle;
+    pub change change_conversation(id: ConversationId, change: ConversationChange, entry: &AuditEntry) -> ChangeOutcome => staff_changes;
 
     /// The caller must check that the chat belongs to the customer.
     pub change update_contact_as_visitor(id: ConversationId, contact: &ContactChange, author: ContactAuthor) -> ContactChangeOutcome => contacts;
@@ -66,7 +66,7 @@ methods! {
     pub read visitor_may_read(id: ConversationId, token: TokenHash) -> bool => conversation;
     pub read messages(id: ConversationId, after_seq: i64, limit: u16) -> MessagePage => conversation;
     /// Also opens the conversation and ends the wait.
-    pub change create_reply(reply: &NewReply) -> ReplyOutcome => conversation;
+    pub change create_reply(reply: &NewReply) -> ReplyOutcome => replies;
 
     change erase_once(ids: &[ConversationId], now: Timestamp, entry: &AuditEntry) -> usize => erase;
 

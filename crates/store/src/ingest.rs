@@ -4,6 +4,7 @@
 //! commits all of it at once: throughput grows with load, and a lone message is not delayed.
 
 mod command;
+mod plan;
 mod writer;
 
 pub use command::{
@@ -11,5 +12,6 @@ pub use command::{
 };
 pub use writer::{IngestLimits, IngestWriter};
 
-pub(crate) use command::{Append, AppendPlan, ConversationState, Outcome, plan_appends};
+pub(crate) use command::Outcome;
+pub(crate) use plan::{Append, AppendPlan, ConversationState, plan_appends};
 pub(crate) use writer::{Batch, CommittedBatch};

@@ -10,7 +10,7 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::task::{JoinError, JoinHandle};
 use tokio::time::Instant;
 
-use super::command::{Append, AppendMessage, IngestError, Outcome, StartConversation};
+use super::{Append, AppendMessage, IngestError, Outcome, StartConversation};
 use crate::backend::Store;
 use crate::model::event::OutboxEvent;
 

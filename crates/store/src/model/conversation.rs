@@ -1,18 +1,21 @@
 use deskbell_domain::conversations::auto_replies::AutoReplyKind;
 use deskbell_domain::conversations::channel::{MessageChannel, is_wordless_call};
 use deskbell_domain::conversations::files::{Attachment, Attachments};
+use deskbell_domain::conversations::lifecycle::Chat;
 use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
 use deskbell_domain::conversations::sms_replies::should_ignore;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, Via};
 use deskbell_domain::notices::network_hash::NetworkQuota;
-use deskbell_domain::notices::policy::{Intent, stays_urgent};
+use deskbell_domain::notices::policy::Intent;
 use deskbell_domain::reports::ReportFilter;
 use deskbell_domain::{
-    ClientMessageId, ConversationId, EventId, GroupId, MessageId, RecipientId, TeammateId, Timestamp, UserId,
+    ClientMessageId, ConversationId, EventId, GroupId, MessageId, RecipientId, Timestamp, UserId,
 };
 use diesel::prelude::*;
 
 use crate::schema::{conversations, follow_ups, messages};
+
+pub use deskbell_domain::conversations::lifecycle::Assignee;
 
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = conversations)]
@@ -56,29 +59,47 @@ pub struct Conversation {
 }
 
 impl Conversation {
+    pub(crate) const fn state(&self) -> Chat {
+        Chat {
+            status: self.status,
+            closed_at: self.closed_at,
+            is_blocked: self.is_blocked,
+            waiting_since: self.waiting_since,
+            urgent_since: self.urgent_since,
+            undelivered_seq: self.undelivered_seq,
+            reminders_sent: self.reminders_sent,
+            first_reply_at: self.first_reply_at,
+            assignee_id: self.assignee_id,
+            assigned_recipient_id: self.assigned_recipient_id,
+            last_seq: self.last_seq,
+            last_message_at: self.last_message_at,
+            seen_by_visitor: self.seen_by_visitor,
+            seen_by_agent: self.seen_by_agent,
+        }
+    }
+
     /// Whether someone has to contact the customer through another channel.
     pub fn has_undelivered_reply(&self) -> bool {
-        self.undelivered_seq > self.seen_by_visitor && self.status != ConversationStatus::Closed
+        self.state().has_undelivered_reply()
     }
 
     /// The start of the wait, unless the chat is closed.
     pub fn open_wait(&self) -> Option<Timestamp> {
-        self.waiting_since.filter(|_| self.status != ConversationStatus::Closed)
+        self.state().open_wait()
     }
 
     /// An undelivered reply counts as no reply.
     pub fn needs_reply_since(&self) -> Option<Timestamp> {
-        self.open_wait().or(self.has_undelivered_reply().then_some(self.last_message_at))
+        self.state().needs_reply_since()
     }
 
     /// Whether an urgent notice was raised recently.
     pub fn is_urgent(&self, now: Timestamp) -> bool {
-        self.urgent_since.is_some_and(|since| stays_urgent(since, now))
+        self.state().is_urgent(now)
     }
 
     pub fn assignee(&self) -> Option<Assignee> {
-        let claimant = self.assigned_recipient_id.filter(|_| self.status == ConversationStatus::Open);
-        self.assignee_id.map(Assignee::User).or(claimant.map(Assignee::Recipient))
+        self.state().assignee()
     }
 }
 
@@ -245,31 +266,6 @@ impl ConversationOrder {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Assignee {
-    User(UserId),
-    /// A recipient who claimed the chat by link.
-    Recipient(RecipientId),
-}
-
-impl From<Assignee> for TeammateId {
-    fn from(person: Assignee) -> Self {
-        match person {
-            Assignee::User(id) => id.into(),
-            Assignee::Recipient(id) => id.into(),
-        }
-    }
-}
-
-impl Assignee {
-    pub const fn claim(self) -> ConversationChange {
-        match self {
-            Self::User(id) => ConversationChange::Claim(id),
-            Self::Recipient(id) => ConversationChange::ClaimByLink(id),
-        }
-    }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConversationChange {
     /// Claims the chat, unless a teammate is handling it.
     Claim(UserId),
@@ -294,6 +290,15 @@ pub enum ConversationChange {
     Reopen,
     /// Closes the chat as spam, until someone reopens, claims or replies to it.
     Block,
+}
+
+impl ConversationChange {
+    pub const fn claim(by: Assignee) -> Self {
+        match by {
+            Assignee::User(id) => Self::Claim(id),
+            Assignee::Recipient(id) => Self::ClaimByLink(id),
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug)]

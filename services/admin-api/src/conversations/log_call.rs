@@ -5,7 +5,7 @@ use deskbell_domain::incoming_calls::CallOutcome;
 use deskbell_http::Problem;
 use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_store::model::chat_call::ChatCall;
-use deskbell_store::model::conversation::{Assignee, Conversation};
+use deskbell_store::model::conversation::{Assignee, Conversation, ConversationChange};
 use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
@@ -45,7 +45,7 @@ pub(crate) async fn log_call(
     );
     let chat = state.store.log_outgoing_call(id, &call, by, seen).await?.ok_or_else(no_such_conversation)?;
     if spoke {
-        change_state::broadcast(state, id, by.claim(), by).await;
+        change_state::broadcast(state, id, ConversationChange::claim(by), by).await;
         follow_up::settle(state, id, by).await;
     } else {
         hint::publish_activity(&state.bus, id, ConversationActivity::Changed);

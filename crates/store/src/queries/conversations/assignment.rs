@@ -8,7 +8,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::notices::enqueue::{enqueue, planning_context};
-use super::{Conn, audit, conversation, handling, lifecycle};
+use super::{Conn, audit, conversation, handling, staff_changes};
 use crate::model::conversation::{Assignee, Assignment, ChangeOutcome, Conversation, ConversationChange};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
@@ -24,14 +24,14 @@ pub(crate) async fn assign_conversation(
 ) -> QueryResult<Option<Conversation>> {
     in_transaction!(conn, async |conn| {
         // Assigning the chat to a previous owner makes them its handler again.
-        if lifecycle::is_assigned_to(conn, id, assignment.to).await?
+        if staff_changes::is_assigned_to(conn, id, assignment.to).await?
             && let Some(chat) = conversation::conversation(conn, id).await?
             && handling::owner(conn, &chat, entry.at).await?.handler().is_some()
         {
             return Ok(Some(chat));
         }
         let changed =
-            lifecycle::change(conn, id, ConversationChange::Assign(assignment.to), entry.at).await?;
+            staff_changes::change(conn, id, ConversationChange::Assign(assignment.to), entry.at).await?;
         let ChangeOutcome::Done(chat) = changed else { return Ok(None) };
         let event_id = EventId::mint(clock);
         diesel::update(conversations::table.find(id))

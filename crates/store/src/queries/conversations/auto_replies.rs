@@ -14,7 +14,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::integrations::chat_extras;
-use super::{Conn, conversation, lifecycle, unanswered};
+use super::{Conn, conversation, unanswered};
 use crate::model::conversation::{Conversation, Message};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversation_extras, conversations, deliveries, messages};
@@ -47,8 +47,7 @@ pub(crate) async fn send_due_auto_reply(
     clock: &dyn Clock,
 ) -> QueryResult<Option<Message>> {
     in_transaction!(conn, async |conn| {
-        lifecycle::lock(conn, id).await?;
-        let Some(chat) = conversation::conversation(conn, id).await? else { return Ok(None) };
+        let Some(chat) = conversation::lock(conn, id).await? else { return Ok(None) };
         let advised = conversation_extras::table.find(id).select(conversation_extras::safety_seq);
         let safety_seq = advised.first::<Option<i64>>(conn).await.optional()?.flatten().unwrap_or_default();
         // The chat stays due, so any other auto-reply follows the advice.

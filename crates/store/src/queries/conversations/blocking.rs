@@ -2,6 +2,7 @@
 //! into a chat isn't blocked, even if it texted back, because a spammer can type anyone's.
 
 use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
@@ -24,19 +25,16 @@ pub(crate) async fn is_number_blocked(conn: &mut Conn, phone: &str) -> QueryResu
     diesel::select(exists(blocked_numbers::table.find(phone))).get_result(conn).await
 }
 
-pub(crate) async fn block_chat(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
-    set_blocked(conn, id, true).await?;
+pub(crate) async fn block_sender(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<()> {
     if let Some(phone) = originating_number(conn, id).await? {
         add(conn, &phone, now).await?;
     }
-    lifecycle::close(conn, id, now).await
+    Ok(())
 }
 
-pub(crate) async fn unblock_chat(conn: &mut Conn, id: ConversationId) -> QueryResult<()> {
-    if set_blocked(conn, id, false).await?
-        && let Some(phone) = originating_number(conn, id).await?
-    {
-        remove(conn, &phone).await?;
+pub(crate) async fn unblock_sender(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<()> {
+    if let Some(phone) = originating_number(conn, id).await? {
+        remove(conn, &phone, now).await?;
     }
     Ok(())
 }
@@ -49,7 +47,7 @@ pub(crate) async fn block_number(
     in_transaction!(conn, async |conn| {
         let chats = chats_started_by(conn, phone).await?;
         for id in &chats {
-            block_chat(conn, *id, entry.at).await?;
+            lifecycle::lock_and_apply(conn, *id, Event::Block, entry.at).await?;
         }
         add(conn, phone, entry.at).await?;
         audit::write_audit(conn, entry).await?;
@@ -65,7 +63,7 @@ pub(crate) async fn unblock_number(
 ) -> QueryResult<Vec<ConversationId>> {
     in_transaction!(conn, async |conn| {
         audit::write_audit(conn, entry).await?;
-        remove(conn, phone).await
+        remove(conn, phone, entry.at).await
     })
     .await
 }
@@ -75,19 +73,15 @@ pub(crate) async fn add(conn: &mut Conn, phone: &str, now: Timestamp) -> QueryRe
     diesel::insert_into(blocked_numbers::table).values(row).on_conflict_do_nothing().execute(conn).await
 }
 
-async fn remove(conn: &mut Conn, phone: &str) -> QueryResult<Vec<ConversationId>> {
+async fn remove(conn: &mut Conn, phone: &str, now: Timestamp) -> QueryResult<Vec<ConversationId>> {
     let chats = chats_started_by(conn, phone).await?;
-    for id in &chats {
-        set_blocked(conn, *id, false).await?;
+    let blocked =
+        conversations::table.filter(conversations::id.eq_any(chats.clone()).and(conversations::is_blocked));
+    for id in blocked.order(conversations::id).select(conversations::id).load::<ConversationId>(conn).await? {
+        lifecycle::lock_and_apply(conn, id, Event::Unblock, now).await?;
     }
     diesel::delete(blocked_numbers::table.find(phone)).execute(conn).await?;
     Ok(chats)
-}
-
-/// Returns whether the flag changed.
-async fn set_blocked(conn: &mut Conn, id: ConversationId, is_blocked: bool) -> QueryResult<bool> {
-    let chat = conversations::table.find(id).filter(conversations::is_blocked.ne(is_blocked));
-    Ok(diesel::update(chat).set(conversations::is_blocked.eq(is_blocked)).execute(conn).await? > 0)
 }
 
 async fn originating_number(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<String>> {

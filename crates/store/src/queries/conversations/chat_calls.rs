@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
 use deskbell_domain::incoming_calls::{ANSWERED_CALL, CallOutcome};
 use deskbell_domain::offline_replies::TextConsent;
@@ -12,9 +13,9 @@ use diesel::prelude::*;
 use uuid::Uuid;
 
 use super::offline_replies::{consent, reachability};
-use super::{Conn, customer_matching, handling, lifecycle};
+use super::{Conn, auto_replies, conversation, customer_matching, handling, lifecycle};
 use crate::model::chat_call::ChatCall;
-use crate::model::conversation::{Assignee, Conversation, ConversationChange};
+use crate::model::conversation::{Assignee, Conversation};
 use crate::model::offline_reply::{InboundText, TextedChat};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{chat_calls, conversations, customer_texts, messages};
@@ -51,14 +52,12 @@ pub(crate) async fn log_outgoing_call(
         let has_spoken = call.outcome == CallOutcome::Spoke;
         let is_first_response = has_spoken && has_no_response(conn, &chat).await?;
         insert(conn, id, &ChatCall { is_first_response, ..call.clone() }).await?;
-        if has_spoken && chat.status != ConversationStatus::Closed {
-            // The first leaves a teammate's chat with them, and the second leaves an unseen message waiting.
-            for change in [by.claim(), ConversationChange::EndWait { seen }] {
-                lifecycle::change(conn, id, change, call.called_at).await?;
-            }
-            handling::record_contact(conn, id, by, seen.min(chat.last_seq), call.called_at).await?;
+        if has_spoken {
+            let by = handling::claimant(conn, &chat, by, call.called_at).await?;
+            let seen = auto_replies::skip_auto_replies(conn, id, seen).await?;
+            lifecycle::apply(conn, &chat, Event::Spoke { by, seen }, call.called_at).await?;
         }
-        super::conversation::conversation(conn, id).await
+        conversation::conversation(conn, id).await
     })
     .await
 }
@@ -90,9 +89,8 @@ pub(crate) async fn log_answered_call(
         let is_response = found.privacy == TextPrivacy::Shown && chat.status != ConversationStatus::Closed;
         let is_first_response = is_response && has_no_response(conn, &chat).await?;
         insert(conn, chat.id, &ChatCall { is_first_response, ..call }).await?;
-        if is_response && chat.last_message_at <= text.received_at {
-            lifecycle::stop_waiting(conn, chat.id).await?;
-            handling::record_contact(conn, chat.id, by, chat.last_seq, text.received_at).await?;
+        if is_response {
+            lifecycle::apply(conn, &chat, Event::CallAnswered { by: by.into() }, text.received_at).await?;
         }
         Ok(Some(chat.id))
     })

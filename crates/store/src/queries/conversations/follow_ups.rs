@@ -8,7 +8,7 @@ use diesel::prelude::*;
 
 use super::assignment::{DirectNotice, notify};
 use super::team::users;
-use super::{Conn, conversation, lifecycle};
+use super::{Conn, conversation};
 use crate::model::conversation::{Assignee, FollowUp};
 use crate::run_query::RunQueryDsl;
 use crate::schema::follow_ups::{dsl, table};
@@ -21,7 +21,7 @@ pub(crate) async fn follow_ups(conn: &mut Conn, user: UserId, limit: i64) -> Que
 
 pub(crate) async fn set_follow_up(conn: &mut Conn, follow_up: FollowUp) -> QueryResult<bool> {
     in_transaction!(conn, async |conn| {
-        if !lifecycle::lock(conn, follow_up.conversation_id).await? {
+        if conversation::lock(conn, follow_up.conversation_id).await?.is_none() {
             return Ok(false);
         }
         diesel::insert_into(table)
@@ -80,7 +80,7 @@ pub(crate) async fn plan_follow_up_reminder(
     let FollowUp { conversation_id: id, user_id, due_at } = follow_up;
     in_transaction!(conn, async |conn| {
         // Without the lock, a concurrent erasure could miss the notice, which contains the customer's name.
-        lifecycle::lock(conn, id).await?;
+        conversation::lock(conn, id).await?;
         let event_id = EventId::mint(clock);
         let unnotified =
             table.find((id, user_id)).filter(dsl::notice_id.is_null()).filter(dsl::due_at.eq(due_at));

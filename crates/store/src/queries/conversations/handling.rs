@@ -1,20 +1,20 @@
-//! Stores who is responsible for each chat. Lock the chat before changing it.
+//! Reads who is responsible for each chat.
 
 use std::time::Duration;
 
+use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::lifecycle::{Claimant, Teammate};
 use deskbell_domain::conversations::owner::{Handling, Owner};
-use deskbell_domain::{ConversationId, TeammateId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::integrations::chat_extras;
 use super::notices::deliveries::urgent_notice_recipients;
-use super::team::recipients;
+use super::team::{recipients, users};
 use super::{Conn, unanswered};
 use crate::model::conversation::{Assignee, Conversation};
 use crate::run_query::RunQueryDsl;
-use crate::schema::{chat_handling as table, conversations};
+use crate::schema::chat_handling as table;
 
 /// Leaves out a claim that's older than the chat's emergency, or than its reopening.
 pub(crate) async fn load(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> QueryResult<Handling> {
@@ -42,31 +42,6 @@ pub(crate) async fn load(conn: &mut Conn, chat: &Conversation, now: Timestamp) -
     Ok(if is_outdated { handling.unclaimed() } else { handling })
 }
 
-pub(crate) async fn save(
-    conn: &mut Conn,
-    id: ConversationId,
-    handling: Handling,
-    now: Timestamp,
-) -> QueryResult<()> {
-    let values = (
-        table::handler_id.eq(handling.handler_id),
-        table::handled_at.eq(handling.handled_at),
-        table::claimed_seq.eq(handling.claimed_seq),
-        table::is_confirmed.eq(handling.is_confirmed),
-        table::restarted_at.eq(handling.restarted_at),
-        table::repeated_at.eq(handling.repeated_at),
-        table::updated_at.eq(now),
-    );
-    diesel::insert_into(table::table)
-        .values((table::conversation_id.eq(id), values))
-        .on_conflict(table::conversation_id)
-        .do_update()
-        .set(values)
-        .execute(conn)
-        .await
-        .map(drop)
-}
-
 pub(crate) async fn owner(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> QueryResult<Owner> {
     Ok(load(conn, chat, now).await?.owner(chat.status, now))
 }
@@ -86,50 +61,34 @@ pub(crate) async fn is_escalating(conn: &mut Conn, chat: &Conversation, now: Tim
 }
 
 /// A user and their linked recipient count as one person.
-pub(crate) async fn teammate(conn: &mut Conn, person: Assignee) -> QueryResult<TeammateId> {
-    Ok(match person {
+pub(crate) async fn teammate(conn: &mut Conn, person: Assignee) -> QueryResult<Teammate> {
+    let id = match person {
         Assignee::User(user) => recipients::id_by_user(conn, user).await?.map_or(user.into(), Into::into),
         Assignee::Recipient(phone) => phone.into(),
+    };
+    Ok(Teammate { id, acting_as: person })
+}
+
+pub(crate) async fn is_assignee(conn: &mut Conn, chat: &Conversation, person: Teammate) -> QueryResult<bool> {
+    let Some(assignee) = chat.assignee() else { return Ok(false) };
+    Ok(assignee == person.acting_as || teammate(conn, assignee).await?.id == person.id)
+}
+
+pub(crate) async fn claimant(
+    conn: &mut Conn,
+    chat: &Conversation,
+    person: Assignee,
+    now: Timestamp,
+) -> QueryResult<Claimant> {
+    let person = teammate(conn, person).await?;
+    let is_assignee_disabled = match chat.assignee_id {
+        Some(user) => users::is_disabled(conn, user).await?,
+        None => false,
+    };
+    Ok(Claimant {
+        person,
+        is_assignee: is_assignee(conn, chat, person).await?,
+        is_assignee_disabled,
+        is_escalating: is_escalating(conn, chat, now).await?,
     })
-}
-
-pub(super) async fn record_claim(
-    conn: &mut Conn,
-    chat: &Conversation,
-    by: Assignee,
-    now: Timestamp,
-) -> QueryResult<()> {
-    let by = teammate(conn, by).await?;
-    let handling = load(conn, chat, now).await?.claimed(by, chat.last_seq, now);
-    save(conn, chat.id, handling, now).await
-}
-
-/// Someone who had seen message `seq` replied to the customer or spoke to them.
-pub(crate) async fn record_contact(
-    conn: &mut Conn,
-    id: ConversationId,
-    by: Assignee,
-    seq: i64,
-    now: Timestamp,
-) -> QueryResult<()> {
-    let by = teammate(conn, by).await?;
-    save(conn, id, Handling::default().reached(by, seq, now), now).await
-}
-
-/// Ends any claim. `chat` is the chat as it was before the change.
-pub(crate) async fn hand_off(
-    conn: &mut Conn,
-    chat: &Conversation,
-    to: Option<TeammateId>,
-    now: Timestamp,
-) -> QueryResult<()> {
-    let was_waiting = chat.needs_reply_since().is_some();
-    let handling = load(conn, chat, now).await?.handed_off(to, was_waiting, now);
-    // A new wait doesn't bring back the Urgent badge.
-    if !was_waiting && chat.urgent_since.is_some() && !chat.is_urgent(now) {
-        let cleared = conversations::urgent_since.eq(None::<Timestamp>);
-        diesel::update(conversations::table.find(chat.id)).set(cleared).execute(conn).await?;
-        chat_extras::mark_was_urgent(conn, chat.id).await?;
-    }
-    save(conn, chat.id, handling, now).await
 }

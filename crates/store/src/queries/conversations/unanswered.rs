@@ -37,6 +37,10 @@ pub(crate) async fn last_customer_message(
     Ok(customer_messages(conn, id, 0, Timestamp::default()).await?.pop())
 }
 
+pub(crate) async fn customer_wrote_at(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Timestamp>> {
+    Ok(last_customer_message(conn, id).await?.map(|message| message.created_at))
+}
+
 /// The customer's messages after `seq` that were written at `since` or later, oldest first.
 pub(super) async fn customer_messages(
     conn: &mut Conn,

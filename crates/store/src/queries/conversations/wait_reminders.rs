@@ -2,25 +2,22 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::channel::MessageChannel;
-use deskbell_domain::conversations::owner::Handling;
+use deskbell_domain::conversations::lifecycle::{Chat, Event};
 use deskbell_domain::notices::policy::{
     ACTIVE_CHAT_WINDOW, Audience, CustomerMessage, Intent, Occasion, PhoneReply, Wait, WaitNotice,
 };
 use deskbell_domain::notices::template_facts::Callback;
 use deskbell_domain::settings::NotificationSettings;
 use diesel::QueryResult;
-use diesel::prelude::*;
 
 use super::business::settings;
 use super::notices::lock_due;
 use super::offline_replies::{automatic_texts, reachability};
 use super::unanswered::{self, QUOTED_WITHIN};
-use super::{Conn, auto_replies, conversation, events, handling};
+use super::{Conn, auto_replies, conversation, events, handling, lifecycle};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::event::OutboxEvent;
 use crate::model::wait::{BuildWaitEvent, CheckedWaits, DueNotice};
-use crate::run_query::RunQueryDsl;
-use crate::schema::conversations;
 
 /// Messages are scanned for keywords inside the transaction. After this much text, other chats wait for the next.
 const BATCH_BYTES_MAX: usize = 30_000;
@@ -44,13 +41,14 @@ pub(crate) async fn check_waits(
             if bytes > BATCH_BYTES_MAX {
                 break;
             }
-            // Future timestamps come from a wrong clock.
-            chat.waiting_since = chat.waiting_since.map(|since| since.min(now));
-            chat.urgent_since = chat.urgent_since.map(|since| since.min(now));
+            let stored = chat.state();
+            let corrected = stored.as_of(now);
+            chat.waiting_since = corrected.waiting_since;
+            chat.urgent_since = corrected.urgent_since;
             let mut loaded = LoadedWait::load(conn, &chat, &settings, now).await?;
             loaded.find_unannounced(conn, has_new_messages).await?;
             bytes += loaded.requests.iter().map(|message| message.body.len()).sum::<usize>();
-            let (event, next_at) = loaded.check(conn, build_event).await?;
+            let (event, next_at) = loaded.check(conn, stored, build_event).await?;
             checked.next_at = checked.next_at.into_iter().chain(next_at).min();
             if let Some(event) = event {
                 events::insert_outbox(conn, &event, now, lease_until).await?;
@@ -156,35 +154,19 @@ impl<'a> LoadedWait<'a> {
     async fn check(
         &self,
         conn: &mut Conn,
+        stored: Chat,
         build_event: &BuildWaitEvent<'_>,
     ) -> QueryResult<(Option<OutboxEvent>, Option<Timestamp>)> {
         let Self { chat, now, .. } = *self;
-        let check = self.wait.check(self.settings, now);
-        let occasion = check.notice.map(|notice| notice.occasion);
-        let due_at = check.repeat_at.into_iter().chain(self.request_urgent_offer(conn).await?).min();
-        let reminders = chat.reminders_sent + i32::from(occasion.is_some_and(Occasion::is_reminder));
-        let is_announcement = occasion == Some(Occasion::Message);
-        // With announcements off, reminders are what shows the messages.
-        let shows_all = is_announcement || (occasion.is_some() && check.announce_at.is_none());
-        diesel::update(conversations::table.find(chat.id))
-            .set((
-                conversations::repeat_at.eq(due_at),
-                conversations::announce_at.eq(check.announce_at),
-                conversations::reminders_sent.eq(reminders),
-                conversations::waiting_since.eq(chat.waiting_since),
-                conversations::urgent_since.eq(chat.urgent_since),
-                shows_all.then_some(conversations::announced_seq.eq(chat.last_seq)),
-            ))
-            .execute(conn)
+        let mut check = self.wait.check(self.settings, now);
+        check.repeat_at = check.repeat_at.into_iter().chain(self.request_urgent_offer(conn).await?).min();
+        lifecycle::apply_loaded(conn, chat.id, stored, self.wait.handling, Event::Checked(check), now)
             .await?;
-        let repeated_at =
-            (occasion.is_some() && !is_announcement).then_some(now).or(self.wait.handling.repeated_at);
-        handling::save(conn, chat.id, Handling { repeated_at, ..self.wait.handling }, now).await?;
         let event = match check.notice {
             Some(notice) => self.event(conn, notice, build_event).await?,
             None => None,
         };
-        Ok((event, due_at.into_iter().chain(check.announce_at).min()))
+        Ok((event, check.repeat_at.into_iter().chain(check.announce_at).min()))
     }
 
     /// A customer who texts is offered a way to make the chat urgent. Returns when to ask again.

@@ -1,4 +1,4 @@
-//! Restarts waits and makes chats due. `wait_reminders` then works out what to send.
+//! Makes many chats due at once, when settings or shifts change. `wait_reminders` then works out what to send.
 
 use std::time::Duration;
 
@@ -7,8 +7,7 @@ use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::{Conn, unanswered};
-use crate::model::conversation::Message;
+use super::Conn;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{chat_handling, conversations};
 use crate::sql::Bool;
@@ -44,7 +43,7 @@ pub(crate) async fn recheck_urgent(conn: &mut Conn, now: Timestamp) -> QueryResu
 }
 
 /// Makes the chats due, if they need a reply.
-pub(crate) async fn recheck(conn: &mut Conn, ids: &[ConversationId], now: Timestamp) -> QueryResult<()> {
+async fn recheck(conn: &mut Conn, ids: &[ConversationId], now: Timestamp) -> QueryResult<()> {
     let needs_reply = conversations::waiting_since.is_not_null().or(conversations::undelivered_seq.gt(0));
     diesel::update(conversations::table.filter(conversations::id.eq_any(ids.to_vec())))
         .filter(needs_reply.and(conversations::status.ne(ConversationStatus::Closed)))
@@ -61,32 +60,4 @@ pub(crate) async fn forget_repeats(conn: &mut Conn, ids: &[ConversationId]) -> Q
         .execute(conn)
         .await
         .map(drop)
-}
-
-/// After a reply, announces the messages that its author hadn't seen. Those that need a reply keep waiting.
-pub(crate) async fn resume_wait(conn: &mut Conn, unseen: &[Message], now: Timestamp) -> QueryResult<()> {
-    let [first, ..] = unseen else { return Ok(()) };
-    let request = unseen.iter().find(|message| message.is_request());
-    let seen = first.seq - 1;
-    diesel::update(conversations::table.find(first.conversation_id))
-        .set((
-            conversations::waiting_since.eq(request.map(|request| request.created_at)),
-            conversations::announce_at.eq(Some(now)),
-            conversations::seen_by_agent.eq(seen),
-            conversations::announced_seq.eq(seen),
-        ))
-        .execute(conn)
-        .await?;
-    diesel::update(chat_handling::table.find(first.conversation_id))
-        .set(chat_handling::claimed_seq.eq(seen))
-        .execute(conn)
-        .await
-        .map(drop)
-}
-
-/// Marks an answered chat as waiting again, starting from the customer's last message.
-pub(crate) async fn restart_wait(conn: &mut Conn, id: ConversationId) -> QueryResult<usize> {
-    let since = unanswered::last_customer_message(conn, id).await?.map(|message| message.created_at);
-    let answered = conversations::table.find(id).filter(conversations::waiting_since.is_null());
-    diesel::update(answered).set(conversations::waiting_since.eq(since)).execute(conn).await
 }

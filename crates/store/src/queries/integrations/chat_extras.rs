@@ -10,7 +10,7 @@ use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::conversations::lifecycle;
+use super::conversations::conversation;
 use super::{Conn, enqueue};
 use crate::model::integration::{ConversationExtras, RatingOutcome};
 use crate::run_query::RunQueryDsl;
@@ -73,7 +73,7 @@ pub(crate) async fn rate_conversation(
     now: Timestamp,
 ) -> QueryResult<RatingOutcome> {
     in_transaction!(conn, async |conn| {
-        lifecycle::lock(conn, id).await?;
+        conversation::lock(conn, id).await?;
         let current = find(conn, id).await?;
         let comment = comment.or(current.rating_words.as_deref());
         if !current.is_rating_requested() || !enqueue::has_reply(conn, id).await? {
@@ -108,7 +108,7 @@ pub(crate) async fn write_verified_customer(
     id: ConversationId,
     customer: &VerifiedCustomer,
 ) -> QueryResult<bool> {
-    if !lifecycle::lock(conn, id).await? {
+    if conversation::lock(conn, id).await?.is_none() {
         return Ok(false);
     }
     ensure(conn, id).await?;

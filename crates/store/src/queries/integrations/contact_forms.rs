@@ -1,6 +1,7 @@
 //! Contact form settings, and the chats that forms started.
 
-use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::lifecycle::{Chat, Event};
+use deskbell_domain::conversations::owner::Handling;
 use deskbell_domain::integrations::contact_form::{FormSettings, Submission};
 use deskbell_domain::reports::ChatSource;
 use deskbell_domain::{ClientMessageId, ConversationId, Timestamp};
@@ -9,6 +10,7 @@ use diesel::prelude::*;
 use serde_json::json;
 
 use super::business::settings::{change_section, section};
+use super::conversations::lifecycle;
 use super::offline_replies::consent;
 use super::{Conn, chat_extras};
 use crate::ingest::StartConversation;
@@ -66,13 +68,8 @@ pub(crate) async fn finish_start(
         consent::record_form_label(conn, id, label).await?;
     }
     if start.visitor.is_blocked {
-        let closed = (
-            conversations::status.eq(ConversationStatus::Closed),
-            conversations::closed_at.eq(Some(start.now)),
-            conversations::waiting_since.eq(None::<Timestamp>),
-            conversations::repeat_at.eq(None::<Timestamp>),
-        );
-        diesel::update(conversations::table.find(id)).set(closed).execute(conn).await?;
+        let chat = Chat::started(start.now);
+        lifecycle::apply_loaded(conn, id, chat, Handling::default(), Event::BlockedForm, start.now).await?;
         diesel::delete(outbox::table.find(start.event.event_id)).execute(conn).await?;
         events.retain(|event| event.id != start.event.event_id);
     }

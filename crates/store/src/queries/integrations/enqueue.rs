@@ -13,7 +13,7 @@ use deskbell_domain::{ConversationId, ManualClock, OutboundJobId, Timestamp, Web
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::conversations::{conversation, lifecycle};
+use super::conversations::conversation;
 use super::offline_replies::suppressions;
 use super::{Conn, audit, chat_extras, settings_sections, webhooks};
 use crate::model::integration::{TranscriptRequestOutcome, WebhookSubscription};
@@ -154,7 +154,7 @@ pub(crate) async fn request_transcript(
     now: Timestamp,
 ) -> QueryResult<TranscriptRequestOutcome> {
     in_transaction!(conn, async |conn| {
-        lifecycle::lock(conn, id).await?;
+        conversation::lock(conn, id).await?;
         if !(settings_sections::post_chat_settings(conn).await?.0.customer_transcripts
             && has_reply(conn, id).await?)
         {

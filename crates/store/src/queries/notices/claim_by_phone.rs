@@ -1,12 +1,12 @@
 //! Lets a recipient claim or dismiss a chat by texting a number, or claim it by pressing a key during a call.
 
-use deskbell_domain::conversations::owner::Handling;
+use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 
-use super::conversations::{conversation, handling, lifecycle, unanswered, widget_state};
+use super::conversations::{conversation, lifecycle, staff_changes, unanswered, widget_state};
 use super::{Conn, notified_chats};
 use crate::model::conversation::{ChangeOutcome, Conversation, ConversationChange};
 use crate::model::sms_reply::SmsReplyOutcome;
@@ -19,7 +19,7 @@ pub(super) async fn claim_unless_closed(
     sender: RecipientId,
     now: Timestamp,
 ) -> QueryResult<SmsReplyOutcome> {
-    lifecycle::lock(conn, id).await?;
+    conversation::lock(conn, id).await?;
     match notified_chats::customer(conn, known, id, sender).await? {
         None => Ok(SmsReplyOutcome::Declined(Reason::NoChat)),
         Some(customer) if customer.conversation.status == ConversationStatus::Closed => {
@@ -36,7 +36,7 @@ async fn claim_chat(
     sender: RecipientId,
     now: Timestamp,
 ) -> QueryResult<SmsReplyOutcome> {
-    let changed = lifecycle::change(conn, id, ConversationChange::ClaimByLink(sender), now).await?;
+    let changed = staff_changes::change(conn, id, ConversationChange::ClaimByLink(sender), now).await?;
     let by = if let ChangeOutcome::ClaimedBy(other) = changed { Some(other) } else { None };
     if let ChangeOutcome::Done(chat) = &changed {
         mark_read(conn, known, chat, now).await?;
@@ -60,8 +60,7 @@ async fn mark_read(
     if known.iter().any(|known| known.id == chat.id && Some(known.notified_at) < chat.urgent_since)
         && seq < chat.last_seq
     {
-        let claim = handling::load(conn, chat, now).await?;
-        handling::save(conn, chat.id, Handling { claimed_seq: Some(seq), ..claim }, now).await?;
+        lifecycle::apply(conn, chat, Event::ClaimMissed { seen: seq }, now).await?;
     }
     widget_state::mark_seen(conn, chat.id, Author::Agent, seq).await.map(drop)
 }
@@ -80,13 +79,13 @@ pub(super) async fn dismiss(
     id: ConversationId,
     now: Timestamp,
 ) -> QueryResult<SmsReplyOutcome> {
-    lifecycle::lock(conn, id).await?;
+    conversation::lock(conn, id).await?;
     let refused = SmsReplyOutcome::Declined(Reason::NeedsReply);
     let Some(chat) = conversation::conversation(conn, id).await?.filter(|chat| !chat.is_urgent(now)) else {
         return Ok(refused);
     };
     let seen = shown_seq(conn, known, &chat).await?;
-    Ok(match lifecycle::change(conn, id, ConversationChange::EndWait { seen }, now).await? {
+    Ok(match staff_changes::change(conn, id, ConversationChange::EndWait { seen }, now).await? {
         ChangeOutcome::Done(chat) => SmsReplyOutcome::Dismissed(*chat),
         _ => refused,
     })

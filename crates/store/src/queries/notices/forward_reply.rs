@@ -13,7 +13,7 @@ use deskbell_domain::{ClientMessageId, Clock, ConversationId, MessageId, Recipie
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::conversations::{conversation, lifecycle, unanswered, wait_timers};
+use super::conversations::{conversation, replies, unanswered};
 use super::offline_replies::unseen_replies;
 use super::{Conn, files, notified_chats};
 use crate::model::conversation::{Message, NewReply};
@@ -33,7 +33,7 @@ pub(super) async fn forward(
     options: &SettleSmsReply<'_>,
     is_confirmed: bool,
 ) -> QueryResult<SmsReplyOutcome> {
-    lifecycle::lock(conn, id).await?;
+    conversation::lock(conn, id).await?;
     let last_reply = last_reply(conn, id).await?;
     let unseen = unseen_messages(conn, known, id, options.clock.now()).await?;
     let mut messages = Vec::with_capacity(texts.len());
@@ -41,9 +41,9 @@ pub(super) async fn forward(
         let Ok(body) = MessageBody::parse_with_files(text, files) else { continue };
         let reply = new_reply(id, sender, body, files, options.clock);
         let stored = if unseen.is_none() {
-            conversation::append_keeping_wait(conn, &reply).await?
+            replies::append_keeping_wait(conn, &reply).await?
         } else {
-            conversation::append_reply(conn, &reply).await?
+            replies::append_reply(conn, &reply).await?
         };
         if let Some(message) = stored {
             files::mms::attach(conn, &message, reply.now).await?;
@@ -52,7 +52,7 @@ pub(super) async fn forward(
     }
     files::load_attachments(conn, &mut messages).await?;
     if let Some(unseen) = unseen.filter(|_| !messages.is_empty()) {
-        wait_timers::resume_wait(conn, &unseen, options.clock.now()).await?;
+        replies::resume_wait(conn, &unseen, options.clock.now()).await?;
     }
     let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
         return Ok(SmsReplyOutcome::Declined(Reason::NoChat));

@@ -1,6 +1,7 @@
 //! Texts a customer first. The text is stored as a reply, so it's sent and followed up like any other.
 
 use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::offline_replies::chat_matching::{THREAD_TIMEOUT, chat_for_text};
 use deskbell_domain::offline_replies::{
@@ -14,7 +15,9 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::widget_settings;
-use super::conversations::{conversation, customer_matching, handling, lifecycle, unanswered, wait_timers};
+use super::conversations::{
+    conversation, customer_matching, handling, lifecycle, replies, staff_changes, unanswered,
+};
 use super::customer_texts::{chats_bound_to, chats_with_entered_number};
 use super::integrations::chat_extras;
 use super::notices::enqueue::planning_context;
@@ -186,26 +189,27 @@ async fn add_to_chat(conn: &mut Conn, id: ConversationId, text: &NewText) -> Que
             .await?;
     }
     let reply = NewReply { conversation_id: id, ..text.reply.clone() };
-    let has_unread_request = chat.open_wait().is_some() && chat.seen_by_agent < chat.last_seq;
-    let needs_person = chat.open_wait().is_some() || (chat.is_urgent(now) && chat.has_undelivered_reply());
-    if has_unread_request || (text.is_automated && needs_person) {
-        return conversation::append_keeping_wait(conn, &reply).await;
+    if !chat.state().is_answered_by_new_text(text.is_automated, now) {
+        return replies::append_keeping_wait(conn, &reply).await;
     }
     let unannounced = unanswered::unseen_by_phone(conn, &chat, now).await?;
     let handling_before = handling::load(conn, &chat, now).await?;
     let is_closed = chat.status == ConversationStatus::Closed;
-    lifecycle::change(
+    staff_changes::change(
         conn,
         id,
-        if is_closed { ConversationChange::Assign(text.sender) } else { text.sender.claim() },
+        if is_closed {
+            ConversationChange::Assign(text.sender)
+        } else {
+            ConversationChange::claim(text.sender)
+        },
         now,
     )
     .await?;
-    let message = conversation::append_reply(conn, &reply).await?;
-    wait_timers::resume_wait(conn, &unannounced, now).await?;
+    let message = replies::append_reply(conn, &reply).await?;
+    replies::resume_wait(conn, &unannounced, now).await?;
     if text.is_automated {
-        // A token's creator isn't expecting the response.
-        handling::save(conn, id, handling_before, now).await?;
+        lifecycle::lock_and_apply(conn, id, Event::ScriptTexted { handling_before }, now).await?;
     }
     Ok(message)
 }

@@ -2,17 +2,18 @@
 //! again and staff are asked to call.
 
 use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::offline_replies::UndeliveredReply;
 use deskbell_domain::offline_replies::failure_recovery::{ChatAfterFailure, may_fall_back_to_email};
 use deskbell_domain::phone::Country;
-use deskbell_domain::{Clock, ConversationId, Timestamp};
+use deskbell_domain::{Clock, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
 use diesel::sql_types::Bool;
 
-use super::conversations::{conversation, handling, wait_timers};
+use super::conversations::{conversation, lifecycle};
 use super::notices::enqueue::{enqueue, planning_context};
 use super::notices::notified_chats;
 use super::{Conn, reachability, suppressions};
@@ -20,7 +21,7 @@ use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::OptOutReason;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{conversations, customer_reach, deliveries};
+use crate::schema::{customer_reach, deliveries};
 
 /// Must match the condition of the partial index `deliveries_missed_customer`.
 const IS_UNDELIVERED: &str = "kind = 'customer_answer' AND state IN ('failed', 'undelivered', 'unknown', 'suppressed') \
@@ -112,27 +113,12 @@ pub(crate) async fn mark(
     if chat.is_blocked {
         return Ok(());
     }
-    let reopened = (chat.status == ConversationStatus::Closed).then_some((
-        conversations::status.eq(ConversationStatus::Open),
-        conversations::closed_at.eq(None::<Timestamp>),
-        conversations::waiting_since.eq(None::<Timestamp>),
-    ));
-    let row = conversations::table.find(chat.id);
-    diesel::update(row).set((conversations::undelivered_seq.eq(seq), reopened)).execute(conn).await?;
-    let handler = handling::owner(conn, chat, now).await?.handler();
-    handling::hand_off(conn, chat, handler, now).await?;
-    wait_timers::recheck(conn, &[chat.id], now).await?;
+    lifecycle::apply(conn, chat, Event::ReplyFailed { seq }, now).await?;
     let reason = customer_reach::undelivered_reason.eq(reason);
     // If the chat is already marked undelivered, notify again only when it gets its first number.
     let needs_notice = (!chat.has_undelivered_reply() || chat.phone.is_none())
         .then_some(customer_reach::needs_staff_notice.eq(true));
     diesel::update(reachability::row(chat.id)).set((reason, needs_notice)).execute(conn).await.map(drop)
-}
-
-/// Marks undelivered replies as handled so they aren't resent. The chat must be locked.
-pub(crate) async fn mark_handled(conn: &mut Conn, id: ConversationId) -> QueryResult<()> {
-    let cleared = customer_reach::undelivered_reason.eq(None::<&str>);
-    diesel::update(reachability::row(id)).set(cleared).execute(conn).await.map(drop)
 }
 
 /// Plans staff notices, which are dropped if someone handles the chat before they're due.

@@ -13,7 +13,7 @@ use diesel::prelude::*;
 
 use super::Conn;
 use super::business::settings;
-use super::conversations::{lifecycle, unanswered};
+use super::conversations::{staff_changes, unanswered};
 use super::team::recipients;
 use crate::model::conversation::{Assignee, Conversation, ConversationChange};
 use crate::run_query::RunQueryDsl;
@@ -87,9 +87,9 @@ pub(super) async fn revoke_offers(conn: &mut Conn, id: ConversationId) -> QueryR
 
 async fn offer(conn: &mut Conn, chat: &Conversation, user: UserId, now: Timestamp) -> QueryResult<()> {
     if let Some(assignee) = chat.assignee()
-        && lifecycle::is_assigned_to(conn, chat.id, assignee).await?
+        && staff_changes::is_assigned_to(conn, chat.id, assignee).await?
     {
-        lifecycle::change(conn, chat.id, ConversationChange::Release, now).await?;
+        staff_changes::change(conn, chat.id, ConversationChange::Release, now).await?;
     }
     let earlier = offers::conversation_id.eq(chat.id).and(offers::user_id.eq(user));
     diesel::delete(offers::table.filter(earlier.or(offers::offered_at.le(now.minus(OFFER_TTL)))))

@@ -1,10 +1,11 @@
 use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::{ConversationId, GroupId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::settings;
-use super::conversations::lifecycle;
+use super::conversations::{conversation, lifecycle, unanswered};
 use super::team::recipients;
 use super::{Conn, audit, auto_assignment, events};
 use crate::model::conversation::Conversation;
@@ -27,11 +28,12 @@ pub(crate) async fn transfer_to_group(
         if diesel::update(open_chat).set(conversations::group_id.eq(group)).execute(conn).await? == 0 {
             return Ok(None);
         }
-        let Some(chat) = lifecycle::return_to_queue(conn, id, entry.at).await? else { return Ok(None) };
+        let customer_wrote_at = unanswered::customer_wrote_at(conn, id).await?;
+        lifecycle::lock_and_apply(conn, id, Event::Transfer { customer_wrote_at }, entry.at).await?;
         auto_assignment::revoke_offers(conn, id).await?;
         events::insert_outbox(conn, event, entry.at, lease_until).await?;
         audit::write_audit(conn, entry).await?;
-        Ok(Some(chat))
+        conversation::conversation(conn, id).await
     })
     .await
 }

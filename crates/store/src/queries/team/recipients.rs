@@ -8,7 +8,7 @@ use diesel::prelude::*;
 use diesel::result::{DatabaseErrorKind, Error};
 
 use super::business::settings;
-use super::conversations::lifecycle;
+use super::conversations::staff_changes;
 use super::notices::enqueue::enqueue;
 use super::{Conn, PipelinedConn, audit, links, time_off};
 use crate::model::conversation::Assignee;
@@ -284,7 +284,7 @@ pub(crate) async fn edit_locked_recipient(
     let lost_verification = before.verified_at.is_some() && recipient.verified_at.is_none();
     if recipient.phone != before.phone || lost_verification {
         links::revoke_for_recipient(conn, id, now).await?;
-        lifecycle::release_all(conn, Assignee::Recipient(id), now).await?;
+        staff_changes::release_all(conn, Assignee::Recipient(id), now).await?;
     } else if before.email.is_some() && recipient.email != before.email {
         links::revoke_for_recipient(conn, id, now).await?;
     }
@@ -328,7 +328,7 @@ pub(crate) async fn remove_recipient(
         delete(conn, id).await?;
         settings::record_change(conn, entry.at).await?;
         links::revoke_for_recipient(conn, id, entry.at).await?;
-        lifecycle::release_all(conn, Assignee::Recipient(id), entry.at).await?;
+        staff_changes::release_all(conn, Assignee::Recipient(id), entry.at).await?;
         audit::write_audit(conn, entry).await?;
         Ok(true)
     })

@@ -6,7 +6,7 @@ use diesel::QueryResult;
 use diesel::dsl::max;
 use diesel::prelude::*;
 
-use super::conversations::lifecycle;
+use super::conversations::staff_changes;
 use super::{Conn, audit, invitations, recipients};
 use crate::model::account::{EditUser, SignInStatus, SignInStatuses, UserEditOutcome};
 use crate::model::conversation::Assignee;
@@ -138,7 +138,7 @@ pub(crate) async fn edit_team_member(
         if user.disabled_at.is_some() {
             super::sessions::end_sessions(conn, id).await?;
             invitations::delete_resets(conn, id).await?;
-            lifecycle::release_all(conn, Assignee::User(id), entry.at).await?;
+            staff_changes::release_all(conn, Assignee::User(id), entry.at).await?;
         }
         if let (Some(edit), Some(recipient)) = (edit_recipient, recipients::id_by_user(conn, id).await?) {
             recipients::edit_locked_recipient(conn, recipient, edit, entry.at).await?;

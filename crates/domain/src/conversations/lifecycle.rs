@@ -1,0 +1,366 @@
+//! Decides how a chat changes. The store locks the chat, calls [`apply`], and saves the result.
+//!
+//! A customer's request starts a **wait**. These end it:
+//!
+//! - A reply from a teammate or an API token. Requests that its author hadn't seen keep waiting.
+//! - Speaking to the customer or choosing **No reply needed**, unless the customer has written since.
+//! - Closing or blocking the chat. Reopening it resumes the wait.
+//!
+//! Reading, claiming, assigning, and auto-replies don't. Nor does a text from someone who doesn't know that the customer
+//! is waiting, such as a **New text** ([`Chat::is_answered_by_new_text`]): the store adds it without an event.
+//!
+//! An answered chat needs a reply again if the reply isn't delivered, the chat is transferred, or it's an emergency
+//! that is assigned or released.
+//!
+//! Events only make a chat due. `notices/policy.rs` then decides who is notified, and when.
+
+mod change;
+mod chat;
+mod event;
+
+pub use change::{Change, Effects, Refusal, Timer, Timers};
+pub use chat::{Assignee, Chat};
+pub use event::{Claimant, Event, MessageKind, NewMessage, Teammate};
+
+use super::ConversationStatus::{Closed, Open, Waiting};
+use super::auto_replies::POLL_INTERVAL;
+use super::channel::MessageChannel;
+use super::owner::{Handling, Owner};
+use crate::ids::TeammateId;
+use crate::notices::policy::{Occasion, WaitCheck, should_raise_urgent};
+use crate::time::Timestamp;
+
+pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Result<Change, Refusal> {
+    let mut change = Change::new(chat, handling, now);
+    match event {
+        Event::Message(message) => change.receive(message),
+        Event::BlockedForm => change.discard(),
+        Event::CallAnswered { by } => change.answer_call(by),
+
+        Event::Reply { by } => change.reply(by),
+        Event::ReplyMissed { seen, request_at } => change.resume_wait(seen, request_at),
+        Event::ReplyFailed { seq } => change.fail_reply(seq),
+        Event::Spoke { by, seen } => change.speak(by, seen),
+        Event::NoReplyNeeded { seen } => {
+            change.require_seen(seen)?;
+            change.dismiss();
+        }
+
+        Event::Claim(by) => {
+            change.require_claimable(by)?;
+            change.claim(by);
+        }
+        Event::TakeOver(by) => change.claim(by),
+        Event::ClaimMissed { seen } => change.limit_claim(seen),
+        Event::ScriptTexted { handling_before } => change.set_handling(handling_before),
+        Event::Assign { to, customer_wrote_at } => change.assign(to, customer_wrote_at),
+        Event::Release { customer_wrote_at } => {
+            change.release(customer_wrote_at.filter(|_| chat.is_open_emergency(now)));
+        }
+        Event::Transfer { customer_wrote_at } => change.release(customer_wrote_at),
+
+        Event::Close { seen } => {
+            change.require_seen(seen.unwrap_or(chat.last_seq))?;
+            change.close();
+        }
+        Event::Reopen => change.reopen(),
+        Event::Block => {
+            change.close();
+            change.chat.is_blocked = true;
+        }
+        Event::Unblock => change.chat.is_blocked = false,
+
+        Event::Checked(check) => change.record_check(check),
+    }
+    Ok(change)
+}
+
+/// What starts a wait.
+impl Change {
+    fn receive(&mut self, message: NewMessage) {
+        self.chat.last_seq += 1;
+        self.chat.last_message_at = self.chat.last_message_at.max(self.now);
+        if self.chat.is_blocked || message.kind == MessageKind::Silent {
+            return;
+        }
+        // Auto-replies appear only in the widget.
+        let auto_reply_at = (message.channel == MessageChannel::Widget).then(|| self.now.plus(POLL_INTERVAL));
+        if message.kind != MessageKind::Acknowledgment {
+            self.start_wait(auto_reply_at);
+        }
+        // The message joins a pending announcement, but an emergency's schedule can't wait for that.
+        if !message.is_announcement_pending || self.chat.urgent_since.is_some() {
+            self.timers.announce = Timer::At(self.now);
+        }
+        if matches!(message.kind, MessageKind::Urgent | MessageKind::NewHazard) {
+            self.mark_urgent(message.kind, auto_reply_at);
+        }
+    }
+
+    fn start_wait(&mut self, auto_reply_at: Option<Timestamp>) {
+        if self.chat.status == Closed {
+            self.chat.status = Waiting;
+            self.chat.closed_at = None;
+            self.chat.waiting_since = None;
+            self.chat.urgent_since = None;
+        }
+        if self.chat.waiting_since.is_none() {
+            self.drop_expired_urgency();
+            self.chat.waiting_since = Some(self.now);
+            self.timers.repeat = Timer::At(self.now);
+            self.timers.auto_reply = auto_reply_at.into();
+        }
+    }
+
+    fn mark_urgent(&mut self, kind: MessageKind, auto_reply_at: Option<Timestamp>) {
+        // The message may need safety advice, even if it's part of the same emergency.
+        if let Some(at) = auto_reply_at {
+            self.timers.auto_reply = Timer::At(at);
+        }
+        if kind == MessageKind::NewHazard || should_raise_urgent(self.chat.urgent_since, self.now) {
+            self.chat.urgent_since = Some(self.now);
+            self.timers.repeat = Timer::At(self.now);
+            self.effects.raises_urgent_notice = true;
+        }
+    }
+
+    /// A new wait doesn't bring back the Urgent badge.
+    fn drop_expired_urgency(&mut self) {
+        if !self.chat.is_urgent(self.now) {
+            self.chat.urgent_since = None;
+        }
+    }
+
+    fn resume_wait(&mut self, seen: i64, request_at: Option<Timestamp>) {
+        self.chat.waiting_since = request_at;
+        self.chat.seen_by_agent = seen;
+        self.effects.announced_seq = Some(seen);
+        self.timers.announce = Timer::At(self.now);
+        self.limit_claim(seen);
+    }
+
+    fn fail_reply(&mut self, seq: i64) {
+        if self.chat.is_blocked {
+            return;
+        }
+        self.hand_off(self.owner().handler());
+        if self.chat.status == Closed {
+            self.open();
+            self.chat.waiting_since = None;
+        }
+        self.chat.undelivered_seq = seq;
+        self.make_due();
+    }
+
+    fn reopen(&mut self) {
+        if self.chat.status == Closed {
+            let is_waiting = self.chat.waiting_since.is_some();
+            if is_waiting {
+                self.hand_off(self.owner().handler());
+            }
+            self.open();
+            if is_waiting && self.chat.assignee().is_none() {
+                self.chat.status = Waiting;
+            }
+        }
+        self.chat.is_blocked = false;
+        self.make_due();
+    }
+}
+
+/// What ends a wait.
+impl Change {
+    fn reply(&mut self, by: Option<Claimant>) {
+        if let Some(by) = by {
+            // The admin panel claims an unassigned chat itself, and the API leaves it unassigned.
+            let may_claim =
+                self.chat.assignee().is_some() || matches!(by.person.acting_as, Assignee::Recipient(_));
+            if may_claim && self.rival(by).is_none() {
+                self.claim(by);
+            }
+            self.record_contact(by.person.id, self.chat.last_seq);
+        }
+        self.end_wait();
+        self.chat.seen_by_agent = self.chat.last_seq;
+        self.chat.first_reply_at.get_or_insert(self.now);
+        self.timers.auto_reply = Timer::Clear;
+    }
+
+    fn speak(&mut self, by: Claimant, seen: i64) {
+        if self.chat.status == Closed {
+            return;
+        }
+        if self.require_claimable(by).is_ok() {
+            self.claim(by);
+        }
+        if self.require_seen(seen).is_ok() {
+            self.dismiss();
+        }
+        self.record_contact(by.person.id, seen.min(self.chat.last_seq));
+    }
+
+    fn answer_call(&mut self, by: TeammateId) {
+        if self.chat.status == Closed || self.chat.is_blocked || self.chat.last_message_at > self.now {
+            return;
+        }
+        self.end_wait();
+        self.effects.drops_undelivered_reply = true;
+        self.record_contact(by, self.chat.last_seq);
+    }
+
+    fn dismiss(&mut self) {
+        if self.chat.status == Closed {
+            return;
+        }
+        // The chat becomes open, which mustn't make a previous owner its handler again.
+        if let Owner::Previous(_) = self.owner() {
+            self.hand_off(None);
+        }
+        self.end_wait();
+        self.chat.seen_by_agent = self.chat.last_seq;
+        self.effects.drops_undelivered_reply = true;
+    }
+
+    fn end_wait(&mut self) {
+        self.open();
+        self.chat.waiting_since = None;
+        self.timers.announce = Timer::Clear;
+        self.stop_repeats();
+    }
+
+    /// Keeps `waiting_since` and `urgent_since`, so that reopening restores them.
+    fn close(&mut self) {
+        self.chat.status = Closed;
+        self.chat.closed_at = Some(self.now);
+        // Without a wait, the announcement is for an "OK" that no one may have read.
+        if self.chat.waiting_since.is_some() {
+            self.timers.announce = Timer::Clear;
+        }
+        self.stop_repeats();
+        self.timers.auto_reply = Timer::Clear;
+        self.effects.cancels_assignment_notice = true;
+        self.effects.drops_undelivered_reply = true;
+    }
+
+    fn discard(&mut self) {
+        self.end_wait();
+        self.chat.status = Closed;
+        self.chat.closed_at = Some(self.now);
+    }
+
+    fn require_seen(&self, seen: i64) -> Result<(), Refusal> {
+        if self.chat.waiting_since.is_some() && seen < self.chat.last_seq {
+            return Err(Refusal::UnseenMessages);
+        }
+        Ok(())
+    }
+}
+
+/// Who is responsible.
+impl Change {
+    fn claim(&mut self, by: Claimant) {
+        self.set_handling(self.handling.claimed(by.person.id, self.chat.last_seq, self.now));
+        // Claiming by phone leaves the chat with the same person's account.
+        let account = self.chat.assignee_id.filter(|_| by.is_assignee).map(Assignee::User);
+        self.give_to(account.unwrap_or(by.person.acting_as));
+    }
+
+    fn require_claimable(&self, by: Claimant) -> Result<(), Refusal> {
+        // Someone who replied in a teammate's emergency gets its later messages, so they may claim it too.
+        let handles_emergency = self.chat.is_urgent(self.now) && self.owner().handler() == Some(by.person.id);
+        match self.rival(by) {
+            Some(assignee) if !handles_emergency => Err(Refusal::ClaimedBy(assignee)),
+            _ => Ok(()),
+        }
+    }
+
+    /// The assignee, if that's someone else who is still handling the chat.
+    fn rival(&self, by: Claimant) -> Option<Assignee> {
+        let is_open_to_others =
+            by.is_assignee_disabled || by.is_escalating || self.owner().handler().is_none();
+        self.chat.assignee().filter(|_| !by.is_assignee && !is_open_to_others)
+    }
+
+    fn assign(&mut self, to: Teammate, customer_wrote_at: Option<Timestamp>) {
+        self.hand_off(Some(to.id));
+        // An emergency waits again until its new assignee takes responsibility.
+        if self.chat.is_open_emergency(self.now) {
+            self.chat.waiting_since = self.chat.waiting_since.or(customer_wrote_at);
+        }
+        self.give_to(to.acting_as);
+    }
+
+    fn give_to(&mut self, assignee: Assignee) {
+        self.set_assignee(Some(assignee));
+        self.open();
+        self.chat.reminders_sent = 0;
+        self.make_due();
+    }
+
+    /// With `waits_again_since`, the chat waits even if it had a reply.
+    fn release(&mut self, waits_again_since: Option<Timestamp>) {
+        self.hand_off(None);
+        self.set_assignee(None);
+        self.chat.waiting_since = self.chat.waiting_since.or(waits_again_since);
+        if self.chat.status == Open && self.chat.waiting_since.is_some() {
+            self.chat.status = Waiting;
+            self.chat.reminders_sent = 0;
+        }
+        self.make_due();
+    }
+
+    /// Ends any claim. Call it before changing the status or the wait.
+    fn hand_off(&mut self, to: Option<TeammateId>) {
+        let was_waiting = self.chat.needs_reply_since().is_some();
+        if !was_waiting {
+            self.drop_expired_urgency();
+        }
+        self.set_handling(self.handling.handed_off(to, was_waiting, self.now));
+    }
+
+    fn record_contact(&mut self, by: TeammateId, seen: i64) {
+        self.set_handling(Handling::default().reached(by, seen, self.now));
+    }
+
+    fn limit_claim(&mut self, seen: i64) {
+        self.set_handling(Handling { claimed_seq: Some(seen), ..self.handling });
+    }
+}
+
+/// When the notification policy runs.
+impl Change {
+    fn make_due(&mut self) {
+        let needs_reply = self.chat.waiting_since.is_some() || self.chat.undelivered_seq > 0;
+        if needs_reply && self.chat.status != Closed {
+            self.timers.repeat = Timer::At(self.now);
+        }
+    }
+
+    fn stop_repeats(&mut self) {
+        self.chat.undelivered_seq = 0;
+        self.chat.reminders_sent = 0;
+        self.timers.repeat = Timer::Clear;
+    }
+
+    fn record_check(&mut self, check: WaitCheck) {
+        self.chat = self.chat.as_of(self.now);
+        self.timers.repeat = check.repeat_at.into();
+        self.timers.announce = check.announce_at.into();
+        // Saving it also corrects the times from a clock that ran ahead.
+        self.effects.saves_handling = true;
+
+        let Some(notice) = check.notice else { return };
+        let is_announcement = notice.occasion == Occasion::Message;
+        self.chat.reminders_sent += i32::from(notice.occasion.is_reminder());
+        if !is_announcement {
+            self.handling.repeated_at = Some(self.now);
+        }
+        // With announcements off, reminders are what shows the messages.
+        if is_announcement || check.announce_at.is_none() {
+            self.effects.announced_seq = Some(self.chat.last_seq);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,117 @@
+//! What can happen to a chat. Each event carries the facts that its rule needs.
+
+use super::Assignee;
+use crate::conversations::channel::MessageChannel;
+use crate::conversations::owner::Handling;
+use crate::ids::TeammateId;
+use crate::notices::policy::WaitCheck;
+use crate::time::Timestamp;
+
+/// `seen` is the last message that the teammate has seen. `customer_wrote_at` is the time of the customer's last one.
+#[derive(Clone, Copy, Debug)]
+pub enum Event {
+    /// A customer's message after the first.
+    Message(NewMessage),
+    /// The chat was just started by a contact form from a blocked sender.
+    BlockedForm,
+    /// A teammate picked up the customer's call. Apply it at the time of the call.
+    CallAnswered {
+        by: TeammateId,
+    },
+
+    /// The chat's last message is a new reply. `by` is `None` for an API token.
+    Reply {
+        by: Option<Claimant>,
+    },
+    /// Follows a texted reply whose author's phone hadn't shown every message. `request_at` is the time of the first
+    /// of those that needs a reply.
+    ReplyMissed {
+        seen: i64,
+        request_at: Option<Timestamp>,
+    },
+    /// No channel could deliver this reply.
+    ReplyFailed {
+        seq: i64,
+    },
+    /// A teammate called the customer and spoke to them.
+    Spoke {
+        by: Claimant,
+        seen: i64,
+    },
+    NoReplyNeeded {
+        seen: i64,
+    },
+
+    /// Refused while a teammate is handling the chat.
+    Claim(Claimant),
+    /// A claim that's never refused.
+    TakeOver(Claimant),
+    /// Follows a claim from a phone that hadn't shown the chat's emergency yet.
+    ClaimMissed {
+        seen: i64,
+    },
+    /// Follows an API token's **New text**. The token's creator isn't expecting the response.
+    ScriptTexted {
+        handling_before: Handling,
+    },
+    Assign {
+        to: Teammate,
+        customer_wrote_at: Option<Timestamp>,
+    },
+    Release {
+        customer_wrote_at: Option<Timestamp>,
+    },
+    /// The chat moved to another group.
+    Transfer {
+        customer_wrote_at: Option<Timestamp>,
+    },
+
+    /// Without `seen`, it's never refused.
+    Close {
+        seen: Option<i64>,
+    },
+    Reopen,
+    /// Closes the chat as spam, until someone reopens, claims, assigns, or replies to it.
+    Block,
+    /// The chat's number was unblocked. The chat stays closed.
+    Unblock,
+
+    /// The notification policy ran.
+    Checked(WaitCheck),
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct NewMessage {
+    pub kind: MessageKind,
+    pub channel: MessageChannel,
+    pub is_announcement_pending: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MessageKind {
+    /// A bare thanks, or an automatic response. No one is notified.
+    Silent,
+    /// "OK", or a reaction. It's announced, but needs no reply.
+    Acknowledgment,
+    Request,
+    Urgent,
+    /// An emergency has become a safety hazard.
+    NewHazard,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Teammate {
+    /// The same for a user and their linked phone.
+    pub id: TeammateId,
+    pub acting_as: Assignee,
+}
+
+/// A teammate who acts on a chat that may be assigned.
+#[derive(Clone, Copy, Debug)]
+pub struct Claimant {
+    pub person: Teammate,
+    pub is_assignee: bool,
+    pub is_assignee_disabled: bool,
+    /// Whether an emergency is still looking for someone to take it.
+    pub is_escalating: bool,
+}
