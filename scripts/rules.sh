@@ -54,6 +54,16 @@ report "admin-api's top-level modules import each other in a cycle. Move the sha
     awk -F : '{ split($1, path, /[.\/]+/); split($2, used, /[{, ]+/); for (i in used) if (used[i]) print path[2], used[i] }' |
     tsort 2>&1 >/dev/null
 )"
+# Prints "SUBJECT IMPORTED_SUBJECT" for each `super::` path in the store's queries.
+query_imports() {
+  cd crates/store/src/queries || return
+  for file in *.rs */*.rs; do
+    sed 's|//.*||' "$file" | grep -ozP '\bsuper::(super::)*\K(\w+|\{[^;]*)' | tr '\0' '\n' | grep -oP '(?<!::)\b\w+' |
+      while read -r name; do [ ! -f "$name.rs" ] || echo "${file%%[./]*} $name"; done
+  done
+}
+report "The store's query subjects import each other in a cycle. Move the code that needs both to a higher subject." \
+  "$(query_imports | tsort 2>&1 >/dev/null)"
 features() { cargo tree --quiet --edges "$1" --prefix none --format '{p} {f}' | sed '/^deskbell-testkit/d; s/ (\*)$//' | sort -u; }
 report 'Tests enable more features of this crate, so `make test` would compile it again. Enable them in tests/Cargo.toml.' \
   "$(comm -23 <(features normal,build) <(features normal,build,dev))"

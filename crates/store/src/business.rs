@@ -9,10 +9,9 @@ use deskbell_domain::conversations::quick_reply::QuickReplies;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::team::recipient::Recipient;
 
 use crate::backend::methods;
-use crate::model::settings_and_audit::{AuditEntry, SettingsChange, VersionedReplies, VersionedSettings};
+use crate::model::settings_and_audit::{AuditEntry, VersionedReplies, VersionedSettings};
 use crate::model::widget_settings::{
     Installation, VersionedWidgetSettings, WidgetLoad, WidgetSettingsChange,
 };
@@ -31,8 +30,6 @@ methods! {
     pub change seed_quick_replies(replies: &QuickReplies) -> () => quick_replies;
     pub change update_quick_replies(replies: &QuickReplies, version: i64, entry: &AuditEntry) -> Option<i64> => quick_replies;
 
-    pub change update_settings(change: &SettingsChange<'_>) -> Option<i64> => settings;
-    pub change seed_settings(settings: &NotificationSettings, recipients: &[Recipient], now: Timestamp) -> bool => settings;
     pub read settings() -> VersionedSettings => settings;
 
     pub read widget_settings() -> VersionedWidgetSettings => widget_settings;

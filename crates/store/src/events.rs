@@ -6,7 +6,6 @@ use deskbell_domain::{DeadLetterId, EventId, Timestamp};
 
 use crate::backend::{Store, methods};
 use crate::error::StoreResult;
-use crate::model::delivery_claim::{PlanEvent, RecordedEvent};
 use crate::model::event::{DeadLetter, OutboxEvent};
 use crate::model::settings_and_audit::AuditEntry;
 
@@ -21,9 +20,6 @@ methods! {
     /// Returns false if the event already exists.
     pub change write_event_once(event: &OutboxEvent, entry: &AuditEntry, lease_until: Timestamp) -> bool;
     pub change write_event(event: &OutboxEvent, entry: &AuditEntry, lease_until: Timestamp) -> ();
-    pub change record_events(
-        consumer: &str, events: &[EventId], now: Timestamp, plan: &PlanEvent<'_>,
-    ) -> Vec<RecordedEvent>;
     /// The message's event counts as recorded afterwards.
     pub change add_dead_letter(consumer: &str, message: &DeadLetter) -> ();
     /// Returns false if the event already exists.

@@ -1,23 +1,16 @@
-//! Webhooks, transcripts, ratings, verified customers and API tokens.
-
-use std::collections::HashMap;
+//! Webhooks, transcripts, ratings, and contact forms.
 
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::integrations::PostChatSettings;
 use deskbell_domain::integrations::contact_form::{FormSettings, Submission};
-use deskbell_domain::integrations::identity_token::VerifiedCustomer;
 use deskbell_domain::integrations::secrets::Secrets;
 use deskbell_domain::integrations::webhooks::Webhook;
 use deskbell_domain::phone::Country;
-use deskbell_domain::team::bearer_token::TokenHash;
-use deskbell_domain::{
-    ApiTokenId, ClientMessageId, Clock, ConversationId, OutboundJobId, Timestamp, WebhookId,
-};
+use deskbell_domain::{ClientMessageId, Clock, ConversationId, OutboundJobId, Timestamp, WebhookId};
 
 use crate::backend::methods;
 use crate::model::integration::{
-    ApiToken, AttemptResult, ConversationExtras, EditWebhook, OutboundJob, OutboundJobFilter, RatingOutcome,
-    TranscriptRequestOutcome,
+    AttemptResult, EditWebhook, OutboundJob, OutboundJobFilter, RatingOutcome, TranscriptRequestOutcome,
 };
 use crate::model::settings_and_audit::AuditEntry;
 
@@ -42,12 +35,8 @@ methods! {
     /// Newest first.
     pub read form_samples(limit: i64) -> Vec<Submission> => contact_forms;
 
-    /// Conversations without any are omitted.
-    pub read extras_by_conversation(ids: &[ConversationId]) -> HashMap<ConversationId, ConversationExtras> => chat_extras;
     /// A `comment` of `None` keeps the existing one.
-    pub change rate_conversation(id: ConversationId, rating: Rating, comment: Option<&str>, now: Timestamp) -> RatingOutcome => chat_extras;
-    /// False if the chat belongs to a different verified customer.
-    pub change set_verified_customer(id: ConversationId, customer: &VerifiedCustomer) -> bool => chat_extras;
+    pub change rate_conversation(id: ConversationId, rating: Rating, comment: Option<&str>, now: Timestamp) -> RatingOutcome => ratings;
 
     pub read webhooks() -> Vec<Webhook> => webhooks;
     /// False if there are too many.
@@ -72,11 +61,4 @@ methods! {
     /// False if the job doesn't exist.
     pub change retry_outbound_job(id: OutboundJobId, entry: &AuditEntry) -> bool => outbound_jobs;
     pub purge purge_outbound_jobs(before: Timestamp) -> usize => outbound_jobs;
-
-    pub read api_tokens() -> Vec<ApiToken> => api_tokens;
-    pub read api_token(hash: TokenHash) -> Option<ApiToken> => api_tokens;
-    /// False if there are too many.
-    pub change add_api_token(token: &ApiToken, hash: TokenHash, entry: &AuditEntry) -> bool => api_tokens;
-    pub change record_api_token_use(id: ApiTokenId, now: Timestamp) -> usize => api_tokens;
-    pub change remove_api_token(id: ApiTokenId, entry: &AuditEntry) -> () => api_tokens;
 }

@@ -6,15 +6,19 @@
 //!
 //! Business rules live in `deskbell_domain`, and queries call them inside their transactions.
 
+mod admin_changes;
 mod audit;
 mod backend;
 mod business;
+mod chat_actions;
 mod conversations;
+mod dispatch;
 mod error;
 mod events;
 mod export;
 mod files;
 mod health;
+mod inbound;
 mod ingest;
 mod integrations;
 mod links;
@@ -29,12 +33,17 @@ mod retention;
 mod routing;
 mod run_query;
 mod schema;
+mod search;
+mod search_index;
 mod self_check;
 mod sql;
 mod sqlite;
 mod sqlite_to_postgres;
+mod staff_texts;
 mod statement_cache;
 mod team;
+mod wait_reminders;
+mod widget_state;
 
 pub use backend::{MigrationStatus, Store, StoreOptions};
 pub use error::{StoreError, StoreResult};

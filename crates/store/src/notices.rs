@@ -1,10 +1,8 @@
-//! Deliveries, and the texts that recipients send back.
+//! The delivery queue and its budgets.
 
-use deskbell_domain::conversations::recovery::PollHistory;
 use deskbell_domain::delivery::{Delivery, DeliveryPolicy};
 use deskbell_domain::notices::budget::SenderBudget;
 use deskbell_domain::notices::call_limits::CallCapability;
-use deskbell_domain::notices::dispatch::ClaimRequest;
 use deskbell_domain::notices::staff_reachability::ChannelStatus;
 use deskbell_domain::offline_replies::{EmailAudience, SenderKind};
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
@@ -12,11 +10,8 @@ use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientI
 use crate::backend::{Store, methods};
 use crate::error::StoreResult;
 use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth};
-use crate::model::delivery_claim::{AppliedChange, Claim, DeliveryChange, PlanEvent, RecordedEvent};
-use crate::model::event::OutboxEvent;
-use crate::model::inbound_sms::{InboundSmsOutcome, Recovered, SmsKeyword};
+use crate::model::delivery_claim::{AppliedChange, DeliveryChange, PlanUnreachable};
 use crate::model::settings_and_audit::AuditEntry;
-use crate::model::sms_reply::{InboundSms, SettleSmsReply, SmsReply};
 
 methods! {
     in notices:
@@ -43,11 +38,6 @@ methods! {
     /// Chat numbers whose text failed but then got through from the main number, with error codes; newest first.
     pub read chat_number_failures(since: Timestamp) -> Vec<(String, i32)> => chat_numbers;
 
-    pub change claim(request: &ClaimRequest<'_>) -> Claim => claim;
-    pub change record_and_claim(
-        consumer: &str, events: &[EventId], plan: &PlanEvent<'_>, request: &ClaimRequest<'_>,
-    ) -> (Vec<RecordedEvent>, Claim) => claim;
-
     /// Returns false unless the delivery exists and ended as unknown.
     pub change acknowledge_delivery(id: DeliveryId, now: Timestamp, entry: &AuditEntry) -> bool => deliveries;
     /// Attempts whose lease expired while their request was in flight.
@@ -70,25 +60,9 @@ methods! {
     pub read delivery_attempts(deliveries: &[Delivery]) -> Vec<Attempt> => deliveries;
     pub read event_deliveries(event: EventId, limit: i64) -> Vec<Delivery> => deliveries;
 
-    /// Stores an SMS until it is settled. Returns false if it is a duplicate or belongs to no chat.
-    pub change store_inbound_sms(sms: &InboundSms<'_>) -> bool => inbound_sms;
-    /// Applies a keyword such as STOP, unless the sender has sent a later one.
-    pub change apply_sms_keyword(sms: &InboundSms<'_>, keyword: SmsKeyword) -> InboundSmsOutcome => inbound_sms;
-
-    pub read poll_history() -> PollHistory => inbound_recovery;
-    pub heartbeat finish_poll(complete_until: Timestamp, now: Timestamp) -> () => inbound_recovery;
-    /// The texts and calls among `ids` that were already processed.
-    pub read recorded_inbound_ids(ids: Vec<String>) -> Vec<String> => inbound_recovery;
-    /// Keeps a call from being recovered as a missed one.
-    pub change ignore_call(sid: &str, now: Timestamp) -> () => inbound_recovery;
-    /// Uses one transaction, so that staff get one text about the whole batch.
-    pub change store_recovered(batch: &[Recovered<'_>]) -> () => inbound_recovery;
-    pub change purge_inbound_sms(before: Timestamp) -> usize => inbound_recovery;
     /// When a backup was last restored.
     pub read restored_at(now: Timestamp) -> Option<Timestamp> => last_restore;
     pub read restore_awaiting_opt_outs(now: Timestamp) -> Option<Timestamp> => last_restore;
-    /// Applies only a text's opt-out or opt-in, without storing it. Safe to repeat, in any order.
-    pub change replay_opt_out(phone: &str, is_stop: bool, at: Timestamp, now: Timestamp) -> () => inbound_sms;
 
     pub change reschedule(now: Timestamp) -> usize => reschedule;
 
@@ -102,18 +76,10 @@ methods! {
     /// The names of recipients whose latest email failed.
     pub read recipients_with_failing_email() -> Vec<String> => email_deliveries;
 
-    /// Ids of the oldest unprocessed SMS.
-    pub read pending_sms_replies(limit: i64) -> Vec<String> => sms_replies;
-    /// Ids of held SMS whose question has expired, or was asked by an earlier release.
-    pub read overdue_sms_replies(now: Timestamp) -> Vec<String> => sms_threads;
     /// Records that a call rings a recipient, whose next text may be for the caller. Idempotent.
     pub change start_forwarded_call(sid: &str, to: RecipientId, from: Option<&str>, now: Timestamp) -> () => reply_topics;
     pub change end_forwarded_call(sid: &str, now: Timestamp) -> () => reply_topics;
     pub change purge_reply_topics(now: Timestamp) -> usize => reply_topics;
-    /// Acts on a new or overdue SMS in one transaction with its effects. `None` if it is already settled.
-    pub change settle_sms_reply(sid: &str, options: &SettleSmsReply<'_>) -> Option<(SmsReply, Option<OutboxEvent>)> => sms_replies;
-    /// Deletes only settled SMS.
-    pub change purge_sms_replies(before: Timestamp) -> usize => sms_replies;
 
     change apply_transitions(sender: &str, changes: &[DeliveryChange]) -> Vec<Option<AppliedChange>> => transitions;
 
@@ -127,6 +93,8 @@ methods! {
     pub change claim_unconfirmed(
         providers: &[&str], now: Timestamp, policy: &DeliveryPolicy, limit: i64,
     ) -> Vec<Attempt> => status_lookups;
+
+    pub change plan_unreachable_notices(now: Timestamp, plan: &PlanUnreachable<'_>) -> usize => staff_reachability;
 }
 
 impl Store {

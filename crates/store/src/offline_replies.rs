@@ -1,30 +1,20 @@
-//! Store methods for texting or emailing replies to customers, and for their incoming texts and calls.
+//! Texting or emailing replies to customers, and adding their texts to chats.
 
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::bearer_token::TokenHash;
-use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, Timestamp};
 
 use crate::backend::methods;
 use crate::model::conversation::{Conversation, Message};
-use crate::model::incoming_call::{Call, CallContext, CallEvent};
-use crate::model::new_text::{NewText, NewTextOutcome, TextPreview};
 use crate::model::offline_reply::{
-    InboundText, OfflineReplyStatus, OptOutReason, TextedChat, VisitorChannels,
+    ContactAuthor, ContactChange, ContactChangeOutcome, InboundText, OfflineReplyStatus, OptOutReason,
+    TextedChat, VisitorChannels,
 };
 use crate::model::settings_and_audit::AuditEntry;
 
 methods! {
     in offline_replies:
-
-    /// `from` is `None` for a hidden number.
-    pub read call_context(from: Option<&str>, default_country: Country) -> CallContext => incoming_calls;
-    /// Whether another call from this number is ringing a teammate, whose phone may have forwarded it back.
-    pub read is_ringing_for(call: Call<'_>, now: Timestamp) -> bool => incoming_calls;
-    /// Queues the call to be posted as missed. Idempotent.
-    pub change start_call(call: Call<'_>, rung: Option<&Recipient>, now: Timestamp) -> () => incoming_calls;
-    pub change record_call_event(call: Call<'_>, event: CallEvent<'_>, now: Timestamp) -> () => incoming_calls;
 
     /// Customers' texts and due calls not yet added to a chat, oldest first.
     pub read inbound_texts(now: Timestamp, limit: i64) -> Vec<InboundText> => customer_texts;
@@ -34,11 +24,6 @@ methods! {
     /// Records that a text was added to a chat.
     pub change settle_text(text: &InboundText, message: &Message, now: Timestamp) -> () => customer_texts;
 
-    pub read preview_new_text(phone: &str, default_country: Country, now: Timestamp) -> TextPreview => new_text;
-    /// The latest one, even if the number was only typed there.
-    pub read open_chat_with_number(phone: &str, default_country: Country, now: Timestamp) -> Option<Conversation> => new_text;
-    /// Finds or creates the number's chat and stores the text. Idempotent on the client message ID.
-    pub change send_new_text(text: &NewText) -> NewTextOutcome => new_text;
     /// `phone` is the chat's number in E.164 form. Returns false if it has changed.
     pub change record_staff_consent(chat: &Conversation, phone: &str, entry: &AuditEntry) -> bool => consent;
 
@@ -64,7 +49,7 @@ methods! {
     /// Makes `key` a visitor token for the link's chat. `None` if the link is invalid.
     pub change open_customer_link(link: TokenHash, key: TokenHash, now: Timestamp) -> Option<Conversation> => customer_links;
     /// Opts out the number or address that got the link. `None` if the link is invalid.
-    pub change decline_customer_link(link: TokenHash, opt_out: OptOutReason, now: Timestamp) -> Option<ConversationId> => customer_links;
+    pub change decline_customer_link(link: TokenHash, opt_out: OptOutReason, now: Timestamp) -> Option<ConversationId> => contacts;
     /// Opts out an E.164 number on its owner's behalf.
     pub change stop_texting(phone: &str, entry: &AuditEntry) -> () => suppressions;
     pub read opted_out_at(phone: &str) -> Option<Timestamp> => suppressions;
@@ -74,4 +59,10 @@ methods! {
     pub read find_suppressed(addresses: Vec<String>) -> Vec<(String, DeliveryReason)> => suppressions;
     /// Maps a key obtained from a link to the chat's original token, which the ingest writer requires.
     pub read original_token_for(id: ConversationId, key: TokenHash) -> Option<TokenHash> => customer_links;
+
+    /// The caller must check that the chat belongs to the customer.
+    pub change update_contact_as_visitor(id: ConversationId, contact: &ContactChange, author: ContactAuthor) -> ContactChangeOutcome => contacts;
+    /// `None` if there is no such chat.
+    pub change update_contact_as_staff(id: ConversationId, contact: &ContactChange, entry: &AuditEntry) -> Option<Conversation> => contacts;
+    pub read visitor_may_read(id: ConversationId, token: TokenHash) -> bool => customer_links;
 }

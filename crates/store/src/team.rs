@@ -1,24 +1,21 @@
-//! Users, their sessions and credentials, and recipients.
+//! Users, their sessions, credentials, and API tokens, and recipients.
 
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::time_off::TimeOff;
 use deskbell_domain::{
-    ChallengeId, Clock, InvitationId, PasskeyId, RecipientId, TimeOffId, Timestamp, UserId,
+    ApiTokenId, ChallengeId, Clock, InvitationId, PasskeyId, RecipientId, TimeOffId, Timestamp, UserId,
 };
 use serde_json::Value;
 
 use crate::backend::{Store, methods};
 use crate::error::StoreResult;
-use crate::model::account::{
-    EditUser, OpenSession, Setup, SetupOutcome, SignInStatus, SignInStatuses, UserEditOutcome,
-};
+use crate::model::account::{OpenSession, Setup, SetupOutcome, SignInStatus, SignInStatuses};
 use crate::model::credential::{AddPasskeyOutcome, NewChallenge, Passkey, Totp, TotpConfirmation};
-use crate::model::delivery_claim::PlanUnreachable;
+use crate::model::integration::ApiToken;
 use crate::model::invitation::{
     AcceptInvitation, AcceptInvitationOutcome, DescribeAccepted, Invitation, InviteOutcome,
 };
-use crate::model::recipient::{EditRecipient, RecipientEditOutcome};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::model::user::{Session, Teammate, User};
 
@@ -48,15 +45,6 @@ methods! {
     pub change accept_invitation(accept: &AcceptInvitation<'_>, describe: &DescribeAccepted<'_>) -> AcceptInvitationOutcome => invitations;
     pub change purge_invitations(before: Timestamp) -> usize => invitations;
 
-    /// Returns false if the number is taken.
-    pub change add_recipient(recipient: &Recipient, entry: &AuditEntry) -> bool => recipients;
-    /// Changing the number revokes the links sent to the old one.
-    pub change edit_recipient(id: RecipientId, edit: &EditRecipient<'_>, now: Timestamp) -> RecipientEditOutcome => recipients;
-    /// `None` unless `ids` are exactly the existing recipients.
-    pub change reorder_recipients(ids: &[RecipientId], entry: &AuditEntry) -> Option<Vec<Recipient>> => recipients;
-    /// Also revokes their links. Returns false if there is no such recipient.
-    pub change remove_recipient(id: RecipientId, entry: &AuditEntry) -> bool => recipients;
-    pub change plan_unreachable_notices(now: Timestamp, plan: &PlanUnreachable<'_>) -> usize => recipients;
     /// The owner comes first.
     pub read recipients() -> Vec<Recipient> => recipients;
 
@@ -95,24 +83,17 @@ methods! {
     pub read browser_key(id: UserId) -> Option<String> => users;
     pub read sign_in_statuses() -> SignInStatuses => users;
     pub read sign_in_status(id: UserId) -> (SignInStatus, Option<Timestamp>) => users;
-    change edit_team_member(id: UserId, user: &EditUser<'_>, recipient: Option<&EditRecipient<'_>>) -> UserEditOutcome => users;
+
+    pub read api_tokens() -> Vec<ApiToken> => api_tokens;
+    pub read api_token(hash: TokenHash) -> Option<ApiToken> => api_tokens;
+    /// False if there are too many.
+    pub change add_api_token(token: &ApiToken, hash: TokenHash, entry: &AuditEntry) -> bool => api_tokens;
+    pub change record_api_token_use(id: ApiTokenId, now: Timestamp) -> usize => api_tokens;
+    pub change remove_api_token(id: ApiTokenId, entry: &AuditEntry) -> () => api_tokens;
 }
 
 impl Store {
     pub async fn recipient_for_user(&self, user: UserId) -> StoreResult<Option<Recipient>> {
         Ok(self.recipients().await?.into_iter().find(|recipient| recipient.user_id == Some(user)))
-    }
-
-    pub async fn edit_user(&self, id: UserId, edit: &EditUser<'_>) -> StoreResult<UserEditOutcome> {
-        self.edit_team_member(id, edit, None).await
-    }
-
-    pub async fn edit_user_and_recipient(
-        &self,
-        id: UserId,
-        edit: &EditUser<'_>,
-        edit_recipient: &EditRecipient<'_>,
-    ) -> StoreResult<UserEditOutcome> {
-        self.edit_team_member(id, edit, Some(edit_recipient)).await
     }
 }

@@ -3,21 +3,16 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
-use deskbell_domain::delivery::{Delivery, DeliveryState};
-use deskbell_domain::notices::dispatch::BusinessSnapshot;
+use deskbell_domain::delivery::DeliveryState;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
-use deskbell_domain::{DeadLetterId, DeliveryId, EventId, Timestamp};
+use deskbell_domain::{DeadLetterId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::not;
 use diesel::prelude::*;
 use diesel::result::{DatabaseErrorKind, Error};
 
-use super::business::settings;
-use super::integrations::{enqueue, webhooks};
-use super::team::recipients;
 use super::{Conn, PipelinedConn, audit};
-use crate::model::bulk_rows::{DeliveryInsert, InboxInsert, OutboxInsert};
-use crate::model::delivery_claim::{PlanEvent, RecordedEvent, plan_events};
+use crate::model::bulk_rows::{InboxInsert, OutboxInsert};
 use crate::model::event::{DeadLetter, OutboxEvent};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
@@ -25,31 +20,6 @@ use crate::schema::{dead_letters, deliveries, inbox, outbox};
 use crate::statement_cache::Prepared;
 
 pub(crate) use super::mark_published;
-
-/// Records events for `consumer` and inserts their deliveries in one transaction. Skips those already recorded.
-pub(crate) async fn record_events(
-    conn: &mut Conn,
-    consumer: &str,
-    events: &[EventId],
-    now: Timestamp,
-    plan: &PlanEvent<'_>,
-) -> QueryResult<Vec<RecordedEvent>> {
-    in_transaction!(conn, async |conn| {
-        let (inserted, stored, people, listeners) = run_all!(
-            conn,
-            insert_inbox(conn, consumer, events, now),
-            settings::settings(conn),
-            recipients::recipients(conn),
-            webhooks::listeners(conn),
-        )?;
-        let business = BusinessSnapshot { settings: stored.settings, recipients: people };
-        let (recorded, planned) = plan_events(&business, inserted, plan, now);
-        enqueue::for_notices(conn, &listeners, &planned, now).await?;
-        insert_deliveries(conn, &planned).await?;
-        Ok(recorded)
-    })
-    .await
-}
 
 /// Returns the events that were new, in the given order.
 pub(crate) async fn insert_inbox(
@@ -66,17 +36,6 @@ pub(crate) async fn insert_inbox(
     let inserted: Vec<EventId> = insert_rows!(conn, inbox::table, rows, inbox::event_id as EventId)?;
     let mut inserted: HashSet<EventId> = inserted.into_iter().collect();
     Ok(events.iter().copied().filter(|event| inserted.remove(event)).collect())
-}
-
-pub(crate) async fn insert_deliveries<'a>(
-    conn: &mut impl PipelinedConn,
-    planned: impl IntoIterator<Item = &'a Delivery>,
-) -> QueryResult<()> {
-    let rows: Vec<_> = planned.into_iter().map(DeliveryInsert::new).collect();
-    if !rows.is_empty() {
-        insert_rows!(conn, deliveries::table, rows, deliveries::id as DeliveryId)?;
-    }
-    Ok(())
 }
 
 pub(crate) async fn add_dead_letter(

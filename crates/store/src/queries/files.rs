@@ -13,7 +13,6 @@ use diesel::prelude::*;
 use diesel::result::DatabaseErrorKind::{ForeignKeyViolation, UniqueViolation};
 use diesel::result::Error::DatabaseError;
 
-use super::conversations::conversation;
 use super::{Conn, audit};
 use crate::model::conversation::Message;
 use crate::model::file::{FileMetadata, FileRow, FileUsage, MessageFile};
@@ -81,7 +80,9 @@ pub(crate) async fn file_by_key(conn: &mut Conn, key: FileId) -> QueryResult<Opt
     let Some(FileRow { conversation_id: Some(id), seq: Some(seq), position, .. }) = row else {
         return Ok(None);
     };
-    let message = conversation::messages(conn, id, seq - 1, 1).await?.messages.pop();
+    let mut message: Option<Message> =
+        messages::table.find((id, seq)).select(Message::as_select()).first(conn).await.optional()?;
+    load_attachments(conn, message.as_mut_slice()).await?;
     let file = message.and_then(|message| message.files.get(position as usize).cloned());
     Ok(file.filter(|file| matches!(file.content, UploadState::Stored(_))))
 }

@@ -7,8 +7,8 @@ use diesel::prelude::*;
 use super::{Conn, DISK_PROBE_SQL, NOW_SQL};
 use crate::model::marker::Marker;
 use crate::run_query::RunQueryDsl;
-use crate::schema::heartbeats::dsl;
-use crate::schema::{heartbeats, reached_limits};
+use crate::schema::heartbeats::{self, dsl};
+use crate::schema::reached_limits;
 use crate::sql::Instant;
 
 /// The time of a cleared marker. The services may not delete heartbeats.

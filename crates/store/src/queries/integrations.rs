@@ -1,11 +1,10 @@
-//! Queries for webhooks, transcripts, ratings, identity verification, and API tokens.
+//! Webhooks, transcripts, ratings, and contact forms.
 
 use super::*;
 
-pub(crate) mod api_tokens;
-pub(crate) mod chat_extras;
 pub(crate) mod contact_forms;
 pub(crate) mod enqueue;
 pub(crate) mod outbound_jobs;
+pub(crate) mod ratings;
 pub(crate) mod settings_sections;
 pub(crate) mod webhooks;

@@ -4,10 +4,9 @@ use super::*;
 
 pub(crate) mod automatic_texts;
 pub(crate) mod consent;
+pub(crate) mod contacts;
 pub(crate) mod customer_links;
 pub(crate) mod customer_texts;
-pub(crate) mod incoming_calls;
-pub(crate) mod new_text;
 pub(crate) mod reachability;
 pub(crate) mod reply_visibility;
 pub(crate) mod send_checks;

@@ -5,7 +5,7 @@ use diesel::dsl::sql;
 use diesel::prelude::*;
 
 use super::Conn;
-use super::conversations::search_index::BATCH_BYTES_MAX;
+use super::search_index::BATCH_BYTES_MAX;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{
     audit, conversations, dead_letters, deliveries, follow_ups, link_chats, links, opened_chats, outgoing,

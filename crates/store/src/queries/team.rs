@@ -1,7 +1,8 @@
-//! Users, their sessions and credentials, and recipients.
+//! Users, their sessions, credentials, and API tokens, and recipients.
 
 use super::*;
 
+pub(crate) mod api_tokens;
 pub(crate) mod credentials;
 pub(crate) mod invitations;
 pub(crate) mod recipients;

@@ -1,16 +1,13 @@
 use deskbell_domain::Timestamp;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::team::recipient::Recipient;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use super::conversations::{customer_matching, wait_timers};
-use super::team::recipients;
-use super::{Conn, PipelinedConn, audit, events};
-use crate::model::settings_and_audit::{AuditEntry, SettingsChange, VersionedSettings};
+use super::{Conn, PipelinedConn, audit};
+use crate::model::settings_and_audit::{AuditEntry, VersionedSettings};
 use crate::model::settings_json::{merge_settings, read_settings};
 use crate::run_query::RunQueryDsl;
 use crate::schema::settings as table;
@@ -120,64 +117,4 @@ pub(crate) async fn save_section<T: Default + Serialize + DeserializeOwned>(
         None => 0,
     };
     Ok((written > 0).then_some(new_version))
-}
-
-pub(crate) async fn update_settings(
-    conn: &mut Conn,
-    change: &SettingsChange<'_>,
-) -> QueryResult<Option<i64>> {
-    in_transaction!(conn, async |conn| {
-        let was_notifying = is_anyone_notified(conn).await?;
-        let country = settings(conn).await?.settings.country;
-        let saved = save_settings(conn, change.settings, change.version, change.now).await?;
-        if saved.is_some() {
-            wait_timers::recheck_all(conn, change.now).await?;
-            notify_waiting_if_newly_enabled(conn, was_notifying, change.now).await?;
-            if change.settings.country != country {
-                customer_matching::reset_national_numbers(conn).await?;
-            }
-            audit::write_audit(conn, change.entry).await?;
-            events::insert_outbox(conn, change.event, change.now, change.lease_until).await?;
-        }
-        Ok(saved)
-    })
-    .await
-}
-
-pub(crate) async fn is_anyone_notified(conn: &mut Conn) -> QueryResult<bool> {
-    let is_enabled = settings(conn).await?.settings.enabled;
-    Ok(is_enabled && recipients::recipients(conn).await?.iter().any(Recipient::is_textable))
-}
-
-/// If texting just became possible, notifies staff about all waiting customers immediately.
-pub(crate) async fn notify_waiting_if_newly_enabled(
-    conn: &mut Conn,
-    was_notifying: bool,
-    now: Timestamp,
-) -> QueryResult<()> {
-    if !was_notifying && is_anyone_notified(conn).await? {
-        let waiting = wait_timers::recheck_all(conn, now).await?;
-        wait_timers::forget_repeats(conn, &waiting).await?;
-    }
-    Ok(())
-}
-
-/// Writes the initial settings and recipients. Returns false if settings exist, so only one concurrent caller
-/// wins.
-pub(crate) async fn seed_settings(
-    conn: &mut Conn,
-    settings: &NotificationSettings,
-    people: &[Recipient],
-    now: Timestamp,
-) -> QueryResult<bool> {
-    in_transaction!(conn, async |conn| {
-        if save_settings(conn, settings, 0, now).await?.is_none() {
-            return Ok(false);
-        }
-        for person in people {
-            recipients::insert(conn, person).await?;
-        }
-        Ok(true)
-    })
-    .await
 }

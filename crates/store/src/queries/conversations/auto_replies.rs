@@ -13,8 +13,7 @@ use deskbell_domain::{ClientMessageId, Clock, ConversationId, DeliveryId, Messag
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::integrations::chat_extras;
-use super::{Conn, conversation, unanswered};
+use super::{Conn, chat_extras, conversation, unanswered};
 use crate::model::conversation::{Conversation, Message};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversation_extras, conversations, deliveries, messages};

@@ -7,7 +7,6 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::offline_replies::customer_links;
 use super::{Conn, files};
 use crate::model::conversation::{Conversation, Message, MessagePage};
 use crate::run_query::RunQueryDsl;
@@ -34,15 +33,6 @@ pub(crate) async fn conversation(conn: &mut Conn, id: ConversationId) -> QueryRe
         .first(conn)
         .await
         .optional()
-}
-
-pub(crate) async fn visitor_may_read(
-    conn: &mut Conn,
-    id: ConversationId,
-    token: TokenHash,
-) -> QueryResult<bool> {
-    let is_first = token_hash(conn, id).await?.is_some_and(|first| first.matches(&token));
-    Ok(is_first || customer_links::grants_access(conn, id, token).await?)
 }
 
 pub(crate) async fn started_by_phone(conn: &mut Conn, id: ConversationId) -> QueryResult<bool> {

@@ -6,12 +6,11 @@ use deskbell_domain::offline_replies::sms_sender_name;
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::Conn;
-use super::integrations::chat_extras;
+use super::{Conn, chat_extras};
 use crate::model::conversation::{Contact, Conversation};
 use crate::run_query::RunQueryDsl;
-use crate::schema::conversations::dsl;
-use crate::schema::{conversation_extras, conversations, customer_reach, messages};
+use crate::schema::conversations::{self, dsl};
+use crate::schema::{conversation_extras, customer_reach, messages};
 
 /// The latest other conversations with the same address, number or ID.
 ///

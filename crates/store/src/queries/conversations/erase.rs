@@ -9,10 +9,9 @@ use diesel::dsl::sql;
 use diesel::prelude::*;
 use diesel::sql_types::{Binary, Bool};
 
-use super::erase_receipts;
 use super::notices::lock_due::lock_deliveries;
 use super::notices::reply_topics;
-use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, events, retention};
+use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, erase_receipts, events, retention};
 use crate::model::delivery_claim::NOTIFIER;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;

@@ -6,8 +6,7 @@ use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::integrations::chat_extras;
-use super::{Conn, conversation, handling};
+use super::{Conn, chat_extras, conversation, handling};
 use crate::model::chat_update::ChatUpdate;
 use crate::model::conversation::Conversation;
 use crate::run_query::RunQueryDsl;

@@ -14,9 +14,9 @@ use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, messages};
 
 /// A long run of messages is represented by this many from each end.
-pub(super) const EACH_END: u8 = 10;
+pub(crate) const EACH_END: u8 = 10;
 /// A text doesn't quote messages that are this much older than its latest.
-pub(super) const QUOTED_WITHIN: Duration = Duration::from_hours(20);
+pub(crate) const QUOTED_WITHIN: Duration = Duration::from_hours(20);
 
 pub(crate) async fn last_reply(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
     messages::table
@@ -42,7 +42,7 @@ pub(crate) async fn customer_wrote_at(conn: &mut Conn, id: ConversationId) -> Qu
 }
 
 /// The customer's messages after `seq` that were written at `since` or later, oldest first.
-pub(super) async fn customer_messages(
+pub(crate) async fn customer_messages(
     conn: &mut Conn,
     id: ConversationId,
     seq: i64,
@@ -75,7 +75,7 @@ pub(crate) async fn unanswered_messages(
 }
 
 /// Whether it's a request that still waits, or an unread "OK". Other requests were automatic, or were dealt with.
-pub(super) fn is_outstanding(chat: &Conversation, message: &Message) -> bool {
+pub(crate) fn is_outstanding(chat: &Conversation, message: &Message) -> bool {
     match message.intent() {
         None => false,
         Some(Intent::Acknowledgment) => message.seq > chat.seen_by_agent,

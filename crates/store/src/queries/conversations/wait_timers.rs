@@ -7,7 +7,7 @@ use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::Conn;
+use super::{Conn, reports};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{chat_handling, conversations};
 use crate::sql::Bool;
@@ -22,7 +22,7 @@ pub(crate) async fn recheck_all(conn: &mut Conn, now: Timestamp) -> QueryResult<
     let waiting = conversations::table
         .filter(conversations::waiting_since.gt(now.minus(WAIT_AGE_MAX)))
         .filter(conversations::status.ne(ConversationStatus::Closed))
-        .filter(diesel::dsl::sql::<Bool>(&format!("NOT {}", super::reports::IS_IMPORTED)))
+        .filter(diesel::dsl::sql::<Bool>(&format!("NOT {}", reports::IS_IMPORTED)))
         .order(conversations::id)
         .select(conversations::id);
     let waiting: Vec<ConversationId> = locked!(waiting).load(conn).await?;

@@ -6,10 +6,11 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::Conn;
-pub(crate) use super::conversations::blocking::add as import_blocked_number;
 use crate::model::offline_reply::OptOutReason;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{blocked_numbers, recipients, silenced};
+
+pub(crate) use super::conversations::blocking::add as import_blocked_number;
 
 const PAGE_SIZE: i64 = 1_000;
 

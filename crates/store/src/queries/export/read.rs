@@ -8,8 +8,8 @@ use diesel::dsl::sql;
 use diesel::prelude::*;
 use serde_json::Value;
 
-use super::conversations::chat_calls;
-use super::integrations::chat_extras;
+use super::chat_actions::chat_calls;
+use super::conversations::chat_extras;
 use super::{Conn, reports};
 use crate::model::conversation::{Conversation, FollowUp, Message};
 use crate::model::export::{ChatNumber, ChatSelection, ContactRecord, FullConversation};

@@ -8,7 +8,8 @@ use diesel::prelude::*;
 use serde_json::Value;
 
 use super::Conn;
-use super::conversations::{chat_calls, notes};
+use super::chat_actions::chat_calls;
+use super::conversations::notes;
 use super::team::{recipients, time_off};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::export::FullConversation;

@@ -9,10 +9,10 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use serde_json::json;
 
+use super::Conn;
 use super::business::settings::{change_section, section};
-use super::conversations::lifecycle;
+use super::conversations::{chat_extras, lifecycle};
 use super::offline_replies::consent;
-use super::{Conn, chat_extras};
 use crate::ingest::StartConversation;
 use crate::model::event::OutboxEvent;
 use crate::model::settings_and_audit::AuditEntry;

@@ -13,9 +13,9 @@ use deskbell_domain::{ConversationId, ManualClock, OutboundJobId, Timestamp, Web
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::conversations::conversation;
+use super::conversations::{chat_extras, conversation};
 use super::offline_replies::suppressions;
-use super::{Conn, audit, chat_extras, settings_sections, webhooks};
+use super::{Conn, audit, settings_sections, webhooks};
 use crate::model::integration::{TranscriptRequestOutcome, WebhookSubscription};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;

@@ -11,9 +11,8 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::settings;
-use super::conversations::search;
 use super::team::recipients;
-use super::{Conn, audit, budgets};
+use super::{Conn, audit, budgets, search};
 use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth, delivery_columns};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;

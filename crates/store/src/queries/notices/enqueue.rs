@@ -1,15 +1,17 @@
 //! Loads what the domain's planner needs, and stores the deliveries it returns.
 
-use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::{Delivery, NewDelivery};
 use deskbell_domain::offline_replies::{EmailAudience, SenderKind};
 use deskbell_domain::phone::Country;
+use deskbell_domain::{DeliveryId, Timestamp};
 use diesel::QueryResult;
 
 use super::business::settings;
 use super::team::recipients;
-use super::{Conn, budgets, events};
+use super::{Conn, PipelinedConn, budgets};
+use crate::model::bulk_rows::DeliveryInsert;
 use crate::model::offline_reply::PlanningContext;
+use crate::schema::deliveries;
 
 pub(crate) async fn planning_context(
     conn: &mut Conn,
@@ -27,5 +29,16 @@ pub(crate) async fn planning_context(
 
 pub(crate) async fn enqueue(conn: &mut Conn, planned: Vec<NewDelivery>, now: Timestamp) -> QueryResult<()> {
     let deliveries: Vec<_> = planned.into_iter().map(|notice| Delivery::planned(notice, now)).collect();
-    events::insert_deliveries(conn, &deliveries).await
+    insert_deliveries(conn, &deliveries).await
+}
+
+pub(crate) async fn insert_deliveries<'a>(
+    conn: &mut impl PipelinedConn,
+    planned: impl IntoIterator<Item = &'a Delivery>,
+) -> QueryResult<()> {
+    let rows: Vec<_> = planned.into_iter().map(DeliveryInsert::new).collect();
+    if !rows.is_empty() {
+        insert_rows!(conn, deliveries::table, rows, deliveries::id as DeliveryId)?;
+    }
+    Ok(())
 }

@@ -17,7 +17,7 @@ use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, conversations, deliveries, messages};
 use crate::sql::SqlJson;
 
-pub(super) const LOOK_BACK: Duration = Duration::from_secs(48 * 3_600);
+pub(crate) const LOOK_BACK: Duration = Duration::from_secs(48 * 3_600);
 pub(super) const ROWS_MAX: i64 = 200;
 /// A delivery report that takes longer than this means that the text was late.
 const USUAL_DELAY: Duration = Duration::from_secs(5);
@@ -69,7 +69,7 @@ impl SentNotice {
     }
 }
 
-pub(super) async fn notices_until(
+pub(crate) async fn notices_until(
     conn: &mut Conn,
     person: &Recipient,
     at: Timestamp,
@@ -117,7 +117,7 @@ pub(super) async fn notices_until(
     Ok(history)
 }
 
-pub(super) async fn replies(
+pub(crate) async fn replies(
     conn: &mut Conn,
     person: &Recipient,
     at: Timestamp,

@@ -58,7 +58,7 @@ pub(crate) async fn purge_reply_topics(conn: &mut Conn, now: Timestamp) -> Query
 }
 
 /// A call is about the latest of the `known` chats with the caller's number.
-pub(super) async fn until(
+pub(crate) async fn until(
     conn: &mut Conn,
     person: RecipientId,
     known: &[NotifiedChat],

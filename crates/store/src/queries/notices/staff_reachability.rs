@@ -4,12 +4,15 @@ use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::DRY_RUN;
 use deskbell_domain::notices::staff_reachability::{ChannelStatus, NotificationBlocker};
 use deskbell_domain::offline_replies::{EmailAudience, SenderKind};
+use deskbell_domain::team::recipient::Recipient;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::business::settings;
-use super::{Conn, budgets, deliveries};
+use super::enqueue::enqueue;
+use super::{Conn, budgets, deliveries, team};
+use crate::model::delivery_claim::PlanUnreachable;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{push_devices, recipients};
 
@@ -50,4 +53,30 @@ pub(crate) async fn can_notify(conn: &mut Conn) -> QueryResult<bool> {
 pub(crate) async fn set_can_notify(conn: &mut Conn, urgent: bool, now: Timestamp) -> QueryResult<()> {
     let (_, version) = settings::section::<Stored>(conn, SECTION).await?;
     settings::save_section(conn, SECTION, &Stored { urgent }, version, now).await.map(drop)
+}
+
+/// Plans a notice each time a recipient becomes unreachable. Returns the number of deliveries.
+pub(crate) async fn plan_unreachable_notices(
+    conn: &mut Conn,
+    now: Timestamp,
+    plan: &PlanUnreachable<'_>,
+) -> QueryResult<usize> {
+    in_transaction!(conn, async |conn| {
+        let changed = team::recipients::take_reachability_changes(conn).await?;
+        let unreachable: Vec<&Recipient> = changed
+            .iter()
+            .filter(|recipient| recipient.is_sms_unreachable() && recipient.verified_at.is_some())
+            .collect();
+        if unreachable.is_empty() {
+            return Ok(0);
+        }
+        let settings = settings::settings(conn).await?.settings;
+        let people = team::recipients::recipients(conn).await?;
+        let planned = unreachable.iter().flat_map(|unreachable| plan(unreachable, &settings, &people));
+        let planned: Vec<_> = planned.collect();
+        let count = planned.len();
+        enqueue(conn, planned, now).await?;
+        Ok(count)
+    })
+    .await
 }

@@ -8,12 +8,11 @@ use deskbell_domain::delivery::{
 };
 use deskbell_domain::notices::budget::SenderBudget;
 use deskbell_domain::team::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
-use deskbell_domain::{AttemptId, DeliveryId, RecipientId, Timestamp};
+use deskbell_domain::{AttemptId, DeliveryId, EventId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::settings;
-use super::push::push_deliveries;
 use super::{Conn, PipelinedConn, budgets};
 use crate::model::bulk_rows::{AttemptUpdate, DeliveryUpdate};
 use crate::model::delivery::{Attempt, delivery_columns};
@@ -148,7 +147,7 @@ impl SideEffects {
 
     async fn write(&self, conn: &mut Conn, sender: &str) -> QueryResult<()> {
         for (push, at) in &self.failed_pushes {
-            push_deliveries::expedite_fallback_texts(conn, *push, *at).await?;
+            expedite_fallback_texts(conn, *push, *at).await?;
         }
         for ((recipient, phone), outcome) in &self.phones {
             record_text_outcome(conn, *recipient, phone, *outcome).await?;
@@ -267,4 +266,26 @@ pub(crate) async fn write_deliveries(
 async fn write_attempts(conn: &mut impl PipelinedConn, ended: &[&Attempt]) -> QueryResult<()> {
     let rows: Vec<_> = ended.iter().map(|attempt| AttemptUpdate::new(attempt)).collect();
     update_rows!(conn, attempts::table, rows)
+}
+
+/// Makes the fallback texts for a failed push and its bundle due now. Locked rows keep their schedule.
+pub(crate) async fn expedite_fallback_texts(
+    conn: &mut Conn,
+    push: DeliveryId,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let rows: Vec<(EventId, Option<RecipientId>)> = deliveries::table
+        .filter(deliveries::id.eq(push).or(deliveries::bundled_with.eq(push)))
+        .select((deliveries::event_id, deliveries::recipient_id))
+        .load(conn)
+        .await?;
+    let (events, recipients): (Vec<_>, Vec<_>) = rows.into_iter().unzip();
+    let waiting = deliveries::table
+        .filter(deliveries::event_id.eq_any(events).and(deliveries::recipient_id.eq_any(recipients)))
+        .filter(deliveries::state.eq(DeliveryState::Ready).and(deliveries::text_after_s.gt(0)))
+        .filter(deliveries::seen_at.is_null())
+        .select(delivery_columns());
+    let mut waiting: Vec<Delivery> = skip_locked!(waiting).load(conn).await?;
+    waiting.iter_mut().for_each(|text| text.stop_waiting_for_push(now));
+    write_deliveries(conn, &waiting.iter().collect::<Vec<_>>()).await
 }

@@ -63,7 +63,7 @@ pub(crate) async fn record_staff_consent(
 }
 
 /// The chat must be locked.
-pub(super) async fn record_by_staff(
+pub(crate) async fn record_by_staff(
     conn: &mut Conn,
     row: &OfflineReplyRow,
     phone: &str,

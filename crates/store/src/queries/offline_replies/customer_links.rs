@@ -1,17 +1,17 @@
 //! Links in customer texts and emails, and the browser keys they're exchanged for.
 
-use deskbell_domain::delivery::{Delivery, DeliveryReason, NewAttempt};
+use deskbell_domain::delivery::{Delivery, NewAttempt};
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::conversations::{contacts, conversation};
-use super::{Conn, reachability, suppressions, undelivered};
+use super::conversations::conversation;
+use super::{Conn, reachability};
 use crate::model::conversation::Conversation;
-use crate::model::offline_reply::{ContactChange, OfflineReplyRow, OptOutReason};
+use crate::model::offline_reply::OfflineReplyRow;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{conversations, visitor_keys as keys};
+use crate::schema::visitor_keys as keys;
 
 /// Maximum keys per chat; a new one evicts the oldest.
 const KEYS_MAX: usize = 20;
@@ -63,7 +63,7 @@ pub(crate) async fn original_token_for(
 }
 
 /// Locks the chat of an unexpired link whose number or address the chat still has, and returns that address.
-async fn lock_by_link(
+pub(crate) async fn lock_by_link(
     conn: &mut Conn,
     link: TokenHash,
     now: Timestamp,
@@ -102,35 +102,6 @@ pub(crate) async fn open_customer_link(
     .await
 }
 
-pub(crate) async fn decline_customer_link(
-    conn: &mut Conn,
-    link: TokenHash,
-    opt_out: OptOutReason,
-    now: Timestamp,
-) -> QueryResult<Option<ConversationId>> {
-    in_transaction!(conn, async |conn| {
-        let Some((chat, row, phone)) = lock_by_link(conn, link, now).await? else { return Ok(None) };
-        suppressions::set(conn, &phone, Some(opt_out), now, now).await?;
-        if opt_out == OptOutReason::WrongPerson {
-            let (removal, reason) = if row.email == Some(phone) {
-                (
-                    ContactChange { email: Some(None), ..ContactChange::default() },
-                    DeliveryReason::WrongAddress,
-                )
-            } else {
-                (ContactChange { phone: Some(None), ..ContactChange::default() }, DeliveryReason::WrongNumber)
-            };
-            contacts::apply_change(conn, &chat, &row, &removal, None, now).await?;
-            // The wrong person may have read the reply, so mark it unseen.
-            let unseen = conversations::seen_by_visitor.eq(chat.seen_by_visitor.min(row.planned_seq - 1));
-            diesel::update(conversations::table.find(chat.id)).set(unseen).execute(conn).await?;
-            undelivered::mark(conn, &chat, row.planned_seq, reason, now).await?;
-        }
-        Ok(Some(chat.id))
-    })
-    .await
-}
-
 /// Deletes a chat's links and keys, except `kept_key` and those issued to `kept_address`.
 pub(crate) async fn revoke(
     conn: &mut Conn,
@@ -146,4 +117,13 @@ pub(crate) async fn revoke(
         revoked = revoked.filter(keys::token_hash.ne(kept_key.as_bytes().to_vec()));
     }
     revoked.execute(conn).await.map(drop)
+}
+
+pub(crate) async fn visitor_may_read(
+    conn: &mut Conn,
+    id: ConversationId,
+    token: TokenHash,
+) -> QueryResult<bool> {
+    let is_first = conversation::token_hash(conn, id).await?.is_some_and(|first| first.matches(&token));
+    Ok(is_first || grants_access(conn, id, token).await?)
 }

@@ -113,7 +113,7 @@ pub(crate) async fn find_chat_for_text(
 }
 
 /// The chats that recently texted this number, or got a text or call from it.
-pub(super) async fn chats_bound_to(
+pub(crate) async fn chats_bound_to(
     conn: &mut Conn,
     phone: &str,
     is_sender_blocked: bool,
@@ -161,7 +161,7 @@ pub(super) async fn chats_bound_to(
 
 /// Returns open chats where this number was entered. Empty if it can't be texted, since replies wouldn't
 /// arrive.
-pub(super) async fn chats_with_entered_number(
+pub(crate) async fn chats_with_entered_number(
     conn: &mut Conn,
     phone: &str,
     since: Timestamp,

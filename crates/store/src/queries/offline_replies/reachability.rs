@@ -11,8 +11,8 @@ use deskbell_domain::{Clock, ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::notices::enqueue::planning_context;
-use super::{Conn, events, reply_visibility, send_checks, suppressions};
+use super::notices::enqueue::{insert_deliveries, planning_context};
+use super::{Conn, reply_visibility, send_checks, suppressions};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::{
@@ -150,7 +150,7 @@ pub(crate) async fn enqueue_delivery(
         Err(_) => {}
     }
     let delivery = setup.planner(clock).for_customer((chat.id, chat.name.as_deref()), notice, to);
-    events::insert_deliveries(conn, [&delivery]).await?;
+    insert_deliveries(conn, [&delivery]).await?;
     Ok(delivery.id)
 }
 

@@ -7,7 +7,7 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::conversations::widget_state;
+use super::conversations::read_marks;
 use super::{Conn, suppressions};
 use crate::model::offline_reply::OfflineReplyRow;
 use crate::run_query::RunQueryDsl;
@@ -93,5 +93,5 @@ pub(crate) async fn mark_seen_by_visitor(
         }
         _ => seq,
     };
-    Ok(widget_state::mark_seen(conn, id, Author::Visitor, seq).await?.then_some(seq))
+    Ok(read_marks::mark_seen(conn, id, Author::Visitor, seq).await?.then_some(seq))
 }

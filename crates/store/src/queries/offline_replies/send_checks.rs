@@ -90,7 +90,7 @@ async fn recently_sent(
 }
 
 /// Uses only indexed lookups, because it runs for every inbox page.
-pub(super) async fn history(
+pub(crate) async fn history(
     conn: &mut Conn,
     addresses: Vec<String>,
     now: Timestamp,

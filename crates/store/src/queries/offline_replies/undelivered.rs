@@ -15,7 +15,7 @@ use diesel::sql_types::Bool;
 
 use super::conversations::{conversation, lifecycle};
 use super::notices::enqueue::{enqueue, planning_context};
-use super::notices::notified_chats;
+use super::notices::linked_chats;
 use super::{Conn, reachability, suppressions};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
@@ -159,7 +159,7 @@ pub(crate) async fn notify_staff(
     if let Some(author) = setup.recipients.iter().find(|person| {
         Some(person.id) == reply.recipient_id && person.user_id.is_none() && person.is_textable()
     }) {
-        let has_link = notified_chats::from_links(conn, author.id, now).await?.contains_key(&chat.id);
+        let has_link = linked_chats::from_links(conn, author.id, now).await?.contains_key(&chat.id);
         for notice in &mut planned {
             notice.facts.withholds_link = !has_link;
         }

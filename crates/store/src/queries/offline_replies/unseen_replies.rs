@@ -219,7 +219,7 @@ async fn latest_if_undelivered(conn: &mut Conn, row: &OfflineReplyRow) -> QueryR
 }
 
 /// Also returns the sequence number and time of the customer's last message, which are zero if there is none.
-pub(super) async fn visitor_location(
+pub(crate) async fn visitor_location(
     conn: &mut Conn,
     id: ConversationId,
     now: Timestamp,

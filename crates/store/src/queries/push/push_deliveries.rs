@@ -1,15 +1,14 @@
 //! Tracks push notifications and their fallback texts.
 
 use deskbell_domain::delivery::{CALL, Delivery, DeliveryState, PUSH};
-use deskbell_domain::{ConversationId, DeliveryId, DeviceId, EventId, RecipientId, Timestamp, UserId};
+use deskbell_domain::{ConversationId, DeliveryId, DeviceId, RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::Conn;
 use super::conversations::auto_replies;
-use super::events::insert_deliveries;
 use super::notices::deliveries::has_known_kind;
-use super::notices::transitions::write_deliveries;
+use super::notices::enqueue::insert_deliveries;
 use super::team::recipients;
 use crate::model::conversation::Assignee;
 use crate::model::delivery::delivery_columns;
@@ -119,26 +118,4 @@ async fn cancel_fallback(
 ) -> QueryResult<()> {
     let seen = (deliveries::seen_at.eq(now), deliveries::taken_by.eq(claimed_by));
     diesel::update(deliveries::table.find(id)).set(seen).execute(conn).await.map(drop)
-}
-
-/// Makes the fallback texts for a failed push and its bundle due now. Locked rows keep their schedule.
-pub(crate) async fn expedite_fallback_texts(
-    conn: &mut Conn,
-    push: DeliveryId,
-    now: Timestamp,
-) -> QueryResult<()> {
-    let rows: Vec<(EventId, Option<RecipientId>)> = deliveries::table
-        .filter(deliveries::id.eq(push).or(deliveries::bundled_with.eq(push)))
-        .select((deliveries::event_id, deliveries::recipient_id))
-        .load(conn)
-        .await?;
-    let (events, recipients): (Vec<_>, Vec<_>) = rows.into_iter().unzip();
-    let waiting = deliveries::table
-        .filter(deliveries::event_id.eq_any(events).and(deliveries::recipient_id.eq_any(recipients)))
-        .filter(deliveries::state.eq(DeliveryState::Ready).and(deliveries::text_after_s.gt(0)))
-        .filter(deliveries::seen_at.is_null())
-        .select(delivery_columns());
-    let mut waiting: Vec<Delivery> = skip_locked!(waiting).load(conn).await?;
-    waiting.iter_mut().for_each(|text| text.stop_waiting_for_push(now));
-    write_deliveries(conn, &waiting.iter().collect::<Vec<_>>()).await
 }

@@ -13,7 +13,8 @@ use diesel::prelude::*;
 
 use super::Conn;
 use super::business::settings;
-use super::conversations::{staff_changes, unanswered};
+use super::chat_actions::staff_changes;
+use super::conversations::unanswered;
 use super::team::recipients;
 use crate::model::conversation::{Assignee, Conversation, ConversationChange};
 use crate::run_query::RunQueryDsl;

@@ -6,7 +6,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel::result::Error;
 
-use super::{Conn, audit, credentials, users};
+use super::{Conn, api_tokens, audit, credentials, users};
 use crate::model::invitation::{
     AcceptInvitation, AcceptInvitationOutcome, DescribeAccepted, INVITATIONS_MAX, Invitation, InviteOutcome,
 };
@@ -173,7 +173,7 @@ async fn reset_credentials(
     let Some(user) = user else { return Ok(AcceptInvitationOutcome::Gone) };
     users::set_password(conn, id, password_hash).await?;
     credentials::delete_all(conn, id).await?;
-    super::integrations::api_tokens::delete_created_by(conn, id).await?;
+    api_tokens::delete_created_by(conn, id).await?;
     Ok(AcceptInvitationOutcome::Done(Box::new(User { password_hash: password_hash.to_owned(), ..user })))
 }
 

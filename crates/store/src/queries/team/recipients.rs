@@ -1,19 +1,12 @@
-use std::collections::BTreeSet;
 use std::time::Duration;
 
 use deskbell_domain::team::recipient::{DisabledReason, Recipient};
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel::result::{DatabaseErrorKind, Error};
 
-use super::business::settings;
-use super::conversations::staff_changes;
-use super::notices::enqueue::enqueue;
-use super::{Conn, PipelinedConn, audit, links, time_off};
-use crate::model::conversation::Assignee;
-use crate::model::delivery_claim::PlanUnreachable;
-use crate::model::recipient::{EditRecipient, RecipientEditOutcome, RecipientRow};
+use super::{Conn, PipelinedConn, time_off};
+use crate::model::recipient::RecipientRow;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
 use crate::schema::recipients::dsl;
@@ -74,7 +67,7 @@ async fn unlink_others(conn: &mut Conn, recipient: &Recipient) -> QueryResult<()
 }
 
 /// Builds the audit entry for the other recipient that `cause` would unlink from this user, if any.
-async fn unlink_entry(
+pub(crate) async fn unlink_entry(
     conn: &mut Conn,
     recipient: &Recipient,
     cause: &AuditEntry,
@@ -185,152 +178,18 @@ pub(crate) async fn set_opted_out(
     Ok(changed > 0)
 }
 
-/// Plans a notice each time a recipient becomes unreachable. Returns the number of deliveries.
-pub(crate) async fn plan_unreachable_notices(
-    conn: &mut Conn,
-    now: Timestamp,
-    plan: &PlanUnreachable<'_>,
-) -> QueryResult<usize> {
-    in_transaction!(conn, async |conn| {
-        let is_unreachable = dsl::disabled_reason.is_not_null().or(dsl::texts_fail);
-        let changed: Vec<RecipientRow> =
-            diesel::update(dsl::recipients.filter(dsl::is_unreachable_reported.ne(is_unreachable)))
-                .set(dsl::is_unreachable_reported.eq(is_unreachable))
-                .returning(RecipientRow::as_returning())
-                .get_results(conn)
-                .await?;
-        let changed: Vec<Recipient> = changed.into_iter().map(from_row).collect::<QueryResult<_>>()?;
-        let unreachable: Vec<&Recipient> = changed
-            .iter()
-            .filter(|recipient| recipient.is_sms_unreachable() && recipient.verified_at.is_some())
-            .collect();
-        if unreachable.is_empty() {
-            return Ok(0);
-        }
-        let settings = settings::settings(conn).await?.settings;
-        let people = recipients(conn).await?;
-        let planned = unreachable.iter().flat_map(|unreachable| plan(unreachable, &settings, &people));
-        let planned: Vec<_> = planned.collect();
-        let count = planned.len();
-        enqueue(conn, planned, now).await?;
-        Ok(count)
-    })
-    .await
-}
-
 fn to_json(value: &impl serde::Serialize) -> SqlJson {
     SqlJson(serde_json::to_value(value).expect("recipient preferences serialize to JSON"))
 }
 
-pub(crate) async fn add_recipient(
-    conn: &mut Conn,
-    recipient: &Recipient,
-    entry: &AuditEntry,
-) -> QueryResult<bool> {
-    in_transaction!(conn, async |conn| {
-        let was_notifying = settings::is_anyone_notified(conn).await?;
-        let unlink_entry = unlink_entry(conn, recipient, entry).await?;
-        let added = insert(conn, recipient).await?;
-        if added {
-            if let Some(entry) = &unlink_entry {
-                audit::write_audit(conn, entry).await?;
-            }
-            settings::notify_waiting_if_newly_enabled(conn, was_notifying, entry.at).await?;
-            audit::write_audit(conn, entry).await?;
-        }
-        Ok(added)
-    })
-    .await
-}
-
-pub(crate) async fn edit_recipient(
-    conn: &mut Conn,
-    id: RecipientId,
-    edit: &EditRecipient<'_>,
-    now: Timestamp,
-) -> QueryResult<RecipientEditOutcome> {
-    let edited = in_transaction!(conn, async |conn| edit_locked_recipient(conn, id, edit, now).await).await;
-    match edited {
-        Err(Error::DatabaseError(DatabaseErrorKind::UniqueViolation, _)) => {
-            Ok(RecipientEditOutcome::NumberTaken)
-        }
-        other => other,
-    }
-}
-
-/// Runs in the caller's transaction.
-pub(crate) async fn edit_locked_recipient(
-    conn: &mut Conn,
-    id: RecipientId,
-    edit: &EditRecipient<'_>,
-    now: Timestamp,
-) -> QueryResult<RecipientEditOutcome> {
-    let Some(mut recipient) = lock(conn, id).await? else {
-        return Ok(RecipientEditOutcome::NotFound);
-    };
-    let before = recipient.clone();
-    let was_notifying = settings::is_anyone_notified(conn).await?;
-    let entry = edit(&mut recipient);
-    if recipient.user_id != before.user_id {
-        // The text delay was the previous user's preference.
-        recipient.text_after_s = 0;
-    }
-    if let Some(entry) = unlink_entry(conn, &recipient, &entry).await? {
-        audit::write_audit(conn, &entry).await?;
-    }
-    update(conn, &before, &recipient).await?;
-    settings::record_change(conn, now).await?;
-    settings::notify_waiting_if_newly_enabled(conn, was_notifying, now).await?;
-    let lost_verification = before.verified_at.is_some() && recipient.verified_at.is_none();
-    if recipient.phone != before.phone || lost_verification {
-        links::revoke_for_recipient(conn, id, now).await?;
-        staff_changes::release_all(conn, Assignee::Recipient(id), now).await?;
-    } else if before.email.is_some() && recipient.email != before.email {
-        links::revoke_for_recipient(conn, id, now).await?;
-    }
-    audit::write_audit(conn, &entry).await?;
-    Ok(RecipientEditOutcome::Done(Box::new(recipient)))
-}
-
-pub(crate) async fn reorder_recipients(
-    conn: &mut Conn,
-    ids: &[RecipientId],
-    entry: &AuditEntry,
-) -> QueryResult<Option<Vec<Recipient>>> {
-    in_transaction!(conn, async |conn| {
-        let known: BTreeSet<RecipientId> =
-            recipients(conn).await?.into_iter().map(|recipient| recipient.id).collect();
-        if ids.len() != known.len() || ids.iter().copied().collect::<BTreeSet<_>>() != known {
-            return Ok(None);
-        }
-        // Lock rows in id order, whatever the requested order.
-        for id in known {
-            let index =
-                ids.iter().position(|wanted| *wanted == id).and_then(|index| i32::try_from(index).ok());
-            set_position(conn, id, index.unwrap_or(i32::MAX)).await?;
-        }
-        audit::write_audit(conn, entry).await?;
-        recipients(conn).await.map(Some)
-    })
-    .await
-}
-
-pub(crate) async fn remove_recipient(
-    conn: &mut Conn,
-    id: RecipientId,
-    entry: &AuditEntry,
-) -> QueryResult<bool> {
-    in_transaction!(conn, async |conn| {
-        if lock(conn, id).await?.is_none() {
-            return Ok(false);
-        }
-        super::routing::groups::remove_from_rotations(conn, id, entry.at).await?;
-        delete(conn, id).await?;
-        settings::record_change(conn, entry.at).await?;
-        links::revoke_for_recipient(conn, id, entry.at).await?;
-        staff_changes::release_all(conn, Assignee::Recipient(id), entry.at).await?;
-        audit::write_audit(conn, entry).await?;
-        Ok(true)
-    })
-    .await
+/// The recipients who became reachable or unreachable since the last call.
+pub(crate) async fn take_reachability_changes(conn: &mut Conn) -> QueryResult<Vec<Recipient>> {
+    let is_unreachable = dsl::disabled_reason.is_not_null().or(dsl::texts_fail);
+    let changed: Vec<RecipientRow> =
+        diesel::update(dsl::recipients.filter(dsl::is_unreachable_reported.ne(is_unreachable)))
+            .set(dsl::is_unreachable_reported.eq(is_unreachable))
+            .returning(RecipientRow::as_returning())
+            .get_results(conn)
+            .await?;
+    changed.into_iter().map(from_row).collect()
 }

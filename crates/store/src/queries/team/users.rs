@@ -6,11 +6,8 @@ use diesel::QueryResult;
 use diesel::dsl::max;
 use diesel::prelude::*;
 
-use super::conversations::staff_changes;
-use super::{Conn, audit, invitations, recipients};
-use crate::model::account::{EditUser, SignInStatus, SignInStatuses, UserEditOutcome};
-use crate::model::conversation::Assignee;
-use crate::model::recipient::EditRecipient;
+use super::{Conn, audit, invitations};
+use crate::model::account::{SignInStatus, SignInStatuses};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::model::user::{Teammate, User};
 use crate::run_query::RunQueryDsl;
@@ -99,52 +96,6 @@ pub(crate) async fn change_password(
         set_password(conn, user.id, hash).await?;
         invitations::delete_resets(conn, user.id).await?;
         audit::write_audit(conn, entry).await
-    })
-    .await
-}
-
-/// Locks all admins, so that concurrent edits cannot remove the last one. A former admin's unused invitations
-/// are deleted. A disabled user is logged out, their API tokens are deleted, and their conversations are released.
-pub(crate) async fn edit_team_member(
-    conn: &mut Conn,
-    id: UserId,
-    edit: &EditUser<'_>,
-    edit_recipient: Option<&EditRecipient<'_>>,
-) -> QueryResult<UserEditOutcome> {
-    in_transaction!(conn, async |conn| {
-        let admins = lock_admins(conn).await?;
-        let Some(mut user) = lock_user(conn, id).await? else { return Ok(UserEditOutcome::NotFound) };
-        let was_disabled = user.disabled_at.is_some();
-        let entry = edit(&mut user);
-        let is_active_admin = user.role == UserRole::Admin && user.disabled_at.is_none();
-        if !is_active_admin && admins == [id] {
-            return Ok(UserEditOutcome::LastAdmin);
-        }
-        diesel::update(users::table.filter(users::id.eq(id)))
-            .set((
-                users::name.eq(&user.name),
-                users::role.eq(user.role),
-                users::disabled_at.eq(user.disabled_at),
-            ))
-            .execute(conn)
-            .await?;
-        if !is_active_admin {
-            invitations::delete_created_by(conn, id).await?;
-        }
-        // Someone disabled by an earlier release may still have tokens, which enabling them would revive.
-        if was_disabled || user.disabled_at.is_some() {
-            super::integrations::api_tokens::delete_created_by(conn, id).await?;
-        }
-        if user.disabled_at.is_some() {
-            super::sessions::end_sessions(conn, id).await?;
-            invitations::delete_resets(conn, id).await?;
-            staff_changes::release_all(conn, Assignee::User(id), entry.at).await?;
-        }
-        if let (Some(edit), Some(recipient)) = (edit_recipient, recipients::id_by_user(conn, id).await?) {
-            recipients::edit_locked_recipient(conn, recipient, edit, entry.at).await?;
-        }
-        audit::write_audit(conn, &entry).await?;
-        Ok(UserEditOutcome::Done(Box::new(user)))
     })
     .await
 }

@@ -1,0 +1,56 @@
+//! What people do in a chat, with everything that follows: webhooks, notices, and offline replies.
+
+use std::collections::HashMap;
+
+use deskbell_domain::phone::Country;
+use deskbell_domain::{Clock, ConversationId, Timestamp, UserId};
+
+use crate::backend::methods;
+use crate::ingest::{Batch, CommittedBatch};
+use crate::model::chat_call::ChatCall;
+use crate::model::conversation::{
+    Assignee, Assignment, ChangeOutcome, Conversation, ConversationChange, FollowUp, NewReply, ReplyOutcome,
+};
+use crate::model::new_text::{NewText, NewTextOutcome, TextPreview};
+use crate::model::offline_reply::{InboundText, TextedChat};
+use crate::model::settings_and_audit::AuditEntry;
+
+methods! {
+    in chat_actions:
+
+    pub change change_conversation(id: ConversationId, change: ConversationChange, entry: &AuditEntry) -> ChangeOutcome => staff_changes;
+    /// Also opens the conversation and ends the wait.
+    pub change create_reply(reply: &NewReply) -> ReplyOutcome => replies;
+
+    /// Earliest first.
+    pub read follow_ups(user: UserId, limit: i64) -> Vec<FollowUp> => follow_ups;
+    /// Replaces the user's previous follow-up. False if there is no such conversation.
+    pub change set_follow_up(follow_up: FollowUp) -> bool => follow_ups;
+    pub change remove_follow_up(id: ConversationId, user: UserId) -> usize => follow_ups;
+    /// Removes the follow-up of the person who handled the conversation, if it is due.
+    pub change settle_follow_up(id: ConversationId, by: Assignee, now: Timestamp) -> usize => follow_ups;
+    /// Excludes follow-ups whose notice is already planned.
+    pub read follow_ups_due(now: Timestamp, limit: i64) -> Vec<FollowUp> => follow_ups;
+    /// Plans the notice, once, unless the follow-up was changed meanwhile.
+    pub change plan_follow_up_reminder(follow_up: FollowUp, is_online: bool, clock: &dyn Clock, default_country: Country) -> () => follow_ups;
+
+    /// Also plans the teammate's notice, unless they are already the assignee. `None` if not found.
+    pub change assign_conversation(
+        id: ConversationId, assignment: Assignment<'_>, entry: &AuditEntry, clock: &dyn Clock, default_country: Country,
+    ) -> Option<Conversation> => assignment;
+
+    pub(crate) change commit_batch(batch: Batch) -> CommittedBatch => ingest;
+
+    /// Each chat's calls, oldest first.
+    pub read chat_calls(ids: &[ConversationId]) -> HashMap<ConversationId, Vec<ChatCall>> => chat_calls;
+    /// `seen` is the last message that the teammate has read. Returns the updated chat, if it exists.
+    pub change log_outgoing_call(id: ConversationId, call: &ChatCall, by: Assignee, seen: i64) -> Option<Conversation> => chat_calls;
+    /// Moves the call from the queue to the `found` chat, or else to a closed one. `None` if that's already done.
+    pub change log_answered_call(text: &InboundText, found: Option<TextedChat>) -> Option<ConversationId> => chat_calls;
+
+    pub read preview_new_text(phone: &str, default_country: Country, now: Timestamp) -> TextPreview => new_text;
+    /// The latest one, even if the number was only typed there.
+    pub read open_chat_with_number(phone: &str, default_country: Country, now: Timestamp) -> Option<Conversation> => new_text;
+    /// Finds or creates the number's chat and stores the text. Idempotent on the client message ID.
+    pub change send_new_text(text: &NewText) -> NewTextOutcome => new_text;
+}

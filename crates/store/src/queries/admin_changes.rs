@@ -1,0 +1,7 @@
+//! Changes to settings and people that also affect chats, links, or rotations.
+
+use super::*;
+
+pub(crate) mod recipient_changes;
+pub(crate) mod settings_changes;
+pub(crate) mod user_changes;

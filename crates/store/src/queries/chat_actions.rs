@@ -1,0 +1,11 @@
+//! What people do in a chat, with everything that follows: webhooks, notices, and offline replies.
+
+use super::*;
+
+pub(crate) mod assignment;
+pub(crate) mod chat_calls;
+pub(crate) mod follow_ups;
+pub(crate) mod ingest;
+pub(crate) mod new_text;
+pub(crate) mod replies;
+pub(crate) mod staff_changes;

@@ -1,0 +1,189 @@
+//! Updates a customer's name, phone number, and email address during a chat.
+
+use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::message_input::normalize_email;
+use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::offline_replies::consent_rules::ConsentEvent;
+use deskbell_domain::phone::extract_number;
+use deskbell_domain::team::bearer_token::TokenHash;
+use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
+use diesel::QueryResult;
+use diesel::dsl::{not, sql};
+use diesel::prelude::*;
+use diesel::sql_types::Bool;
+
+use super::{Conn, audit, consent, customer_links, reachability, reports, suppressions, undelivered};
+use crate::model::conversation::Conversation;
+use crate::model::offline_reply::{
+    ContactAuthor, ContactChange, ContactChangeOutcome, OfflineReplyRow, OptOutReason,
+};
+use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
+use crate::schema::{conversations, customer_reach, messages};
+
+/// Stops a customer from having each reply sent to a different stranger.
+const CORRECTIONS_MAX: i32 = 3;
+
+pub(crate) async fn update_contact_as_visitor(
+    conn: &mut Conn,
+    id: ConversationId,
+    change: &ContactChange,
+    author: ContactAuthor,
+) -> QueryResult<ContactChangeOutcome> {
+    in_transaction!(conn, async |conn| {
+        let Some((chat, row)) = reachability::lock(conn, id).await? else {
+            return Ok(ContactChangeOutcome::NotFound);
+        };
+        let corrections =
+            row.corrections + i32::from(replaces_email(&chat, change) || replaces_phone(&chat, change));
+        if corrections > CORRECTIONS_MAX
+            || (replaces_phone(&chat, change) && has_texted(conn, id, Calls::Included).await?)
+        {
+            return Ok(ContactChangeOutcome::LimitReached);
+        }
+        if let (Some(Some(phone)), Some(choice)) = (&change.phone, author.consent) {
+            let has_texted = has_texted(conn, id, Calls::Excluded).await?;
+            let event = ConsentEvent::NumberEntered { choice, has_texted };
+            consent::apply(conn, &row, event, phone, author.now).await?;
+        }
+        diesel::update(reachability::row(id))
+            .set(customer_reach::corrections.eq(corrections))
+            .execute(conn)
+            .await?;
+        Ok(ContactChangeOutcome::Done(Box::new(
+            apply_change(conn, &chat, &row, change, Some(author.token), author.now).await?,
+        )))
+    })
+    .await
+}
+
+pub(crate) async fn update_contact_as_staff(
+    conn: &mut Conn,
+    id: ConversationId,
+    change: &ContactChange,
+    entry: &AuditEntry,
+) -> QueryResult<Option<Conversation>> {
+    in_transaction!(conn, async |conn| {
+        let Some((chat, row)) = reachability::lock(conn, id).await? else { return Ok(None) };
+        audit::write_audit(conn, entry).await?;
+        apply_change(conn, &chat, &row, change, None, entry.at).await.map(Some)
+    })
+    .await
+}
+
+#[derive(PartialEq)]
+enum Calls {
+    Included,
+    Excluded,
+}
+
+/// Replies must keep going to the person who texted, who may not be the one using the widget.
+async fn has_texted(conn: &mut Conn, id: ConversationId, calls: Calls) -> QueryResult<bool> {
+    let is_text = not(sql::<Bool>(&reports::is_call_sql()));
+    let texts = messages::table
+        .filter(messages::conversation_id.eq(id).and(messages::privacy.is_not_null()))
+        .filter(is_text.or::<_, Bool>(calls == Calls::Included));
+    diesel::select(diesel::dsl::exists(texts)).get_result(conn).await
+}
+
+/// Reformatting the same number doesn't count as replacing it.
+fn replaces_phone(chat: &Conversation, change: &ContactChange) -> bool {
+    let number = |typed: &Option<String>| extract_number(typed.as_deref()?, change.country);
+    chat.phone.is_some()
+        && change.phone.as_ref().is_some_and(|phone| phone.is_none() || number(phone) != number(&chat.phone))
+}
+
+fn replaces_email(chat: &Conversation, change: &ContactChange) -> bool {
+    let address = |typed: &Option<String>| {
+        typed.as_deref().map(|typed| normalize_email(typed).unwrap_or_else(|| typed.to_owned()))
+    };
+    chat.email.is_some() && change.email.as_ref().is_some_and(|email| address(email) != address(&chat.email))
+}
+
+/// The chat must be locked. A replaced number or address can no longer open the chat or text into it.
+pub(crate) async fn apply_change(
+    conn: &mut Conn,
+    chat: &Conversation,
+    row: &OfflineReplyRow,
+    change: &ContactChange,
+    kept_key: Option<TokenHash>,
+    now: Timestamp,
+) -> QueryResult<Conversation> {
+    let replaces = replaces_phone(chat, change);
+    let is_first_number = chat.phone.is_none() && matches!(change.phone, Some(Some(_)));
+    let is_first_address = chat.email.is_none() && matches!(change.email, Some(Some(_)));
+    let is_unseen = row.delivery_id.is_some()
+        && row.planned_seq == chat.last_seq
+        && chat.seen_by_visitor < row.planned_seq
+        && chat.status != ConversationStatus::Closed;
+    let sent_to = customer_links::last_sent_to(conn, chat.id).await?;
+    let was_misdelivered = |bound: &Option<String>| {
+        chat.has_undelivered_reply()
+            || (is_unseen && bound.is_some() && (sent_to.is_none() || sent_to == *bound))
+    };
+    if (replaces || is_first_number) && was_misdelivered(&row.phone) {
+        undelivered::mark(conn, chat, row.planned_seq, DeliveryReason::WrongNumber, now).await?;
+    } else if (replaces_email(chat, change) || is_first_address) && was_misdelivered(&row.email) {
+        undelivered::mark(conn, chat, row.planned_seq, DeliveryReason::WrongAddress, now).await?;
+    }
+    if replaces_email(chat, change) {
+        customer_links::revoke(conn, chat.id, row.phone.as_deref(), kept_key).await?;
+        diesel::update(reachability::row(chat.id))
+            .set(customer_reach::email.eq(None::<&str>))
+            .execute(conn)
+            .await?;
+    }
+    if replaces {
+        customer_links::revoke(conn, chat.id, row.email.as_deref(), kept_key).await?;
+        let unbound = (
+            customer_reach::phone.eq(None::<&str>),
+            customer_reach::phone_since_seq.eq(chat.last_seq),
+            customer_reach::confirmed_at.eq(None::<Timestamp>),
+            customer_reach::delivery_id.eq(None::<DeliveryId>),
+        );
+        diesel::update(reachability::row(chat.id)).set(unbound).execute(conn).await?;
+    }
+    let ContactChange { name, phone, email, .. } = change.clone();
+    diesel::update(conversations::table.find(chat.id))
+        .set((
+            name.map(|name| conversations::name.eq(name)),
+            phone.map(|phone| conversations::phone.eq(phone)),
+            email.map(|email| conversations::email.eq(email)),
+            conversations::known_phone.eq(None::<&str>),
+            conversations::known_email.eq(None::<&str>),
+        ))
+        .returning(Conversation::as_returning())
+        .get_result(conn)
+        .await
+}
+
+pub(crate) async fn decline_customer_link(
+    conn: &mut Conn,
+    link: TokenHash,
+    opt_out: OptOutReason,
+    now: Timestamp,
+) -> QueryResult<Option<ConversationId>> {
+    in_transaction!(conn, async |conn| {
+        let Some((chat, row, phone)) = customer_links::lock_by_link(conn, link, now).await? else {
+            return Ok(None);
+        };
+        suppressions::set(conn, &phone, Some(opt_out), now, now).await?;
+        if opt_out == OptOutReason::WrongPerson {
+            let (removal, reason) = if row.email == Some(phone) {
+                (
+                    ContactChange { email: Some(None), ..ContactChange::default() },
+                    DeliveryReason::WrongAddress,
+                )
+            } else {
+                (ContactChange { phone: Some(None), ..ContactChange::default() }, DeliveryReason::WrongNumber)
+            };
+            apply_change(conn, &chat, &row, &removal, None, now).await?;
+            // The wrong person may have read the reply, so mark it unseen.
+            let unseen = conversations::seen_by_visitor.eq(chat.seen_by_visitor.min(row.planned_seq - 1));
+            diesel::update(conversations::table.find(chat.id)).set(unseen).execute(conn).await?;
+            undelivered::mark(conn, &chat, row.planned_seq, reason, now).await?;
+        }
+        Ok(Some(chat.id))
+    })
+    .await
+}

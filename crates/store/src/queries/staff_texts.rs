@@ -1,0 +1,11 @@
+//! Routes a teammate's text to a chat, or asks which one it's for.
+
+use super::*;
+
+mod claim_by_phone;
+mod forward_reply;
+pub(crate) mod notified_chats;
+mod reply_targets;
+pub(crate) mod sms_replies;
+pub(crate) mod sms_threads;
+mod stale_replies;

@@ -1,0 +1,93 @@
+//! Lets a recipient claim or dismiss a chat by texting a number, or claim it by pressing a key during a call.
+
+use deskbell_domain::conversations::lifecycle::Event;
+use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
+use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::{ConversationId, RecipientId, Timestamp};
+use diesel::QueryResult;
+
+use super::chat_actions::staff_changes;
+use super::conversations::{conversation, lifecycle, read_marks, unanswered};
+use super::{Conn, notified_chats};
+use crate::model::conversation::{ChangeOutcome, Conversation, ConversationChange};
+use crate::model::sms_reply::SmsReplyOutcome;
+
+/// A teammate may have closed or blocked the chat since the notification, so don't reopen it.
+pub(super) async fn claim_unless_closed(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    id: ConversationId,
+    sender: RecipientId,
+    now: Timestamp,
+) -> QueryResult<SmsReplyOutcome> {
+    conversation::lock(conn, id).await?;
+    match notified_chats::customer(conn, known, id, sender).await? {
+        None => Ok(SmsReplyOutcome::Declined(Reason::NoChat)),
+        Some(customer) if customer.conversation.status == ConversationStatus::Closed => {
+            Ok(SmsReplyOutcome::Closed(customer))
+        }
+        Some(_) => claim_chat(conn, known, id, sender, now).await,
+    }
+}
+
+async fn claim_chat(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    id: ConversationId,
+    sender: RecipientId,
+    now: Timestamp,
+) -> QueryResult<SmsReplyOutcome> {
+    let changed = staff_changes::change(conn, id, ConversationChange::ClaimByLink(sender), now).await?;
+    let by = if let ChangeOutcome::ClaimedBy(other) = changed { Some(other) } else { None };
+    if let ChangeOutcome::Done(chat) = &changed {
+        mark_read(conn, known, chat, now).await?;
+    }
+    let customer = notified_chats::customer(conn, known, id, sender).await?;
+    Ok(customer.map_or(SmsReplyOutcome::Declined(Reason::NoChat), |customer| SmsReplyOutcome::Claimed {
+        customer,
+        by,
+    }))
+}
+
+/// Claiming a chat marks the texted messages as read, which the customer can see.
+async fn mark_read(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    chat: &Conversation,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let seq = shown_seq(conn, known, chat).await?;
+    // The claim doesn't cover an emergency that began after the sender's last notification.
+    if known.iter().any(|known| known.id == chat.id && Some(known.notified_at) < chat.urgent_since)
+        && seq < chat.last_seq
+    {
+        lifecycle::apply(conn, chat, Event::ClaimMissed { seen: seq }, now).await?;
+    }
+    read_marks::mark_seen(conn, chat.id, Author::Agent, seq).await.map(drop)
+}
+
+/// The last message that the sender's phone has shown.
+async fn shown_seq(conn: &mut Conn, known: &[NotifiedChat], chat: &Conversation) -> QueryResult<i64> {
+    let Some(known) = known.iter().find(|known| known.id == chat.id && known.was_shown) else { return Ok(0) };
+    let unseen = unanswered::unseen_by_phone(conn, chat, known.notified_at).await?;
+    Ok(unseen.first().map_or(chat.last_seq, |first| first.seq - 1))
+}
+
+/// The customer may have written again, or made the chat urgent, since the question.
+pub(super) async fn dismiss(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    id: ConversationId,
+    now: Timestamp,
+) -> QueryResult<SmsReplyOutcome> {
+    conversation::lock(conn, id).await?;
+    let refused = SmsReplyOutcome::Declined(Reason::NeedsReply);
+    let Some(chat) = conversation::conversation(conn, id).await?.filter(|chat| !chat.is_urgent(now)) else {
+        return Ok(refused);
+    };
+    let seen = shown_seq(conn, known, &chat).await?;
+    Ok(match staff_changes::change(conn, id, ConversationChange::EndWait { seen }, now).await? {
+        ChangeOutcome::Done(chat) => SmsReplyOutcome::Dismissed(*chat),
+        _ => refused,
+    })
+}

@@ -1,0 +1,137 @@
+//! Forwards staff texts to a chat.
+
+use std::time::Duration;
+
+use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::message_input::MessageBody;
+use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
+use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::delivery::DeliveryState;
+use deskbell_domain::notices::templates::fits_in_text;
+use deskbell_domain::offline_replies::ReplyForecast;
+use deskbell_domain::{ClientMessageId, Clock, ConversationId, MessageId, RecipientId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+
+use super::chat_actions::replies;
+use super::conversations::{conversation, unanswered};
+use super::offline_replies::unseen_replies;
+use super::{Conn, files, notified_chats};
+use crate::model::conversation::{Message, NewReply};
+use crate::model::sms_reply::{SettleSmsReply, SmsReplyOutcome};
+use crate::run_query::RunQueryDsl;
+use crate::schema::{deliveries, messages};
+
+/// Minimum time between receipts saying that a text is held until morning.
+const HELD_RECEIPT_COOLDOWN: Duration = Duration::from_secs(10 * 60);
+
+/// Adds the sender's texts to the chat as replies.
+pub(super) async fn forward(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    id: ConversationId,
+    (sender, texts): (RecipientId, &[(&str, &Attachments)]),
+    options: &SettleSmsReply<'_>,
+    is_confirmed: bool,
+) -> QueryResult<SmsReplyOutcome> {
+    conversation::lock(conn, id).await?;
+    let last_reply = last_reply(conn, id).await?;
+    let unseen = unseen_messages(conn, known, id, options.clock.now()).await?;
+    let mut messages = Vec::with_capacity(texts.len());
+    for (text, files) in texts {
+        let Ok(body) = MessageBody::parse_with_files(text, files) else { continue };
+        let reply = new_reply(id, sender, body, files, options.clock);
+        let stored = if unseen.is_none() {
+            replies::append_keeping_wait(conn, &reply).await?
+        } else {
+            replies::append_reply(conn, &reply).await?
+        };
+        if let Some(message) = stored {
+            files::mms::attach(conn, &message, reply.now).await?;
+            messages.push(message);
+        }
+    }
+    files::load_attachments(conn, &mut messages).await?;
+    if let Some(unseen) = unseen.filter(|_| !messages.is_empty()) {
+        replies::resume_wait(conn, &unseen, options.clock.now()).await?;
+    }
+    let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
+        return Ok(SmsReplyOutcome::Declined(Reason::NoChat));
+    };
+    let now = options.clock.now();
+    let is_continuation = last_reply.as_ref().is_some_and(|last| {
+        last.recipient_id == Some(sender) && now.since(last.created_at) < HELD_RECEIPT_COOLDOWN
+    });
+    let (outlook, is_texted) =
+        unseen_replies::outlook(conn, id, options.clock, options.default_country).await?;
+    let is_shortened =
+        is_texted && messages.iter().any(|message| !fits_in_text(&message.body_with_file_labels()));
+    let is_confirmed = match outlook {
+        ReplyForecast::Sent => is_confirmed,
+        ReplyForecast::Held(_) => is_confirmed || !is_continuation,
+        // The failure gets a notification of its own.
+        ReplyForecast::Undeliverable => false,
+    };
+    let previous_reply = last_reply.filter(|last| customer.may_open && last.recipient_id != Some(sender));
+    Ok(SmsReplyOutcome::Sent { customer, messages, is_confirmed, previous_reply, outlook, is_shortened })
+}
+
+/// The messages that the reply doesn't answer. `None` if it answers nothing: its sender was never told about the
+/// chat, which is urgent or has a notification on hold.
+async fn unseen_messages(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    id: ConversationId,
+    now: Timestamp,
+) -> QueryResult<Option<Vec<Message>>> {
+    let known = known.iter().find(|chat| chat.id == id);
+    let Some((chat, known)) = conversation::conversation(conn, id).await?.zip(known) else {
+        return Ok(Some(Vec::new()));
+    };
+    if known.was_shown {
+        return unanswered::unseen_by_phone(conn, &chat, known.notified_at).await.map(Some);
+    }
+    let on_hold = deliveries::table
+        .filter(deliveries::conversation_id.eq(id).and(deliveries::state.eq(DeliveryState::Ready)));
+    let is_unread = chat.seen_by_agent < chat.last_seq && chat.status != ConversationStatus::Closed;
+    if (is_unread || known.is_unannounced)
+        && (chat.is_urgent(now) || on_hold.count().get_result::<i64>(conn).await? > 0)
+    {
+        return Ok(None);
+    }
+    unanswered::unseen_by_phone(conn, &chat, now).await.map(Some)
+}
+
+/// Returns the last message if it's a reply.
+async fn last_reply(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
+    let last: Option<Message> = messages::table
+        .filter(messages::conversation_id.eq(id))
+        .filter(messages::auto.is_null())
+        .order(messages::seq.desc())
+        .select(Message::as_select())
+        .first(conn)
+        .await
+        .optional()?;
+    Ok(last.filter(|last| last.author == Author::Agent))
+}
+
+fn new_reply(
+    id: ConversationId,
+    sender: RecipientId,
+    body: MessageBody,
+    files: &Attachments,
+    clock: &dyn Clock,
+) -> NewReply {
+    NewReply {
+        conversation_id: id,
+        id: MessageId::mint(clock),
+        client_message_id: ClientMessageId::mint(clock),
+        author_id: None,
+        recipient_id: Some(sender),
+        body: body.into_string(),
+        files: files.clone(),
+        last_seen_seq: None,
+        is_automated: false,
+        now: clock.now(),
+    }
+}

@@ -1,0 +1,245 @@
+//! The chats a recipient was notified about, which are the possible targets of their SMS replies.
+
+use std::collections::HashMap;
+
+use deskbell_domain::conversations::sms_replies::{Activity, ActivityKind, NotifiedChat, may_address};
+use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::delivery::DeliveryState;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::{ConversationId, RecipientId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+
+use super::conversations::conversation;
+use super::notices::chat_numbers;
+use super::notices::linked_chats::{self, Notified, TEXTS_MAX, UNDELIVERED_STATES};
+use super::reply_targets::describe;
+use super::{Conn, files};
+use crate::model::sms_reply::TextedCustomer;
+use crate::run_query::RunQueryDsl;
+use crate::schema::{attempts, audit, conversations, deliveries, links, messages};
+use crate::sql::SqlJson;
+
+/// A name or number ends within this many characters.
+const ADDRESS_CHARS_MAX: usize = 80;
+
+/// Returns the chat assigned to `chat_number`, or else the chats that the recipient was sent a link to or that
+/// are in their `history`, as of `at`. Revoking a chat's links ends this access.
+pub(crate) async fn for_recipient(
+    conn: &mut Conn,
+    person: &Recipient,
+    chat_number: Option<&str>,
+    history: &[Activity],
+    at: Timestamp,
+) -> QueryResult<Vec<NotifiedChat>> {
+    let mut only_texted = Vec::new();
+    let notified = match chat_number {
+        Some(number) => notified_in_thread(conn, person.id, number, at).await?,
+        None => {
+            let mut notified = from_history(conn, person.id, history).await?;
+            let linked = linked_chats::from_links(conn, person.id, at).await?;
+            let was_shown =
+                |id| history.iter().any(|activity| activity.chat == Some(id) && shows_messages(activity));
+            only_texted
+                .extend(notified.keys().copied().filter(|id| !linked.contains_key(id) && !was_shown(*id)));
+            for (id, at) in linked {
+                // A later call or push notification has no link.
+                let other = notified.get(&id).copied().filter(|_| was_shown(id));
+                notified.insert(id, other.unwrap_or(at).max(at));
+            }
+            notified
+        }
+    };
+    let mut chats = describe(conn, person.id, &notified, chat_number.is_some(), at).await?;
+    for chat in &mut chats {
+        chat.was_shown = !only_texted.contains(&chat.id);
+        // Texting a customer earns no link, except for someone who can open the admin panel anyway.
+        chat.is_unannounced = !chat.was_shown && person.user_id.is_none();
+    }
+    Ok(chats)
+}
+
+const fn shows_messages(activity: &Activity) -> bool {
+    matches!(activity.kind, ActivityKind::Notification | ActivityKind::Reminder | ActivityKind::Other)
+}
+
+/// The other open chats that `text` names, or that a question has `offered`.
+pub(super) async fn unannounced(
+    conn: &mut Conn,
+    phone: RecipientId,
+    known: &[NotifiedChat],
+    text: &str,
+    offered: &[Option<ConversationId>],
+    now: Timestamp,
+) -> QueryResult<Vec<NotifiedChat>> {
+    let others: Vec<(ConversationId, Option<String>, Option<String>)> = conversations::table
+        .filter(conversations::status.eq_any(ConversationStatus::NOT_CLOSED))
+        .filter(conversations::id.ne_all(known.iter().map(|chat| chat.id).collect::<Vec<_>>()))
+        .order(conversations::last_message_at.desc())
+        .limit(TEXTS_MAX)
+        .select((conversations::id, conversations::name, conversations::phone))
+        .load(conn)
+        .await?;
+    let start: String = text.chars().take(ADDRESS_CHARS_MAX).collect();
+    let named = others.iter().filter(|(id, name, number)| {
+        offered.contains(&Some(*id)) || may_address(&start, name.as_deref(), number.as_deref())
+    });
+    let named: Notified = named.map(|(id, ..)| (*id, Timestamp::default())).collect();
+    if named.is_empty() {
+        return Ok(Vec::new());
+    }
+    let named = without_revoked(conn, phone, named).await?;
+    let chats = describe(conn, phone, &named, false, now).await?.into_iter();
+    Ok(chats
+        .map(|chat| NotifiedChat { is_unannounced: true, was_shown: false, introduction: None, ..chat })
+        .collect())
+}
+
+async fn from_history(conn: &mut Conn, phone: RecipientId, history: &[Activity]) -> QueryResult<Notified> {
+    let mut history = history.to_vec();
+    // Only a notification shows the customer's messages, so the latest one wins.
+    history.sort_by_key(|activity| (shows_messages(activity), activity.at));
+    let notified = history.iter().filter_map(|activity| Some((activity.chat?, activity.at))).collect();
+    without_revoked(conn, phone, notified).await
+}
+
+async fn without_revoked(
+    conn: &mut Conn,
+    phone: RecipientId,
+    mut notified: Notified,
+) -> QueryResult<Notified> {
+    let revoked: Vec<ConversationId> = links::table
+        .filter(links::conversation_id.eq_any(notified.keys().copied()).and(links::recipient_id.eq(phone)))
+        .filter(links::revoked_at.is_not_null())
+        .select(links::conversation_id)
+        .load(conn)
+        .await?;
+    // A chat that was only in a summary has no link of its own to mark as revoked.
+    let target = |id: &ConversationId| format!("conversation:{id}");
+    let revocations: Vec<(String, Timestamp)> = audit::table
+        .filter(audit::target.eq_any(notified.keys().map(target).collect::<Vec<_>>()))
+        .filter(audit::action.eq("conversation.revoke_links"))
+        .select((audit::target, audit::at))
+        .load(conn)
+        .await?;
+    notified.retain(|id, notified_at| {
+        !revoked.contains(id)
+            && !revocations.iter().any(|(chat, at)| *chat == target(id) && at >= notified_at)
+    });
+    Ok(notified)
+}
+
+pub(crate) async fn customer(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    id: ConversationId,
+    phone: RecipientId,
+) -> QueryResult<Option<TextedCustomer>> {
+    let Some(conversation) = conversation::conversation(conn, id).await? else { return Ok(None) };
+    if known.iter().any(|chat| chat.id == id && chat.is_unannounced) {
+        return Ok(Some(TextedCustomer {
+            conversation,
+            last_message: None,
+            needs_excerpt: false,
+            may_open: false,
+        }));
+    }
+    let notified_at =
+        known.iter().find(|chat| chat.id == id).map_or(conversation.last_message_at, |chat| chat.notified_at);
+    let last: Option<(files::MessageContent, Timestamp)> = messages::table
+        .filter(messages::conversation_id.eq(id))
+        .filter(messages::author.eq(Author::Visitor))
+        .order((messages::created_at.gt(notified_at), messages::seq.desc()))
+        .select(((messages::body, messages::files), messages::created_at))
+        .first(conn)
+        .await
+        .optional()?;
+    let last_message = last.map(|(content, at)| (super::files::body_or_file_label(content), at));
+    let needs_excerpt = match &conversation.name {
+        Some(name) => {
+            known.iter().any(|chat| chat.id != id && chat.has_same_label(name))
+                || !was_sent_name(conn, phone, id, name).await?
+        }
+        None => true,
+    };
+    Ok(Some(TextedCustomer { needs_excerpt, last_message, conversation, may_open: true }))
+}
+
+/// Most customers give their name only after their first message.
+async fn was_sent_name(
+    conn: &mut Conn,
+    phone: RecipientId,
+    id: ConversationId,
+    name: &str,
+) -> QueryResult<bool> {
+    let notified: Vec<SqlJson> = deliveries::table
+        .filter(deliveries::conversation_id.eq(id))
+        .filter(deliveries::recipient_id.eq(phone))
+        .filter(
+            deliveries::state.ne_all(UNDELIVERED_STATES).and(deliveries::state.ne(DeliveryState::Suppressed)),
+        )
+        .order(deliveries::created_at.desc())
+        .limit(TEXTS_MAX)
+        .select(deliveries::facts)
+        .load(conn)
+        .await?;
+    Ok(notified.iter().any(|facts| facts.0["customer_name"] == name))
+}
+
+/// Empty until the number has sent a text about its chat: the phone may still show the previous customer.
+async fn notified_in_thread(
+    conn: &mut Conn,
+    phone: RecipientId,
+    number: &str,
+    at: Timestamp,
+) -> QueryResult<Notified> {
+    let Some(chat) = chat_numbers::find_chat(conn, phone, number).await? else { return Ok(HashMap::new()) };
+    let texts: Vec<Timestamp> = attempts::table
+        .inner_join(deliveries::table)
+        .filter(deliveries::conversation_id.eq(chat).and(deliveries::recipient_id.eq(phone)))
+        .filter(attempts::chat_number.eq(number).and(attempts::started_at.le(at)))
+        .filter(attempts::number.eq(deliveries::attempts).and(deliveries::state.ne_all(UNDELIVERED_STATES)))
+        .filter(
+            deliveries::state
+                .ne(DeliveryState::Suppressed)
+                .and(deliveries::kind.ne(NoticeKind::ReplyReceipt)),
+        )
+        .order(attempts::started_at.desc())
+        .limit(1)
+        .select(attempts::started_at)
+        .load(conn)
+        .await?;
+    Ok(texts.into_iter().map(|at| (chat, at)).collect())
+}
+
+/// Returns the customer the recipient was most recently notified about.
+pub(crate) async fn latest(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    phone: RecipientId,
+) -> QueryResult<Option<TextedCustomer>> {
+    let Some(latest) = known.iter().max_by_key(|chat| chat.notified_at) else { return Ok(None) };
+    customer(conn, known, latest.id, phone).await
+}
+
+/// The names in the other chats that are open or were active after `since`, which the sender may know from the admin panel.
+pub(super) async fn other_names(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    since: Timestamp,
+) -> QueryResult<Vec<String>> {
+    conversations::table
+        .filter(
+            conversations::last_message_at
+                .ge(since)
+                .or(conversations::status.eq_any(ConversationStatus::NOT_CLOSED)),
+        )
+        .filter(conversations::name.is_not_null())
+        .filter(conversations::id.ne_all(known.iter().map(|chat| chat.id).collect::<Vec<_>>()))
+        .order(conversations::last_message_at.desc())
+        .limit(TEXTS_MAX)
+        .select(conversations::name.assume_not_null())
+        .load(conn)
+        .await
+}

@@ -1,0 +1,139 @@
+//! Describes chats to the reply router.
+
+use std::collections::HashMap;
+
+use deskbell_domain::conversations::owner::OWNERSHIP;
+use deskbell_domain::conversations::sms_replies::{NotifiedChat, WaitKind, is_placeholder_name};
+use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::notices::excerpt::EXCERPT_CHARS;
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::{ConversationId, RecipientId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+
+use super::Conn;
+use super::business::settings;
+use super::conversations::{handling, list};
+use super::team::recipients;
+use super::wait_reminders::LoadedWait;
+use crate::model::conversation::Conversation;
+use crate::run_query::RunQueryDsl;
+use crate::schema::messages;
+
+/// Only this many of the latest chats are looked at closely, which bounds the work after a flood.
+const DETAILED_MAX: usize = 30;
+/// Customers introduce themselves within this many messages.
+const INTRODUCTION_SEQ_MAX: i64 = 5;
+
+/// `notified` has the time of the phone's latest notification about each chat.
+pub(super) async fn describe(
+    conn: &mut Conn,
+    phone: RecipientId,
+    notified: &HashMap<ConversationId, Timestamp>,
+    is_dedicated: bool,
+    now: Timestamp,
+) -> QueryResult<Vec<NotifiedChat>> {
+    let ids: Vec<_> = notified.keys().copied().collect();
+    let replied = last_written(conn, &ids, Author::Agent).await?;
+    let written = last_written(conn, &ids, Author::Visitor).await?;
+    let people = recipients::recipients(conn).await?;
+    let settings = settings::settings(conn).await?.settings;
+    let mut rows = list::conversations_by_ids(conn, &ids).await?;
+    rows.sort_by_key(|chat| std::cmp::Reverse((notified[&chat.id], chat.id)));
+    let mut introductions = introductions(conn, &rows).await?;
+    let mut chats = Vec::new();
+    for chat in rows {
+        let notified_at = notified[&chat.id];
+        let is_detailed =
+            chats.len() < DETAILED_MAX && now.since(chat.last_message_at.max(notified_at)) < OWNERSHIP;
+        let is_escalating = is_detailed && handling::is_escalating(conn, &chat, now).await?;
+        let handler = if is_detailed && !is_escalating {
+            handling::owner(conn, &chat, now).await?.handler()
+        } else {
+            None
+        };
+        // A user without a linked recipient may own this very phone.
+        let handler = handler.and_then(|id| people.iter().find(|person| person.is_teammate(id)));
+        let wait = match chat.needs_reply_since() {
+            None => WaitKind::None,
+            Some(_) if chat.is_urgent(now) => WaitKind::Emergency,
+            Some(_) if chat.open_wait().is_none() => WaitKind::CallBack,
+            Some(_) if is_detailed => ordinary_wait(conn, &chat, &settings, now).await?,
+            Some(_) => WaitKind::Team,
+        };
+        let replied_at = replied.get(&chat.id).copied();
+        chats.push(NotifiedChat {
+            id: chat.id,
+            notified_at,
+            replied_at,
+            is_unanswered: chat.open_wait().is_some() || written.get(&chat.id).copied() > replied_at,
+            wait,
+            introduction: introductions.remove(&chat.id),
+            is_unannounced: false,
+            was_shown: true,
+            is_newly_urgent: is_escalating || (wait == WaitKind::Emergency && chat.urgent_since > replied_at),
+            // A customer's own thread outlives their chat.
+            is_closed: if is_dedicated { chat.is_blocked } else { chat.status == ConversationStatus::Closed },
+            is_claimed_by_sender: handler.is_some_and(|handler| handler.id == phone),
+            is_claimed_by_teammate: handler.is_some_and(|handler| handler.id != phone),
+            name: chat.name,
+            phone: chat.phone,
+        });
+    }
+    Ok(chats)
+}
+
+async fn ordinary_wait(
+    conn: &mut Conn,
+    chat: &Conversation,
+    settings: &NotificationSettings,
+    now: Timestamp,
+) -> QueryResult<WaitKind> {
+    let wait = LoadedWait::load(conn, chat, settings, now).await?.wait;
+    Ok(if !wait.has_words() {
+        WaitKind::CallBack
+    } else if wait.is_team_wait() {
+        WaitKind::Team
+    } else {
+        WaitKind::Handler
+    })
+}
+
+/// The first words of each nameless customer whose chat is open.
+async fn introductions(
+    conn: &mut Conn,
+    chats: &[Conversation],
+) -> QueryResult<HashMap<ConversationId, String>> {
+    let nameless = chats.iter().filter(|chat| {
+        chat.status != ConversationStatus::Closed && chat.name.as_deref().is_none_or(is_placeholder_name)
+    });
+    let rows: Vec<(ConversationId, String)> = messages::table
+        .filter(
+            messages::conversation_id
+                .eq_any(nameless.take(DETAILED_MAX).map(|chat| chat.id).collect::<Vec<_>>()),
+        )
+        .filter(messages::seq.le(INTRODUCTION_SEQ_MAX).and(messages::author.eq(Author::Visitor)))
+        .select((messages::conversation_id, messages::body))
+        .load(conn)
+        .await?;
+    let mut words: HashMap<_, String> = HashMap::new();
+    for (id, body) in rows {
+        words.entry(id).or_default().extend(body.chars().take(EXCERPT_CHARS).chain([' ']));
+    }
+    Ok(words)
+}
+
+async fn last_written(
+    conn: &mut Conn,
+    chats: &[ConversationId],
+    author: Author,
+) -> QueryResult<HashMap<ConversationId, Timestamp>> {
+    let rows: Vec<(ConversationId, Option<Timestamp>)> = messages::table
+        .filter(messages::conversation_id.eq_any(chats.to_vec()))
+        .filter(messages::author.eq(author).and(messages::auto.is_null()))
+        .group_by(messages::conversation_id)
+        .select((messages::conversation_id, diesel::dsl::max(messages::created_at)))
+        .load(conn)
+        .await?;
+    Ok(rows.into_iter().filter_map(|(id, at)| Some((id, at?))).collect())
+}

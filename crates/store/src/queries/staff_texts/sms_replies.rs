@@ -1,0 +1,264 @@
+//! Processes SMS replies from staff.
+
+use std::slice::from_ref;
+use std::time::Duration;
+
+use deskbell_domain::conversations::sms_replies::{
+    Decision, Note, Reason, ReplyAction, StaffTextState, ThreadState, is_same_text, may_address,
+    should_ignore,
+};
+use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::{RecipientId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+
+use super::business::settings;
+use super::claim_by_phone::{claim_unless_closed, dismiss};
+use super::forward_reply::forward;
+use super::notices::recipient_activity;
+use super::sms_threads::{Thread, save_state, take_daily_tip};
+use super::team::recipients;
+use super::{Conn, audit, events, notified_chats, stale_replies};
+use crate::model::event::OutboxEvent;
+use crate::model::sms_reply::{SettleSmsReply, SmsQuestion, SmsReply, SmsReplyOutcome, SmsReplyRow};
+use crate::run_query::RunQueryDsl;
+use crate::schema::sms_answers;
+
+/// Minimum time between receipts saying that attachments weren't delivered.
+const ATTACHMENT_RECEIPT_COOLDOWN: Duration = Duration::from_secs(15 * 60);
+
+/// Texts beyond this many within `RATE_WINDOW` get no receipt, to prevent auto-responder loops.
+const RECEIPTS_MAX: i64 = 20;
+const RATE_WINDOW: Duration = Duration::from_secs(10 * 60);
+
+pub(crate) async fn pending_sms_replies(conn: &mut Conn, limit: i64) -> QueryResult<Vec<String>> {
+    sms_answers::table
+        .filter(sms_answers::state.eq(StaffTextState::New))
+        .order((sms_answers::received_at, sms_answers::sid))
+        .limit(limit)
+        .select(sms_answers::sid)
+        .load(conn)
+        .await
+}
+
+pub(crate) async fn purge_sms_replies(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+    diesel::delete(sms_answers::table)
+        .filter(sms_answers::state.eq(StaffTextState::Settled))
+        .filter(sms_answers::received_at.lt(before))
+        .execute(conn)
+        .await
+}
+
+pub(crate) async fn settle_sms_reply(
+    conn: &mut Conn,
+    sid: &str,
+    options: &SettleSmsReply<'_>,
+) -> QueryResult<Option<(SmsReply, Option<OutboxEvent>)>> {
+    in_transaction!(conn, async |conn| {
+        let unsettled =
+            || sms_answers::table.find(sid).filter(sms_answers::state.ne(StaffTextState::Settled));
+        let sender: Option<RecipientId> =
+            unsettled().select(sms_answers::recipient_id).first(conn).await.optional()?;
+        let Some(sender) = sender else { return Ok(None) };
+        // The row lock serializes texts from the same phone.
+        let Some(sender) = recipients::lock(conn, sender).await? else { return Ok(None) };
+        let row = unsettled().select(SmsReplyRow::as_select()).first(conn).await.optional()?;
+        let Some(sms) = row else { return Ok(None) };
+        let recent = if sms.is_held() {
+            0
+        } else {
+            count_recent(conn, &sms).await? - allowance(conn, &sender, sms.received_at).await?
+        };
+        let mut reply = process(conn, sender, &sms, options).await?;
+        reply.is_rate_limit_reached |= recent == RECEIPTS_MAX;
+        let (event, entry) = (options.describe)(&reply);
+        let event = event.filter(|_| recent <= RECEIPTS_MAX);
+        if let Some(event) = &event {
+            events::insert_outbox(conn, event, options.clock.now(), options.lease_until).await?;
+        }
+        if let Some(entry) = &entry {
+            audit::write_audit(conn, entry).await?;
+        }
+        Ok(Some((reply, event)))
+    })
+    .await
+}
+
+/// Texts that don't count toward the limit: two per customer reply, since choosing the customer takes
+/// another.
+async fn allowance(conn: &mut Conn, sender: &Recipient, now: Timestamp) -> QueryResult<i64> {
+    let replies = recipient_activity::replies(conn, sender, now, RATE_WINDOW).await?.len();
+    Ok(2 * i64::try_from(replies).unwrap_or(i64::MAX).min(RECEIPTS_MAX))
+}
+
+/// Recent texts from the phone in this thread, including this one.
+async fn count_recent(conn: &mut Conn, sms: &SmsReplyRow) -> QueryResult<i64> {
+    let recent = sms_answers::table
+        .filter(sms_answers::recipient_id.eq(sms.recipient_id))
+        .filter(sms_answers::received_at.gt(sms.received_at.minus(RATE_WINDOW)))
+        .filter(sms_answers::received_at.le(sms.received_at));
+    match &sms.chat_number {
+        Some(number) => recent.filter(sms_answers::chat_number.eq(number)).count().get_result(conn).await,
+        None => recent.filter(sms_answers::chat_number.is_null()).count().get_result(conn).await,
+    }
+}
+
+/// Acts on a new SMS as of its arrival, or on a held one as of now.
+async fn process(
+    conn: &mut Conn,
+    sender: Recipient,
+    sms: &SmsReplyRow,
+    options: &SettleSmsReply<'_>,
+) -> QueryResult<SmsReply> {
+    let now = options.clock.now();
+    let text = sms.body.trim();
+    let has_files = !sms.files.is_empty();
+    let mut reply = SmsReply {
+        sender,
+        outcome: SmsReplyOutcome::Quiet,
+        unsent: Vec::new(),
+        is_rate_limit_reached: false,
+        leaves_emergency_unclaimed: false,
+        is_in_thread: sms.chat_number.is_some(),
+        is_keypress: sms.conversation_id.is_some(),
+    };
+    if let Some(stale) = stale_replies::from_sender_of(conn, sms, now).await? {
+        mark_settled(conn, &stale.rows).await?;
+        if !stale.quotes.is_empty() {
+            reply.outcome = SmsReplyOutcome::Declined(Reason::Stale(stale.cause));
+        }
+        return Ok(SmsReply { unsent: stale.quotes, ..reply });
+    }
+    let as_of = if sms.is_held() { now } else { sms.received_at };
+    let thread = Thread::load(conn, &reply.sender, sms, (as_of, now)).await?;
+    if sms.is_held() {
+        return apply(conn, (&thread, sms), thread.decide(None), reply, options).await;
+    }
+    mark_settled(conn, from_ref(sms)).await?;
+    let business_name = settings::settings(conn).await?.settings.business_name;
+    let text = if should_ignore(text, &business_name) { "" } else { text };
+    if let Some(chat) = sms.conversation_id {
+        reply.outcome = claim_unless_closed(conn, &thread.chats, chat, sms.recipient_id, now).await?;
+    } else if sms.has_other_media {
+        // Always report an attachment whose text was lost with it.
+        if !text.is_empty() || !follows_recent_attachment(conn, sms).await? {
+            let customer = notified_chats::latest(conn, &thread.chats, sms.recipient_id).await?;
+            reply.outcome = SmsReplyOutcome::UnsupportedAttachment(customer);
+        }
+    } else if has_files || !text.is_empty() {
+        let decision = thread.decide(Some((text, has_files)));
+        return apply(conn, (&thread, sms), decision, reply, options).await;
+    }
+    Ok(reply)
+}
+
+async fn apply(
+    conn: &mut Conn,
+    (thread, sms): (&Thread, &SmsReplyRow),
+    Decision { action, state, drops_held }: Decision<'_>,
+    mut reply: SmsReply,
+    options: &SettleSmsReply<'_>,
+) -> QueryResult<SmsReply> {
+    let chats = &thread.chats;
+    let sender = sms.recipient_id;
+    // A question, and its answer, leave postponed texts alone.
+    let postponed = match action {
+        ReplyAction::Select(_) | ReplyAction::Decline(Reason::Discarded) => thread.state.postponed(),
+        _ => state.postponed(),
+    };
+    let affected = thread.held.get(postponed..).unwrap_or_default();
+    let (dropped, held) = affected.split_at(if drops_held { affected.len() } else { 0 });
+    save_state(conn, sms, &state).await?;
+    mark_settled(conn, dropped).await?;
+    reply.unsent = dropped.iter().map(SmsReplyRow::label).collect();
+    reply.outcome = match action {
+        ReplyAction::Ignore => SmsReplyOutcome::Quiet,
+        ReplyAction::Claim(chat) => {
+            claim_unless_closed(conn, chats, chat, sender, options.clock.now()).await?
+        }
+        ReplyAction::Dismiss(chat) => dismiss(conn, chats, chat, options.clock.now()).await?,
+        ReplyAction::Forward { chat, text, needs_receipt } => {
+            reply.unsent.retain(|unsent| !is_same_text(unsent, text));
+            let needs_receipt = needs_receipt || !thread.held.is_empty();
+            forward(conn, chats, chat, (sender, &[(text, &sms.files)]), options, needs_receipt).await?
+        }
+        ReplyAction::Select(chat) => {
+            mark_settled(conn, held).await?;
+            let texts: Vec<_> = held.iter().map(|held| (&*held.body, &held.files)).collect();
+            let was_offered =
+                thread.state.question().is_some_and(|question| question.options.contains(&Some(chat)));
+            reply.leaves_emergency_unclaimed =
+                chats.iter().any(|other| other.id != chat && other.is_unclaimed_emergency());
+            let needs_receipt = !was_offered || reply.leaves_emergency_unclaimed;
+            forward(conn, chats, chat, (sender, &texts), options, needs_receipt).await?
+        }
+        ReplyAction::Ask { text, note } => {
+            let mut quoted: Vec<_> = held.iter().map(SmsReplyRow::label).collect();
+            if let Some(text) = text {
+                let hold = (sms_answers::state.eq(StaffTextState::Held), sms_answers::body.eq(text));
+                diesel::update(sms_answers::table.find(&sms.sid)).set(hold).execute(conn).await?;
+                quoted.push(sms.files.with_localized_label("en", text));
+            }
+            let mut question = describe_question(conn, (thread, sender), &state, quoted, note).await?;
+            let is_addressed =
+                chats.iter().any(|chat| may_address(&sms.body, chat.name.as_deref(), chat.phone.as_deref()));
+            let can_teach =
+                text.is_some() && !is_addressed && question.note.is_none() && sms.chat_number.is_none();
+            question.has_tip = can_teach && take_daily_tip(conn, sms, options.clock.now()).await?;
+            SmsReplyOutcome::Question(question)
+        }
+        ReplyAction::Decline(reason) => {
+            let is_command = matches!(reason, Reason::Discarded | Reason::NeedsReply);
+            reply.unsent.extend((!is_command && !sms.is_held()).then(|| sms.label()));
+            reply.is_rate_limit_reached = reason != Reason::TooLate && state.is_last_dead_end();
+            SmsReplyOutcome::Declined(reason)
+        }
+    };
+    Ok(reply)
+}
+
+async fn describe_question(
+    conn: &mut Conn,
+    (Thread { chats, .. }, sender): (&Thread, RecipientId),
+    state: &ThreadState,
+    held: Vec<String>,
+    note: Option<Note>,
+) -> QueryResult<SmsQuestion> {
+    let offered = if let ThreadState::Asking(question) = state { &question.options[..] } else { &[] };
+    let mut options = Vec::new();
+    for (number, id) in (1..).zip(offered) {
+        if let Some(id) = id.filter(|id| chats.iter().any(|chat| chat.id == *id)) {
+            options.extend(
+                notified_chats::customer(conn, chats, id, sender).await?.map(|customer| (number, customer)),
+            );
+        }
+    }
+    Ok(SmsQuestion {
+        options,
+        held,
+        note,
+        is_dismissal: state.question().is_some_and(|question| question.is_dismissal),
+        has_tip: false,
+        latest: notified_chats::latest(conn, chats, sender).await?,
+    })
+}
+
+/// Clears the body: the text is either in the chat now or should not be kept.
+async fn mark_settled(conn: &mut Conn, rows: &[SmsReplyRow]) -> QueryResult<usize> {
+    diesel::update(sms_answers::table)
+        .filter(sms_answers::sid.eq_any(rows.iter().map(|sms| &sms.sid)))
+        .set((sms_answers::state.eq(StaffTextState::Settled), sms_answers::body.eq("")))
+        .execute(conn)
+        .await
+}
+
+/// Consecutive attachments get one reply, which also stops an auto-responder that sends them.
+async fn follows_recent_attachment(conn: &mut Conn, sms: &SmsReplyRow) -> QueryResult<bool> {
+    let before = sms_answers::table
+        .filter(sms_answers::recipient_id.eq(sms.recipient_id))
+        .filter(sms_answers::has_picture.eq(true))
+        .filter(sms_answers::sid.ne(&sms.sid))
+        .filter(sms_answers::received_at.le(sms.received_at))
+        .filter(sms_answers::received_at.gt(sms.received_at.minus(ATTACHMENT_RECEIPT_COOLDOWN)));
+    diesel::select(diesel::dsl::exists(before)).get_result(conn).await
+}

@@ -1,0 +1,167 @@
+//! Loads what the reply router needs to know about an SMS thread, and stores the thread's state.
+
+use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::sms_replies::{
+    Activity, ActivityKind, Decision, NotifiedChat, ReplyRouter, StaffTextState, ThreadState,
+};
+use deskbell_domain::team::recipient::Recipient;
+use diesel::QueryResult;
+use diesel::prelude::*;
+
+use super::business::settings;
+use super::notices::recipient_activity::{self, LOOK_BACK};
+use super::notices::{last_restore, reply_topics};
+use super::team::recipients;
+use super::{Conn, notified_chats};
+use crate::model::sms_reply::SmsReplyRow;
+use crate::run_query::RunQueryDsl;
+use crate::schema::{sms_answers, sms_threads};
+use crate::sql::SqlJson;
+
+pub(super) struct Thread {
+    pub(super) chats: Vec<NotifiedChat>,
+    /// Oldest first.
+    pub(super) held: Vec<SmsReplyRow>,
+    pub(super) state: ThreadState,
+    history: Vec<Activity>,
+    is_dedicated: bool,
+    teammates: Vec<String>,
+    other_customers: Vec<String>,
+    now: Timestamp,
+    processed_at: Timestamp,
+}
+
+impl Thread {
+    /// Loads the thread of `sms` as of `now`.
+    pub(super) async fn load(
+        conn: &mut Conn,
+        sender: &Recipient,
+        sms: &SmsReplyRow,
+        (now, processed_at): (Timestamp, Timestamp),
+    ) -> QueryResult<Self> {
+        let number = sms.chat_number.as_deref();
+        let mut history = recipient_activity::notices_until(conn, sender, now).await?;
+        // After an outage, an earlier text may have been forwarded later than this one arrived.
+        let replies = recipient_activity::replies(conn, sender, processed_at, LOOK_BACK).await?;
+        history.extend(replies.into_iter().map(|reply| Activity { until: reply.at.min(now), ..reply }));
+        let mut chats = notified_chats::for_recipient(conn, sender, number, &history, now).await?;
+        history.extend(reply_topics::until(conn, sender.id, &chats, now).await?);
+        let restored_at = last_restore::restored_at(conn, processed_at).await?;
+        // The sender may be responding to a customer who isn't in the backup, much as to an unknown caller.
+        history.extend(restored_at.filter(|at| now.since(*at) < LOOK_BACK).map(|at| Activity {
+            kind: ActivityKind::Call,
+            chat: None,
+            at,
+            until: at,
+            is_urgent: false,
+        }));
+        if number.is_some() {
+            // The number may have gone to another chat since the backup.
+            chats.retain(|chat| Some(chat.notified_at) >= restored_at);
+            let is_own = |activity: &Activity| chats.iter().any(|chat| activity.chat == Some(chat.id));
+            history.retain(|activity| activity.kind == ActivityKind::Receipt || is_own(activity));
+        }
+        let state = state(conn, sms, restored_at).await?;
+        if number.is_none() {
+            let offered = state.question().map_or(&[][..], |question| &question.options);
+            chats
+                .extend(notified_chats::unannounced(conn, sender.id, &chats, &sms.body, offered, now).await?);
+        }
+        let teammates =
+            recipients::recipients(conn).await?.into_iter().filter(|person| person.id != sender.id);
+        Ok(Self {
+            held: held(conn).await?.into_iter().filter(|held| held.thread() == sms.thread()).collect(),
+            state,
+            teammates: teammates.map(|person| person.name).collect(),
+            other_customers: notified_chats::other_names(conn, &chats, now.minus(LOOK_BACK)).await?,
+            is_dedicated: number.is_some(),
+            chats,
+            history,
+            now,
+            processed_at,
+        })
+    }
+
+    /// `arrived` is a new text, and whether it has files.
+    pub(super) fn decide<'t>(&self, arrived: Option<(&'t str, bool)>) -> Decision<'t> {
+        let router = ReplyRouter {
+            state: &self.state,
+            held: &self.held.iter().map(|sms| &*sms.body).collect::<Vec<_>>(),
+            chats: &self.chats,
+            history: &self.history,
+            is_dedicated: self.is_dedicated,
+            teammates: &self.teammates,
+            other_customers: &self.other_customers,
+            now: self.now,
+            processed_at: self.processed_at,
+        };
+        arrived.map_or_else(|| router.tick(), |(text, has_files)| router.route(text, has_files))
+    }
+}
+
+/// Returns one held text from each thread that no longer has an open question.
+pub(crate) async fn overdue_sms_replies(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<String>> {
+    let mut held = held(conn).await?;
+    let mut overdue = Vec::new();
+    held.sort_by(|one, other| one.thread().cmp(&other.thread()));
+    held.dedup_by(|one, other| one.thread() == other.thread());
+    for sms in held {
+        let restored_at = last_restore::restored_at(conn, now).await?;
+        if !matches!(state(conn, &sms, restored_at).await?, ThreadState::Asking(question) if !question.has_expired(now))
+        {
+            overdue.push(sms.sid);
+        }
+    }
+    Ok(overdue)
+}
+
+/// The router limits how many texts each thread holds.
+async fn held(conn: &mut Conn) -> QueryResult<Vec<SmsReplyRow>> {
+    sms_answers::table
+        .filter(sms_answers::state.eq(StaffTextState::Held))
+        .order((sms_answers::received_at, sms_answers::sid))
+        .select(SmsReplyRow::as_select())
+        .load(conn)
+        .await
+}
+
+/// A state that only a later release understands counts as idle, so its held texts are asked about again.
+/// So does one from a backup, because the phone may show a later question.
+async fn state(
+    conn: &mut Conn,
+    sms: &SmsReplyRow,
+    restored_at: Option<Timestamp>,
+) -> QueryResult<ThreadState> {
+    let stored: Option<SqlJson> =
+        sms_threads::table.find(sms.thread()).select(sms_threads::state).first(conn).await.optional()?;
+    let state: Option<ThreadState> = stored.and_then(|state| serde_json::from_value(state.0).ok());
+    Ok(state.filter(|state| state.changed_at() >= restored_at).unwrap_or_default())
+}
+
+pub(super) async fn save_state(
+    conn: &mut Conn,
+    sms: &SmsReplyRow,
+    state: &ThreadState,
+) -> QueryResult<usize> {
+    let (recipient, number) = sms.thread();
+    let state =
+        sms_threads::state.eq(SqlJson(serde_json::to_value(state).expect("the state serializes to JSON")));
+    diesel::insert_into(sms_threads::table)
+        .values((sms_threads::recipient_id.eq(recipient), sms_threads::chat_number.eq(number), state.clone()))
+        .on_conflict((sms_threads::recipient_id, sms_threads::chat_number))
+        .do_update()
+        .set(state)
+        .execute(conn)
+        .await
+}
+
+/// Returns true once a day, for the question that explains how to address a customer.
+pub(super) async fn take_daily_tip(conn: &mut Conn, sms: &SmsReplyRow, now: Timestamp) -> QueryResult<bool> {
+    let settings = settings::settings(conn).await?.settings;
+    let row = sms_threads::table.find(sms.thread());
+    let shown_at: Option<Timestamp> = row.select(sms_threads::tip_shown_at).first(conn).await?;
+    if shown_at.is_some_and(|at| settings.day_at(at) == settings.day_at(now)) {
+        return Ok(false);
+    }
+    diesel::update(row).set(sms_threads::tip_shown_at.eq(now)).execute(conn).await.map(|_| true)
+}

@@ -1,0 +1,245 @@
+//! Runs the notification policy on the chats that are due.
+
+use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::channel::MessageChannel;
+use deskbell_domain::conversations::lifecycle::{Chat, Event};
+use deskbell_domain::notices::policy::{
+    ACTIVE_CHAT_WINDOW, Audience, CustomerMessage, Intent, Occasion, PhoneReply, Wait, WaitNotice,
+};
+use deskbell_domain::notices::template_facts::Callback;
+use deskbell_domain::settings::NotificationSettings;
+use diesel::QueryResult;
+
+use super::business::settings;
+use super::conversations::unanswered::{self, QUOTED_WITHIN};
+use super::conversations::{auto_replies, conversation, handling, lifecycle};
+use super::notices::lock_due;
+use super::offline_replies::{automatic_texts, reachability};
+use super::{Conn, events};
+use crate::model::conversation::{Conversation, Message};
+use crate::model::event::OutboxEvent;
+use crate::model::wait::{BuildWaitEvent, CheckedWaits, DueNotice};
+
+/// Messages are scanned for keywords inside the transaction. After this much text, other chats wait for the next.
+const BATCH_BYTES_MAX: usize = 30_000;
+
+pub(crate) async fn check_waits(
+    conn: &mut Conn,
+    now: Timestamp,
+    lease_until: Timestamp,
+    limit: i64,
+    build_event: &BuildWaitEvent<'_>,
+) -> QueryResult<CheckedWaits> {
+    in_transaction!(conn, async |conn| {
+        let due = lock_due::chats(conn, now, limit).await?;
+        let mut checked = CheckedWaits { chats: due.len(), ..CheckedWaits::default() };
+        if due.is_empty() {
+            return Ok(checked);
+        }
+        let settings = settings::settings(conn).await?.settings;
+        let mut bytes = 0;
+        for (mut chat, has_new_messages) in due {
+            if bytes > BATCH_BYTES_MAX {
+                break;
+            }
+            let stored = chat.state();
+            let corrected = stored.as_of(now);
+            chat.waiting_since = corrected.waiting_since;
+            chat.urgent_since = corrected.urgent_since;
+            let mut loaded = LoadedWait::load(conn, &chat, &settings, now).await?;
+            loaded.find_unannounced(conn, has_new_messages).await?;
+            bytes += loaded.requests.iter().map(|message| message.body.len()).sum::<usize>();
+            let (event, next_at) = loaded.check(conn, stored, build_event).await?;
+            checked.next_at = checked.next_at.into_iter().chain(next_at).min();
+            if let Some(event) = event {
+                events::insert_outbox(conn, &event, now, lease_until).await?;
+                checked.events.push(event);
+            }
+        }
+        Ok(checked)
+    })
+    .await
+}
+
+/// A chat as the policy sees it, with the messages to quote.
+pub(crate) struct LoadedWait<'a> {
+    pub(crate) wait: Wait,
+    chat: &'a Conversation,
+    requests: Vec<Message>,
+    unread: Vec<Message>,
+    settings: &'a NotificationSettings,
+    now: Timestamp,
+}
+
+impl<'a> LoadedWait<'a> {
+    pub(crate) async fn load(
+        conn: &mut Conn,
+        chat: &'a Conversation,
+        settings: &'a NotificationSettings,
+        now: Timestamp,
+    ) -> QueryResult<Self> {
+        let reply = unanswered::last_reply(conn, chat.id).await?;
+        let handling = handling::load(conn, chat, now).await?;
+        // Without contact details, there's nothing to do about an ordinary reply that didn't arrive.
+        let can_follow_up = chat.phone.is_some() || chat.email.is_some() || chat.is_urgent(now);
+        let failed = reply.as_ref().filter(|_| chat.has_undelivered_reply() && can_follow_up);
+        let since = chat.open_wait().into_iter().chain(failed.map(|reply| reply.created_at.min(now))).min();
+        let requests = match since {
+            Some(since) => requests(conn, chat, since).await?,
+            None => Vec::new(),
+        };
+        let summarize = |message: &Message| {
+            let is_urgent_again = handling.claimed_seq.is_some()
+                && chat.is_urgent(now)
+                && settings.urgent_words.matches(&message.body).is_some();
+            let intent = if is_urgent_again { Intent::Question } else { message.intent()? };
+            let at = if message.created_at.is_ahead_of(now) { since? } else { message.created_at };
+            Some(CustomerMessage { seq: message.seq, at, intent })
+        };
+        let wait = Wait {
+            status: chat.status,
+            since,
+            urgent_since: chat.urgent_since,
+            has_undelivered_reply: failed.is_some(),
+            handling,
+            phone_reply: reply
+                .and_then(|reply| Some(PhoneReply { by: reply.recipient_id?, at: reply.created_at })),
+            requests: requests.iter().filter_map(summarize).collect(),
+            unannounced: None,
+            ignored: 0,
+            last_ignored_at: now,
+        };
+        Ok(Self { wait, chat, requests, unread: Vec::new(), settings, now })
+    }
+
+    /// Only ingest knows whether a message was automatic, so it sets `has_new_messages` for those that weren't.
+    async fn find_unannounced(&mut self, conn: &mut Conn, has_new_messages: bool) -> QueryResult<()> {
+        let chat = self.chat;
+        let seen = chat.seen_by_agent.max(1);
+        if chat.is_blocked || seen >= chat.last_seq {
+            return Ok(());
+        }
+        let announced = unanswered::announced_seq(conn, chat).await?.max(seen);
+        self.unread =
+            unanswered::customer_messages(conn, chat.id, chat.seen_by_agent, Timestamp::default()).await?;
+        let new = unanswered::customer_messages(conn, chat.id, announced, Timestamp::default()).await?;
+        let is_news = |message: &Message| {
+            // A reaction may quote the business's name, which only ingest takes into account.
+            let is_latest = has_new_messages && message.seq == chat.last_seq && message.intent().is_some();
+            is_latest || unanswered::is_outstanding(chat, message)
+        };
+        self.unread.retain(is_news);
+        let latest_at = self.unread.last().map(|message| message.created_at).unwrap_or_default();
+        self.unread.retain(|message| latest_at.since(message.created_at) < QUOTED_WITHIN);
+        self.wait.unannounced = new
+            .iter()
+            .filter(|message| is_news(message))
+            .filter(|message| has_new_messages || Some(message.created_at) == chat.open_wait())
+            .find_map(|message| {
+                Some(CustomerMessage { seq: message.seq, at: message.created_at, intent: message.intent()? })
+            });
+        let from =
+            self.unread.as_slice().first().map_or(seen, |first| seen.max(first.seq - 1)).min(announced);
+        let last_ignored = self.unread.iter().rfind(|message| message.seq <= announced);
+        // In a long run of messages, that one may not be loaded.
+        let is_complete = self.unread.len() < usize::from(unanswered::EACH_END);
+        self.wait.last_ignored_at =
+            last_ignored.filter(|_| is_complete).map_or(self.now, |message| message.created_at);
+        let automatic = auto_replies::seqs_between(conn, chat.id, from, announced).await?.len();
+        self.wait.ignored =
+            u32::try_from((from..announced).count().saturating_sub(automatic)).unwrap_or(u32::MAX);
+        Ok(())
+    }
+
+    /// Returns the event that's due, and when the chat is due again.
+    async fn check(
+        &self,
+        conn: &mut Conn,
+        stored: Chat,
+        build_event: &BuildWaitEvent<'_>,
+    ) -> QueryResult<(Option<OutboxEvent>, Option<Timestamp>)> {
+        let Self { chat, now, .. } = *self;
+        let mut check = self.wait.check(self.settings, now);
+        check.repeat_at = check.repeat_at.into_iter().chain(self.request_urgent_offer(conn).await?).min();
+        lifecycle::apply_loaded(conn, chat.id, stored, self.wait.handling, Event::Checked(check), now)
+            .await?;
+        let event = match check.notice {
+            Some(notice) => self.event(conn, notice, build_event).await?,
+            None => None,
+        };
+        Ok((event, check.repeat_at.into_iter().chain(check.announce_at).min()))
+    }
+
+    /// A customer who texts is offered a way to make the chat urgent. Returns when to ask again.
+    async fn request_urgent_offer(&self, conn: &mut Conn) -> QueryResult<Option<Timestamp>> {
+        let is_text = |message: &&Message| message.channel() == MessageChannel::Sms;
+        let Some(since) = self.requests.last().filter(is_text).and(self.chat.open_wait()) else {
+            return Ok(None);
+        };
+        automatic_texts::request(conn, self.chat.id).await?;
+        Ok(Some(self.settings.first_reminder_at(since)).filter(|at| *at > self.now))
+    }
+
+    async fn event(
+        &self,
+        conn: &mut Conn,
+        notice: WaitNotice,
+        build_event: &BuildWaitEvent<'_>,
+    ) -> QueryResult<Option<OutboxEvent>> {
+        let Self { chat, settings, now, .. } = *self;
+        let urgent_message = conversation::urgent_message(conn, chat).await?.filter(|_| chat.is_urgent(now));
+        let subject = match self.subject(notice, urgent_message.as_ref()) {
+            [] => urgent_message.as_slice(),
+            messages => messages,
+        };
+        let [trigger, ..] = subject else { return Ok(None) };
+        // An announcement that quiet hours can hold replaces the earlier ones, so it quotes their messages too.
+        let may_be_held = notice.occasion == Occasion::Message
+            && !notice.is_urgent
+            && !matches!(notice.audience, Audience::ActivePhone(_));
+        let quoted = if may_be_held { &self.unread } else { subject };
+        let callback = match chat.phone.clone().filter(|_| quoted.iter().any(Message::is_call)) {
+            Some(phone) => Some(Callback {
+                phone,
+                can_text: reachability::visitor_reachability(conn, chat.id).await?.can_text(),
+            }),
+            None => None,
+        };
+        Ok(Some(build_event(&DueNotice {
+            conversation: chat,
+            notice,
+            owner: self.wait.owner(now),
+            trigger,
+            quoted,
+            urgent_message: urgent_message.as_ref(),
+            callback,
+            settings,
+            now,
+        })))
+    }
+
+    /// The messages that the notice is about.
+    fn subject(&self, notice: WaitNotice, urgent_message: Option<&Message>) -> &[Message] {
+        if let Some(first) = self.wait.unannounced.filter(|_| notice.occasion == Occasion::Message) {
+            return &self.unread[self.unread.partition_point(|message| message.seq < first.seq)..];
+        }
+        let Some(last) = self.requests.last() else { return &[] };
+        let claimed = self.wait.handling.claimed_seq.filter(|seq| notice.is_urgent && *seq < last.seq);
+        // A short repeat shows only its first words, so older small talk mustn't come before an emergency.
+        let from = urgent_message
+            .map_or(last.created_at.minus(QUOTED_WITHIN), |cause| cause.created_at.minus(ACTIVE_CHAT_WINDOW));
+        let is_old = |message: &Message| Some(message.seq) <= claimed || message.created_at < from;
+        &self.requests[self.requests.partition_point(is_old)..]
+    }
+}
+
+/// After a transfer or a failed reply, the wait is about the customer's last request, although it had a reply.
+async fn requests(conn: &mut Conn, chat: &Conversation, since: Timestamp) -> QueryResult<Vec<Message>> {
+    let mut requests = unanswered::customer_messages(conn, chat.id, 0, since).await?;
+    requests.retain(Message::is_request);
+    if requests.is_empty() {
+        let earlier = unanswered::customer_messages(conn, chat.id, 0, Timestamp::default()).await?;
+        requests.extend(earlier.into_iter().rfind(Message::is_request));
+    }
+    Ok(requests)
+}
