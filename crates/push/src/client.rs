@@ -85,8 +85,10 @@ impl Client {
         let body = encrypt(
             message.content,
             PADDED_LENGTH,
-            (&device.p256dh, &device.auth),
-            (&random_key(), rand::random()),
+            &device.p256dh,
+            &device.auth,
+            &random_key(),
+            rand::random(),
         )?;
         let request = self
             .http

@@ -29,8 +29,10 @@ pub(crate) fn uncompressed(key: &PublicKey) -> Vec<u8> {
 pub(crate) fn encrypt(
     content: &[u8],
     padded_length: usize,
-    (p256dh, auth): (&[u8], &[u8]),
-    (ephemeral, salt): (&SecretKey, [u8; 16]),
+    p256dh: &[u8],
+    auth: &[u8],
+    ephemeral: &SecretKey,
+    salt: [u8; 16],
 ) -> Option<Vec<u8>> {
     let shared = ephemeral.diffie_hellman(&PublicKey::from_sec1_bytes(p256dh).ok()?);
     let ephemeral = uncompressed(&ephemeral.public_key());
@@ -88,7 +90,7 @@ mod tests {
         let salt = bytes("DGv6ra1nlYgDCS1FRnbzlw").try_into().unwrap();
         let content = b"When I grow up, I want to be a watermelon";
         assert_eq!(
-            BASE64.encode(encrypt(content, 0, (&p256dh, &auth), (&ephemeral, salt)).unwrap()),
+            BASE64.encode(encrypt(content, 0, &p256dh, &auth, &ephemeral, salt).unwrap()),
             "DGv6ra1nlYgDCS1FRnbzlwAAEABBBP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl\
              7A_yl95bQpu6cVPTpK4Mqgkf1CXztLVBSt2Ks3oZwbuwXPXLWyouBWLVWGNWQexSgSxsj_Qulcy4a-fN"
         );

@@ -14,11 +14,17 @@ const RETRY_INTERVAL: Duration = Duration::from_secs(1);
 /// Periodically records that the service is running, which also checks that the database accepts writes.
 pub fn start_heartbeat(tasks: &mut Tasks, store: &Store, clock: &Arc<dyn Clock>, service: &'static str) {
     let schedule = Schedule::every(INTERVAL).starting_now().retry_after(RETRY_INTERVAL);
-    let context = Arc::new((store.clone(), Arc::clone(clock), service));
+    let context = Arc::new(Heartbeat { store: store.clone(), clock: Arc::clone(clock), service });
     tasks.every(&format!("{service} heartbeat"), schedule, &context, beat);
 }
 
-async fn beat((store, clock, service): &(Store, Arc<dyn Clock>, &'static str)) -> anyhow::Result<()> {
+struct Heartbeat {
+    store: Store,
+    clock: Arc<dyn Clock>,
+    service: &'static str,
+}
+
+async fn beat(Heartbeat { store, clock, service }: &Heartbeat) -> anyhow::Result<()> {
     match store.heartbeat(service, clock.now()).await {
         Err(error) if error.is_transaction_pooling() => Err(error.into()),
         result => result.context(

@@ -58,6 +58,7 @@ pub(crate) fn start(tasks: &mut Tasks, state: &Arc<AppState>, settings: &Setting
     tasks.spawn("webhook and transcript workers", outbound_jobs::drain(pool));
 
     let schedule = Schedule::every(Duration::from_millis(settings.retention.sweep_interval_ms));
-    let context = Arc::new((Arc::clone(state), settings.retention.clone()));
+    let context =
+        Arc::new(retention::Sweeper { state: Arc::clone(state), retention: settings.retention.clone() });
     tasks.every("data retention", schedule.starting_now().interruptible(), &context, retention::sweep);
 }

@@ -60,7 +60,7 @@ pub async fn create_admin(
     let email =
         EmailAddress::parse(email).with_context(|| format!("{email:?} is not a valid email address"))?;
     let password = NewPassword::try_from(password).context("invalid password")?;
-    if add_admin(store, clock, &Passwords::new(), &email, password, ("command line", "the password"))
+    if add_admin(store, clock, &Passwords::new(), &email, password, "command line", "the password")
         .await?
         .is_none()
     {
@@ -89,7 +89,7 @@ async fn ensure_first_user(
     let email = settings.admin.email.as_deref().unwrap_or(DEFAULT_EMAIL);
     let email = EmailAddress::parse(email).context("ADMIN_EMAIL")?;
     if let Some(admin) =
-        add_admin(store, clock, passwords, &email, password, ("first start", "ADMIN_PASSWORD")).await?
+        add_admin(store, clock, passwords, &email, password, "first start", "ADMIN_PASSWORD").await?
     {
         link_owner_phone(store, clock, admin).await?;
         tracing::info!(
@@ -160,7 +160,8 @@ async fn add_admin(
     passwords: &Passwords,
     email: &EmailAddress,
     password: NewPassword,
-    (actor_name, field): (&str, &'static str),
+    actor_name: &str,
+    field: &'static str,
 ) -> anyhow::Result<Option<UserId>> {
     let user = User {
         id: UserId::mint(clock),

@@ -30,14 +30,19 @@ pub(crate) fn start(tasks: &mut Tasks, engine: &Engine, oldest_due_alarm: Durati
         tasks.every("rescheduling", EVERY_SECOND, engine, Engine::reschedule);
         tasks.every("lease expiry", EVERY_SECOND, engine, Engine::expire_leases);
         tasks.every("unreachable recipients", EVERY_SECOND, engine, Engine::warn_about_unreachable);
-        let with_alarm = Arc::new((Arc::clone(engine), oldest_due_alarm));
+        let with_alarm = Arc::new(QueueMonitor { engine: Arc::clone(engine), oldest_due_alarm });
         tasks.every("notification metrics", EVERY_SECOND, &with_alarm, record_metrics);
     }
 }
 
+struct QueueMonitor {
+    engine: Arc<Engine>,
+    oldest_due_alarm: Duration,
+}
+
 /// Publishes queue health, including whether the oldest due notice is late. `/readyz` and the admin panel
 /// report it too.
-async fn record_metrics((engine, oldest_due_alarm): &(Arc<Engine>, Duration)) -> Result<(), StepError> {
+async fn record_metrics(QueueMonitor { engine, oldest_due_alarm }: &QueueMonitor) -> Result<(), StepError> {
     let now = engine.clock().now();
     let health = engine.store().notice_health(now).await?;
     let age = health.oldest_due_at.map(|due_at| now.since(due_at)).unwrap_or_default();

@@ -95,7 +95,7 @@ impl Lane {
         tokio::spawn(async move {
             for claimed in claimed {
                 let in_flight = lane.slots.request().await;
-                tokio::spawn(Arc::clone(&lane).send(claimed, (in_flight, slots.split(1))));
+                tokio::spawn(Arc::clone(&lane).send(claimed, in_flight, slots.split(1)));
             }
         });
     }
@@ -103,12 +103,14 @@ impl Lane {
     async fn send(
         self: Arc<Self>,
         claimed: ClaimedAttempt,
-        slots: (OwnedSemaphorePermit, Option<OwnedSemaphorePermit>),
+        in_flight: OwnedSemaphorePermit,
+        slot: Option<OwnedSemaphorePermit>,
     ) {
         match self.engine.send(&claimed).await {
             Ok(attempt) => {
                 // Release before recording the outcome: slots only limit requests in flight.
-                drop(slots);
+                drop(in_flight);
+                drop(slot);
                 let _stopped = self.completed.send(attempt).await;
             }
             Err(crash) => tracing::error!(error = %crash, "request aborted at a fault point"),

@@ -47,8 +47,7 @@ fn read(input: &[u8]) {
     let preview = Quotes::new(&messages).longest().to_owned();
     let facts = NoticeFacts { customer_name: Some(start), preview, ..NoticeFacts::default() };
     let kind = NoticeKind::Chat(NoticeType::NewChat);
-    let notice =
-        ComposeInput::new((kind, &facts), Duration::ZERO, "https://a.example", SETTINGS.other_scripts);
+    let notice = ComposeInput::new(kind, &facts, Duration::ZERO, "https://a.example", SETTINGS.other_scripts);
     black_box(SmsText::compose(&notice));
     black_box(EmailText::notice(&notice, true));
     black_box(PushText::notice(&notice));

@@ -88,7 +88,8 @@ impl FloodRules {
         self,
         notice: &FloodFingerprint,
         earlier: impl Iterator<Item = &'a FloodFingerprint>,
-        (last_bundle_at, has_waited): (Option<Timestamp>, bool),
+        last_bundle_at: Option<Timestamp>,
+        has_waited: bool,
         now: Timestamp,
     ) -> Option<Timestamp> {
         if !self.exceeds_limit(notice, earlier) {
@@ -200,8 +201,13 @@ mod tests {
             let recent =
                 arrivals[..index].iter().filter(|(then, _)| second(*then).plus(WINDOW) > second(*at));
             let earlier: Vec<_> = recent.map(|(_, text)| fingerprint(kind, text)).collect();
-            let waited = (last_bundle_at.map(second), false);
-            let until = RULES.held_until(&fingerprint(kind, text), earlier.iter(), waited, second(*at));
+            let until = RULES.held_until(
+                &fingerprint(kind, text),
+                earlier.iter(),
+                last_bundle_at.map(second),
+                false,
+                second(*at),
+            );
             let until = until.map(|until| until.as_micros() / 1_000_000 - 1_780_000_000);
             // Joins the bundle that is already waiting.
             let until = until.map(|until| *waits_until.get_or_insert(until));
@@ -257,12 +263,7 @@ mod tests {
         };
         let earlier = [from(1), FloodFingerprint { text: None, ..from(1) }];
         let held = |notice: &FloodFingerprint| {
-            FloodRules { texts_max: 2 }.held_until(
-                notice,
-                earlier.iter(),
-                (Some(second(0)), false),
-                second(7),
-            )
+            FloodRules { texts_max: 2 }.held_until(notice, earlier.iter(), Some(second(0)), false, second(7))
         };
         assert_eq!((held(&from(2)), held(&earlier[1])), (None, Some(second(120))));
     }
@@ -273,7 +274,7 @@ mod tests {
         let over_quota = FloodFingerprint { is_over_quota: true, ..legitimate.clone() };
         let earlier = vec![over_quota.clone(); 90];
         let held = |notice, last_bundle_at| {
-            RULES.held_until(notice, earlier.iter(), (last_bundle_at, false), second(7))
+            RULES.held_until(notice, earlier.iter(), last_bundle_at, false, second(7))
         };
         assert_eq!(held(&legitimate, Some(second(0))), None);
         assert_eq!(
@@ -286,7 +287,7 @@ mod tests {
     fn zero_limit_disables_flood_control() {
         let earlier = vec![fingerprint(NoticeType::NewChat, "Hello"); 50];
         let held =
-            FloodRules { texts_max: 0 }.held_until(&earlier[0], earlier.iter(), (None, false), second(1));
+            FloodRules { texts_max: 0 }.held_until(&earlier[0], earlier.iter(), None, false, second(1));
         assert_eq!(held, None);
     }
 

@@ -45,6 +45,15 @@ pub struct Planner<'a> {
     pub now: Timestamp,
 }
 
+/// A notice about a chat, before it has a recipient.
+#[derive(Clone, Copy, Debug)]
+pub struct ChatNotice<'a> {
+    pub event_id: EventId,
+    pub chat: ConversationId,
+    pub kind: NoticeKind,
+    pub facts: &'a NoticeFacts,
+}
+
 impl Planner<'_> {
     /// Plans an event's texts, emails, pushes, and calls according to the routing rules.
     pub fn event(
@@ -74,14 +83,21 @@ impl Planner<'_> {
     /// still apply.
     pub fn direct(
         &self,
-        ids: (EventId, ConversationId),
-        notice: (NoticeKind, &NoticeFacts),
+        notice: ChatNotice<'_>,
         recipient: RecipientId,
         not_before: Timestamp,
     ) -> Vec<NewDelivery> {
         let text = |to: &Recipient| {
-            let checked = recheck(notice, self.settings, (Some(to), &[]), ChatChanges::default(), not_before);
-            self.text_to(to, ids, notice, checked.map(|(_, due_at)| due_at))
+            let checked = recheck(
+                notice.kind,
+                notice.facts,
+                self.settings,
+                Some(to),
+                &[],
+                ChatChanges::default(),
+                not_before,
+            );
+            self.text_to(to, notice, checked.map(|(_, due_at)| due_at))
         };
         plan_all_channels(self.recipients, self.has_email, &|people| {
             people.iter().filter(|to| to.id == recipient).map(text).collect()
@@ -95,11 +111,11 @@ impl Planner<'_> {
         reply: &UndeliveredReply<'_>,
         policy: OfflineReplyPolicy<'_>,
     ) -> Vec<NewDelivery> {
-        let ids = (EventId::mint(self.clock), chat);
+        let event_id = EventId::mint(self.clock);
         plan_all_channels(self.recipients, self.has_email, &|recipients| {
             let (facts, targets) = reply.notices(&OfflineReplyPolicy { recipients, ..policy }, self.now);
-            let text =
-                |(to, due_at)| self.text_to(to, ids, (NoticeKind::ReplyUndelivered, &facts), Ok(due_at));
+            let notice = ChatNotice { event_id, chat, kind: NoticeKind::ReplyUndelivered, facts: &facts };
+            let text = |(to, due_at)| self.text_to(to, notice, Ok(due_at));
             targets.into_iter().map(text).collect()
         })
     }
@@ -107,8 +123,10 @@ impl Planner<'_> {
     /// Without a destination, the delivery is suppressed, so it's logged and followed up like a failed text.
     pub fn for_customer(
         &self,
-        (chat, name): (ConversationId, Option<&str>),
-        (kind, facts): (NoticeKind, NoticeFacts),
+        chat: ConversationId,
+        name: Option<&str>,
+        kind: NoticeKind,
+        facts: NoticeFacts,
         to: Result<Destination, DeliveryReason>,
     ) -> Delivery {
         let planned = NewDelivery {
@@ -155,8 +173,7 @@ impl Planner<'_> {
     fn text_to(
         &self,
         to: &Recipient,
-        (event_id, chat): (EventId, ConversationId),
-        (kind, facts): (NoticeKind, &NoticeFacts),
+        ChatNotice { event_id, chat, kind, facts }: ChatNotice<'_>,
         due_at: Result<Timestamp, DeliveryReason>,
     ) -> NewDelivery {
         NewDelivery {

@@ -77,7 +77,7 @@ pub fn plan<'a>(
             None if !phones.insert(recipient.phone.as_e164()) => {
                 Disposition::Suppress(DeliveryReason::SameNumber)
             }
-            None => decide_with_time_off(notice, settings, (recipient, recipients), now),
+            None => decide_with_time_off(notice, settings, recipient, recipients, now),
         };
         // A number that can't receive texts, such as a landline, may still ring.
         let by_call = match recipient.disabled_reason {
@@ -127,9 +127,11 @@ pub struct ChatChanges {
 /// Rechecks a delayed notice before sending. Returns the recipient and the earliest time to send, or the
 /// reason to drop it. `teammates` may cover for a recipient who has time off.
 pub fn recheck<'a>(
-    (kind, facts): (NoticeKind, &NoticeFacts),
+    kind: NoticeKind,
+    facts: &NoticeFacts,
     settings: &NotificationSettings,
-    (recipient, teammates): (Option<&'a Recipient>, &[Recipient]),
+    recipient: Option<&'a Recipient>,
+    teammates: &[Recipient],
     chat: ChatChanges,
     now: Timestamp,
 ) -> Result<(&'a Recipient, Timestamp), DeliveryReason> {
@@ -138,7 +140,7 @@ pub fn recheck<'a>(
     let fallback_type = kind.is_urgent().then_some(NoticeType::OfflineHours);
     let notice = Notice { fallback_type, ..Notice::new(kind) };
     let ignores_quiet_hours = quiet_hours::is_exempt_at_claim(kind, facts);
-    let not_before = match decide_with_time_off(&notice, settings, (recipient, teammates), now) {
+    let not_before = match decide_with_time_off(&notice, settings, recipient, teammates, now) {
         Disposition::Suppress(reason) => return Err(reason),
         Disposition::Send { .. } if ignores_quiet_hours => now,
         Disposition::Send { not_before, .. } => not_before,
@@ -159,7 +161,8 @@ pub fn recheck<'a>(
 fn decide_with_time_off(
     notice: &Notice,
     settings: &NotificationSettings,
-    (recipient, teammates): (&Recipient, &[Recipient]),
+    recipient: &Recipient,
+    teammates: &[Recipient],
     now: Timestamp,
 ) -> Disposition {
     let can_cover = |other: &Recipient| {

@@ -103,7 +103,8 @@ pub struct ComposeInput<'a> {
 impl<'a> ComposeInput<'a> {
     /// Builds the input for a single-customer notice that was delayed by `held_back`.
     pub fn new(
-        (kind, facts): (NoticeKind, &'a NoticeFacts),
+        kind: NoticeKind,
+        facts: &'a NoticeFacts,
         held_back: Duration,
         link: &'a str,
         other_scripts: OtherScripts,

@@ -79,10 +79,19 @@ impl UndeliveredReply<'_> {
                 now.plus(if self.is_urgent { URGENT_ADMIN_GRACE_PERIOD } else { ADMIN_GRACE_PERIOD }),
             ),
         };
-        let notice = (NoticeKind::ReplyUndelivered, &facts);
         let notified = people
             .into_iter()
-            .flat_map(|person| recheck(notice, settings, (Some(person), &[]), ChatChanges::default(), at))
+            .flat_map(|person| {
+                recheck(
+                    NoticeKind::ReplyUndelivered,
+                    &facts,
+                    settings,
+                    Some(person),
+                    &[],
+                    ChatChanges::default(),
+                    at,
+                )
+            })
             .collect();
         (facts, notified)
     }

@@ -127,9 +127,16 @@ fn claim_texts(
         let at = notified_at
             .and_then(|at| settings.reminder_waits_until(at, kind.is_urgent(), due_at))
             .unwrap_or(due_at);
-        let notice = (kind, &NoticeFacts::default());
-        let people = (Some(outcomes[index].recipient), recipients);
-        let checked = recheck(notice, settings, people, ChatChanges::default(), at).and_then(|(_, at)| {
+        let checked = recheck(
+            kind,
+            &NoticeFacts::default(),
+            settings,
+            Some(outcomes[index].recipient),
+            recipients,
+            ChatChanges::default(),
+            at,
+        )
+        .and_then(|(_, at)| {
             let is_superseded =
                 outcomes[index + 1..].iter().any(|later| later.text.is_ok_and(|(_, due_at)| due_at <= at));
             if is_superseded { Err(DeliveryReason::Overtaken) } else { Ok((kind, at)) }

@@ -21,7 +21,7 @@ pub struct ChatCall {
 }
 
 impl ChatCall {
-    pub fn new(outcome: CallOutcome, (by, name): (Assignee, &str), called_at: Timestamp) -> Self {
+    pub fn new(outcome: CallOutcome, by: Assignee, name: &str, called_at: Timestamp) -> Self {
         let teammate_id = match by {
             Assignee::User(id) => id,
             Assignee::Recipient(id) => UserId::from_uuid(id.as_uuid()),

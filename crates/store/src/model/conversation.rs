@@ -303,8 +303,8 @@ impl ConversationChange {
 
 #[derive(Clone, Copy, Debug)]
 pub struct Assignment<'a> {
-    /// The assigning user's id and name.
-    pub by: (UserId, &'a str),
+    pub by: UserId,
+    pub by_name: &'a str,
     pub to: Assignee,
     /// Whether the new assignee has the panel open and is not away.
     pub is_online: bool,

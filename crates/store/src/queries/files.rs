@@ -147,7 +147,7 @@ pub(crate) async fn attach_file(
             .execute(conn)
             .await?;
     }
-    match attach_all(conn, vec![key], (place.conversation_id, place.seq), now).await {
+    match attach_all(conn, vec![key], place.conversation_id, place.seq, now).await {
         Err(DatabaseError(UniqueViolation | ForeignKeyViolation, _)) => {
             release(conn, vec![key]).await.map(|()| false)
         }
@@ -170,7 +170,8 @@ pub(crate) async fn reject_file(
 async fn attach_all(
     conn: &mut Conn,
     keys: Vec<FileId>,
-    (id, seq): (ConversationId, i64),
+    id: ConversationId,
+    seq: i64,
     now: Timestamp,
 ) -> QueryResult<usize> {
     diesel::update(files::table.filter(files::key.eq_any(keys)).filter(files::keep_until.gt(now)))

@@ -36,9 +36,9 @@ fn phone_pattern(text: &str) -> String {
 
 type Condition<Table> = Box<dyn BoxableExpression<Table, Db, SqlType = Bool>>;
 
-/// Whether a column contains the search text. `within` is the SQL before and after the condition.
-fn contains<Table>(column: &str, search: &SearchQuery, within: (&str, &str)) -> Condition<Table> {
-    let (before, after) = within;
+/// Whether a column contains the search text.
+fn contains<Table>(column: &str, search: &SearchQuery, within: Enclosure) -> Condition<Table> {
+    let Enclosure { before, after } = within;
     // The pattern is several times slower, and ASCII text doesn't need it.
     let if_ascii = format!(
         "{before}CASE WHEN length({column}) = octet_length({column}) \
@@ -53,7 +53,14 @@ fn contains<Table>(column: &str, search: &SearchQuery, within: (&str, &str)) -> 
     )
 }
 
-const PLAIN: (&str, &str) = ("", "");
+/// The SQL around a condition.
+#[derive(Clone, Copy)]
+struct Enclosure {
+    before: &'static str,
+    after: &'static str,
+}
+
+const PLAIN: Enclosure = Enclosure { before: "", after: "" };
 
 /// One way for a chat to match a search. Each needs its own query plan.
 pub(crate) enum SearchScope {
@@ -111,7 +118,10 @@ impl SearchScope {
             Self::Notes(search) => contains(
                 "body",
                 search,
-                ("conversations.id IN (SELECT conversation_id FROM notes WHERE ", ")"),
+                Enclosure {
+                    before: "conversations.id IN (SELECT conversation_id FROM notes WHERE ",
+                    after: ")",
+                },
             ),
             Self::Substring(text) => {
                 has_document(IS_RECENT, (&format!("{FIND_SQL}(content, "), ") > 0"), text)
@@ -126,7 +136,9 @@ impl SearchScope {
 pub(crate) fn delivery_condition(text: &str) -> Condition<deliveries::table> {
     const CHAT_SUBQUERY: &str = "deliveries.conversation_id IN (SELECT id FROM conversations WHERE ";
     let search = SearchQuery::new(text);
-    let has = |column| contains::<deliveries::table>(column, &search, (CHAT_SUBQUERY, ")"));
+    let has = |column| {
+        contains::<deliveries::table>(column, &search, Enclosure { before: CHAT_SUBQUERY, after: ")" })
+    };
     let number = sql::<Bool>(&format!("{CHAT_SUBQUERY}{BARE_PHONE_LIKE}"))
         .bind::<Text, _>(phone_pattern(text))
         .sql(")");

@@ -51,7 +51,7 @@ struct ServiceNumber {
 
 impl Client {
     pub async fn list_services(&self) -> Result<Page<MessagingService>, ReadError> {
-        self.list("/Services", ("PageSize", &SERVICES_MAX.to_string())).await
+        self.list("/Services", "PageSize", &SERVICES_MAX.to_string()).await
     }
 
     /// Returns [`ReadError::Api`] with status 404 for an unknown SID.
@@ -63,7 +63,7 @@ impl Client {
     pub async fn list_service_numbers(&self, sid: &str) -> Result<Page<String>, ReadError> {
         let path = format!("{}/PhoneNumbers", service_path(sid));
         let Page::<ServiceNumber> { items, has_more } =
-            self.list(&path, ("PageSize", &NUMBERS_MAX.to_string())).await?;
+            self.list(&path, "PageSize", &NUMBERS_MAX.to_string()).await?;
         Ok(Page { items: items.into_iter().map(|number| number.phone_number).collect(), has_more })
     }
 
@@ -75,20 +75,21 @@ impl Client {
     /// The status of the service's US A2P 10DLC campaign.
     pub async fn campaign_status(&self, service_sid: &str) -> Result<Registration, ReadError> {
         let path = format!("{}/Compliance/Usa2p", service_path(service_sid));
-        let campaigns: Page<Campaign> = self.list(&path, ("PageSize", "20")).await?;
+        let campaigns: Page<Campaign> = self.list(&path, "PageSize", "20").await?;
         Ok(Registration::best_of(campaigns.items))
     }
 
     pub async fn toll_free_status(&self, number_sid: &str) -> Result<Registration, ReadError> {
         let verifications: Page<Verification> =
-            self.list("/Tollfree/Verifications", ("TollfreePhoneNumberSid", number_sid)).await?;
+            self.list("/Tollfree/Verifications", "TollfreePhoneNumberSid", number_sid).await?;
         Ok(Registration::best_of(verifications.items))
     }
 
     async fn list<T: serde::de::DeserializeOwned>(
         &self,
         path: &str,
-        (name, value): (&str, &str),
+        name: &str,
+        value: &str,
     ) -> Result<Page<T>, ReadError> {
         let mut url = self.messaging_url(path);
         url.query_pairs_mut().append_pair(name, value);

@@ -23,7 +23,12 @@ const INBOUND_SMS_RETENTION: Duration = LOOK_BACK_MAX.saturating_add(DAY.saturat
 /// How long to keep a customer's last-seen time.
 const PRESENCE_RETENTION: Duration = Duration::from_secs(7 * 86_400);
 
-pub(super) async fn sweep((state, retention): &(Arc<AppState>, RetentionSettings)) -> StoreResult<()> {
+pub(super) struct Sweeper {
+    pub(super) state: Arc<AppState>,
+    pub(super) retention: RetentionSettings,
+}
+
+pub(super) async fn sweep(Sweeper { state, retention }: &Sweeper) -> StoreResult<()> {
     let store = &state.store;
     let now = state.now();
     store.purge_sessions(now).await?;

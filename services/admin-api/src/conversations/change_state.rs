@@ -16,7 +16,8 @@ pub(crate) async fn change(
     state: &AppState,
     id: ConversationId,
     change: ConversationChange,
-    (by, actor): (Assignee, &Actor),
+    by: Assignee,
+    actor: &Actor,
     detail: Value,
 ) -> Result<ChangeOutcome, Problem> {
     let entry = audit::conversation_entry(&*state.clock, actor, id, change, detail);

@@ -19,7 +19,8 @@ pub(crate) fn new_reply(
     id: ConversationId,
     by: Assignee,
     client_message_id: ClientMessageId,
-    (body, files): (MessageBody, Attachments),
+    body: MessageBody,
+    files: Attachments,
 ) -> NewReply {
     let (author_id, recipient_id) = match by {
         Assignee::User(user) => (Some(user), None),

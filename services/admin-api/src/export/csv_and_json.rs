@@ -37,7 +37,7 @@ pub(crate) async fn chats_as_json(download: &mut Download) -> anyhow::Result<()>
 }
 
 pub(crate) async fn chats_as_csv(download: &mut Download, separator: char) -> anyhow::Result<()> {
-    write_csv(download, (CHAT_COLUMNS, separator), MESSAGES_MAX, async |download, table, formatter, chat| {
+    write_csv(download, CHAT_COLUMNS, separator, MESSAGES_MAX, async |download, table, formatter, chat| {
         download.send(&table.row(&json!(formatter.summary(&chat)))).await
     })
     .await
@@ -46,7 +46,8 @@ pub(crate) async fn chats_as_csv(download: &mut Download, separator: char) -> an
 pub(crate) async fn messages_as_csv(download: &mut Download, separator: char) -> anyhow::Result<()> {
     write_csv(
         download,
-        (MESSAGE_COLUMNS, separator),
+        MESSAGE_COLUMNS,
+        separator,
         MESSAGE_PAGE_SIZE.into(),
         async |download, table, formatter, chat| {
             let mut page = chat.messages;
@@ -78,7 +79,8 @@ fn message_row(formatter: &ConversationFormatter, chat: &Conversation, message: 
 
 async fn write_csv(
     download: &mut Download,
-    (columns, separator): (&'static [&'static str], char),
+    columns: &'static [&'static str],
+    separator: char,
     messages_max: i64,
     write_rows: impl AsyncFn(
         &mut Download,

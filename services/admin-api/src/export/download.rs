@@ -74,7 +74,8 @@ impl Download {
 pub(crate) async fn start(
     state: Data<AppState>,
     admin: &CurrentUser,
-    (file, filter): (&'static str, Option<ReportFilter>),
+    file: &'static str,
+    filter: Option<ReportFilter>,
     write: impl AsyncFnOnce(&mut Download) -> anyhow::Result<()> + 'static,
 ) -> Result<HttpResponse, Problem> {
     let guard = tokio::time::timeout(LOCK_TIMEOUT, state.limits.export_lock.clone().lock_owned()).await;

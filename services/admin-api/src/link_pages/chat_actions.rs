@@ -84,8 +84,9 @@ async fn change(state: &AppState, holder: LinkHolder, change: ConversationChange
 
 /// Conflicts (someone else has the chat, or a message is unread) are not errors: the page shows them.
 async fn apply(state: &AppState, holder: LinkHolder, change: ConversationChange) -> Result<(), Problem> {
-    let by = (Assignee::Recipient(holder.recipient_id), &actor(state, holder).await?);
-    match change_state::change(state, holder.conversation_id, change, by, json!({})).await? {
+    let by = Assignee::Recipient(holder.recipient_id);
+    let actor = actor(state, holder).await?;
+    match change_state::change(state, holder.conversation_id, change, by, &actor, json!({})).await? {
         ChangeOutcome::Done(_) | ChangeOutcome::ClaimedBy(_) | ChangeOutcome::UnseenMessages => Ok(()),
         ChangeOutcome::NotFound => Err(no_such_conversation()),
     }

@@ -59,7 +59,7 @@ pub(super) async fn submit(
     };
     let id = holder.conversation_id;
     let by = Assignee::Recipient(holder.recipient_id);
-    let reply = reply::new_reply(state, id, by, input.client_message_id, (message, files));
+    let reply = reply::new_reply(state, id, by, input.client_message_id, message, files);
     match reply::send_reply(state, by, &reply).await? {
         ReplyOutcome::Created(_) | ReplyOutcome::Duplicate(_) => {
             Ok(see_other(&format!("{}#body", chat_path(id))))

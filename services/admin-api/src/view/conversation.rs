@@ -215,7 +215,8 @@ impl ConversationView {
                 ..Self::new(
                     conversation,
                     preview,
-                    (presence, ReachabilityView::new(reach, now)),
+                    presence,
+                    ReachabilityView::new(reach, now),
                     names,
                     country,
                 )
@@ -227,7 +228,8 @@ impl ConversationView {
     fn new(
         conversation: Conversation,
         preview: Option<Preview>,
-        (presence, reach): (Presence, ReachabilityView),
+        presence: Presence,
+        reach: ReachabilityView,
         names: &Names,
         country: Country,
     ) -> Self {

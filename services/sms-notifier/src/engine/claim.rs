@@ -110,7 +110,7 @@ impl Engine {
         };
         let delay = self.clock().now().since(delivery.created_at);
         let single_input =
-            ComposeInput::new((delivery.kind, &delivery.facts), delay, &link, settings.other_scripts);
+            ComposeInput::new(delivery.kind, &delivery.facts, delay, &link, settings.other_scripts);
         let render = |input: &ComposeInput<'_>| match self.channel() {
             Channel::Sms => RenderedBody::from(SmsText::compose(input)),
             Channel::Email => EmailText::notice(input, opens_chat).into(),

@@ -135,7 +135,7 @@ async fn predict_notices(
             ..NoticeFacts::default()
         };
         let input = |kind, at: Timestamp| {
-            ComposeInput::new((kind, &facts), at.since(round.at), LINK, settings.other_scripts)
+            ComposeInput::new(kind, &facts, at.since(round.at), LINK, settings.other_scripts)
         };
         for outcome in &round.people {
             let text =

@@ -107,7 +107,7 @@ impl RecentTexts {
         let notices = self.notices.get(&(recipient, fingerprint.lane())).into_iter().flatten();
         let earlier = notices.filter(|(id, _)| !own.contains(*id)).map(|(_, fingerprint)| fingerprint);
         let last_bundle_at = self.last_bundle_at.get(&(recipient, delivery.kind.is_urgent())).copied();
-        self.rules.held_until(&fingerprint, earlier, (last_bundle_at, can_be_bundled(delivery)), now)
+        self.rules.held_until(&fingerprint, earlier, last_bundle_at, can_be_bundled(delivery), now)
     }
 
     fn was_over_limit(&self, text: &Delivery, sent_at: Timestamp) -> bool {

@@ -124,10 +124,16 @@ impl RecheckContext {
         );
         let person = recipients.iter().find(|person| person.id == recipient);
         let non_sms = person.filter(|_| !delivery.is_text()).map(Recipient::for_non_sms);
-        let notice = (delivery.kind, &delivery.facts);
-        let people = (non_sms.as_ref().or(person), &**recipients);
         // Evaluate a text that follows a push as of the push, so quiet hours that began since don't delay it.
-        let (to, not_before) = recheck(notice, settings, people, chat, now.minus(delivery.text_after()))?;
+        let (to, not_before) = recheck(
+            delivery.kind,
+            &delivery.facts,
+            settings,
+            non_sms.as_ref().or(person),
+            &**recipients,
+            chat,
+            now.minus(delivery.text_after()),
+        )?;
         let was_seen = (delivery.text_after_s > 0 || delivery.is_call()) && delivery.seen_at.is_some();
         if was_seen || self.is_reminder_before_claim(delivery) {
             return Err(DeliveryReason::TakenUp);

@@ -167,7 +167,7 @@ fn delayed_notice_is_rechecked() {
     let owner = recipient("+14155552671", RecipientRole::Owner);
     let kind = NoticeKind::Chat(NoticeType::NewChat);
     let run_recheck = |kind, settings: &NotificationSettings, owner, chat| {
-        recheck((kind, &NoticeFacts::default()), settings, (owner, &[]), chat, NOW)
+        recheck(kind, &NoticeFacts::default(), settings, owner, &[], chat, NOW)
             .map(|(to, _)| to.phone.as_e164().to_owned())
     };
     let waits = ChatChanges::default();
@@ -195,8 +195,9 @@ fn delayed_notice_respects_quiet_hours_unless_urgent_or_in_conversation() {
     let owner = recipient("+14155552671", RecipientRole::Owner);
     let not_before = |kind, is_in_conversation| {
         let facts = NoticeFacts { is_in_conversation, ..NoticeFacts::default() };
-        let notice = (NoticeKind::Chat(kind), &facts);
-        recheck(notice, &settings, (Some(&owner), &[]), ChatChanges::default(), NOW).unwrap().1
+        recheck(NoticeKind::Chat(kind), &facts, &settings, Some(&owner), &[], ChatChanges::default(), NOW)
+            .unwrap()
+            .1
     };
     assert_eq!(not_before(NoticeType::CustomerReply, false).to_string(), "2026-05-29T00:00:00Z");
     assert_eq!(not_before(NoticeType::CustomerReply, true), NOW);
@@ -278,7 +279,7 @@ fn recap_goes_to_teammates_but_not_assignee() {
             ..NoticeFacts::default()
         };
         facts.recap_for(to, &notice, &people);
-        let input = ComposeInput::new((notice.kind, &facts), Duration::ZERO, "LINK", OtherScripts::AsWritten);
+        let input = ComposeInput::new(notice.kind, &facts, Duration::ZERO, "LINK", OtherScripts::AsWritten);
         for text in [SmsText::compose(&input).into_body(), CallScript::notice(&input, None).to_string()] {
             assert_eq!(
                 ["Sam", "Burst pipe", "Side door"].map(|words| text.contains(words)),

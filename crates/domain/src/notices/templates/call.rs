@@ -90,8 +90,13 @@ mod tests {
             preview: "Water!\nSee https://example.com/a / or ada@example.com".to_owned(),
             ..NoticeFacts::default()
         };
-        let notice = (NoticeKind::Chat(NoticeType::UrgentChat), &facts);
-        let input = ComposeInput::new(notice, Duration::ZERO, "", OtherScripts::AsWritten);
+        let input = ComposeInput::new(
+            NoticeKind::Chat(NoticeType::UrgentChat),
+            &facts,
+            Duration::ZERO,
+            "",
+            OtherScripts::AsWritten,
+        );
         let script = CallScript::notice(&input, Some(CallCapability::WithoutKeypad));
         let expected =
             "Urgent chat for Acme. A customer wrote:\nWater! See or\nOpen the link in your text message.";

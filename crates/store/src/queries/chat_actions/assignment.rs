@@ -1,6 +1,7 @@
 //! Assigns a conversation to a teammate and queues their notification in one transaction.
 
 use deskbell_domain::notices::assignment::AssignmentNotice;
+use deskbell_domain::notices::planner::ChatNotice;
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, EventId};
@@ -36,12 +37,12 @@ pub(crate) async fn assign_conversation(
         let ChangeOutcome::Done(chat) = changed else { return Ok(None) };
         let event_id = EventId::mint(clock);
         diesel::update(conversations::table.find(id))
-            .set((conversations::assignment_id.eq(event_id), conversations::assigned_by.eq(assignment.by.0)))
+            .set((conversations::assignment_id.eq(event_id), conversations::assigned_by.eq(assignment.by)))
             .execute(conn)
             .await?;
         audit::write_audit(conn, entry).await?;
         let is_urgent = chat.is_urgent(entry.at) && chat.open_wait().is_some();
-        let occasion = AssignmentNotice::Assigned { assigner: assignment.by.1, is_urgent };
+        let occasion = AssignmentNotice::Assigned { assigner: assignment.by_name, is_urgent };
         let notice = DirectNotice { to: assignment.to, is_online: assignment.is_online, occasion, event_id };
         notify(conn, &chat, notice, clock, default_country).await?;
         conversation::conversation(conn, id).await
@@ -77,7 +78,7 @@ pub(super) async fn notify(
     let now = clock.now();
     let facts = occasion.facts(chat.name.as_deref(), preview, &setup.settings);
     let not_before = occasion.not_before(is_online, now);
-    let planned =
-        setup.planner(clock).direct((event_id, chat.id), (occasion.kind(), &facts), person.id, not_before);
+    let notice = ChatNotice { event_id, chat: chat.id, kind: occasion.kind(), facts: &facts };
+    let planned = setup.planner(clock).direct(notice, person.id, not_before);
     enqueue(conn, planned, now).await
 }

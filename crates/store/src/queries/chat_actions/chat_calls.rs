@@ -72,7 +72,8 @@ pub(crate) async fn log_answered_call(
     let by = Assignee::Recipient(text.teammate_id.unwrap_or(RecipientId::from_uuid(Uuid::nil())));
     let call = ChatCall::new(
         CallOutcome::Answered,
-        (by, text.teammate_name.as_deref().unwrap_or("A teammate")),
+        by,
+        text.teammate_name.as_deref().unwrap_or("A teammate"),
         text.received_at,
     );
     in_transaction!(conn, async |conn| {

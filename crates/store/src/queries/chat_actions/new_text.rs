@@ -38,7 +38,7 @@ pub(crate) async fn preview_new_text(
     let chat = own_chat(conn, phone, now).await?;
     let row = reachability::rows(conn, chat.iter().map(|chat| chat.id).collect()).await?.pop();
     let wrote_at = match &chat {
-        Some(chat) => unseen_replies::visitor_location(conn, chat.id, now).await?.2,
+        Some(chat) => unseen_replies::visitor_location(conn, chat.id, now).await?.wrote_at,
         None => Timestamp::default(),
     };
     let mut history = send_checks::history(conn, vec![phone.to_owned()], now).await?;

@@ -47,7 +47,7 @@ pub(crate) fn keys(attachments: &Attachments) -> Vec<FileId> {
 /// Attaches the files to the message created from their MMS.
 pub(crate) async fn attach(conn: &mut Conn, message: &Message, now: Timestamp) -> QueryResult<()> {
     if !message.files.is_empty() {
-        attach_all(conn, keys(&message.files), (message.conversation_id, message.seq), now).await?;
+        attach_all(conn, keys(&message.files), message.conversation_id, message.seq, now).await?;
     }
     Ok(())
 }

@@ -59,7 +59,7 @@ pub(crate) async fn start_call(
 ) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
         if record_id(conn, call.sid, now).await? {
-            insert(conn, call, rung, (now, now.plus(POSTED_AFTER_START))).await?;
+            insert(conn, call, rung, now, now.plus(POSTED_AFTER_START)).await?;
         }
         Ok(())
     })
@@ -73,7 +73,7 @@ pub(crate) async fn add_recovered(conn: &mut Conn, call: Call<'_>, at: Timestamp
             == 0
         && !blocking::is_number_blocked(conn, call.from).await?
     {
-        insert(conn, call, None, (at, at)).await?;
+        insert(conn, call, None, at, at).await?;
     }
     Ok(())
 }
@@ -127,7 +127,8 @@ async fn insert(
     conn: &mut Conn,
     call: Call<'_>,
     rung: Option<&Recipient>,
-    (now, due_at): (Timestamp, Timestamp),
+    now: Timestamp,
+    due_at: Timestamp,
 ) -> QueryResult<()> {
     let values = (
         customer_texts::id.eq(new_message_id(now)),
@@ -170,7 +171,7 @@ async fn post_by(conn: &mut Conn, call: Call<'_>, at: Timestamp) -> QueryResult<
 /// The new ID ensures that, even while chat-api is posting the row.
 async fn revise(conn: &mut Conn, call: Call<'_>, now: Timestamp) -> QueryResult<()> {
     if diesel::update(row(call)).set(customer_texts::id.eq(new_message_id(now))).execute(conn).await? == 0 {
-        insert(conn, call, None, (now, now)).await?;
+        insert(conn, call, None, now, now).await?;
     }
     Ok(())
 }

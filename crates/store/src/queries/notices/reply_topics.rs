@@ -21,7 +21,7 @@ pub(crate) async fn start_forwarded_call(
     from: Option<&str>,
     now: Timestamp,
 ) -> QueryResult<()> {
-    insert(conn, sid, to, from, (now, now.plus(RING_TIME + CALL_TIME_LIMIT))).await
+    insert(conn, sid, to, from, now, now.plus(RING_TIME + CALL_TIME_LIMIT)).await
 }
 
 pub(crate) async fn end_forwarded_call(conn: &mut Conn, sid: &str, now: Timestamp) -> QueryResult<()> {
@@ -43,7 +43,7 @@ pub(crate) async fn anonymize(conn: &mut Conn, deleted: &[Delivery], now: Timest
         deleted.iter().filter(|notice| notice.attempts > 0 && now.since(notice.updated_at) < LOOK_BACK)
     {
         if let Some(to) = notice.recipient_id {
-            insert(conn, &notice.id.to_string(), to, None, (notice.updated_at, notice.updated_at)).await?;
+            insert(conn, &notice.id.to_string(), to, None, notice.updated_at, notice.updated_at).await?;
         }
     }
     diesel::update(reply_topics.filter(caller.is_not_null()))
@@ -86,7 +86,8 @@ async fn insert(
     key: &str,
     to: RecipientId,
     from: Option<&str>,
-    (start, end): (Timestamp, Timestamp),
+    start: Timestamp,
+    end: Timestamp,
 ) -> QueryResult<()> {
     let row = (id.eq(key), recipient_id.eq(to), caller.eq(from), started_at.eq(start), ends_at.eq(end));
     diesel::insert_into(reply_topics).values(row).on_conflict_do_nothing().execute(conn).await.map(drop)

@@ -117,7 +117,7 @@ pub(crate) async fn plan(
     } else if is_urgent_offer {
         texts.push((templates::urgent_offer(business, locale, emergency_phone, offers_urgent), facts));
     }
-    if texts.is_empty() { Ok(()) } else { enqueue(conn, (chat, row), texts, clock, default_country).await }
+    if texts.is_empty() { Ok(()) } else { enqueue(conn, chat, row, texts, clock, default_country).await }
 }
 
 /// When the customer opted out in their own words. Twilio confirms its keywords itself.
@@ -153,7 +153,8 @@ fn has_unreported_refusal(texts: &[Message], reported_at: &[Timestamp], now: Tim
 
 async fn enqueue(
     conn: &mut Conn,
-    (chat, row): (&Conversation, &OfflineReplyRow),
+    chat: &Conversation,
+    row: &OfflineReplyRow,
     texts: Vec<(String, ReplyFacts)>,
     clock: &dyn Clock,
     default_country: Country,
@@ -172,7 +173,7 @@ async fn enqueue(
         };
         let reply = ReplyFacts { is_confirmed: row.confirmed_at.is_some(), answers_a_text: true, ..reply };
         let facts = NoticeFacts { preview, answer: Some(reply), ..NoticeFacts::default() };
-        reachability::enqueue_delivery(conn, chat, (NoticeKind::CustomerReceipt, facts), to, &setup, clock)
+        reachability::enqueue_delivery(conn, chat, NoticeKind::CustomerReceipt, facts, to, &setup, clock)
             .await?;
     }
     Ok(())

@@ -23,13 +23,14 @@ pub(crate) async fn add_link(
     now: Timestamp,
 ) -> QueryResult<()> {
     let (Some(hash), Some(chat)) = (attempt.link_hash, text.conversation_id) else { return Ok(()) };
-    add(conn, TokenHash::from_bytes(hash), (chat, &text.phone), Some(attempt.link_expires_at), now).await
+    add(conn, TokenHash::from_bytes(hash), chat, &text.phone, Some(attempt.link_expires_at), now).await
 }
 
 async fn add(
     conn: &mut Conn,
     token: TokenHash,
-    (chat, phone): (ConversationId, &str),
+    chat: ConversationId,
+    phone: &str,
     link_expires_at: Option<Timestamp>,
     now: Timestamp,
 ) -> QueryResult<()> {
@@ -95,7 +96,7 @@ pub(crate) async fn open_customer_link(
             .await?;
         let oldest = keys::table.filter(keys::token_hash.eq_any(earlier.into_iter().skip(KEYS_MAX - 1)));
         diesel::delete(oldest).execute(conn).await?;
-        add(conn, key, (chat.id, &phone), None, now).await?;
+        add(conn, key, chat.id, &phone, None, now).await?;
         reachability::confirm_phone(conn, chat.id, &phone, now).await?;
         Ok(Some(chat))
     })

@@ -132,7 +132,8 @@ async fn is_landline(conn: &mut Conn, phone: &str) -> QueryResult<bool> {
 pub(crate) async fn enqueue_delivery(
     conn: &mut Conn,
     chat: &Conversation,
-    notice: (NoticeKind, NoticeFacts),
+    kind: NoticeKind,
+    facts: NoticeFacts,
     to: Result<Destination, DeliveryReason>,
     setup: &PlanningContext,
     clock: &dyn Clock,
@@ -140,7 +141,7 @@ pub(crate) async fn enqueue_delivery(
     match &to {
         Ok(Destination { via: Via::Text, address }) => {
             bind_phone(conn, chat.id, address, clock.now()).await?;
-            let is_offer = notice.1.answer.as_ref().is_some_and(|text| text.is_urgent_offer);
+            let is_offer = facts.answer.as_ref().is_some_and(|text| text.is_urgent_offer);
             let offered_at = customer_reach::urgent_offered_at.eq(is_offer.then(|| clock.now()));
             diesel::update(row(chat.id)).set(offered_at).execute(conn).await?;
         }
@@ -149,7 +150,7 @@ pub(crate) async fn enqueue_delivery(
         }
         Err(_) => {}
     }
-    let delivery = setup.planner(clock).for_customer((chat.id, chat.name.as_deref()), notice, to);
+    let delivery = setup.planner(clock).for_customer(chat.id, chat.name.as_deref(), kind, facts, to);
     insert_deliveries(conn, [&delivery]).await?;
     Ok(delivery.id)
 }

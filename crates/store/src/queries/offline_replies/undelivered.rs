@@ -95,8 +95,7 @@ async fn fall_back_to_email(
         return Ok(false);
     };
     let email =
-        reachability::enqueue_delivery(conn, chat, (text.kind, text.facts.clone()), to, &setup, clock)
-            .await?;
+        reachability::enqueue_delivery(conn, chat, text.kind, text.facts.clone(), to, &setup, clock).await?;
     let if_still_latest = reachability::row(chat.id).filter(customer_reach::delivery_id.eq(text.id));
     diesel::update(if_still_latest).set(customer_reach::delivery_id.eq(email)).execute(conn).await?;
     Ok(true)

@@ -135,8 +135,9 @@ impl PendingReplies {
         now: Timestamp,
         default_country: Country,
     ) -> QueryResult<Option<Self>> {
-        let (visitor_location, asked_seq, customer_wrote_at) = visitor_location(conn, chat.id, now).await?;
-        let is_reply_to_text = visitor_location == CustomerPresence::Texting;
+        let VisitorLocation { presence, last_seq: asked_seq, wrote_at: customer_wrote_at } =
+            visitor_location(conn, chat.id, now).await?;
+        let is_reply_to_text = presence == CustomerPresence::Texting;
         let seen = if is_reply_to_text { chat.seen_by_visitor.min(asked_seq) } else { chat.seen_by_visitor };
         let replies = replies_after(conn, chat.id, row.planned_seq.max(seen)).await?;
         let ([first, ..], [.., last], false) = (&replies[..], &replies[..], chat.is_blocked) else {
@@ -154,7 +155,7 @@ impl PendingReplies {
         let timing = UnseenReplies {
             first_at: first.created_at,
             last_at: last.created_at,
-            presence: if text_only.is_some() { CustomerPresence::Texting } else { visitor_location },
+            presence: if text_only.is_some() { CustomerPresence::Texting } else { presence },
             customer_wrote_at,
             is_urgent: chat.is_urgent(now),
             can_be_texted: to.as_ref().is_ok_and(|to| to.via == Via::Text),
@@ -218,12 +219,18 @@ async fn latest_if_undelivered(conn: &mut Conn, row: &OfflineReplyRow) -> QueryR
         .optional()
 }
 
-/// Also returns the sequence number and time of the customer's last message, which are zero if there is none.
+/// Where the customer is, and their last message.
+pub(crate) struct VisitorLocation {
+    presence: CustomerPresence,
+    last_seq: i64,
+    pub(crate) wrote_at: Timestamp,
+}
+
 pub(crate) async fn visitor_location(
     conn: &mut Conn,
     id: ConversationId,
     now: Timestamp,
-) -> QueryResult<(CustomerPresence, i64, Timestamp)> {
+) -> QueryResult<VisitorLocation> {
     let last: Option<(Option<String>, i64, Timestamp)> = messages::table
         .filter(messages::conversation_id.eq(id))
         .filter(messages::author.eq(Author::Visitor))
@@ -232,18 +239,22 @@ pub(crate) async fn visitor_location(
         .first(conn)
         .await
         .optional()?;
-    let Some((via, seq, asked_at)) = last else {
-        return Ok((CustomerPresence::Texting, 0, Timestamp::default()));
+    let Some((privacy, last_seq, wrote_at)) = last else {
+        return Ok(VisitorLocation {
+            presence: CustomerPresence::Texting,
+            last_seq: 0,
+            wrote_at: Timestamp::default(),
+        });
     };
     let online_until = presence::visitors_online_until(conn, &[id]).await?;
-    let visitor_location = match (via, online_until.get(&id)) {
+    let presence = match (privacy, online_until.get(&id)) {
         (Some(_), _) => CustomerPresence::Texting,
         (None, Some(until)) if until.reset_if_beyond(PRESENCE_TTL + CLOCK_SKEW_MAX, now) > now => {
             CustomerPresence::OnWebsite
         }
         (None, _) => CustomerPresence::Left,
     };
-    Ok((visitor_location, seq, asked_at))
+    Ok(VisitorLocation { presence, last_seq, wrote_at })
 }
 
 async fn plan_delivery(
@@ -267,8 +278,7 @@ async fn plan_delivery(
         ..NoticeFacts::default()
     };
     let delivery =
-        reachability::enqueue_delivery(conn, chat, (NoticeKind::OfflineReply, facts), to, setup, clock)
-            .await?;
+        reachability::enqueue_delivery(conn, chat, NoticeKind::OfflineReply, facts, to, setup, clock).await?;
     let changes = (customer_reach::planned_seq.eq(seq), customer_reach::delivery_id.eq(delivery));
     diesel::update(reachability::row(chat.id)).set(changes).execute(conn).await.map(drop)
 }

@@ -25,14 +25,19 @@ const WAITING_MAX: i64 = 500;
 /// After this long, an offer is purged and may be made again.
 const OFFER_TTL: Duration = Duration::from_secs(12 * 3_600);
 
-/// Conversation, user, time, and whether it is open.
-type Offer = (ConversationId, UserId, Timestamp, bool);
+#[derive(Queryable)]
+struct Offer {
+    conversation_id: ConversationId,
+    user_id: UserId,
+    offered_at: Timestamp,
+    is_open: bool,
+}
 
 pub(crate) async fn open_offers(
     conn: &mut Conn,
 ) -> QueryResult<HashMap<ConversationId, (UserId, Timestamp)>> {
     let open: Vec<Offer> = offers::table.filter(offers::is_open).load(conn).await?;
-    Ok(open.into_iter().map(|(chat, user, at, _)| (chat, (user, at))).collect())
+    Ok(open.into_iter().map(|offer| (offer.conversation_id, (offer.user_id, offer.offered_at))).collect())
 }
 
 pub(crate) async fn auto_assign(
@@ -62,10 +67,11 @@ pub(crate) async fn auto_assign(
         let waiting: Vec<_> =
             chats.iter().filter_map(|chat| unclaimed(chat, &recent_offers, outsiders(chat))).collect();
         let is_obsolete = |offer: &&Offer| {
-            offer.3 && !waiting.iter().any(|chat| chat.id == offer.0 && chat.offer.is_some())
+            offer.is_open
+                && !waiting.iter().any(|chat| chat.id == offer.conversation_id && chat.offer.is_some())
         };
         let mut changes: Vec<_> =
-            recent_offers.iter().filter(is_obsolete).map(|offer| (offer.0, None)).collect();
+            recent_offers.iter().filter(is_obsolete).map(|offer| (offer.conversation_id, None)).collect();
         changes.extend(routing.share.update_offers(
             waiting,
             workloads(conn, online_users, &recent_offers, now).await?,
@@ -140,13 +146,17 @@ fn is_unseen(chat: &Conversation) -> bool {
 
 fn unclaimed(chat: &Conversation, recent_offers: &[Offer], outsiders: Vec<UserId>) -> Option<UnclaimedChat> {
     let since = chat.waiting_since?;
-    let in_this_wait = recent_offers.iter().filter(|(chat_id, _, at, _)| *chat_id == chat.id && *at >= since);
+    let in_this_wait =
+        recent_offers.iter().filter(|offer| offer.conversation_id == chat.id && offer.offered_at >= since);
     Some(UnclaimedChat {
         id: chat.id,
         is_urgent: chat.urgent_since.is_some(),
         since,
-        offer: in_this_wait.clone().find(|(.., is_open)| *is_open).map(|(_, user, at, _)| (*user, *at)),
-        excluded: in_this_wait.map(|(_, user, ..)| *user).chain(outsiders).collect(),
+        offer: in_this_wait
+            .clone()
+            .find(|offer| offer.is_open)
+            .map(|offer| (offer.user_id, offer.offered_at)),
+        excluded: in_this_wait.map(|offer| offer.user_id).chain(outsiders).collect(),
     })
 }
 
@@ -171,7 +181,11 @@ async fn workloads(
     let workload = |&user: &UserId| AvailableAgent {
         user,
         chats: assignees.iter().filter(|assignee| **assignee == Some(user)).count(),
-        last_offer_at: recent_offers.iter().filter(|(_, to, ..)| *to == user).map(|(_, _, at, _)| *at).max(),
+        last_offer_at: recent_offers
+            .iter()
+            .filter(|offer| offer.user_id == user)
+            .map(|offer| offer.offered_at)
+            .max(),
     };
     Ok(users.iter().map(workload).collect())
 }

@@ -30,7 +30,8 @@ pub(super) async fn forward(
     conn: &mut Conn,
     known: &[NotifiedChat],
     id: ConversationId,
-    (sender, texts): (RecipientId, &[(&str, &Attachments)]),
+    sender: RecipientId,
+    texts: &[(&str, &Attachments)],
     options: &SettleSmsReply<'_>,
     is_confirmed: bool,
 ) -> QueryResult<SmsReplyOutcome> {

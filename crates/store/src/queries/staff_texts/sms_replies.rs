@@ -130,9 +130,9 @@ async fn process(
         return Ok(SmsReply { unsent: stale.quotes, ..reply });
     }
     let as_of = if sms.is_held() { now } else { sms.received_at };
-    let thread = Thread::load(conn, &reply.sender, sms, (as_of, now)).await?;
+    let thread = Thread::load(conn, &reply.sender, sms, as_of, now).await?;
     if sms.is_held() {
-        return apply(conn, (&thread, sms), thread.decide(None), reply, options).await;
+        return apply(conn, &thread, sms, thread.decide(None), reply, options).await;
     }
     mark_settled(conn, from_ref(sms)).await?;
     let business_name = settings::settings(conn).await?.settings.business_name;
@@ -147,14 +147,15 @@ async fn process(
         }
     } else if has_files || !text.is_empty() {
         let decision = thread.decide(Some((text, has_files)));
-        return apply(conn, (&thread, sms), decision, reply, options).await;
+        return apply(conn, &thread, sms, decision, reply, options).await;
     }
     Ok(reply)
 }
 
 async fn apply(
     conn: &mut Conn,
-    (thread, sms): (&Thread, &SmsReplyRow),
+    thread: &Thread,
+    sms: &SmsReplyRow,
     Decision { action, state, drops_held }: Decision<'_>,
     mut reply: SmsReply,
     options: &SettleSmsReply<'_>,
@@ -180,7 +181,7 @@ async fn apply(
         ReplyAction::Forward { chat, text, needs_receipt } => {
             reply.unsent.retain(|unsent| !is_same_text(unsent, text));
             let needs_receipt = needs_receipt || !thread.held.is_empty();
-            forward(conn, chats, chat, (sender, &[(text, &sms.files)]), options, needs_receipt).await?
+            forward(conn, chats, chat, sender, &[(text, &sms.files)], options, needs_receipt).await?
         }
         ReplyAction::Select(chat) => {
             mark_settled(conn, held).await?;
@@ -190,7 +191,7 @@ async fn apply(
             reply.leaves_emergency_unclaimed =
                 chats.iter().any(|other| other.id != chat && other.is_unclaimed_emergency());
             let needs_receipt = !was_offered || reply.leaves_emergency_unclaimed;
-            forward(conn, chats, chat, (sender, &texts), options, needs_receipt).await?
+            forward(conn, chats, chat, sender, &texts, options, needs_receipt).await?
         }
         ReplyAction::Ask { text, note } => {
             let mut quoted: Vec<_> = held.iter().map(SmsReplyRow::label).collect();
@@ -199,7 +200,7 @@ async fn apply(
                 diesel::update(sms_answers::table.find(&sms.sid)).set(hold).execute(conn).await?;
                 quoted.push(sms.files.with_localized_label("en", text));
             }
-            let mut question = describe_question(conn, (thread, sender), &state, quoted, note).await?;
+            let mut question = describe_question(conn, thread, sender, &state, quoted, note).await?;
             let is_addressed =
                 chats.iter().any(|chat| may_address(&sms.body, chat.name.as_deref(), chat.phone.as_deref()));
             let can_teach =
@@ -219,7 +220,8 @@ async fn apply(
 
 async fn describe_question(
     conn: &mut Conn,
-    (Thread { chats, .. }, sender): (&Thread, RecipientId),
+    Thread { chats, .. }: &Thread,
+    sender: RecipientId,
     state: &ThreadState,
     held: Vec<String>,
     note: Option<Note>,

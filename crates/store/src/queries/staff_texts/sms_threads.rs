@@ -37,7 +37,8 @@ impl Thread {
         conn: &mut Conn,
         sender: &Recipient,
         sms: &SmsReplyRow,
-        (now, processed_at): (Timestamp, Timestamp),
+        now: Timestamp,
+        processed_at: Timestamp,
     ) -> QueryResult<Self> {
         let number = sms.chat_number.as_deref();
         let mut history = recipient_activity::notices_until(conn, sender, now).await?;

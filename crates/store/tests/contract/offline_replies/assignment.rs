@@ -43,7 +43,7 @@ impl Fixture {
     }
 
     async fn assign(&self, id: ConversationId, to: Assignee, is_online: bool) {
-        let assignment = Assignment { by: (self.ben, "Ben"), to, is_online };
+        let assignment = Assignment { by: self.ben, by_name: "Ben", to, is_online };
         let db = &self.services.db;
         let chat = self
             .services

@@ -20,7 +20,7 @@ pub(super) async fn apply(
     change: ConversationChange,
     detail: Value,
 ) -> Result<Json<ConversationView>, Problem> {
-    match change_state::change(state, id, change, (Assignee::User(user.id), &user.actor()), detail).await? {
+    match change_state::change(state, id, change, Assignee::User(user.id), &user.actor(), detail).await? {
         ChangeOutcome::Done(conversation) => load_view(state, *conversation).await.map(Json),
         ChangeOutcome::ClaimedBy(other) => {
             let names = Names::load(&state.store).await?;

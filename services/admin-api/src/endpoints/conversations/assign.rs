@@ -59,7 +59,7 @@ pub(crate) async fn handle(
     }
     let entry = audit::conversation_entry(&*state.clock, &user.actor(), id, change, detail);
     let is_online = matches!(to, Assignee::User(to) if state.live.is_available(to));
-    let assignment = Assignment { by: (user.id, &user.name), to, is_online };
+    let assignment = Assignment { by: user.id, by_name: &user.name, to, is_online };
     let result = state
         .store
         .assign_conversation(id, assignment, &entry, &*state.clock, state.site.default_country)

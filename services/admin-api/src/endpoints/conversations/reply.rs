@@ -69,11 +69,11 @@ pub(crate) async fn handle(
         recipient_id: recipient_for_current_phone(&state, &user).await?,
         last_seen_seq: body.last_seen_seq,
         is_automated: user.is_api_token(),
-        ..new_reply(&state, *id, by, body.client_message_id, (text, files))
+        ..new_reply(&state, *id, by, body.client_message_id, text, files)
     };
     let outcome = send_reply(&state, by, &reply).await?;
     if body.claim && matches!(outcome, ReplyOutcome::Created(_)) {
-        change(&state, *id, ConversationChange::Claim(user.id), (by, &user.actor()), json!({})).await?;
+        change(&state, *id, ConversationChange::Claim(user.id), by, &user.actor(), json!({})).await?;
     }
     let names = Names::load(&state.store).await?;
     match outcome {

@@ -85,7 +85,7 @@ pub(crate) async fn handle(
         name: request.name.as_deref().and_then(CustomerName::new).map(CustomerName::into_string),
         reply: NewReply {
             recipient_id: own_phone.map(|recipient| recipient.id),
-            ..new_reply(&state, id, sender, request.client_message_id, (body, Attachments::default()))
+            ..new_reply(&state, id, sender, request.client_message_id, body, Attachments::default())
         },
         sender,
         is_automated: user.is_api_token(),

@@ -19,5 +19,5 @@ pub(crate) async fn handle(
     state: Data<AppState>,
     AdminUser(admin): AdminUser,
 ) -> Result<HttpResponse, Problem> {
-    start(state, &admin, ("everything.jsonl", None), all_data::write).await
+    start(state, &admin, "everything.jsonl", None, all_data::write).await
 }

@@ -56,9 +56,9 @@ pub(crate) async fn handle(
     let filter = date_range_filter(&state, query.from, query.to).await?;
     let separator = separator(query.separator);
     match query.format {
-        Some(Format::Json) => start(state, &admin, ("chats.json", filter), csv_and_json::chats_as_json).await,
+        Some(Format::Json) => start(state, &admin, "chats.json", filter, csv_and_json::chats_as_json).await,
         _ => {
-            start(state, &admin, ("chats.csv", filter), async move |to| {
+            start(state, &admin, "chats.csv", filter, async move |to| {
                 csv_and_json::chats_as_csv(to, separator).await
             })
             .await

@@ -43,7 +43,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let filter = date_range_filter(&state, query.from, query.to).await?;
     let separator = separator(query.separator);
-    start(state, &admin, ("messages.csv", filter), async move |to| {
+    start(state, &admin, "messages.csv", filter, async move |to| {
         csv_and_json::messages_as_csv(to, separator).await
     })
     .await

@@ -126,7 +126,7 @@ impl Reader {
             Some(instructions) => format!("- {instructions} {}", self.link),
             None => self.link.clone(),
         };
-        let input = ComposeInput::new((kind, &facts), Duration::ZERO, &link, self.settings.other_scripts);
+        let input = ComposeInput::new(kind, &facts, Duration::ZERO, &link, self.settings.other_scripts);
         SmsText::compose(&input).body().to_owned()
     }
 }

@@ -30,17 +30,19 @@ pub(crate) async fn handle(
     body.acknowledge_texts.get_or_insert(before.settings.acknowledge_texts);
     let settings = NotificationSettings { routing: before.settings.routing.clone(), ..body.try_into()? };
     let version =
-        change_settings(&state, (&admin, trace), "settings.update", &before, (&settings, version)).await?;
+        change_settings(&state, &admin, trace, "settings.update", &before, &settings, version).await?;
     Ok(Json(SettingsBody::new(settings, version, state.site.default_country)))
 }
 
 /// Saves the settings if the client's `version` matches `before`. Returns the new version.
 pub(crate) async fn change_settings(
     state: &AppState,
-    (admin, trace): (&CurrentUser, RequestTrace),
+    admin: &CurrentUser,
+    trace: RequestTrace,
     action: &'static str,
     before: &VersionedSettings,
-    (settings, version): (&NotificationSettings, i64),
+    settings: &NotificationSettings,
+    version: i64,
 ) -> Result<i64, Problem> {
     if before.version != version {
         return Err(version_conflict(before.version));

@@ -132,7 +132,7 @@ impl StepBuilder<'_> {
             ..NoticeFacts::default()
         };
         let input = |kind: NoticeKind, at: Timestamp| {
-            ComposeInput::new((kind, &facts), at.since(round.at), &self.link, self.settings.other_scripts)
+            ComposeInput::new(kind, &facts, at.since(round.at), &self.link, self.settings.other_scripts)
         };
         let mut told = Vec::new();
         let mut not_told = Vec::new();

@@ -48,7 +48,7 @@ pub(crate) async fn handle(
         );
     }
     let settings = NotificationSettings { routing, ..before.settings.clone() };
-    change_settings(&state, (&admin, trace), "routing.update", &before, (&settings, body.version)).await?;
+    change_settings(&state, &admin, trace, "routing.update", &before, &settings, body.version).await?;
     hint::publish_team_changed(&state.bus);
     shift_notifications::check_now(&state).await;
     Ok(Json(StoredRouting::read(&state).await?))

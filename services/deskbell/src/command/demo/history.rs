@@ -112,7 +112,7 @@ impl History {
 }
 
 fn closed_chat(
-    (page, question, answer): Topic,
+    Topic { page, question, answer }: Topic,
     source: ChatSource,
     started: Timestamp,
     reply: Option<(UserId, Timestamp)>,

@@ -14,28 +14,75 @@ pub(super) const QUICK_REPLY: (&str, &str) = (
     "A service call is $95 and covers the first half hour. We'll give you a quote before we start.",
 );
 
-/// A past chat's page, question, and reply.
-pub(super) type Topic = (&'static str, &'static str, &'static str);
+/// What a past chat was about.
+#[derive(Clone, Copy)]
+pub(super) struct Topic {
+    pub(super) page: &'static str,
+    pub(super) question: &'static str,
+    pub(super) answer: &'static str,
+}
 
-#[rustfmt::skip]
 pub(super) const ROUTINE_TOPICS: [Topic; 10] = [
-    ("/", "Do you work in Daly City?", "We do. What can we help with?"),
-    ("/", "Can I move my appointment to Friday?", "Sure. I've moved you to Friday at 10."),
-    ("/prices", "How much is it to replace a garbage disposal?", "Usually about $320, including the unit."),
-    ("/prices", "Are estimates free?", "They are, for any job over $500."),
-    ("/contact", "Could you resend my invoice?", "It's on its way to your inbox."),
-    ("/services/plumbing", "My kitchen sink is draining really slowly.", "We can clear that tomorrow morning."),
-    ("/services/plumbing", "The upstairs toilet keeps running.", "That's usually a quick fix. Does Thursday work?"),
-    ("/services/heating", "Our furnace rattles when it starts.", "Let's take a look. Is anyone home this afternoon?"),
-    ("/services/electric", "Can you add two outlets in a bedroom?", "Yes, that takes about two hours."),
-    ("/reviews", "Do you guarantee your work?", "Every repair is covered for a year."),
+    Topic { page: "/", question: "Do you work in Daly City?", answer: "We do. What can we help with?" },
+    Topic {
+        page: "/",
+        question: "Can I move my appointment to Friday?",
+        answer: "Sure. I've moved you to Friday at 10.",
+    },
+    Topic {
+        page: "/prices",
+        question: "How much is it to replace a garbage disposal?",
+        answer: "Usually about $320, including the unit.",
+    },
+    Topic { page: "/prices", question: "Are estimates free?", answer: "They are, for any job over $500." },
+    Topic {
+        page: "/contact",
+        question: "Could you resend my invoice?",
+        answer: "It's on its way to your inbox.",
+    },
+    Topic {
+        page: "/services/plumbing",
+        question: "My kitchen sink is draining really slowly.",
+        answer: "We can clear that tomorrow morning.",
+    },
+    Topic {
+        page: "/services/plumbing",
+        question: "The upstairs toilet keeps running.",
+        answer: "That's usually a quick fix. Does Thursday work?",
+    },
+    Topic {
+        page: "/services/heating",
+        question: "Our furnace rattles when it starts.",
+        answer: "Let's take a look. Is anyone home this afternoon?",
+    },
+    Topic {
+        page: "/services/electric",
+        question: "Can you add two outlets in a bedroom?",
+        answer: "Yes, that takes about two hours.",
+    },
+    Topic {
+        page: "/reviews",
+        question: "Do you guarantee your work?",
+        answer: "Every repair is covered for a year.",
+    },
 ];
 
-#[rustfmt::skip]
 pub(super) const URGENT_TOPICS: [Topic; 3] = [
-    ("/services/plumbing", "Our water heater is flooding the garage!", "Shut the valve on top of the tank. We're on our way."),
-    ("/services/heating", "We have no heat and a newborn at home.", "We'll be there within the hour."),
-    ("/contact", "An outlet is sparking in the kitchen.", "Turn off that breaker. We're 15 minutes away."),
+    Topic {
+        page: "/services/plumbing",
+        question: "Our water heater is flooding the garage!",
+        answer: "Shut the valve on top of the tank. We're on our way.",
+    },
+    Topic {
+        page: "/services/heating",
+        question: "We have no heat and a newborn at home.",
+        answer: "We'll be there within the hour.",
+    },
+    Topic {
+        page: "/contact",
+        question: "An outlet is sparking in the kitchen.",
+        answer: "Turn off that breaker. We're 15 minutes away.",
+    },
 ];
 
 pub(super) const FIRST_NAMES: [&str; 12] =

@@ -99,7 +99,7 @@ impl Business {
             Action::Speak(staff) => {
                 let seen = self.read().await;
                 let by = Assignee::Recipient(self.system.staff[staff]);
-                let call = ChatCall::new(CallOutcome::Spoke, (by, STAFF[staff].0), self.now());
+                let call = ChatCall::new(CallOutcome::Spoke, by, STAFF[staff].0, self.now());
                 self.system.store.log_outgoing_call(self.chat(), &call, by, seen).await.unwrap();
                 self.oracle.reached_customer(staff);
             }
@@ -183,7 +183,7 @@ impl Business {
     async fn assign(&mut self, staff: usize) {
         let System { store, clock, .. } = &self.system;
         let to = Assignee::Recipient(self.system.staff[staff]);
-        let assignment = Assignment { by: (self.sam, "Sam"), to, is_online: false };
+        let assignment = Assignment { by: self.sam, by_name: "Sam", to, is_online: false };
         let before = store.conversation(self.chat()).await.unwrap();
         let entry = self.system.entry();
         let after = store.assign_conversation(self.chat(), assignment, &entry, &**clock, Country::US).await;
