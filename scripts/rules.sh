@@ -54,6 +54,11 @@ report "admin-api's top-level modules import each other in a cycle. Move the sha
     awk -F : '{ split($1, path, /[.\/]+/); split($2, used, /[{, ]+/); for (i in used) if (used[i]) print path[2], used[i] }' |
     tsort 2>&1 >/dev/null
 )"
+report "Change a chat's status, wait, or assignee with a lifecycle event." "$(
+  grep -rlPz '\.set\((?:(?!\.(filter|execute|returning))[^;])*::(status|closed_at|is_blocked|(waiting|urgent)_since|undelivered_seq|assignee_id|assigned_recipient_id)\.eq' \
+    crates/store/src/queries
+)"
+forbid 'Bind one value per statement.' '^\s*let \([^=]*,[^=]*\) = \((.*, .*\);)?$' '*.rs'
 # Prints "SUBJECT IMPORTED_SUBJECT" for each `super::` path in the store's queries.
 query_imports() {
   cd crates/store/src/queries || return

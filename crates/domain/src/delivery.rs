@@ -11,8 +11,8 @@
 //!                              └─transient carrier failure─► ready (one retry, delay depends on the code)
 //! ```
 //!
-//! Two invariants: a status never goes backward, and a request with an unknown outcome is never blindly
-//! retried, because the provider has no idempotency key (Twilio, error 20500: "SMS POSTs are not
+//! Two invariants: a stale status never replaces a later one, and a request with an unknown outcome is never
+//! blindly retried, because the provider has no idempotency key (Twilio, error 20500: "SMS POSTs are not
 //! idempotent").
 
 mod backoff;

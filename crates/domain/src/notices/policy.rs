@@ -4,8 +4,21 @@
 //! - **Remind** ([`waits`]): an ordinary wait gets up to two reminders, and is listed in two digests.
 //! - **Escalate** ([`emergencies`]): an emergency repeats until someone takes responsibility.
 //!
+//! The **handler** last replied, claimed, or was assigned, within 12 hours. If there is none, or they can't be reached,
+//! their notices go to whoever is on call. With the default settings:
+//!
+//! | The chat is waiting with | Who is notified next |
+//! |---|---|
+//! | A question, or no handler | Everyone after 5 minutes, and again 30 minutes later |
+//! | A statement, and a handler | The handler after 15 minutes |
+//! | A request that was then claimed or assigned | Everyone, 30 minutes after that |
+//! | An undelivered reply | The handler, 30 minutes after the failure's own notice |
+//! | An unclaimed emergency | After 3, 10, and 30 minutes, then hourly for 12 hours, widening from on call to the owner to everyone |
+//! | A claimed emergency | The claimant after 30 minutes. If they ignore that, or a pressing message, it escalates again |
+//!
 //! The whole schedule is derived from the chat on every check, so checking early or twice is harmless. Code that
-//! changes a chat only has to make it due. `routing/escalation.rs` turns each notice into recipients.
+//! changes a chat only has to make it due. `conversations/lifecycle.rs` decides when a wait starts and ends, and
+//! `routing/escalation.rs` turns each notice into recipients.
 
 mod emergencies;
 mod timing;
