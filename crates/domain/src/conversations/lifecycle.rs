@@ -2,9 +2,9 @@
 //!
 //! A customer's request starts a **wait**. These end it:
 //!
-//! - A reply from a teammate or an API token. Requests that its author hadn't seen keep waiting.
+//! - A reply from a teammate or an API token. If it was texted, requests that the phone hadn't shown keep waiting.
 //! - Speaking to the customer or choosing **No reply needed**, unless the customer has written since.
-//! - Closing or blocking the chat. Reopening it resumes the wait.
+//! - Closing or blocking the chat. If staff reopen it, the wait resumes.
 //!
 //! Reading, claiming, assigning, and auto-replies don't. Nor does a text from someone who doesn't know that the customer
 //! is waiting, such as a **New text** ([`Chat::is_answered_by_new_text`]): the store adds it without an event.
@@ -12,7 +12,8 @@
 //! An answered chat needs a reply again if the reply isn't delivered, the chat is transferred, or it's an emergency
 //! that is assigned or released.
 //!
-//! Events only make a chat due. `notices/policy.rs` then decides who is notified, and when.
+//! An urgent message, an assignment, a transfer, and a failed reply each have a notice of their own. Otherwise, events
+//! only make a chat due, and `notices/policy.rs` decides who is notified, and when.
 
 mod change;
 mod chat;
@@ -212,7 +213,7 @@ impl Change {
         if self.chat.status == Closed {
             return;
         }
-        // The chat becomes open, which mustn't make a previous owner its handler again.
+        // The chat becomes open, which mustn't make a previous handler responsible again.
         if let Owner::Previous(_) = self.owner() {
             self.hand_off(None);
         }

@@ -1,6 +1,7 @@
 //! Decides who is notified about a chat after its first message, and when.
 //!
-//! - **Announce** (this file): every unread message except a bare thanks goes to the handler once.
+//! - **Announce** (this file): every unread message except a bare thanks goes to the handler once. In an unclaimed
+//!   emergency, it goes to the team.
 //! - **Remind** ([`waits`]): an ordinary wait gets up to two reminders, and is listed in two digests.
 //! - **Escalate** ([`emergencies`]): an emergency repeats until someone takes responsibility.
 //!
@@ -12,9 +13,12 @@
 //! | A question, or no handler | Everyone after 5 minutes, and again 30 minutes later |
 //! | A statement, and a handler | The handler after 15 minutes |
 //! | A request that was then claimed or assigned | Everyone, 30 minutes after that |
-//! | An undelivered reply | The handler, 30 minutes after the failure's own notice |
-//! | An unclaimed emergency | After 3, 10, and 30 minutes, then hourly for 12 hours, widening from on call to the owner to everyone |
-//! | A claimed emergency | The claimant after 30 minutes. If they ignore that, or a pressing message, it escalates again |
+//! | An undelivered reply | The phone that replied at once, or else the team after 15 minutes. Then the handler after 30 |
+//! | An unclaimed emergency | On call and the business owner after 3 minutes. Everyone after 10 and 30, then hourly for 12 hours |
+//! | A claimed emergency | The claimant after 30 and 33 minutes, then everyone after 40. Ignoring a new question escalates sooner |
+//!
+//! Without routing groups, everyone is on call. Reminders pause outside business hours and during quiet hours, but
+//! emergencies don't.
 //!
 //! The whole schedule is derived from the chat on every check, so checking early or twice is harmless. Code that
 //! changes a chat only has to make it due. `conversations/lifecycle.rs` decides when a wait starts and ends, and

@@ -1,3 +1,5 @@
+//! Search conditions and snippets.
+
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::search::{DIGITS_MIN, SIGNIFICANT_DIGITS, SearchQuery};
 use diesel::QueryResult;

@@ -1,23 +1,4 @@
 diesel::table! {
-    use crate::sql::{BigInt, Bool, Id, Instant, Integer, Nullable, Text};
-    conversation_extras (conversation_id) {
-        conversation_id -> Id,
-        asked_at -> Nullable<Instant>,
-        is_question_over -> Bool,
-        rating -> Nullable<Text>,
-        rating_words -> Nullable<Text>,
-        rated_at -> Nullable<Instant>,
-        rating_changes -> Integer,
-        customer_id -> Nullable<Text>,
-        customer_name -> Nullable<Text>,
-        imported_at -> Nullable<Instant>,
-        safety_seq -> Nullable<BigInt>,
-        was_urgent -> Bool,
-        source -> Nullable<Text>,
-    }
-}
-
-diesel::table! {
     use crate::sql::{Id, Instant, Json, Nullable, Text};
     hooks (id) {
         id -> Id,

@@ -1,5 +1,5 @@
-//! An emergency repeats until someone takes responsibility. Reading it changes nothing, and neither does anything
-//! that the customer writes.
+//! An emergency repeats until someone takes responsibility. Neither reading it nor anything that the customer writes
+//! stops that.
 
 use std::time::Duration;
 

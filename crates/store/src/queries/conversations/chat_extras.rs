@@ -1,4 +1,4 @@
-//! Post-chat ratings and verified customer identities.
+//! Chat fields that don't fit in `conversations`, such as its source, rating request, and verified customer.
 
 use std::collections::HashMap;
 

@@ -1,4 +1,4 @@
-//! Reads a chat and its messages.
+//! Reads and locks a chat, and reads its messages.
 
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Author;
