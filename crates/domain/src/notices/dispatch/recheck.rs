@@ -130,7 +130,7 @@ impl RecheckContext {
             &delivery.facts,
             settings,
             non_sms.as_ref().or(person),
-            &**recipients,
+            recipients,
             chat,
             now.minus(delivery.text_after()),
         )?;
