@@ -54,7 +54,7 @@ impl ConsentRecord<'_> {
             ChatStarted(choice) | NumberEntered { choice, .. } => Record { choice, at },
             // Someone who texts the business expects a reply by text.
             Texted if self.is_declined() => ClearUpTo(at),
-            // The earlier record names the teammate who vouched for it.
+            // The earlier consent names the teammate who recorded it.
             Called { .. } | ToldStaff if self.is_by_staff(phone) => Keep,
             ToldStaff => Record { choice: TextConsent::Staff, at },
             Called { agreed_at: Some(at), .. } => Record { choice: TextConsent::CallKey, at },
