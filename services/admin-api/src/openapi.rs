@@ -65,7 +65,7 @@ pub fn document() -> openapi::OpenApi {
         .description
         .get_or_insert_default()
         .push_str(concat!("\n\n", include_str!("error_codes.md")));
-    document.tags = Some(TAGS.map(tag).into());
+    document.tags = Some(TAGS.map(|(name, heading)| tag(name, heading)).into());
     let cookie = ApiKey::Cookie(ApiKeyValue::with_description(
         "__Host-deskbell",
         "The session cookie set by `POST /api/v1/session`. Named `deskbell` when served over plain HTTP.",
@@ -125,7 +125,7 @@ fn deprecated(mut item: PathItem, current_path: &str) -> PathItem {
     item
 }
 
-fn tag((name, heading): (&str, &str)) -> Tag {
+fn tag(name: &str, heading: &str) -> Tag {
     let extensions = ExtensionsBuilder::new().add("x-displayName", heading).build();
     Tag::builder().name(name).extensions(Some(extensions)).build()
 }

@@ -232,14 +232,18 @@ pub(crate) async fn purge_file(conn: &mut Conn, key: FileId) -> QueryResult<usiz
 }
 
 /// A message's `body` and `files` columns.
-pub(crate) type MessageContent = (String, Option<String>);
+#[derive(Queryable)]
+pub(crate) struct MessageContent {
+    body: String,
+    files: Option<String>,
+}
 
 /// Returns the body, prefixed with a label for its attachments.
-pub(crate) fn body_with_file_labels((body, files): MessageContent) -> String {
-    Attachments::try_from(files).unwrap_or_default().with_label(&body)
+pub(crate) fn body_with_file_labels(content: MessageContent) -> String {
+    Attachments::try_from(content.files).unwrap_or_default().with_label(&content.body)
 }
 
 /// Identifies a customer who gave no name. There's only room for the body or the attachment label.
 pub(crate) fn body_or_file_label(content: MessageContent) -> String {
-    if content.0.is_empty() { body_with_file_labels(content) } else { content.0 }
+    if content.body.is_empty() { body_with_file_labels(content) } else { content.body }
 }

@@ -31,7 +31,7 @@ pub(crate) async fn write(download: &mut Download) -> anyhow::Result<()> {
 
     let mut page = store.opt_outs_after("").await?;
     while let Some((last, ..)) = page.last().cloned() {
-        out.write(page.into_iter().filter_map(opt_out)).await?;
+        out.write(page.into_iter().filter_map(|(address, reason, at)| opt_out(&address, reason, at))).await?;
         page = store.opt_outs_after(&last).await?;
     }
     let mut page = store.blocked_numbers_after("").await?;
@@ -122,9 +122,9 @@ fn time_off(person: &Recipient) -> impl Iterator<Item = Line> {
     })
 }
 
-fn opt_out((address, reason, at): (String, Option<String>, Timestamp)) -> Option<Line> {
+fn opt_out(address: &str, reason: Option<String>, at: Timestamp) -> Option<Line> {
     Some(Line::OptOut {
-        address: contact_address(&address)?,
+        address: contact_address(address)?,
         reason: reason.or_else(|| Some(OPTED_IN.to_owned())),
         at,
     })

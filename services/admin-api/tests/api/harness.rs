@@ -35,6 +35,14 @@ const DEFAULTS: [(&str, &str); 8] = [
     ("DESKBELL__ADMIN__TEST_NOTIFICATIONS_PER_HOUR", "0"),
 ];
 
+/// A chat's first message.
+#[derive(Clone, Copy, PartialEq)]
+enum Opening {
+    Ordinary,
+    Urgent,
+    Text,
+}
+
 pub(crate) struct TestApp {
     pub(crate) service: TestService,
     http: reqwest::Client,
@@ -136,26 +144,20 @@ impl TestApp {
     }
 
     pub(crate) async fn chat_by(&self, visitor: Visitor, text: &str, token: VisitorToken) -> Chat {
-        self.start_chat(visitor, text, token, (false, false)).await
+        self.start_chat(visitor, text, token, Opening::Ordinary).await
     }
 
     pub(crate) async fn urgent_chat(&self, text: &str) -> Chat {
-        self.start_chat(Visitor::default(), text, VisitorToken::generate(&mut rand::rng()), (true, false))
+        self.start_chat(Visitor::default(), text, VisitorToken::generate(&mut rand::rng()), Opening::Urgent)
             .await
     }
 
     pub(crate) async fn chat_by_text(&self, text: &str) -> Chat {
-        self.start_chat(Visitor::default(), text, VisitorToken::generate(&mut rand::rng()), (false, true))
+        self.start_chat(Visitor::default(), text, VisitorToken::generate(&mut rand::rng()), Opening::Text)
             .await
     }
 
-    async fn start_chat(
-        &self,
-        visitor: Visitor,
-        text: &str,
-        token: VisitorToken,
-        (urgent, by_text): (bool, bool),
-    ) -> Chat {
+    async fn start_chat(&self, visitor: Visitor, text: &str, token: VisitorToken, opening: Opening) -> Chat {
         let clock = &*self.clock;
         let id = ConversationId::mint(clock);
         let event_id = EventId::mint(clock);
@@ -163,13 +165,13 @@ impl TestApp {
             conversation_id: id,
             message_id: MessageId::mint(clock),
             client_message_id: ClientMessageId::mint(clock),
-            token_hash: if by_text { TokenHash::NONE } else { token.hash() },
+            token_hash: if opening == Opening::Text { TokenHash::NONE } else { token.hash() },
             body: text.to_owned(),
             files: Default::default(),
             visitor,
             now: clock.now(),
             repeat_at: Some(clock.now().plus(Duration::from_secs(5 * 60))),
-            urgent,
+            urgent: opening == Opening::Urgent,
             event: PendingEvent { event_id, name: "new_chat", encode: Arc::new(|_| Vec::new()) },
         };
         self.store.start_conversation(start).await.unwrap();
