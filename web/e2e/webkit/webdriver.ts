@@ -8,13 +8,21 @@ import { join } from "node:path";
 import { expect } from "@playwright/test";
 
 const TIMEOUT_MS = 30_000;
+const DESCENDANTS = `const descendants = (root) =>
+  [...(root?.querySelectorAll("*") ?? [])].flatMap((element) => [element, ...descendants(element.shadowRoot)]);`;
 /** Finds a visible element on the page or in the widget, by selector and text. */
-const FIND = `const [selector, text] = arguments;
-  const descendants = (root) =>
-    [...(root?.querySelectorAll("*") ?? [])].flatMap((element) => [element, ...descendants(element.shadowRoot)]);
+const FIND = `${DESCENDANTS}
+  const [selector, text] = arguments;
   return descendants(document)
     .filter((element) => element.matches(selector))
     .find((element) => element.getClientRects().length && (element.ariaLabel + element.textContent).includes(text));`;
+/** The text of the page and the widget, and what was typed in their fields. */
+const VISIBLE_TEXT = `${DESCENDANTS}
+  return descendants(document)
+    .filter((element) => element.matches("body, input, textarea") || element.parentNode instanceof ShadowRoot)
+    .filter((element) => !element.matches("style"))
+    .map((element) => element.value ?? element.innerText)
+    .join(" | ");`;
 
 export class WebKit {
   constructor(private readonly session: string) {}
@@ -42,10 +50,7 @@ export class WebKit {
   private withElement(selector: string, text: string, action: (url: string) => Promise<void>): Promise<void> {
     return expect(async () => {
       const element = await this.evaluate<Record<string, string> | null>(FIND, selector, text);
-      if (!element)
-        throw new Error(
-          `no ${selector} "${text}" in: ${await this.evaluate("return document.body.innerText")}`,
-        );
+      if (!element) throw new Error(`no ${selector} "${text}" in: ${await this.evaluate(VISIBLE_TEXT)}`);
       await action(`${this.session}/element/${Object.values(element)[0]}`);
     }).toPass({ timeout: TIMEOUT_MS });
   }
