@@ -35,7 +35,8 @@ async fn start(mode: Mode, setup: Setup) -> Deployment {
     let admin = deskbell.admin().await;
     let change = admin.change_settings(|settings| {
         settings["daily_cap_segments"] = 100_000.into();
-        // Otherwise a reminder would become due during the test.
+        // Otherwise a chat's second notice could become due, and replace a first one that an outage delayed.
+        settings["customer_reply_after_s"] = 3_600.into();
         settings["unassigned_after_s"] = 86_400.into();
     });
     change.await;
@@ -60,12 +61,15 @@ async fn stop_and_verify(deskbell: &Deployment, load: Load, label: &str) {
     let notices = &facts.stored.deliveries;
     let texts = facts.texts.len();
     let flagged = notices.iter().filter(|notice| notice.resend.is_some()).count();
-    let unsent =
-        notices.iter().filter(|notice| matches!(notice.state.as_str(), "suppressed" | "failed")).count();
+    let unsent: Vec<_> = notices
+        .iter()
+        .filter(|notice| matches!(notice.state.as_str(), "suppressed" | "failed"))
+        .map(|notice| &notice.reason)
+        .collect();
     eprintln!(
         "{label}: {} messages acknowledged, {} notices, {texts} SMS, {flagged} notices flagged as possible duplicates",
         deskbell.ledger().ack_count(),
         notices.len(),
     );
-    assert_eq!(unsent, 0, "no notice should be suppressed or failed");
+    assert!(unsent.is_empty(), "notices were suppressed or failed: {unsent:?}");
 }
