@@ -79,6 +79,10 @@ impl WebhookReceiver {
             );
             line.clear();
         }
+        // A sender that's killed after connecting hasn't made a request.
+        if line != "\r\n" {
+            return Err(io::ErrorKind::UnexpectedEof.into());
+        }
         let mut body = vec![0; request.header("content-length").parse().unwrap_or(0)];
         socket.read_exact(&mut body).await?;
         let response_status = self.state().statuses.pop_front().unwrap_or(Some(200));
