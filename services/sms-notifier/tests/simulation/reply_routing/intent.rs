@@ -22,6 +22,8 @@ const STEPS: usize = 24;
 const TYPING_S: u64 = 20;
 /// How long a notification or call stays on his mind.
 const MEMORY_S: u64 = 600;
+/// How long he may add to a text: for as long as it can be held, and another minute.
+const CONTINUES_S: u64 = 960;
 const STRANGER: (&str, Option<&str>) = ("Dov", Some("+447400999999"));
 
 #[derive(Clone, Copy, Debug)]
@@ -58,6 +60,8 @@ struct Day<'a> {
     delay_s: u64,
     now_s: u64,
     wrote_at_s: u64,
+    /// When he last wrote a message, as opposed to an answer or a claim.
+    composed_at_s: u64,
     /// The tags that reached a chat.
     delivered: Vec<usize>,
     is_anyone_unanswered: bool,
@@ -75,6 +79,7 @@ impl<'a> Day<'a> {
             delay_s: 0,
             now_s: 0,
             wrote_at_s: 0,
+            composed_at_s: 0,
             delivered: Vec::new(),
             is_anyone_unanswered: false,
             log: vec![name],
@@ -89,6 +94,7 @@ impl<'a> Day<'a> {
         };
         let prompted = self.owner.on_his_mind.last().filter(is_fresh).map(|(who, _)| *who);
         let idle_s = self.now_s - self.wrote_at_s;
+        let may_continue = idle_s < 60 && self.now_s - self.composed_at_s < CONTINUES_S;
         match (rng.random_range(0..28), prompted, self.owner.texts.last()) {
             (0..12, ..) if self.owner.has_question() && rng.random() => Answer { from_habit: rng.random() },
             (0..5, Some(who), _) => Plain(who),
@@ -96,7 +102,7 @@ impl<'a> Day<'a> {
             (6, _, Some(last)) if idle_s < 60 && last.intended_for.is_some() && self.owner.has_question() => {
                 Plain(last.intended_for)
             }
-            (7..9, _, Some(last)) if idle_s < 60 && self.is_settled() && !last.is_reported => {
+            (7..9, _, Some(last)) if may_continue && self.is_settled() && !last.is_reported => {
                 Plain(last.intended_for)
             }
             (9..11, ..) if !self.is_anyone_unanswered && idle_s > 120 && self.is_settled() => Plain(anyone),
@@ -154,6 +160,9 @@ impl<'a> Day<'a> {
             self.log.push(format!("    > {text}"));
             self.system.text(STAFF[self.staff].1, &text).await;
             self.wrote_at_s = self.now_s;
+            if tags(&text).next().is_some() {
+                self.composed_at_s = self.now_s;
+            }
             self.wait(1).await;
         }
         self.check_chats().await;
