@@ -273,7 +273,9 @@ impl Model {
     fn deliver(&mut self, to: usize, text: &str) {
         self.require(!self.customers[to].is_opted_out, "an opted-out customer was texted");
         let others = self.customers.iter().enumerate().filter(|(index, _)| *index != to);
-        let is_misrouted = others.flat_map(|(_, other)| &other.replies).any(|reply| text.contains(reply));
+        // A reply of "1" has no tag, and is part of many other texts.
+        let mut tagged = others.flat_map(|(_, other)| &other.replies).filter(|reply| reply.contains('#'));
+        let is_misrouted = tagged.any(|reply| text.contains(reply));
         self.require(!is_misrouted, "rule 1: a reply was texted to another customer");
         self.customers[to].pending_replies.retain(|reply| !text.contains(reply));
     }
