@@ -68,9 +68,12 @@ test.describe("without a service worker (plain HTTP)", () => {
 
   test("error toasts appear while the server is down", async ({ page, server, db }) => {
     const { id } = db.startChat("Maria", "Hello?");
-    const loaded = page.waitForResponse(/toast-list.*js/);
+    const script = page.waitForResponse(/toast-list.*js/);
+    const styles = page.waitForResponse(/toast-list.*css/);
     await page.goto(`${server.url}/inbox/${id}`);
-    await (await loaded).finished();
+    await (await styles).finished();
+    // Also waits for the chunks that the script imports.
+    await page.evaluate(`import("${(await script).url()}").then(() => {})`);
     server.crash();
     await page.getByRole("button", { name: "Claim chat" }).click();
     const toasts = page.getByRole("region", { name: "Notifications" });

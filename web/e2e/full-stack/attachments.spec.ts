@@ -61,6 +61,7 @@ test("photo survives a dropped connection and a reload, and the owner replies wi
   ];
   await visitorPage.goto(`${harness.config.chat}/chat`);
   await chooseFiles(visitorPage, await createNoisyPhoto(visitorPage));
+  await expect(visitorPage.locator(".tray li")).toHaveCount(1);
   await visitorPage.locator("#body").fill(`${marker} Water under the sink`);
   const uploadStarted = visitorPage.waitForRequest((request) => request.method() === "PUT");
   await clickButton(visitorPage, "Send");
@@ -134,6 +135,7 @@ test("video plays for the customer and the team, and other files download", asyn
     Buffer.from("#!AMR\n"),
     Buffer.from("II*\0"),
   );
+  await expect(visitorPage.locator(".tray li")).toHaveCount(3);
   await visitorPage.locator("#body").fill(marker);
   await clickButton(visitorPage, "Send");
   await phone.goto(await waitForSmsLink(harness, `(photo, video, audio) ${marker}`));
