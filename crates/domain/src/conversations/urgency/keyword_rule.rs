@@ -24,10 +24,14 @@ pub(super) enum Rule {
 
 pub(super) struct Phrase {
     language: &'static Language,
-    /// Each word, paired with its synonyms.
-    words: Vec<(Word, &'static [Word])>,
+    words: Vec<PhraseWord>,
     /// Built-in phrases also match synonyms, and are ignored when not about the present.
     is_built_in: bool,
+}
+
+struct PhraseWord {
+    word: Word,
+    synonyms: &'static [Word],
 }
 
 pub(super) struct Word {
@@ -98,9 +102,7 @@ impl Rule {
             Self::Words(phrase) => {
                 let before = if phrase.language.has_prefixes() { "" } else { " " };
                 let needle = |word: &Word| format!("{before}{}", word.needle);
-                let needles = |(word, alternatives): &(Word, &[Word])| {
-                    iter::once(word).chain(*alternatives).map(needle).collect()
-                };
+                let needles = |word: &PhraseWord| word.variants().map(needle).collect();
                 phrase.words.iter().map(needles).collect()
             }
         }
@@ -132,8 +134,8 @@ impl Phrase {
         let use_synonyms = is_built_in && words.len() > 1;
         let with_synonyms = |word: &String| {
             let word = Word::new(language, word);
-            let alternatives = if use_synonyms { synonyms::lookup(language, &word.stem) } else { &[] };
-            (word, alternatives)
+            let synonyms = if use_synonyms { synonyms::lookup(language, &word.stem) } else { &[] };
+            PhraseWord { word, synonyms }
         };
         Self { language, words: words.iter().map(with_synonyms).collect(), is_built_in }
     }
@@ -144,7 +146,7 @@ impl Phrase {
         let words = &clause.words;
         let stems = clause.stems(self.language);
         (0..words.len()).any(|index| {
-            matches_stem(first, &stems[index])
+            first.matches_stem(&stems[index])
                 && matches_rest(rest, &stems[index + 1..])
                 && !is_negated(&words[..index], &words[index..])
                 && !(self.is_built_in && is_false_positive(words, index, rest.is_empty()))
@@ -152,15 +154,20 @@ impl Phrase {
     }
 }
 
-fn matches_rest(phrase: &[(Word, &[Word])], stems: &[String]) -> bool {
+fn matches_rest(phrase: &[PhraseWord], stems: &[String]) -> bool {
     let Some((next, rest)) = phrase.split_first() else { return true };
     let near = stems.iter().enumerate().take(MAX_WORD_GAP + 1);
-    near.filter(|(_, stem)| matches_stem(next, stem))
-        .any(|(index, _)| matches_rest(rest, &stems[index + 1..]))
+    near.filter(|(_, stem)| next.matches_stem(stem)).any(|(index, _)| matches_rest(rest, &stems[index + 1..]))
 }
 
-fn matches_stem((word, alternatives): &(Word, &[Word]), stem: &str) -> bool {
-    word.stem == stem || alternatives.iter().any(|other| other.stem == stem)
+impl PhraseWord {
+    fn variants(&self) -> impl Iterator<Item = &Word> {
+        iter::once(&self.word).chain(self.synonyms)
+    }
+
+    fn matches_stem(&self, stem: &str) -> bool {
+        self.variants().any(|variant| variant.stem == stem)
+    }
 }
 
 impl Word {
