@@ -3,19 +3,21 @@
 //! - **Announce** (this file): every unread message except a bare thanks goes to the handler once. In an unclaimed
 //!   emergency, it goes to the team.
 //! - **Remind** ([`waits`]): an ordinary wait gets up to two reminders, and is listed in two digests.
-//! - **Escalate** ([`emergencies`]): an emergency repeats until someone takes responsibility.
+//! - **Escalate** ([`emergencies`]): an emergency repeats for up to 12 hours, until a claim is confirmed or its wait
+//!   ends. A reply from an API token ends it too.
 //!
-//! The **handler** last replied, claimed, or was assigned, within 12 hours. If there is none, or they can't be reached,
-//! their notices go to whoever is on call. With the default settings:
+//! The **handler** last replied, claimed, or was assigned, within 12 hours. An API token is never the handler, and a
+//! chat that the customer reopens has none. If there is none, or they can't be reached, their notices go to whoever is
+//! on call. The **team** is whoever routing selects for the chat. With the default settings:
 //!
 //! | The chat is waiting with | Who is notified next |
 //! |---|---|
 //! | A question, or no handler | Everyone after 5 minutes, and again 30 minutes later |
 //! | A statement, and a handler | The handler after 15 minutes |
 //! | A request that was then claimed or assigned | Everyone, 30 minutes after that |
-//! | An undelivered reply | The phone that replied at once, or else the team after 15 minutes. Then the handler after 30 |
+//! | An undelivered reply | The phone that replied at once. If no phone did, the team after 15 minutes. Then the handler after 30 |
 //! | An unclaimed emergency | On call and the business owner after 3 minutes. Everyone after 10 and 30, then hourly for 12 hours |
-//! | A claimed emergency | The claimant after 30 and 33 minutes, then everyone after 40. Ignoring a new question escalates sooner |
+//! | A claimed emergency | The claimant after 30 and 33 minutes, then everyone after 40 and 60, and hourly. Ignoring a new message escalates sooner |
 //!
 //! Without routing groups, everyone is on call. Reminders pause outside business hours and during quiet hours, but
 //! emergencies don't.

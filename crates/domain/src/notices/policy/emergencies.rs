@@ -1,5 +1,5 @@
-//! An emergency repeats until someone takes responsibility. Neither reading it nor anything that the customer writes
-//! stops that.
+//! An emergency repeats until its wait ends or a claim is confirmed. Neither reading it nor anything that the customer
+//! writes stops that.
 
 use std::time::Duration;
 
