@@ -21,7 +21,7 @@ async fn send_sms(deskbell: &Deployment, from: &str, body: &str) {
     deskbell.twilio.receive(sms(from, body)).await.expect("simulator accepts the text");
 }
 
-async fn wait_for_text(deskbell: &Deployment, to: &str, needle: &str) -> String {
+pub async fn wait_for_text(deskbell: &Deployment, to: &str, needle: &str) -> String {
     eventually(needle, SOON, async || {
         deskbell.texts_to(to).into_iter().find(|text| text.body.contains(needle))
     })

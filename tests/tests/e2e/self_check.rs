@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 
 use crate::offline_replies::enable_offline_replies;
 use crate::opt_outs::BORIS;
+use crate::reply_side_effects::wait_for_text;
 use crate::uptime_status::status;
 
 /// With the five minutes that it can take to notice an outage, this makes the promised fifteen.
@@ -124,7 +125,8 @@ async fn texts_wait_until_a_restored_server_has_its_twilio_settings() {
     deskbell.set_env("TWILIO_ACCOUNT_SID", ACCOUNT_SID);
     deskbell.set_env("TWILIO_AUTH_TOKEN", AUTH_TOKEN);
     deskbell.start_all().await;
-    assert!(deskbell.first_text(OWNER).await.body.contains("Water everywhere"));
+    // Both chats' texts are sent concurrently, so either can arrive first.
+    wait_for_text(deskbell, OWNER, "Water everywhere").await;
     assert!(deskbell.first_text(BORIS).await.body.contains("We can come at ten"));
 }
 
