@@ -33,6 +33,11 @@ test("owner replies to a customer from the SMS link and the admin panel", async 
     await customer.type("#phone", "4155550101");
     await customer.click(".question button.primary");
     await customer.waitFor(".reach", "0101");
+    await customer.click(".reach button");
+    await customer.waitFor("#phone");
+    expect(await customer.isVisible(".reach"), "the prompt replaces the saved number").toBe(false);
+    await customer.click(".question button", "Cancel");
+    await customer.waitFor(".reach", "0101");
   });
 
   await test.step("link page", async () => {

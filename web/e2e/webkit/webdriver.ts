@@ -39,6 +39,10 @@ export class WebKit {
     return this.withElement(selector, text, async () => {});
   }
 
+  async isVisible(selector: string): Promise<boolean> {
+    return !!(await this.evaluate(FIND, selector, ""));
+  }
+
   click(selector: string, text = ""): Promise<void> {
     return this.withElement(selector, text, (element) => post(`${element}/click`, {}));
   }

@@ -13,10 +13,9 @@ export function PostChatPanel(
   props: PostChatProps,
   session: PostChatSession,
 ) {
-  const { presence, outbox, paused } = props.state;
+  const { presence, paused } = props.state;
   const closed = !!presence?.closed;
   const box = useRef<HTMLDivElement>(null);
-  if (!closed || outbox.length > 0) session.hideRating();
   const { offers, isEmailFormOpen } = session;
   const find = (selector: string) => box.current?.querySelector<HTMLElement>(selector);
 

@@ -11,13 +11,14 @@ export function start(host: PostChatHost): PostChatPart {
   host.style(css);
   let current: PostChatSession | undefined;
   /** Starts a new session when the visitor changes, so typed input doesn't carry over. */
-  const getSession = ({ identity }: PostChatProps["state"]) => {
+  const getSession = ({ identity, presence, outbox }: PostChatProps["state"]) => {
     if (!current || current.identity?.token !== identity?.token)
       current = new PostChatSession(host, identity);
+    if (!presence?.closed || outbox.length > 0) current.hideRating();
     return current;
   };
   return {
     After: (props) => PostChatPanel(host, props, getSession(props.state)),
-    hasField: ({ identity }) => !!current && current.identity?.token === identity?.token && current.hasField,
+    hasField: (state) => current?.identity?.token === state.identity?.token && getSession(state).hasField,
   };
 }

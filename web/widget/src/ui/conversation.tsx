@@ -31,9 +31,10 @@ export function Conversation(view: ViewProps) {
   const unreadTotal = unreadCount(state);
   const [confirmingEnd, setConfirmingEnd] = useState(false);
   const [editingContact, setEditingContact] = useState(false);
-  // The prompt keeps its phone field in view, which would scroll a post-chat field away.
-  const showContactPrompt = editingContact || (shouldAskForContact(state) && !postChat.part?.hasField(state));
   const hasAgentReply = timeline.messages.some(({ author }) => author === "agent");
+  const hasPostChatForm = hasAgentReply && postChat.part?.hasField(state);
+  // The prompt keeps its phone field in view, which would scroll a post-chat field away.
+  const showContactPrompt = editingContact || (shouldAskForContact(state) && !hasPostChatForm);
   if (hasAgentReply && !state.paused) void postChat.load();
   const find = (selector: string) => scroller.current?.querySelector(selector);
 
@@ -80,7 +81,7 @@ export function Conversation(view: ViewProps) {
           {linkify(advice.body, false)}
         </p>
       )}
-      <div class="stage">
+      <div class={showContactPrompt || hasPostChatForm ? "stage has-form" : "stage"}>
         <div
           class="scroll"
           ref={scroller}

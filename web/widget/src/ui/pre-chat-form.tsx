@@ -27,7 +27,7 @@ export function PreChatForm(view: ViewProps) {
   }, [draft, info]);
 
   return (
-    <form {...form} class="stranger">
+    <form {...form} class={contactFirst ? "stranger has-contact" : "stranger"}>
       <div class={info || contactFirst ? "scroll" : "scroll early"}>
         <Greeting {...view} />
         <StatusNotices {...view} />
