@@ -7,7 +7,8 @@
 //! because people in a panic may switch languages.
 //!
 //! Built-in phrases also match synonyms and typos, and are suppressed when the customer refers to another
-//! time or only asks a question (see `false_positives`). Neither applies to custom phrases.
+//! time or only asks a question (see `false_positives`). Some match more strictly (see `narrowing`). None of this
+//! applies to custom phrases.
 
 mod arabic;
 mod default_keywords;
@@ -15,6 +16,7 @@ mod false_positives;
 mod grammar;
 mod implied_emergencies;
 mod keyword_rule;
+mod narrowing;
 mod spelling;
 mod synonyms;
 

@@ -25,7 +25,7 @@ const EN: &[&str] = &[
     "leaking all over", "dripping fuse",
     "water coming ceiling", "inches of water", "over the rim", "popped off",
     "spraying everywhere", "geyser", "ankle deep", "knee deep", "pipe broke", "pipe snapped",
-    "won't quit filling", "can't find shutoff",
+    "won't quit filling", "can't find shutoff", "pipe frozen", "pipe froze", "frozen pipe",
     // Gas, fire, electricity
     "gas leak", "gas smell", "smell gas", "rotten eggs", "alarm going off", "alarm goes off", "alarm beeping",
     "feel dizzy", "on fire", "caught fire", "house fire", "smell smoke", "smoke coming", "full of smoke",
@@ -35,7 +35,7 @@ const EN: &[&str] = &[
     "monoxide beeping", "socket bang", "power broken", "power went", "power tripped", "is burning", "steam coming",
     "smell eggs", "monoxide chirping", "outlet hot", "plug hot", "propane smell", "smell propane", "smell sulfur",
     "flames rolling", "flames shooting", "see flames", "burnt smell", "smell burnt", "shocked me",
-    "filling with smoke", "electrical fire",
+    "filling with smoke", "electrical fire", "monoxide leak", "monoxide in",
     // Heating and drains
     "no water", "shivering", "sewage", "toilet backing up", "drain backing up", "no heating", "boiler broken",
     "boiler is out", "boiler not working", "freezing cold", "we are freezing", "sewer coming up",

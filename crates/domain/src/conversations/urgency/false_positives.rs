@@ -10,6 +10,7 @@ use aho_corasick::AhoCorasick;
 
 use super::grammar::fold_digraphs;
 use super::implied_emergencies::ROUTINE;
+use super::narrowing::is_wanted_detector;
 use crate::text::simplify::simplify;
 
 /// How many words before a phrase to search for time cues: "last week I smelled gas".
@@ -190,6 +191,7 @@ pub(super) fn is_false_positive(words: &[String], index: usize, is_one_word: boo
     };
     !has(&NOW_MATCHER, before, after)
         && (has(&OTHER_TIME_MATCHER, dated_before, dated_after)
+            || (is_one_word && is_wanted_detector(words, index))
             || (is_one_word
                 && has(&QUESTION_MATCHER, before, after)
                 && !has(&PERSONAL_MATCHER, before, after)))

@@ -42,23 +42,30 @@ pub(super) static LANGUAGES: [Language; 6] = [
     },
 ];
 
-/// Words that negate the next one or show that it is not current: "not urgent", "servicio de urgencias", "you
-/// fixed a burst pipe".
+/// Words that negate the next one: "not urgent".
 #[rustfmt::skip]
 const NEGATIONS: &[&str] = &[
     "no", "non", "not", "nothing", "never", "hardly", "without", "nobody",
-    "fixed", "repaired", "replaced", "sorted", "service", "services", "servicio", "servicios", "servico", "atendimento",
     "ni", "nada", "ninguna", "ningun", "sin", "tampoco",
     "pas", "rien", "aucun", "aucune", "sans", "jamais",
     "nicht", "nichts", "nix", "kein", "keine", "keinen", "keinerlei", "ohne", "nie",
     "nao", "nem", "nenhum", "nenhuma", "sem",
-    "لا", "ليس", "ليست", "مو", "مش", "ما", "غير", "بدون", "مب", "مافي", "خدمة", "خدمات",
+    "لا", "ليس", "ليست", "مو", "مش", "ما", "غير", "بدون", "مب", "مافي",
 ];
+
+/// Words that make the next one a past job or a service: "you fixed a burst pipe", "servicio de urgencias".
+#[rustfmt::skip]
+const JOBS: &[&str] = &[
+    "fixed", "repaired", "replaced", "sorted", "service", "services", "servicio", "servicios", "servico", "atendimento",
+    "خدمة", "خدمات",
+];
+/// After these, the customer is asking for that job or service: "I need this fixed ASAP".
+const REQUESTS: &[&str] = &["need", "needs", "requesting", "necesito", "necesitamos", "preciso", "besoin"];
 
 /// Words that may come between a negation and the phrase: "not an emergency", "nothing really urgent".
 #[rustfmt::skip]
 const FILLERS: &[&str] = &[
-    "a", "an", "the", "any", "at", "all", "so", "such", "that", "too", "very", "really", "super", "yet", "s",
+    "a", "an", "the", "any", "at", "all", "so", "such", "that", "too", "very", "really", "super", "more", "yet", "s",
     "es", "era", "de", "un", "una", "muy", "tan", "hay", "que", "sea",
     "d", "l", "du", "une", "le", "la", "tres", "si", "trop", "vraiment", "bien", "forcement",
     "sehr", "ganz", "wirklich", "besonders", "direkt", "der", "die", "das", "ein", "eine", "einen",
@@ -66,10 +73,12 @@ const FILLERS: &[&str] = &[
     "حالة", "في", "شي", "شيء", "هو", "هي", "جدا", "كثير",
 ];
 
-/// Words after "emergency" that make it a service or a fixture.
-const SERVICE_NOUNS: &[&str] = &[
-    "callout", "callouts", "service", "services", "fee", "fees", "line", "number", "repairs", "work",
-    "light", "lighting", "lights", "exit", "contact", "fund", "heat", "release",
+/// Words after "emergency" that make it a service, unless the customer asks for it.
+const SERVICE_NOUNS: &[&str] = &["callout", "callouts", "service", "services", "repairs", "work"];
+/// Words after "emergency" that make it a thing.
+const OTHER_NOUNS: &[&str] = &[
+    "fee", "fees", "line", "number", "light", "lighting", "lights", "exit", "contact", "fund", "heat",
+    "release",
 ];
 
 /// Words before "urgent" that make it a question.
@@ -82,14 +91,28 @@ pub(super) fn is_negated(before: &[String], from: &[String]) -> bool {
     let in_negated_list =
         matches!(before, [.., no, _, or] if or == "or" && matches!(no.as_str(), "no" | "not"));
     let mut preceding = before.iter().rev().map(String::as_str).skip_while(|word| FILLERS.contains(word));
-    let has_negation = preceding.next().is_some_and(|word| NEGATIONS.contains(&word));
+    let has_negation = preceding
+        .next()
+        .is_some_and(|word| NEGATIONS.contains(&word) || (JOBS.contains(&word) && !asks_for(before, from)));
     let is_exclamation = preceding.next().is_some_and(|word| matches!(word, "oh" | "ay" | "ah"));
-    let is_service =
-        matches!(from, [first, next, ..] if first == "emergency" && SERVICE_NOUNS.contains(&next.as_str()));
+    let is_noun = |word: &str| {
+        OTHER_NOUNS.contains(&word) || (SERVICE_NOUNS.contains(&word) && !asks_for(before, from))
+    };
+    let is_service = matches!(from, [first, next, ..] if first == "emergency" && is_noun(next));
     let is_question = matches!(before, [.., verb, it] if QUESTION_PREFIXES.contains(&(verb.as_str(), it.as_str())))
         && matches!(from, [first, ..] if matches!(first.as_str(), "urgent" | "dringend"));
     let is_clinic = matches!(from, [first, next, ..] if first == "urgent" && next == "care");
     in_negated_list || is_clinic || is_service || is_question || (has_negation && !is_exclamation)
+}
+
+/// Whether the words lead up to a request, as in "we need" or "get it fixed ASAP".
+fn asks_for(before: &[String], from: &[String]) -> bool {
+    const REQUEST_WORDS_MAX: usize = 5;
+    let near = &before[before.len().saturating_sub(REQUEST_WORDS_MAX)..];
+    match near.iter().rposition(|word| REQUESTS.contains(&word.as_str())) {
+        Some(verb) => !near[..verb].last().is_some_and(|word| NEGATIONS.contains(&word.as_str())),
+        None => from.first().is_some_and(|word| matches!(word.as_str(), "asap" | "urgently")),
+    }
 }
 
 /// Splits a simplified text into words; "cannot", "can't" and "cant" all become "can", "not".

@@ -84,8 +84,8 @@ pub(super) const SITUATIONS: &[(&str, &[&str])] = &[
     ]),
     ("water spreading fast", &[
         "water|leak|leaking|pipe|sump|bucket|buckets|basement|ceiling|kitchen|floor",
-        "spreading|climbing|rising|blasting|dumping|pouring into|shooting|spewing|sheeting|welling|\
-            waterfall|a lake|a river|drenched|gallons a minute|inches deep|foot of water|feet of water|\
+        "spreading|climbing|blasting|dumping|pouring into|shooting|spewing|sheeting|welling|\
+            waterfall|a lake|drenched|gallons a minute|inches deep|foot of water|feet of water|\
             t keep up|cant keep up|out of towels|has reached|filling fast|filling faster|full blast|\
             still running from|huge leak|major leak|massive leak|big leak",
     ]),

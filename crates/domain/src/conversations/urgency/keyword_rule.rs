@@ -6,11 +6,9 @@ use std::iter;
 use super::false_positives::{is_false_positive, is_routine};
 use super::grammar::{LANGUAGES, Language, is_negated, words};
 use super::implied_emergencies::SITUATIONS;
-use super::{default_keywords, synonyms};
+use super::{default_keywords, narrowing, synonyms};
 use crate::text::simplify::{SIMPLIFIED_MAX, simplify, simplify_phrase};
 
-/// Maximum words between two words of a phrase: "pipe burst" matches "the pipe has just now burst".
-const MAX_WORD_GAP: usize = 3;
 const NEEDLE_CHARS: usize = 5;
 
 pub(super) enum Rule {
@@ -25,6 +23,8 @@ pub(super) enum Rule {
 pub(super) struct Phrase {
     language: &'static Language,
     words: Vec<PhraseWord>,
+    /// The most words between two of them.
+    gap: usize,
     /// Built-in phrases also match synonyms, and are ignored when not about the present.
     is_built_in: bool,
 }
@@ -131,33 +131,33 @@ impl Rule {
 impl Phrase {
     fn new(language: &'static Language, phrase: &str, words: &[String]) -> Self {
         let is_built_in = default_keywords::for_language(language.tag).contains(&phrase);
-        let use_synonyms = is_built_in && words.len() > 1;
         let with_synonyms = |word: &String| {
+            let use_synonyms = is_built_in && words.len() > 1 && narrowing::has_synonyms(phrase, word);
             let word = Word::new(language, word);
             let synonyms = if use_synonyms { synonyms::lookup(language, &word.stem) } else { &[] };
             PhraseWord { word, synonyms }
         };
-        Self { language, words: words.iter().map(with_synonyms).collect(), is_built_in }
+        let gap = if is_built_in { narrowing::gap(phrase) } else { narrowing::USUAL_GAP };
+        Self { language, words: words.iter().map(with_synonyms).collect(), gap, is_built_in }
     }
 
     /// Whether the clause contains the phrase, not negated and not about another time.
     fn occurs_in(&self, clause: &Clause) -> bool {
-        let Some((first, rest)) = self.words.split_first() else { return false };
         let words = &clause.words;
-        let stems = clause.stems(self.language);
         (0..words.len()).any(|index| {
-            first.matches_stem(&stems[index])
-                && matches_rest(rest, &stems[index + 1..])
+            self.matches_at(&self.words, clause, index)
                 && !is_negated(&words[..index], &words[index..])
-                && !(self.is_built_in && is_false_positive(words, index, rest.is_empty()))
+                && !(self.is_built_in && is_false_positive(words, index, self.words.len() == 1))
         })
     }
-}
 
-fn matches_rest(phrase: &[PhraseWord], stems: &[String]) -> bool {
-    let Some((next, rest)) = phrase.split_first() else { return true };
-    let near = stems.iter().enumerate().take(MAX_WORD_GAP + 1);
-    near.filter(|(_, stem)| next.matches_stem(stem)).any(|(index, _)| matches_rest(rest, &stems[index + 1..]))
+    /// Whether the `remaining` words of the phrase start at the clause's word `index`.
+    fn matches_at(&self, remaining: &[PhraseWord], clause: &Clause, index: usize) -> bool {
+        let Some((first, rest)) = remaining.split_first() else { return true };
+        clause.stems(self.language).get(index).is_some_and(|stem| first.matches_stem(stem))
+            && (0..=self.gap).any(|gap| self.matches_at(rest, clause, index + 1 + gap))
+            && !(self.is_built_in && narrowing::is_lookalike(&clause.words, index))
+    }
 }
 
 impl PhraseWord {

@@ -11,7 +11,7 @@ use crate::text::simplify::simplify;
 
 #[rustfmt::skip]
 const EN: &[&str] = &[
-    "pouring gushing shooting spraying streaming flowing squirting spurting pissing spilling flooding bubbling",
+    "pouring gushing shooting spraying streaming squirting spurting pissing spilling flooding bubbling",
     "coming running pouring dripping leaking gushing going seeping streaming",
     "ceiling roof floor floorboards wall walls light lights socket sockets window stairs carpet",
     "boiler heating heater furnace radiators",

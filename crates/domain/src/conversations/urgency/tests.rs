@@ -81,7 +81,7 @@ fn misclassified<'a>(messages: &'a str, label: &str) -> Vec<&'a str> {
 fn accuracy_matches_docs() {
     let sets = [include_str!("tests/tuning.tsv"), include_str!("tests/held_out.tsv")];
     let wrong = sets.map(|messages| ["urgent", "calm"].map(|label| misclassified(messages, label).len()));
-    assert_eq!(wrong, [[17, 19], [10, 6]], "misses and false alarms; update docs/benchmarks.md");
+    assert_eq!(wrong, [[19, 18], [10, 5]], "misses and false alarms; update docs/benchmarks.md");
 }
 
 #[test]
@@ -148,6 +148,53 @@ fn past_future_and_hypothetical_events_are_not_urgent() {
         "We looked out the window and saw your van",
     ] {
         assert_eq!(defaults.matches(text), None, "{text}");
+    }
+}
+
+#[test]
+fn names_of_parts_and_everyday_phrases_are_not_urgent() {
+    for text in [
+        "The P-trap under my sink drips",
+        "Good to go now",
+        "The light bulb burned out",
+        "Quote on an outdoor fire pit",
+        "Need a carbon monoxide detector",
+        "Necesito un detector de monóxido de carbono",
+        "The tub overflow gasket is worn",
+        "My spark igniter needs replacing",
+        "Need an outlet for a hot tub",
+        "The wall flashing is rusty",
+        "Put a vent through the roof",
+        "A small fire pit in my backyard",
+        "Quote on fire sprinklers",
+        "No more sparks, thank you",
+        "Do you offer emergency service?",
+        "I don't need emergency service",
+    ] {
+        assert_eq!(UrgentKeywords::default().matches(text), None, "{text}");
+        assert!(!is_hazard(text), "{text}");
+    }
+}
+
+#[test]
+fn requests_for_haste_and_failed_parts_are_urgent() {
+    for text in [
+        "I need this fixed ASAP",
+        "Can you get it repaired urgently",
+        "I need emergency service",
+        "My pipes are frozen",
+        "AC not working need emergency service",
+        "The sewage pump failed",
+    ] {
+        assert!(UrgentKeywords::default().matches(text).is_some(), "{text}");
+    }
+    for text in [
+        "We have a carbon monoxide leak",
+        "Monoxide alarm triggered",
+        "stove on fire extinguisher empty",
+        "The grill is burning out of control",
+    ] {
+        assert!(is_hazard(text), "{text}");
     }
 }
 
