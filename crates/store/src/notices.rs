@@ -21,6 +21,8 @@ methods! {
     /// None if the notifier has no number to call from.
     pub read call_capability() -> Option<CallCapability> => budgets;
     pub change announce_calling(calling: Option<CallCapability>) -> () => calls;
+    /// How many urgent calls were skipped in the last day because of a limit.
+    pub read calls_over_limit(now: Timestamp) -> i64 => calls;
     /// Also returns the call's script.
     pub read call(attempt: AttemptId) -> Option<(Delivery, String)> => calls;
     /// Records that the recipient pressed 1. Idempotent.

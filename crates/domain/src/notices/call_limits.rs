@@ -1,9 +1,10 @@
 //! Rate limits for urgent phone calls. Carriers block numbers that call too often.
 //!
-//! Each priority is counted separately, and so are first calls and repeats. A quarter of each limit is kept for
-//! a source's first urgent chat of the day.
+//! Each priority is counted separately, and so are first calls and later repeats. A chat's first repeat is never
+//! refused, since the limit on first calls bounds those too. A quarter of each limit is kept for a source's first
+//! urgent chat of the day.
 
-use std::collections::HashSet;
+use std::collections::HashMap;
 use std::time::Duration;
 
 use super::priority::Priority;
@@ -17,16 +18,30 @@ const FIRST_CALL_GAP: Duration = Duration::from_mins(1);
 const HOUR: Duration = Duration::from_hours(1);
 pub const CALL_LIMIT_WINDOW: Duration = Duration::from_hours(24);
 
-struct Limits {
-    /// Per phone.
-    per_hour: usize,
-    /// Across all phones, within [`CALL_LIMIT_WINDOW`].
-    per_day: usize,
+/// Per phone.
+const FIRST_CALLS_PER_HOUR: usize = 12;
+/// Per phone.
+const LATER_REPEATS_PER_HOUR: usize = 4;
+/// Across all phones, within [`CALL_LIMIT_WINDOW`].
+const LATER_REPEATS_PER_DAY: usize = 30;
+
+/// Which of a chat's calls to one phone this is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Round {
+    FirstCall,
+    FirstRepeat,
+    LaterRepeat,
 }
 
-/// For a chat's first call to each phone.
-const FIRST_CALLS: Limits = Limits { per_hour: 12, per_day: 50 };
-const REPEATS: Limits = Limits { per_hour: 4, per_day: 30 };
+impl Round {
+    const fn after(earlier_calls: usize) -> Self {
+        match earlier_calls {
+            0 => Self::FirstCall,
+            1 => Self::FirstRepeat,
+            _ => Self::LaterRepeat,
+        }
+    }
+}
 
 /// The call features this deployment supports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -65,31 +80,42 @@ impl RecentCalls {
         is_first_chat: bool,
         now: Timestamp,
     ) -> Result<Timestamp, DeliveryReason> {
-        let is_first_call = self.0.iter().all(|(earlier, _)| *earlier != call);
-        let mut called = HashSet::new();
-        let counted: Vec<_> = self
-            .0
-            .iter()
-            .filter(|(earlier, _)| {
-                earlier.priority == call.priority && called.insert(*earlier) == is_first_call
-            })
-            .collect();
-        let limits = if is_first_call { FIRST_CALLS } else { REPEATS };
-        let share = |limit: usize| if is_first_chat { limit } else { limit * 3 / 4 };
-        let this_hour = counted.iter().filter(|(earlier, at)| earlier.to == call.to && now.since(*at) < HOUR);
-        if this_hour.count() >= share(limits.per_hour) || counted.len() >= share(limits.per_day) {
+        let round = Round::after(self.0.iter().filter(|(earlier, _)| *earlier == call).count());
+        if !self.has_room(call, round, is_first_chat, now) {
             return Err(DeliveryReason::CallLimit);
         }
         let free_at = self.0.iter().filter(|(earlier, _)| earlier.to == call.to).map(|(earlier, at)| {
             let gap = match earlier {
                 _ if earlier.priority < call.priority => FIRST_CALL_GAP,
-                _ if !is_first_call => GAP,
+                _ if round != Round::FirstCall => GAP,
                 _ if is_first_chat => FIRST_CALL_GAP,
                 _ => FIRST_CALL_GAP * 2,
             };
             at.plus(gap).reset_if_beyond(gap, now)
         });
         Ok(free_at.fold(now, Ord::max))
+    }
+
+    fn has_room(&self, call: UrgentCall, round: Round, is_first_chat: bool, now: Timestamp) -> bool {
+        let mut calls_so_far = HashMap::new();
+        let mut today = 0;
+        let mut this_hour = 0;
+        for (earlier, at) in self.0.iter().filter(|(earlier, _)| earlier.priority == call.priority) {
+            let count = calls_so_far.entry(earlier).or_insert(0);
+            if Round::after(*count) == round {
+                today += 1;
+                this_hour += usize::from(earlier.to == call.to && now.since(*at) < HOUR);
+            }
+            *count += 1;
+        }
+        let share = |limit: usize| if is_first_chat { limit } else { limit * 3 / 4 };
+        match round {
+            Round::FirstCall => this_hour < share(FIRST_CALLS_PER_HOUR),
+            Round::FirstRepeat => true,
+            Round::LaterRepeat => {
+                this_hour < share(LATER_REPEATS_PER_HOUR) && today < share(LATER_REPEATS_PER_DAY)
+            }
+        }
     }
 
     /// Like [`Self::next_at`], and counts the call if it can be made now.
@@ -113,15 +139,15 @@ mod tests {
     use crate::time::ManualClock;
 
     #[test]
-    fn chat_repeats_at_most_every_three_minutes_and_four_times_per_hour() {
+    fn chat_repeats_at_most_every_three_minutes_within_hourly_and_daily_limits() {
         let mut calls = RecentCalls::default();
         let to = RecipientId::mint(&ManualClock::new(NOW));
         let mut is_admitted = |minute: &u64| {
             let now = NOW.plus(Duration::from_mins(*minute));
             calls.admit(UrgentCall { to, chat: None, priority: Emergency }, true, now) == Ok(now)
         };
-        assert_eq!((0..70).filter(&mut is_admitted).collect::<Vec<_>>(), [0, 3, 6, 9, 12, 63, 66, 69]);
-        assert_eq!((70..1_400).filter(is_admitted).count(), 31 - 8);
+        assert_eq!((0..70).filter(&mut is_admitted).collect::<Vec<_>>(), [0, 3, 6, 9, 12, 15, 66, 69]);
+        assert_eq!((70..1_400).filter(is_admitted).count(), 32 - 8);
     }
 
     #[test]
@@ -129,8 +155,8 @@ mod tests {
         let clock = ManualClock::new(NOW);
         let to = RecipientId::mint(&clock);
         let call = |priority| UrgentCall { to, chat: Some(ConversationId::mint(&clock)), priority };
-        for (flood, has_many_sources, real, total) in
-            [(Emergency, false, Emergency, 37), (Hazard, false, Emergency, 37), (Emergency, true, Hazard, 50)]
+        for (flood, has_many_sources, real, per_hour) in
+            [(Emergency, false, Emergency, 9), (Hazard, false, Emergency, 9), (Emergency, true, Hazard, 12)]
         {
             let mut calls = RecentCalls::default();
             for minute in 0..1_400 {
@@ -140,7 +166,24 @@ mod tests {
                     calls.next_at(call(real), !has_many_sources, now).unwrap().since(now).as_secs() <= 60
                 );
             }
-            assert_eq!(calls.0.len(), total);
+            assert_eq!(calls.0.len(), 24 * per_hour);
+        }
+    }
+
+    #[test]
+    fn evening_of_false_alarms_leaves_each_new_chat_its_first_call_and_repeat() {
+        let clock = ManualClock::new(NOW);
+        let phones = [(); 4].map(|()| RecipientId::mint(&clock));
+        let mut calls = RecentCalls::default();
+        for number in 0..20 {
+            let chat = Some(ConversationId::mint(&clock));
+            for round in 0..3 {
+                let now = NOW.plus(GAP * (3 * number + round));
+                for to in phones {
+                    let admitted = calls.admit(UrgentCall { to, chat, priority: Emergency }, false, now);
+                    assert!(round == 2 || admitted == Ok(now), "chat {number}, call {round}");
+                }
+            }
         }
     }
 

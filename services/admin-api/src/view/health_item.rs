@@ -150,6 +150,17 @@ impl HealthItem {
         })
     }
 
+    pub(crate) fn for_skipped_calls(count: i64) -> Option<Self> {
+        let calls = if count == 1 { "call was" } else { "calls were" };
+        (count > 0).then(|| Self {
+            title: format!(
+                "{count} urgent {calls} skipped in the last 24 hours because a call limit was reached."
+            ),
+            needs_server_access: false,
+            ..warning(Subject::Calls, "Check the urgent chats in Live Chat, and block any spam.")
+        })
+    }
+
     pub(crate) fn is_alarm(&self) -> bool {
         self.status == HealthStatus::Alarm
     }

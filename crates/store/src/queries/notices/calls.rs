@@ -1,10 +1,10 @@
 //! Phone calls: availability, recent call counts, and claiming a chat by keypress.
 
 use deskbell_domain::conversations::sms_replies::StaffTextState;
-use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery};
+use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery, DeliveryReason};
 use deskbell_domain::notices::call_limits::{CALL_LIMIT_WINDOW, CallCapability, RecentCalls, UrgentCall};
 use deskbell_domain::notices::kind::NoticeType;
-use deskbell_domain::{AttemptId, Timestamp};
+use deskbell_domain::{AttemptId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
@@ -34,6 +34,15 @@ pub(crate) async fn recent(conn: &mut Conn, now: Timestamp) -> QueryResult<Recen
     Ok(RecentCalls(
         calls.iter().filter_map(|(call, at)| Some((UrgentCall::from_delivery(call)?, *at))).collect(),
     ))
+}
+
+pub(crate) async fn calls_over_limit(conn: &mut Conn, now: Timestamp) -> QueryResult<i64> {
+    deliveries::table
+        .filter(deliveries::id.gt(DeliveryId::lowest_at(now.minus(CALL_LIMIT_WINDOW))))
+        .filter(deliveries::reason.eq(DeliveryReason::CallLimit))
+        .count()
+        .get_result(conn)
+        .await
 }
 
 pub(crate) async fn call(conn: &mut Conn, id: AttemptId) -> QueryResult<Option<(Delivery, String)>> {
