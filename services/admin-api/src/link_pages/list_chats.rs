@@ -1,8 +1,10 @@
 //! `GET /r/chat`: lists the chats that links have opened in this browser, or redirects if there is only one.
 
+use std::cmp::Reverse;
+
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
-use deskbell_domain::ConversationId;
+use deskbell_domain::{ConversationId, Timestamp};
 use deskbell_http::Problem;
 use deskbell_store::model::conversation::Conversation;
 use deskbell_store::model::link::OpenedChat;
@@ -66,10 +68,17 @@ async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, P
     Ok(list_page(&title, &content))
 }
 
-/// Waiting chats first, by longest wait, then the rest by latest message.
-fn sort_key(chat: &Conversation) -> (bool, i64) {
-    match chat.waiting_since.filter(|_| is_waiting(chat)) {
-        Some(since) => (false, since.as_micros()),
-        None => (true, -chat.last_message_at.as_micros()),
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum SortKey {
+    UrgentSince(Timestamp),
+    WaitingSince(Timestamp),
+    LastMessage(Reverse<Timestamp>),
+}
+
+fn sort_key(chat: &Conversation) -> SortKey {
+    match chat.needs_reply_since() {
+        Some(since) if chat.urgent_since.is_some() => SortKey::UrgentSince(since),
+        Some(since) => SortKey::WaitingSince(since),
+        None => SortKey::LastMessage(Reverse(chat.last_message_at)),
     }
 }
