@@ -146,7 +146,12 @@ impl Change {
         if self.chat.is_blocked {
             return;
         }
-        self.hand_off(self.owner().handler());
+        if self.chat.is_urgent(self.now) && self.owner().is_claimed() {
+            // The claimant is told to call, and the check on their claim follows.
+            self.set_handling(Handling { is_confirmed: false, handled_at: self.now, ..self.handling });
+        } else {
+            self.hand_off(self.owner().handler());
+        }
         if self.chat.status == Closed {
             self.open();
             self.chat.waiting_since = None;

@@ -25,7 +25,7 @@ pub struct UndeliveredReply<'a> {
     pub seq: i64,
     pub replied_at: Timestamp,
     pub reason: Option<DeliveryReason>,
-    /// The recipient who replied by phone; `None` for the admin panel.
+    /// The recipient who replied by phone, or else an emergency's claimant.
     pub by_phone: Option<RecipientId>,
     pub is_urgent: bool,
     pub name: Option<&'a str>,

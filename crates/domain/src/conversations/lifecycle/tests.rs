@@ -121,6 +121,13 @@ fn claim_is_refused_only_while_a_teammate_handles_the_chat() {
 }
 
 #[test]
+fn failed_reply_leaves_an_emergency_claimed_but_unconfirmed() {
+    let failed = after(&[message(Urgent), reply(), Event::ReplyFailed { seq: 2 }]);
+    assert_eq!(failed.owner(), Owner::Claimed(phone(1).person.id));
+    assert!(!failed.handling.is_confirmed);
+}
+
+#[test]
 fn expired_urgency_stays_expired() {
     let next_day = Change { now: START.plus(Duration::from_hours(24)), ..after(&[message(Urgent), reply()]) };
     for event in

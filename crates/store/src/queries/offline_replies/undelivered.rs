@@ -13,7 +13,7 @@ use diesel::dsl::sql;
 use diesel::prelude::*;
 use diesel::sql_types::Bool;
 
-use super::conversations::{conversation, lifecycle};
+use super::conversations::{conversation, handling, lifecycle};
 use super::notices::enqueue::{enqueue, planning_context};
 use super::notices::linked_chats;
 use super::{Conn, reachability, suppressions};
@@ -141,11 +141,15 @@ pub(crate) async fn notify_staff(
     let now = clock.now();
     let urgent =
         conversation::urgent_message(conn, chat).await?.map(|message| message.body_with_file_labels());
+    // An emergency stays with its claimant, so the rest of the team isn't woken.
+    let owner = handling::owner(conn, chat, now).await?;
+    let claimant = owner.handler().filter(|_| owner.is_claimed() && chat.is_urgent(now));
+    let claimant = claimant.and_then(|id| setup.recipients.iter().find(|person| person.is_teammate(id)));
     let undelivered = UndeliveredReply {
         seq: chat.undelivered_seq,
         reason: reachability::rows(conn, vec![chat.id]).await?.pop().and_then(|row| row.undelivered_reason()),
         replied_at: reply.created_at,
-        by_phone: reply.recipient_id,
+        by_phone: reply.recipient_id.or(claimant.map(|person| person.id)),
         is_urgent: chat.is_urgent(now),
         name: chat.name.as_deref(),
         first_message: &first.map(|first| first.body_with_file_labels()).unwrap_or_default(),

@@ -39,7 +39,7 @@ async fn claim_in_the_panel_is_checked() {
 }
 
 #[tokio::test]
-async fn undeliverable_reply_restarts_escalation() {
+async fn claim_by_an_undeliverable_reply_is_checked() {
     play(Scenario { has_landline: true, ..NIGHT }, &[Write(Emergency), ReplyByText(0)]).await;
 }
 

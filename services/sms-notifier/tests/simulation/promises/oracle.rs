@@ -189,7 +189,8 @@ impl Oracle {
     }
 
     pub fn reply_did_not_arrive(&mut self, expects_reminder: bool) {
-        self.handed_off();
+        // The claim stands until it's checked.
+        self.escalate_from(self.now.plus(Duration::from_mins(30)));
         if expects_reminder {
             self.expect(
                 Promise::Remind,
