@@ -1,6 +1,7 @@
 //! Reminders, escalations, and announcements for the chats that are due.
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::phone::Country;
 
 use crate::backend::methods;
 use crate::model::wait::{BuildWaitEvent, CheckedWaits};
@@ -10,6 +11,6 @@ methods! {
 
     /// Checks the waits that are due. Returns the events written, leased until `lease_until`.
     pub change check_waits(
-        now: Timestamp, lease_until: Timestamp, limit: i64, build_event: &BuildWaitEvent<'_>,
+        now: Timestamp, lease_until: Timestamp, limit: i64, default_country: Country, build_event: &BuildWaitEvent<'_>,
     ) -> CheckedWaits;
 }

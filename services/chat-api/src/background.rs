@@ -51,8 +51,13 @@ impl Background {
         let lease = settings.outbox.lease();
         let limits = IngestLimits { publish_lease: lease, ..IngestLimits::default() };
         let (ingest, writer) = IngestWriter::spawn(store.clone(), limits, events.clone());
-        let waits =
-            WaitReminders { store: store.clone(), clock: Arc::clone(clock), events, publish_lease: lease };
+        let waits = WaitReminders {
+            store: store.clone(),
+            clock: Arc::clone(clock),
+            events,
+            publish_lease: lease,
+            default_country: settings.notifications.default_country(),
+        };
         let mut tasks = Tasks::new(shutdown.clone()).slower_while_idle(store.last_change());
         tasks.watch("storing messages", writer);
         tasks.spawn("reloading settings", refresher.run(shutdown.clone()));

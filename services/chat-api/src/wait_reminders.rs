@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_domain::Clock;
+use deskbell_domain::phone::Country;
 use deskbell_runtime::Schedule;
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::{Store, StoreResult};
@@ -24,6 +25,7 @@ pub(crate) struct WaitReminders {
     pub(crate) events: mpsc::Sender<OutboxEvent>,
     /// How long the relay holds events before a sweeper may take them.
     pub(crate) publish_lease: Duration,
+    pub(crate) default_country: Country,
 }
 
 impl WaitReminders {
@@ -34,7 +36,9 @@ impl WaitReminders {
             let lease_until = now.plus(self.publish_lease);
             let checked = self
                 .store
-                .check_waits(now, lease_until, BATCH_SIZE.into(), &|due| wait_event(due, &*self.clock))
+                .check_waits(now, lease_until, BATCH_SIZE.into(), self.default_country, &|due| {
+                    wait_event(due, &*self.clock)
+                })
                 .await?;
             for event in checked.events {
                 if self.events.try_send(event).is_err() {

@@ -153,7 +153,7 @@ impl BundleSummary {
         };
         let name = |facts: &NoticeFacts| {
             let text = || (notices.len() <= QUOTED_MAX).then(|| label(None, Some(&facts.preview), true));
-            facts.customer_name.clone().or_else(text)
+            name_with_number(facts, clock).or_else(text)
         };
         let mut waiting = notices.to_vec();
         waiting.sort_by_key(since);
@@ -164,10 +164,19 @@ impl BundleSummary {
             customers: waiting.len(),
             names: waiting.iter().filter_map(|(facts, _)| name(facts)).collect(),
             latest: quoted.map_or_else(Default::default, |(facts, _)| {
-                (facts.customer_name.clone(), facts.preview.clone())
+                (name_with_number(facts, clock), facts.preview.clone())
             }),
             oldest_since: waiting.first().map_or_else(String::new, |first| clock.format_past(since(first))),
         }
+    }
+}
+
+/// Adds the number of a customer who can't be texted.
+fn name_with_number(facts: &NoticeFacts, clock: &BusinessClock) -> Option<String> {
+    let number = facts.callback.as_ref().filter(|to| !to.can_text).and_then(|to| to.number(clock.country()));
+    match (facts.customer_name.clone(), number) {
+        (Some(name), Some(number)) => Some(format!("{name} at {number}")),
+        (name, number) => number.or(name),
     }
 }
 

@@ -7,7 +7,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use super::policy::Occasion;
 use super::priority::{Priority, Reserve};
-use super::template_facts::{NoticeFacts, TextLength};
+use super::template_facts::{Callback, NoticeFacts, TextLength};
 use crate::delivery::DeliveryReason;
 use crate::enum_names::NameError;
 
@@ -281,6 +281,7 @@ impl NoticeKind {
     pub const fn segments(self, facts: &NoticeFacts) -> u32 {
         match (self, facts.length) {
             (Self::Chat(_), TextLength::Full) => FULL_TEXT_SEGMENTS,
+            _ if matches!(facts.callback, Some(Callback { can_text: false, .. })) => 2,
             (_, TextLength::Repeat) => 1,
             _ if facts.callback.is_some() => 2,
             (Self::Assigned, _) if facts.is_in_conversation => 2,

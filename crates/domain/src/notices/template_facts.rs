@@ -59,7 +59,7 @@ pub struct NoticeFacts {
     /// The teammate who has the urgent chat, unless that's the recipient.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub claimed_by: Option<String>,
-    /// Set for a missed call.
+    /// Set for a missed call, and for a customer who can't be texted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub callback: Option<Callback>,
     /// Whether the recipient is on call or the handler. `None` if no one is, so the owner is texted first.
@@ -122,7 +122,7 @@ pub enum TextLength {
     Repeat,
 }
 
-/// How to reach a caller.
+/// How to reach a customer by phone.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Callback {
     pub phone: String,
@@ -130,10 +130,13 @@ pub struct Callback {
 }
 
 impl Callback {
+    pub(super) fn number(&self, country: Country) -> Option<String> {
+        PhoneNumber::parse(&self.phone, country).ok().map(|number| number.format_for(country))
+    }
+
     /// `None` if the number can't be dialed, but a reply may still arrive.
     pub fn instructions(&self, country: Country) -> Option<String> {
-        let Ok(number) = PhoneNumber::parse(&self.phone, country).map(|number| number.format_for(country))
-        else {
+        let Some(number) = self.number(country) else {
             return (!self.can_text).then(|| "Can't text them: invalid number".to_owned());
         };
         Some(if self.can_text {
@@ -156,7 +159,7 @@ impl NoticeFacts {
         let callback = self
             .callback
             .as_ref()
-            .filter(|_| self.length != TextLength::Repeat)
+            .filter(|to| self.length != TextLength::Repeat || !to.can_text)
             .and_then(|to| to.instructions(country));
         confirm.into_iter().chain(callback).reduce(|first, second| format!("{first} {second}"))
     }

@@ -6,7 +6,7 @@ use deskbell_domain::conversations::lifecycle::{Chat, Event};
 use deskbell_domain::notices::policy::{
     ACTIVE_CHAT_WINDOW, Audience, CustomerMessage, Intent, Occasion, PhoneReply, Wait, WaitNotice,
 };
-use deskbell_domain::notices::template_facts::Callback;
+use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use diesel::QueryResult;
 
@@ -28,6 +28,7 @@ pub(crate) async fn check_waits(
     now: Timestamp,
     lease_until: Timestamp,
     limit: i64,
+    default_country: Country,
     build_event: &BuildWaitEvent<'_>,
 ) -> QueryResult<CheckedWaits> {
     in_transaction!(conn, async |conn| {
@@ -49,7 +50,7 @@ pub(crate) async fn check_waits(
             let mut loaded = LoadedWait::load(conn, &chat, &settings, now).await?;
             loaded.find_unannounced(conn, has_new_messages).await?;
             bytes += loaded.requests.iter().map(|message| message.body.len()).sum::<usize>();
-            let (event, next_at) = loaded.check(conn, stored, build_event).await?;
+            let (event, next_at) = loaded.check(conn, stored, default_country, build_event).await?;
             checked.next_at = checked.next_at.into_iter().chain(next_at).min();
             if let Some(event) = event {
                 events::insert_outbox(conn, &event, now, lease_until).await?;
@@ -156,6 +157,7 @@ impl<'a> LoadedWait<'a> {
         &self,
         conn: &mut Conn,
         stored: Chat,
+        default_country: Country,
         build_event: &BuildWaitEvent<'_>,
     ) -> QueryResult<(Option<OutboxEvent>, Option<Timestamp>)> {
         let Self { chat, now, .. } = *self;
@@ -164,7 +166,7 @@ impl<'a> LoadedWait<'a> {
         lifecycle::apply_loaded(conn, chat.id, stored, self.wait.handling, Event::Checked(check), now)
             .await?;
         let event = match check.notice {
-            Some(notice) => self.event(conn, notice, build_event).await?,
+            Some(notice) => self.event(conn, notice, default_country, build_event).await?,
             None => None,
         };
         Ok((event, check.repeat_at.into_iter().chain(check.announce_at).min()))
@@ -184,6 +186,7 @@ impl<'a> LoadedWait<'a> {
         &self,
         conn: &mut Conn,
         notice: WaitNotice,
+        default_country: Country,
         build_event: &BuildWaitEvent<'_>,
     ) -> QueryResult<Option<OutboxEvent>> {
         let Self { chat, settings, now, .. } = *self;
@@ -198,12 +201,11 @@ impl<'a> LoadedWait<'a> {
             && !notice.is_urgent
             && !matches!(notice.audience, Audience::ActivePhone(_));
         let quoted = if may_be_held { &self.unread } else { subject };
-        let callback = match chat.phone.clone().filter(|_| quoted.iter().any(Message::is_call)) {
-            Some(phone) => Some(Callback {
-                phone,
-                can_text: reachability::visitor_reachability(conn, chat.id).await?.can_text(),
-            }),
-            None => None,
+        let has_called = quoted.iter().any(Message::is_call);
+        let callback = if has_called || notice.occasion != Occasion::Message {
+            reachability::callback(conn, chat, settings, default_country).await?
+        } else {
+            None
         };
         Ok(Some(build_event(&DueNotice {
             conversation: chat,
@@ -212,7 +214,7 @@ impl<'a> LoadedWait<'a> {
             trigger,
             quoted,
             urgent_message: urgent_message.as_ref(),
-            callback,
+            callback: callback.filter(|callback| has_called || !callback.can_text),
             settings,
             now,
         })))

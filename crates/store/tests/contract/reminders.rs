@@ -3,6 +3,7 @@
 use deskbell_domain::UserId;
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::{DisabledReason, Recipient, RecipientRole};
 use deskbell_store::model::conversation::ConversationChange;
@@ -44,7 +45,7 @@ async fn poll_reminders(db: &Db, store: &Store) -> (Vec<OutboxEvent>, Vec<String
         summaries.lock().unwrap().push(format!("{:?}: {}", due.notice.occasion, bodies.join(" ")));
         event(db, "unassigned_chat")
     };
-    let checked = store.check_waits(db.now(), db.in_s(30), 5, &build).await.unwrap();
+    let checked = store.check_waits(db.now(), db.in_s(30), 5, Country::US, &build).await.unwrap();
     (checked.events, summaries.into_inner().unwrap())
 }
 

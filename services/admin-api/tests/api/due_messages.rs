@@ -3,6 +3,7 @@
 use std::sync::Mutex;
 use std::time::Duration;
 
+use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock as _, EventId};
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::model::wait::DueNotice;
@@ -26,7 +27,7 @@ impl TestApp {
         // Retry, because a poll skips chats that the service has locked.
         wait_until("a wait is due", Duration::from_secs(15), async || {
             let at = *check_at.lock().unwrap();
-            let checked = self.store.check_waits(at, at, 10, &record).await.unwrap();
+            let checked = self.store.check_waits(at, at, 10, Country::US, &record).await.unwrap();
             *check_at.lock().unwrap() = checked.next_at.unwrap_or(at);
             let ids: Vec<_> = checked.events.iter().map(|event| event.id).collect();
             self.store.mark_published(&ids, at).await.unwrap();

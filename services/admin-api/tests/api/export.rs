@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use deskbell_admin_api::{ImportOptions, ImportSummary, import};
 use deskbell_domain::Clock as _;
+use deskbell_domain::phone::Country;
 use deskbell_domain::team::bearer_token::VisitorToken;
 use deskbell_store::Visitor;
 use serde_json::{Value, json};
@@ -134,7 +135,9 @@ async fn import_is_complete_idempotent_and_sends_no_notices(new: TestApp) {
     let later = done.oldest.unwrap().plus(Duration::from_secs(3_600));
     assert_eq!(
         new.store
-            .check_waits(later, later, 9, &|_| panic!("an imported chat must not trigger a reminder"))
+            .check_waits(later, later, 9, Country::US, &|_| panic!(
+                "an imported chat must not trigger a reminder"
+            ))
             .await
             .unwrap()
             .chats,

@@ -1,5 +1,6 @@
 use std::time::Duration;
 
+use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{Clock as _, EventId};
 use deskbell_events::EventName;
@@ -53,7 +54,7 @@ async fn disabled_reminder_resumes_when_reenabled(app: TestApp) {
     save_types(&app, &["new_chat"], 0).await;
     app.clock.advance(MINUTE * 5);
     let now = app.clock.now();
-    app.store.check_waits(now, now, 10, &|_| panic!("reminders are off")).await.unwrap();
+    app.store.check_waits(now, now, 10, Country::US, &|_| panic!("reminders are off")).await.unwrap();
     app.clock.advance(MINUTE * 5);
     save_types(&app, &["new_chat", "unassigned_chat"], 1).await;
     let reminder = next_reminder(&mut events).await;

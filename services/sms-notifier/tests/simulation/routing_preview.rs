@@ -14,6 +14,7 @@ use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::notices::templates::{CallScript, ComposeInput, SmsText};
 use deskbell_domain::offline_replies::SenderKind;
+use deskbell_domain::phone::Country;
 use deskbell_domain::routing::preview::{PreviewInput, preview_routing};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::TokenHash;
@@ -177,7 +178,8 @@ async fn simulate_notices(
     while clock.now().since(scenario.at) < COMPARISON_WINDOW {
         let now = clock.now();
         if next_check_at.is_some_and(|at| at <= now) {
-            let checked = store.check_waits(now, now, 1, &|due| wait_event(due, &**clock)).await.unwrap();
+            let checked =
+                store.check_waits(now, now, 1, Country::US, &|due| wait_event(due, &**clock)).await.unwrap();
             next_check_at = checked.next_at;
             events.extend(checked.events.into_iter().map(|event| event.payload));
         }

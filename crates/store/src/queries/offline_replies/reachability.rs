@@ -3,14 +3,16 @@
 use deskbell_domain::conversations::Via;
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::template_facts::NoticeFacts;
+use deskbell_domain::notices::template_facts::{Callback, NoticeFacts};
 use deskbell_domain::notices::templates::fits_in_text;
-use deskbell_domain::offline_replies::{Destination, TextConsent};
-use deskbell_domain::phone::Country;
+use deskbell_domain::offline_replies::{Destination, OfflineReplyPolicy, TextConsent};
+use deskbell_domain::phone::{Country, extract_number};
+use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
+use super::notices::budgets;
 use super::notices::enqueue::{insert_deliveries, planning_context};
 use super::{Conn, reply_visibility, send_checks, suppressions};
 use crate::model::conversation::Conversation;
@@ -220,6 +222,24 @@ pub(crate) async fn visitor_reachability(
     let email = is_opted_out(&row.email) || is_text_only;
     let ruled_out = text.then_some(Via::Text).into_iter().chain(email.then_some(Via::Mail)).collect();
     Ok(VisitorChannels { ruled_out, lacks_consent, is_text_only })
+}
+
+/// The customer's number, and whether a reply can be texted to it.
+pub(crate) async fn callback(
+    conn: &mut Conn,
+    chat: &Conversation,
+    settings: &NotificationSettings,
+    default_country: Country,
+) -> QueryResult<Option<Callback>> {
+    let Some(typed) = &chat.phone else { return Ok(None) };
+    let sender = budgets::announced(conn).await?;
+    let texting = OfflineReplyPolicy { settings, default_country, sender, email: None, recipients: &[] };
+    let Some(phone) = extract_number(typed, texting.country()) else { return Ok(None) };
+    let can_text = texting.textable_number(Some(typed)).is_ok()
+        && !chat.has_undelivered_reply()
+        && visitor_reachability(conn, chat.id).await?.can_text()
+        && suppressions::find_suppressed(conn, vec![phone.clone()]).await?.is_empty();
+    Ok(Some(Callback { phone, can_text }))
 }
 
 fn progress(chat: &Conversation, row: &OfflineReplyRow, texts: &[Delivery]) -> Option<OfflineReplyProgress> {

@@ -230,7 +230,8 @@ impl System {
 
     pub async fn check_waits(&mut self) {
         let now = self.clock.now();
-        let checked = self.store.check_waits(now, now, BATCH, &|due| wait_event(due, &*self.clock)).await;
+        let checked =
+            self.store.check_waits(now, now, BATCH, Country::US, &|due| wait_event(due, &*self.clock)).await;
         self.events.extend(checked.unwrap().events.into_iter().map(|event| event.payload));
     }
 

@@ -115,7 +115,7 @@ impl World {
         let lease_until = now.plus(Duration::from_secs(30));
         let raised = self
             .store
-            .check_waits(now, lease_until, 100, &|due| wait_event(due, clock))
+            .check_waits(now, lease_until, 100, Country::US, &|due| wait_event(due, clock))
             .await
             .unwrap()
             .events;
