@@ -2,7 +2,7 @@
 //!
 //! 1. A plain text is forwarded only as a prompt response to the last announced message, or to continue a text
 //!    that was just forwarded.
-//! 2. Any other topic forces a question, and so do auto-replies and other people's names.
+//! 2. Any other topic forces a question, and so do auto-replies, other people's names, and a call from us.
 //! 3. `Name:`, `Name,`, or `number:` goes to its one open match, or gets a question, as a guessed name always does.
 //! 4. In a question, 1 is the likeliest customer. If that person has no chat, there is no 1.
 //! 5. A thread has one question, and its numbers never change their meaning. More texts join it, unless they

@@ -35,6 +35,8 @@ pub struct ReplyRouter<'a> {
     pub history: &'a [Activity],
     /// Whether the thread is a per-chat number's.
     pub is_dedicated: bool,
+    /// Whether the text may have been sent to decline our call: "Can I call you later?"
+    pub is_being_called: bool,
     pub teammates: &'a [String],
     /// The names of customers that the sender may know, but can't reach from this thread.
     pub other_customers: &'a [String],
@@ -157,6 +159,9 @@ impl ReplyRouter<'_> {
     }
 
     fn forward<'t>(&self, chat: ConversationId, text: &'t str) -> Decision<'t> {
+        if self.is_being_called && parse_lone_digit(text) != Some(1) {
+            return self.ask(self.chat(chat).as_slice(), Some(text), None);
+        }
         let action = ReplyAction::Forward { chat, text, needs_receipt: self.needs_receipt(chat) };
         decide(action, Talking { chat, at: self.now })
     }

@@ -1,3 +1,4 @@
+mod emergencies;
 mod names;
 mod reminders;
 mod text_forms;
@@ -15,14 +16,21 @@ struct Phone {
     history: Vec<Activity>,
     state: ThreadState,
     held: Vec<String>,
+    is_being_called: bool,
 }
 
 impl Phone {
     /// The customers' numbers are 415-555-0100, -0101, and so on.
     fn notified_of(names: &[&str]) -> Self {
         let clock = ManualClock::new(Timestamp::from_micros(1_780_000_000_000_000));
-        let mut phone =
-            Self { clock, chats: vec![], history: vec![], state: ThreadState::Idle, held: vec![] };
+        let mut phone = Self {
+            clock,
+            chats: vec![],
+            history: vec![],
+            state: ThreadState::Idle,
+            held: vec![],
+            is_being_called: false,
+        };
         for name in names {
             phone.new_chat(name);
         }
@@ -84,6 +92,7 @@ impl Phone {
                 chats: &self.chats,
                 history: &self.history,
                 is_dedicated: false,
+                is_being_called: self.is_being_called,
                 teammates: &["Leo Brown".to_owned()],
                 other_customers: &["Zoe".to_owned()],
                 now: self.clock.now(),

@@ -1,10 +1,12 @@
 //! Phone calls: availability, recent call counts, and claiming a chat by keypress.
 
+use std::time::Duration;
+
 use deskbell_domain::conversations::sms_replies::StaffTextState;
-use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery, DeliveryReason};
+use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery, DeliveryReason, DeliveryState};
 use deskbell_domain::notices::call_limits::{CALL_LIMIT_WINDOW, CallCapability, RecentCalls, UrgentCall};
 use deskbell_domain::notices::kind::NoticeType;
-use deskbell_domain::{AttemptId, DeliveryId, Timestamp};
+use deskbell_domain::{AttemptId, DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
@@ -12,6 +14,11 @@ use super::{Conn, budgets};
 use crate::model::delivery::delivery_columns;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries, recipients, sender_budgets, sms_answers};
+
+/// A call whose end was never reported is over by then.
+const CALL_DURATION_MAX: Duration = Duration::from_mins(3);
+/// How long the text that declines a call may take to arrive.
+const DECLINING_TEXT_DELAY: Duration = Duration::from_secs(20);
 
 pub(crate) async fn announce_calling(conn: &mut Conn, calling: Option<CallCapability>) -> QueryResult<()> {
     if calling.is_some() {
@@ -43,6 +50,24 @@ pub(crate) async fn calls_over_limit(conn: &mut Conn, now: Timestamp) -> QueryRe
         .count()
         .get_result(conn)
         .await
+}
+
+/// Whether our call to this person was in progress, or had just ended without a keypress. Declining a call often
+/// sends it to voicemail, so that counts too.
+pub(crate) async fn is_being_called(
+    conn: &mut Conn,
+    person: RecipientId,
+    at: Timestamp,
+) -> QueryResult<bool> {
+    use DeliveryState::{Accepted, Ambiguous, Sending, Sent, Undelivered};
+    let just_ended =
+        deliveries::state.eq(Undelivered).and(deliveries::updated_at.ge(at.minus(DECLINING_TEXT_DELAY)));
+    let calls = attempts::table
+        .inner_join(deliveries::table)
+        .filter(attempts::started_at.between(at.minus(CALL_DURATION_MAX), at))
+        .filter(deliveries::recipient_id.eq(person).and(deliveries::provider.eq(CALL)))
+        .filter(deliveries::state.eq_any([Sending, Ambiguous, Accepted, Sent]).or(just_ended));
+    Ok(calls.count().get_result::<i64>(conn).await? > 0)
 }
 
 pub(crate) async fn call(conn: &mut Conn, id: AttemptId) -> QueryResult<Option<(Delivery, String)>> {

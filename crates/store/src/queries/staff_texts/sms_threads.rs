@@ -10,7 +10,7 @@ use diesel::prelude::*;
 
 use super::business::settings;
 use super::notices::recipient_activity::{self, LOOK_BACK};
-use super::notices::{last_restore, reply_topics};
+use super::notices::{calls, last_restore, reply_topics};
 use super::team::recipients;
 use super::{Conn, notified_chats};
 use crate::model::sms_reply::SmsReplyRow;
@@ -25,6 +25,7 @@ pub(super) struct Thread {
     pub(super) state: ThreadState,
     history: Vec<Activity>,
     is_dedicated: bool,
+    is_being_called: bool,
     teammates: Vec<String>,
     other_customers: Vec<String>,
     now: Timestamp,
@@ -76,6 +77,7 @@ impl Thread {
             teammates: teammates.map(|person| person.name).collect(),
             other_customers: notified_chats::other_names(conn, &chats, now.minus(LOOK_BACK)).await?,
             is_dedicated: number.is_some(),
+            is_being_called: calls::is_being_called(conn, sender.id, now).await?,
             chats,
             history,
             now,
@@ -91,6 +93,7 @@ impl Thread {
             chats: &self.chats,
             history: &self.history,
             is_dedicated: self.is_dedicated,
+            is_being_called: self.is_being_called,
             teammates: &self.teammates,
             other_customers: &self.other_customers,
             now: self.now,

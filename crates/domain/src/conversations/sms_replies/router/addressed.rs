@@ -29,7 +29,9 @@ impl ReplyRouter<'_> {
             ([one], None) if !one.is_closed && !one.is_unannounced => self.select(one.id),
             ([one], Some(text)) if guesses.is_empty() && self.is_certain(name, one) => {
                 match self.question() {
-                    Some(_) if !self.is_held(text) => self.keep(self.forward(one.id, text).action),
+                    Some(_) if !self.is_held(text) && !self.is_being_called => {
+                        self.keep(self.forward(one.id, text).action)
+                    }
                     _ => self.forward(one.id, text),
                 }
             }
