@@ -54,6 +54,15 @@ pub enum Author {
 crate::stable_names!(ConversationStatus { Waiting = "waiting", Open = "open", Closed = "closed" });
 crate::stable_names!(Author { Visitor = "visitor", Agent = "agent" });
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReplySource {
+    Person,
+    /// An API token. Its reply ends the wait, but its creator doesn't become the chat's handler.
+    Token,
+    /// An API token whose replies are automatic. The customer is still waiting for a person.
+    AutomaticToken,
+}
+
 /// A messaging channel other than the chat widget.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]

@@ -17,6 +17,7 @@ pub mod integration;
 pub mod invitation;
 pub mod link;
 pub mod marker;
+pub(crate) mod message;
 pub mod new_text;
 pub mod note;
 pub mod offline_reply;

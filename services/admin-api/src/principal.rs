@@ -6,6 +6,7 @@ use std::time::Duration;
 use actix_web::dev::Payload;
 use actix_web::http::StatusCode;
 use actix_web::{FromRequest, HttpMessage as _, HttpRequest};
+use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::push_device::Device;
 use deskbell_domain::team::user::UserRole;
@@ -26,6 +27,7 @@ pub(crate) struct CurrentUser {
     pub(crate) name: String,
     pub(crate) role: UserRole,
     pub(crate) session: TokenHash,
+    pub(crate) reply_source: ReplySource,
     /// When the user last logged in or confirmed their identity.
     authenticated_at: Timestamp,
     /// Set if the request authenticated with an API token.
@@ -52,6 +54,7 @@ impl CurrentUser {
             name: user.name,
             role: user.role,
             session: token,
+            reply_source: ReplySource::Person,
             authenticated_at,
             token_name: None,
         }
@@ -66,6 +69,11 @@ impl CurrentUser {
             name,
             role: role.min(token.role),
             session: hash,
+            reply_source: if token.has_automatic_replies {
+                ReplySource::AutomaticToken
+            } else {
+                ReplySource::Token
+            },
             authenticated_at: now,
             token_name: Some(token.name),
         }

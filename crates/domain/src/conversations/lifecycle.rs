@@ -7,9 +7,9 @@
 //! - Speaking to the customer or choosing **No reply needed**, unless the customer has written since.
 //! - Closing or blocking the chat. If staff reopen it, the wait resumes.
 //!
-//! Reading, claiming, assigning, and auto-replies don't. Nor does a text from someone who doesn't know that the customer
-//! is waiting, such as a **New text** from an API token or to a chat with unread messages
-//! ([`Chat::is_answered_by_new_text`]). The store adds it without an event.
+//! Reading, claiming, assigning, auto-replies, and an API token's automatic replies don't. Nor does a text from someone
+//! who doesn't know that the customer is waiting, such as a **New text** from an API token or to a chat with unread
+//! messages ([`Chat::is_answered_by_new_text`]). The store adds it without an event.
 //!
 //! An answered chat needs a reply again if the reply isn't delivered, the chat is transferred, or it's an emergency
 //! that is assigned or released.

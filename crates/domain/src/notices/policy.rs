@@ -4,7 +4,7 @@
 //!   emergency, it goes to the team.
 //! - **Remind** ([`waits`]): an ordinary wait gets up to two reminders, and is listed in two digests.
 //! - **Escalate** ([`emergencies`]): an emergency repeats for up to 12 hours, until a claim is confirmed or its wait
-//!   ends. A reply from an API token ends it too.
+//!   ends. A reply from an API token ends it too, unless the token's replies are automatic.
 //!
 //! The **handler** last replied, claimed, or was assigned, within 12 hours. An API token is never the handler, and a
 //! chat that the customer reopens has none. If there is none, or they can't be reached, their notices go to whoever is

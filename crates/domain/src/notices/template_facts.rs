@@ -94,6 +94,9 @@ pub struct ReplyFacts {
     /// Whether no email may replace the text, because the address may be someone else's.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_text_only: bool,
+    /// Whether the text holds only an API token's automatic replies.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_automated: bool,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_safety_advice: bool,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

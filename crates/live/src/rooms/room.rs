@@ -71,7 +71,7 @@ impl Room {
         self.last_seq = Some(message.seq);
         self.broadcast(message.seq, RoomEvent::Message(message), encoder);
         // A reply implies that the agent has seen earlier messages, and any message reopens the conversation.
-        if message.author == Author::Agent && message.auto.is_none() {
+        if message.counts_as_reply() {
             self.advance_seen(Author::Agent, message.seq, encoder);
         }
         if self.state.closed {

@@ -72,6 +72,7 @@ fn message(seq: i64) -> Message {
         recipient_id: None,
         privacy: None,
         auto: None,
+        is_automated: false,
     }
 }
 

@@ -179,6 +179,7 @@ impl StartConversation {
             recipient_id: None,
             privacy: self.privacy(),
             auto: None,
+            is_automated: false,
         }
     }
 }

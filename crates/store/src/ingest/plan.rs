@@ -148,6 +148,7 @@ fn plan_append(
         recipient_id: None,
         privacy: command.privacy,
         auto: None,
+        is_automated: false,
     };
     plan.created_at = plan.created_at.max(command.now);
     if let Some(event) = command.urgent_event.filter(|_| effects.raises_urgent_notice) {

@@ -123,4 +123,5 @@ pub struct ApiToken {
     /// Accurate to the minute.
     pub last_used_at: Option<Timestamp>,
     pub is_read_only: bool,
+    pub has_automatic_replies: bool,
 }

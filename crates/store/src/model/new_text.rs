@@ -1,6 +1,7 @@
 //! A text that staff send to a phone number instead of to a chat.
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::phone::{Country, PhoneNumber};
 
@@ -16,7 +17,7 @@ pub struct NewText {
     pub reply: NewReply,
     pub sender: Assignee,
     /// A script's text never counts as the reply that a customer is waiting for.
-    pub is_automated: bool,
+    pub source: ReplySource,
     /// Set if the sender says that the customer agreed to texts. Its target is filled in.
     pub consent: Option<AuditEntry>,
     pub default_country: Country,

@@ -63,7 +63,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{BigInt, Binary, Bool, Id, Instant, Integer, Json, Nullable, Text};
     messages (conversation_id, seq) {
         conversation_id -> Id,
         seq -> BigInt,
@@ -81,6 +81,8 @@ diesel::table! {
         files -> Nullable<Text>,
         /// An `AutoReplyKind`. Null for anything that a person wrote.
         auto -> Nullable<Text>,
+        /// Set for a reply from an API token whose replies are automatic.
+        is_automated -> Bool,
     }
 }
 

@@ -44,6 +44,7 @@ diesel::table! {
         expires_at -> Instant,
         last_used_at -> Nullable<Instant>,
         is_read_only -> Bool,
+        has_automatic_replies -> Bool,
     }
 }
 

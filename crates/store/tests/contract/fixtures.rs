@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::delivery::{DeliveryRecipient, NewDelivery};
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::notices::template_facts::NoticeFacts;
@@ -99,7 +100,7 @@ pub fn reply(db: &Db, to: &StartConversation, author_id: Option<UserId>, body: &
         body: body.to_owned(),
         files: Default::default(),
         last_seen_seq: None,
-        is_automated: false,
+        source: ReplySource::Person,
         now: db.now(),
     }
 }

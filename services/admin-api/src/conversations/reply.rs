@@ -1,5 +1,6 @@
 //! Sends staff replies to customers.
 
+use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
@@ -35,7 +36,7 @@ pub(crate) fn new_reply(
         body: body.into_string(),
         files,
         last_seen_seq: None,
-        is_automated: false,
+        source: ReplySource::Person,
         now: state.now(),
     }
 }
@@ -47,8 +48,12 @@ pub(crate) async fn send_reply(
     reply: &NewReply,
 ) -> Result<ReplyOutcome, Problem> {
     let outcome = state.store.create_reply(reply).await?;
-    if let ReplyOutcome::Created(message) = &outcome {
-        broadcast(state, reply.conversation_id, std::slice::from_ref(message), by).await;
+    match &outcome {
+        ReplyOutcome::Created(message) if message.is_automated => publish(state, message),
+        ReplyOutcome::Created(message) => {
+            broadcast(state, reply.conversation_id, std::slice::from_ref(message), by).await;
+        }
+        _ => {}
     }
     Ok(outcome)
 }

@@ -137,6 +137,7 @@ fn message(message: &Message) -> ChatMessage {
         user_id: message.author_id,
         recipient_id: message.recipient_id,
         automatic: message.auto.map(|kind| kind.as_str().to_owned()),
+        automated: message.is_automated,
         by_text: message.privacy.is_some(),
         files: message.files.to_vec(),
         text: message.body.clone(),

@@ -138,6 +138,9 @@ pub(super) struct ChatMessage {
     /// The auto-reply kind.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) automatic: Option<String>,
+    /// Whether it's an API token's automatic reply.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) automated: bool,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) by_text: bool,
     pub(super) text: String,

@@ -18,6 +18,9 @@ pub(crate) struct TokenView {
     /// Whether the token can only make GET and HEAD requests.
     #[schema(required = false)]
     read_only: bool,
+    /// Whether the token's replies leave the customer waiting for a person.
+    #[schema(required = false)]
+    automatic_replies: bool,
     /// The user who created the token. The token acts on their behalf.
     made_by: Person,
     /// Whether the token can be used. `false` if it has expired or its creator is disabled.
@@ -35,6 +38,7 @@ impl TokenView {
             name: token.name,
             role: token.role.min(creator.role),
             read_only: token.is_read_only,
+            automatic_replies: token.has_automatic_replies,
             works: now < token.expires_at && creator.disabled_at.is_none(),
             made_by: Person { id: creator.id, name: creator.name },
             created_at: token.created_at,

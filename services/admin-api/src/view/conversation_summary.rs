@@ -113,8 +113,7 @@ impl ConversationFormatter {
     pub(crate) fn summary(&self, record: &FullConversation) -> ConversationSummary {
         let chat = record.conversation.clone();
         let extras = record.extras.clone();
-        let reply =
-            record.messages.iter().find(|message| message.author == Author::Agent && message.auto.is_none());
+        let reply = record.messages.iter().find(|message| message.counts_as_reply());
         let number = |raw: String| {
             PhoneNumber::parse(&raw, self.clock.country()).map_or(raw, |number| number.as_e164().to_owned())
         };

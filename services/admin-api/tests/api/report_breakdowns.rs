@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::team::bearer_token::VisitorToken;
 use deskbell_domain::{ClientMessageId, Clock as _, MessageId, RecipientId, Timestamp};
@@ -91,7 +92,7 @@ async fn reply_by_text(app: &TestApp, chat: &Chat, recipient: RecipientId) {
         files: Attachments::default(),
         now: app.clock.now(),
         last_seen_seq: None,
-        is_automated: false,
+        source: ReplySource::Person,
     };
     app.store.create_reply(&reply).await.unwrap();
 }

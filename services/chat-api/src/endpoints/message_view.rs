@@ -38,6 +38,9 @@ pub(crate) struct MessageView {
     /// Present on auto-replies. An auto-reply doesn't count as a reply, so the customer is still waiting.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     automatic: bool,
+    /// Present on an integration's automatic reply. The customer is still waiting for a person.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    from_integration: bool,
 }
 
 pub(crate) fn author_schema() -> Object {
@@ -63,6 +66,7 @@ impl MessageView {
             client_message_id,
             via,
             automatic: message.auto.is_some(),
+            from_integration: message.is_automated,
         }
     }
 }

@@ -31,6 +31,7 @@ fn message_frame(message: &Message, addresses: &FileUrlSigner) -> Frame {
         files: addresses.views(message.files_for_visitor()),
         via: message.via(),
         automatic: message.auto.is_some(),
+        from_integration: message.is_automated,
         created_at: message.created_at,
         client_message_id,
     })

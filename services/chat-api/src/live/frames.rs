@@ -97,6 +97,9 @@ pub(crate) enum ServerFrame<'a> {
         /// Present on auto-replies. An auto-reply doesn't count as a reply, so the customer is still waiting.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         automatic: bool,
+        /// Present on an integration's automatic reply. The customer is still waiting for a person.
+        #[serde(skip_serializing_if = "std::ops::Not::not")]
+        from_integration: bool,
     },
     /// An attachment was uploaded or deleted, so fetch its message again. Delivery of this frame isn't
     /// guaranteed; also poll while a file's state is `coming`.

@@ -6,6 +6,7 @@ mod multi_instance;
 mod presence;
 mod reconnect;
 
+use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::{ClientMessageId, Clock as _, MessageId, UserId};
 use deskbell_store::model::conversation::{Message, NewReply, ReplyOutcome};
 use deskbell_testkit::WebSocket;
@@ -42,7 +43,7 @@ impl TestApp {
             body: body.to_owned(),
             files: Default::default(),
             last_seen_seq: None,
-            is_automated: false,
+            source: ReplySource::Person,
             now: self.clock.now(),
         };
         match self.store.create_reply(&reply).await.unwrap() {

@@ -38,5 +38,14 @@ export function parseFrame(data: unknown): ServerFrame | null {
 export function toMessage(wire: ApiMessage): Message {
   const { id, seq, body, files, created_at, client_message_id } = wire;
   const author = wire.automatic ? "auto" : wire.author;
-  return { id, seq, author, body, files, createdAt: created_at, clientId: client_message_id ?? undefined };
+  return {
+    id,
+    seq,
+    author,
+    body,
+    files,
+    createdAt: created_at,
+    clientId: client_message_id ?? undefined,
+    fromIntegration: wire.from_integration,
+  };
 }

@@ -6,6 +6,7 @@ export interface Message {
   seq: number;
   /** "auto" is an auto-reply, which doesn't count as an agent reply. */
   author: "visitor" | "agent" | "auto";
+  fromIntegration?: boolean | undefined;
   /** Empty for attachment-only messages, and for SMS messages whose content is withheld. */
   body: string;
   createdAt: string;
@@ -14,6 +15,9 @@ export interface Message {
   /** Initial metadata only. The attachments chunk fetches the current status. */
   files?: AnnouncedFile[] | undefined;
 }
+
+export const isFromTeammate = ({ author, fromIntegration }: Message) =>
+  author === "agent" && !fromIntegration;
 
 export interface Timeline {
   /** Ordered by `seq`, which never repeats. */

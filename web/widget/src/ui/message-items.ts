@@ -1,6 +1,6 @@
 /** Builds the display list: stored messages, then pending ones. */
 import type { ChatState, PendingMessage } from "../chat/state.ts";
-import type { Message } from "../chat/timeline.ts";
+import { isFromTeammate, type Message } from "../chat/timeline.ts";
 import { daysBetween } from "./format.ts";
 
 const GROUP_MS = 5 * 60_000;
@@ -23,7 +23,7 @@ export interface MessageItem {
 export function pinnedAdvice({ timeline: { messages }, presence }: ChatState): Message | undefined {
   const advice = messages.filter(({ seq }) => seq === presence?.safety_seq)[0];
   if (!advice || presence?.closed) return undefined;
-  return messages.some(({ author, seq }) => author === "agent" && seq > advice.seq) ? undefined : advice;
+  return messages.some((message) => isFromTeammate(message) && message.seq > advice.seq) ? undefined : advice;
 }
 
 export function buildMessageItems({ timeline, outbox, seenByAgent }: ChatState): MessageItem[] {

@@ -1,5 +1,6 @@
 /** Status notices shown with the messages. */
 
+import { isFromTeammate } from "../chat/timeline.ts";
 import { interpolateLtr } from "./bidi.tsx";
 import { interpolate } from "./format.ts";
 import { UrgentOffer } from "./urgent-offer.tsx";
@@ -13,8 +14,7 @@ export function StatusNotices(view: ViewProps) {
   const open = alerted || ((presence ?? info)?.open ?? true);
   const name = identity?.visitor.name;
   const { messages } = timeline;
-  const unanswered =
-    messages.length > 0 && !presence?.closed && !messages.some(({ author }) => author === "agent");
+  const unanswered = messages.length > 0 && !presence?.closed && !messages.some(isFromTeammate);
   const last = messages[messages.length - 1];
   const isUrgent = alerted && !presence.claimed && presence.can_notify !== false;
   // The auto-reply already says the same, and repeating it would push the customer's message out of view.

@@ -1,6 +1,6 @@
 //! The part of a chat that the lifecycle reads and changes.
 
-use crate::conversations::ConversationStatus;
+use crate::conversations::{ConversationStatus, ReplySource};
 use crate::ids::{RecipientId, TeammateId, UserId};
 use crate::notices::policy::stays_urgent;
 use crate::time::Timestamp;
@@ -75,13 +75,15 @@ impl Chat {
     }
 
     /// A **New text** is sent to a number, so its sender may not know that the customer is waiting.
-    pub fn is_answered_by_new_text(&self, is_automated: bool, now: Timestamp) -> bool {
+    pub fn is_answered_by_new_text(&self, source: ReplySource, now: Timestamp) -> bool {
         let is_waiting = self.open_wait().is_some();
-        if is_automated {
-            let is_unreached_emergency = self.is_urgent(now) && self.has_undelivered_reply();
-            return !is_waiting && !is_unreached_emergency;
+        let is_read = self.seen_by_agent >= self.last_seq;
+        let is_unreached_emergency = self.is_urgent(now) && self.has_undelivered_reply();
+        match source {
+            ReplySource::Person => !is_waiting || is_read,
+            ReplySource::Token => !is_waiting && !is_unreached_emergency,
+            ReplySource::AutomaticToken => self.needs_reply_since().is_none() && is_read,
         }
-        !is_waiting || self.seen_by_agent >= self.last_seq
     }
 
     /// Corrects the times from a clock that ran ahead.

@@ -1,7 +1,7 @@
 //! Texts a customer first. The text is stored as a reply, so it's sent and followed up like any other.
 
-use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::lifecycle::Event;
+use deskbell_domain::conversations::{ConversationStatus, ReplySource};
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::offline_replies::chat_matching::{THREAD_TIMEOUT, chat_for_text};
 use deskbell_domain::offline_replies::{
@@ -186,8 +186,8 @@ async fn add_to_chat(conn: &mut Conn, id: ConversationId, text: &NewText) -> Que
             .execute(conn)
             .await?;
     }
-    let reply = NewReply { conversation_id: id, ..text.reply.clone() };
-    if !chat.state().is_answered_by_new_text(text.is_automated, now) {
+    let reply = NewReply { conversation_id: id, source: text.source, ..text.reply.clone() };
+    if !chat.state().is_answered_by_new_text(text.source, now) {
         return replies::append_keeping_wait(conn, &reply).await;
     }
     let unannounced = unanswered::unseen_by_phone(conn, &chat, now).await?;
@@ -206,7 +206,7 @@ async fn add_to_chat(conn: &mut Conn, id: ConversationId, text: &NewText) -> Que
     .await?;
     let message = replies::append_reply(conn, &reply).await?;
     replies::resume_wait(conn, &unannounced, now).await?;
-    if text.is_automated {
+    if text.source != ReplySource::Person {
         lifecycle::lock_and_apply(conn, id, Event::ScriptTexted { handling_before }, now).await?;
     }
     Ok(message)

@@ -2,7 +2,7 @@
 
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::no_reply_needed::needs_no_reply;
-use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
+use deskbell_domain::conversations::{Author, ConversationStatus, ReplySource, TextPrivacy};
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::case_when;
@@ -13,6 +13,7 @@ use super::conversations::conversation::COURTESY_MESSAGES_MAX;
 use super::conversations::{blocking, handling, lifecycle};
 use super::offline_replies::{reachability, reply_visibility};
 use crate::model::conversation::{Assignee, Conversation, Message, NewReply, ReplyOutcome};
+use crate::model::message::is_written_by_person;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, messages};
 use crate::sql::Instant;
@@ -65,6 +66,9 @@ pub(crate) async fn create_reply(conn: &mut Conn, reply: &NewReply) -> QueryResu
         {
             return Err(ReplyAbort::Outcome(ReplyOutcome::Stale));
         }
+        if reply.source == ReplySource::AutomaticToken {
+            return Ok(ReplyOutcome::Created(write_keeping_wait(conn, reply, chat.last_seq).await?));
+        }
         Ok(ReplyOutcome::Created(write_reply(conn, reply, &chat).await?))
     })
     .await;
@@ -80,7 +84,7 @@ async fn is_stale_reply(conn: &mut Conn, reply: &NewReply, seen: i64) -> QueryRe
         .filter(conversations::status.eq(ConversationStatus::Closed));
     let by_others = messages::table
         .filter(messages::conversation_id.eq(reply.conversation_id).and(messages::seq.gt(seen)))
-        .filter(messages::auto.is_null())
+        .filter(is_written_by_person())
         .filter(messages::author_id.is_null().or(messages::author_id.ne(reply.author_id)));
     let later: Vec<Message> =
         by_others.limit(i64::from(COURTESY_MESSAGES_MAX) + 1).select(Message::as_select()).load(conn).await?;
@@ -102,22 +106,26 @@ pub(crate) async fn append_reply(conn: &mut Conn, reply: &NewReply) -> QueryResu
 
 /// Like [`append_reply`], for a sender who hasn't read the chat. Its notifications and reminders continue.
 pub(crate) async fn append_keeping_wait(conn: &mut Conn, reply: &NewReply) -> QueryResult<Option<Message>> {
+    match advance_seq(conn, reply.conversation_id, reply.now).await? {
+        Some(chat) => write_keeping_wait(conn, reply, chat.last_seq).await.map(Some),
+        None => Ok(None),
+    }
+}
+
+async fn write_keeping_wait(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
     let id = reply.conversation_id;
-    let Some(Conversation { last_seq: seq, .. }) = advance_seq(conn, id, reply.now).await? else {
-        return Ok(None);
-    };
     reachability::ensure(conn, id, seq - 1).await?;
     let if_read = conversations::table.find(id).filter(conversations::seen_by_agent.eq(seq - 1));
     diesel::update(if_read).set(conversations::seen_by_agent.eq(seq)).execute(conn).await?;
     reachability::schedule_check(conn, id, Some(reply.now), reply.now).await?;
-    insert_reply(conn, reply, seq).await.map(Some)
+    insert_reply(conn, reply, seq).await
 }
 
 async fn write_reply(conn: &mut Conn, reply: &NewReply, chat: &Conversation) -> QueryResult<Message> {
     reachability::ensure(conn, chat.id, chat.last_seq - 1).await?;
     let message = insert_reply(conn, reply, chat.last_seq).await?;
     let author = reply.author_id.map(Assignee::User).or(reply.recipient_id.map(Assignee::Recipient));
-    let by = match author.filter(|_| !reply.is_automated) {
+    let by = match author.filter(|_| reply.source == ReplySource::Person) {
         Some(author) => Some(handling::claimant(conn, chat, author, reply.now).await?),
         None => None,
     };
@@ -156,6 +164,7 @@ async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResul
             messages::files.eq(reply.files.to_json()),
             messages::created_at.eq(reply.now),
             messages::recipient_id.eq(reply.recipient_id),
+            messages::is_automated.eq(reply.source == ReplySource::AutomaticToken),
             messages::privacy.eq(is_text_only.then_some(TextPrivacy::Withheld)),
         ))
         .returning(Message::as_returning())

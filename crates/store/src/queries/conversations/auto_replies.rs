@@ -15,6 +15,7 @@ use diesel::prelude::*;
 
 use super::{Conn, chat_extras, conversation, unanswered};
 use crate::model::conversation::{Conversation, Message};
+use crate::model::message::is_written_by_person;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversation_extras, conversations, deliveries, messages};
 
@@ -196,7 +197,7 @@ pub(crate) async fn skip_auto_replies(conn: &mut Conn, id: ConversationId, seq: 
     Ok(seqs.into_iter().fold(seq, |last, next| if next - 1 == last { next } else { last }))
 }
 
-/// Returns the sequence numbers of auto-replies in `(after, last]`.
+/// Returns the sequence numbers of automatic messages in `(after, last]`.
 pub(crate) async fn seqs_between(
     conn: &mut Conn,
     id: ConversationId,
@@ -206,7 +207,7 @@ pub(crate) async fn seqs_between(
     messages::table
         .filter(messages::conversation_id.eq(id))
         .filter(messages::seq.gt(after).and(messages::seq.le(last)))
-        .filter(messages::auto.is_not_null())
+        .filter(diesel::dsl::not(is_written_by_person()))
         .order(messages::seq)
         .select(messages::seq)
         .load(conn)

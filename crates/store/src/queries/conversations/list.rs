@@ -17,6 +17,7 @@ use super::{Conn, reports, uuid_sql};
 use crate::model::conversation::{
     Conversation, ConversationCounts, ConversationFilter, ConversationOrder, Preview,
 };
+use crate::model::message::is_written_by_person;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, messages};
 use crate::sql::{Instant, substr};
@@ -236,7 +237,7 @@ pub(crate) async fn previews(
         .inner_join(conversations::table)
         .filter(conversations::id.eq_any(ids))
         .filter(messages::seq.ge(conversations::last_seq - i64::from(MAX_PER_DAY)))
-        .filter(messages::auto.is_null())
+        .filter(is_written_by_person())
         .order(messages::seq)
         .select((
             messages::conversation_id,

@@ -10,6 +10,7 @@ use diesel::prelude::*;
 
 use super::Conn;
 use crate::model::conversation::{Conversation, Message};
+use crate::model::message::is_written_by_person;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, messages};
 
@@ -22,7 +23,7 @@ pub(crate) async fn last_reply(conn: &mut Conn, id: ConversationId) -> QueryResu
     messages::table
         .filter(messages::conversation_id.eq(id))
         .filter(messages::author.eq(Author::Agent))
-        .filter(messages::auto.is_null())
+        .filter(is_written_by_person())
         .order(messages::seq.desc())
         .select(Message::as_select())
         .first(conn)

@@ -141,6 +141,7 @@ async fn insert_message(conn: &mut Conn, message: &Message) -> QueryResult<usize
         messages::body.eq(&message.body),
         messages::privacy.eq(message.privacy),
         messages::auto.eq(message.auto),
+        messages::is_automated.eq(message.is_automated),
         messages::created_at.eq(message.created_at),
     );
     diesel::insert_into(messages::table).values(row).on_conflict_do_nothing().execute(conn).await

@@ -13,6 +13,7 @@ use diesel::prelude::*;
 use serde::Deserialize as _;
 
 use super::Conn;
+use crate::model::message::is_written_by_person;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, conversations, deliveries, messages};
 use crate::sql::SqlJson;
@@ -127,6 +128,7 @@ pub(crate) async fn replies(
     let replies: Vec<(ConversationId, Timestamp)> = messages::table
         .filter(messages::conversation_id.eq_any(active.select(conversations::id)))
         .filter(messages::recipient_id.eq(person.id).or(messages::author_id.eq(person.user_id)))
+        .filter(is_written_by_person())
         .filter(messages::created_at.between(at.minus(within), at))
         .order(messages::created_at.desc())
         .limit(ROWS_MAX)

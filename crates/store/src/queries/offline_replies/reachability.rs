@@ -145,7 +145,10 @@ pub(crate) async fn enqueue_delivery(
             bind_phone(conn, chat.id, address, clock.now()).await?;
             let is_offer = facts.answer.as_ref().is_some_and(|text| text.is_urgent_offer);
             let offered_at = customer_reach::urgent_offered_at.eq(is_offer.then(|| clock.now()));
-            diesel::update(row(chat.id)).set(offered_at).execute(conn).await?;
+            // After "Created ticket 4412", a yes still answers the offer.
+            if !facts.answer.as_ref().is_some_and(|text| text.is_automated) {
+                diesel::update(row(chat.id)).set(offered_at).execute(conn).await?;
+            }
         }
         Ok(Destination { via: Via::Mail, address }) => {
             diesel::update(row(chat.id)).set(customer_reach::email.eq(address)).execute(conn).await?;

@@ -70,6 +70,11 @@ pub(crate) async fn follow_up_undelivered(
         if fall_back_to_email(conn, &chat, text, clock, default_country).await? {
             return Ok(());
         }
+        // A script's failure mustn't disturb a wait or an emergency. The delivery log still shows it.
+        let is_automated = text.facts.answer.as_ref().is_some_and(|reply| reply.is_automated);
+        if is_automated && (chat.open_wait().is_some() || chat.is_urgent(clock.now())) {
+            return Ok(());
+        }
         // The mark only counts while it is above `seen_by_visitor`.
         let undelivered_seq = seq.max(chat.seen_by_visitor + 1);
         mark(conn, &chat, undelivered_seq, reason, clock.now()).await?;

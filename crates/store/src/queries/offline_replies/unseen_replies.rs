@@ -170,6 +170,7 @@ impl PendingReplies {
             is_first: row.delivery_id.is_none() || row.phone.is_none(),
             answers_a_text: is_reply_to_text,
             is_text_only: text_only.is_some(),
+            is_automated: replies.iter().all(|reply| reply.is_automated),
             ..ReplyFacts::default()
         };
         Ok(Some(Self { row, setup, replies, seen, to, timing, facts }))

@@ -4,7 +4,8 @@ use super::wait_sql;
 
 const WRITTEN_AT: &str = "conversations.first_reply_at";
 const WRITTEN_BY: &str = "(SELECT coalesce(author_id, recipient_id) FROM messages \
-    WHERE conversation_id = conversations.id AND seq > 1 AND author = 'agent' AND auto IS NULL ORDER BY seq LIMIT 1)";
+    WHERE conversation_id = conversations.id AND seq > 1 AND author = 'agent' AND auto IS NULL AND NOT is_automated \
+    ORDER BY seq LIMIT 1)";
 pub(super) const IS_FIRST_CALL: &str =
     "chat_calls.conversation_id = conversations.id AND chat_calls.is_first_response";
 

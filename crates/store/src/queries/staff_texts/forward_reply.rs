@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
@@ -18,6 +19,7 @@ use super::conversations::{conversation, unanswered};
 use super::offline_replies::unseen_replies;
 use super::{Conn, files, notified_chats};
 use crate::model::conversation::{Message, NewReply};
+use crate::model::message::is_written_by_person;
 use crate::model::sms_reply::{SettleSmsReply, SmsReplyOutcome};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{deliveries, messages};
@@ -107,7 +109,7 @@ async fn unseen_messages(
 async fn last_reply(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
     let last: Option<Message> = messages::table
         .filter(messages::conversation_id.eq(id))
-        .filter(messages::auto.is_null())
+        .filter(is_written_by_person())
         .order(messages::seq.desc())
         .select(Message::as_select())
         .first(conn)
@@ -132,7 +134,7 @@ fn new_reply(
         body: body.into_string(),
         files: files.clone(),
         last_seen_seq: None,
-        is_automated: false,
+        source: ReplySource::Person,
         now: clock.now(),
     }
 }

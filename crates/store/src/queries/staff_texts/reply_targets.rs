@@ -17,6 +17,7 @@ use super::conversations::{handling, list};
 use super::team::recipients;
 use super::wait_reminders::LoadedWait;
 use crate::model::conversation::Conversation;
+use crate::model::message::is_written_by_person;
 use crate::run_query::RunQueryDsl;
 use crate::schema::messages;
 
@@ -130,7 +131,7 @@ async fn last_written(
 ) -> QueryResult<HashMap<ConversationId, Timestamp>> {
     let rows: Vec<(ConversationId, Option<Timestamp>)> = messages::table
         .filter(messages::conversation_id.eq_any(chats.to_vec()))
-        .filter(messages::author.eq(author).and(messages::auto.is_null()))
+        .filter(messages::author.eq(author).and(is_written_by_person()))
         .group_by(messages::conversation_id)
         .select((messages::conversation_id, diesel::dsl::max(messages::created_at)))
         .load(conn)

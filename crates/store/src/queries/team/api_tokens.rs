@@ -45,6 +45,7 @@ pub(crate) async fn add_api_token(
             table::created_at.eq(token.created_at),
             table::expires_at.eq(token.expires_at),
             table::is_read_only.eq(token.is_read_only),
+            table::has_automatic_replies.eq(token.has_automatic_replies),
         );
         diesel::insert_into(table::table).values(row).execute(conn).await?;
         audit::write_audit(conn, entry).await.map(|()| true)

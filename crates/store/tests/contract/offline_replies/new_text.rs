@@ -1,5 +1,6 @@
 //! Texts that staff send first, and the names of repeat customers.
 
+use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_store::model::conversation::Assignee;
 use deskbell_store::model::new_text::{NewText, NewTextOutcome};
@@ -33,7 +34,7 @@ impl Services {
             name: Some("Boris".to_owned()),
             reply: reply(&self.db, &start(&self.db, ""), Some(user), body),
             sender: Assignee::User(user),
-            is_automated: false,
+            source: ReplySource::Person,
             consent: Some(self.db.audit_entry("conversation.record_consent")),
             default_country: Country::US,
         }
@@ -96,15 +97,11 @@ async fn simultaneous_incoming_text_keeps_its_chat_and_its_wait(db: Db) {
     assert_eq!((chat.open_wait(), chat.seen_by_agent, chat.assignee()), (Some(chat.created_at), 0, None));
 
     services.admin.mark_seen(id, Author::Agent, chat.last_seq).await.unwrap();
-    for is_automated in [true, false] {
-        services
-            .admin
-            .send_new_text(&NewText { is_automated, ..services.new_text("On my way") })
-            .await
-            .unwrap();
+    for source in [ReplySource::AutomaticToken, ReplySource::Token, ReplySource::Person] {
+        services.admin.send_new_text(&NewText { source, ..services.new_text("On my way") }).await.unwrap();
         assert_eq!(
             services.admin.conversation(id).await.unwrap().unwrap().open_wait().is_some(),
-            is_automated
+            source != ReplySource::Person
         );
     }
 }

@@ -31,6 +31,10 @@ pub(crate) struct NewApiToken {
     /// Whether the token can only make GET and HEAD requests.
     #[serde(default)]
     read_only: bool,
+    /// Whether the token's replies are automatic. They're delivered, but don't end the customer's wait or mark
+    /// the chat as read.
+    #[serde(default)]
+    automatic_replies: bool,
 }
 
 /// The new API token.
@@ -70,6 +74,7 @@ pub(crate) async fn handle(
         expires_at,
         last_used_at: None,
         is_read_only: body.read_only,
+        has_automatic_replies: body.automatic_replies,
     };
     let secret = ApiSecret::generate(&mut rand::rng());
     let entry = super::audit_entry(&state, &admin.actor(), "token.add", &new);

@@ -68,7 +68,7 @@ pub(crate) async fn handle(
     let reply = NewReply {
         recipient_id: recipient_for_current_phone(&state, &user).await?,
         last_seen_seq: body.last_seen_seq,
-        is_automated: user.is_api_token(),
+        source: user.reply_source,
         ..new_reply(&state, *id, by, body.client_message_id, text, files)
     };
     let outcome = send_reply(&state, by, &reply).await?;

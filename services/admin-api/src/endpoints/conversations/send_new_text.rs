@@ -88,13 +88,13 @@ pub(crate) async fn handle(
             ..new_reply(&state, id, sender, request.client_message_id, body, Attachments::default())
         },
         sender,
-        is_automated: user.is_api_token(),
+        source: user.reply_source,
         consent: request.sms_consent.then(|| consent_entry(&state, &user)),
         default_country: state.site.default_country,
     };
     let (status, message) = store(&state, &text).await?;
     let chat = state.store.conversation(message.conversation_id).await?.ok_or_else(no_such_conversation)?;
-    if status == StatusCode::CREATED && chat.open_wait().is_none() && !text.is_automated {
+    if status == StatusCode::CREATED && chat.open_wait().is_none() && !user.is_api_token() {
         broadcast(&state, chat.id, std::slice::from_ref(&message), sender).await;
     } else if status == StatusCode::CREATED {
         publish(&state, &message);

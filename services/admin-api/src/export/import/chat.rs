@@ -38,7 +38,7 @@ pub(super) fn to_rows(
         messages.first().zip(messages.last()).context("a chat must have at least one message")?;
     let human_messages = || messages.iter().filter(|message| message.auto.is_none());
     let last_message_at = human_messages().map(|message| message.created_at).fold(first.created_at, Ord::max);
-    let reply = human_messages().find(|message| message.author == Author::Agent);
+    let reply = messages.iter().find(|message| message.counts_as_reply());
     let waiting_since =
         chat.waiting_since.or((chat.status == ConversationStatus::Waiting).then_some(last_message_at));
     let conversation = Conversation {
@@ -174,6 +174,7 @@ fn message(
             .map(|kind| kind.parse())
             .transpose()
             .context("automatic")?,
+        is_automated: is_reply && line.automated,
     })
 }
 

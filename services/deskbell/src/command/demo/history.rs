@@ -184,5 +184,6 @@ fn message(chat: ConversationId, teammate: Option<UserId>, at: Timestamp, body: 
         privacy: None,
         files: Attachments::default(),
         auto: None,
+        is_automated: false,
     }
 }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::conversations::TextPrivacy;
 use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
 use deskbell_domain::phone::{Country, PhoneNumber};
@@ -61,7 +62,7 @@ impl System {
             name: Some(name.to_owned()),
             reply: NewReply { recipient_id: Some(self.staff[staff]), ..self.new_reply(id, body) },
             sender: Assignee::Recipient(self.staff[staff]),
-            is_automated: false,
+            source: ReplySource::Person,
             consent: Some(self.entry()),
             default_country: Country::US,
         };
@@ -82,7 +83,7 @@ impl System {
             body: body.to_owned(),
             files: Default::default(),
             last_seen_seq: None,
-            is_automated: false,
+            source: ReplySource::Person,
             now: self.clock.now(),
         }
     }

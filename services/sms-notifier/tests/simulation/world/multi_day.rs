@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use deskbell_chat_api::wait_event;
+use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::TokenHash;
@@ -100,7 +101,7 @@ impl World {
             body: format!("On my way, {}", self.histories[&id].messages),
             files: Default::default(),
             last_seen_seq: None,
-            is_automated: false,
+            source: ReplySource::Person,
             now,
         };
         self.store.create_reply(&reply).await.unwrap();

@@ -59,7 +59,7 @@ export function ApiTokensSection({ tokens }: { tokens: readonly ApiToken[] }) {
 }
 
 function TokenRow({
-  token: { id, name, role, read_only, made_by, works, expires_at, last_used_at },
+  token: { id, name, role, read_only, automatic_replies, made_by, works, expires_at, last_used_at },
 }: {
   token: ApiToken;
 }) {
@@ -81,7 +81,8 @@ function TokenRow({
         </span>
         <small>
           {ROLES[role].name}
-          {read_only && ", read-only"} · created by <bdi>{made_by.name}</bdi> · {used} · {expiry}
+          {read_only ? ", read-only" : automatic_replies && ", automatic replies"} · created by{" "}
+          <bdi>{made_by.name}</bdi> · {used} · {expiry}
         </small>
         {!works && (
           <small>

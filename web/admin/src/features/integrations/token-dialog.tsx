@@ -32,10 +32,15 @@ export function TokenDialog({ onClose }: { onClose: () => void }) {
   const [name, setName] = useState("");
   const [role, setRole] = useState<ApiToken["role"]>("agent");
   const [readOnly, setReadOnly] = useState(false);
+  const [automaticReplies, setAutomaticReplies] = useState(true);
   const [days, setDays] = useState("365");
   const create = useMutation({
     mutationFn: () =>
-      unwrap(api.POST("/api/v1/tokens", { body: { name, role, read_only: readOnly, days: Number(days) } })),
+      unwrap(
+        api.POST("/api/v1/tokens", {
+          body: { name, role, read_only: readOnly, automatic_replies: automaticReplies, days: Number(days) },
+        }),
+      ),
     onSuccess: () => void refetchTokens(),
     gcTime: 0,
   });
@@ -74,6 +79,14 @@ export function TokenDialog({ onClose }: { onClose: () => void }) {
             checked={readOnly}
             onChange={setReadOnly}
           />
+          {!readOnly && (
+            <Checkbox
+              label="Replies are automatic"
+              hint="Customers get them, but your team is still notified until a person replies."
+              checked={automaticReplies}
+              onChange={setAutomaticReplies}
+            />
+          )}
           <RadioGroup
             label="Expires after"
             options={EXPIRY_OPTIONS}

@@ -1,0 +1,115 @@
+use deskbell_domain::conversations::auto_replies::AutoReplyKind;
+use deskbell_domain::conversations::channel::{MessageChannel, is_wordless_call};
+use deskbell_domain::conversations::files::{Attachment, Attachments};
+use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
+use deskbell_domain::conversations::sms_replies::should_ignore;
+use deskbell_domain::conversations::{Author, TextPrivacy, Via};
+use deskbell_domain::notices::policy::Intent;
+use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId, Timestamp, UserId};
+use diesel::prelude::*;
+
+use crate::schema::messages;
+
+#[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
+#[diesel(table_name = messages)]
+pub struct Message {
+    pub conversation_id: ConversationId,
+    /// Position in the conversation, from 1, without gaps.
+    pub seq: i64,
+    pub id: MessageId,
+    pub author: Author,
+    pub author_id: Option<UserId>,
+    /// Idempotency key, chosen by the sender.
+    pub client_message_id: ClientMessageId,
+    pub body: String,
+    pub created_at: Timestamp,
+    /// Set if a recipient wrote it through a link.
+    pub recipient_id: Option<RecipientId>,
+    /// Set if the customer sent it by SMS, or if it's a reply that may only be texted.
+    pub privacy: Option<TextPrivacy>,
+    /// Only [`Store::messages`](crate::Store::messages) loads the files' upload status.
+    #[diesel(deserialize_as = Option<String>)]
+    pub files: Attachments,
+    /// Set for an auto-reply. Its author is `Agent` for compatibility with open widgets, but it doesn't count
+    /// as a reply.
+    pub auto: Option<AutoReplyKind>,
+    /// Set for an API token's automatic reply. It's shown and delivered like a reply, but doesn't count as one.
+    pub is_automated: bool,
+}
+
+impl Message {
+    pub fn counts_as_reply(&self) -> bool {
+        self.author == Author::Agent && self.auto.is_none() && !self.is_automated
+    }
+
+    /// `None` for the widget.
+    pub fn via(&self) -> Option<Via> {
+        self.privacy.map(|_| Via::Text)
+    }
+
+    /// When the provider received a text or call, which is when its ID was minted.
+    pub(crate) fn received_at(&self) -> Timestamp {
+        self.client_message_id.minted_at().unwrap_or(self.created_at)
+    }
+
+    /// What a customer's message asks for; `None` for a bare thanks.
+    pub(crate) fn intent(&self) -> Option<Intent> {
+        let body = &*self.body;
+        // The first message and a file always start a wait.
+        let may_be_courtesy = self.seq > 1 && self.files.is_empty();
+        if may_be_courtesy && needs_no_reply(body) {
+            is_acknowledgment(body).then_some(Intent::Acknowledgment)
+        } else if may_be_courtesy && self.channel().is_phone() && should_ignore(body, "") {
+            Some(Intent::Acknowledgment)
+        } else if self.is_call() && is_wordless_call(body) {
+            Some(Intent::WordlessCall)
+        } else if body.contains(['?', '؟', '？']) {
+            Some(Intent::Question)
+        } else {
+            Some(Intent::Statement)
+        }
+    }
+
+    pub(crate) fn is_request(&self) -> bool {
+        self.intent().is_some_and(|intent| intent != Intent::Acknowledgment)
+    }
+
+    pub fn channel(&self) -> MessageChannel {
+        MessageChannel::decode(self.seq, self.privacy, &self.body)
+    }
+
+    pub fn is_call(&self) -> bool {
+        self.channel() == MessageChannel::Call
+    }
+
+    pub fn is_text_only_reply(&self) -> bool {
+        self.author == Author::Agent && self.privacy.is_some()
+    }
+
+    /// Makes a text-only reply readable for a visitor who has proved that its number is theirs.
+    pub fn reveal(&mut self, proven_after: Option<i64>) {
+        if self.is_text_only_reply() && proven_after.is_some_and(|seq| self.seq > seq) {
+            self.privacy = None;
+        }
+    }
+
+    /// Empty if the text is withheld from the widget.
+    pub fn body_for_visitor(&self) -> &str {
+        if self.privacy == Some(TextPrivacy::Withheld) { "" } else { &self.body }
+    }
+
+    pub fn files_for_visitor(&self) -> &[Attachment] {
+        if self.privacy == Some(TextPrivacy::Withheld) { &[] } else { &self.files }
+    }
+
+    /// For example, `(photo) Water under the sink`.
+    pub fn body_with_file_labels(&self) -> String {
+        self.files.with_label(&self.body)
+    }
+}
+
+/// Leaves out auto-replies, and API tokens' automatic replies.
+#[diesel::dsl::auto_type(no_type_alias)]
+pub(crate) fn is_written_by_person() -> _ {
+    messages::auto.is_null().and(diesel::dsl::not(messages::is_automated))
+}
