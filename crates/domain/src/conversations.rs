@@ -54,6 +54,23 @@ pub enum Author {
 crate::stable_names!(ConversationStatus { Waiting = "waiting", Open = "open", Closed = "closed" });
 crate::stable_names!(Author { Visitor = "visitor", Agent = "agent" });
 
+/// What a customer's message said about urgency, as judged when it arrived.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MessageUrgency {
+    /// It only has an urgent keyword.
+    Guessed,
+    /// The customer marked it, or it reports a hazard.
+    Certain,
+    /// It corrects a guess.
+    CanWait,
+}
+
+crate::stable_names!(MessageUrgency { Guessed = "guessed", Certain = "certain", CanWait = "can_wait" });
+
+impl MessageUrgency {
+    pub const URGENT: [Self; 2] = [Self::Guessed, Self::Certain];
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplySource {
     Person,

@@ -119,7 +119,7 @@ enums! {
     incoming_calls::CallOutcome incoming_calls::EmergencyKey integrations::webhooks::WebhookDisabledReason
     delivery::AttemptOutcome delivery::DeliveryReason delivery::DeliveryState delivery::Resend NoticeKind
     team::recipient::DisabledReason team::recipient::RecipientRole team::user::UserRole crate::reports::ChatSource
-    team::push_device::Platform team::recipient::EmailPolicy NoticeType CallCapability
+    team::push_device::Platform team::recipient::EmailPolicy NoticeType CallCapability conversations::MessageUrgency
     offline_replies::EmailAudience offline_replies::SenderKind offline_replies::TextConsent
     conversations::sms_replies::StaffTextState
 }

@@ -37,7 +37,7 @@ pub(crate) async fn create_conversation(
     first: FirstMessage,
 ) -> Result<StoredMessage, Problem> {
     let command = build_command(state, source, trace, first).await?;
-    let emergency = command.urgent.then_some(command.message_id);
+    let emergency = command.urgency.map(|_| command.message_id);
     finish_write(state, emergency, state.ingest.start(command)).await
 }
 
@@ -95,7 +95,7 @@ async fn build_command(
         visitor,
         now,
         repeat_at: settings.new_chat_reminder_at(notice.urgency.is_some(), now),
-        urgent: notice.urgency.is_some(),
+        urgency: urgency.map(Into::into),
         event: outbox_events::first_message_event(
             EventContext { clock, now: delayed_since.unwrap_or(now), trace },
             notice,

@@ -121,6 +121,7 @@ pub(crate) async fn append(
         is_acknowledgment: message.is_reaction || (!message.is_silent && is_acknowledgment(text)),
         body: message.body.into_string(),
         files: message.files,
+        urgency: urgency.map(Into::into),
         urgent_event,
         raises_priority,
     };

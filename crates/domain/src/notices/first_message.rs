@@ -1,5 +1,6 @@
 //! Which notice a customer's message causes, and whether it is urgent.
 
+use crate::conversations::MessageUrgency;
 use crate::conversations::urgency::is_hazard;
 use crate::incoming_calls::EmergencyKey;
 use crate::notices::kind::NoticeType;
@@ -12,6 +13,7 @@ pub enum Urgency {
     MarkedByVisitor,
     /// The message contains an urgent keyword.
     Keyword,
+    MarkedWithKeyword,
     /// The message is urgent for either reason, and reports gas, carbon monoxide, or fire.
     Hazard,
 }
@@ -19,6 +21,12 @@ pub enum Urgency {
 impl Urgency {
     pub const fn priority(self) -> Priority {
         Priority::urgent(matches!(self, Self::Hazard))
+    }
+}
+
+impl From<Urgency> for MessageUrgency {
+    fn from(urgency: Urgency) -> Self {
+        if urgency == Urgency::Keyword { Self::Guessed } else { Self::Certain }
     }
 }
 
@@ -67,7 +75,8 @@ fn classify(text: &str, has_keyword: bool, is_marked: bool) -> Option<Urgency> {
     match (has_keyword, is_marked) {
         (false, false) => None,
         _ if is_hazard(text) => Some(Urgency::Hazard),
-        (true, _) => Some(Urgency::Keyword),
+        (true, true) => Some(Urgency::MarkedWithKeyword),
+        (true, false) => Some(Urgency::Keyword),
         (false, true) => Some(Urgency::MarkedByVisitor),
     }
 }
@@ -96,10 +105,10 @@ mod tests {
     }
 
     #[test]
-    fn urgent_mark_applies_only_if_allowed_and_no_keyword_matches() {
+    fn urgent_mark_applies_only_if_allowed() {
         let settings = NotificationSettings::default();
         assert_eq!(detect_urgency("Gas leak in the kitchen!", true, &settings), Some(Urgency::Hazard));
-        assert_eq!(detect_urgency("A pipe burst", true, &settings), Some(Urgency::Keyword));
+        assert_eq!(detect_urgency("A pipe burst", true, &settings), Some(Urgency::MarkedWithKeyword));
         assert_eq!(detect_urgency("Hello", true, &settings), Some(Urgency::MarkedByVisitor));
         assert_eq!(detect_urgency("Hello", false, &settings), None);
         let forbidden = NotificationSettings { visitor_may_mark_urgent: false, ..settings };

@@ -56,7 +56,7 @@ pub enum Intent {
     Acknowledgment,
     WordlessCall,
     Statement,
-    /// It has a question mark, or repeats an emergency's urgent keywords.
+    /// It has a question mark, or is another urgent message in an emergency.
     Question,
 }
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use deskbell_domain::conversations::channel::ChatOrigin;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::lifecycle::MessageKind;
-use deskbell_domain::conversations::{Author, TextPrivacy, auto_replies};
+use deskbell_domain::conversations::{Author, MessageUrgency, TextPrivacy, auto_replies};
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::team::bearer_token::TokenHash;
@@ -74,7 +74,7 @@ pub struct StartConversation {
     pub now: Timestamp,
     /// When the reminder is due, if reminders are on.
     pub repeat_at: Option<Timestamp>,
-    pub urgent: bool,
+    pub urgency: Option<MessageUrgency>,
     pub event: PendingEvent,
 }
 
@@ -95,6 +95,7 @@ pub struct AppendMessage {
     pub needs_reply: bool,
     /// Whether a message that needs no reply should still notify staff, like "OK".
     pub is_acknowledgment: bool,
+    pub urgency: Option<MessageUrgency>,
     /// Set for an urgent message. Not raised if the conversation recently triggered an urgent notice.
     pub urgent_event: Option<PendingEvent>,
     /// Raises the event regardless, because an emergency has become a safety hazard.
@@ -180,6 +181,7 @@ impl StartConversation {
             privacy: self.privacy(),
             auto: None,
             is_automated: false,
+            urgency: self.urgency,
         }
     }
 }

@@ -149,6 +149,7 @@ fn plan_append(
         privacy: command.privacy,
         auto: None,
         is_automated: false,
+        urgency: command.urgency,
     };
     plan.created_at = plan.created_at.max(command.now);
     if let Some(event) = command.urgent_event.filter(|_| effects.raises_urgent_notice) {

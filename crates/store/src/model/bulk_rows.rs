@@ -1,6 +1,7 @@
 //! Rows for bulk writes. Each declares its columns once for both databases: SQLite writes rows one by one,
 //! and PostgreSQL binds one array per column.
 
+use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
 use deskbell_domain::delivery::{
     AttemptOutcome, Delivery, DeliveryReason, DeliveryState, NewAttempt, Resend,
@@ -99,7 +100,7 @@ impl<'a> ConversationInsert<'a> {
             last_seq: 1,
             last_message_at: start.now,
             waiting_since: Some(start.now),
-            urgent_since: start.urgent.then_some(start.now),
+            urgent_since: start.urgency.map(|_| start.now),
             repeat_at: start.repeat_at,
             reminders_sent: 0,
             auto_reply_at: start.auto_reply_at(),
@@ -153,6 +154,7 @@ row! {
         body: &'a str,
         privacy: Option<TextPrivacy>,
         files: Option<String>,
+        urgency: Option<MessageUrgency>,
         created_at: Timestamp,
     }
 }
@@ -168,6 +170,7 @@ impl<'a> MessageInsert<'a> {
             body: &message.body,
             privacy: message.privacy,
             files: message.files.to_json(),
+            urgency: message.urgency,
             created_at: message.created_at,
         }
     }

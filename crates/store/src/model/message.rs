@@ -3,7 +3,7 @@ use deskbell_domain::conversations::channel::{MessageChannel, is_wordless_call};
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
 use deskbell_domain::conversations::sms_replies::should_ignore;
-use deskbell_domain::conversations::{Author, TextPrivacy, Via};
+use deskbell_domain::conversations::{Author, MessageUrgency, TextPrivacy, Via};
 use deskbell_domain::notices::policy::Intent;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId, Timestamp, UserId};
 use diesel::prelude::*;
@@ -35,6 +35,7 @@ pub struct Message {
     pub auto: Option<AutoReplyKind>,
     /// Set for an API token's automatic reply. It's shown and delivered like a reply, but doesn't count as one.
     pub is_automated: bool,
+    pub urgency: Option<MessageUrgency>,
 }
 
 impl Message {
@@ -55,8 +56,8 @@ impl Message {
     /// What a customer's message asks for; `None` for a bare thanks.
     pub(crate) fn intent(&self) -> Option<Intent> {
         let body = &*self.body;
-        // The first message and a file always start a wait.
-        let may_be_courtesy = self.seq > 1 && self.files.is_empty();
+        // The first message, an urgent one, and a file always start a wait.
+        let may_be_courtesy = self.seq > 1 && self.files.is_empty() && !self.is_urgent();
         if may_be_courtesy && needs_no_reply(body) {
             is_acknowledgment(body).then_some(Intent::Acknowledgment)
         } else if may_be_courtesy && self.channel().is_phone() && should_ignore(body, "") {
@@ -68,6 +69,10 @@ impl Message {
         } else {
             Some(Intent::Statement)
         }
+    }
+
+    pub(crate) fn is_urgent(&self) -> bool {
+        self.urgency.is_some_and(|urgency| MessageUrgency::URGENT.contains(&urgency))
     }
 
     pub(crate) fn is_request(&self) -> bool {

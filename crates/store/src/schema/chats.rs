@@ -83,6 +83,8 @@ diesel::table! {
         auto -> Nullable<Text>,
         /// Set for a reply from an API token whose replies are automatic.
         is_automated -> Bool,
+        /// A `MessageUrgency`. Null for imported messages, and those from 1.2 or earlier.
+        urgency -> Nullable<Text>,
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::delivery::{DeliveryRecipient, NewDelivery};
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
@@ -50,7 +51,7 @@ pub fn start_with_clock(clock: &dyn Clock, body: &str) -> StartConversation {
         visitor: Visitor::default(),
         now: clock.now(),
         repeat_at: None,
-        urgent: false,
+        urgency: None,
         event: pending_event(clock, "new_chat"),
     }
 }
@@ -67,13 +68,18 @@ pub fn append(db: &Db, to: &StartConversation, body: &str) -> AppendMessage {
         needs_reply: true,
         is_acknowledgment: false,
         raises_priority: false,
+        urgency: None,
         privacy: None,
         urgent_event: None,
     }
 }
 
 pub fn urgent_append(db: &Db, to: &StartConversation, body: &str) -> AppendMessage {
-    AppendMessage { urgent_event: Some(pending_event(&db.clock, "urgent_chat")), ..append(db, to, body) }
+    AppendMessage {
+        urgency: Some(MessageUrgency::Guessed),
+        urgent_event: Some(pending_event(&db.clock, "urgent_chat")),
+        ..append(db, to, body)
+    }
 }
 
 /// A client retry of the same request, with new server-generated IDs.

@@ -1,5 +1,6 @@
 //! Customer message ingestion: idempotency, gapless sequence numbers, and emitted events.
 
+use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_store::model::conversation::ConversationChange;
@@ -166,7 +167,8 @@ async fn urgent_event_fires_at_most_every_30_minutes(db: Db) {
     expect_created(db.store.append_message(urgent_append(&db, &chat, "Where are you?")).await);
     assert_eq!(urgent_event_count().await, 2);
 
-    let urgent_from_the_start = StartConversation { urgent: true, ..start(&db, "Fire") };
+    let urgent_from_the_start =
+        StartConversation { urgency: Some(MessageUrgency::Certain), ..start(&db, "Fire") };
     expect_created(db.store.start_conversation(urgent_from_the_start.clone()).await);
     expect_created(db.store.append_message(urgent_append(&db, &urgent_from_the_start, "Fire!")).await);
     assert_eq!(urgent_event_count().await, 2, "the first message was already urgent");

@@ -1,5 +1,6 @@
 //! Staff actions on conversations: replying, claiming, assigning, and closing.
 
+use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ConversationId, RecipientId, UserId};
 use deskbell_store::StartConversation;
@@ -42,7 +43,11 @@ fn expect_done(changed: ChangeOutcome) -> Conversation {
 }
 
 async fn reply_opens_conversation_and_ends_wait(db: Db) {
-    let urgent = StartConversation { urgent: true, repeat_at: Some(db.in_s(60)), ..start(&db, "Fire") };
+    let urgent = StartConversation {
+        urgency: Some(MessageUrgency::Certain),
+        repeat_at: Some(db.in_s(60)),
+        ..start(&db, "Fire")
+    };
     expect_created(db.store.start_conversation(urgent.clone()).await);
     let began_at = db.now();
     db.advance_s(10);
@@ -152,7 +157,11 @@ async fn concurrent_claims_have_one_winner(db: Db) {
 }
 
 async fn conversation_can_be_assigned_and_released(db: Db) {
-    let chat = StartConversation { urgent: true, repeat_at: Some(db.in_s(60)), ..start(&db, "Fire") };
+    let chat = StartConversation {
+        urgency: Some(MessageUrgency::Certain),
+        repeat_at: Some(db.in_s(60)),
+        ..start(&db, "Fire")
+    };
     expect_created(db.store.start_conversation(chat.clone()).await);
     let ann = UserId::mint(&db.clock);
     let bob = UserId::mint(&db.clock);
@@ -220,7 +229,7 @@ async fn first_recipient_to_claim_keeps_conversation(db: Db) {
 }
 
 async fn reopening_restores_wait(db: Db) {
-    let chat = StartConversation { urgent: true, ..start(&db, "Fire") };
+    let chat = StartConversation { urgency: Some(MessageUrgency::Certain), ..start(&db, "Fire") };
     expect_created(db.store.start_conversation(chat.clone()).await);
     let before = conversation(&db, &chat).await;
     db.advance_s(5);

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_admin_api::{Application, create_admin};
+use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::conversations::auto_replies::AutoReplySettings;
 use deskbell_domain::team::bearer_token::{SessionToken, TokenHash, VisitorToken};
 use deskbell_domain::team::user::UserRole;
@@ -171,7 +172,7 @@ impl TestApp {
             visitor,
             now: clock.now(),
             repeat_at: Some(clock.now().plus(Duration::from_secs(5 * 60))),
-            urgent: opening == Opening::Urgent,
+            urgency: (opening == Opening::Urgent).then_some(MessageUrgency::Guessed),
             event: PendingEvent { event_id, name: "new_chat", encode: Arc::new(|_| Vec::new()) },
         };
         self.store.start_conversation(start).await.unwrap();
@@ -204,6 +205,7 @@ impl TestApp {
             needs_reply: true,
             is_acknowledgment: false,
             raises_priority: false,
+            urgency: None,
             privacy: None,
             urgent_event: None,
         };

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use deskbell_chat_api::wait_event;
+use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::delivery::{CALL, ProviderStatus, SendOutcome, TWILIO};
 use deskbell_domain::notices::first_message::{Urgency, detect_urgency, notice_for_first_message};
 use deskbell_domain::notices::kind::NoticeType;
@@ -250,7 +251,7 @@ fn first_message(
         visitor: Visitor { group_id, ..Visitor::default() },
         now,
         repeat_at: settings.new_chat_reminder_at(raised.urgency.is_some(), now),
-        urgent: raised.urgency.is_some(),
+        urgency: raised.urgency.is_some().then_some(MessageUrgency::Guessed),
         event: PendingEvent {
             event_id,
             name: raised.kind.as_str(),

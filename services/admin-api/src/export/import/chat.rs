@@ -175,6 +175,7 @@ fn message(
             .transpose()
             .context("automatic")?,
         is_automated: is_reply && line.automated,
+        urgency: None,
     })
 }
 

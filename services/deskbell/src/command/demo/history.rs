@@ -185,5 +185,6 @@ fn message(chat: ConversationId, teammate: Option<UserId>, at: Timestamp, body: 
         files: Attachments::default(),
         auto: None,
         is_automated: false,
+        urgency: None,
     }
 }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::conversations::TextPrivacy;
 use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
@@ -120,7 +121,7 @@ impl System {
             },
             now,
             repeat_at: self.settings.new_chat_reminder_at(urgent, now),
-            urgent,
+            urgency: urgent.then_some(MessageUrgency::Guessed),
             event: PendingEvent { event_id, name: kind, encode: Arc::new(move |_| bytes.clone()) },
         };
         self.store.start_conversation(start).await.unwrap();
@@ -149,6 +150,7 @@ impl System {
             needs_reply: !needs_no_reply(body),
             is_acknowledgment: is_acknowledgment(body),
             raises_priority: false,
+            urgency: urgent_event.as_ref().map(|_| MessageUrgency::Guessed),
             urgent_event,
         };
         self.store.append_message(message).await.unwrap();

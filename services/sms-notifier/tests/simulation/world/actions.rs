@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use deskbell_bus::Event;
+use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::delivery::{EMAIL, PUSH};
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::team::bearer_token::{TokenHash, VisitorToken};
@@ -49,7 +50,7 @@ impl World {
                 .settings
                 .new_chat_reminder_at(is_urgent, clock.now())
                 .filter(|_| self.is_multi_day),
-            urgent: is_urgent,
+            urgency: is_urgent.then_some(MessageUrgency::Guessed),
             event: event.clone(),
         };
         let text = InboundText {
