@@ -129,6 +129,7 @@ const fn encode_occasion(occasion: Occasion) -> v1::Occasion {
         Occasion::Message => v1::Occasion::Message,
         Occasion::Digest => v1::Occasion::Digest,
         Occasion::HandlerReminder => v1::Occasion::HandlerReminder,
+        Occasion::HandlerCall => v1::Occasion::HandlerCall,
         Occasion::TeamReminder => v1::Occasion::TeamReminder,
         Occasion::ClaimCheck => v1::Occasion::ClaimCheck,
         Occasion::Escalation => v1::Occasion::Escalation,

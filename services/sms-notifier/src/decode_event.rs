@@ -187,6 +187,7 @@ fn occasion(chat: &ChatEvent) -> Option<Occasion> {
         v1::Occasion::Message => Occasion::Message,
         v1::Occasion::Digest => Occasion::Digest,
         v1::Occasion::HandlerReminder => Occasion::HandlerReminder,
+        v1::Occasion::HandlerCall => Occasion::HandlerCall,
         v1::Occasion::TeamReminder => Occasion::TeamReminder,
         v1::Occasion::ClaimCheck => Occasion::ClaimCheck,
         v1::Occasion::Escalation => Occasion::Escalation,

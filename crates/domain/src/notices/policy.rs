@@ -18,6 +18,7 @@
 //! | An undelivered reply | The phone that replied at once. If no phone did, the team after 15 minutes. Then the handler after 30 |
 //! | An unclaimed emergency | On call and the business owner after 3 minutes. Everyone after 10 and 30, then hourly for 12 hours |
 //! | A claimed emergency | The claimant after 30 and 33 minutes, then everyone after 40 and 60, and hourly. Ignoring a new message escalates sooner |
+//! | A statement in an answered emergency | The handler after 3 minutes, with a call if it came over 15 minutes after the reply |
 //!
 //! Without routing groups, everyone is on call. Reminders pause outside business hours and during quiet hours, but
 //! emergencies don't.
@@ -101,6 +102,9 @@ pub enum Occasion {
     Message,
     Digest,
     HandlerReminder,
+    /// A reminder that also rings the handler. It's stored under a name that 1.2 can read.
+    #[serde(rename(serialize = "handler_reminder"))]
+    HandlerCall,
     TeamReminder,
     /// Asks an emergency's claimant whether they're still handling it.
     ClaimCheck,

@@ -71,10 +71,20 @@ impl<'a> EscalationSteps<'a> {
             from_here.filter(|step| group.is_some() || *step == Step::Handler).find(reaches)
         };
         let (round, before) = rounds(notice.waited_s);
-        let may_call = matches!(notice.occasion, None | Some(Occasion::Escalation));
-        let calls = kind == NoticeType::UrgentChat && may_call && is_reached(urgent.call_after_min, round);
+        let is_call_due = match notice.occasion {
+            None | Some(Occasion::Escalation) => is_reached(urgent.call_after_min, round),
+            Some(Occasion::HandlerCall) => urgent.call_after_min.is_some(),
+            Some(_) => false,
+        };
+        let calls = kind == NoticeType::UrgentChat && is_call_due;
         let notify_step = step_for(round);
-        steps.call_step = calls.then(|| step_for(before));
+        steps.call_step = calls.then(|| match step_for(before) {
+            // Someone stands in for a handler who can't be reached, but never the whole team.
+            None | Some(Step::Everyone) if notice.occasion == Some(Occasion::HandlerCall) => {
+                Some(Step::Owner)
+            }
+            step => step,
+        });
         steps.notify_step = notify_step;
         steps.on_call.take_if(|_| steps.notify_step == Some(Step::Handler));
         steps

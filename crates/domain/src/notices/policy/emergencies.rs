@@ -34,7 +34,7 @@ impl Wait {
         now: Timestamp,
     ) -> Vec<WaitNotice> {
         let mut steps = if self.owner(now).is_claimed() {
-            self.steps_after_claim(settings)
+            self.steps_after_claim(since, settings)
         } else {
             let restarts = [self.urgent_since, self.handling.restarted_at];
             steps_from(restarts.into_iter().flatten().fold(since, Ord::max), Audience::Team, settings)
@@ -44,20 +44,33 @@ impl Wait {
     }
 
     /// Escalation starts over if the claimant ignores either a pressing message or the check on their claim.
-    fn steps_after_claim(&self, settings: &NotificationSettings) -> Vec<WaitNotice> {
+    fn steps_after_claim(&self, since: Timestamp, settings: &NotificationSettings) -> Vec<WaitNotice> {
         let claimed_at = self.handling.handled_at;
         let later = || self.requests.iter().filter(|message| Some(message.seq) > self.handling.claimed_seq);
+        // The emergency's own wait is over, so this is a later one.
+        let was_reached =
+            self.handling.is_confirmed && Some(since) > self.urgent_since && !self.has_undelivered_reply;
+        let is_late = |message: &&CustomerMessage| message.at.since(claimed_at) > JUST_HANDLED;
         let is_pressing = |message: &&CustomerMessage| {
-            message.intent != Intent::Statement || message.at.since(claimed_at) > JUST_HANDLED
+            message.intent != Intent::Statement || (is_late(message) && !was_reached)
         };
         let pressing_at = later().find(is_pressing).map(|message| message.at.max(claimed_at));
         let check_at = (!self.handling.is_confirmed).then(|| after_gap(claimed_at, CLAIM_CHECK));
 
         let mut steps =
             Vec::from_iter(check_at.map(|at| urgent(at, Occasion::ClaimCheck, Audience::Handler)));
-        if let Some(message) = later().next() {
-            let at = after_gap(message.at.max(claimed_at), settings.first_urgent_gap());
-            steps.push(urgent(at, Occasion::HandlerReminder, Audience::Handler));
+        let repeat_at =
+            |message: &CustomerMessage| after_gap(message.at.max(claimed_at), settings.first_urgent_gap());
+        if let Some(message) = later().find(|message| !is_late(message)) {
+            steps.push(urgent(repeat_at(message), Occasion::HandlerReminder, Audience::Handler));
+        }
+        // A late statement may be "All dry now" or "My wife is on oxygen". Each rings once, or joins a pending call.
+        let mut call_at = Timestamp::default();
+        for message in later().filter(is_late) {
+            if message.at >= call_at {
+                call_at = repeat_at(message);
+                steps.push(urgent(call_at, Occasion::HandlerCall, Audience::Handler));
+            }
         }
         if let Some(from) = pressing_at.into_iter().chain(check_at).min() {
             steps.retain(|step| step.at <= from);

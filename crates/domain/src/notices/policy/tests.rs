@@ -159,10 +159,28 @@ fn address_just_after_an_emergency_reply_wakes_no_one_else() {
         ["10:05 HandlerReminder Handler", "08:00 Digest Handler"]
     );
     assert_eq!(sent(("10:02", Intent::Question))[..2], ["10:05 Escalation Handler", "10:12 Escalation Team"]);
+}
+
+#[test]
+fn late_statement_in_an_answered_emergency_rings_only_the_handler() {
+    let messages = ["10:02", "10:20", "10:21", "11:00"].map(|time| (time, Intent::Statement));
     assert_eq!(
-        sent(("10:20", Intent::Statement))[..2],
-        ["10:23 Escalation Handler", "10:30 Escalation Team"]
+        schedule(Wait { urgent_since: Some(at("09:59")), ..after_reply(&messages) }, &office())[..4],
+        [
+            "10:05 HandlerReminder Handler",
+            "10:23 HandlerCall Handler",
+            "11:03 HandlerCall Handler",
+            "08:00 Digest Handler"
+        ]
     );
+}
+
+#[test]
+fn late_statement_escalates_if_no_one_has_reached_the_customer() {
+    let mut wait = claimed_emergency();
+    wait.handling.is_confirmed = true;
+    wait.requests.push(CustomerMessage { seq: 2, at: at("03:00"), intent: Intent::Statement });
+    assert_eq!(schedule(wait, &office())[..2], ["03:03 Escalation Handler", "03:10 Escalation Team"]);
 }
 
 #[test]

@@ -39,6 +39,8 @@ enum Promise {
 pub struct Oracle {
     pub is_waiting: bool,
     is_closed: bool,
+    /// Whether the customer heard from someone who is still responsible.
+    was_reached: bool,
     expected: Vec<Expected>,
     unread: u32,
     emergency_at: Option<Timestamp>,
@@ -138,12 +140,17 @@ impl Oracle {
         let is_repeated = self.emergency_at.is_some_and(|at| self.now.since(at) < Duration::from_mins(30));
         if words == Words::Emergency && !is_repeated {
             self.emergency_at = Some(self.now);
+            self.was_reached = false;
             self.responsible.clear();
             self.woken.clear();
             self.escalate_from(self.now);
         }
         let is_late = self.owned_at.is_none_or(|at| self.now.since(at) > Duration::from_mins(15));
-        let is_pressing = matches!(words, Words::Emergency | Words::Question) || (is_request && is_late);
+        let is_pressing = matches!(words, Words::Emergency | Words::Question)
+            || (is_request && is_late && !self.was_reached);
+        if is_request && is_late && self.was_reached && self.escalates_from.is_none() {
+            self.expect_step(None, self.now.plus(Duration::from_mins(2)));
+        }
         if is_pressing && self.escalates_from.is_none_or(|from| from > self.now) {
             self.escalate_from(self.now);
         }
@@ -185,10 +192,12 @@ impl Oracle {
 
     pub fn reached_customer(&mut self, staff: usize) {
         self.take_responsibility(staff);
+        self.was_reached = true;
         self.is_waiting = false;
     }
 
     pub fn reply_did_not_arrive(&mut self, expects_reminder: bool) {
+        self.was_reached = false;
         // The claim stands until it's checked.
         self.escalate_from(self.now.plus(Duration::from_mins(30)));
         if expects_reminder {
@@ -215,6 +224,7 @@ impl Oracle {
     }
 
     pub fn handed_off(&mut self) {
+        self.was_reached = false;
         self.claimed_at = None;
         self.expected.retain(|text| text.promise != Promise::Remind);
         if !std::mem::take(&mut self.responsible).is_empty() || self.escalates_from.is_none() {
