@@ -13,7 +13,7 @@ use deskbell_domain::conversations::recovery::{Staleness, URGENT_AGE_MAX, with_d
 use deskbell_domain::conversations::sms_replies::{
     is_approving_reaction, is_automatic, own_words, should_ignore,
 };
-use deskbell_domain::conversations::urgent_offer::{accepts_offer, is_acceptance, is_away};
+use deskbell_domain::conversations::urgent_offer::{accepts_offer, had_recent_reply, is_acceptance, is_away};
 use deskbell_domain::incoming_calls::{EmergencyKey, WORDLESS_EMERGENCY};
 use deskbell_domain::notices::first_message::{Urgency, detect_call_urgency, detect_urgency};
 use deskbell_domain::offline_replies::TextConsent;
@@ -90,7 +90,7 @@ async fn add_to_chat(
         client_message_id: text.id,
         body,
         files: text.files.clone(),
-        urgency: urgency(state, text, chat.has_urgent_offer),
+        urgency: urgency(state, text, Some(chat)),
         callback: callback(text, was_textable),
         privacy: Some(chat.privacy),
         is_reaction: !is_blocked && is_approving_reaction(&text.body, &settings),
@@ -116,7 +116,7 @@ async fn start_chat(state: &AppState, text: &InboundText, is_stale: bool) -> Res
         delayed_since: is_stale.then_some(text.received_at),
         files: text.files.clone(),
         visitor,
-        urgency: urgency(state, text, false),
+        urgency: urgency(state, text, None),
         callback: callback(text, false),
         token_hash: TokenHash::NONE,
     };
@@ -136,20 +136,19 @@ fn body(state: &AppState, text: &InboundText, is_stale: bool) -> Result<MessageB
     MessageBody::parse_with_files(words, &text.files).map_err(Problem::internal)
 }
 
-fn urgency(state: &AppState, text: &InboundText, follows_offer: bool) -> Option<Urgency> {
+fn urgency(state: &AppState, text: &InboundText, chat: Option<TextedChat>) -> Option<Urgency> {
     if state.clock.now().since(text.received_at) > URGENT_AGE_MAX {
         return None;
     }
     let settings = &state.settings.current();
     let words = own_words(&text.body, &settings.business_name);
+    let has_accepted = chat.filter(|chat| chat.has_urgent_offer).is_some_and(|chat| {
+        let may_answer_reply = chat.replied_at.is_some_and(|at| had_recent_reply(at, text.received_at));
+        accepts_offer(&words, is_away(settings, text.received_at) && !may_answer_reply)
+    });
     match text.emergency_key {
         Some(key) => detect_call_urgency(&words, key, settings),
-        None => detect_urgency(
-            &words,
-            is_acceptance(&words)
-                || (follows_offer && accepts_offer(&words, is_away(settings, text.received_at))),
-            settings,
-        ),
+        None => detect_urgency(&words, is_acceptance(&words) || has_accepted, settings),
     }
 }
 

@@ -4,13 +4,15 @@
 use std::time::Duration;
 
 use crate::business::business_hours::is_open;
+use crate::conversations::owner::OWNERSHIP;
 use crate::conversations::sms_replies::is_yes;
 use crate::conversations::urgency::is_hazard;
 use crate::incoming_calls::WORDLESS_EMERGENCY;
 use crate::notices::policy::ACTIVE_CHAT_WINDOW;
-use crate::notices::quiet_hours::is_business_quiet;
+use crate::notices::quiet_hours::{is_business_quiet, next_allowed_at};
 use crate::notices::templates::offline_reply::offer_sentence;
 use crate::settings::NotificationSettings;
+use crate::team::recipient::Recipient;
 use crate::text::simplify::simplify;
 use crate::time::Timestamp;
 
@@ -42,14 +44,37 @@ pub fn offer_at(
     if is_away(settings, since) && !is_in_conversation { since } else { settings.first_reminder_at(since) }
 }
 
+/// Such a customer is in the middle of a conversation, so an offer by text would mostly confuse them.
+pub fn had_recent_reply(replied_at: Timestamp, at: Timestamp) -> bool {
+    at.since(replied_at) < OWNERSHIP
+}
+
+/// Whether quiet hours are keeping a message from the chat's handler. They don't apply to a phone that just replied.
+pub fn is_held_by_quiet_hours(
+    settings: &NotificationSettings,
+    handler: Option<&Recipient>,
+    phone_replied_at: Option<Timestamp>,
+    written_at: Timestamp,
+    now: Timestamp,
+) -> bool {
+    let is_quiet = |at| match handler {
+        Some(person) => next_allowed_at(person, settings, at) > at,
+        None => is_business_quiet(settings, at),
+    };
+    let announced_at = written_at.plus(Duration::from_secs(settings.customer_reply_after_s.into()));
+    phone_replied_at.is_none_or(|at| written_at.since(at) > ACTIVE_CHAT_WINDOW)
+        && is_quiet(announced_at)
+        && is_quiet(now)
+}
+
 /// Whether the message only accepts the offer, and says nothing about the problem.
 pub fn is_acceptance(text: &str) -> bool {
     text.len() <= ACCEPTANCE_BYTES_MAX && ACCEPTANCES.map(simplify).contains(&simplify(text))
 }
 
 /// Whether a text says yes to the offer that it follows, or repeats the offer's condition: "It can't wait". A longer
-/// yes counts only while no one would see it soon, since "Yes, book it" may answer an earlier question.
-pub fn accepts_offer(text: &str, is_team_away: bool) -> bool {
+/// yes counts only if it can't be for an earlier question, as "Yes, book it" may be.
+pub fn accepts_offer(text: &str, allows_longer_yes: bool) -> bool {
     let typed = words(text);
     let repeats_condition = |(language, length): (&str, usize)| {
         let offer = words(offer_sentence(language));
@@ -57,7 +82,7 @@ pub fn accepts_offer(text: &str, is_team_away: bool) -> bool {
     };
     let starts_with_yes =
         typed.first().is_some_and(|first| is_yes(first) && (first.len() > 1 || typed.len() == 1));
-    (starts_with_yes && (is_team_away || typed.len() <= YES_WORDS_MAX))
+    (starts_with_yes && (allows_longer_yes || typed.len() <= YES_WORDS_MAX))
         || CONDITION_WORDS.into_iter().any(repeats_condition)
 }
 

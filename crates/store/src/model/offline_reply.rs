@@ -220,6 +220,8 @@ impl InboundText {
 pub struct TextedChat {
     /// Whether our latest text to the customer is a recent emergency offer.
     pub has_urgent_offer: bool,
+    /// When a teammate last replied.
+    pub replied_at: Option<Timestamp>,
     pub id: ConversationId,
     /// The conversation's token hash, which the ingest writer requires.
     pub token_hash: TokenHash,

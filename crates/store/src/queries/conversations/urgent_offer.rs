@@ -2,13 +2,16 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::channel::MessageChannel;
-use deskbell_domain::conversations::urgent_offer::{TEXT_OFFER_COOLDOWN, covers, offer_at};
+use deskbell_domain::conversations::urgent_offer::{
+    TEXT_OFFER_COOLDOWN, covers, had_recent_reply, is_held_by_quiet_hours, offer_at,
+};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::{Conn, unanswered};
+use super::team::recipients;
+use super::{Conn, handling, unanswered};
 use crate::model::conversation::{Conversation, Message};
 use crate::run_query::RunQueryDsl;
 use crate::schema::deliveries;
@@ -40,6 +43,18 @@ pub(crate) async fn is_text_due(
     }
     let last = unanswered::unanswered_messages(conn, chat, now).await?.into_iter().rfind(Message::is_request);
     let Some(last) = last.filter(|last| last.channel() == MessageChannel::Sms) else { return Ok(false) };
+    if let Some(reply) = unanswered::last_reply(conn, chat.id).await?
+        && had_recent_reply(reply.created_at, last.created_at)
+    {
+        let people = recipients::recipients(conn).await?;
+        let handler = handling::owner(conn, chat, now).await?.handler();
+        let handler = handler.and_then(|id| people.iter().find(|person| person.is_teammate(id)));
+        let phone_replied_at =
+            handler.filter(|person| reply.recipient_id == Some(person.id)).map(|_| reply.created_at);
+        if !is_held_by_quiet_hours(settings, handler, phone_replied_at, last.created_at, now) {
+            return Ok(false);
+        }
+    }
     let sent: Vec<(Timestamp, SqlJson)> = deliveries::table
         .filter(deliveries::conversation_id.eq(chat.id))
         .filter(deliveries::kind.eq(NoticeKind::CustomerReceipt))
