@@ -80,7 +80,8 @@ GRANT INSERT, SELECT (replayed_at) ON dead_letters TO sms_notifier;
 GRANT SELECT ON settings TO sms_notifier;
 GRANT SELECT, UPDATE (disabled_reason, texts_fail, unreachable_told, opted_at) ON recipients TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (
-    phone, state, reason, new_reason, code, resend, attempts, due_at, next_at, created_at, updated_at, told_with, text_after_s
+    phone, state, reason, new_reason, code, resend, attempts, due_at, next_at, created_at, updated_at, told_with, text_after_s,
+    kind, priority
 ) ON deliveries TO sms_notifier;
 GRANT SELECT, INSERT ON push_keys TO sms_notifier;
 GRANT SELECT, UPDATE (failing_since, ticket, ticket_at), DELETE ON push_devices TO sms_notifier;
@@ -89,10 +90,11 @@ GRANT SELECT (token_hash, expires_at) ON sessions TO sms_notifier;
 GRANT SELECT ON absences TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (reached_at) ON reached_limits TO sms_notifier;
 GRANT SELECT (
-    id, status, waiting_since, seen_by_visitor, seen_by_agent, told_seq, unreached_seq, hand_over_id, closed_at, last_message_at, is_blocked
+    id, status, waiting_since, seen_by_visitor, seen_by_agent, told_seq, unreached_seq, hand_over_id, closed_at, last_message_at, is_blocked,
+    urgent_since
 ) ON conversations TO sms_notifier;
 GRANT SELECT (conversation_id, notice_id) ON follow_ups TO sms_notifier;
-GRANT SELECT (conversation_id, handled_at, claimed_seq) ON chat_handling TO sms_notifier;
+GRANT SELECT (conversation_id, handled_at, claimed_seq, marked_not_urgent_at) ON chat_handling TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (started_at, ended_at, outcome, sid, status, code) ON attempts TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE ON sender_budgets TO sms_notifier;
 GRANT INSERT, SELECT (attempt_id) ON links TO sms_notifier;

@@ -306,6 +306,7 @@ diesel::allow_tables_to_appear_in_same_query!(sessions, push_devices);
 diesel::allow_tables_to_appear_in_same_query!(recipients, absences);
 diesel::allow_tables_to_appear_in_same_query!(conversations, conversation_extras);
 diesel::allow_tables_to_appear_in_same_query!(conversations, chat_calls);
+diesel::allow_tables_to_appear_in_same_query!(conversations, chat_handling);
 diesel::allow_tables_to_appear_in_same_query!(conversations, follow_ups);
 diesel::allow_tables_to_appear_in_same_query!(users, conversation_extras);
 

@@ -69,6 +69,8 @@ pub(crate) fn conversation_entry(
             "conversation.assign"
         }
         ConversationChange::EndWait { .. } => "conversation.end_wait",
+        ConversationChange::MarkUrgent => "conversation.mark_urgent",
+        ConversationChange::NotUrgent { .. } => "conversation.not_urgent",
         ConversationChange::Close { .. } => "conversation.close",
         ConversationChange::Reopen => "conversation.reopen",
         ConversationChange::Block => "conversation.block",

@@ -1,4 +1,3 @@
-use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::urgency::is_hazard;
 use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, GroupId, RecipientId, UserId};
@@ -52,14 +51,13 @@ pub(crate) fn chat_claimed(
     delivery: DeliveryId,
     recipient: RecipientId,
     conversation: &Conversation,
-    claimed_by: &str,
+    news: ChatTaken,
 ) -> OutboxEvent {
     let event = Event::ChatTaken(ChatTaken {
         conversation_id: conversation.id.to_string(),
         recipient_id: recipient.to_string(),
         customer_name: conversation.name.clone().unwrap_or_default(),
-        taken_by: claimed_by.to_owned(),
-        closed: conversation.status == ConversationStatus::Closed,
+        ..news
     });
     to_outbox_event(EventId::from_uuid(delivery.as_uuid()), event, clock, None)
 }

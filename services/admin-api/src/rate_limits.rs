@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use deskbell_domain::{RecipientId, UserId};
+use deskbell_domain::{RecipientId, TeammateId, UserId};
 use deskbell_http::{NetworkKey, NetworkLimiter, Problem, RateLimiter};
 use deskbell_runtime::Settings;
 use tokio::sync::Mutex;
@@ -17,6 +17,7 @@ const CHALLENGES_PER_IP_PER_MINUTE: u32 = 20;
 /// Push notifications are free, and getting a phone's settings right can take several tries.
 const TEST_PUSHES_PER_HOUR: u32 = 30;
 const TRANSFERS_PER_HOUR: u32 = 60;
+const URGENT_MARKS_PER_HOUR: u32 = 60;
 const TRANSCRIPTS_PER_HOUR: u32 = 60;
 const WEBHOOK_TESTS_PER_MINUTE: u32 = 20;
 const CONNECTION_CHANGES_PER_MINUTE: u32 = 20;
@@ -41,6 +42,7 @@ pub(crate) struct Limits {
     pub(crate) test_pushes: RateLimiter<UserId>,
     /// Limited because each transfer texts the receiving group.
     pub(crate) transfers: RateLimiter<UserId>,
+    pub(crate) urgent_marks: RateLimiter<TeammateId>,
     pub(crate) new_links: RateLimiter<RecipientId>,
     pub(crate) doctor: RateLimiter<()>,
     pub(crate) connection_changes: RateLimiter<()>,
@@ -65,6 +67,7 @@ impl Limits {
             tests: RateLimiter::per_hour(settings.admin.test_notifications_per_hour),
             test_pushes: RateLimiter::per_hour(TEST_PUSHES_PER_HOUR),
             transfers: RateLimiter::per_hour(TRANSFERS_PER_HOUR),
+            urgent_marks: RateLimiter::per_hour(URGENT_MARKS_PER_HOUR),
             new_links: RateLimiter::per_hour(NEW_LINKS_PER_HOUR),
             doctor: RateLimiter::per_minute(DOCTOR_RUNS_PER_MINUTE),
             connection_changes: RateLimiter::per_minute(CONNECTION_CHANGES_PER_MINUTE),

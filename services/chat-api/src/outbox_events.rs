@@ -93,7 +93,7 @@ pub fn wait_event(due: &DueNotice<'_>, clock: &dyn Clock) -> OutboxEvent {
     if let Audience::ActivePhone(phone) = notice.audience {
         chat.only_recipient_id = phone.to_string();
     }
-    if notice.occasion != Occasion::Message {
+    if !matches!(notice.occasion, Occasion::Message | Occasion::MarkedUrgent) {
         chat.waiting_seconds = now.since(due.trigger.created_at).as_secs().max(1);
         chat.repeat = conversation.reminders_sent.unsigned_abs() + 1;
     }
@@ -113,7 +113,8 @@ pub fn wait_event(due: &DueNotice<'_>, clock: &dyn Clock) -> OutboxEvent {
 fn urgent_wait_event(due: &DueNotice<'_>, chat: ChatEvent) -> Event {
     // With no reply yet and no urgent keyword, the customer must have marked the chat urgent.
     let has_keyword = |message: &Message| due.settings.urgent_words.matches(&message.body).is_some();
-    let is_only_marked = chat.seq == FIRST_SEQ && !due.quoted.iter().any(has_keyword);
+    let is_only_marked =
+        chat.seq == FIRST_SEQ && due.trigger.urgency.is_some() && !due.quoted.iter().any(has_keyword);
     let reason = if is_only_marked { UrgentReason::Visitor } else { UrgentReason::Unspecified };
     Event::UrgentChat(ChatEvent {
         urgent_reason: reason.into(),
@@ -131,6 +132,7 @@ const fn encode_occasion(occasion: Occasion) -> v1::Occasion {
         Occasion::HandlerReminder => v1::Occasion::HandlerReminder,
         Occasion::HandlerCall => v1::Occasion::HandlerCall,
         Occasion::TeamReminder => v1::Occasion::TeamReminder,
+        Occasion::MarkedUrgent => v1::Occasion::MarkedUrgent,
         Occasion::ClaimCheck => v1::Occasion::ClaimCheck,
         Occasion::Escalation => v1::Occasion::Escalation,
         Occasion::HourlyRepeat => v1::Occasion::HourlyRepeat,

@@ -100,11 +100,7 @@ fn notification(event: &Event) -> Result<Option<Notification>, InvalidField> {
         }
         Event::ChatTaken(taken) => {
             let chat = Some(parse_id(&taken.conversation_id, "conversation_id")?);
-            let preview = format!(
-                "{} {}",
-                truncate_for_storage(&taken.taken_by),
-                if taken.closed { "closed it" } else { "claimed it" }
-            );
+            let preview = describe_taken(taken);
             let facts =
                 NoticeFacts { customer_name: optional_text(&taken.customer_name), ..with_preview(preview) };
             build(NoticeKind::ChatClaimed, Some(parse_id(&taken.recipient_id, "recipient_id")?), chat, facts)
@@ -119,6 +115,19 @@ fn notification(event: &Event) -> Result<Option<Notification>, InvalidField> {
             build(NoticeKind::ReplyReceipt, recipient, chat, facts)
         }
     }))
+}
+
+fn describe_taken(taken: &v1::ChatTaken) -> String {
+    let name = truncate_for_storage(&taken.taken_by);
+    if taken.not_urgent && name.is_empty() {
+        "the customer says it can wait".to_owned()
+    } else if taken.not_urgent {
+        format!("{name} marked it not urgent")
+    } else if taken.closed {
+        format!("{name} closed it")
+    } else {
+        format!("{name} claimed it")
+    }
 }
 
 fn chat_notification(kind: NoticeType, chat: &ChatEvent) -> Result<Notification, InvalidField> {
@@ -189,6 +198,7 @@ fn occasion(chat: &ChatEvent) -> Option<Occasion> {
         v1::Occasion::HandlerReminder => Occasion::HandlerReminder,
         v1::Occasion::HandlerCall => Occasion::HandlerCall,
         v1::Occasion::TeamReminder => Occasion::TeamReminder,
+        v1::Occasion::MarkedUrgent => Occasion::MarkedUrgent,
         v1::Occasion::ClaimCheck => Occasion::ClaimCheck,
         v1::Occasion::Escalation => Occasion::Escalation,
         v1::Occasion::HourlyRepeat => Occasion::HourlyRepeat,

@@ -11,8 +11,8 @@
 //! who doesn't know that the customer is waiting, such as a **New text** from an API token or to a chat with unread
 //! messages ([`Chat::is_answered_by_new_text`]). The store adds it without an event.
 //!
-//! An answered chat needs a reply again if the reply isn't delivered, the chat is transferred, or it's an emergency
-//! that is assigned or released.
+//! An answered chat needs a reply again if the reply isn't delivered, the chat is transferred or marked urgent, or it's
+//! an emergency that is assigned or released.
 //!
 //! An urgent message, an assignment, a transfer, and a failed reply each have a notice of their own. Otherwise, events
 //! only make a chat due, and `notices/policy.rs` decides who is notified, and when.
@@ -20,6 +20,7 @@
 mod change;
 mod chat;
 mod event;
+mod urgency;
 
 pub use change::{Change, Effects, Refusal, Timer, Timers};
 pub use chat::{Assignee, Chat};
@@ -30,7 +31,7 @@ use super::auto_replies::POLL_INTERVAL;
 use super::channel::MessageChannel;
 use super::owner::{Handling, Owner};
 use crate::ids::TeammateId;
-use crate::notices::policy::{Occasion, WaitCheck, should_raise_urgent};
+use crate::notices::policy::{Occasion, WaitCheck};
 use crate::time::Timestamp;
 
 pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Result<Change, Refusal> {
@@ -47,6 +48,16 @@ pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Re
         Event::NoReplyNeeded { seen } => {
             change.require_seen(seen)?;
             change.dismiss();
+        }
+
+        Event::MarkUrgent { customer_wrote_at } => {
+            change.mark_urgent(customer_wrote_at.ok_or(Refusal::NoCustomerMessage)?);
+        }
+        Event::NotUrgent { seen, last_urgent_seq, announced_seq } => {
+            if seen < last_urgent_seq {
+                return Err(Refusal::UnseenMessages);
+            }
+            change.mark_not_urgent(announced_seq);
         }
 
         Event::Claim(by) => {
@@ -96,7 +107,7 @@ impl Change {
             self.timers.announce = Timer::At(self.now);
         }
         if matches!(message.kind, MessageKind::Urgent | MessageKind::NewHazard) {
-            self.mark_urgent(message.kind, auto_reply_at);
+            self.receive_urgent(message.kind, auto_reply_at);
         }
     }
 
@@ -112,25 +123,6 @@ impl Change {
             self.chat.waiting_since = Some(self.now);
             self.timers.repeat = Timer::At(self.now);
             self.timers.auto_reply = auto_reply_at.into();
-        }
-    }
-
-    fn mark_urgent(&mut self, kind: MessageKind, auto_reply_at: Option<Timestamp>) {
-        // The message may need safety advice, even if it's part of the same emergency.
-        if let Some(at) = auto_reply_at {
-            self.timers.auto_reply = Timer::At(at);
-        }
-        if kind == MessageKind::NewHazard || should_raise_urgent(self.chat.urgent_since, self.now) {
-            self.chat.urgent_since = Some(self.now);
-            self.timers.repeat = Timer::At(self.now);
-            self.effects.raises_urgent_notice = true;
-        }
-    }
-
-    /// A new wait doesn't bring back the Urgent badge.
-    fn drop_expired_urgency(&mut self) {
-        if !self.chat.is_urgent(self.now) {
-            self.chat.urgent_since = None;
         }
     }
 
@@ -327,7 +319,9 @@ impl Change {
     }
 
     fn record_contact(&mut self, by: TeammateId, seen: i64) {
-        self.set_handling(Handling::default().reached(by, seen, self.now));
+        let kept =
+            Handling { marked_not_urgent_at: self.handling.marked_not_urgent_at, ..Handling::default() };
+        self.set_handling(kept.reached(by, seen, self.now));
     }
 
     fn limit_claim(&mut self, seen: i64) {

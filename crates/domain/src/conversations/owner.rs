@@ -51,6 +51,10 @@ pub struct Handling {
     pub restarted_at: Option<Timestamp>,
     /// When the last reminder, digest, or escalation step went out.
     pub repeated_at: Option<Timestamp>,
+    /// When a teammate marked the chat urgent, until someone reaches the customer.
+    pub marked_urgent_at: Option<Timestamp>,
+    /// When a teammate or the customer last said that it isn't urgent.
+    pub marked_not_urgent_at: Option<Timestamp>,
 }
 
 impl Handling {
@@ -100,6 +104,7 @@ impl Handling {
         Self {
             handled_at: self.handled_at.min(now),
             restarted_at: self.restarted_at.map(|at| at.min(now)),
+            marked_urgent_at: self.marked_urgent_at.map(|at| at.min(now)),
             repeated_at: self.repeated_at.filter(|at| !at.is_ahead_of(now)),
             ..self
         }

@@ -26,7 +26,7 @@ pub enum DeliveryReason {
     /// Suppressed: a later text or a summary to the same recipient covers this chat.
     Overtaken,
     /// Suppressed: the recipient viewed the chat after its push notification or claimed it, or it's assigned
-    /// to a teammate.
+    /// to a teammate or marked not urgent.
     TakenUp,
     /// Ready: the number was texted recently, so the next text will summarize all waiting chats.
     ManyChats,
@@ -235,9 +235,10 @@ impl DeliveryReason {
             Self::RecipientRemoved => ("The recipient was removed.", NOTHING),
             Self::Answered => ("Someone had already replied, or the chat was closed.", NOTHING),
             Self::Overtaken => ("This chat is included in another notification.", NOTHING),
-            Self::TakenUp => {
-                ("The recipient had already seen or claimed the chat, or it was reassigned.", NOTHING)
-            }
+            Self::TakenUp => (
+                "The recipient had already seen or claimed the chat, or it was reassigned or marked not urgent.",
+                NOTHING,
+            ),
             Self::ManyChats => (
                 "The recipient was just notified. Waiting chats will be grouped in the next notification.",
                 NOTHING,

@@ -3,8 +3,8 @@
 //! - **Announce** (this file): every unread message except a bare thanks goes to the handler once. In an unclaimed
 //!   emergency, it goes to the team.
 //! - **Remind** ([`waits`]): an ordinary wait gets up to two reminders, and is listed in two digests.
-//! - **Escalate** ([`emergencies`]): an emergency repeats for up to 12 hours, until a claim is confirmed or its wait
-//!   ends. A reply from an API token ends it too, unless the token's replies are automatic.
+//! - **Escalate** ([`emergencies`]): an emergency repeats for up to 12 hours, until a claim is confirmed, its wait
+//!   ends, or it's marked not urgent. A reply from an API token ends it too, unless its replies are automatic.
 //!
 //! The **handler** last replied, claimed, or was assigned, within 12 hours. An API token is never the handler, and a
 //! chat that the customer reopens has none. If there is none, or they can't be reached, their notices go to whoever is
@@ -106,6 +106,9 @@ pub enum Occasion {
     #[serde(rename(serialize = "handler_reminder"))]
     HandlerCall,
     TeamReminder,
+    /// The first notice after a teammate marks the chat urgent. It's stored under a name that 1.2 can read.
+    #[serde(rename(serialize = "message"))]
+    MarkedUrgent,
     /// Asks an emergency's claimant whether they're still handling it.
     ClaimCheck,
     Escalation,
@@ -116,7 +119,7 @@ pub enum Occasion {
 impl Occasion {
     /// Whether it counts toward the chat's `reminders`, and triggers the `chat.waiting` webhook.
     pub const fn is_reminder(self) -> bool {
-        !matches!(self, Self::Message | Self::Digest)
+        !matches!(self, Self::Message | Self::MarkedUrgent | Self::Digest)
     }
 }
 

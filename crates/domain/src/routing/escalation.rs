@@ -72,7 +72,9 @@ impl<'a> EscalationSteps<'a> {
         };
         let (round, before) = rounds(notice.waited_s);
         let is_call_due = match notice.occasion {
-            None | Some(Occasion::Escalation) => is_reached(urgent.call_after_min, round),
+            None | Some(Occasion::MarkedUrgent | Occasion::Escalation) => {
+                is_reached(urgent.call_after_min, round)
+            }
             Some(Occasion::HandlerCall) => urgent.call_after_min.is_some(),
             Some(_) => false,
         };

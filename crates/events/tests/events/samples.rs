@@ -56,6 +56,7 @@ fn event(name: EventName) -> Event {
             customer_name: "Zoë Müller".into(),
         }),
         EventName::ChatTaken => Event::ChatTaken(ChatTaken {
+            not_urgent: false,
             conversation_id: CONVERSATION_ID.into(),
             recipient_id: "0198f3a0-0004-7000-8000-000000000004".into(),
             customer_name: "Zoë Müller".into(),

@@ -186,6 +186,13 @@ pub enum ConversationChange {
         /// Sequence number of the last message that the caller has seen.
         seen: i64,
     },
+    /// Starts an emergency, reopening the chat if needed.
+    MarkUrgent,
+    /// Leaves an ordinary wait.
+    NotUrgent {
+        /// As in `EndWait`.
+        seen: i64,
+    },
     Close {
         /// As in `EndWait`; `None` if unknown.
         seen: Option<i64>,
@@ -229,6 +236,7 @@ pub enum ChangeOutcome {
     ClaimedBy(Assignee),
     /// The customer is waiting and has written something that the caller has not seen.
     UnseenMessages,
+    NoCustomerMessage,
     NotFound,
 }
 

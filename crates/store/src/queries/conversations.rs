@@ -13,6 +13,7 @@ pub(crate) mod handling;
 pub(crate) mod lifecycle;
 pub(crate) mod list;
 pub(crate) mod network_quotas;
+pub(crate) mod not_urgent;
 pub(crate) mod notes;
 pub(crate) mod presence;
 pub(crate) mod read_marks;

@@ -63,6 +63,10 @@ diesel::table! {
         restarted_at -> Nullable<Instant>,
         repeated_at -> Nullable<Instant>,
         updated_at -> Instant,
+        marked_urgent_at -> Nullable<Instant>,
+        marked_not_urgent_at -> Nullable<Instant>,
+        /// When the customer said that it can wait. Cleared once admin-api has told the team.
+        all_clear_due_at -> Nullable<Instant>,
     }
 }
 

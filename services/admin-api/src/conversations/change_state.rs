@@ -1,4 +1,4 @@
-//! Claiming, assigning, closing, reopening, and blocking a conversation.
+//! Claiming, assigning, closing, reopening, and blocking a conversation, and correcting its urgency.
 
 use deskbell_domain::ConversationId;
 use deskbell_http::Problem;
@@ -6,7 +6,7 @@ use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_store::model::conversation::{Assignee, ChangeOutcome, ConversationChange};
 use serde_json::Value;
 
-use super::notify_teammates::notify_teammates;
+use super::notify_teammates::{notify_not_urgent, notify_teammates};
 use super::{cancel_fallback_texts, follow_up};
 use crate::audit::{self, Actor};
 use crate::state::AppState;
@@ -20,6 +20,9 @@ pub(crate) async fn change(
     actor: &Actor,
     detail: Value,
 ) -> Result<ChangeOutcome, Problem> {
+    if change == ConversationChange::MarkUrgent {
+        state.limits.urgent_marks.check(&by.into())?;
+    }
     let entry = audit::conversation_entry(&*state.clock, actor, id, change, detail);
     let changed = state.store.change_conversation(id, change, &entry).await?;
     if let ChangeOutcome::Done(_) = changed {
@@ -37,7 +40,15 @@ pub(crate) async fn broadcast(
 ) {
     hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
     match change {
-        ConversationChange::Release | ConversationChange::Reopen | ConversationChange::Assign(_) => {}
+        ConversationChange::Release
+        | ConversationChange::Reopen
+        | ConversationChange::Assign(_)
+        | ConversationChange::MarkUrgent => {}
+        ConversationChange::NotUrgent { .. } => {
+            if let Err(error) = notify_not_urgent(state, id, Some(by)).await {
+                tracing::warn!(error = %error, "failed to notify teammates that a chat isn't urgent");
+            }
+        }
         _ => notify_teammates(state, id, by).await,
     }
     if matches!(

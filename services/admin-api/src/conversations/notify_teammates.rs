@@ -1,11 +1,14 @@
-//! Tells the other notified recipients who claimed, replied to, or closed an urgent chat.
+//! Tells the other notified recipients who claimed, replied to, or closed an urgent chat, or marked it not urgent.
 
 use std::time::Duration;
 
 use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::owner::OWNERSHIP;
 use deskbell_domain::{ConversationId, DeliveryId, RecipientId};
+use deskbell_events::v1::ChatTaken;
 use deskbell_http::Problem;
-use deskbell_store::model::conversation::Assignee;
+use deskbell_store::StoreResult;
+use deskbell_store::model::conversation::{Assignee, Conversation};
 
 use crate::outbox_events;
 use crate::problems::no_such_conversation;
@@ -43,19 +46,55 @@ async fn try_notify(state: &AppState, id: ConversationId, claimer: Assignee) -> 
     {
         return Ok(());
     }
-    let claimer_name = match claimer {
-        Assignee::User(user) => names.user_name(user),
-        Assignee::Recipient(recipient) => names.recipient(recipient),
+    let news = ChatTaken {
+        taken_by: name_of(claimer, &names).to_owned(),
+        closed: conversation.status == ConversationStatus::Closed,
+        ..ChatTaken::default()
     };
-    for (recipient, delivery_id) in other_recipients(&notified, claimer, &names) {
-        let event =
-            outbox_events::chat_claimed(&*state.clock, delivery_id, recipient, &conversation, claimer_name);
+    Ok(send(state, &conversation, other_recipients(&notified, claimer, &names), &news).await?)
+}
+
+/// `by` is `None` for the customer. Safe to repeat.
+pub(crate) async fn notify_not_urgent(
+    state: &AppState,
+    id: ConversationId,
+    by: Option<Assignee>,
+) -> StoreResult<()> {
+    let chat = state.store.conversation(id).await?;
+    let Some(chat) = chat.filter(|chat| chat.urgent_since.is_none()) else { return Ok(()) };
+    // A claimant may still be on the way, long after their last notification.
+    let since = state.now().minus(if by.is_some() { NOTIFIED_WITHIN } else { OWNERSHIP });
+    let mut notified = state.store.urgent_notice_recipients(id, since).await?;
+    let mut news = ChatTaken { not_urgent: true, ..ChatTaken::default() };
+    if let Some(by) = by {
+        let names = Names::load(&state.store).await?;
+        notified = other_recipients(&notified, by, &names).collect();
+        name_of(by, &names).clone_into(&mut news.taken_by);
+    }
+    send(state, &chat, notified, &news).await
+}
+
+async fn send(
+    state: &AppState,
+    chat: &Conversation,
+    notified: impl IntoIterator<Item = (RecipientId, DeliveryId)>,
+    news: &ChatTaken,
+) -> StoreResult<()> {
+    for (recipient, delivery_id) in notified {
+        let event = outbox_events::chat_claimed(&*state.clock, delivery_id, recipient, chat, news.clone());
         let lease_until = state.lease_until();
         if state.store.write_unaudited_event(&event, state.now(), lease_until).await? {
             state.publish(event);
         }
     }
     Ok(())
+}
+
+fn name_of(teammate: Assignee, names: &Names) -> &str {
+    match teammate {
+        Assignee::User(user) => names.user_name(user),
+        Assignee::Recipient(recipient) => names.recipient(recipient),
+    }
 }
 
 /// Maps a recipient to their linked user, so that both count as one person.

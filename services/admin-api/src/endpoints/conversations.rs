@@ -16,6 +16,8 @@ pub(crate) mod list_notes;
 pub(crate) mod list_same_customer;
 pub(crate) mod log_call;
 pub(crate) mod mark_no_reply_needed;
+pub(crate) mod mark_not_urgent;
+pub(crate) mod mark_urgent;
 pub(crate) mod preview_new_text;
 pub(crate) mod record_consent;
 pub(crate) mod remove_file;

@@ -32,6 +32,21 @@ pub(crate) async fn end_wait(state: Data<AppState>, holder: LinkHolder, body: Bo
     }
 }
 
+pub(crate) async fn mark_urgent(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
+    change(&state, holder, ConversationChange::MarkUrgent).await
+}
+
+pub(crate) async fn mark_not_urgent(
+    state: Data<AppState>,
+    holder: LinkHolder,
+    body: BoundedBody,
+) -> HttpResponse {
+    match parse_form::parse(&body) {
+        Ok(SeenForm { seen }) => change(&state, holder, ConversationChange::NotUrgent { seen }).await,
+        Err(problem) => problem_page(&problem),
+    }
+}
+
 pub(crate) async fn close(state: Data<AppState>, holder: LinkHolder, body: BoundedBody) -> HttpResponse {
     match parse_form::parse(&body) {
         Ok(SeenForm { seen }) => {
@@ -88,6 +103,7 @@ async fn apply(state: &AppState, holder: LinkHolder, change: ConversationChange)
     let actor = actor(state, holder).await?;
     match change_state::change(state, holder.conversation_id, change, by, &actor, json!({})).await? {
         ChangeOutcome::Done(_) | ChangeOutcome::ClaimedBy(_) | ChangeOutcome::UnseenMessages => Ok(()),
+        ChangeOutcome::NoCustomerMessage => Err(Problem::invalid("The customer hasn't written yet.")),
         ChangeOutcome::NotFound => Err(no_such_conversation()),
     }
 }

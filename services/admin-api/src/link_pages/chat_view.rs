@@ -319,11 +319,22 @@ impl ChatPage<'_> {
 
     fn actions(&self) -> Markup {
         let chat = &self.conversation;
+        let is_open = chat.status != ConversationStatus::Closed;
+        let is_urgent = chat.is_urgent(self.files.addresses.clock.now())
+            || (chat.urgent_since.is_some() && is_waiting(chat));
         html! {
             div.actions {
+                @if is_open && is_urgent { (self.action("not-urgent", "Not urgent")) }
                 @if is_waiting(chat) { (self.action("end-wait", "No reply needed")) }
-                @if chat.status != ConversationStatus::Closed && !is_waiting(chat) {
+                @if is_open && !is_waiting(chat) {
                     (self.action("close", "Close chat"))
+                }
+            }
+            @if is_open && !is_urgent {
+                details id="emergency" {
+                    summary { "Is this an emergency?" }
+                    p { "We'll notify your team, even during quiet hours, until someone claims the chat." }
+                    (self.action("mark-urgent", "Mark urgent"))
                 }
             }
             @if is_waiting(chat) {

@@ -364,7 +364,7 @@ async fn unread_message_blocks_close_and_end_wait(app: TestApp) {
         assert!(shown["waiting_since"].is_string(), "{verb}: {shown}");
     }
     let page = client.get(&chat.page("")).await.text;
-    assert_eq!(page.matches("name=\"seen\" value=\"1\"").count(), 6, "{page}");
+    assert_eq!(page.matches("name=\"seen\" value=\"1\"").count(), 7, "{page}");
     assert_eq!(client.submit(&chat.page("/close"), &[]).await.status, 400);
     assert_eq!(agent.post(&chat.path("/end-wait"), json!({})).await.status, 400);
     agent.post(&chat.path("/close"), json!({})).await.ok(200);

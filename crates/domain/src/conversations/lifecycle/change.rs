@@ -36,6 +36,8 @@ pub enum Timer {
 pub struct Effects {
     pub saves_handling: bool,
     pub raises_urgent_notice: bool,
+    /// The emergency that just ended doesn't count as one in reports.
+    pub was_false_alarm: bool,
     pub cancels_assignment_notice: bool,
     /// An undelivered reply was dealt with, so it isn't sent along with the next one.
     pub drops_undelivered_reply: bool,
@@ -48,6 +50,8 @@ pub enum Refusal {
     ClaimedBy(Assignee),
     /// The customer is waiting, and wrote something that the teammate hasn't seen.
     UnseenMessages,
+    /// The customer hasn't written, so there's nothing to notify anyone about.
+    NoCustomerMessage,
 }
 
 impl Change {

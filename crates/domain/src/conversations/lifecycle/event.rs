@@ -42,6 +42,18 @@ pub enum Event {
         seen: i64,
     },
 
+    /// A teammate starts an emergency.
+    MarkUrgent {
+        customer_wrote_at: Option<Timestamp>,
+    },
+    /// A teammate or the customer ends one. Refused if they haven't seen the last urgent message.
+    NotUrgent {
+        seen: i64,
+        last_urgent_seq: i64,
+        /// The last message that staff were notified about.
+        announced_seq: i64,
+    },
+
     /// Refused while a teammate is handling the chat.
     Claim(Claimant),
     /// A claim that's never refused.

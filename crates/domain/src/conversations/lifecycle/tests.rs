@@ -23,6 +23,10 @@ fn reply() -> Event {
     Event::Reply { by: Some(phone(1)) }
 }
 
+fn not_urgent(seen: i64) -> Event {
+    Event::NotUrgent { seen, last_urgent_seq: 2, announced_seq: 2 }
+}
+
 fn step(from: &Change, event: Event) -> Result<Change, Refusal> {
     apply(from.chat, from.handling, event, from.now.plus(Duration::from_mins(1)))
 }
@@ -59,6 +63,8 @@ fn other_events() -> Vec<Event> {
         Event::ReplyFailed { seq: 1 },
         Event::Reopen,
         Event::Unblock,
+        Event::MarkUrgent { customer_wrote_at: WROTE },
+        not_urgent(2),
         Event::Checked(WaitCheck::default()),
     ];
     events.extend([Silent, Acknowledgment, Request, Urgent, NewHazard].map(message));
@@ -128,6 +134,13 @@ fn failed_reply_leaves_an_emergency_claimed_but_unconfirmed() {
 }
 
 #[test]
+fn not_urgent_covers_only_the_messages_seen() {
+    assert_eq!(step(&after(&[message(Urgent)]), not_urgent(1)), Err(Refusal::UnseenMessages));
+    assert_eq!(after(&[message(Urgent), message(Request), not_urgent(2)]).chat.urgent_since, None);
+    assert!(after(&[message(Urgent), not_urgent(2), message(Urgent)]).effects.raises_urgent_notice);
+}
+
+#[test]
 fn expired_urgency_stays_expired() {
     let next_day = Change { now: START.plus(Duration::from_hours(24)), ..after(&[message(Urgent), reply()]) };
     for event in
@@ -164,7 +177,10 @@ fn chat_that_comes_to_need_a_reply_is_due() {
 #[test]
 fn customer_and_timer_events_leave_staff_columns_alone() {
     for_each_transition(|before, event, change| {
-        if matches!(event, Event::Message(_) | Event::CallAnswered { .. } | Event::Checked(_)) {
+        if matches!(
+            event,
+            Event::Message(_) | Event::CallAnswered { .. } | Event::NotUrgent { .. } | Event::Checked(_)
+        ) {
             assert_eq!(change.chat.assignee_id, before.chat.assignee_id);
             assert_eq!(change.chat.assigned_recipient_id, before.chat.assigned_recipient_id);
             assert_eq!(change.chat.seen_by_agent, before.chat.seen_by_agent);

@@ -26,6 +26,8 @@ pub struct RecheckContext {
     pub unread: Vec<ConversationId>,
     /// When each claimed chat was last claimed or replied to.
     pub claimed_at: HashMap<ConversationId, Timestamp>,
+    /// When each chat was marked not urgent, unless it has become urgent again.
+    pub not_urgent_since: HashMap<ConversationId, Timestamp>,
     /// Emails whose corresponding text was delivered.
     pub delivered_by_text: Vec<DeliveryId>,
     /// Undelivered replies that no one has followed up on.
@@ -65,6 +67,17 @@ impl LatestNotices {
         known
     }
 
+    /// A false alarm's repeats are about to be dropped, so they mustn't replace its first notice.
+    #[must_use]
+    pub fn without_unsent_alarms(mut self, not_urgent_since: &HashMap<ConversationId, Timestamp>) -> Self {
+        for ((chat, _), notices) in &mut self.0 {
+            notices.retain(|notice| {
+                notice.was_sent || !notice.is_urgent || !not_urgent_since.contains_key(chat)
+            });
+        }
+        self
+    }
+
     /// A reminder is no repeat for someone who hears about the chat for the first time.
     pub(super) fn is_repeated_by(&self, notice: &Delivery) -> bool {
         notice.facts.is_overdue() && self.is_quoted(notice, |other| other.was_sent)
@@ -98,6 +111,23 @@ impl RecheckContext {
         delivery.facts.occasion.is_some_and(Occasion::is_reminder) && claimed_at > Some(&delivery.created_at)
     }
 
+    /// A false alarm's calls and repeats are dropped. Its other notices become ordinary ones, which quiet hours hold.
+    fn lower_false_alarm(&self, delivery: &mut Delivery) -> Result<(), DeliveryReason> {
+        let Some(since) = delivery.conversation_id.and_then(|chat| self.not_urgent_since.get(&chat)) else {
+            return Ok(());
+        };
+        if delivery.kind.is_urgent() {
+            if delivery.is_call() || delivery.facts.occasion.is_some_and(Occasion::is_reminder) {
+                return Err(DeliveryReason::TakenUp);
+            }
+            let is_first = delivery.facts.occasion.is_none();
+            delivery.kind =
+                NoticeKind::Chat(if is_first { NoticeType::NewChat } else { NoticeType::CustomerReply });
+        }
+        delivery.facts.is_in_conversation &= delivery.created_at > *since;
+        Ok(())
+    }
+
     /// Updates the notice to its recipient's current number or address. Returns when it may be sent.
     pub(super) fn recheck(
         &self,
@@ -108,6 +138,7 @@ impl RecheckContext {
         let (false, Some(recipient)) = (is_fresh(delivery, now), delivery.recipient_id) else {
             return Ok(now);
         };
+        self.lower_false_alarm(delivery)?;
         let chat = delivery.conversation_id.map_or_else(
             || teammate_changes(delivery, recipients),
             |chat| ChatChanges {

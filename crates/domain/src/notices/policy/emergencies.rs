@@ -1,5 +1,4 @@
-//! An emergency repeats until its wait ends or a claim is confirmed. Neither reading it nor anything that the customer
-//! writes stops that.
+//! An emergency repeats until its wait ends, a claim is confirmed, or it's marked not urgent. Reading it doesn't stop that.
 
 use std::time::Duration;
 
@@ -37,7 +36,12 @@ impl Wait {
             self.steps_after_claim(since, settings)
         } else {
             let restarts = [self.urgent_since, self.handling.restarted_at];
-            steps_from(restarts.into_iter().flatten().fold(since, Ord::max), Audience::Team, settings)
+            let mut steps =
+                steps_from(restarts.into_iter().flatten().fold(since, Ord::max), Audience::Team, settings);
+            // Unlike an urgent message, a teammate's mark has no notice of its own.
+            let marked_at = self.handling.marked_urgent_at.filter(|at| Some(*at) == self.urgent_since);
+            steps.extend(marked_at.map(|at| urgent(at, Occasion::MarkedUrgent, Audience::Team)));
+            steps
         };
         steps.retain(|step| self.is_urgent(step.at));
         steps

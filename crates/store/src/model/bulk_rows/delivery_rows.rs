@@ -129,6 +129,8 @@ row! {
     #[derive(AsChangeset)]
     DeliveryUpdate<'a> in deliveries {
         id: DeliveryId,
+        kind: NoticeKind,
+        priority: i32,
         phone: &'a str,
         state: DeliveryState,
         reason: Option<DeliveryReason>,
@@ -148,6 +150,8 @@ impl<'a> DeliveryUpdate<'a> {
     pub(crate) fn new(delivery: &'a Delivery) -> Self {
         Self {
             id: delivery.id,
+            kind: delivery.kind,
+            priority: delivery.priority(),
             phone: &delivery.phone,
             state: delivery.state,
             reason: delivery.reason,

@@ -1,4 +1,4 @@
-//! Turns a teammate's claim, assignment, close, or reopening into a lifecycle event.
+//! Turns a teammate's action, such as a claim or a close, into a lifecycle event.
 
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::lifecycle::{Event, Refusal};
@@ -6,7 +6,9 @@ use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::conversations::{auto_replies, blocking, conversation, handling, lifecycle, unanswered};
+use super::conversations::{
+    auto_replies, blocking, conversation, handling, lifecycle, not_urgent, unanswered,
+};
 use super::integrations::enqueue;
 use super::{Conn, audit};
 use crate::model::conversation::{Assignee, ChangeOutcome, Conversation, ConversationChange};
@@ -26,6 +28,7 @@ pub(crate) async fn change(
         Ok(after) => after,
         Err(Refusal::ClaimedBy(assignee)) => return Ok(ChangeOutcome::ClaimedBy(assignee)),
         Err(Refusal::UnseenMessages) => return Ok(ChangeOutcome::UnseenMessages),
+        Err(Refusal::NoCustomerMessage) => return Ok(ChangeOutcome::NoCustomerMessage),
     };
     if change == ConversationChange::Block {
         blocking::block_sender(conn, id, now).await?;
@@ -69,6 +72,10 @@ async fn event(
         ConversationChange::EndWait { seen } => {
             Event::NoReplyNeeded { seen: auto_replies::skip_auto_replies(conn, chat.id, seen).await? }
         }
+        ConversationChange::MarkUrgent => {
+            Event::MarkUrgent { customer_wrote_at: unanswered::customer_wrote_at(conn, chat.id).await? }
+        }
+        ConversationChange::NotUrgent { seen } => not_urgent::event(conn, chat, seen).await?,
         ConversationChange::Close { seen: Some(seen), .. } => {
             Event::Close { seen: Some(auto_replies::skip_auto_replies(conn, chat.id, seen).await?) }
         }

@@ -73,23 +73,35 @@ pub(crate) async fn messages(
     Ok(MessagePage { messages, has_more })
 }
 
-/// The message that last made the chat urgent, or the request before it if that only says "URGENT".
-pub(crate) async fn urgent_message(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<Message>> {
+/// The message that last made the chat urgent, or the customer's last one before a teammate marked it.
+pub(crate) async fn urgent_cause(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<Message>> {
     let Some(since) = chat.urgent_since else { return Ok(None) };
-    let written = || {
-        messages::table
-            .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor)))
-            .select(Message::as_select())
-    };
-    let cause: Option<Message> =
-        written().filter(messages::created_at.ge(since)).order(messages::seq).first(conn).await.optional()?;
-    let Some(acceptance) = cause.as_ref().filter(|cause| says_only_urgent(&cause.body_with_file_labels()))
-    else {
-        return Ok(cause);
-    };
-    let before = written().filter(messages::seq.lt(acceptance.seq)).order(messages::seq.desc());
-    let before: Vec<Message> = before.limit(COURTESY_MESSAGES_MAX.into()).load(conn).await?;
-    Ok(before.into_iter().find(Message::is_request).or(cause))
+    messages::table
+        .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor)))
+        // A clock that ran ahead may have dated every message later.
+        .filter(messages::created_at.le(since).or(messages::seq.eq(1)))
+        .order((messages::created_at.desc(), messages::urgency.is_null(), messages::seq))
+        .select(Message::as_select())
+        .first(conn)
+        .await
+        .optional()
+}
+
+/// The [`urgent_cause`], or the request before it if that only says "URGENT" or "Thanks".
+pub(crate) async fn urgent_message(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<Message>> {
+    let Some(cause) = urgent_cause(conn, chat).await? else { return Ok(None) };
+    if cause.is_request() && !says_only_urgent(&cause.body_with_file_labels()) {
+        return Ok(Some(cause));
+    }
+    let before: Vec<Message> = messages::table
+        .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor)))
+        .filter(messages::seq.lt(cause.seq))
+        .order(messages::seq.desc())
+        .limit(COURTESY_MESSAGES_MAX.into())
+        .select(Message::as_select())
+        .load(conn)
+        .await?;
+    Ok(before.into_iter().find(Message::is_request).or(Some(cause)))
 }
 
 pub(crate) async fn topic_message(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<Message>> {

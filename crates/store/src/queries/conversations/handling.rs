@@ -25,6 +25,8 @@ pub(crate) async fn load(conn: &mut Conn, chat: &Conversation, now: Timestamp) -
         table::is_confirmed,
         table::restarted_at,
         table::repeated_at,
+        table::marked_urgent_at,
+        table::marked_not_urgent_at,
     );
     let stored: Option<Handling> = table::table.find(chat.id).select(columns).first(conn).await.optional()?;
     // Imports and earlier releases record only the assignee.

@@ -76,7 +76,8 @@ async fn save(conn: &mut Conn, id: ConversationId, before: &Chat, change: &Chang
         let cleared = customer_reach::undelivered_reason.eq(None::<&str>);
         diesel::update(customer_reach::table.find(id)).set(cleared).execute(conn).await?;
     }
-    if before.urgent_since.is_some() && change.chat.urgent_since.is_none() {
+    if before.urgent_since.is_some() && change.chat.urgent_since.is_none() && !change.effects.was_false_alarm
+    {
         chat_extras::mark_was_urgent(conn, id).await?;
     }
     Ok(())
@@ -95,6 +96,8 @@ async fn save_handling(
         chat_handling::is_confirmed.eq(handling.is_confirmed),
         chat_handling::restarted_at.eq(handling.restarted_at),
         chat_handling::repeated_at.eq(handling.repeated_at),
+        chat_handling::marked_urgent_at.eq(handling.marked_urgent_at),
+        chat_handling::marked_not_urgent_at.eq(handling.marked_not_urgent_at),
         chat_handling::updated_at.eq(now),
     );
     diesel::insert_into(chat_handling::table)

@@ -8,7 +8,7 @@ use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::Conn;
+use super::{Conn, conversation};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::message::is_written_by_person;
 use crate::run_query::RunQueryDsl;
@@ -86,15 +86,7 @@ pub(crate) fn is_outstanding(chat: &Conversation, message: &Message) -> bool {
 
 /// The message that last raised `urgent_chat`.
 pub(super) async fn urgent_seq(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<i64>> {
-    let Some(since) = chat.urgent_since else { return Ok(None) };
-    messages::table
-        .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor)))
-        .filter(messages::created_at.ge(since))
-        .order(messages::seq)
-        .select(messages::seq)
-        .first(conn)
-        .await
-        .optional()
+    Ok(conversation::urgent_cause(conn, chat).await?.map(|cause| cause.seq))
 }
 
 /// The last message that raised a notice. A first or urgent message raises its own as it's stored.

@@ -1,6 +1,6 @@
 //! Loads the state that `deskbell_domain::notices::dispatch` needs to decide on due notices.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::delivery::{AttemptOutcome, Channel, Delivery, DeliveryReason, DeliveryState};
@@ -99,6 +99,7 @@ pub(crate) async fn conversation_states(
         .select((chat_handling::conversation_id, chat_handling::handled_at))
         .load(conn)
         .await?;
+    let not_urgent_since = false_alarms(conn, &chats).await?;
     Ok(RecheckContext {
         claimed_at: claims.into_iter().collect(),
         settled: settled_chats(conn, &chats).await?,
@@ -106,7 +107,8 @@ pub(crate) async fn conversation_states(
         undelivered: undelivered(conn, due).await?,
         pending_assignments: [pending_assignments(conn, due).await?, open_follow_ups(conn, due).await?]
             .concat(),
-        latest: latest(conn, &chats, planned, request).await?,
+        latest: latest(conn, &chats, planned, request).await?.without_unsent_alarms(&not_urgent_since),
+        not_urgent_since,
         first_urgent: first_urgent(conn, due, request).await?,
         calls: if Channel::of(request.sender) == Channel::Voice {
             calls::recent(conn, request.now).await?
@@ -134,6 +136,20 @@ pub(crate) async fn settled_chats(
         .load(conn)
         .await?;
     Ok(ids.into_iter().collect())
+}
+
+async fn false_alarms(
+    conn: &mut Conn,
+    chats: &[ConversationId],
+) -> QueryResult<HashMap<ConversationId, Timestamp>> {
+    let rows: Vec<(ConversationId, Timestamp)> = conversations::table
+        .inner_join(chat_handling::table.on(chat_handling::conversation_id.eq(conversations::id)))
+        .filter(conversations::id.eq_any(chats.to_vec()))
+        .filter(conversations::urgent_since.is_null().and(chat_handling::marked_not_urgent_at.is_not_null()))
+        .select((conversations::id, chat_handling::marked_not_urgent_at.assume_not_null()))
+        .load(conn)
+        .await?;
+    Ok(rows.into_iter().collect())
 }
 
 fn chat_ids_for(kind: NoticeKind, due: &[Delivery]) -> Vec<ConversationId> {

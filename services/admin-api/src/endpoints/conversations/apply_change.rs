@@ -32,6 +32,10 @@ pub(super) async fn apply(
         ChangeOutcome::UnseenMessages => {
             Err(Problem::conflict("unread_message", "The customer sent a new message. Read it first."))
         }
+        ChangeOutcome::NoCustomerMessage => Err(Problem::conflict(
+            "no_customer_message",
+            "The customer hasn't written yet. Assign the chat to a teammate instead.",
+        )),
         ChangeOutcome::NotFound => Err(no_such_conversation()),
     }
 }

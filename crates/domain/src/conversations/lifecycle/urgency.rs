@@ -1,0 +1,59 @@
+//! What starts and ends an emergency. A keyword is only a guess, so a person's word outranks it.
+
+use super::{Change, MessageKind, Timer};
+use crate::conversations::owner::Handling;
+use crate::notices::policy::should_raise_urgent;
+use crate::time::Timestamp;
+
+impl Change {
+    pub(super) fn receive_urgent(&mut self, kind: MessageKind, auto_reply_at: Option<Timestamp>) {
+        // The message may need safety advice, even if it's part of the same emergency.
+        if let Some(at) = auto_reply_at {
+            self.timers.auto_reply = Timer::At(at);
+        }
+        if kind == MessageKind::NewHazard || should_raise_urgent(self.chat.urgent_since, self.now) {
+            self.chat.urgent_since = Some(self.now);
+            self.timers.repeat = Timer::At(self.now);
+            self.effects.raises_urgent_notice = true;
+        }
+    }
+
+    /// A new wait doesn't bring back the Urgent badge.
+    pub(super) fn drop_expired_urgency(&mut self) {
+        if !self.chat.is_urgent(self.now) {
+            self.chat.urgent_since = None;
+        }
+    }
+
+    /// A running emergency keeps its pace, but the customer can no longer call it off.
+    pub(super) fn mark_urgent(&mut self, customer_wrote_at: Timestamp) {
+        if !self.chat.is_open_emergency(self.now) {
+            self.reopen();
+            self.hand_off(self.owner().handler());
+            self.handling.repeated_at = None;
+            self.chat.waiting_since.get_or_insert(customer_wrote_at);
+            self.chat.urgent_since = Some(self.now);
+            self.make_due();
+        }
+        if self.handling.marked_urgent_at < self.chat.urgent_since {
+            self.set_handling(Handling { marked_urgent_at: Some(self.now), ..self.handling });
+        }
+    }
+
+    /// Leaves an ordinary wait, without the reminders that it would have had by now.
+    pub(super) fn mark_not_urgent(&mut self, announced_seq: i64) {
+        if self.chat.urgent_since.take().is_none() {
+            return;
+        }
+        self.set_handling(Handling {
+            repeated_at: Some(self.now),
+            marked_urgent_at: None,
+            marked_not_urgent_at: Some(self.now),
+            ..self.handling
+        });
+        // Until now, `urgent_since` was the only record that its message was announced.
+        self.effects.announced_seq = Some(announced_seq);
+        self.effects.was_false_alarm = true;
+        self.make_due();
+    }
+}
