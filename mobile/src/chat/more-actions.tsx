@@ -1,5 +1,6 @@
 import type { Conversation } from "@deskbell/core/api/types.ts";
 import type { Command } from "@deskbell/core/conversations/commands.ts";
+import { hasUrgentBadge } from "@deskbell/core/conversations/filter-and-sort.ts";
 import { useState } from "react";
 import { Linking, ScrollView, StyleSheet } from "react-native";
 import { useSession } from "../session/provider.tsx";
@@ -48,6 +49,12 @@ export function MoreActions({ chat, actions, onDone }: Props) {
           )}
           {!!chat.waiting_since && (
             <Button label="No reply needed" onPress={() => run({ do: "endWait", seen: actions.seen })} />
+          )}
+          {hasUrgentBadge(chat) && (
+            <Button label="Not urgent" onPress={() => run({ do: "markNotUrgent", seen: actions.seen })} />
+          )}
+          {!hasUrgentBadge(chat) && chat.status !== "closed" && (
+            <Button label="Mark urgent" onPress={() => run({ do: "markUrgent" })} />
           )}
           <Button label="Open in admin panel" onPress={() => Linking.openURL(`${origin}/inbox/${chat.id}`)} />
         </ButtonRow>

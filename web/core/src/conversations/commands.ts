@@ -3,9 +3,10 @@ import { type Api, unwrap } from "../api/client.ts";
 import type { Assign, Conversation } from "../api/types.ts";
 
 export type Command =
-  | { do: "claim" | "reopen" | "sendNow" }
+  | { do: "claim" | "reopen" | "sendNow" | "markUrgent" }
   /** `seen` is the sequence number of the last message displayed. */
   | { do: "endWait" | "close"; seen: number; ask?: boolean }
+  | { do: "markNotUrgent"; seen: number }
   | { do: "logCall"; seen: number; spoke: boolean }
   | { do: "assign"; to: Assign };
 
@@ -17,6 +18,14 @@ export async function perform(api: Api, id: string, command: Command): Promise<C
     case "endWait":
       return unwrap<Conversation>(
         api.POST("/api/v1/conversations/{id}/end-wait", {
+          params: { ...params, query: { seen: command.seen } },
+        }),
+      );
+    case "markUrgent":
+      return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/mark-urgent", { params }));
+    case "markNotUrgent":
+      return unwrap<Conversation>(
+        api.POST("/api/v1/conversations/{id}/not-urgent", {
           params: { ...params, query: { seen: command.seen } },
         }),
       );
@@ -47,6 +56,8 @@ export async function perform(api: Api, id: string, command: Command): Promise<C
 export const ERROR_TITLES = {
   claim: "Couldn't claim the chat",
   endWait: "Couldn't mark the chat as replied",
+  markUrgent: "Couldn't mark the chat as urgent",
+  markNotUrgent: "Couldn't mark the chat as not urgent",
   logCall: "Couldn't log the call",
   sendNow: "Couldn't send the text now",
   close: "Couldn't close the chat",

@@ -34,6 +34,10 @@ export function describeChange(
       return `${actorName} transferred the chat to ${(detail as { group: string }).group}`;
     case "conversation.end_wait":
       return `${actorName} marked the chat “No reply needed”`;
+    case "conversation.mark_urgent":
+      return `${actorName} marked the chat as urgent`;
+    case "conversation.not_urgent":
+      return `${actorName} marked the chat as not urgent`;
     case "conversation.send_now":
       return `${actorName} sent the scheduled text early`;
     case "conversation.edit_contact":

@@ -111,6 +111,8 @@ const CHAT_ACTIONS: Readonly<Record<string, ActionFormatter>> = {
     phrase`transferred ${chat(context)} to ${formatValue(context.detail.group)}`,
   ],
   "conversation.end_wait": (context) => [phrase`marked ${chat(context)} as not needing a reply`],
+  "conversation.mark_urgent": (context) => [phrase`marked ${chat(context)} as urgent`],
+  "conversation.not_urgent": (context) => [phrase`marked ${chat(context)} as not urgent`],
   "conversation.send_now": (context) => [phrase`texted ${customer(context)} at night`],
   "conversation.edit_contact": (context) => [phrase`updated contact details for ${customer(context)}`],
   "conversation.close": (context) => [phrase`closed ${chat(context)}`],

@@ -21,6 +21,8 @@ export interface ChatActions {
   assign: (conversation: Conversation, to: Assign) => void;
   /** Marks the chat as not needing a reply. */
   endWait: (conversation: Conversation) => void;
+  markUrgent: (conversation: Conversation) => void;
+  markNotUrgent: (conversation: Conversation) => void;
   logCall: (conversation: Conversation, spoke: boolean, onLogged?: () => void) => void;
   /** Sends a text to the customer now instead of in the morning. */
   sendNow: (conversation: Conversation) => void;
@@ -110,6 +112,8 @@ export function useChatActions(): ChatActions {
     assign: ({ id }, to) => mutate({ id, command: { do: "assign", to } }),
     reopen,
     endWait: ({ id, last_seq }) => mutate({ id, command: { do: "endWait", seen: last_seq } }),
+    markUrgent: ({ id }) => mutate({ id, command: { do: "markUrgent" } }),
+    markNotUrgent: ({ id, last_seq }) => mutate({ id, command: { do: "markNotUrgent", seen: last_seq } }),
     close: ({ id, last_seq }, options) =>
       mutate({ id, command: { do: "close", seen: last_seq, ...options } }),
     logCall: ({ id, last_seq }, spoke, onLogged) =>

@@ -1,5 +1,6 @@
 /** Overflow menu for less common chat actions. */
 
+import { hasUrgentBadge } from "@deskbell/core/conversations/filter-and-sort.ts";
 import { assigneeName, mayRecordConsent } from "@deskbell/core/conversations/strings.ts";
 import { inHours, tomorrowMorning } from "@deskbell/core/time/calendar.ts";
 import { formatTime } from "@deskbell/core/time/format.ts";
@@ -25,6 +26,7 @@ export function MoreMenu({
   const online = useDisabledWhenOffline();
   const { hasEmail, willAskForRating } = usePostChat(chat);
   const isOpen = chat.status !== "closed";
+  const isUrgent = hasUrgentBadge(chat);
   const reopenLabel = chat.blocked ? "Unblock" : "Reopen chat";
   return (
     <MenuButton
@@ -66,6 +68,12 @@ export function MoreMenu({
             icon: "phone",
             label: "I spoke to them",
             run: () => actions.logCall(chat, true),
+            ...online,
+          },
+          isOpen && {
+            icon: "bell",
+            label: isUrgent ? "Not urgent" : "Mark urgent",
+            run: () => (isUrgent ? actions.markNotUrgent(chat) : actions.markUrgent(chat)),
             ...online,
           },
           { icon: "clock", label: "Remind me in an hour", run: () => remind(inHours(1)), ...online },
