@@ -42,11 +42,11 @@ async fn non_latin_text_is_sent_unchanged(deskbell: &mut Deployment) {
     deskbell.website.start_chat(FirstMessage::new("الماء يتسرب من السقف").with_name("أحمد 😀")).await;
     let text = deskbell.first_text(OWNER).await;
     assert!(
-        text.body.contains(": URGENT chat from أحمد\u{200e}: الماء يتسرب من السقف http"),
+        text.body.contains(": URGENT chat from أحمد\u{200e}: الماء يتسرب من السقف - Text 1"),
         "{}",
         text.body
     );
-    assert_eq!(text.segments, 2);
+    assert_eq!(text.segments, 3);
 
     deskbell.admin().await.change_settings(|settings| settings["other_scripts"] = json!("named")).await;
     deskbell.website.start_chat(FirstMessage::new("你好，请问多少钱？")).await;

@@ -137,6 +137,9 @@ pub enum ReplyAction<'a> {
     Claim(ConversationId),
     /// Marks the chat as needing no reply.
     Dismiss(ConversationId),
+    /// Asks whether this emergency is a false alarm.
+    AskUrgency(ConversationId),
+    MarkNotUrgent(ConversationId),
     /// Sends the question in the next state, and holds `text` for it.
     Ask {
         text: Option<&'a str>,
@@ -168,6 +171,8 @@ pub enum Reason {
     NoChat,
     /// An emergency, or a message that the sender hasn't seen, can't be dismissed.
     NeedsReply,
+    /// The sender hasn't seen the chat's latest urgent message.
+    StillUrgent,
     Stale(Staleness),
 }
 

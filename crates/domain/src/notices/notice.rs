@@ -50,6 +50,7 @@ impl NoticeFacts {
         let is_claimant = notice.owner.is_claimed() && notice.is_handled_by(to);
         // A teammate who stands in for an unreachable phone keeps their quiet hours.
         self.is_in_conversation &= notice.only == Some(to.id);
+        self.is_claimant = is_claimant && notice.kind.is_urgent();
         self.asks_to_confirm =
             is_claimant && matches!(notice.occasion, Some(Occasion::ClaimCheck | Occasion::Escalation));
         if is_claimant || notice.only == Some(to.id) {

@@ -23,7 +23,10 @@ pub struct NoticeFacts {
     /// `None` for the message that began the chat or its emergency.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub occasion: Option<Occasion>,
-    /// Whether the recipient claimed this emergency, which escalates unless they respond.
+    /// Whether the recipient has claimed this emergency.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_claimant: bool,
+    /// Whether it escalates unless they respond.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub asks_to_confirm: bool,
     /// For an urgent chat: whether it reports gas, carbon monoxide, or fire.
@@ -151,20 +154,30 @@ impl Callback {
 }
 
 impl NoticeFacts {
-    /// What a text asks its recipient to do, if anything.
-    pub fn instructions(&self, country: Country) -> Option<String> {
-        let confirm = match self.claimed_by {
-            Some(_) if self.is_overdue() && self.length != TextLength::Repeat => {
-                Some("Text 1 to take over.".to_owned())
-            }
-            _ => self.asks_to_confirm.then(|| "Text 1 if you're on it.".to_owned()),
-        };
+    /// The link, after anything that the recipient should do. `offers_commands` is for an urgent text that accepts replies.
+    pub fn text_ending(&self, link: &str, offers_commands: bool, country: Country) -> String {
         let callback = self
             .callback
             .as_ref()
             .filter(|to| self.length != TextLength::Repeat || !to.can_text)
             .and_then(|to| to.instructions(country));
-        confirm.into_iter().chain(callback).reduce(|first, second| format!("{first} {second}"))
+        let commands = self.commands().filter(|_| offers_commands).map(str::to_owned);
+        let instructions: Vec<_> = commands.into_iter().chain(callback).collect();
+        if instructions.is_empty() { link.to_owned() } else { format!("- {} {link}", instructions.join(" ")) }
+    }
+
+    fn commands(&self) -> Option<&'static str> {
+        if self.asks_to_confirm {
+            Some("Text 1 if you're on it, 0 if not urgent.")
+        } else if self.length == TextLength::Repeat || self.is_in_conversation {
+            None
+        } else if self.is_claimant {
+            Some("Text 0 if not urgent.")
+        } else if self.claimed_by.is_some() {
+            Some("Text 1 to take over, 0 if not urgent.")
+        } else {
+            Some("Text 1 to claim, 0 if not urgent.")
+        }
     }
 
     pub fn is_text_only(&self) -> bool {

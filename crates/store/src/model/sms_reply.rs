@@ -89,6 +89,15 @@ pub enum SmsReplyOutcome {
     Closed(TextedCustomer),
     /// The sender marked the chat as needing no reply.
     Dismissed(Conversation),
+    /// Asks whether the emergency is a false alarm, quoting the message that made it urgent.
+    UrgencyQuestion {
+        customer: TextedCustomer,
+        words: String,
+    },
+    MarkedNotUrgent {
+        customer: TextedCustomer,
+        was_urgent: bool,
+    },
     Question(SmsQuestion),
     Declined(Reason),
     /// The SMS was discarded. Holds the customer that the sender was last notified about.

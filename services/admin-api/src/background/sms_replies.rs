@@ -8,7 +8,7 @@ use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_domain::conversations::files::FileKind;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::phone::Country;
-use deskbell_domain::{Clock, EventId, Timestamp};
+use deskbell_domain::{Clock, ConversationId, EventId, Timestamp};
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
 use deskbell_store::model::conversation::{Assignee, ConversationChange};
@@ -90,10 +90,6 @@ async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
     }
     let by = Assignee::Recipient(sms.sender.id);
     match &sms.outcome {
-        SmsReplyOutcome::Dismissed(chat) => {
-            change_state::broadcast(state, chat.id, ConversationChange::EndWait { seen: chat.last_seq }, by)
-                .await;
-        }
         // Its sender hasn't seen the chat, so teammates' notifications stand.
         SmsReplyOutcome::Sent { customer, messages, .. }
             if !customer.may_open || customer.conversation.status == ConversationStatus::Waiting =>
@@ -109,9 +105,11 @@ async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
             let id = customer.conversation.id;
             let seq = customer.conversation.seen_by_agent;
             hint::publish_activity(&state.bus, id, ConversationActivity::Seen { author: Author::Agent, seq });
-            change_state::broadcast(state, id, ConversationChange::ClaimByLink(sms.sender.id), by).await;
         }
         _ => {}
+    }
+    if let Some((id, change)) = change_made(&sms) {
+        change_state::broadcast(state, id, change, by).await;
     }
     Ok(())
 }
@@ -133,24 +131,25 @@ fn receipt_and_audit_entry(
             sms.is_in_thread,
         )
     });
-    let entry = match &sms.outcome {
+    let name = &sms.sender.name;
+    let actor = if sms.is_keypress { Actor::call_recipient(name) } else { Actor::sms_sender(name) };
+    let entry =
+        change_made(sms).map(|(id, change)| audit::conversation_entry(clock, &actor, id, change, json!({})));
+    (event, entry)
+}
+
+const fn change_made(sms: &SmsReply) -> Option<(ConversationId, ConversationChange)> {
+    match &sms.outcome {
         SmsReplyOutcome::Claimed { customer, by: None } => {
-            let name = &sms.sender.name;
-            let actor = if sms.is_keypress { Actor::call_recipient(name) } else { Actor::sms_sender(name) };
-            let change = ConversationChange::ClaimByLink(sms.sender.id);
-            Some(audit::conversation_entry(clock, &actor, customer.conversation.id, change, json!({})))
+            Some((customer.conversation.id, ConversationChange::ClaimByLink(sms.sender.id)))
         }
         SmsReplyOutcome::Dismissed(chat) => {
-            let change = ConversationChange::EndWait { seen: chat.last_seq };
-            Some(audit::conversation_entry(
-                clock,
-                &Actor::sms_sender(&sms.sender.name),
-                chat.id,
-                change,
-                json!({}),
-            ))
+            Some((chat.id, ConversationChange::EndWait { seen: chat.last_seq }))
+        }
+        SmsReplyOutcome::MarkedNotUrgent { customer, was_urgent: true } => {
+            let chat = &customer.conversation;
+            Some((chat.id, ConversationChange::NotUrgent { seen: chat.last_seq }))
         }
         _ => None,
-    };
-    (event, entry)
+    }
 }

@@ -9,6 +9,7 @@ use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::templates::{
     CallScript, ComposeInput, EmailText, MaxLength, PushText, SmsText,
 };
+use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::LinkToken;
 use deskbell_store::Claim;
@@ -102,11 +103,12 @@ impl Engine {
             && !delivery.facts.withholds_link
             && (delivery.is_text() || delivery.is_email());
         let link = format!("{}/{}", self.options.admin_url, self.link_path(delivery, summary, &token));
-        let instructions =
-            delivery.facts.instructions(settings.country.unwrap_or(self.options.default_country));
-        let link = match instructions.filter(|_| delivery.is_text() && summary.is_none()) {
-            Some(instructions) => format!("- {instructions} {link}"),
-            None => link,
+        let offers_commands = delivery.kind.is_urgent() && self.sms.kind() != SenderKind::OneWay;
+        let country = settings.country.unwrap_or(self.options.default_country);
+        let link = if delivery.is_text() && summary.is_none() {
+            delivery.facts.text_ending(&link, offers_commands, country)
+        } else {
+            link
         };
         let delay = self.clock().now().since(delivery.created_at);
         let single_input =

@@ -1,12 +1,13 @@
 //! The state machine: a thread's state and a staff text give an action and the next state.
 
 mod addressed;
+mod not_urgent;
 mod open_question;
 mod topics;
 
 use std::time::Duration;
 
-use super::ThreadState::{Asking, DeadEnd, Idle, Talking};
+use super::ThreadState::{Asking, AskingUrgency, DeadEnd, Idle, Talking};
 use super::name_matching::{self, split_prefix};
 use super::parse_choice::{parse_lone_digit, parse_yes_no};
 use super::thread_state::{PROMPTS_MAX, RECENT};
@@ -58,7 +59,7 @@ impl ReplyRouter<'_> {
         let command = match self.question() {
             _ if has_files || name_matching::is_greeting(text) => None,
             Some(question) => self.answer(question, text),
-            None => self.command(text),
+            None => self.answer_urgency(text).or_else(|| self.command(text)),
         };
         command
             .or_else(|| self.route_by_comma(text))
@@ -88,12 +89,12 @@ impl ReplyRouter<'_> {
 
     /// With no open question, `1` claims a chat, `0` dismisses one, and a late answer sends nothing.
     fn command(&self, text: &str) -> Option<Decision<'static>> {
-        let digit = parse_lone_digit(text);
+        let digit = parse_lone_digit(text).or_else(|| self.worded_command(text));
         let ended_at = match self.state {
             Asking(question) => Some(question.asked_at.plus(RECENT)),
             DeadEnd { at, .. } => Some(*at),
             _ if digit.is_some() && !self.held.is_empty() => return Some(self.tick()),
-            Idle | Talking { .. } => None,
+            Idle | Talking { .. } | AskingUrgency { .. } => None,
         };
         let is_answer = digit.is_some() || parse_yes_no(text).is_some() || !self.named(text).is_empty();
         let is_choice = digit > Some(1) || (digit == Some(1) && self.claim().is_none());
@@ -110,7 +111,7 @@ impl ReplyRouter<'_> {
         }
     }
 
-    /// Offers the waiting chats in the last notification.
+    /// Offers the waiting chats in the last notification. An emergency must first be marked not urgent.
     fn ask_to_dismiss(&self) -> Decision<'static> {
         let shown = || self.history.iter().filter(|activity| activity.kind != ActivityKind::Receipt);
         let latest_at = shown().map(|activity| activity.at).max();
@@ -121,8 +122,8 @@ impl ReplyRouter<'_> {
             self.chats.iter().filter(|chat| chat.wait != WaitKind::None).filter(is_latest).collect();
         if waiting.is_empty() {
             return decide(ReplyAction::Decline(Reason::Discarded), Idle);
-        } else if waiting.iter().any(|chat| chat.wait == WaitKind::Emergency) {
-            return decide(ReplyAction::Decline(Reason::NeedsReply), Idle);
+        } else if let Some(emergency) = waiting.iter().find(|chat| chat.wait == WaitKind::Emergency) {
+            return self.ask_urgency(emergency);
         }
         let mut decision = self.ask(&waiting, None, None);
         if let Asking(question) = &mut decision.state {

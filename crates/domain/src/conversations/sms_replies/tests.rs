@@ -125,6 +125,10 @@ impl Phone {
                 (format!("ask{}", options.collect::<String>()), Receipt, question.option(1).and_then(index))
             }
             (ReplyAction::Dismiss(chat), _) => (format!("dismiss {}", name(chat)), Receipt, None),
+            (ReplyAction::AskUrgency(chat), _) => {
+                (format!("not urgent {}?", name(chat)), Receipt, index(chat))
+            }
+            (ReplyAction::MarkNotUrgent(chat), _) => (format!("lower {}", name(chat)), Receipt, index(chat)),
             (ReplyAction::Ignore, _) => return "Ignore".to_owned(),
             (other, _) => (format!("{other:?}"), Receipt, None),
         };

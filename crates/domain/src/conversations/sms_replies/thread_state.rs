@@ -23,6 +23,11 @@ pub enum ThreadState {
         at: Timestamp,
     },
     Asking(Question),
+    /// We asked whether this emergency is a false alarm. No text is held for that question.
+    AskingUrgency {
+        chat: ConversationId,
+        at: Timestamp,
+    },
     /// The last texts reached no one.
     DeadEnd {
         at: Timestamp,
@@ -38,7 +43,7 @@ impl ThreadState {
     pub const fn changed_at(&self) -> Option<Timestamp> {
         match self {
             Self::Idle => None,
-            Self::Talking { at, .. } | Self::DeadEnd { at, .. } => Some(*at),
+            Self::Talking { at, .. } | Self::AskingUrgency { at, .. } | Self::DeadEnd { at, .. } => Some(*at),
             Self::Asking(question) => Some(question.asked_at),
         }
     }

@@ -1,4 +1,7 @@
-//! Lets a recipient claim or dismiss a chat by texting a number, or claim it by pressing a key during a call.
+//! Lets a recipient claim a chat, dismiss it, or mark it not urgent by texting a number. A keypress during a call
+//! also claims it.
+
+use std::time::Duration;
 
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
@@ -89,5 +92,45 @@ pub(super) async fn dismiss(
     Ok(match staff_changes::change(conn, id, ConversationChange::EndWait { seen }, now).await? {
         ChangeOutcome::Done(chat) => SmsReplyOutcome::Dismissed(*chat),
         _ => refused,
+    })
+}
+
+pub(super) async fn ask_urgency(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    id: ConversationId,
+    sender: RecipientId,
+) -> QueryResult<SmsReplyOutcome> {
+    let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
+        return Ok(SmsReplyOutcome::Declined(Reason::NoChat));
+    };
+    let message = conversation::topic_message(conn, &customer.conversation).await?;
+    let words = message.map_or_else(String::new, |message| message.body_with_file_labels());
+    Ok(SmsReplyOutcome::UrgencyQuestion { customer, words })
+}
+
+pub(super) async fn mark_not_urgent(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    id: ConversationId,
+    sender: RecipientId,
+    now: Timestamp,
+) -> QueryResult<SmsReplyOutcome> {
+    conversation::lock(conn, id).await?;
+    let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
+        return Ok(SmsReplyOutcome::Declined(Reason::NoChat));
+    };
+    let chat = &customer.conversation;
+    let was_urgent = chat.urgent_since.is_some();
+    // That a teammate has read a message doesn't mean that the sender has.
+    let notified_at =
+        known.iter().find(|known| known.id == id).map(|known| known.notified_at).unwrap_or_default();
+    let later =
+        unanswered::customer_messages(conn, id, 0, notified_at.plus(Duration::from_micros(1))).await?;
+    let seen =
+        later.iter().map(|message| message.seq - 1).fold(shown_seq(conn, known, chat).await?, Ord::min);
+    Ok(match staff_changes::change(conn, id, ConversationChange::NotUrgent { seen }, now).await? {
+        ChangeOutcome::Done(_) => SmsReplyOutcome::MarkedNotUrgent { customer, was_urgent },
+        _ => SmsReplyOutcome::Declined(Reason::StillUrgent),
     })
 }

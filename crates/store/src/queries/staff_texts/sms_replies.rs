@@ -13,7 +13,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::settings;
-use super::claim_by_phone::{claim_unless_closed, dismiss};
+use super::claim_by_phone::{ask_urgency, claim_unless_closed, dismiss, mark_not_urgent};
 use super::forward_reply::forward;
 use super::notices::recipient_activity;
 use super::sms_threads::{Thread, save_state, take_daily_tip};
@@ -178,6 +178,10 @@ async fn apply(
             claim_unless_closed(conn, chats, chat, sender, options.clock.now()).await?
         }
         ReplyAction::Dismiss(chat) => dismiss(conn, chats, chat, options.clock.now()).await?,
+        ReplyAction::AskUrgency(chat) => ask_urgency(conn, chats, chat, sender).await?,
+        ReplyAction::MarkNotUrgent(chat) => {
+            mark_not_urgent(conn, chats, chat, sender, options.clock.now()).await?
+        }
         ReplyAction::Forward { chat, text, needs_receipt } => {
             reply.unsent.retain(|unsent| !is_same_text(unsent, text));
             let needs_receipt = needs_receipt || !thread.held.is_empty();
@@ -209,7 +213,7 @@ async fn apply(
             SmsReplyOutcome::Question(question)
         }
         ReplyAction::Decline(reason) => {
-            let is_command = matches!(reason, Reason::Discarded | Reason::NeedsReply);
+            let is_command = reason == Reason::Discarded;
             reply.unsent.extend((!is_command && !sms.is_held()).then(|| sms.label()));
             reply.is_rate_limit_reached = reason != Reason::TooLate && state.is_last_dead_end();
             SmsReplyOutcome::Declined(reason)

@@ -47,6 +47,11 @@ pub(super) fn format(
     }
 }
 
+pub(super) fn format_urgency(customer: &TextedCustomer, words: &str) -> String {
+    let name = customer.conversation.name.as_deref().unwrap_or("the customer");
+    format!("{name} wrote {}. Not urgent? 2 yes, 1 claim it", quote(words, ALL_QUOTES_CHARS))
+}
+
 /// Follows the question, so it's the first thing to be cut.
 pub(super) fn advice(question: &SmsQuestion) -> String {
     if matches!(&question.note, Some(Note::NoMatch(typed)) if typed.chars().count() > 1) {

@@ -63,6 +63,12 @@ fn format_outcome<'a>(
             let assignee = first.map(|first| assignee_note(first, reply, names)).unwrap_or_default();
             (first.or(question.latest.as_ref()), question::format(question, clock) + &assignee)
         }
+        SmsReplyOutcome::UrgencyQuestion { customer, words } => {
+            (Some(customer), question::format_urgency(customer, words))
+        }
+        SmsReplyOutcome::MarkedNotUrgent { customer, .. } => {
+            (Some(customer), format!("the chat with {} is marked not urgent", full_label(customer)))
+        }
         SmsReplyOutcome::Declined(reason) => (None, explain(*reason, reply).to_owned()),
         SmsReplyOutcome::UnsupportedAttachment(customer) => {
             (customer.as_ref(), "not sent. Can't forward this attachment".to_owned())
@@ -103,6 +109,7 @@ const fn explain(reason: Reason, reply: &SmsReply) -> &'static str {
         Reason::NeedsReply => {
             "can't dismiss a chat that's urgent or has a new message. Text 1 if you're on it"
         }
+        Reason::StillUrgent => "the chat is still urgent, because the customer sent another urgent message",
         Reason::Stale(Staleness::BeforeRestore) => {
             "Deskbell was restored from a backup, so recent chats may be missing"
         }

@@ -122,10 +122,7 @@ impl Reader {
             callback: to_call.map(|phone| Callback { phone, can_text: false }),
             ..NoticeFacts::default()
         };
-        let link = match facts.instructions(self.country) {
-            Some(instructions) => format!("- {instructions} {}", self.link),
-            None => self.link.clone(),
-        };
+        let link = facts.text_ending(&self.link, kind.is_urgent(), self.country);
         let input = ComposeInput::new(kind, &facts, Duration::ZERO, &link, self.settings.other_scripts);
         SmsText::compose(&input).body().to_owned()
     }

@@ -69,6 +69,7 @@ pub(crate) async fn handle(
         .or_example(request.body.as_deref(), EXAMPLE_BODY, kind)
         .unwrap_or_default()
         .to_owned()]);
+    let link = format!("{}/{path}{EXAMPLE_TOKEN}", state.site.url);
     let text = SmsText::compose(&ComposeInput {
         claimed_by: None,
         business_name: request.business_name.as_deref().unwrap_or(&settings.business_name),
@@ -77,7 +78,7 @@ pub(crate) async fn handle(
         bundle: None,
         customer_name: request.or_example(request.customer.as_deref(), EXAMPLE_CUSTOMER, kind),
         preview: quotes.longest(),
-        link: &format!("{}/{path}{EXAMPLE_TOKEN}", state.site.url),
+        link: &NoticeFacts::default().text_ending(&link, kind.is_urgent(), state.site.default_country),
         max_length: MaxLength::segments(kind.segments(&NoticeFacts::default())),
         other_scripts: request.other_scripts.unwrap_or(settings.other_scripts),
     });

@@ -7,6 +7,7 @@ use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::notices::staff_reachability::{ChannelStatus, NotificationBlocker};
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::notices::templates::{CallScript, ComposeInput, SmsText};
+use deskbell_domain::phone::Country;
 use deskbell_domain::routing::preview::{PreviewInput, Round, RoutingPreview};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_store::StoreResult;
@@ -84,6 +85,7 @@ struct StepBuilder<'a> {
     link: String,
     calling: Option<CallCapability>,
     channels: ChannelStatus,
+    country: Country,
 }
 
 impl RoutingPreviewView {
@@ -96,8 +98,14 @@ impl RoutingPreviewView {
         let link = format!("{}/r/{EXAMPLE_TOKEN}", state.site.url);
         let channels = staff_reachability::channels(state).await?;
         let can_notify = channels.reachability(settings, &state.store.recipients().await?).urgent;
-        let builder =
-            StepBuilder { settings, channels, scenario, link, calling: state.store.call_capability().await? };
+        let builder = StepBuilder {
+            settings,
+            channels,
+            scenario,
+            link,
+            country: settings.country.unwrap_or(state.site.default_country),
+            calling: state.store.call_capability().await?,
+        };
         let is_team_notified = can_notify
             && result.rounds[0]
                 .people
@@ -117,13 +125,13 @@ impl RoutingPreviewView {
             kind: result.first.kind,
             word: settings.urgent_words.matches(scenario.message).map(str::to_owned),
             group: result.group.map(|group| group.name.clone()),
-            steps: result.rounds.iter().map(|round| builder.step(round)).collect(),
+            steps: result.rounds.iter().map(|round| builder.step(round, &result.rounds)).collect(),
         })
     }
 }
 
 impl StepBuilder<'_> {
-    fn step(&self, round: &Round<'_>) -> PreviewStep {
+    fn step(&self, round: &Round<'_>, all: &[Round<'_>]) -> PreviewStep {
         let facts = NoticeFacts {
             business_name: self.settings.business_name.clone(),
             customer_name: Some(EXAMPLE_CUSTOMER.to_owned()),
@@ -140,7 +148,12 @@ impl StepBuilder<'_> {
             let recipient = NamedRecipient::from(outcome.recipient);
             match outcome.text {
                 Ok((kind, at)) => {
-                    let text = SmsText::compose(&input(kind, at)).into_body();
+                    let mut earlier =
+                        all.iter().filter(|other| other.at < round.at).flat_map(|other| &other.people);
+                    let is_repeat =
+                        earlier.any(|other| other.recipient.id == outcome.recipient.id && other.text.is_ok());
+                    let link = &facts.text_ending(&self.link, kind.is_urgent() && !is_repeat, self.country);
+                    let text = SmsText::compose(&ComposeInput { link, ..input(kind, at) }).into_body();
                     let warning = self
                         .channels
                         .text_blocker_for(outcome.recipient)

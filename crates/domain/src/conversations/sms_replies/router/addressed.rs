@@ -4,6 +4,7 @@ use super::{RECENT, ReplyRouter};
 use crate::conversations::sms_replies::name_matching::{
     find, is_introduced_as, name_before_comma, opens_with,
 };
+use crate::conversations::sms_replies::parse_choice::parse_lone_digit;
 use crate::conversations::sms_replies::phone_auto_replies::is_likely_unintended;
 use crate::conversations::sms_replies::{
     Activity, ActivityKind, Decision, Note, NotifiedChat, ReplyAction, WaitKind,
@@ -27,6 +28,9 @@ impl ReplyRouter<'_> {
                 self.ask(&guesses, Some(whole), guesses.is_empty().then(|| Note::NoMatch(name.to_owned())))
             }
             ([one], None) if !one.is_closed && !one.is_unannounced => self.select(one.id),
+            ([one], Some(text)) if one.wait == WaitKind::Emergency && parse_lone_digit(text) == Some(0) => {
+                self.ask_urgency(one)
+            }
             ([one], Some(text)) if guesses.is_empty() && self.is_certain(name, one) => {
                 match self.question() {
                     Some(_) if !self.is_held(text) && !self.is_being_called => {

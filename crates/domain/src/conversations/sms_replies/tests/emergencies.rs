@@ -14,3 +14,46 @@ fn only_a_claim_goes_through_during_our_call() {
         Phone { is_being_called: true, ..woken_by("Ada") }.expect(&[step]);
     }
 }
+
+#[test]
+fn only_two_marks_an_emergency_not_urgent() {
+    let ask = ("0", "not urgent Ada?");
+    for stray in ["0", "OK", "yes", "no", "3", "Not urgent", "2 no"] {
+        woken_by("Ada").expect(&[
+            ask,
+            (stray, "not urgent Ada?"),
+            ("2 yes", "lower Ada"),
+            ("2", "lower Ada"),
+        ]);
+    }
+    woken_by("Ada").expect(&[ask, ("1", "claim Ada")]);
+    woken_by("Ada").expect(&[ask, ("On my way", "Ada < On my way")]);
+    woken_by("Ada").expect(&[ask, ("2 it's spam", "ask 1 Ada")]);
+}
+
+#[test]
+fn late_or_crossed_two_gets_the_question_again() {
+    let mut phone = woken_by("Ada");
+    phone.expect(&[("0", "not urgent Ada?")]);
+    phone.wait_minutes(20);
+    phone.expect(&[("2", "not urgent Ada?")]);
+    phone.new_chat("Ben");
+    phone.expect(&[("2", "not urgent Ada?")]);
+    phone.record(ActivityKind::Reminder, Some(0));
+    phone.expect(&[("2", "lower Ada")]);
+}
+
+#[test]
+fn command_with_words_is_not_forwarded() {
+    for step in [("0 spam", "not urgent Ada?"), ("Not urgent", "not urgent Ada?"), ("1 claim", "claim Ada")] {
+        woken_by("Ada").expect(&[step]);
+    }
+    Phone::notified_of(&["Ada"]).expect(&[("Not urgent", "Ada < Not urgent")]);
+}
+
+#[test]
+fn name_picks_an_earlier_emergency() {
+    let mut phone = woken_by("Ada");
+    phone.new_chat("Ben");
+    phone.expect(&[("Ada: 0", "not urgent Ada?"), ("2", "lower Ada")]);
+}

@@ -51,7 +51,7 @@ fn zero_dismisses_the_last_chat_but_never_an_emergency() {
     phone.expect(&[("0", "ask 1 Robo"), ("1", "dismiss Robo")]);
     phone.chats[0].wait = WaitKind::Emergency;
     phone.record(Reminder, Some(0));
-    phone.expect(&[("0", "Decline(NeedsReply)")]);
+    phone.expect(&[("0", "not urgent Ada?")]);
 }
 
 #[test]
