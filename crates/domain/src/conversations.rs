@@ -1,6 +1,7 @@
 //! Conversation states, message content, and message classification.
 
 pub mod auto_replies;
+pub mod can_wait;
 pub mod channel;
 pub mod files;
 pub mod lifecycle;

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::auto_replies::AutoReplyRules;
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
 use deskbell_domain::notices::network_hash::{DailySecret, UrgentQuotaUsage};
@@ -73,6 +74,16 @@ methods! {
 
     /// `None` unless the customer is waiting and may make their chat urgent.
     pub read urgent_offer_at(chat: &Conversation, settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> => urgent_offer;
+
+    /// Whether every urgent message in the wait was only a keyword, from the same sender.
+    pub read may_customer_correct(
+        chat: &Conversation, from: MessageChannel, settings: &NotificationSettings, now: Timestamp,
+    ) -> bool => not_urgent;
+    /// Applies a stored "It can wait", if that's still allowed. Safe to repeat.
+    pub change correct_by_customer(message: &Message, settings: &NotificationSettings, now: Timestamp) -> () => not_urgent;
+    /// The chats whose team has yet to be told that it can wait.
+    pub read all_clears_due(limit: i64) -> Vec<ConversationId> => not_urgent;
+    pub change settle_all_clear(id: ConversationId, entry: &AuditEntry) -> () => not_urgent;
     /// The customer's messages in the current wait: the first one and the latest few.
     pub read unanswered_messages(chat: &Conversation, now: Timestamp) -> Vec<Message> => unanswered;
 

@@ -2,6 +2,7 @@
 
 mod auto_assignment;
 mod auto_replies;
+mod emergencies;
 mod file_maintenance;
 mod follow_ups;
 mod offline_replies;
@@ -31,6 +32,7 @@ pub(crate) fn start(tasks: &mut Tasks, state: &Arc<AppState>, settings: &Setting
     tasks.every("SMS replies", Schedule::POLL, state, sms_replies::settle_all);
     tasks.every("offline replies", Schedule::POLL, state, offline_replies::process_due);
     tasks.every("auto-replies", Schedule::POLL, state, auto_replies::send_due);
+    tasks.every("all-clear notifications", Schedule::POLL, state, emergencies::send_all_clears);
     tasks.every("follow-ups", Schedule::POLL, state, follow_ups::send_due);
     tasks.every("shift notifications", Schedule::POLL, state, shift_notifications::check_shift_change);
     tasks.every("notification status", staff_reachability::SCHEDULE, state, staff_reachability::publish);

@@ -2,12 +2,13 @@
 
 use actix_web::ResponseError as _;
 use actix_web::http::StatusCode;
+use deskbell_domain::conversations::can_wait::says_it_can_wait;
 use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
 use deskbell_domain::conversations::urgency::is_hazard;
-use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
+use deskbell_domain::conversations::{ConversationStatus, MessageUrgency, TextPrivacy};
 use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::first_message::{Urgency, detect_urgency};
 use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
@@ -109,6 +110,7 @@ pub(crate) async fn append(
         Some(urgency) => build_urgent_event(state, context, urgency, source, message_id, &message).await?,
         None => (None, false),
     };
+    let can_wait = urgency.is_none() && corrects_a_guess(state, &message).await?;
     let command = AppendMessage {
         conversation_id: message.conversation_id,
         message_id,
@@ -117,16 +119,35 @@ pub(crate) async fn append(
         now,
         privacy: message.privacy,
         needs_reply: urgent_event.is_some()
-            || !(message.is_silent || (message.files.is_empty() && needs_no_reply(text))),
+            || !(message.is_silent || can_wait || (message.files.is_empty() && needs_no_reply(text))),
         is_acknowledgment: message.is_reaction || (!message.is_silent && is_acknowledgment(text)),
         body: message.body.into_string(),
         files: message.files,
-        urgency: urgency.map(Into::into),
+        urgency: if can_wait { Some(MessageUrgency::CanWait) } else { urgency.map(Into::into) },
         urgent_event,
         raises_priority,
     };
     let emergency = command.urgent_event.is_some().then_some(message_id);
-    finish_write(state, emergency, write(state, command)).await
+    let stored = finish_write(state, emergency, write(state, command)).await?;
+    // If this fails, the message is sent again, and gets here as a duplicate.
+    if stored.message.urgency == Some(MessageUrgency::CanWait) {
+        run_query(state.store.correct_by_customer(&stored.message, &state.settings.current(), now)).await?;
+        hint::publish_activity(&state.bus, stored.message.conversation_id, ConversationActivity::Changed);
+    }
+    Ok(stored)
+}
+
+/// Where it can't end an emergency, "Later" is an ordinary message.
+async fn corrects_a_guess(state: &AppState, message: &IncomingMessage) -> Result<bool, Problem> {
+    if message.is_silent || !message.files.is_empty() || !says_it_can_wait(message.body.as_str()) {
+        return Ok(false);
+    }
+    let Some(chat) = run_query(state.store.conversation(message.conversation_id)).await? else {
+        return Ok(false);
+    };
+    let from = MessageChannel::decode(chat.last_seq + 1, message.privacy, message.body.as_str());
+    run_query(state.store.may_customer_correct(&chat, from, &state.settings.current(), state.clock.now()))
+        .await
 }
 
 /// The writer checks only a conversation's first token, which saves most messages a query. Link tokens are

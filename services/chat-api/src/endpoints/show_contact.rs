@@ -3,6 +3,7 @@
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Via;
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::offline_replies::sms_sender_name;
 use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::conversation::Conversation;
@@ -42,6 +43,9 @@ pub(crate) struct Contact {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     offer_urgent_in_s: Option<u64>,
+    /// Present while the chat is urgent only because of a keyword. The message "It can wait" makes it an ordinary chat.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    offer_can_wait: bool,
     /// Why `customer_token` was ignored. Intended for developers, not customers.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -54,6 +58,9 @@ impl Contact {
         let now = state.clock.now();
         let offer_at = run_query(state.store.urgent_offer_at(&chat, &settings, now)).await?;
         let offer_at = offer_at.filter(|_| state.settings.capabilities().can_notify);
+        let offer_can_wait =
+            run_query(state.store.may_customer_correct(&chat, MessageChannel::Widget, &settings, now))
+                .await?;
         let Conversation { id, name, phone, email, .. } = chat;
         let VisitorChannels { ruled_out, lacks_consent, is_text_only } =
             run_query(state.store.visitor_reachability(id)).await?;
@@ -79,6 +86,7 @@ impl Contact {
             sms_declined,
             text_only: is_text_only,
             offer_urgent_in_s: offer_at.map(|at| at.since(now).as_secs()),
+            offer_can_wait,
             customer_token_problem: None,
         })
     }

@@ -125,7 +125,7 @@ export function start(launcher: Launcher): ChatWidget {
           visitor: contact,
         });
     },
-    escalate: (body) => engine.dispatch({ type: "submitted", clientId: newId(), body, urgent: true }),
+    sendPreset: (body, urgent) => engine.dispatch({ type: "submitted", clientId: newId(), body, urgent }),
     give: (given) => engine.dispatch({ type: "contact_given", given }),
     readContact: () => engine.dispatch({ type: "contact_wanted" }),
     retry: (clientId) => engine.dispatch({ type: "retried", clientId }),

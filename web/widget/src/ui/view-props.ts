@@ -30,8 +30,8 @@ export interface Contact {
 
 export interface Actions {
   send(body: string, urgent: boolean, contact?: ContactInput): void;
-  /** Sends an urgent message, leaving the draft and its attachments alone. */
-  escalate(body: string): void;
+  /** Sends a button's message, leaving the draft and its attachments alone. */
+  sendPreset(body: string, urgent: boolean): void;
   /** Submits contact details. With no argument, dismisses the prompt. */
   give(given?: ContactInput): void;
   readContact(): void;

@@ -1,14 +1,23 @@
 //! Corrects a false emergency.
 
 use deskbell_domain::conversations::MessageUrgency;
+use deskbell_domain::conversations::can_wait::may_take_back;
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::lifecycle::Event;
+use deskbell_domain::conversations::urgency::is_hazard;
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::{Conn, unanswered};
-use crate::model::conversation::Conversation;
+use super::{Conn, audit, conversation, handling, lifecycle, unanswered};
+use crate::model::conversation::{Conversation, Message};
+use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::messages;
+use crate::schema::{chat_handling, customer_reach, messages};
+
+/// With this many urgent messages in one wait, it's no longer a guess.
+const GUESSES_MAX: u8 = 20;
 
 /// The event for someone who has seen the messages up to `seen`.
 pub(crate) async fn event(conn: &mut Conn, chat: &Conversation, seen: i64) -> QueryResult<Event> {
@@ -22,4 +31,94 @@ pub(crate) async fn event(conn: &mut Conn, chat: &Conversation, seen: i64) -> Qu
         last_urgent_seq: latest.max(unanswered::urgent_seq(conn, chat).await?).unwrap_or(0),
         announced_seq: unanswered::announced_seq(conn, chat).await?,
     })
+}
+
+pub(crate) async fn may_customer_correct(
+    conn: &mut Conn,
+    chat: &Conversation,
+    from: MessageChannel,
+    settings: &NotificationSettings,
+    now: Timestamp,
+) -> QueryResult<bool> {
+    // After a failed reply, an earlier emergency may still be unanswered.
+    let is_allowed = settings.visitor_may_mark_urgent && chat.is_urgent(now) && !chat.has_undelivered_reply();
+    let Some(since) = chat.open_wait().filter(|_| is_allowed) else { return Ok(false) };
+    if handling::load(conn, chat, now).await?.marked_urgent_at >= Some(since) {
+        return Ok(false);
+    }
+    // A hazard has no stored urgency if 1.2 received it, or the owner removed its keyword.
+    if unanswered::customer_messages(conn, chat.id, 0, since)
+        .await?
+        .iter()
+        .any(|message| message.urgency.is_none() && is_hazard(&message.body))
+    {
+        return Ok(false);
+    }
+    let urgent: Vec<Message> = messages::table
+        .filter(messages::conversation_id.eq(chat.id).and(messages::created_at.ge(since)))
+        .filter(messages::urgency.eq_any(MessageUrgency::URGENT))
+        .limit(GUESSES_MAX.into())
+        .select(Message::as_select())
+        .load(conn)
+        .await?;
+    let number_replaced_after: Option<i64> = customer_reach::table
+        .find(chat.id)
+        .select(customer_reach::phone_since_seq)
+        .first(conn)
+        .await
+        .optional()?;
+    let is_own_guess = |message: &Message| {
+        message.urgency.is_some_and(|urgency| may_take_back(urgency, message.channel(), from))
+            && (!from.is_phone() || Some(message.seq) > number_replaced_after)
+    };
+    let began_in_this_wait = urgent.iter().any(|message| Some(message.created_at) == chat.urgent_since);
+    Ok(began_in_this_wait && urgent.len() < usize::from(GUESSES_MAX) && urgent.iter().all(is_own_guess))
+}
+
+pub(crate) async fn correct_by_customer(
+    conn: &mut Conn,
+    message: &Message,
+    settings: &NotificationSettings,
+    now: Timestamp,
+) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        let Some(chat) = conversation::lock(conn, message.conversation_id).await? else { return Ok(()) };
+        if !may_customer_correct(conn, &chat, message.channel(), settings, now).await? {
+            return Ok(());
+        }
+        let event = event(conn, &chat, message.seq).await?;
+        if lifecycle::try_apply(conn, &chat, event, now).await?.is_ok() {
+            // chat-api can't see who was notified.
+            let row = chat_handling::table.find(chat.id);
+            diesel::update(row).set(chat_handling::all_clear_due_at.eq(now)).execute(conn).await?;
+        }
+        Ok(())
+    })
+    .await
+}
+
+pub(crate) async fn all_clears_due(conn: &mut Conn, limit: i64) -> QueryResult<Vec<ConversationId>> {
+    chat_handling::table
+        .filter(chat_handling::all_clear_due_at.is_not_null())
+        .order(chat_handling::all_clear_due_at)
+        .limit(limit)
+        .select(chat_handling::conversation_id)
+        .load(conn)
+        .await
+}
+
+pub(crate) async fn settle_all_clear(
+    conn: &mut Conn,
+    id: ConversationId,
+    entry: &AuditEntry,
+) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        let due = chat_handling::table.find(id).filter(chat_handling::all_clear_due_at.is_not_null());
+        let settled = chat_handling::all_clear_due_at.eq(None::<Timestamp>);
+        if diesel::update(due).set(settled).execute(conn).await? > 0 {
+            audit::write_audit(conn, entry).await?;
+        }
+        Ok(())
+    })
+    .await
 }

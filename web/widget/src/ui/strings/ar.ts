@@ -23,6 +23,8 @@ export const words: Strings = {
   urgent: "الأمر عاجل",
   cantWait: "لا يمكنك الانتظار؟",
   emergency: "هذه حالة طارئة",
+  notUrgent: "ليست حالة طارئة؟",
+  canWait: "يمكنني الانتظار",
   markedUrgent: "محادثة عاجلة",
   urgentHint: "سنبلغ فريقنا فورًا.",
   notNotified: "قد لا نرى رسالتك فورًا.",

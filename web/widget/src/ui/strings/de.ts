@@ -23,6 +23,8 @@ export const words: Strings = {
   urgent: "Es ist dringend",
   cantWait: "Kann es nicht warten?",
   emergency: "Das ist ein Notfall",
+  notUrgent: "Kein Notfall?",
+  canWait: "Es kann warten",
   markedUrgent: "Als dringend markiert",
   urgentHint: "Wir benachrichtigen sofort unser Team.",
   notNotified: "Wir sehen Ihre Nachricht eventuell nicht sofort.",

@@ -22,6 +22,9 @@ export const words = {
   cantWait: "Can't wait?",
   // The server recognizes this message in each language (`urgent_offer.rs`).
   emergency: "This is an emergency",
+  notUrgent: "Not an emergency?",
+  // Likewise (`can_wait.rs`).
+  canWait: "It can wait",
   markedUrgent: "Marked as urgent",
   urgentHint: "We'll notify our team right away.",
   notNotified: "We may not see this right away.",

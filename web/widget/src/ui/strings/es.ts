@@ -23,6 +23,8 @@ export const words: Strings = {
   urgent: "Es urgente",
   cantWait: "¿No puede esperar?",
   emergency: "Es una emergencia",
+  notUrgent: "¿No es una emergencia?",
+  canWait: "Puede esperar",
   markedUrgent: "Marcado como urgente",
   urgentHint: "Avisaremos al equipo de inmediato.",
   notNotified: "Puede que no lo veamos de inmediato.",

@@ -23,6 +23,8 @@ export const words: Strings = {
   urgent: "C'est urgent",
   cantWait: "Ça ne peut pas attendre ?",
   emergency: "C'est une urgence",
+  notUrgent: "Ce n'est pas urgent ?",
+  canWait: "Ça peut attendre",
   markedUrgent: "Signalé comme urgent",
   urgentHint: "Nous préviendrons l'équipe immédiatement.",
   notNotified: "Nous ne le verrons peut-être pas tout de suite.",

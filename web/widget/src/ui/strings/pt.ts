@@ -23,6 +23,8 @@ export const words: Strings = {
   urgent: "É urgente",
   cantWait: "Não pode esperar?",
   emergency: "É uma emergência",
+  notUrgent: "Não é uma emergência?",
+  canWait: "Pode esperar",
   markedUrgent: "Marcado como urgente",
   urgentHint: "Vamos avisar a equipe imediatamente.",
   notNotified: "Talvez não vejamos sua mensagem de imediato.",

@@ -1,0 +1,46 @@
+//! A customer may call off an emergency that Deskbell only guessed from their own words.
+
+use super::MessageUrgency;
+use super::channel::MessageChannel;
+use crate::text::simplify::simplify;
+
+/// The word that our texts ask for, and the messages that the widget's button sends.
+const CORRECTIONS: [&str; 7] = [
+    "later",
+    "It can wait",
+    "Puede esperar",
+    "Ça peut attendre",
+    "Es kann warten",
+    "Pode esperar",
+    "يمكنني الانتظار",
+];
+const CORRECTION_BYTES_MAX: usize = 48;
+
+/// Only the whole text counts, so "Later it got worse" and "Later?" don't.
+pub fn says_it_can_wait(text: &str) -> bool {
+    text.len() <= CORRECTION_BYTES_MAX
+        && !text.contains(['?', '؟', '？'])
+        && CORRECTIONS.map(simplify).contains(&simplify(text))
+}
+
+/// Whether someone who writes `from` this channel may take back an urgent message. Anyone can type a number into the
+/// widget, so the widget and the phone may be different people.
+pub fn may_take_back(urgency: MessageUrgency, sent_from: MessageChannel, from: MessageChannel) -> bool {
+    let is_same_sender = sent_from == from || (sent_from.is_phone() && from.is_phone());
+    urgency == MessageUrgency::Guessed && is_same_sender
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_whole_text_says_it_can_wait() {
+        for text in ["LATER", " later. ", "“Later”", "It can wait", "ca peut attendre"] {
+            assert!(says_it_can_wait(text), "{text}");
+        }
+        for text in ["Later?", "Later it got worse", "Not later", "It can't wait", ""] {
+            assert!(!says_it_can_wait(text), "{text}");
+        }
+    }
+}
