@@ -107,6 +107,9 @@ pub struct ReplyFacts {
     /// Whether the text says what to do in an emergency.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_urgent_offer: bool,
+    /// Whether the text acknowledges an emergency.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_urgent_receipt: bool,
     /// Whether staff recorded consent for this number, which gives it a confirmed number's limits.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_staff_consent: bool,

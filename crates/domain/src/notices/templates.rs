@@ -33,7 +33,7 @@ pub use call::CallScript;
 pub use email::EmailText;
 pub use offline_reply::{
     CustomerText, REPLY_CHARS_MAX, file_refusal, fits_in_text, opt_out_confirmation, receipt, safety_text,
-    urgent_offer,
+    urgent_offer, urgent_receipt,
 };
 pub use push::PushText;
 

@@ -63,16 +63,16 @@ pub fn check_limits(
 }
 
 /// Anyone can trigger a receipt, and a script can start many chats, so half of the daily limit is reserved for
-/// replies. Emergency offers may use another quarter.
+/// replies. Texts about emergencies may use another quarter.
 pub fn check_receipt_limit(
     receipt: &SentText,
-    is_urgent_offer: bool,
+    is_about_emergency: bool,
     earlier: &[SentText],
     settings: &NotificationSettings,
 ) -> Result<(), DeliveryReason> {
     let today = earlier.iter().filter(|sent| settings.day_at(sent.at) == settings.day_at(receipt.at));
     let segments: u32 = today.chain([receipt]).map(|sent| sent.segments).sum();
-    if segments * 4 <= settings.customer_texts.daily_cap_segments * if is_urgent_offer { 3 } else { 2 } {
+    if segments * 4 <= settings.customer_texts.daily_cap_segments * if is_about_emergency { 3 } else { 2 } {
         Ok(())
     } else {
         Err(DeliveryReason::KeptForAnswers)

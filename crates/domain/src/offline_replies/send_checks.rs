@@ -68,7 +68,7 @@ impl CustomerChecks<'_> {
             }
             check_receipt_limit(
                 &candidate,
-                has(|reply| reply.is_urgent_offer || reply.opted_out_at.is_some()),
+                has(|reply| reply.is_urgent_offer || reply.is_urgent_receipt || reply.opted_out_at.is_some()),
                 &self.sent,
                 self.texting.settings,
             )?;

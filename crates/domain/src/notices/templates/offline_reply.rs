@@ -83,13 +83,11 @@ pub fn fits_in_text(replies: &str) -> bool {
     replies.chars().count() <= REPLY_CHARS_MAX
 }
 
-pub fn safety_text(business_name: &str, locale: &str, advice: &str) -> String {
-    format!(
-        "{}: {} {}",
-        normalize_keeping_symbols(business_name),
-        normalize_keeping_symbols(advice),
-        Strings::for_locale(locale).stop
-    )
+/// Leaves out the business's emergency number, which would compete with the fire department's.
+pub fn safety_text(business_name: &str, locale: &str, advice: &str, is_alerting: bool) -> String {
+    let advice = normalize_keeping_symbols(advice);
+    let message = if is_alerting { format!("{advice} {}", alerting_sentence(locale)) } else { advice };
+    automatic_text(business_name, locale, &message, None)
 }
 
 /// Tells a customer that a file they texted didn't reach the team.
@@ -134,6 +132,36 @@ pub fn receipt(
         _ => "Thanks! We'll text you back.",
     };
     automatic_text(business_name, locale, &with_offer(received, locale, offers_urgent), emergency_phone)
+}
+
+/// Acknowledges an emergency. Like STOP, LATER is the same in every language.
+pub fn urgent_receipt(
+    business_name: &str,
+    locale: &str,
+    emergency_phone: Option<&str>,
+    offers_later: bool,
+) -> String {
+    let later = match &*language(locale) {
+        _ if !offers_later => "",
+        "es" => " Responde LATER si puede esperar.",
+        "fr" => " Répondez LATER si cela peut attendre.",
+        "de" => " Antworten Sie LATER, wenn es warten kann.",
+        "pt" => " Responda LATER se puder esperar.",
+        "ar" => " أرسل LATER إذا كان الأمر يحتمل الانتظار.",
+        _ => " Reply LATER if it can wait.",
+    };
+    automatic_text(business_name, locale, &format!("{}{later}", alerting_sentence(locale)), emergency_phone)
+}
+
+fn alerting_sentence(locale: &str) -> &'static str {
+    match &*language(locale) {
+        "es" => "Estamos avisando al equipo.",
+        "fr" => "Nous alertons notre équipe.",
+        "de" => "Wir alarmieren unser Team.",
+        "pt" => "Estamos avisando a equipe.",
+        "ar" => "نبلغ فريقنا الآن.",
+        _ => "We're alerting our team now.",
+    }
 }
 
 /// Tells a waiting customer what to do in an emergency.
@@ -226,7 +254,7 @@ mod tests {
             let Strings { reply_at, reply_by_text, read_more, stop } = Strings::for_locale(locale);
             assert!(gsm7::is_gsm7(&[reply_at, reply_by_text, read_more, stop].concat()), "{locale}");
             for (phone, offers_urgent) in [(Some("(415) 555-0100"), false), (None, true)] {
-                for compose in [receipt, urgent_offer] {
+                for compose in [receipt, urgent_offer, urgent_receipt] {
                     assert_eq!(
                         SmsText::new(compose("Miller Plumbing", locale, phone, offers_urgent)).segments(),
                         1,

@@ -43,11 +43,15 @@ pub(crate) async fn is_text_due(
     }
     let last = unanswered::unanswered_messages(conn, chat, now).await?.into_iter().rfind(Message::is_request);
     let Some(last) = last.filter(|last| last.channel() == MessageChannel::Sms) else { return Ok(false) };
+    let handling = handling::load(conn, chat, now).await?;
+    if handling.marked_not_urgent_at >= Some(last.created_at) {
+        return Ok(false);
+    }
     if let Some(reply) = unanswered::last_reply(conn, chat.id).await?
         && had_recent_reply(reply.created_at, last.created_at)
     {
         let people = recipients::recipients(conn).await?;
-        let handler = handling::owner(conn, chat, now).await?.handler();
+        let handler = handling.owner(chat.status, now).handler();
         let handler = handler.and_then(|id| people.iter().find(|person| person.is_teammate(id)));
         let phone_replied_at =
             handler.filter(|person| reply.recipient_id == Some(person.id)).map(|_| reply.created_at);

@@ -1,10 +1,13 @@
-//! Automatic texts: the receipt for a customer who started a chat by text or asked for texts during a call,
-//! safety advice, the offer to make a chat urgent, the notice that a file was refused, and the confirmation of an opt-out.
+//! Automatic texts: the receipt for a customer who started a chat or an emergency by text, or asked for texts during a
+//! call, safety advice, the offer to make a chat urgent, the notice that a file was refused, and the confirmation of an
+//! opt-out.
 
 use std::time::Duration;
 
 use deskbell_domain::business::business_hours::is_open;
 use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::auto_replies::AutoReplyRules;
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::files::UploadState;
 use deskbell_domain::conversations::recovery::Staleness;
 use deskbell_domain::conversations::urgency::{hazard_language, is_hazard};
@@ -21,7 +24,7 @@ use diesel::prelude::*;
 use serde_json::json;
 
 use super::business::auto_reply_rules;
-use super::conversations::{auto_replies, conversation, urgent_offer};
+use super::conversations::{auto_replies, conversation, handling, not_urgent, unanswered, urgent_offer};
 use super::notices::enqueue::planning_context;
 use super::notices::{last_restore, staff_reachability};
 use super::{Conn, reachability};
@@ -66,8 +69,10 @@ pub(crate) async fn plan(
     if latest.last().is_some_and(is_stale) {
         return Ok(());
     }
+    let is_reply_pending = row.check_at.is_some()
+        && unanswered::last_reply(conn, chat.id).await?.is_some_and(|reply| reply.seq > row.planned_seq);
     let is_waiting = chat.needs_reply_since().is_some()
-        && row.check_at.is_none()
+        && !is_reply_pending
         && now.since(chat.last_message_at) < SEND_DEADLINE;
     let started_by_text = conversation::messages(conn, chat.id, 0, 1)
         .await?
@@ -80,19 +85,9 @@ pub(crate) async fn plan(
         .filter(deliveries::created_at.gt(now.minus(COOLDOWN)));
     let recent: Vec<(Timestamp, SqlJson)> =
         recent.select((deliveries::created_at, deliveries::facts)).load(conn).await?;
-    let sent_with = |flag: &str| -> Vec<Timestamp> {
-        recent.iter().filter(|(_, facts)| facts.0["answer"][flag] == true).map(|(at, _)| *at).collect()
-    };
     let (rules, _) = auto_reply_rules::auto_reply_rules(conn, default_country).await?;
     let business = &rules.settings.business_name;
     let locale = chat.locale.as_deref().unwrap_or("en");
-    let visitor_texts = auto_replies::recent_visitor_messages(conn, chat, true, now).await?;
-    let is_advised = !sent_with("is_safety_advice").is_empty();
-    let hazard = visitor_texts.iter().find(|text| !is_advised && is_hazard(text));
-    let language = hazard.and_then(|text| hazard_language(text, locale)).unwrap_or(locale);
-    let advice = hazard
-        .and_then(|text| rules.safety_advice(std::slice::from_ref(text), Some(language), None, now))
-        .map(|advice| templates::safety_text(business, language, &advice.text));
     let is_closed = !is_open(rules.settings.opening_hours.as_ref(), now);
     let is_offer_due = is_waiting && urgent_offer::is_text_due(conn, chat, &rules.settings, now).await?;
     let offers_urgent = is_offer_due && staff_reachability::can_notify(conn).await?;
@@ -104,8 +99,8 @@ pub(crate) async fn plan(
         let facts = ReplyFacts { opted_out_at: Some(at), ..ReplyFacts::default() };
         texts.push((templates::opt_out_confirmation(business, locale), facts));
     }
-    texts.extend(advice.map(|text| (text, ReplyFacts { is_safety_advice: true, ..ReplyFacts::default() })));
-    if !chat.is_blocked && has_unreported_refusal(&latest, &sent_with("is_file_refusal"), now) {
+    texts.extend(emergency_text(conn, chat, row, &rules, &recent, now).await?);
+    if !chat.is_blocked && has_unreported_refusal(&latest, &sent_with(&recent, "is_file_refusal"), now) {
         let facts = ReplyFacts { is_file_refusal: true, ..ReplyFacts::default() };
         texts.push((templates::file_refusal(business, locale, emergency_phone), facts));
     }
@@ -118,6 +113,65 @@ pub(crate) async fn plan(
         texts.push((templates::urgent_offer(business, locale, emergency_phone, offers_urgent), facts));
     }
     if texts.is_empty() { Ok(()) } else { enqueue(conn, chat, row, texts, clock, default_country).await }
+}
+
+fn sent_with(recent: &[(Timestamp, SqlJson)], flag: &str) -> Vec<Timestamp> {
+    recent.iter().filter(|(_, facts)| facts.0["answer"][flag] == true).map(|(at, _)| *at).collect()
+}
+
+/// Safety advice, an emergency's receipt, or both in one text.
+async fn emergency_text(
+    conn: &mut Conn,
+    chat: &Conversation,
+    row: &OfflineReplyRow,
+    rules: &AutoReplyRules,
+    recent: &[(Timestamp, SqlJson)],
+    now: Timestamp,
+) -> QueryResult<Option<(String, ReplyFacts)>> {
+    let business = &rules.settings.business_name;
+    let locale = chat.locale.as_deref().unwrap_or("en");
+    let since = chat.waiting_since.max(handling::load(conn, chat, now).await?.marked_not_urgent_at);
+    let is_acknowledged = sent_with(recent, "is_urgent_receipt").into_iter().max() >= since;
+    let is_urgent_receipt = rules.settings.acknowledge_texts
+        && !is_acknowledged
+        && has_texted_emergency(conn, chat, row, now).await?;
+    let is_alerting = is_urgent_receipt && staff_reachability::can_notify(conn).await?;
+    let facts = ReplyFacts { is_urgent_receipt, ..ReplyFacts::default() };
+
+    let visitor_texts = auto_replies::recent_visitor_messages(conn, chat, true, now).await?;
+    let is_advised = !sent_with(recent, "is_safety_advice").is_empty();
+    if let Some(hazard) = visitor_texts.iter().find(|text| !is_advised && is_hazard(text)) {
+        let language = hazard_language(hazard, locale).unwrap_or(locale);
+        if let Some(advice) = rules.safety_advice(std::slice::from_ref(hazard), Some(language), None, now) {
+            let text = templates::safety_text(business, language, &advice.text, is_alerting);
+            return Ok(Some((text, ReplyFacts { is_safety_advice: true, ..facts })));
+        }
+    }
+    let emergency_phone = rules.site.emergency_phone.as_deref();
+    if !is_alerting {
+        return Ok(is_urgent_receipt
+            .then(|| (templates::urgent_offer(business, locale, emergency_phone, false), facts)));
+    }
+    let offers_later =
+        not_urgent::may_customer_correct(conn, chat, MessageChannel::Sms, &rules.settings, now).await?;
+    Ok(Some((templates::urgent_receipt(business, locale, emergency_phone, offers_later), facts)))
+}
+
+/// Whether the customer just began an emergency by text, or in a call where they asked for texts, and is still waiting.
+async fn has_texted_emergency(
+    conn: &mut Conn,
+    chat: &Conversation,
+    row: &OfflineReplyRow,
+    now: Timestamp,
+) -> QueryResult<bool> {
+    let Some(cause) = conversation::urgent_cause(conn, chat).await? else { return Ok(false) };
+    let expects_text = cause.channel() == MessageChannel::Sms
+        || (cause.is_call() && row.consent() == Some(TextConsent::CallKey));
+    Ok(expects_text
+        && cause.is_urgent()
+        && Some(cause.created_at) == chat.urgent_since
+        && chat.open_wait().is_some_and(|since| since <= cause.created_at)
+        && now.since(cause.created_at) < SEND_DEADLINE)
 }
 
 /// When the customer opted out in their own words. Twilio confirms its keywords itself.
