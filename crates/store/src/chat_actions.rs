@@ -19,8 +19,13 @@ methods! {
     in chat_actions:
 
     pub change change_conversation(id: ConversationId, change: ConversationChange, entry: &AuditEntry) -> ChangeOutcome => staff_changes;
-    /// Also opens the conversation and ends the wait.
+    /// Also opens the conversation and ends the wait, unless it's a token's automatic reply.
     pub change create_reply(reply: &NewReply) -> ReplyOutcome => replies;
+
+    /// The emergencies whose claimant opted out of texts before reaching the customer.
+    pub read abandoned_claims(now: Timestamp) -> Vec<ConversationId> => abandoned_claims;
+    /// Does nothing if someone has taken over since.
+    pub change release_abandoned_claim(id: ConversationId, entry: &AuditEntry) -> () => abandoned_claims;
 
     /// Earliest first.
     pub read follow_ups(user: UserId, limit: i64) -> Vec<FollowUp> => follow_ups;

@@ -33,6 +33,7 @@ pub(crate) fn start(tasks: &mut Tasks, state: &Arc<AppState>, settings: &Setting
     tasks.every("offline replies", Schedule::POLL, state, offline_replies::process_due);
     tasks.every("auto-replies", Schedule::POLL, state, auto_replies::send_due);
     tasks.every("all-clear notifications", Schedule::POLL, state, emergencies::send_all_clears);
+    tasks.every("abandoned claims", Schedule::POLL, state, emergencies::release_abandoned_claims);
     tasks.every("follow-ups", Schedule::POLL, state, follow_ups::send_due);
     tasks.every("shift notifications", Schedule::POLL, state, shift_notifications::check_shift_change);
     tasks.every("notification status", staff_reachability::SCHEDULE, state, staff_reachability::publish);

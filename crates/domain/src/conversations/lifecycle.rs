@@ -29,7 +29,7 @@ pub use event::{Claimant, Event, MessageKind, NewMessage, Teammate};
 use super::ConversationStatus::{Closed, Open, Waiting};
 use super::auto_replies::POLL_INTERVAL;
 use super::channel::MessageChannel;
-use super::owner::{Handling, Owner};
+use super::owner::{CLAIM_CHECK, Handling, Owner};
 use crate::ids::TeammateId;
 use crate::notices::policy::{Occasion, WaitCheck};
 use crate::time::Timestamp;
@@ -66,6 +66,7 @@ pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Re
         }
         Event::TakeOver(by) => change.claim(by),
         Event::ClaimMissed { seen } => change.limit_claim(seen),
+        Event::ClaimAbandoned => change.abandon_claim(),
         Event::ScriptTexted { handling_before } => change.set_handling(handling_before),
         Event::Assign { to, customer_wrote_at } => change.assign(to, customer_wrote_at),
         Event::Release { customer_wrote_at } => {
@@ -139,8 +140,9 @@ impl Change {
             return;
         }
         if self.chat.is_urgent(self.now) && self.owner().is_claimed() {
-            // The claimant is told to call, and the check on their claim follows.
-            self.set_handling(Handling { is_confirmed: false, handled_at: self.now, ..self.handling });
+            // The claimant is told to call, and the check on their claim follows. Even a late failure leaves them time.
+            let handled_at = self.handling.handled_at.max(self.now.minus(CLAIM_CHECK / 2));
+            self.set_handling(Handling { is_confirmed: false, handled_at, ..self.handling });
         } else {
             self.hand_off(self.owner().handler());
         }

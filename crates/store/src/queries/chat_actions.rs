@@ -2,6 +2,7 @@
 
 use super::*;
 
+pub(crate) mod abandoned_claims;
 pub(crate) mod assignment;
 pub(crate) mod chat_calls;
 pub(crate) mod follow_ups;

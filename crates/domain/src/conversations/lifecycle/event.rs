@@ -62,6 +62,8 @@ pub enum Event {
     ClaimMissed {
         seen: i64,
     },
+    /// An emergency's claimant opted out of texts.
+    ClaimAbandoned,
     /// Follows an API token's **New text**. The token's creator isn't expecting the response.
     ScriptTexted {
         handling_before: Handling,

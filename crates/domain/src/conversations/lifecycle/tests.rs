@@ -63,6 +63,7 @@ fn other_events() -> Vec<Event> {
         Event::ReplyFailed { seq: 1 },
         Event::Reopen,
         Event::Unblock,
+        Event::ClaimAbandoned,
         Event::MarkUrgent { customer_wrote_at: WROTE },
         not_urgent(2),
         Event::Checked(WaitCheck::default()),

@@ -40,6 +40,13 @@ impl Change {
         }
     }
 
+    /// The escalation picks up where it would be without the claim.
+    pub(super) fn abandon_claim(&mut self) {
+        let restarted_at = self.handling.restarted_at;
+        self.release(None);
+        self.set_handling(Handling { restarted_at, repeated_at: None, ..self.handling });
+    }
+
     /// Leaves an ordinary wait, without the reminders that it would have had by now.
     pub(super) fn mark_not_urgent(&mut self, announced_seq: i64) {
         if self.chat.urgent_since.take().is_none() {
