@@ -1,9 +1,10 @@
-//! Checks four promises over sequences of customer, staff, and timer events:
+//! Checks five promises over sequences of customer, staff, and timer events:
 //!
 //! 1. Every customer message, except a bare thanks, is read or announced to someone.
 //! 2. An emergency escalates until a person takes responsibility, and anyone that it wakes can claim it.
 //! 3. A reply that didn't arrive ends no wait.
 //! 4. Yesterday's owner hasn't claimed today's request.
+//! 5. After a person says it isn't urgent, it wakes no one until a new urgent message or mark.
 //!
 //! `DESKBELL_PROMISE_SEEDS=1000 cargo test --test simulation promises` runs 1,000 sequences in each of ten shards.
 
@@ -80,6 +81,13 @@ enum Action {
     Transfer,
     Speak(usize),
     NoReplyNeeded,
+    AutomaticReply,
+    MarkUrgent,
+    NotUrgentInPanel,
+    /// Only someone who was just woken does this.
+    NotUrgentByText(usize),
+    /// The customer does this only if it's offered.
+    ItCanWait,
     Close,
     SaveSettings,
     WaitMinutes(u64),
@@ -88,7 +96,7 @@ enum Action {
 fn random_action(rng: &mut StdRng) -> Action {
     use Words::{Directions, Emergency, Okay, Question, Statement, Thanks};
     let staff = rng.random_range(0..STAFF.len());
-    match rng.random_range(0..32) {
+    match rng.random_range(0..40) {
         0..10 => {
             Action::Write(*[Emergency, Question, Statement, Directions, Okay, Thanks].choose(rng).unwrap())
         }
@@ -104,6 +112,11 @@ fn random_action(rng: &mut StdRng) -> Action {
         23 => Action::NoReplyNeeded,
         24 => Action::Close,
         25 => Action::SaveSettings,
+        26 => Action::AutomaticReply,
+        27..29 => Action::MarkUrgent,
+        29 => Action::NotUrgentInPanel,
+        30..32 => Action::NotUrgentByText(staff),
+        32 => Action::ItCanWait,
         _ => Action::WaitMinutes(*[1, 4, 8, 20, 41, 100, 780].choose(rng).unwrap()),
     }
 }

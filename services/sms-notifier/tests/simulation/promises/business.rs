@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use deskbell_domain::conversations::{Author, TextPrivacy};
+use deskbell_domain::conversations::channel::MessageChannel;
+use deskbell_domain::conversations::{Author, ReplySource, TextPrivacy};
 use deskbell_domain::incoming_calls::{CallOutcome, missed_call_message};
 use deskbell_domain::phone::Country;
 use deskbell_domain::routing::Group;
@@ -108,6 +109,24 @@ impl Business {
                 self.change(ConversationChange::EndWait { seen }).await;
                 self.oracle.ended_wait();
             }
+            Action::AutomaticReply => {
+                let reply = self.system.new_reply(self.chat(), "Created ticket 4412");
+                let reply =
+                    NewReply { author_id: Some(self.sam), source: ReplySource::AutomaticToken, ..reply };
+                self.system.store.create_reply(&reply).await.unwrap();
+            }
+            Action::MarkUrgent => {
+                self.read().await;
+                self.change(ConversationChange::MarkUrgent).await;
+                self.oracle.marked_urgent();
+            }
+            Action::NotUrgentInPanel => {
+                let seen = self.read().await;
+                self.change(ConversationChange::NotUrgent { seen }).await;
+                self.oracle.marked_not_urgent();
+            }
+            Action::NotUrgentByText(staff) => self.not_urgent_by_text(staff).await,
+            Action::ItCanWait => self.say_it_can_wait(scenario).await,
             Action::Close => {
                 let seen = Some(self.read().await);
                 self.change(ConversationChange::Close { seen, request_rating: false }).await;
@@ -126,11 +145,7 @@ impl Business {
         self.oracle.customer_wrote(words, &text);
         let is_spoken = scenario.channel == Channel::Call && !matches!(words, Words::Okay | Words::Thanks);
         let body = if is_spoken { missed_call_message(&text) } else { text };
-        let (token, privacy) = match scenario.channel {
-            Channel::Widget => (TokenHash::from_bytes([1; 32]), None),
-            Channel::Form => (TokenHash::FORM, Some(TextPrivacy::Withheld)),
-            Channel::Sms | Channel::Call => (TokenHash::NONE, Some(TextPrivacy::Shown)),
-        };
+        let (token, privacy) = credentials(scenario);
         match self.system.chat_of(customer(scenario)) {
             Some(id) => self.system.append(id, token, privacy, &body).await,
             None => self.system.start(customer(scenario), token, &body).await,
@@ -178,6 +193,37 @@ impl Business {
         self.system.text(phone, "1").await;
         self.wait(Duration::ZERO).await;
         self.oracle.claimed(staff, self.oracle.last_text_to(phone).contains("you claimed"));
+    }
+
+    async fn not_urgent_by_text(&mut self, staff: usize) {
+        if !self.oracle.was_woken(staff) {
+            return;
+        }
+        let phone = STAFF[staff].1;
+        self.system.text(phone, "0").await;
+        self.wait(Duration::ZERO).await;
+        self.oracle.require(self.oracle.last_text_to(phone).contains("Not urgent?"), "0 asked nothing");
+        self.wait(BETWEEN_ACTIONS).await;
+        self.system.text(phone, "2").await;
+        self.wait(Duration::ZERO).await;
+        if self.oracle.last_text_to(phone).contains("marked not urgent") {
+            self.oracle.require(!self.oracle.has_unseen_emergency(), "2 covered an unseen urgent message");
+            self.oracle.marked_not_urgent();
+        }
+    }
+
+    async fn say_it_can_wait(&mut self, scenario: Scenario) {
+        let (token, privacy) = credentials(scenario);
+        let System { store, settings, .. } = &self.system;
+        let chat = store.conversation(self.chat()).await.unwrap().unwrap();
+        let from = MessageChannel::decode(chat.last_seq + 1, privacy, "LATER");
+        if store.may_customer_correct(&chat, from, settings, self.now()).await.unwrap() {
+            self.system.append(chat.id, token, privacy, "LATER").await;
+            let message = self.system.messages(chat.id).await.pop().unwrap();
+            self.system.store.correct_by_customer(&message, &self.system.settings, self.now()).await.unwrap();
+            self.oracle.customer_wrote(Words::Thanks, "LATER");
+            self.oracle.marked_not_urgent();
+        }
     }
 
     async fn assign(&mut self, staff: usize) {
@@ -239,4 +285,12 @@ impl Business {
 
 const fn customer(scenario: Scenario) -> usize {
     if scenario.has_landline { 2 } else { 0 }
+}
+
+const fn credentials(scenario: Scenario) -> (TokenHash, Option<TextPrivacy>) {
+    match scenario.channel {
+        Channel::Widget => (TokenHash::from_bytes([1; 32]), None),
+        Channel::Form => (TokenHash::FORM, Some(TextPrivacy::Withheld)),
+        Channel::Sms | Channel::Call => (TokenHash::NONE, Some(TextPrivacy::Shown)),
+    }
 }

@@ -1,6 +1,9 @@
 //! Sequences that are worth running every time.
 
-use super::Action::{Assign, ClaimByText, ClaimInPanel, Read, ReplyByText, ReplyInPanel, WaitMinutes, Write};
+use super::Action::{
+    Assign, ClaimByText, ClaimInPanel, ItCanWait, MarkUrgent, NotUrgentByText, NotUrgentInPanel, Read,
+    ReplyByText, ReplyInPanel, WaitMinutes, Write,
+};
 use super::Words::{Directions, Emergency, Question, Statement, Thanks};
 use super::{Action, Business, Channel, Scenario};
 
@@ -61,4 +64,13 @@ async fn yesterdays_owner_does_not_block_a_claim() {
 #[tokio::test]
 async fn ignored_emergency_repeats_for_twelve_hours() {
     play(NIGHT, &[Write(Emergency), WaitMinutes(780)]).await;
+}
+
+#[tokio::test]
+async fn false_alarm_is_quiet_until_a_new_urgent_message_or_mark() {
+    for correction in [NotUrgentInPanel, NotUrgentByText(0), ItCanWait] {
+        for restart in [Write(Emergency), MarkUrgent] {
+            play(NIGHT, &[Write(Emergency), correction, Write(Question), WaitMinutes(20), restart]).await;
+        }
+    }
 }

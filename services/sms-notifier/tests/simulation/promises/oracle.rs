@@ -122,6 +122,7 @@ impl Oracle {
                 self.escalates_from.get_or_insert_default();
             }
             if text.contains("URGENT") {
+                self.require(self.emergency_at.is_some(), "a chat that isn't urgent woke someone");
                 self.woken.insert(staff);
                 self.expect_repeat();
             }
@@ -139,11 +140,7 @@ impl Oracle {
         }
         let is_repeated = self.emergency_at.is_some_and(|at| self.now.since(at) < Duration::from_mins(30));
         if words == Words::Emergency && !is_repeated {
-            self.emergency_at = Some(self.now);
-            self.was_reached = false;
-            self.responsible.clear();
-            self.woken.clear();
-            self.escalate_from(self.now);
+            self.start_emergency();
         }
         let is_late = self.owned_at.is_none_or(|at| self.now.since(at) > Duration::from_mins(15));
         let is_pressing = matches!(words, Words::Emergency | Words::Question)
@@ -162,6 +159,31 @@ impl Oracle {
             self.expect(Promise::Announce, text, None, by);
         }
         self.unread += 1;
+    }
+
+    pub fn marked_urgent(&mut self) {
+        if !self.is_emergency_at(self.now) {
+            self.is_closed = false;
+            self.is_waiting = true;
+            self.claimed_at = None;
+            // Like an assignment, it renews the handler's 12 hours.
+            self.owned_at = self.is_owned().then_some(self.now);
+            self.start_emergency();
+            self.expect_urgent(Promise::Wake, None, self.now);
+        }
+    }
+
+    pub fn marked_not_urgent(&mut self) {
+        self.emergency_at = None;
+        self.stop_escalating();
+        let batch = Duration::from_secs(30 << self.unread);
+        for announcement in &mut self.expected {
+            announcement.by = next_within(AWAKE, announcement.by.plus(batch)).plus(SLACK);
+        }
+    }
+
+    pub fn has_unseen_emergency(&self) -> bool {
+        self.expected.iter().any(|text| text.words.starts_with("Burst pipe"))
     }
 
     pub fn read(&mut self) {
@@ -198,8 +220,11 @@ impl Oracle {
 
     pub fn reply_did_not_arrive(&mut self, expects_reminder: bool) {
         self.was_reached = false;
-        // The claim stands until it's checked.
-        self.escalate_from(self.now.plus(Duration::from_mins(30)));
+        // The claim stands until it's checked, but a message that crossed the reply may escalate sooner.
+        self.escalates_from = Some(Timestamp::default());
+        for staff in 0..STAFF.len() {
+            self.expect_urgent(Promise::Wake, Some(staff), self.now.plus(Duration::from_mins(43)));
+        }
         if expects_reminder {
             self.expect(
                 Promise::Remind,
@@ -240,6 +265,14 @@ impl Oracle {
     pub fn closed(&mut self) {
         self.ended_wait();
         self.is_closed = true;
+    }
+
+    fn start_emergency(&mut self) {
+        self.emergency_at = Some(self.now);
+        self.was_reached = false;
+        self.responsible.clear();
+        self.woken.clear();
+        self.escalate_from(self.now);
     }
 
     fn take_responsibility(&mut self, staff: usize) {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::conversations::TextPrivacy;
+use deskbell_domain::conversations::can_wait::says_it_can_wait;
 use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
 use deskbell_domain::phone::{Country, PhoneNumber};
 use deskbell_domain::team::bearer_token::TokenHash;
@@ -138,6 +139,7 @@ impl System {
     ) -> ConversationId {
         let urgent_event = if self.is_urgent(body) { Some(self.urgent_event(id, body).await) } else { None };
         let urgent_bytes = urgent_event.as_ref().map(|event| (event.encode)(0));
+        let correction = says_it_can_wait(body).then_some(MessageUrgency::CanWait);
         let message = AppendMessage {
             conversation_id: id,
             message_id: MessageId::mint(&*self.clock),
@@ -147,10 +149,10 @@ impl System {
             files: Default::default(),
             now: self.clock.now(),
             privacy,
-            needs_reply: !needs_no_reply(body),
+            needs_reply: !needs_no_reply(body) && correction.is_none(),
             is_acknowledgment: is_acknowledgment(body),
             raises_priority: false,
-            urgency: urgent_event.as_ref().map(|_| MessageUrgency::Guessed),
+            urgency: urgent_event.as_ref().map(|_| MessageUrgency::Guessed).or(correction),
             urgent_event,
         };
         self.store.append_message(message).await.unwrap();
