@@ -54,6 +54,11 @@ async fn emergency_without_a_keyword_wakes_someone_from_every_channel() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn false_alarms_are_corrected_and_real_ones_stay_loud() {
+    assert_script(include_str!("false_alarms.txt"), Setup::standard()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn robocalls_wake_no_one_and_do_not_silence_a_gas_leak() {
     assert_script(include_str!("robocalls.txt"), Setup::standard()).await;
 }

@@ -170,3 +170,15 @@ test("one tap makes a waiting chat urgent, and the widget says so once", { tag: 
   await expect(page.getByText("notify our team")).toHaveCount(1);
   await expect(visitor.composer).toHaveValue("12 Elm");
 });
+
+test("a customer can say that a guessed emergency can wait", async ({ page, server, visitor }) => {
+  server.chat.contact.offer_can_wait = true;
+  await page.goto(`${server.url}/demo`);
+  await visitor.startChat("Water leak at the garden hose");
+  server.chat.setStatus({ alerted: true, agent: null });
+  const button = page.getByRole("button", { name: "It can wait" });
+  await button.click();
+  await expect.poll(() => server.chat.log.at(-1)?.body).toBe("It can wait");
+  server.chat.setStatus({ alerted: false, agent: null });
+  await expect(button).toBeHidden();
+});

@@ -2,6 +2,7 @@
 
 mod assignment;
 mod consent;
+mod emergencies;
 mod inbound_texts;
 mod incoming_calls;
 mod new_text;

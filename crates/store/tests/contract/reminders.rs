@@ -38,7 +38,7 @@ async fn start_waiting_chat(db: &Db) -> StartConversation {
 }
 
 /// Returns the events that were due, and a summary of each: its occasion and the messages that it quotes.
-async fn poll_reminders(db: &Db, store: &Store) -> (Vec<OutboxEvent>, Vec<String>) {
+pub async fn poll_reminders(db: &Db, store: &Store) -> (Vec<OutboxEvent>, Vec<String>) {
     let summaries = std::sync::Mutex::new(Vec::new());
     let build = |due: &DueNotice<'_>| {
         let bodies: Vec<_> = due.quoted.iter().map(|message| &*message.body).collect();

@@ -37,6 +37,21 @@ async fn token_is_audited_by_name_and_expires(app: TestApp) {
     assert!(website.get(CHATS).await.ok(401)["detail"].as_str().unwrap().contains("has expired"));
 }
 
+async fn only_an_automatic_tokens_reply_leaves_the_customer_waiting(app: TestApp) {
+    let new = json!({ "name": "CRM", "role": "agent", "days": 30, "automatic_replies": true });
+    let token = app.admin().await.post(TOKENS, new).await.ok(201)["token"].take();
+    let script = app.anonymous().with_header("authorization", &format!("Bearer {}", token.as_str().unwrap()));
+    for (client, is_automatic) in [(script, true), (token_client(&app, "agent").await, false)] {
+        let chat = app.urgent_chat("I smell gas").await;
+        let reply = json!({ "client_message_id": uuid::Uuid::new_v4(), "body": "Created ticket 4412" });
+        client.post(&chat.path("/messages"), reply).await.ok(201);
+        let shown = client.get(&chat.path("")).await.ok(200);
+        assert_eq!(shown["escalating"] == true, is_automatic);
+        assert_eq!(shown["seen_by_agent"] == 0, is_automatic);
+        assert_eq!(shown["first_reply_at"].is_null(), is_automatic);
+    }
+}
+
 async fn read_only_token_reads_but_changes_nothing(app: TestApp) {
     let admin = app.admin().await;
     let new = json!({ "name": "Dashboard", "role": "admin", "days": 30, "read_only": true });
@@ -78,6 +93,7 @@ async fn token_is_limited_to_creators_permissions(app: TestApp) {
 
 on_each_database! {
     token_is_audited_by_name_and_expires,
+    only_an_automatic_tokens_reply_leaves_the_customer_waiting,
     read_only_token_reads_but_changes_nothing,
     token_is_limited_to_creators_permissions,
 }

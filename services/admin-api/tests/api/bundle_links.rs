@@ -43,6 +43,14 @@ async fn are_open(phone: &Client<'_>, chats: &[Chat; 3]) -> [bool; 3] {
     open
 }
 
+async fn urgent_chat_is_listed_first(app: TestApp) {
+    let (chats, notice, mut phone) = bundle_with_one_chat_open(&app).await;
+    tap(&mut phone, &notice).await;
+    app.post_action(&chats[2], "/mark-urgent").await;
+    let page = phone.get("/r/chat").await.text;
+    assert!(page.find("Cleo").unwrap() < page.find("Ada").unwrap(), "{page}");
+}
+
 async fn link_opens_remaining_chats(app: TestApp) {
     let (chats, notice, mut phone) = bundle_with_one_chat_open(&app).await;
     for method in [Method::HEAD, Method::GET] {
@@ -99,6 +107,7 @@ async fn older_link_does_not_shorten_newer_access(app: TestApp) {
 }
 
 on_each_database! {
+    urgent_chat_is_listed_first,
     link_opens_remaining_chats,
     deleted_chat_is_excluded_from_waiting_count,
     used_link_redirects_to_already_open_chats,

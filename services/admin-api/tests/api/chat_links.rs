@@ -333,6 +333,18 @@ async fn cookie_lasts_until_latest_link_expires(app: TestApp) {
     assert_eq!(client.get(&jonas.page("")).await.status, 200);
 }
 
+async fn urgency_is_corrected_on_the_page(app: TestApp) {
+    let (chat, notice) = chat_with_notice(&app).await;
+    let client = open_in_new_browser(&app, &notice).await;
+    for (label, action) in [("Mark urgent", "/mark-urgent"), ("Not urgent", "/not-urgent")] {
+        assert!(client.get(&chat.page("")).await.text.contains(label));
+        assert_eq!(client.submit(&chat.page(action), &[("seen", "1")]).await.status, 303);
+        assert!(!client.get(&chat.page("")).await.text.contains(label));
+    }
+    let timeline = app.admin().await.get(&chat.path("/timeline")).await.text;
+    assert!(timeline.contains("conversation.mark_urgent") && timeline.contains("conversation.not_urgent"));
+}
+
 async fn no_reply_needed_ends_wait(app: TestApp) {
     let (chat, notice) = chat_with_notice(&app).await;
     let client = open_in_new_browser(&app, &notice).await;
@@ -492,6 +504,7 @@ on_each_database! {
     browser_keeps_access_to_all_opened_chats,
     summary_link_opens_all_its_chats,
     cookie_lasts_until_latest_link_expires,
+    urgency_is_corrected_on_the_page,
     no_reply_needed_ends_wait,
     unread_message_blocks_close_and_end_wait,
     rejected_reply_keeps_draft,

@@ -22,6 +22,8 @@ impl ScriptRunner {
             [customer, "taps"] => self.accept_offer(customer, body).await,
             [customer, "calls"] => self.call(customer, body).await,
             [count, "robots", "call"] => self.robocalls(count, body).await,
+            ["Desk", "marks", "urgent"] => self.post_action(body, "mark-urgent").await,
+            ["Desk", "marks", "not", "urgent"] => self.post_action(body, "not-urgent?seen=1").await,
             ["Desk", "spoke", "to"] => self.log_call(body).await,
             [customer, "leaves"] => self.leave(customer, body).await,
             [customer, "is", "called"] => self.chats[customer].set_name(body).await,
@@ -113,6 +115,11 @@ impl ScriptRunner {
         let change =
             json!({ "email": format!("{person}@bright.example"), "email_when": when.replace(' ', "_") });
         admin.send(Method::PATCH, &path, Some(&change)).await.assert_success();
+    }
+
+    async fn post_action(&self, customer: &str, action: &str) {
+        let path = format!("/api/v1/conversations/{}/{action}", self.chats[customer].id);
+        self.desk().await.post(&path, &json!({})).await;
     }
 
     async fn close_flood_chats(&mut self) {
