@@ -62,11 +62,13 @@ pub enum MessageUrgency {
     Guessed,
     /// The customer marked it, or it reports a hazard.
     Certain,
-    /// It corrects a guess.
+    /// "It can wait", which corrects a guess.
+    Withdrawn,
+    /// The same words, when there's no guess that their sender may correct. They count as an "OK".
     CanWait,
 }
 
-crate::stable_names!(MessageUrgency { Guessed = "guessed", Certain = "certain", CanWait = "can_wait" });
+crate::stable_names!(MessageUrgency { Guessed = "guessed", Certain = "certain", Withdrawn = "withdrawn", CanWait = "can_wait" });
 
 impl MessageUrgency {
     pub const URGENT: [Self; 2] = [Self::Guessed, Self::Certain];

@@ -110,7 +110,7 @@ pub(crate) async fn append(
         Some(urgency) => build_urgent_event(state, context, urgency, source, message_id, &message).await?,
         None => (None, false),
     };
-    let can_wait = urgency.is_none() && corrects_a_guess(state, &message).await?;
+    let correction = if urgency.is_none() { correction(state, &message).await? } else { None };
     let command = AppendMessage {
         conversation_id: message.conversation_id,
         message_id,
@@ -119,35 +119,42 @@ pub(crate) async fn append(
         now,
         privacy: message.privacy,
         needs_reply: urgent_event.is_some()
-            || !(message.is_silent || can_wait || (message.files.is_empty() && needs_no_reply(text))),
-        is_acknowledgment: message.is_reaction || (!message.is_silent && is_acknowledgment(text)),
+            || !(message.is_silent
+                || correction.is_some()
+                || (message.files.is_empty() && needs_no_reply(text))),
+        is_acknowledgment: message.is_reaction
+            || correction == Some(MessageUrgency::CanWait)
+            || (!message.is_silent && is_acknowledgment(text)),
         body: message.body.into_string(),
         files: message.files,
-        urgency: if can_wait { Some(MessageUrgency::CanWait) } else { urgency.map(Into::into) },
+        urgency: urgency.map(Into::into).or(correction),
         urgent_event,
         raises_priority,
     };
     let emergency = command.urgent_event.is_some().then_some(message_id);
     let stored = finish_write(state, emergency, write(state, command)).await?;
     // If this fails, the message is sent again, and gets here as a duplicate.
-    if stored.message.urgency == Some(MessageUrgency::CanWait) {
+    if stored.message.urgency == Some(MessageUrgency::Withdrawn) {
         run_query(state.store.correct_by_customer(&stored.message, &state.settings.current(), now)).await?;
         hint::publish_activity(&state.bus, stored.message.conversation_id, ConversationActivity::Changed);
     }
     Ok(stored)
 }
 
-/// Where it can't end an emergency, "Later" is an ordinary message.
-async fn corrects_a_guess(state: &AppState, message: &IncomingMessage) -> Result<bool, Problem> {
+/// `None` unless the message says that it can wait. After an ordinary reply, "Later" may answer a question.
+async fn correction(state: &AppState, message: &IncomingMessage) -> Result<Option<MessageUrgency>, Problem> {
     if message.is_silent || !message.files.is_empty() || !says_it_can_wait(message.body.as_str()) {
-        return Ok(false);
+        return Ok(None);
     }
-    let Some(chat) = run_query(state.store.conversation(message.conversation_id)).await? else {
-        return Ok(false);
+    let now = state.clock.now();
+    let chat = run_query(state.store.conversation(message.conversation_id)).await?;
+    let Some(chat) = chat.filter(|chat| chat.is_urgent(now) || chat.open_wait().is_some()) else {
+        return Ok(None);
     };
     let from = MessageChannel::decode(chat.last_seq + 1, message.privacy, message.body.as_str());
-    run_query(state.store.may_customer_correct(&chat, from, &state.settings.current(), state.clock.now()))
-        .await
+    let may_correct =
+        run_query(state.store.may_customer_correct(&chat, from, &state.settings.current(), now)).await?;
+    Ok(Some(if may_correct { MessageUrgency::Withdrawn } else { MessageUrgency::CanWait }))
 }
 
 /// The writer checks only a conversation's first token, which saves most messages a query. Link tokens are

@@ -53,13 +53,15 @@ impl Message {
         self.client_message_id.minted_at().unwrap_or(self.created_at)
     }
 
-    /// What a customer's message asks for; `None` for a bare thanks, or for "It can wait".
+    /// What a customer's message asks for; `None` for a bare thanks, or one that ended an emergency.
     pub(crate) fn intent(&self) -> Option<Intent> {
         let body = &*self.body;
         // The first message, an urgent one, and a file always start a wait.
         let may_be_courtesy = self.seq > 1 && self.files.is_empty() && !self.is_urgent();
-        if self.urgency == Some(MessageUrgency::CanWait) {
+        if self.urgency == Some(MessageUrgency::Withdrawn) {
             None
+        } else if self.urgency == Some(MessageUrgency::CanWait) {
+            Some(Intent::Acknowledgment)
         } else if may_be_courtesy && needs_no_reply(body) {
             is_acknowledgment(body).then_some(Intent::Acknowledgment)
         } else if may_be_courtesy && self.channel().is_phone() && should_ignore(body, "") {

@@ -1,2 +1,2 @@
--- What a customer's message said about urgency: guessed, certain, or can_wait.
+-- What a customer's message said about urgency: guessed, certain, withdrawn, or can_wait.
 ALTER TABLE messages ADD COLUMN urgency text;

@@ -6,6 +6,7 @@ use deskbell_domain::conversations::urgent_offer::{
     TEXT_OFFER_COOLDOWN, covers, had_recent_reply, is_held_by_quiet_hours, offer_at,
 };
 use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notices::policy::ACTIVE_CHAT_WINDOW;
 use deskbell_domain::settings::NotificationSettings;
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -44,7 +45,8 @@ pub(crate) async fn is_text_due(
     let last = unanswered::unanswered_messages(conn, chat, now).await?.into_iter().rfind(Message::is_request);
     let Some(last) = last.filter(|last| last.channel() == MessageChannel::Sms) else { return Ok(false) };
     let handling = handling::load(conn, chat, now).await?;
-    if handling.marked_not_urgent_at >= Some(last.created_at) {
+    // Someone just answered the question that the offer asks.
+    if handling.marked_not_urgent_at.is_some_and(|at| last.created_at.since(at) <= ACTIVE_CHAT_WINDOW) {
         return Ok(false);
     }
     if let Some(reply) = unanswered::last_reply(conn, chat.id).await?

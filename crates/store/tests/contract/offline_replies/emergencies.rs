@@ -1,7 +1,7 @@
 //! Correcting a chat's urgency, and what keeps a real emergency going.
 
 use deskbell_domain::EventId;
-use deskbell_domain::conversations::MessageUrgency::{self, CanWait, Certain, Guessed};
+use deskbell_domain::conversations::MessageUrgency::{self, Certain, Guessed, Withdrawn};
 use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::delivery::{CALL, NewDelivery};
 use deskbell_store::AppendMessage;
@@ -40,7 +40,7 @@ impl Services {
     /// Returns whether that ended the emergency.
     async fn say_later(&self, chat: &StartConversation, privacy: Option<TextPrivacy>) -> bool {
         let later = AppendMessage {
-            urgency: Some(CanWait),
+            urgency: Some(Withdrawn),
             needs_reply: false,
             privacy,
             ..append(&self.db, chat, "LATER")
@@ -130,7 +130,7 @@ async fn claim_is_released_when_its_phone_opts_out(db: Db) {
     db.advance_s(480);
     notifier.apply_sms_keyword(&services.sms(owner.phone.as_e164(), "STOP"), SmsKeyword::Stop).await.unwrap();
     admin.release_abandoned_claim(id, &db.audit_entry("conversation.assign")).await.unwrap();
-    assert_eq!(services.notices_after_s(0).await, ["Escalation: Burst pipe"]);
+    assert_eq!(services.notices_after_s(1).await, ["Escalation: Burst pipe"]);
 
     services.change(id, ConversationChange::ClaimByLink(owner.id)).await;
     assert_eq!(admin.abandoned_claims(db.now()).await.unwrap(), []);

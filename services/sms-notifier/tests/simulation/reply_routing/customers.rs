@@ -139,7 +139,7 @@ impl System {
     ) -> ConversationId {
         let urgent_event = if self.is_urgent(body) { Some(self.urgent_event(id, body).await) } else { None };
         let urgent_bytes = urgent_event.as_ref().map(|event| (event.encode)(0));
-        let correction = says_it_can_wait(body).then_some(MessageUrgency::CanWait);
+        let correction = says_it_can_wait(body).then_some(MessageUrgency::Withdrawn);
         let message = AppendMessage {
             conversation_id: id,
             message_id: MessageId::mint(&*self.clock),
