@@ -26,6 +26,13 @@ pub fn stays_urgent(urgent_since: Timestamp, now: Timestamp) -> bool {
 }
 
 impl Wait {
+    /// Whether an emergency's repeats concern only its handler.
+    pub fn is_winding_down(&self, settings: &NotificationSettings, now: Timestamp) -> bool {
+        let steps = self.since.into_iter().flat_map(|since| self.steps_after_claim(since, settings));
+        self.owner(now).is_claimed()
+            && steps.map(|step| step.audience).all(|audience| audience == Audience::Handler)
+    }
+
     pub(super) fn escalation(
         &self,
         since: Timestamp,

@@ -48,7 +48,9 @@ pub(super) async fn describe(
         let is_detailed =
             chats.len() < DETAILED_MAX && now.since(chat.last_message_at.max(notified_at)) < OWNERSHIP;
         let is_escalating = is_detailed && handling::is_escalating(conn, &chat, now).await?;
-        let handler = if is_detailed && !is_escalating {
+        let is_unclaimed = is_escalating
+            && !LoadedWait::load(conn, &chat, &settings, now).await?.wait.is_winding_down(&settings, now);
+        let handler = if is_detailed && !is_unclaimed {
             handling::owner(conn, &chat, now).await?.handler()
         } else {
             None
