@@ -240,6 +240,7 @@ impl ChatPage<'_> {
         }
         let by = match (message.author, message.author_id, message.recipient_id) {
             (Author::Visitor, ..) => self.customer(),
+            _ if message.is_automated => "Integration",
             (Author::Agent, Some(user), _) => self.names.user_name(user),
             (Author::Agent, None, Some(recipient)) if recipient == self.holder.recipient_id => "You",
             (Author::Agent, None, Some(recipient)) => self.names.recipient(recipient),
@@ -247,7 +248,9 @@ impl ChatPage<'_> {
         };
         let author = |message: &Message| (message.author, message.author_id, message.recipient_id);
         let continues_group = next.is_some_and(|next| {
-            author(next) == author(message) && next.created_at.since(message.created_at) < GROUPING_WINDOW
+            author(next) == author(message)
+                && next.is_automated == message.is_automated
+                && next.created_at.since(message.created_at) < GROUPING_WINDOW
         });
         let seen = message.author == Author::Agent
             && message.seq == self.conversation.last_seq

@@ -327,6 +327,9 @@ pub(crate) struct MessageView {
     /// Present if the message is an auto-reply. The chat still needs a reply after an auto-reply.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     automatic: bool,
+    /// Present on an API token's automatic reply. The chat still needs a reply after it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    from_integration: bool,
     client_message_id: ClientMessageId,
     /// The message text. Always render it as plain text. Can be empty if the message has files.
     body: String,
@@ -349,6 +352,7 @@ impl MessageView {
                 .map(|id| names.recipient(id).to_owned()),
             via: message.via().filter(|_| message.author == Author::Visitor),
             automatic: message.auto.is_some(),
+            from_integration: message.is_automated,
             client_message_id: message.client_message_id,
             body: message.body.clone(),
             files: addresses.views(&message.files),

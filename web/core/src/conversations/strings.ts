@@ -122,7 +122,8 @@ export function replyPlaceholder(conversation: Conversation): string {
 }
 
 /** Who wrote a reply. */
-export function replyAuthor({ agent, by_link }: Message, userId: string): string {
+export function replyAuthor({ agent, by_link, from_integration }: Message, userId: string): string {
+  if (from_integration) return "Integration";
   if (agent) return agent.id === userId ? "You" : agent.name;
   return by_link ? `${by_link} (by text)` : "By text";
 }

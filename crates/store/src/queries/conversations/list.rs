@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use deskbell_domain::conversations::auto_replies::MAX_PER_DAY;
-use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::conversations::{Author, ConversationStatus, MessageUrgency};
 use deskbell_domain::{ConversationId, RecipientId, UserId};
 use diesel::QueryResult;
 use diesel::dsl::{count, not, sql};
@@ -17,7 +17,6 @@ use super::{Conn, reports, uuid_sql};
 use crate::model::conversation::{
     Conversation, ConversationCounts, ConversationFilter, ConversationOrder, Preview,
 };
-use crate::model::message::is_written_by_person;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, messages};
 use crate::sql::{Instant, substr};
@@ -237,8 +236,10 @@ pub(crate) async fn previews(
         .inner_join(conversations::table)
         .filter(conversations::id.eq_any(ids))
         .filter(messages::seq.ge(conversations::last_seq - i64::from(MAX_PER_DAY)))
-        .filter(is_written_by_person())
-        .order(messages::seq)
+        .filter(messages::auto.is_null())
+        .filter(messages::urgency.is_null().or(messages::urgency.ne(MessageUrgency::Withdrawn)))
+        // The last row wins, so a script's reply doesn't hide the request.
+        .order((messages::is_automated.desc(), messages::seq))
         .select((
             messages::conversation_id,
             messages::author,

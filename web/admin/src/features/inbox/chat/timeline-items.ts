@@ -85,12 +85,15 @@ export function buildTimelineItems(parts: TimelineSources): readonly TimelineIte
 
 function follows(
   previous: TimelineItem | undefined,
-  { author, agent, by_link, created_at }: Message,
+  { author, agent, by_link, from_integration, created_at }: Message,
 ): boolean {
   if (previous?.kind !== "message" || previous.message.automatic) return false;
   const { message } = previous;
   const isRecent = Date.parse(created_at) - Date.parse(message.created_at) < GROUPING_WINDOW_MS;
-  const isSameSender = message.agent?.id === agent?.id && message.by_link === by_link;
+  const isSameSender =
+    message.agent?.id === agent?.id &&
+    message.by_link === by_link &&
+    message.from_integration === from_integration;
   return isRecent && message.author === author && isSameSender;
 }
 
