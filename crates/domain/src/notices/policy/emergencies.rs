@@ -66,7 +66,7 @@ impl Wait {
             message.intent != Intent::Statement || (is_late(message) && !was_reached)
         };
         let pressing_at = later().find(is_pressing).map(|message| message.at.max(claimed_at));
-        let check_at = (!self.handling.is_confirmed).then(|| after_gap(claimed_at, CLAIM_CHECK));
+        let check_at = (!self.handling.is_confirmed).then(|| after_gap(claimed_at, CLAIM_CHECK).max(since));
 
         let mut steps =
             Vec::from_iter(check_at.map(|at| urgent(at, Occasion::ClaimCheck, Audience::Handler)));

@@ -143,6 +143,12 @@ fn claim_is_checked_once() {
 }
 
 #[test]
+fn claim_is_not_checked_before_the_wait_begins() {
+    let wait = Wait { since: Some(at("03:00")), ..claimed_emergency() };
+    assert_eq!(schedule(wait, &office())[..2], ["03:00 ClaimCheck Handler", "03:03 Escalation Handler"]);
+}
+
+#[test]
 fn answering_an_earlier_repeat_only_postpones_the_check() {
     let mut wait = claimed_emergency();
     wait.handling.repeated_at = Some(at("02:05"));
