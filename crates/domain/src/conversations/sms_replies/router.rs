@@ -138,7 +138,7 @@ impl ReplyRouter<'_> {
         likeliest.sort_by_key(|chat| !chat.is_unclaimed_emergency());
         let chat = likeliest.first()?;
         let is_talking = chat.replied_at.is_some() && (chat.is_unanswered || self.is_dedicated);
-        if is_talking && chat.is_claimed_by_sender && !chat.is_newly_urgent {
+        if is_talking && chat.is_claimed_by_sender && chat.wait != WaitKind::Emergency {
             return None;
         }
         let latest = self.latest(|activity| activity.kind != ActivityKind::Receipt);

@@ -57,3 +57,13 @@ fn name_picks_an_earlier_emergency() {
     phone.new_chat("Ben");
     phone.expect(&[("Ada: 0", "not urgent Ada?"), ("2", "lower Ada")]);
 }
+
+#[test]
+fn handlers_one_is_not_forwarded_while_an_emergency_waits() {
+    let mut phone = woken_by("Ada");
+    let chat = &mut phone.chats[0];
+    chat.is_newly_urgent = false;
+    chat.is_claimed_by_sender = true;
+    chat.replied_at = Some(chat.notified_at);
+    phone.expect(&[("1", "claim Ada")]);
+}
