@@ -75,7 +75,7 @@ GRANT SELECT (id, hook_id, address, event, conversation_id, created_at) ON outgo
 -- sms-notifier: manages deliveries and reads recipients. It can count the outbox backlog and check that a link exists,
 -- but it can't read outbox events, link tokens, or recipients' earlier replies.
 GRANT SELECT, INSERT ON inbox TO sms_notifier;
-GRANT SELECT (published_at) ON outbox TO sms_notifier;
+GRANT SELECT (id, created_at, published_at) ON outbox TO sms_notifier;
 GRANT INSERT, SELECT (replayed_at) ON dead_letters TO sms_notifier;
 GRANT SELECT ON settings TO sms_notifier;
 GRANT SELECT, UPDATE (disabled_reason, texts_fail, unreachable_told, opted_at) ON recipients TO sms_notifier;
@@ -143,7 +143,7 @@ GRANT SELECT (ends_at), DELETE ON daily_secrets TO admin_api;
 GRANT SELECT (message_id, raised_at), DELETE ON emergencies TO admin_api;
 GRANT SELECT, INSERT, UPDATE, DELETE ON recipients TO admin_api;
 GRANT SELECT, INSERT, UPDATE (
-    acknowledged_at, event_id, conversation_id, kind, priority, facts, created_at, due_at, shown_at, seen_at, taken_by
+    acknowledged_at, event_id, conversation_id, kind, priority, facts, created_at, due_at, next_at, shown_at, seen_at, taken_by
 ), DELETE ON deliveries TO admin_api;
 GRANT SELECT (public_key) ON push_keys TO admin_api;
 GRANT SELECT, INSERT, UPDATE (shown_at), DELETE ON push_devices TO admin_api;

@@ -1,5 +1,7 @@
 //! The result of one diagnostic check.
 
+use crate::conditions::servers::SERVICES;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Check {
     pub subject: Subject,
@@ -7,6 +9,8 @@ pub struct Check {
     /// The finding.
     pub title: String,
     pub remedy: Option<String>,
+    /// Whether the remedy takes access to the server, rather than to the admin panel or the Twilio Console.
+    pub needs_server_access: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -19,24 +23,34 @@ pub enum Status {
 
 impl Check {
     pub fn ok(subject: Subject, title: impl Into<String>) -> Self {
-        Self { subject, status: Status::Ok, title: title.into(), remedy: None }
+        Self {
+            subject,
+            status: Status::Ok,
+            title: title.into(),
+            remedy: None,
+            needs_server_access: subject.is_fixed_on_server(),
+        }
     }
 
     pub fn warning(subject: Subject, title: impl Into<String>) -> Self {
-        Self { subject, status: Status::Warning, title: title.into(), remedy: None }
+        Self { status: Status::Warning, ..Self::ok(subject, title) }
     }
 
     pub fn failed(subject: Subject, title: impl Into<String>) -> Self {
-        Self { subject, status: Status::Failed, title: title.into(), remedy: None }
+        Self { status: Status::Failed, ..Self::ok(subject, title) }
     }
 
     /// The title with a capital letter and a period.
     pub fn sentence(&self) -> String {
-        if self.title.starts_with("http") {
+        if self.title.starts_with("http") || SERVICES.iter().any(|name| self.title.starts_with(name)) {
             return format!("{}.", self.title);
         }
         let mut characters = self.title.chars();
         characters.next().into_iter().flat_map(char::to_uppercase).chain(characters).chain(['.']).collect()
+    }
+
+    pub(crate) fn with_server_remedy(self, remedy: &str) -> Self {
+        Self { needs_server_access: true, ..self.with_remedy(remedy) }
     }
 
     #[must_use]
@@ -107,7 +121,6 @@ subjects! {
 }
 
 impl Subject {
-    /// Whether fixing it takes access to the server, rather than to the admin panel or the Twilio Console.
     pub const fn is_fixed_on_server(self) -> bool {
         matches!(
             self,

@@ -1,25 +1,22 @@
-//! Checks the database's contents: recipients, users, websites and backlogs.
+//! Checks the database's contents: users, websites, and settings.
 
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::phone::Country;
-use deskbell_store::model::delivery::NoticeHealth;
 use deskbell_store::model::widget_settings::Installation;
 use deskbell_store::{Store, StoreError, StoreResult};
-use deskbell_twilio::{ErrorClass, lookup_code};
+use deskbell_twilio::lookup_code;
 
 use crate::findings::widget_stopped;
 use crate::offline_replies;
-use crate::{Check, Subject};
+use crate::{Check, Snapshot, Status, Subject};
 
 /// Websites that haven't loaded the widget within this time are ignored.
 const RECENTLY_SEEN: Duration = Duration::from_secs(7 * 24 * 60 * 60);
-const LATE_S: u64 = 5;
 
 pub(crate) async fn checks(store: &Store, default_country: Country, now: Timestamp) -> Vec<Check> {
     let mut checks = vec![
-        check_recipients(store).await.unwrap_or_else(|error| query_failed(Subject::Recipients, &error)),
         check_users(store).await.unwrap_or_else(|error| query_failed(Subject::Users, &error)),
         check_websites(store, now).await.unwrap_or_else(|error| query_failed(Subject::Websites, &error)),
     ];
@@ -29,13 +26,11 @@ pub(crate) async fn checks(store: &Store, default_country: Country, now: Timesta
     let customers = offline_replies::check(store, default_country).await;
     checks.extend(customers.unwrap_or_else(|error| Some(query_failed(Subject::OfflineReplies, &error))));
     checks.extend(offline_replies::check_text_consent(store, default_country).await.ok().flatten());
-    checks.extend(
-        check_notices(store, now).await.unwrap_or_else(|error| vec![query_failed(Subject::Notices, &error)]),
-    );
+    checks.extend(check_chat_numbers(store, now).await.ok().flatten());
     checks
 }
 
-fn query_failed(subject: Subject, error: &StoreError) -> Check {
+pub(crate) fn query_failed(subject: Subject, error: &StoreError) -> Check {
     let error = error.to_string();
     let cause =
         if error.contains("permission denied") { "this service has no access to that data" } else { &error };
@@ -45,37 +40,16 @@ fn query_failed(subject: Subject, error: &StoreError) -> Check {
     )
 }
 
-async fn check_recipients(store: &Store) -> StoreResult<Check> {
-    let recipients = store.recipients().await?;
-    let reachable =
-        recipients.iter().filter(|person| person.is_textable() && !person.is_sms_unreachable()).count();
-    let unreachable: Vec<&str> = recipients
-        .iter()
-        .filter(|person| person.is_sms_unreachable())
-        .map(|person| person.name.as_str())
-        .collect();
-    let is_on = store.settings().await?.settings.enabled;
-    Ok(match reachable {
-        1.. if !is_on => Check::warning(
-            Subject::Recipients,
-            "notifications are turned off, so no one is notified about chats",
-        )
-        .with_remedy("Turn them on in Mobile Notifications."),
-        0 if !recipients.is_empty() => {
-            Check::failed(Subject::Recipients, "none of your recipients can receive texts")
-                .with_remedy("Go to Mobile Notifications > Recipients to see why and how to fix it.")
-        }
-        0 => Check::failed(Subject::Recipients, "no recipients have been added").with_remedy(
-            "Add the owner's number in Mobile Notifications > Recipients. Or set OWNER_PHONE_NUMBER (with \
-             + and the country code) and restart Deskbell.",
-        ),
-        _ if !unreachable.is_empty() => Check::warning(
-            Subject::Recipients,
-            format!("{} can no longer receive texts", unreachable.join(", ")),
-        )
-        .with_remedy("Go to Mobile Notifications > Recipients to see why and how to fix it."),
-        _ => Check::ok(Subject::Recipients, format!("{reachable} of {} can receive texts", recipients.len())),
-    })
+/// What Diagnostics says about the subjects that have no condition.
+pub(crate) fn passed_checks(Snapshot { recipients, email_queue, .. }: &Snapshot) -> Vec<Check> {
+    let reachable = recipients.iter().filter(|person| person.is_textable()).count();
+    let mut checks = vec![
+        Check::ok(Subject::Recipients, format!("{reachable} of {} can receive texts", recipients.len())),
+        Check::ok(Subject::Notices, "no notifications are overdue"),
+        Check::ok(Subject::DeadLetters, "none"),
+    ];
+    checks.extend(email_queue.clone().filter(|check| check.status == Status::Ok));
+    checks
 }
 
 async fn check_users(store: &Store) -> StoreResult<Check> {
@@ -146,46 +120,6 @@ fn is_related(origin: &str, other: &str) -> bool {
     one.ends_with(&other) || other.ends_with(&one)
 }
 
-const LATE_REMEDY: &str = "Start sms-notifier with your Twilio credentials (TWILIO_ACCOUNT_SID and \
-     related settings). If it's already running, check Mobile Notifications > Log for the cause \
-     of the delay.";
-
-pub fn is_waiting_for_provider(health: &NoticeHealth) -> bool {
-    health.circuit_until.is_some() || health.cannot_connect || check_sms_rejection(health).is_some()
-}
-
-pub fn late_remedy(health: &NoticeHealth) -> &'static str {
-    if is_waiting_for_provider(health) {
-        "Queued texts will be sent once the texting issue is resolved."
-    } else if health.is_oldest_started {
-        "Sending was interrupted. A running sms-notifier checks with Twilio and resends the text if needed, which \
-         takes a few minutes. Watch Live Chat until then."
-    } else {
-        LATE_REMEDY
-    }
-}
-
-/// Whether sending is paused, or the latest text to a recipient failed because of the account or sender.
-pub fn is_sending_broken(health: &NoticeHealth) -> bool {
-    let error = health.failure_code.and_then(|code| lookup_code(code.try_into().ok()?));
-    health.circuit_until.is_some()
-        || error.is_some_and(|error| matches!(error.class, ErrorClass::Sender | ErrorClass::Config))
-}
-
-/// Reports why Twilio rejected the latest text, if it's an account problem or no recipient is reachable.
-pub fn check_sms_rejection(health: &NoticeHealth) -> Option<Check> {
-    let error = lookup_code(health.circuit_code.or(health.failure_code)?.try_into().ok()?)?;
-    let title = format!("the latest text failed. {}", error.title.trim_end_matches('.'));
-    let check = if health.is_nobody_reachable || is_sending_broken(health) {
-        Check::failed(Subject::Sms, title)
-    } else if error.class == ErrorClass::NotAllowed {
-        Check::warning(Subject::Sms, title)
-    } else {
-        return None;
-    };
-    Some(check.with_remedy(error.remedy))
-}
-
 /// Reports a chat number that failed in the last day with an error that needs human action.
 pub async fn check_chat_numbers(store: &Store, now: Timestamp) -> StoreResult<Option<Check>> {
     let failures = store.chat_number_failures(now.minus(Duration::from_secs(86_400))).await?;
@@ -200,37 +134,6 @@ pub async fn check_chat_numbers(store: &Store, now: Timestamp) -> StoreResult<Op
              after a day.",
         ))
     }))
-}
-
-async fn check_notices(store: &Store, now: Timestamp) -> StoreResult<Vec<Check>> {
-    let health = store.notice_health(now).await?;
-    let late = health.oldest_due_at.map(|due_at| now.since(due_at).as_secs()).filter(|age| *age > LATE_S);
-    let notices = match (late, health.over_cap) {
-        (Some(age), _) => Check::failed(
-            Subject::Notices,
-            format!("the oldest queued notification is {age} seconds overdue"),
-        )
-        .with_remedy(late_remedy(&health)),
-        (None, 0) => Check::ok(Subject::Notices, "no notifications are delayed"),
-        (None, count) => {
-            Check::failed(Subject::Notices, format!("daily limit reached; {count} queued until tomorrow"))
-                .with_remedy("Raise the limit in Mobile Notifications > Usage.")
-        }
-    };
-    let letters = match health.dead_letters {
-        0 => Check::ok(Subject::DeadLetters, "none"),
-        count => Check::warning(Subject::DeadLetters, format!("{count} couldn't be processed")).with_remedy(
-            "Review and retry failed events in Settings > Health. You can also view them \
-             with `deskbell dead-letters list`.",
-        ),
-    };
-    let emails = crate::check_email_queue(store, &health, now).await?;
-    Ok(check_sms_rejection(&health)
-        .into_iter()
-        .chain([notices, letters])
-        .chain(emails)
-        .chain(check_chat_numbers(store, now).await?)
-        .collect())
 }
 
 #[cfg(test)]

@@ -98,7 +98,7 @@ pub fn email_form_remedy(server: &Server, error: &SendError) -> &'static str {
         }
         _ if error.detail.contains("STARTTLS") => "This port doesn't offer encryption. Use port 587 or 465.",
         Failure::Unreachable => {
-            "Check the port. Your hosting provider may block it, so try 587, 465, or 2525, or ask them to unblock it."
+            "Check the port. Your hosting provider may block it, so try 587, 465, or 2525 (2587 for Amazon SES), or ask them to unblock it."
         }
         Failure::Deferred | Failure::Unconfirmed => "Try again in a few minutes.",
         Failure::Address => "Check that the address you log in with can receive email.",
@@ -111,7 +111,7 @@ pub fn email_form_remedy(server: &Server, error: &SendError) -> &'static str {
 }
 
 /// Checks for failed or overdue emails; `None` if there is no email server.
-pub async fn check_email_queue(
+pub(crate) async fn check_email_queue(
     store: &Store,
     health: &NoticeHealth,
     now: Timestamp,

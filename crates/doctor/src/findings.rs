@@ -1,10 +1,12 @@
-//! Selects the diagnostics that are worth an alert. Outages are in `outage.rs`.
+//! Selects the diagnostics that are worth an alert. Outages are in `conditions.rs`.
 
+use deskbell_bus::Bus;
 use deskbell_domain::Timestamp;
 use deskbell_domain::self_check::{Finding, SelfCheckState, Severity};
 use deskbell_store::{Store, StoreResult};
 
-use crate::{Check, Doctor, Status, Subject};
+use crate::conditions::setup;
+use crate::{Check, Doctor, Snapshot, Status, Subject};
 
 impl Check {
     /// Returns an unconfirmed finding.
@@ -25,6 +27,7 @@ impl Doctor {
     pub async fn update_findings(
         &self,
         store: &Store,
+        bus: &Bus,
         state: &mut SelfCheckState,
         now: Timestamp,
     ) -> StoreResult<()> {
@@ -45,7 +48,18 @@ impl Doctor {
         checks.extend(self.check_email_server().await);
         checks.extend(state.widget.has_stopped(now).then(widget_stopped));
 
+        state.accept_old_changes(now);
+        let snapshot = Snapshot {
+            has_worked: state.has_worked.clone(),
+            ..self.snapshot(store, bus.health(), now).await?
+        };
+        state.has_worked.extend(setup::working_settings(&snapshot));
+        let changes = [setup::calls_diverted(&snapshot), setup::email_settings_missing(&snapshot)];
+        // A lost main number is an outage.
+        checks.retain(|check| Some(check) != snapshot.twilio.sender.as_ref());
+
         let mut findings = select(&checks, state);
+        findings.extend(changes.iter().flatten().map(|change| change.check.to_finding(Severity::Change)));
         if is_twilio_unknown {
             // No answer from Twilio doesn't mean that anything was fixed.
             let about_twilio = [

@@ -7,6 +7,7 @@
 mod backups;
 mod calls;
 mod check;
+mod conditions;
 mod database_contents;
 mod disk;
 mod email;
@@ -15,7 +16,6 @@ mod findings;
 mod integrations;
 mod offline_replies;
 mod offsite_backups;
-mod outage;
 mod public_urls;
 mod push;
 mod sms_provider;
@@ -23,14 +23,16 @@ mod twilio;
 
 pub use backups::check_archived_backups;
 pub use check::{Check, Status, Subject};
-pub use database_contents::{
-    check_chat_numbers, check_sms_rejection, is_sending_broken, is_waiting_for_provider, late_remedy,
+pub use conditions::servers::{
+    database_damaged, database_pending, database_unreachable, missing_services, not_running,
+    unusable_database,
 };
+pub use conditions::{Cause, Condition, Snapshot};
+pub use database_contents::check_chat_numbers;
 pub use deskbell_offsite::DAYS_KEPT as OFFSITE_BACKUP_DAYS;
-pub use email::{check_email_queue, email_form_remedy};
+pub use email::email_form_remedy;
 pub use integrations::check_integrations;
 pub use offline_replies::check_text_consent;
-pub use outage::{Cause, Outage, database_damaged, scan_for_damage};
 pub use twilio::{ConnectError, NumberChoice, Takeover, TwilioConnector, awaits_registration};
 
 use std::path::PathBuf;
@@ -49,12 +51,11 @@ use deskbell_runtime::settings::{
 use deskbell_store::{Store, StoreError};
 use tokio::sync::watch;
 
+use crate::conditions::servers::{SERVICES, broker_problem, services_down, writes_rejected};
+use crate::twilio::TwilioReport;
+
 /// The name of the doctor's own heartbeat.
 const DOCTOR: &str = "doctor";
-/// The services' heartbeat names.
-const SERVICES: [&str; 3] = ["admin-api", "chat-api", "sms-notifier"];
-/// Services write a heartbeat every few seconds.
-const HEARTBEAT_TIMEOUT: Duration = Duration::from_secs(20);
 
 #[derive(Clone, Debug)]
 pub struct Doctor {
@@ -72,7 +73,9 @@ pub struct Doctor {
     has_sms_settings: bool,
     broker_timeout: Duration,
     /// The latest results about Twilio numbers, shared by clones.
-    number_checks: watch::Sender<Vec<Check>>,
+    twilio_report: watch::Sender<TwilioReport>,
+    /// How long a text can be overdue before it's reported.
+    late_after: Duration,
 }
 
 impl Doctor {
@@ -92,7 +95,8 @@ impl Doctor {
             needs_broker: !settings.bus.is_memory(),
             has_sms_settings: true,
             broker_timeout: Duration::from_secs(10),
-            number_checks: watch::Sender::default(),
+            twilio_report: watch::Sender::default(),
+            late_after: Duration::from_millis(settings.notifier.oldest_due_alarm_ms),
         }
     }
 
@@ -121,7 +125,8 @@ impl Doctor {
         checks.extend(self.probe_backup_bucket().await);
         checks.push(self.check_files(store).await);
         checks.extend(self.check_disk());
-        checks.push(self.check_broker(bus).await);
+        let broker = self.probe_broker(bus).await;
+        checks.push(self.check_broker(&broker));
         checks.extend(self.check_settings());
         checks.extend(self.probe_public_urls().await);
         checks.extend(self.check_sms().await);
@@ -129,7 +134,7 @@ impl Doctor {
         checks.extend(self.check_email_server().await);
         checks.push(self.check_push(store).await);
         checks.extend(check_integrations(store, now).await.ok().flatten());
-        checks.extend(self.check_data(store, now).await);
+        self.add_data_checks(&mut checks, store, broker, now).await;
         checks
     }
 
@@ -199,12 +204,17 @@ impl Doctor {
         Some(backups::check(&SqliteFile::new(store.file()?), &self.backup, SystemClock.now()))
     }
 
-    pub async fn check_broker(&self, bus: &Bus) -> Check {
+    /// Gives a new connection time to open.
+    pub async fn probe_broker(&self, bus: &Bus) -> deskbell_bus::Health {
+        let _shown_in_health = tokio::time::timeout(self.broker_timeout, bus.wait_connected()).await;
+        bus.health()
+    }
+
+    pub fn check_broker(&self, health: &deskbell_bus::Health) -> Check {
         if !self.needs_broker {
             return Check::ok(Subject::Broker, "not needed when Deskbell runs as a single process");
         }
-        let _reported_below = tokio::time::timeout(self.broker_timeout, bus.wait_connected()).await;
-        broker_problem(bus.health()).unwrap_or_else(|| Check::ok(Subject::Broker, "connected"))
+        broker_problem(health).unwrap_or_else(|| Check::ok(Subject::Broker, "connected"))
     }
 
     /// Checks the public URLs, the proxies, and misspelled variables.
@@ -260,87 +270,34 @@ impl Doctor {
     }
 
     /// A service's own database user may not see every table; that gives a warning, not a failure.
-    pub async fn check_data(&self, store: &Store, now: Timestamp) -> Vec<Check> {
-        let mut checks = database_contents::checks(store, self.default_country, now).await;
-        checks.extend(self.check_notifier_credentials(store).await.ok().flatten());
-        checks
+    pub async fn add_data_checks(
+        &self,
+        checks: &mut Vec<Check>,
+        store: &Store,
+        broker: deskbell_bus::Health,
+        now: Timestamp,
+    ) {
+        checks.extend(database_contents::checks(store, self.default_country, now).await);
+        let snapshot = match self.snapshot(store, broker, now).await {
+            Ok(snapshot) => snapshot,
+            Err(error) => {
+                return checks.extend(
+                    [Subject::Recipients, Subject::Notices]
+                        .map(|subject| database_contents::query_failed(subject, &error)),
+                );
+            }
+        };
+        checks.extend(database_contents::passed_checks(&snapshot));
+        for condition in snapshot.conditions() {
+            conditions::include(checks, condition.check);
+        }
     }
 }
 
-pub fn missing_services(heartbeats: &[(String, Timestamp)], now: Timestamp) -> Vec<&'static str> {
-    services_silent_for(HEARTBEAT_TIMEOUT, heartbeats, now)
-}
-
-fn services_silent_for(
-    timeout: Duration,
-    heartbeats: &[(String, Timestamp)],
-    now: Timestamp,
-) -> Vec<&'static str> {
-    let is_running = |service: &&str| {
-        heartbeats.iter().any(|(known, beat_at)| known == service && now.since(*beat_at) <= timeout)
-    };
-    SERVICES.into_iter().filter(|service| !is_running(service)).collect()
-}
-
-fn services_down(missing: &[&str]) -> Check {
-    let services = missing.join(" and ");
-    let are = if missing.len() > 1 { "are" } else { "is" };
-    Check::failed(Subject::Services, format!("{services} {are} not running"))
-        .with_remedy(format!("Start {services}, or check the server log."))
-}
-
-fn writes_rejected(error: impl std::fmt::Display) -> Check {
-    Check::failed(Subject::Database, format!("customers can't send messages because {error}")).with_remedy(
-        "Free up disk space on the server. With PostgreSQL, also check that DATABASE_URL isn't read-only.",
-    )
-}
-
-fn broker_problem(health: deskbell_bus::Health) -> Option<Check> {
-    if !health.connected {
-        return Some(broker_unreachable(health.last_error.as_deref().unwrap_or("timed out")));
-    }
-    let check = Check::failed(Subject::Broker, format!("not accepting messages: {}", health.blocked?));
-    Some(check.with_remedy("Free up memory or disk space on the RabbitMQ server."))
-}
-
-pub fn not_running() -> Check {
-    Check::warning(Subject::Services, "Deskbell is not running").with_remedy(
-        "Start Deskbell. If it won't start, check the server log (with systemd: `journalctl -u deskbell`).",
-    )
-}
-
-pub fn database_unreachable(error: impl std::fmt::Display) -> Check {
-    Check::failed(Subject::Database, error.to_string()).with_remedy(
-        "Check that the database is running and has free disk space, and that DATABASE_URL has the \
-         correct host and password.",
-    )
-}
-
-/// For errors whose message already includes the fix.
-pub fn unusable_database(error: impl std::fmt::Display) -> Check {
-    Check::failed(Subject::Database, error.to_string())
-}
-
-/// For a SQLite file that the next start will create or migrate.
-pub fn database_pending(title: impl Into<String>) -> Check {
-    Check::warning(Subject::Database, title).with_remedy("Start Deskbell, then run this command again.")
-}
-
-pub fn broker_unreachable(error: impl std::fmt::Display) -> Check {
-    Check::failed(Subject::Broker, format!("couldn't connect: {error}"))
-        .with_remedy("Check that RabbitMQ is running and AMQP_URL is correct.")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn service_without_recent_heartbeat_is_missing() {
-        let now = Timestamp::from_micros(1_780_000_000_000_000);
-        let heartbeats = [("admin-api", 0), ("chat-api", 20), ("sms-notifier", 21)]
-            .map(|(service, ago_s)| (service.to_owned(), now.minus(Duration::from_secs(ago_s))));
-        assert_eq!(missing_services(&heartbeats, now), ["sms-notifier"]);
-        assert_eq!(missing_services(&heartbeats[..1], now), ["chat-api", "sms-notifier"]);
+/// Reads the whole SQLite file, to find damage that no query has run into. See [`Store::is_damaged`].
+pub async fn scan_for_damage(store: &Store) {
+    let Some(file) = store.file().map(SqliteFile::new) else { return };
+    if matches!(tokio::task::spawn_blocking(move || file.is_damaged()).await, Ok(true)) {
+        store.mark_damaged();
     }
 }

@@ -2,6 +2,7 @@
 
 use deskbell_domain::offline_replies::{OfflineReplyPolicy, SenderKind};
 use deskbell_domain::phone::Country;
+use deskbell_domain::settings::NotificationSettings;
 use deskbell_store::{Store, StoreResult};
 
 use crate::{Check, Subject};
@@ -56,25 +57,34 @@ fn evaluate(texting: &OfflineReplyPolicy<'_>) -> Check {
     }
     let title =
         if by_email { "offline replies are sent by email only" } else { "offline replies aren't being sent" };
-    let is_enabled =
-        settings.enabled && settings.customer_texts.enabled && settings.customer_texts.daily_cap_segments > 0;
-    match texting.sender {
-        _ if !is_enabled => Check::ok(Subject::OfflineReplies, format!("{title}, based on your settings")),
+    if !is_turned_on(settings) {
+        return Check::ok(Subject::OfflineReplies, format!("{title}, based on your settings"));
+    }
+    match check_terms(texting) {
+        Some(check) => check,
         None if by_email => Check::ok(Subject::OfflineReplies, title),
         None => Check::warning(Subject::OfflineReplies, title).with_remedy(
             "Connect an account in Settings > Twilio and email, and make sure PUBLIC_CHAT_URL is set.",
         ),
-        Some(_) => Check::warning(Subject::OfflineReplies, title).with_remedy(
-            "Carriers require links to your terms and privacy policy. Add both under Offline replies in \
-             Settings > Replies.",
-        ),
     }
+}
+
+const fn is_turned_on(settings: &NotificationSettings) -> bool {
+    settings.enabled && settings.customer_texts.enabled && settings.customer_texts.daily_cap_segments > 0
+}
+
+/// Warns if only the missing links keep customers from being texted.
+pub(crate) fn check_terms(texting: &OfflineReplyPolicy<'_>) -> Option<Check> {
+    let title = "customers can't be texted until you link to your terms and privacy policy";
+    let remedy = "Carriers require a link to your terms and one to your privacy policy. Add both under Offline \
+        replies in Settings > Replies, or turn off texts to customers there.";
+    let is_blocked = texting.sender.is_some() && is_turned_on(texting.settings) && !texting.texts_enabled();
+    is_blocked.then(|| Check::warning(Subject::OfflineReplies, title).with_remedy(remedy))
 }
 
 #[cfg(test)]
 mod tests {
     use deskbell_domain::offline_replies::EmailAudience;
-    use deskbell_domain::settings::NotificationSettings;
 
     use super::*;
 
@@ -86,7 +96,7 @@ mod tests {
             ("GB", true, number, email, "by text or email", None),
             ("GB", true, None, email, "by email only", None),
             ("GB", true, None, None, "aren't being sent", Some("PUBLIC_CHAT_URL")),
-            ("US", true, number, None, "aren't being sent", Some("privacy policy")),
+            ("US", true, number, None, "can't be texted", Some("privacy policy")),
             ("US", false, number, None, "based on your settings", None),
             ("IN", true, number, None, "templates only", Some("use email")),
         ] {

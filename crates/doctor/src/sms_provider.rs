@@ -1,9 +1,11 @@
 //! Selects the checks for the configured SMS provider.
 
+use deskbell_domain::Timestamp;
 use deskbell_runtime::settings::WarningTopic;
 use deskbell_runtime::settings::sms_provider::{DryRunReason, SmsProviderSettings};
-use deskbell_store::Store;
+use deskbell_store::{Store, StoreResult};
 
+use crate::twilio::TwilioReport;
 use crate::{Check, Doctor, Status, Subject, calls, twilio};
 
 const ACCOUNT_LINES: [&str; 3] = [
@@ -41,6 +43,10 @@ impl Doctor {
                 let mut checks = vec![twilio::check_credentials(account).await];
                 if checks[0].status != Status::Failed {
                     checks.extend(self.check_numbers().await);
+                } else if checks[0]
+                    == twilio::account_refused(Subject::TwilioAccount, account.connection.is_some())
+                {
+                    self.twilio_report.send_modify(|report| report.is_refused = true);
                 }
                 checks.extend(twilio::settings_checks(account, self.public.notifier_url.as_ref()));
                 checks.extend(self.warnings_for(WarningTopic::Sender, Subject::TwilioSender));
@@ -53,14 +59,33 @@ impl Doctor {
     /// no Twilio credentials.
     pub async fn check_numbers(&self) -> Vec<Check> {
         let Ok(SmsProviderSettings::Twilio(account)) = &self.sms else { return Vec::new() };
-        let checks = twilio::number_checks(account, self.public.notifier_url.as_ref()).await;
-        self.number_checks.send_replace(checks.clone());
+        let mut report = twilio::read_report(account, self.public.notifier_url.as_ref()).await;
+        let checks = report.checks.clone();
+        // No answer from Twilio doesn't mean that the number is back.
+        let known_problem = self.last_twilio_report().sender.filter(|check| check.status == Status::Failed);
+        report.sender = report.sender.or(known_problem);
+        self.twilio_report.send_replace(report);
         checks
+    }
+
+    pub(crate) fn last_twilio_report(&self) -> TwilioReport {
+        self.twilio_report.borrow().clone()
     }
 
     /// The latest result of [`Self::check_numbers`], without contacting Twilio.
     pub fn last_number_checks(&self) -> Vec<Check> {
-        self.number_checks.borrow().clone()
+        self.last_twilio_report().checks
+    }
+
+    pub fn did_twilio_check_fail(&self) -> bool {
+        let TwilioReport { checks, sender, is_refused, .. } = self.last_twilio_report();
+        is_refused || checks.iter().chain(&sender).any(|check| check.status == Status::Failed)
+    }
+
+    /// Stores what the latest check found, so that a repair is noticed even after a restart.
+    pub async fn record_sender_status(&self, store: &Store, now: Timestamp) -> StoreResult<()> {
+        let Some(is_usable) = self.last_twilio_report().is_sender_usable() else { return Ok(()) };
+        store.record_sender_status(is_usable, now).await
     }
 
     /// Warns about a simulator on a real server, where it's easy to forget.

@@ -14,13 +14,38 @@ use deskbell_twilio::{Auth, BuildError, Client, ClientSettings, Credentials, htt
 use url::Url;
 
 pub use self::connect::{ConnectError, NumberChoice, Takeover, TwilioConnector};
-pub(crate) use self::credentials::check_credentials;
+pub(crate) use self::credentials::{account_refused, check_credentials};
 use self::inventory::Inventory;
 pub use self::registration::awaits_registration;
+use self::webhooks::Target;
 use crate::{Check, Status, Subject};
 
 /// For all requests about numbers and services together.
 const INVENTORY_TIMEOUT: Duration = Duration::from_secs(15);
+
+/// What Twilio last said about the account and its numbers.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct TwilioReport {
+    pub checks: Vec<Check>,
+    pub is_refused: bool,
+    /// Whether the main number or the Messaging Service can send texts, if that's known.
+    pub sender: Option<Check>,
+    /// The numbers whose calls reach Deskbell.
+    pub calls_here: Vec<String>,
+    /// The numbers whose calls go to another system.
+    pub calls_elsewhere: Vec<String>,
+}
+
+impl TwilioReport {
+    /// Whether the sender exists and is registered. `None` if Twilio didn't say.
+    pub fn is_sender_usable(&self) -> Option<bool> {
+        let registration = self.checks.iter().find(|check| check.subject == Subject::Registration);
+        if self.sender.as_ref()?.status == Status::Failed || registration.is_some_and(awaits_registration) {
+            return Some(false);
+        }
+        registration.is_none_or(|check| check.status == Status::Ok).then_some(true)
+    }
+}
 
 /// Uses the API key, if there is one.
 pub(crate) fn client(account: &TwilioAccount) -> Result<Client, BuildError> {
@@ -43,22 +68,36 @@ pub(crate) fn settings_checks(account: &TwilioAccount, notifier_url: Option<&Url
 }
 
 /// Checks ownership, webhooks, and registration.
-pub(crate) async fn number_checks(account: &TwilioAccount, notifier_url: Option<&Url>) -> Vec<Check> {
+pub(crate) async fn read_report(account: &TwilioAccount, notifier_url: Option<&Url>) -> TwilioReport {
     let read = async {
         let client = client(account).ok()?;
         let inventory = Inventory::read(&client, account).await;
-        if inventory.is_unauthorized() {
+        if inventory.is_denied() {
             let credentials = check_credentials(account).await;
             if credentials.status == Status::Failed {
-                return Some(vec![credentials]);
+                return Some(TwilioReport {
+                    checks: vec![credentials],
+                    is_refused: true,
+                    ..TwilioReport::default()
+                });
             }
         }
         let registration = registration::check(&client, &inventory).await;
         let findings = webhooks::review(&inventory, notifier_url);
-        Some(findings.into_iter().map(|finding| finding.check).chain(registration).collect())
+        let numbers_where = |matches| webhooks::numbers_by_call_target(&inventory, notifier_url, matches);
+        Some(TwilioReport {
+            checks: findings.into_iter().map(|finding| finding.check).chain(registration).collect(),
+            is_refused: false,
+            sender: webhooks::check_main_sender(&inventory, &account.sender),
+            calls_here: numbers_where(|target| target == Target::Deskbell),
+            calls_elsewhere: numbers_where(|target| matches!(target, Target::Other(_))),
+        })
     };
-    let checks = tokio::time::timeout(INVENTORY_TIMEOUT, read).await.ok().flatten();
-    checks.unwrap_or_else(|| vec![webhooks::unknown("your numbers", "Twilio didn't respond in time")])
+    let report = tokio::time::timeout(INVENTORY_TIMEOUT, read).await.ok().flatten();
+    report.unwrap_or_else(|| TwilioReport {
+        checks: vec![webhooks::unknown("your numbers", "Twilio didn't respond in time")],
+        ..TwilioReport::default()
+    })
 }
 
 /// Points empty and demo webhooks to Deskbell. Returns one result for each attempted change.

@@ -22,7 +22,7 @@ pub struct SelfCheckState {
     pub lease: Option<Lease>,
     /// The results of the latest diagnostics, without outages.
     pub findings: Vec<Finding>,
-    /// The subjects that have passed. Some count as broken only after that.
+    /// The subjects that have passed, and each [`setting_key`] in use. Some count as broken only after that.
     pub has_worked: BTreeSet<String>,
     pub widget: WidgetActivity,
     pub emailed: AlertLog,
@@ -69,6 +69,11 @@ pub enum Severity {
     Change,
 }
 
+/// Names a setting whose loss is a [`Severity::Change`].
+pub fn setting_key(subject: &str, setting: &str) -> String {
+    format!("{subject}:{setting}")
+}
+
 impl SelfCheckState {
     /// Replaces the findings, confirming those that were found last time too.
     pub fn record_findings(&mut self, mut findings: Vec<Finding>) {
@@ -76,6 +81,28 @@ impl SelfCheckState {
             finding.is_confirmed = self.findings.iter().any(|earlier| earlier.subject == finding.subject);
         }
         self.findings = findings;
+    }
+
+    /// A setting that's still gone a week after its alert was changed on purpose.
+    pub fn accept_old_changes(&mut self, now: Timestamp) {
+        for finding in self.findings.clone() {
+            let prefix = setting_key(&finding.subject, "");
+            let is_setting = self.has_worked.iter().any(|key| key.starts_with(&prefix));
+            let is_old =
+                [&self.emailed, &self.texted, &self.pushed].iter().any(|log| log.is_week_old(&finding, now));
+            if finding.severity == Severity::Change && is_setting && is_old {
+                self.accept_change(&finding.subject);
+            }
+        }
+    }
+
+    /// Stops expecting the subject to work, without announcing a fix.
+    pub fn accept_change(&mut self, subject: &str) {
+        self.has_worked.retain(|key| key.split(':').next() != Some(subject));
+        self.findings.retain(|finding| finding.subject != subject);
+        for log in [&mut self.emailed, &mut self.texted, &mut self.pushed] {
+            log.remove(subject);
+        }
     }
 
     /// Call after trying every channel.

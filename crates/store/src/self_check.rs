@@ -15,6 +15,8 @@ methods! {
     pub heartbeat save_self_check_state(state: &SelfCheckState, version: i64, now: Timestamp) -> Option<i64>;
     /// Queues the alert with one provider. Returns false if that reaches no one.
     pub change enqueue_alert(alert: &Alert, provider: &str, to: &[RecipientId], clock: &dyn Clock) -> bool;
+    /// Once a broken sender works again, retries its texts and stops blaming the recipients' phones.
+    pub change record_sender_status(is_usable: bool, now: Timestamp) -> ();
     pub read heartbeat_url() -> Option<String>;
     pub change set_heartbeat_url(url: Option<String>, entry: &AuditEntry) -> ();
 }

@@ -81,6 +81,14 @@ pub struct Explanation {
 
 pub const UNKNOWN_CODE_REMEDY: &str = "Look up the error code at www.twilio.com/docs/api/errors.";
 
+pub const CHECK_BALANCE: &str =
+    "Check your balance in the Twilio Console. If it ran out, add funds and turn on auto-recharge.";
+
+/// Whether the code means that the account is suspended or the credentials are wrong. Any request can show that.
+pub const fn is_account_error(code: u32) -> bool {
+    matches!(code, 10_001 | 20_003 | 20_005 | 20_403 | 20_404 | 30_002 | 70_051)
+}
+
 pub fn lookup_code(code: u32) -> Option<Explanation> {
     let index = table::TABLE.binary_search_by_key(&code, |row| row.code).ok()?;
     let row = table::TABLE.get(index)?;

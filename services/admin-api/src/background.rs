@@ -37,14 +37,15 @@ pub(crate) fn start(tasks: &mut Tasks, state: &Arc<AppState>, settings: &Setting
     tasks.every("follow-ups", Schedule::POLL, state, follow_ups::send_due);
     tasks.every("shift notifications", Schedule::POLL, state, shift_notifications::check_shift_change);
     tasks.every("notification status", staff_reachability::SCHEDULE, state, staff_reachability::publish);
-    tasks.every("Twilio settings check", twilio_status::SCHEDULE, state, twilio_status::refresh);
     tasks.every("search index", search_index::SCHEDULE, state, search_index::update);
     tasks.every("file deletion", file_maintenance::SWEEP, &Arc::new(state.files.clone()), Files::sweep);
     if state.files.has_storage() {
         tasks.every("file storage check", file_maintenance::PROBE, state, file_maintenance::probe_storage);
     }
 
-    self_check::start(tasks, state, Duration::from_millis(settings.admin_api.self_check_interval_ms));
+    let check_interval = Duration::from_millis(settings.admin_api.self_check_interval_ms);
+    self_check::start(tasks, state, check_interval);
+    twilio_status::start(tasks, state, check_interval);
 
     let assigner =
         AutoAssigner { state: Arc::clone(state), started_at: state.now(), last_seen: Mutex::default() };

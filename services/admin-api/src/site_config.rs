@@ -17,8 +17,6 @@ pub(crate) struct SiteConfig {
     pub(crate) session_lifetime: Duration,
     pub(crate) publish_lease: Duration,
     pub(crate) default_country: Country,
-    /// Health reports an alarm when a notice is overdue by more than this.
-    pub(crate) overdue_threshold: Duration,
     /// The panel's URL, without a trailing slash.
     pub(crate) url: String,
     /// The chat's public URL.
@@ -43,7 +41,6 @@ impl SiteConfig {
             session_lifetime: settings.admin.session_lifetime(),
             publish_lease: settings.outbox.lease(),
             default_country: settings.notifications.default_country(),
-            overdue_threshold: Duration::from_millis(settings.notifier.oldest_due_alarm_ms),
             chat_url: settings.public.chat_url.clone(),
             backup_days: if settings.database.is_sqlite() { settings.backup.days } else { 0 },
             doctor: Doctor::new(settings).for_single_service(),

@@ -3,14 +3,14 @@ use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use deskbell_bus::Bus;
-use deskbell_doctor::{Cause, Check, Outage, database_unreachable};
+use deskbell_doctor::{Check, Condition, Snapshot};
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_files::Files;
 use deskbell_http::Problem;
-use deskbell_store::Store;
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::model::settings_and_audit::AuditEntry;
+use deskbell_store::{Store, StoreError, StoreResult};
 use serde_json::Value;
 use tokio::sync::{mpsc, watch};
 
@@ -48,14 +48,18 @@ impl AppState {
         self.clock.now()
     }
 
-    pub(crate) async fn find_outage(&self) -> Option<Outage> {
-        let found = self.site.doctor.find_outage(&self.store, &self.bus, self.now());
-        tokio::time::timeout(DATABASE_TIMEOUT, found).await.unwrap_or_else(|_| {
-            Some(Outage {
-                cause: Cause::Database,
-                check: database_unreachable("the database isn't responding"),
-            })
-        })
+    pub(crate) async fn snapshot(&self) -> StoreResult<Snapshot> {
+        let read = Box::pin(self.site.doctor.snapshot(&self.store, self.bus.health(), self.now()));
+        let result = tokio::time::timeout(DATABASE_TIMEOUT, read).await;
+        result.map_err(|_| StoreError::Unavailable("it isn't responding".to_owned()))?
+    }
+
+    /// Returns only the root cause.
+    pub(crate) async fn find_outage(&self) -> Option<Condition> {
+        match self.snapshot().await {
+            Ok(snapshot) => snapshot.conditions().into_iter().find(|condition| condition.outage.is_some()),
+            Err(error) => Some(Condition::unreadable_database(&self.store, &error)),
+        }
     }
 
     /// Write the entry in the same transaction as the change it records.

@@ -8,6 +8,7 @@ pub use exclusive_store::{ExclusiveStore, back_up_and_migrate, open_exclusive_st
 
 use std::sync::Arc;
 
+use deskbell_doctor::Subject;
 use deskbell_domain::delivery::EMAIL;
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_http::KeptSockets;
@@ -62,12 +63,16 @@ async fn run_with_restarts(
         let Some(file) = previous.file else { return Ok(()) };
         settings = settings.with_saved_connections();
         let saved = &settings.connections.saved;
-        if saved.revision > previous.saved.revision
-            && previous.saved.twilio.is_some()
-            && saved.twilio.is_none()
-        {
-            // An admin disconnected Twilio, so the missing credentials aren't an outage.
-            store.set_marker(Marker::TwilioInUse, None).await?;
+        if saved.revision > previous.saved.revision {
+            // An account that an admin disconnected isn't missing.
+            if previous.saved.twilio.is_some() && saved.twilio.is_none() {
+                store.set_marker(Marker::TwilioInUse, None).await?;
+            }
+            if previous.saved.email.is_some() && saved.email.is_none() {
+                let (mut state, version) = store.self_check_state().await?;
+                state.accept_change(Subject::EmailServer.id());
+                store.save_self_check_state(&state, version, clock.now()).await?;
+            }
         }
         if shutdown.is_cancelled() || saved.revision == previous.saved.revision {
             return Ok(());

@@ -22,7 +22,7 @@ pub(crate) fn start(tasks: &mut Tasks, engine: &Engine, oldest_due_alarm: Durati
     }
     // These jobs cover all channels, so only one engine runs them.
     if channel == Channel::Sms {
-        let renewal = Schedule::every(Duration::from_secs(10));
+        let renewal = Schedule::every(Duration::from_secs(10)).retry_after(Duration::from_secs(1));
         tasks.every("push key creation", Schedule::ONCE, engine, Engine::ensure_push_key);
         tasks.every("sender registration", Schedule::ONCE, engine, Engine::register_sender);
         tasks.every("email registration", renewal, engine, Engine::register_email_sender);

@@ -96,7 +96,7 @@ pub struct ReceivedSms {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ListError {
-    /// The credentials are invalid, so sending will fail too.
+    /// The credentials are invalid or the account is suspended, so sending will fail too.
     Unauthorized,
     /// The credentials are valid, but may not read messages.
     Forbidden,

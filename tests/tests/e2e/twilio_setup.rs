@@ -109,7 +109,7 @@ async fn standard_api_key_and_messaging_service_pass() {
     let (has_passed, report) = doctor(&deskbell, &[], &key("sim-api-key-secret"));
     assert!(has_passed && report.contains("the credentials are valid"), "{report}");
     let (has_passed, report) = doctor(&deskbell, &[], &key("wrong"));
-    assert!(!has_passed && report.contains("rejected the credentials"), "{report}");
+    assert!(!has_passed && report.contains("rejected your credentials"), "{report}");
 
     deskbell.twilio.update_account(|account| account.discards_texts = true);
     let service = [("TWILIO_MESSAGING_SERVICE_SID", "MG00000000000000000000000000000002")];
@@ -182,7 +182,7 @@ async fn health_names_wrong_credentials_and_an_unreachable_twilio() {
         .and_then(|port| port.local_addr())
         .expect("a port is free");
     for (setting, value, finding) in [
-        ("TWILIO_AUTH_TOKEN", "wrong", "rejected the credentials"),
+        ("TWILIO_AUTH_TOKEN", "wrong", "rejected your credentials"),
         ("TWILIO_API_BASE_URL", &*format!("http://{closed}"), "can't connect to Twilio"),
     ] {
         let mut deskbell = Deployment::prepare(Mode::Embedded, Setup::standard()).await;

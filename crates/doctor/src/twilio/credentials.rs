@@ -1,7 +1,7 @@
 //! Checks the credentials and the account's status.
 
 use deskbell_runtime::settings::sms_provider::TwilioAccount;
-use deskbell_twilio::{Account, Auth, ListFilter, ReadError};
+use deskbell_twilio::{Account, Auth, CHECK_BALANCE, ListFilter, ReadError};
 
 use super::{client, client_with};
 use crate::{Check, Subject};
@@ -16,12 +16,28 @@ pub(crate) async fn check_credentials(account: &TwilioAccount) -> Check {
     };
     let one = ListFilter { page_size: Some(1), ..ListFilter::default() };
     let (listed, details) = tokio::join!(sender.list_messages(&one, 1), with_token.fetch_account());
-    let is_rejected = matches!(listed, Err(ReadError::Api { status: 401 | 404, .. })) && details.is_err();
-    let check = evaluate(listed.err(), &details);
-    if is_rejected && account.connection.is_some() {
-        return check.with_remedy("Enter your current auth token in Settings > Twilio and email.");
+    let is_restricted =
+        |error: &ReadError| account.api_key.is_some() && error.is_forbidden() && details.is_ok();
+    match listed {
+        Err(error @ ReadError::Api { status: 401 | 403 | 404, .. }) if !is_restricted(&error) => {
+            account_refused(Subject::TwilioAccount, account.connection.is_some())
+        }
+        listed => evaluate(listed.err(), &details),
     }
-    check
+}
+
+/// Twilio gives the same errors for an empty balance as for a wrong token.
+pub(crate) fn account_refused(subject: Subject, is_saved_in_panel: bool) -> Check {
+    let update = if is_saved_in_panel {
+        "enter your current auth token in Settings > Twilio and email"
+    } else {
+        "check TWILIO_ACCOUNT_SID and TWILIO_AUTH_TOKEN (or the API key and its permissions), and restart Deskbell"
+    };
+    Check::failed(
+        subject,
+        "your Twilio balance ran out or Twilio rejected your credentials, so no texts are being sent",
+    )
+    .with_remedy(format!("{CHECK_BALANCE} If the account is active, {update}."))
 }
 
 fn evaluate(list_error: Option<ReadError>, details: &Result<Account, ReadError>) -> Check {
@@ -29,19 +45,15 @@ fn evaluate(list_error: Option<ReadError>, details: &Result<Account, ReadError>)
     if let Some(status) = found.and_then(|found| found.status.as_deref()).filter(|status| *status != "active")
     {
         return Check::failed(Subject::TwilioAccount, format!("the account is {status}"))
-            .with_remedy("Check your account status in the Twilio Console.");
+            .with_remedy(CHECK_BALANCE);
     }
     match (list_error, details) {
         (Some(error), _) if error.is_forbidden() => {
             Check::warning(Subject::TwilioAccount, "the credentials can't read messages, so missed texts can't be recovered")
                 .with_remedy("Use a Standard API key, or allow your Restricted key to read messages.")
         }
-        (Some(ReadError::Api { status: 401 | 404, .. }), _) => {
-            Check::failed(Subject::TwilioAccount, "Twilio rejected the credentials")
-                .with_remedy("Check TWILIO_ACCOUNT_SID and TWILIO_AUTH_TOKEN (or the API key).")
-        }
         (Some(error), _) => Check::failed(Subject::TwilioAccount, error.to_string())
-            .with_remedy("Check TWILIO_API_BASE_URL and the server's network connection."),
+            .with_remedy("Check Twilio's status page, TWILIO_API_BASE_URL, and the server's network connection."),
         (None, Err(ReadError::Api { status: 401, .. })) => Check::warning(
             Subject::TwilioAccount,
             "the API key works, but Twilio rejected the auth token, so callbacks and incoming calls will fail",
@@ -79,8 +91,7 @@ mod tests {
             (None, Err(refused(403, 20_403)), Status::Ok, "unknown"),
             (None, Err(refused(401, 20_003)), Status::Warning, "auth token"),
             (Some(refused(401, 70_051)), account("active", "Full"), Status::Warning, "can't read"),
-            (Some(refused(401, 20_003)), account("active", "Full"), Status::Failed, "rejected"),
-            (Some(refused(401, 20_003)), account("suspended", "Full"), Status::Failed, "suspended"),
+            (Some(refused(401, 70_051)), account("suspended", "Full"), Status::Failed, "suspended"),
         ] {
             let check = evaluate(list_error, &details);
             assert!(check.status == status && check.title.contains(title), "{check:?}");

@@ -60,8 +60,8 @@ impl Inventory {
         }
     }
 
-    pub const fn is_unauthorized(&self) -> bool {
-        matches!(self.services, Err(ReadError::Api { status: 401, .. }))
+    pub const fn is_denied(&self) -> bool {
+        matches!(self.services, Err(ReadError::Api { status: 401 | 403, .. }))
     }
 
     /// `Ok(None)` if the number is in no service. The error says why that's unknown.

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use deskbell_runtime::connections::{ReplacedWebhook, ReplacedWebhooks, TwilioConnection};
+use deskbell_runtime::settings::sms_provider::SmsSender;
 use deskbell_twilio::{Client, IncomingNumber, NumberWebhook, ReadError};
 use url::Url;
 
@@ -98,27 +99,17 @@ impl<'a> Target<'a> {
 }
 
 pub(super) fn review(inventory: &Inventory, notifier_url: Option<&Url>) -> Vec<Finding> {
-    let base_url = notifier_url.map(|url| url.as_str().trim_end_matches('/'));
     let mut findings: Vec<Finding> = Vec::new();
     if let (true, Err(error)) = (inventory.sends_from_service, &inventory.services) {
-        findings.push(match error {
-            ReadError::Api { status: 404, .. } => {
-                Check::failed(Subject::TwilioSender, "the Messaging Service doesn't exist")
-                    .with_remedy("Check TWILIO_MESSAGING_SERVICE_SID.")
-                    .into()
-            }
-            _ => unknown("the Messaging Service", error).into(),
-        });
+        findings.push(check_service_error(error).into());
     }
     for number in &inventory.numbers {
         findings.extend(number.sms_setting.map(|setting| check_sender(number, setting).into()));
-        let Ok(Some(config)) = &number.config else { continue };
-        let review =
-            NumberReview { number: &number.e164, config, base_url, connection: number.connection.as_ref() };
-        if number.sms_setting.is_some() && config.capabilities.sms {
+        let Some(review) = NumberReview::new(number, notifier_url) else { continue };
+        if number.sms_setting.is_some() && review.config.capabilities.sms {
             findings.extend(review.texts(inventory, inventory.service_of(number)));
         }
-        if config.capabilities.voice {
+        if review.config.capabilities.voice {
             findings.push(review.calls());
         }
     }
@@ -135,6 +126,41 @@ pub(super) fn review(inventory: &Inventory, notifier_url: Option<&Url>) -> Vec<F
 pub(super) fn unknown(subject: &str, cause: impl fmt::Display) -> Check {
     Check::warning(Subject::TwilioWebhooks, format!("the webhook status for {subject} is unknown ({cause})"))
         .with_remedy("Try again later, or check the webhooks in the Twilio Console.")
+}
+
+fn check_service_error(error: &ReadError) -> Check {
+    match error {
+        ReadError::Api { status: 404, .. } => {
+            Check::failed(Subject::TwilioSender, "the Messaging Service doesn't exist")
+                .with_remedy("Check TWILIO_MESSAGING_SERVICE_SID.")
+        }
+        _ => unknown("the Messaging Service", error),
+    }
+}
+
+/// Leaves out per-chat numbers, whose texts fall back to the main one.
+pub(super) fn check_main_sender(inventory: &Inventory, sender: &SmsSender) -> Option<Check> {
+    let check = match (sender, &inventory.services) {
+        (SmsSender::MessagingService(_), Ok(_)) => {
+            Check::ok(Subject::TwilioSender, "the Messaging Service exists")
+        }
+        (SmsSender::MessagingService(_), Err(error)) => check_service_error(error),
+        (SmsSender::PhoneNumber(main) | SmsSender::SenderId(main), _) => {
+            let number = inventory.numbers.iter().find(|number| number.e164 == *main)?;
+            check_sender(number, number.sms_setting?)
+        }
+    };
+    (check.subject == Subject::TwilioSender).then_some(check)
+}
+
+pub(super) fn numbers_by_call_target(
+    inventory: &Inventory,
+    notifier_url: Option<&Url>,
+    matches: fn(Target<'_>) -> bool,
+) -> Vec<String> {
+    let reviews = inventory.numbers.iter().filter_map(|number| NumberReview::new(number, notifier_url));
+    let found = reviews.filter(|review| matches(review.target(NumberWebhook::IncomingCall)));
+    found.map(|review| review.number.to_owned()).collect()
 }
 
 fn check_sender(Number { e164, config, .. }: &Number, setting: &str) -> Check {
@@ -170,7 +196,16 @@ struct NumberReview<'a> {
     connection: Option<&'a TwilioConnection>,
 }
 
-impl NumberReview<'_> {
+impl<'a> NumberReview<'a> {
+    fn new(number: &'a Number, notifier_url: Option<&'a Url>) -> Option<Self> {
+        Some(Self {
+            number: &number.e164,
+            config: number.config.as_ref().ok()?.as_ref()?,
+            base_url: notifier_url.map(|url| url.as_str().trim_end_matches('/')),
+            connection: number.connection.as_ref(),
+        })
+    }
+
     fn expected(&self, webhook: NumberWebhook) -> Option<String> {
         self.base_url.map(|base| format!("{base}{}", label_and_path(webhook).1))
     }

@@ -62,6 +62,14 @@ impl AlertLog {
         self.announced_at(finding).is_some()
     }
 
+    pub(super) fn remove(&mut self, subject: &str) {
+        self.0.retain(|sent| sent.finding.subject != subject);
+    }
+
+    pub(super) fn is_week_old(&self, finding: &Finding, now: Timestamp) -> bool {
+        self.announced_at(finding).is_some_and(|at| now.since(at) >= REMIND_AFTER || at.is_ahead_of(now))
+    }
+
     fn announced_at(&self, finding: &Finding) -> Option<Timestamp> {
         self.0.iter().find(|sent| sent.finding.subject == finding.subject).map(|sent| sent.at)
     }
@@ -71,10 +79,7 @@ impl AlertLog {
             _ if !finding.is_confirmed => false,
             None => situation.is_daily_hour || finding.severity == Severity::Outage,
             Some(_) if finding.severity == Severity::Change => false,
-            Some(at) => {
-                let is_old = situation.now.since(at) >= REMIND_AFTER || at.is_ahead_of(situation.now);
-                situation.is_daily_hour && is_old
-            }
+            Some(_) => situation.is_daily_hour && self.is_week_old(finding, situation.now),
         }
     }
 }

@@ -105,12 +105,21 @@ pub struct NoticeHealth {
     pub circuit_until: Option<Timestamp>,
     /// The provider's code for that error.
     pub circuit_code: Option<i32>,
-    /// The provider's code for the latest text to a recipient, if that failed.
-    pub failure_code: Option<i32>,
+    /// Set if the latest text to a recipient failed.
+    pub failure: Option<TextFailure>,
     /// Recipients who opted out or whose texts keep failing.
     pub unreachable: i64,
     /// Whether SMS is enabled but no recipient can be texted.
     pub is_nobody_reachable: bool,
     /// Whether the latest notice was only logged, because no provider is configured.
     pub is_dry_run: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TextFailure {
+    /// The provider's error code.
+    pub code: u32,
+    pub at: Timestamp,
+    /// Whether the text will be retried.
+    pub is_queued: bool,
 }

@@ -1,3 +1,8 @@
+use deskbell_domain::Timestamp;
+
+/// The time of a cleared marker. The services may not delete heartbeats.
+pub(crate) const CLEARED: Timestamp = Timestamp::from_micros(0);
+
 /// A time that one service records for the others, stored beside the heartbeats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Marker {
@@ -5,15 +10,27 @@ pub enum Marker {
     TwilioInUse,
     /// When Twilio last rejected the notifier's credentials. Cleared when it accepts them.
     TwilioRejected,
+    /// When Twilio last accepted them.
+    TwilioAccepted,
+    /// When the sending number was found to be missing or unregistered. Cleared when it's repaired.
+    SenderBroken,
+    SenderRepaired,
     /// The time of the latest restore whose missed opt-outs were read from Twilio.
     OptOutsReplayed,
 }
 
 impl Marker {
+    pub fn find_in(self, heartbeats: &[(String, Timestamp)]) -> Option<Timestamp> {
+        heartbeats.iter().find(|(key, at)| key == self.key() && *at != CLEARED).map(|(_, at)| *at)
+    }
+
     pub(crate) const fn key(self) -> &'static str {
         match self {
             Self::TwilioInUse => "twilio_in_use",
             Self::TwilioRejected => "twilio_rejected",
+            Self::TwilioAccepted => "twilio_accepted",
+            Self::SenderBroken => "sender_broken",
+            Self::SenderRepaired => "sender_repaired",
             Self::OptOutsReplayed => "opt_outs_replayed",
         }
     }

@@ -5,14 +5,11 @@ use diesel::dsl::sql;
 use diesel::prelude::*;
 
 use super::{Conn, DISK_PROBE_SQL, NOW_SQL};
-use crate::model::marker::Marker;
+use crate::model::marker::{CLEARED, Marker};
 use crate::run_query::RunQueryDsl;
 use crate::schema::heartbeats::{self, dsl};
 use crate::schema::reached_limits;
 use crate::sql::Instant;
-
-/// The time of a cleared marker. The services may not delete heartbeats.
-const CLEARED: Timestamp = Timestamp::from_micros(0);
 
 /// The main tables each service writes to. Its heartbeat fails if it can't write to them.
 const MAIN_TABLES: [(&str, &str); 4] = [

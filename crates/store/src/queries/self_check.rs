@@ -1,15 +1,19 @@
-use deskbell_domain::delivery::TWILIO;
+use deskbell_domain::delivery::{DeliveryReason, DeliveryState, TWILIO};
 use deskbell_domain::notices::planner::Planner;
 use deskbell_domain::self_check::{Alert, SelfCheckState};
 use deskbell_domain::{Clock, RecipientId, Timestamp};
 use diesel::QueryResult;
+use diesel::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::business::settings;
 use super::notices::enqueue::enqueue;
 use super::team::recipients;
-use super::{Conn, audit};
+use super::{Conn, audit, health};
+use crate::model::marker::Marker;
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
+use crate::schema::{self, deliveries};
 
 const SELF_CHECK: &str = "self_check";
 const HEARTBEAT: &str = "heartbeat";
@@ -56,6 +60,30 @@ pub(crate) async fn enqueue_alert(
     }
     enqueue(conn, planned, planner.now).await?;
     Ok(true)
+}
+
+pub(crate) async fn record_sender_status(
+    conn: &mut Conn,
+    is_usable: bool,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let was_usable = health::marker(conn, Marker::SenderBroken).await?.is_none();
+    if is_usable == was_usable {
+        return Ok(());
+    }
+    if is_usable {
+        let texts_fail = schema::recipients::texts_fail;
+        diesel::update(schema::recipients::table.filter(texts_fail.eq(true)))
+            .set(texts_fail.eq(false))
+            .execute(conn)
+            .await?;
+        let rejected = deliveries::table
+            .filter(deliveries::state.eq(DeliveryState::Ready))
+            .filter(deliveries::reason.eq(DeliveryReason::Configuration));
+        diesel::update(rejected).set(deliveries::next_at.eq(now)).execute(conn).await?;
+        health::set_marker(conn, Marker::SenderRepaired, Some(now)).await?;
+    }
+    health::set_marker(conn, Marker::SenderBroken, (!is_usable).then_some(now)).await
 }
 
 pub(crate) async fn heartbeat_url(conn: &mut Conn) -> QueryResult<Option<String>> {

@@ -82,7 +82,7 @@ pub enum ReadError {
 }
 
 impl ReadError {
-    /// Whether a valid API key lacks a permission.
+    /// Whether an API key may lack a permission. A suspended account gets the same errors.
     pub const fn is_forbidden(&self) -> bool {
         matches!(self, Self::Api { status: 403, .. } | Self::Api { code: Some(70_051), .. })
     }

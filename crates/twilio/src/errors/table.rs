@@ -2,6 +2,7 @@
 //!
 //! Source: <https://www.twilio.com/docs/api/errors>. The classes and remedies are our own.
 
+use super::CHECK_BALANCE;
 use super::ErrorClass::{
     self, Ambiguous, Backoff, Config, Later, NotAllowed, OptedOut, PermanentRecipient, PermanentRequest,
     Sender,
@@ -30,12 +31,16 @@ const UPGRADE: &str = "Upgrade your account in the Twilio Console. We'll then se
 /// Sorted by code, for binary search.
 #[rustfmt::skip]
 pub(super) static TABLE: &[Row] = &[
+    row(10001, Config, "Your Twilio account isn't active.",
+        CHECK_BALANCE),
     row(14107, Later, "These two numbers exchanged too many replies within 30 seconds.",
         "No action needed. Sending resumes after a short pause."),
-    row(20003, Config, "Twilio rejected your credentials.",
-        "Check your account SID and auth token (or API key and secret) in the Twilio Console. If you use an API key, make sure it has permission to send messages."),
+    row(20003, Config, "Your Twilio balance ran out or Twilio rejected your credentials.",
+        "Check your balance in the Twilio Console, then your account SID and auth token (or API key and secret). If you use an API key, make sure it has permission to send messages."),
     row(20005, Config, "Your Twilio account isn't active.",
-        "Log in to the Twilio Console to see why it was suspended or closed. A low balance is a common cause."),
+        CHECK_BALANCE),
+    row(20403, Config, "Your Twilio account is suspended or closed.",
+        CHECK_BALANCE),
     row(20404, Config, "Twilio couldn't find this account or message.",
         "Check the account SID and API base URL in the server configuration."),
     row(20422, PermanentRequest, "Twilio rejected a request parameter.",
@@ -73,7 +78,7 @@ pub(super) static TABLE: &[Row] = &[
     row(21604, PermanentRequest, "The message has no recipient.",
         REPORT),
     row(21606, Sender, "The sending number can't text this destination.",
-        "Use a number on your Twilio account that can text the recipient's country."),
+        "Check that the number is still on your Twilio account, and that it can text the recipient's country."),
     row(21608, NotAllowed, "You can only text verified numbers until Twilio approves your account.",
         "Upgrade your account if it's a trial, then get your compliance profile approved in the Twilio Console under Trust Hub. In the meantime, verify the recipient's number with Twilio."),
     row(21609, Config, "Twilio rejected the status callback URL.",
@@ -105,7 +110,7 @@ pub(super) static TABLE: &[Row] = &[
     row(30001, Later, "Twilio's sending queue is full.",
         "We'll retry later. If this happens often, add more sending numbers."),
     row(30002, Config, "Your Twilio account was suspended before the message was sent.",
-        "Log in to the Twilio Console to resolve the suspension."),
+        CHECK_BALANCE),
     row(30003, Later, "The phone is turned off or has no signal.",
         WILL_RETRY_ONCE),
     row(30004, PermanentRequest, "The phone or its carrier blocked the message.",
@@ -114,7 +119,7 @@ pub(super) static TABLE: &[Row] = &[
         "Check the number if this keeps happening. We'll still send future texts."),
     row(30006, PermanentRecipient, "The number is a landline, or its carrier is unreachable.",
         "Enter a mobile number instead."),
-    row(30007, Config, "The carrier filtered the message as spam.",
+    row(30007, NotAllowed, "The carrier filtered the message as spam.",
         "Don't resend the same text. Register your sending number (A2P 10DLC or toll-free verification) and review the message's wording and links."),
     row(30008, Later, "The carrier reported an unknown error.",
         WILL_RETRY_ONCE),

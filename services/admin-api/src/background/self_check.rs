@@ -9,11 +9,12 @@ pub(crate) mod heartbeat;
 mod shared_state;
 mod urgent_chats;
 
+use std::collections::HashMap;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use deskbell_doctor::{Cause, Outage, scan_for_damage};
+use deskbell_doctor::{Cause, Condition, scan_for_damage};
 use deskbell_domain::self_check::{DAILY_HOUR, Finding, Severity, Situation};
 use deskbell_runtime::{Schedule, Tasks};
 use deskbell_store::StoreResult;
@@ -36,7 +37,8 @@ struct SelfCheck {
     app: Arc<AppState>,
     shared: SharedState,
     contacts: Contacts,
-    failing_runs: u32,
+    /// By subject, so that the brief aftereffects of one outage aren't announced as another.
+    failing_runs: HashMap<&'static str, u32>,
     healthy_runs: u32,
     runs_since_diagnostics: u32,
     /// The local hour of the last diagnostics.
@@ -48,7 +50,7 @@ pub(super) fn start(tasks: &mut Tasks, app: &Arc<AppState>, interval: Duration) 
         app: Arc::clone(app),
         shared: SharedState::new(app, interval * CONFIRM_RUNS),
         contacts: Contacts::default(),
-        failing_runs: 0,
+        failing_runs: HashMap::new(),
         healthy_runs: 0,
         runs_since_diagnostics: 0,
         diagnosed_hour: None,
@@ -71,16 +73,20 @@ async fn run(check: &Mutex<SelfCheck>) -> anyhow::Result<()> {
 impl SelfCheck {
     /// No step's failure stops the others.
     async fn run(&mut self) -> anyhow::Result<()> {
-        let outage = self.app.find_outage().await;
-        // The daily limit has a notice of its own.
-        let reportable = outage.as_ref().filter(|outage| outage.cause != Cause::DailyLimit);
-        self.count_run(reportable.is_some());
         let refreshed = self.refresh_contacts().await;
+        let claim = bounded(self.shared.claim(&self.app)).await;
+        if self.app.store.check_writes().is_err() {
+            let _read_by_find_outage = self.app.store.heartbeat("admin-api", self.app.now()).await;
+        }
+        let outage = self.app.find_outage().await;
+        let cause = outage.as_ref().and_then(|condition| condition.outage);
+        // The daily limit has a notice of its own.
+        let reportable = outage.as_ref().filter(|_| cause != Some(Cause::DailyLimit));
+        self.count_run(reportable);
         // Without the database, every replica sends alerts, because duplicates are better than silence.
-        if matches!(bounded(self.shared.claim(&self.app)).await, Ok(false)) {
+        if matches!(claim, Ok(false)) {
             return refreshed;
         }
-        let cause = outage.as_ref().map(|outage| outage.cause);
         let emailed =
             urgent_chats::email(&self.app, &self.contacts, cause, &mut self.shared.state.emailed_chats).await;
         let hour = self.contacts.local_hour(self.app.now());
@@ -93,22 +99,29 @@ impl SelfCheck {
             is_daily_hour: hour == DAILY_HOUR,
             now: self.app.now(),
         };
-        let channels = Channels { app: &self.app, contacts: &self.contacts, outage: cause };
+        let channels =
+            Channels { app: &self.app, contacts: &self.contacts, outage: cause, has_queue: claim.is_ok() };
         let alerted = channels.send_due(situation, &mut self.shared.state).await;
         let saved = bounded(self.shared.save(&self.app)).await.map(drop);
         alerted.and(emailed).and(diagnosed).and(refreshed).and(saved)
     }
 
-    fn count_run(&mut self, is_failing: bool) {
+    fn count_run(&mut self, outage: Option<&Condition>) {
         self.runs_since_diagnostics = self.runs_since_diagnostics.saturating_add(1);
-        self.failing_runs = if is_failing { self.failing_runs.saturating_add(1) } else { 0 };
-        self.healthy_runs = if is_failing { 0 } else { self.healthy_runs.saturating_add(1) };
+        if let Some(outage) = outage {
+            *self.failing_runs.entry(outage.check.subject.id()).or_default() += 1;
+            self.healthy_runs = 0;
+        } else {
+            self.failing_runs.clear();
+            self.healthy_runs = self.healthy_runs.saturating_add(1);
+        }
     }
 
-    fn findings(&self, outage: Option<&Outage>) -> Vec<Finding> {
-        let is_confirmed = self.failing_runs >= CONFIRM_RUNS;
-        let outage =
-            outage.map(|outage| Finding { is_confirmed, ..outage.check.to_finding(Severity::Outage) });
+    fn findings(&self, outage: Option<&Condition>) -> Vec<Finding> {
+        let outage = outage.map(|Condition { check, .. }| Finding {
+            is_confirmed: self.failing_runs.get(check.subject.id()) >= Some(&CONFIRM_RUNS),
+            ..check.to_finding(Severity::Outage)
+        });
         outage.into_iter().chain(self.shared.state.findings.iter().cloned()).collect()
     }
 
@@ -118,7 +131,7 @@ impl SelfCheck {
 
     /// Runs hourly, so that Health stays current. The SQLite file is scanned after startup and every morning.
     async fn diagnose_if_due(&mut self, hour: i8) -> anyhow::Result<()> {
-        let AppState { store, site, is_recheck_requested, .. } = &*self.app;
+        let AppState { store, bus, site, is_recheck_requested, .. } = &*self.app;
         let previous_hour = self.diagnosed_hour.replace(hour);
         let is_new_hour = previous_hour != Some(hour);
         if previous_hour.is_none() || (is_new_hour && hour == DAILY_HOUR) {
@@ -132,7 +145,7 @@ impl SelfCheck {
         };
         if is_due {
             self.runs_since_diagnostics = 0;
-            let update = site.doctor.update_findings(store, &mut self.shared.state, self.app.now());
+            let update = site.doctor.update_findings(store, bus, &mut self.shared.state, self.app.now());
             timeout(DIAGNOSTICS_TIMEOUT, Box::pin(update)).await??;
         }
         Ok(())

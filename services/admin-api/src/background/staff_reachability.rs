@@ -7,7 +7,6 @@ use deskbell_domain::notices::staff_reachability::{ChannelStatus, NotificationBl
 use deskbell_live::hint;
 use deskbell_runtime::Schedule;
 use deskbell_store::StoreResult;
-use deskbell_store::model::delivery::NoticeHealth;
 use deskbell_store::model::marker::Marker;
 
 use crate::state::AppState;
@@ -23,16 +22,6 @@ pub(super) async fn publish(state: &AppState) -> StoreResult<()> {
         hint::publish_settings_changed(&state.bus);
     }
     Ok(())
-}
-
-/// Also returns the queue's health, with `is_dry_run` set only if texting isn't set up now.
-pub(crate) async fn read_with_health(state: &AppState) -> StoreResult<(NoticeHealth, StaffReachability)> {
-    let mut health = state.store.notice_health(state.now()).await?;
-    let reach = read(state).await?;
-    let doctor = &state.site.doctor;
-    health.is_dry_run =
-        reach.by_text == 0 && !doctor.has_provider() && (health.is_dry_run || doctor.is_dry_run());
-    Ok((health, reach))
 }
 
 pub(crate) async fn read(state: &AppState) -> StoreResult<StaffReachability> {

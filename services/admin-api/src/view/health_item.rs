@@ -19,7 +19,7 @@ pub(crate) struct HealthItem {
     pub(super) remedy: Option<String>,
     /// Whether the suggested fix requires access to the server.
     pub(super) needs_server_access: bool,
-    /// Identifies a specific problem. Currently, the only value is `recipient_unreachable`.
+    /// Identifies a specific problem. Currently, the values are `recipient_unreachable` and `terms_missing`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) code: Option<&'static str>,
 }
@@ -132,6 +132,7 @@ impl From<&Check> for HealthItem {
                 Status::Failed => HealthStatus::Alarm,
             },
             remedy: check.remedy.clone(),
+            needs_server_access: check.needs_server_access,
             ..ok(check.subject, &check.sentence())
         }
     }
@@ -142,6 +143,10 @@ impl HealthItem {
     pub(crate) fn from_finding(finding: &Finding) -> Option<Self> {
         let slow = [Subject::EmailServer, Subject::PublicUrls, Subject::Websites];
         let subject = slow.into_iter().find(|subject| subject.id() == finding.subject)?;
+        // Missing email settings are a condition, which is more current.
+        if subject == Subject::EmailServer && finding.severity == Severity::Change {
+            return None;
+        }
         let is_alarm = finding.is_confirmed && finding.severity != Severity::Change;
         Some(Self {
             status: if is_alarm { HealthStatus::Alarm } else { HealthStatus::Warning },
@@ -193,7 +198,7 @@ pub(crate) fn include_problem(items: &mut Vec<HealthItem>, problem: HealthItem) 
     }
 }
 
-pub(crate) fn replace_item(items: &mut Vec<HealthItem>, problem: HealthItem) {
+fn replace_item(items: &mut Vec<HealthItem>, problem: HealthItem) {
     match items.iter_mut().find(|item| item.label == problem.label) {
         Some(item) => *item = problem,
         None => items.push(problem),
@@ -212,10 +217,6 @@ pub(super) fn ok(subject: Subject, title: &str) -> HealthItem {
     }
 }
 
-pub(super) fn warning(subject: Subject, remedy: &str) -> HealthItem {
+fn warning(subject: Subject, remedy: &str) -> HealthItem {
     HealthItem { status: HealthStatus::Warning, remedy: Some(remedy.to_owned()), ..ok(subject, "") }
-}
-
-pub(super) fn alarm(subject: Subject, remedy: &str) -> HealthItem {
-    HealthItem { status: HealthStatus::Alarm, ..warning(subject, remedy) }
 }

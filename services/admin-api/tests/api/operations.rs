@@ -164,12 +164,15 @@ async fn health_and_doctor_explain_problems(app: TestApp) {
     let parts: Vec<&str> =
         findings.as_array().unwrap().iter().map(|finding| finding["part"].as_str().unwrap()).collect();
     assert_eq!(
-        parts[7..],
+        parts[8..],
         ["backup", "backup", "files"][usize::from(app.store.file().is_none())..],
         "both have off-site backups, and only SQLite has nightly ones"
     );
     assert_eq!(findings.to_string().contains("chats are text only"), app.store.file().is_none());
-    assert_eq!(parts[..7], ["database", "broker", "sms", "notices", "dead_letters", "settings", "services"]);
+    assert_eq!(
+        parts[..8],
+        ["database", "broker", "sms", "notices", "dead_letters", "settings", "services", "sms"]
+    );
     let status: Vec<&str> =
         findings.as_array().unwrap().iter().map(|finding| finding["status"].as_str().unwrap()).collect();
     assert_eq!(

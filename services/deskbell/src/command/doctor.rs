@@ -5,9 +5,9 @@ use std::time::Duration;
 use anyhow::{anyhow, bail};
 use clap::Args;
 use deskbell_backup::SqliteFile;
+use deskbell_bus::Health;
 use deskbell_doctor::{
-    Check, Doctor, Status, broker_unreachable, database_pending, database_unreachable, not_running,
-    unusable_database,
+    Check, Doctor, Status, database_pending, database_unreachable, not_running, unusable_database,
 };
 use deskbell_domain::{Clock as _, SystemClock, Timestamp};
 use deskbell_relay::{open_bus, open_store_unchecked};
@@ -58,7 +58,8 @@ pub(super) async fn execute(
     };
     checks.extend(doctor.probe_backup_bucket().await);
     checks.extend(doctor.check_disk());
-    checks.push(check_broker(&doctor, settings).await);
+    let broker = probe_broker(&doctor, settings).await;
+    checks.push(doctor.check_broker(&broker));
     checks.extend(doctor.check_settings());
     if is_running {
         checks.extend(doctor.probe_public_urls().await);
@@ -71,7 +72,8 @@ pub(super) async fn execute(
     if let Ok(store) = &store {
         checks.push(doctor.check_push(store).await);
         checks.extend(deskbell_doctor::check_integrations(store, SystemClock.now()).await.ok().flatten());
-        checks.extend(doctor.check_data(store, SystemClock.now()).await);
+        let now = store.time().await.unwrap_or_else(|_| SystemClock.now());
+        doctor.add_data_checks(&mut checks, store, broker, now).await;
     }
     for check in &checks {
         print_check(check)?;
@@ -139,14 +141,14 @@ async fn check_services(
     Some(timeout(STARTUP_TIMEOUT, wait_until_healthy).await.map_or_else(|_| not_running(), |()| check))
 }
 
-async fn check_broker(doctor: &Doctor, settings: &Settings) -> Check {
+async fn probe_broker(doctor: &Doctor, settings: &Settings) -> Health {
     match open_bus(settings, "doctor", deskbell_bus::Role::LiveOnly) {
         Ok(bus) => {
-            let check = doctor.check_broker(&bus).await;
+            let health = doctor.probe_broker(&bus).await;
             bus.close().await;
-            check
+            health
         }
-        Err(error) => broker_unreachable(format_args!("{error:#}")),
+        Err(error) => Health { connected: false, blocked: None, last_error: Some(format!("{error:#}")) },
     }
 }
 

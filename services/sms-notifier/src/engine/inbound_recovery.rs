@@ -71,7 +71,10 @@ impl Engine {
         let rejected_at = match error {
             Some(ListError::Unavailable) => return Ok(()),
             Some(ListError::Unauthorized) => Some(self.clock().now()),
-            Some(ListError::Forbidden) | None => None,
+            Some(ListError::Forbidden) | None => {
+                self.store.set_marker(Marker::TwilioAccepted, Some(self.clock().now())).await?;
+                None
+            }
         };
         Ok(self.store.set_marker(Marker::TwilioRejected, rejected_at).await?)
     }

@@ -37,6 +37,8 @@ const CLOCK_SKEW: Duration = Duration::from_secs(120);
 #[derive(Debug)]
 pub struct Twilio {
     client: Client,
+    /// Uses the auth token. Set if `client` uses an API key.
+    account_client: Option<Client>,
     sender: Sender,
     sender_name: String,
     chat_numbers: Vec<String>,
@@ -52,12 +54,15 @@ impl Twilio {
         public_url: Option<&Url>,
         clock: Arc<dyn Clock>,
     ) -> anyhow::Result<Self> {
-        let auth = account.api_key.as_ref().map_or_else(
-            || Auth::AuthToken(account.auth_token.clone()),
-            |key| Auth::ApiKey { sid: key.sid.clone(), secret: key.secret.clone() },
-        );
-        let credentials = Credentials { account_sid: account.account_sid.clone(), auth };
-        let settings = ClientSettings { base_url: account.api_base_url.clone(), credentials };
+        let http = http_client(account.request_timeout)?;
+        let client_with = |auth| {
+            let credentials = Credentials { account_sid: account.account_sid.clone(), auth };
+            Client::new(http.clone(), ClientSettings { base_url: account.api_base_url.clone(), credentials })
+        };
+        let with_token = || client_with(Auth::AuthToken(account.auth_token.clone()));
+        let client = account.api_key.as_ref().map_or_else(with_token, |key| {
+            client_with(Auth::ApiKey { sid: key.sid.clone(), secret: key.secret.clone() })
+        });
         let (sender, sender_name) = match &account.sender {
             SmsSender::PhoneNumber(from) | SmsSender::SenderId(from) => {
                 (Sender::From(from.clone()), from.clone())
@@ -66,9 +71,10 @@ impl Twilio {
         };
         let with_slash = |url: &Url| Url::parse(&format!("{}/", url.as_str().trim_end_matches('/')));
         let callback_base = public_url.map(with_slash).transpose().context("PUBLIC_NOTIFIER_URL")?;
-        let client = Client::new(http_client(account.request_timeout)?, settings);
+
         Ok(Self {
             client,
+            account_client: account.api_key.is_some().then(with_token),
             sender,
             sender_name,
             chat_numbers: account.chat_numbers.clone(),

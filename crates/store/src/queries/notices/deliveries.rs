@@ -13,7 +13,7 @@ use diesel::prelude::*;
 use super::business::settings;
 use super::team::recipients;
 use super::{Conn, audit, budgets, search};
-use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth, delivery_columns};
+use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth, TextFailure, delivery_columns};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, dead_letters, deliveries, outbox};
@@ -190,18 +190,6 @@ pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResul
     let circuit = budgets::open_circuit(conn, now).await?;
     let people = recipients::recipients(conn).await?;
     let is_enabled = settings::settings(conn).await?.settings.enabled;
-    let failure_code: Option<Option<i32>> = attempts::table
-        .inner_join(deliveries::table)
-        .filter(attempts::ended_at.is_not_null())
-        .filter(is_text())
-        .filter(deliveries::recipient_id.is_not_null())
-        // A text that the carrier hasn't ruled on doesn't show that an earlier failure is over.
-        .filter(attempts::status.is_null().or(attempts::status.ne_all(["accepted", "queued", "sending"])))
-        .order(attempts::started_at.desc())
-        .select(attempts::code)
-        .first(conn)
-        .await
-        .optional()?;
     Ok(NoticeHealth {
         oldest_email_due_at,
         is_oldest_started: oldest_started.is_some() && oldest_started == oldest_due_at,
@@ -214,12 +202,30 @@ pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResul
         unpublished,
         circuit_until: circuit.map(|(until, _)| until),
         circuit_code: circuit.and_then(|(_, code)| code),
-        failure_code: failure_code.flatten(),
+        failure: latest_failure(conn).await?,
         unreachable: count(&people, Recipient::is_sms_unreachable),
         is_nobody_reachable: is_enabled
             && count(&people, |person| person.is_textable() && !person.is_sms_unreachable()) == 0,
         is_dry_run: was_dry_run(conn).await?,
     })
+}
+
+async fn latest_failure(conn: &mut Conn) -> QueryResult<Option<TextFailure>> {
+    let latest: Option<(Option<i32>, Timestamp, DeliveryState)> = attempts::table
+        .inner_join(deliveries::table)
+        .filter(attempts::ended_at.is_not_null())
+        .filter(deliveries::provider.ne_all(NON_SMS_PROVIDERS))
+        .filter(deliveries::recipient_id.is_not_null())
+        // A text that the carrier hasn't ruled on doesn't show that an earlier failure is over.
+        .filter(attempts::status.is_null().or(attempts::status.ne_all(["accepted", "queued", "sending"])))
+        .order(attempts::started_at.desc())
+        .select((attempts::code, attempts::started_at, deliveries::state))
+        .first(conn)
+        .await
+        .optional()?;
+    Ok(latest.and_then(|(code, at, state)| {
+        Some(TextFailure { code: code?.try_into().ok()?, at, is_queued: state.is_unsettled() })
+    }))
 }
 
 pub(crate) async fn has_overdue_notice(conn: &mut Conn, due_before: Timestamp) -> QueryResult<bool> {

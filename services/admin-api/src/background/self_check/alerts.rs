@@ -12,6 +12,8 @@ pub(super) struct Channels<'a> {
     pub(super) app: &'a AppState,
     pub(super) contacts: &'a Contacts,
     pub(super) outage: Option<Cause>,
+    /// Whether the database took a write before the outage was found. If it came back since, the alert is untrue.
+    pub(super) has_queue: bool,
 }
 
 impl Channels<'_> {
@@ -24,10 +26,7 @@ impl Channels<'_> {
         if self.outage != Some(Cause::Notifier) {
             self.enqueue(PUSH, situation, &mut state.pushed).await?;
         }
-        let are_texts_down = matches!(
-            self.outage,
-            Some(Cause::Notifier | Cause::Credentials | Cause::Texts | Cause::DailyLimit)
-        );
+        let are_texts_down = matches!(self.outage, Some(Cause::Notifier | Cause::Texts | Cause::DailyLimit));
         if self.contacts.has_twilio && !self.app.site.doctor.is_dry_run() && !are_texts_down {
             self.enqueue(TWILIO, situation, &mut state.texted).await?;
         }
@@ -56,7 +55,7 @@ impl Channels<'_> {
         situation: Situation<'_>,
         log: &mut AlertLog,
     ) -> anyhow::Result<()> {
-        let Some(alert) = log.next(situation) else { return Ok(()) };
+        let Some(alert) = log.next(situation).filter(|_| self.has_queue) else { return Ok(()) };
         let to: Vec<_> = self.contacts.recipients.iter().map(|person| person.id).collect();
         let is_queued =
             bounded(self.app.store.enqueue_alert(&alert, provider, &to, &*self.app.clock)).await?;

@@ -70,7 +70,7 @@ impl From<Check> for CheckView {
             Status::Warning => CheckStatus::Warning,
             Status::Failed => CheckStatus::Failed,
         };
-        let Check { subject, title, remedy, .. } = check;
+        let Check { subject, title, remedy, needs_server_access, .. } = check;
         Self {
             id: subject.id(),
             name: subject.released_name(),
@@ -78,7 +78,7 @@ impl From<Check> for CheckView {
             status,
             title,
             remedy,
-            needs_server_access: subject.is_fixed_on_server(),
+            needs_server_access,
         }
     }
 }

@@ -1,7 +1,5 @@
-use std::time::Duration;
-
 use actix_web::web::{Data, Json};
-use deskbell_doctor::{Cause, Check, OFFSITE_BACKUP_DAYS, Status, Subject, is_sending_broken};
+use deskbell_doctor::{Check, OFFSITE_BACKUP_DAYS, Status, Subject, database_damaged};
 use deskbell_domain::Timestamp;
 use deskbell_domain::notices::staff_reachability::StaffReachability;
 use deskbell_http::Problem;
@@ -10,11 +8,8 @@ use utoipa::ToSchema;
 
 use crate::background::{self_check, staff_reachability};
 use crate::state::AppState;
-use crate::view::health::HealthSnapshot;
-use crate::view::health_item::{HealthItem, include_problem, replace_item};
-
-/// Under heavy load, sms-notifier may take this long to pick up an event.
-const CONSUME_GRACE_PERIOD: Duration = Duration::from_secs(30);
+use crate::view::health::items;
+use crate::view::health_item::{HealthItem, include_problem};
 
 /// The health of notification delivery and the services it depends on.
 #[derive(Default, Serialize, ToSchema)]
@@ -71,19 +66,13 @@ struct FileStorage {
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Problem> {
     let mut health = match read(&state).await {
-        Err(_) if state.store.is_damaged() => Health::default(),
+        Err(_) if state.store.is_damaged() => Health {
+            status: "alarm",
+            words: vec![HealthItem::from(&database_damaged())],
+            ..Health::default()
+        },
         health => health?,
     };
-    if let Some(outage) = state.find_outage().await {
-        health.status = "alarm";
-        let item = HealthItem::from(&outage.check);
-        // These explain whatever else their line would say.
-        if outage.cause == Cause::Credentials || state.store.is_damaged() {
-            replace_item(&mut health.words, item);
-        } else {
-            include_problem(&mut health.words, item);
-        }
-    }
     if let Some(simulator) = state.site.doctor.check_simulator() {
         include_problem(&mut health.words, HealthItem::from(&simulator));
     }
@@ -100,42 +89,35 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
 
 async fn read(state: &AppState) -> Result<Health, Problem> {
     let now = state.now();
-    let (notices, staff_reach) = staff_reachability::read_with_health(state).await?;
-    let age = notices.oldest_due_at.map(|due| now.since(due));
-    let broker = state.bus.health();
-    let broker_ready = broker.is_ready();
-    let late = age.filter(|age| *age > state.site.overdue_threshold);
-    let unrecorded = state.store.oldest_unrecorded(now.minus(CONSUME_GRACE_PERIOD)).await?;
-    let unrecorded = unrecorded.filter(|_| broker_ready).map(|written_at| now.since(written_at));
-    let is_on_hold = is_sending_broken(&notices) || notices.over_cap > 0 || notices.is_nobody_reachable;
-    let is_writable = state.store.check_writes().is_ok();
-    let services = state.site.doctor.check_services(&state.store, now).await;
-    let is_missing = services.as_ref().is_some_and(|services| services.status == Status::Failed);
-    let emails = deskbell_doctor::check_email_queue(&state.store, &notices, now).await?;
-    let is_late = late.is_some()
-        || unrecorded.is_some()
-        || emails.as_ref().is_some_and(|emails| emails.status == Status::Failed);
-    let config_check = state.site.doctor.first_settings_issue();
-    let twilio = twilio_checks(state).await?;
-    let is_misconfigured = config_check.iter().chain(&twilio).any(|check| check.status == Status::Failed);
-    let alarm = is_late || is_on_hold || !broker_ready || !is_writable || is_missing || is_misconfigured;
-    let settings = state.store.settings().await?.settings;
+    let snapshot = state.snapshot().await?;
+    let notices = snapshot.notices;
+    let conditions = snapshot.conditions();
+    let settings_issue = state.site.doctor.first_settings_issue();
+    let mut words = items(&snapshot, &conditions, settings_issue.as_ref());
+    for check in twilio_checks(state).await? {
+        if conditions.iter().all(|condition| condition.check.title != check.title) {
+            words.push(HealthItem::from(&check));
+        }
+    }
+    let alarm = words.iter().any(HealthItem::is_alarm);
     let used = state.store.file_usage(None).await?;
     let files =
         state.file_store_error.borrow().clone().unwrap_or_else(|| state.site.doctor.check_file_quota(used));
+    words.extend(optional_items(state, now).await?);
+    words.push(HealthItem::from(&files));
     let offsite_days = state.store.offsite_status().await?.uploaded_at.map_or(0, |_| OFFSITE_BACKUP_DAYS);
     Ok(Health {
         status: if alarm { "alarm" } else { "ok" },
         oldest_due_at: notices.oldest_due_at,
-        oldest_due_age_s: age.map(|age| age.as_secs_f64()),
+        oldest_due_age_s: notices.oldest_due_at.map(|due| now.since(due).as_secs_f64()),
         unsettled: notices.unsettled,
         over_cap: notices.over_cap,
         unknown: notices.unknown,
         dead_letters: notices.dead_letters,
         unpublished: notices.unpublished,
         circuit_open_until: notices.circuit_until,
-        broker_ready,
-        staff_reach,
+        broker_ready: state.bus.health().is_ready(),
+        staff_reach: staff_reachability::read(state).await?,
         monitor_urls: [
             format!("{}/statusz", state.site.url),
             format!("{}/readyz", state.site.chat_url.as_str().trim_end_matches('/')),
@@ -147,23 +129,7 @@ async fn read(state: &AppState) -> Result<Health, Problem> {
             backup_days: state.site.backup_days.max(offsite_days),
             reads_heic: deskbell_files::SUPPORTS_HEIC,
         }),
-        words: HealthSnapshot {
-            notices: &notices,
-            broker: &broker,
-            late,
-            unrecorded,
-            settings: config_check.as_ref(),
-            notifications_disabled: !settings.enabled || settings.types.is_empty(),
-            is_writable,
-            missing_services: services.as_ref().filter(|_| is_writable && is_missing),
-        }
-        .into_items()
-        .into_iter()
-        .chain(twilio.iter().map(HealthItem::from))
-        .chain(emails.as_ref().map(HealthItem::from))
-        .chain(optional_items(state, now).await?)
-        .chain([HealthItem::from(&files)])
-        .collect(),
+        words,
     })
 }
 

@@ -61,11 +61,21 @@ impl Twilio {
                     "failed to list inbound texts from Twilio; will check again later"
                 );
                 Err(match error {
-                    _ if error.is_forbidden() => ListError::Forbidden,
+                    _ if error.is_forbidden() => self.explain_denial().await,
                     ReadError::Api { status: 401, .. } => ListError::Unauthorized,
                     _ => ListError::Unavailable,
                 })
             }
+        }
+    }
+
+    /// Tells a restricted API key from a suspended account.
+    async fn explain_denial(&self) -> ListError {
+        let Some(client) = &self.account_client else { return ListError::Unauthorized };
+        match client.fetch_account().await {
+            Ok(account) if account.status.as_deref() == Some("active") => ListError::Forbidden,
+            Ok(_) | Err(ReadError::Api { status: 401 | 403, .. }) => ListError::Unauthorized,
+            Err(_) => ListError::Unavailable,
         }
     }
 }

@@ -12,7 +12,10 @@ import { useOwnPhone } from "../../notifications/recipients/use-own-phone.ts";
 import styles from "./setup-warnings.module.css";
 
 export default function SetupWarnings() {
-  const reachability = useQuery({ ...healthQuery, refetchInterval: false, staleTime: 0 }).data?.staff_reach;
+  const isAdmin = useMe().role === "admin";
+  const { data: health } = useQuery({ ...healthQuery, refetchInterval: false, staleTime: 0 });
+  const reachability = health?.staff_reach;
+  const missingTerms = health?.words.find(({ code }) => code === "terms_missing");
   const isSetting = reachability?.obstacle === "turned_off" || reachability?.obstacle === "no_recipients";
   return (
     <div className={styles.warnings}>
@@ -21,6 +24,14 @@ export default function SetupWarnings() {
           <p>
             <b>No one is notified of new chats.</b> {reachability.why}{" "}
             <Link to={isSetting ? "/notifications" : "/health"}>Fix this</Link>
+          </p>
+        </Notice>
+      )}
+      {missingTerms && (
+        <Notice kind="warning">
+          <p>
+            {missingTerms.title}{" "}
+            {isAdmin ? <Link to="/replies/offline">Add links</Link> : "Ask an admin to add the links."}
           </p>
         </Notice>
       )}

@@ -23,7 +23,9 @@ const idleStatus = (message: string): Status => ({ line: <IdleLine>{message}</Id
 
 export function useStatus(settings: Settings, recipients: readonly Recipient[]): Status {
   const reachability = getReachability(settings, recipients, useQuery(sendersQuery).data);
-  const problem = useQuery(healthQuery).data?.words.find(({ part, remedy }) => part === "sms" && remedy);
+  const problem = useQuery(healthQuery).data?.words.find(
+    ({ part, remedy, code }) => part === "sms" && remedy && code !== "terms_missing",
+  );
   const { data, error } = useQuery(latestDeliveriesQuery);
   if (reachability.by === "nothing") return idleStatus(reachability.message);
   if (problem)

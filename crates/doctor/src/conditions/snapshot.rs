@@ -1,0 +1,83 @@
+//! Reads everything that the conditions depend on.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use deskbell_domain::Timestamp;
+use deskbell_domain::notices::staff_reachability::NotificationBlocker;
+use deskbell_domain::offline_replies::SenderKind;
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::recipient::Recipient;
+use deskbell_store::model::delivery::NoticeHealth;
+use deskbell_store::model::marker::Marker;
+use deskbell_store::{Store, StoreError, StoreResult};
+
+use crate::email::check_email_queue;
+use crate::twilio::TwilioReport;
+use crate::{Check, Doctor};
+
+/// Under heavy load, sms-notifier may take this long to pick up an event.
+const CONSUME_GRACE_PERIOD: Duration = Duration::from_secs(30);
+/// A longer delay is an outage. An interrupted text is looked up and resent sooner.
+pub(super) const OVERDUE_MAX: Duration = Duration::from_mins(5);
+
+pub struct Snapshot {
+    pub notices: NoticeHealth,
+    /// `None` if there is no email server.
+    pub email_queue: Option<Check>,
+    pub(crate) doctor: Doctor,
+    pub(crate) now: Timestamp,
+    pub(crate) is_damaged: bool,
+    pub(crate) write_error: Option<StoreError>,
+    pub(crate) broker: deskbell_bus::Health,
+    /// Includes the markers.
+    pub(crate) heartbeats: Vec<(String, Timestamp)>,
+    pub(crate) oldest_unconsumed_at: Option<Timestamp>,
+    /// Whether a text or email to a recipient is later than [`OVERDUE_MAX`].
+    pub(crate) has_overdue_notice: bool,
+    pub(crate) settings: NotificationSettings,
+    pub(crate) recipients: Vec<Recipient>,
+    pub(crate) sender: Option<SenderKind>,
+    pub(crate) twilio: TwilioReport,
+    /// What the self-check has seen working.
+    pub(crate) has_worked: BTreeSet<String>,
+}
+
+impl Doctor {
+    pub async fn snapshot(
+        &self,
+        store: &Store,
+        broker: deskbell_bus::Health,
+        now: Timestamp,
+    ) -> StoreResult<Snapshot> {
+        let mut notices = store.notice_health(now).await?;
+        // The latest text may have been logged before an account was connected.
+        notices.is_dry_run = (self.is_dry_run() && !self.needs_broker)
+            || (notices.is_dry_run
+                && !self.has_provider()
+                && store.staff_channels(now).await?.text_blocker == Some(NotificationBlocker::TextsNotSetUp));
+        Ok(Snapshot {
+            email_queue: check_email_queue(store, &notices, now).await?,
+            notices,
+            doctor: self.clone(),
+            now,
+            is_damaged: store.is_damaged(),
+            write_error: store.check_writes().err(),
+            broker,
+            heartbeats: store.heartbeats().await?,
+            oldest_unconsumed_at: store.oldest_unrecorded(now.minus(CONSUME_GRACE_PERIOD)).await?,
+            has_overdue_notice: store.has_overdue_notice(now.minus(OVERDUE_MAX)).await?,
+            settings: store.settings().await?.settings,
+            recipients: store.recipients().await?,
+            sender: store.sender_kind().await?,
+            twilio: self.last_twilio_report(),
+            has_worked: store.self_check_state().await?.0.has_worked,
+        })
+    }
+}
+
+impl Snapshot {
+    pub(super) fn marker(&self, marker: Marker) -> Option<Timestamp> {
+        marker.find_in(&self.heartbeats)
+    }
+}
