@@ -8,7 +8,7 @@ use deskbell_domain::delivery::{
 };
 use deskbell_domain::notices::budget::SenderBudget;
 use deskbell_domain::team::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
-use deskbell_domain::{AttemptId, DeliveryId, EventId, RecipientId, Timestamp};
+use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
@@ -174,8 +174,17 @@ impl SideEffects {
     }
 }
 
-/// A text's final state and reason.
-type FinalStatus = (DeliveryState, Option<String>);
+/// Twilio's code for a text that the carrier took for spam.
+const FILTERED: i32 = 30_007;
+
+/// How a text ended.
+#[derive(Queryable)]
+struct FinalStatus {
+    state: DeliveryState,
+    reason: Option<String>,
+    code: Option<i32>,
+    chat: Option<ConversationId>,
+}
 
 /// Records whether texts reach a recipient's number, and disables it on permanent failure.
 async fn record_text_outcome(
@@ -194,15 +203,18 @@ async fn record_text_outcome(
                 last.len() == TEXTS_FAIL_AFTER && last.iter().all(predicate)
             };
             let disabled = reason.filter(|reason| {
-                reason.failures_needed() == 1
-                    || all(&|(_, stored)| stored.as_deref() == Some(reason.as_str()))
+                reason.failures_needed() == 1 || all(&|text| text.reason.as_deref() == Some(reason.as_str()))
             });
-            let texts_fail = all(&|(state, _)| {
-                matches!(
-                    state,
-                    DeliveryState::Undelivered | DeliveryState::Failed | DeliveryState::Suppressed
-                )
-            });
+            // A spam chat's reminders quote the same words, which says nothing about the phone.
+            let is_one_filtered_chat =
+                all(&|text| text.code == Some(FILTERED) && text.chat.is_some() && text.chat == last[0].chat);
+            let texts_fail = !is_one_filtered_chat
+                && all(&|text| {
+                    matches!(
+                        text.state,
+                        DeliveryState::Undelivered | DeliveryState::Failed | DeliveryState::Suppressed
+                    )
+                });
             if !texts_fail && disabled.is_none() {
                 return Ok(());
             }
@@ -247,7 +259,7 @@ async fn recent_statuses(
         .filter(was_sent)
         .order(deliveries::id.desc())
         .limit(i64::try_from(TEXTS_FAIL_AFTER).unwrap_or(i64::MAX))
-        .select((deliveries::state, deliveries::reason))
+        .select((deliveries::state, deliveries::reason, deliveries::code, deliveries::conversation_id))
         .load(conn)
         .await
 }
