@@ -30,7 +30,8 @@ pub struct SelfCheckState {
     pub pushed: AlertLog,
     /// Whether an alert was due, and no channel could send it.
     pub has_unsent_alert: bool,
-    pub emailed_chats: Vec<EmailedChat>,
+    /// Whether the texts that failed in an outage still have to be repeated.
+    pub has_backlog: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,11 +40,12 @@ pub struct Lease {
     pub renewed_at: Timestamp,
 }
 
-/// An urgent chat that admins were emailed about because texts were failing.
+/// A wait that admins were emailed about because texts were failing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EmailedChat {
     pub id: ConversationId,
     pub waiting_since: Option<Timestamp>,
+    pub is_urgent: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -5,10 +5,11 @@ use deskbell_domain::notices::budget::SenderBudget;
 use deskbell_domain::notices::call_limits::CallCapability;
 use deskbell_domain::notices::staff_reachability::ChannelStatus;
 use deskbell_domain::offline_replies::{EmailAudience, SenderKind};
-use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
+use deskbell_domain::{AttemptId, Clock, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 
 use crate::backend::{Store, methods};
 use crate::error::StoreResult;
+use crate::model::conversation::Conversation;
 use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth};
 use crate::model::delivery_claim::{AppliedChange, DeliveryChange, PlanUnreachable};
 use crate::model::settings_and_audit::AuditEntry;
@@ -49,6 +50,10 @@ methods! {
     pub read notice_health(now: Timestamp) -> NoticeHealth => deliveries;
     /// Considers only texts and emails to recipients.
     pub read has_overdue_notice(due_before: Timestamp) -> bool => deliveries;
+    /// The waiting chats that are urgent, or that no text has announced.
+    pub read chats_to_email(now: Timestamp) -> Vec<Conversation> => outage_backlog;
+    /// Texts each recipient about the waiting chats whose latest text to them failed.
+    pub change repeat_failed_notices(clock: &dyn Clock) -> () => outage_backlog;
     pub read staff_channels(now: Timestamp) -> ChannelStatus => staff_reachability;
     /// Whether an urgent chat would notify anyone, as of admin-api's last check.
     pub read can_notify() -> bool => staff_reachability;

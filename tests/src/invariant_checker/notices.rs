@@ -52,11 +52,16 @@ pub(super) fn check_planned(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
             .filter(|transfer| transfer.target == format!("conversation:{id}"))
             .count()
     };
-    // A recipient who opts back in is notified of what they missed.
+    // A recipient is notified of what they missed when they opt back in, or when an outage ends.
     let missed = |id: &Uuid| {
         let of_chat = deliveries.iter().filter(|delivery| delivery.conversation_id == Some(*id));
         of_chat
-            .filter(|delivery| matches!(delivery.reason.as_deref(), Some("recipient_disabled" | "opted_out")))
+            .filter(|delivery| {
+                matches!(
+                    delivery.reason.as_deref(),
+                    Some("recipient_disabled" | "opted_out" | "carrier_refused")
+                )
+            })
             .count()
     };
     let twice = announced

@@ -7,6 +7,7 @@ use deskbell_e2e::{
     Service, Setup, e2e_tests, eventually,
 };
 use deskbell_testkit::{WebhookReceiver, wait_until};
+use deskbell_twilio_sim::{FaultKind, FaultSpec, Operation, Registration};
 use reqwest::Method;
 use serde_json::{Value, json};
 
@@ -21,11 +22,13 @@ const TEXTS_BROKEN: &str = "Deskbell needs attention: Texts";
 const TEXTS_FIXED: &str = "Deskbell problem fixed: Texts";
 const DATABASE_BROKEN: &str = "Deskbell needs attention: Database";
 const DATABASE_FIXED: &str = "Deskbell problem fixed: Database";
+const ROUTINE: &str = "A customer is waiting";
 const URGENT: &str = "URGENT chat: a customer is waiting";
 
 e2e_tests! {
     rotated_token_is_reported_by_email_and_push with setup(),
     lost_twilio_settings_are_an_outage_unless_texts_are_off with setup(),
+    blocked_leads_are_emailed_and_then_texted_in_one_summary with setup(),
 }
 
 /// The self-check starts out slow, because a fast one would report the services that are still starting.
@@ -72,8 +75,9 @@ async fn rotated_token_is_reported_by_email_and_push(deskbell: &mut Deployment) 
     wait_until("the push arrives", SOON, async || deskbell.twilio.pushes(app.device).len() == 1).await;
 
     deskbell.website.start_chat(FirstMessage::new("A quote, please")).await;
+    assert_emails(deskbell, &[TEXTS_BROKEN, ROUTINE]).await;
     deskbell.website.start_chat(FirstMessage::new("Water everywhere").urgent()).await;
-    assert_emails(deskbell, &[TEXTS_BROKEN, URGENT]).await;
+    assert_emails(deskbell, &[TEXTS_BROKEN, ROUTINE, URGENT]).await;
     let urgent = deskbell.smtp.emails().pop().expect("an email was sent").body;
     assert!(urgent.contains("> Water everywhere") && !urgent.contains("quote"), "{urgent}");
 
@@ -81,8 +85,70 @@ async fn rotated_token_is_reported_by_email_and_push(deskbell: &mut Deployment) 
     restart_with_fast_self_check(deskbell).await;
     deskbell.wait_for_texts(OWNER, 2).await;
     deskbell.wait_until_settled().await;
-    assert_emails(deskbell, &[TEXTS_BROKEN, URGENT, TEXTS_FIXED]).await;
+    assert_emails(deskbell, &[TEXTS_BROKEN, ROUTINE, URGENT, TEXTS_FIXED]).await;
     assert!(deskbell.texts_to(OWNER).iter().all(|text| !text.body.contains("Deskbell")), "no stale alert");
+}
+
+async fn blocked_leads_are_emailed_and_then_texted_in_one_summary(deskbell: &mut Deployment) {
+    restart_with_fast_self_check(deskbell).await;
+    let admin = deskbell.admin().await;
+    let start_chat = async |name, state| {
+        let chat = deskbell.website.start_chat(FirstMessage::new("A quote, please").with_name(name)).await;
+        admin.wait_for_delivery_state(&chat, state).await;
+        chat
+    };
+    start_chat("Earlier", "delivered").await;
+    deskbell.twilio.update_account(|account| account.registration = Registration::InReview);
+    start_chat("Ada", "undelivered").await;
+    start_chat("Ben", "undelivered").await;
+    let answered = start_chat("Cleo", "undelivered").await;
+    wait_for_marker(deskbell, "sender_broken").await;
+    deskbell.wait_for_self_checks(11).await;
+    let emails: String = deskbell.smtp.emails().into_iter().map(|email| email.body).collect();
+    assert_eq!(
+        ["Earlier", "Ada", "Ben", "Cleo"].map(|name| emails.matches(name).count()),
+        [0, 1, 1, 1],
+        "{emails}"
+    );
+
+    admin.post(&format!("/api/v1/conversations/{}/close", answered.id), &json!({})).await;
+    deskbell.twilio.update_account(|account| account.registration = Registration::Approved);
+    wait_for_text(deskbell, OWNER, "2 chats waiting").await;
+    deskbell.wait_for_self_checks(ALERT_RUNS).await;
+    let texts = deskbell.texts_to(OWNER);
+    assert!(texts.len() == 5 && texts[4].body.contains("Ada, Ben"), "{texts:#?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn emergency_is_emailed_while_another_process_holds_the_lease() {
+    let deskbell = &mut Deployment::start(Mode::Services, setup().with("TWILIO_AUTH_TOKEN", "wrong")).await;
+    let lease = "jsonb_build_object('holder', gen_random_uuid(), 'renewed_at', now())";
+    let renew = format!(
+        "UPDATE settings SET version = version + 1, value = jsonb_build_object('lease', {lease}) WHERE section = 'self_check'"
+    );
+    restart_with_fast_self_check(deskbell).await;
+    deskbell.wait_for_self_checks(1).await;
+    deskbell.database().execute(&renew).await;
+    deskbell.website.start_chat(FirstMessage::new("I smell gas")).await;
+    wait_until("the admin is emailed", SOON, async || {
+        deskbell.database().execute(&renew).await;
+        deskbell.subjects_to(ADMIN_EMAIL).contains(&URGENT.to_owned())
+    })
+    .await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn emergency_is_emailed_before_twilios_server_errors_count_as_an_outage() {
+    let deskbell = &mut Deployment::start(Mode::Embedded, setup()).await;
+    restart_with_fast_self_check(deskbell).await;
+    for on in [Operation::Create, Operation::List] {
+        deskbell.twilio.inject_fault(FaultSpec { on, ..FaultSpec::new(FaultKind::Error500) });
+    }
+    let chat = deskbell.website.start_chat(FirstMessage::new("I smell gas")).await;
+    deskbell.admin().await.wait_for_delivery_state(&chat, "ambiguous").await;
+    let database = deskbell.database();
+    database.execute(&format!("UPDATE deliveries SET due_at = {}", database.seconds_ago(45))).await;
+    assert_emails(deskbell, &[URGENT]).await;
 }
 
 async fn lost_twilio_settings_are_an_outage_unless_texts_are_off(deskbell: &mut Deployment) {

@@ -12,6 +12,7 @@ pub(crate) mod enqueue;
 pub(crate) mod last_restore;
 pub(crate) mod linked_chats;
 pub(crate) mod lock_due;
+pub(crate) mod outage_backlog;
 pub(crate) mod recipient_activity;
 pub(crate) mod reply_topics;
 pub(crate) mod reschedule;

@@ -1,6 +1,6 @@
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState, TWILIO};
 use deskbell_domain::notices::planner::Planner;
-use deskbell_domain::self_check::{Alert, SelfCheckState};
+use deskbell_domain::self_check::{Alert, EmailedChat, SelfCheckState};
 use deskbell_domain::{Clock, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -16,12 +16,19 @@ use crate::run_query::RunQueryDsl;
 use crate::schema::{self, deliveries};
 
 const SELF_CHECK: &str = "self_check";
+const OUTAGE_EMAILS: &str = "outage_emails";
 const HEARTBEAT: &str = "heartbeat";
 
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 struct HeartbeatSettings {
     url: Option<String>,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+struct OutageEmails {
+    chats: Vec<EmailedChat>,
 }
 
 pub(crate) async fn self_check_state(conn: &mut Conn) -> QueryResult<(SelfCheckState, i64)> {
@@ -35,6 +42,19 @@ pub(crate) async fn save_self_check_state(
     now: Timestamp,
 ) -> QueryResult<Option<i64>> {
     settings::save_section(conn, SELF_CHECK, state, version, now).await
+}
+
+pub(crate) async fn emailed_chats(conn: &mut Conn) -> QueryResult<Vec<EmailedChat>> {
+    Ok(settings::section::<OutageEmails>(conn, OUTAGE_EMAILS).await?.0.chats)
+}
+
+pub(crate) async fn save_emailed_chats(
+    conn: &mut Conn,
+    chats: Vec<EmailedChat>,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let (_, version) = settings::section::<OutageEmails>(conn, OUTAGE_EMAILS).await?;
+    settings::save_section(conn, OUTAGE_EMAILS, &OutageEmails { chats }, version, now).await.map(drop)
 }
 
 pub(crate) async fn enqueue_alert(

@@ -7,7 +7,7 @@ mod alerts;
 mod contacts;
 pub(crate) mod heartbeat;
 mod shared_state;
-mod urgent_chats;
+mod waiting_chats;
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -25,6 +25,7 @@ use self::alerts::Channels;
 use self::contacts::Contacts;
 pub(crate) use self::contacts::check_alert_channels;
 use self::shared_state::SharedState;
+use self::waiting_chats::WaitingChats;
 use crate::state::{AppState, DATABASE_TIMEOUT};
 
 /// An outage, and its end, must last this long to be announced. Finding it can take another five minutes.
@@ -37,6 +38,7 @@ struct SelfCheck {
     app: Arc<AppState>,
     shared: SharedState,
     contacts: Contacts,
+    waiting_chats: WaitingChats,
     /// By subject, so that the brief aftereffects of one outage aren't announced as another.
     failing_runs: HashMap<&'static str, u32>,
     healthy_runs: u32,
@@ -50,6 +52,7 @@ pub(super) fn start(tasks: &mut Tasks, app: &Arc<AppState>, interval: Duration) 
         app: Arc::clone(app),
         shared: SharedState::new(app, interval * CONFIRM_RUNS),
         contacts: Contacts::default(),
+        waiting_chats: WaitingChats::default(),
         failing_runs: HashMap::new(),
         healthy_runs: 0,
         runs_since_diagnostics: 0,
@@ -84,11 +87,12 @@ impl SelfCheck {
         let reportable = outage.as_ref().filter(|_| cause != Some(Cause::DailyLimit));
         self.count_run(reportable);
         // Without the database, every replica sends alerts, because duplicates are better than silence.
-        if matches!(claim, Ok(false)) {
-            return refreshed;
+        let is_standby = matches!(claim, Ok(false));
+        let emailed = self.waiting_chats.email(&self.app, &self.contacts, cause, is_standby).await;
+        if is_standby {
+            return emailed.and(refreshed);
         }
-        let emailed =
-            urgent_chats::email(&self.app, &self.contacts, cause, &mut self.shared.state.emailed_chats).await;
+        let repeated = self.repeat_failed_texts(cause).await;
         let hour = self.contacts.local_hour(self.app.now());
         let diagnosed =
             if cause == Some(Cause::Database) { Ok(()) } else { self.diagnose_if_due(hour).await };
@@ -103,7 +107,19 @@ impl SelfCheck {
             Channels { app: &self.app, contacts: &self.contacts, outage: cause, has_queue: claim.is_ok() };
         let alerted = channels.send_due(situation, &mut self.shared.state).await;
         let saved = bounded(self.shared.save(&self.app)).await.map(drop);
-        alerted.and(emailed).and(diagnosed).and(refreshed).and(saved)
+        alerted.and(emailed).and(repeated).and(diagnosed).and(refreshed).and(saved)
+    }
+
+    /// Queued texts go out by themselves after an outage, but those that expired or were blocked don't.
+    async fn repeat_failed_texts(&mut self, outage: Option<Cause>) -> anyhow::Result<()> {
+        let has_backlog = &mut self.shared.state.has_backlog;
+        if outage.is_some_and(|cause| cause != Cause::Email) {
+            *has_backlog = true;
+        } else if *has_backlog {
+            bounded(self.app.store.repeat_failed_notices(&*self.app.clock)).await?;
+            *has_backlog = false;
+        }
+        Ok(())
     }
 
     fn count_run(&mut self, outage: Option<&Condition>) {
