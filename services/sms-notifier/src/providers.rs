@@ -161,7 +161,7 @@ pub trait SmsProvider: Provider {
     }
 
     /// Lists the calls that weren't forwarded to anyone who picked up; `None` if the provider doesn't respond.
-    async fn unanswered_calls_since(&self, _since: Timestamp) -> Option<Vec<ReceivedCall>> {
+    async fn ended_calls_since(&self, _since: Timestamp) -> Option<Vec<ReceivedCall>> {
         Some(Vec::new())
     }
 

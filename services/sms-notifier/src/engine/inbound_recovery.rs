@@ -80,7 +80,7 @@ impl Engine {
     }
 
     async fn missed_calls(&self, since: Timestamp) -> Result<Option<Vec<ReceivedCall>>, StepError> {
-        let Some(listed) = self.sms.unanswered_calls_since(since).await else { return Ok(None) };
+        let Some(listed) = self.sms.ended_calls_since(since).await else { return Ok(None) };
         let calls = self.unrecorded(listed, |call| &call.sid).await?;
         if calls.is_empty() {
             return Ok(Some(calls));

@@ -174,8 +174,8 @@ impl SmsProvider for Twilio {
         self.list_received(since).await
     }
 
-    async fn unanswered_calls_since(&self, since: Timestamp) -> Option<Vec<ReceivedCall>> {
-        self.list_unanswered_calls(since).await
+    async fn ended_calls_since(&self, since: Timestamp) -> Option<Vec<ReceivedCall>> {
+        self.list_ended_calls(since).await
     }
 
     async fn routes_calls_here(&self) -> Option<bool> {

@@ -1,23 +1,22 @@
-//! Finds missed calls in Twilio's call list. It doesn't say whether a call's webhook failed.
-
-use std::collections::HashSet;
+//! Finds missed calls in Twilio's call list. It doesn't say whether a call's webhook failed, or whether a person or
+//! their voicemail picked up, so every call that Deskbell didn't see counts.
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::incoming_calls::caller_number;
-use deskbell_twilio::{Call, CallStatus, ReadError};
+use deskbell_twilio::{Call, ReadError};
 
 use super::Twilio;
 use super::inbound::{PAGES_MAX, TRUNCATION_OFFSET};
 use crate::providers::ReceivedCall;
 
 impl Twilio {
-    pub(super) async fn list_unanswered_calls(&self, since: Timestamp) -> Option<Vec<ReceivedCall>> {
+    pub(super) async fn list_ended_calls(&self, since: Timestamp) -> Option<Vec<ReceivedCall>> {
         let Some(number) = self.call_number.as_ref().filter(|_| self.callback_base.is_some()) else {
             return Some(Vec::new());
         };
         let day = jiff::Timestamp::from_microsecond(since.as_micros()).ok()?;
         let calls = empty_if_forbidden(self.client.list_calls_since(day, PAGES_MAX).await)?;
-        Some(unanswered(&calls, number).filter(|call| call.received_at >= since).collect())
+        Some(ended(&calls, number).filter(|call| call.received_at >= since).collect())
     }
 
     pub(super) async fn has_our_voice_webhook(&self) -> Option<bool> {
@@ -42,18 +41,13 @@ fn empty_if_forbidden<T: Default>(response: Result<T, ReadError>) -> Option<T> {
     }
 }
 
-fn unanswered(calls: &[Call], number: &str) -> impl Iterator<Item = ReceivedCall> {
-    let answered: HashSet<&String> = calls
-        .iter()
-        .filter(|call| call.status == CallStatus::Completed)
-        .filter_map(|call| call.parent_call_sid.as_ref())
-        .collect();
+fn ended(calls: &[Call], number: &str) -> impl Iterator<Item = ReceivedCall> {
     calls
         .iter()
         .filter(move |call| {
             call.direction.as_deref() == Some("inbound") && call.to.as_deref() == Some(number)
         })
-        .filter(move |call| call.from != call.to && call.status.has_ended() && !answered.contains(&call.sid))
+        .filter(move |call| call.from != call.to && call.status.has_ended())
         .filter_map(|call| {
             let caller = call.from.as_deref().and_then(caller_number);
             Some(ReceivedCall {
@@ -67,10 +61,12 @@ fn unanswered(calls: &[Call], number: &str) -> impl Iterator<Item = ReceivedCall
 
 #[cfg(test)]
 mod tests {
+    use deskbell_twilio::CallStatus;
+
     use super::*;
 
     #[test]
-    fn only_ended_calls_that_no_one_picked_up_are_missed() {
+    fn ended_calls_count_even_if_the_fallback_connected_them() {
         const NUMBER: &str = "+15005550006";
         let inbound = |sid: &str| Call {
             sid: sid.to_owned(),
@@ -89,14 +85,14 @@ mod tests {
         };
         let calls = [
             inbound("error message"),
-            inbound("answered"),
-            dialed("answered", CallStatus::Completed),
+            inbound("voicemail"),
+            dialed("voicemail", CallStatus::Completed),
             inbound("rang out"),
             dialed("rang out", CallStatus::NoAnswer),
             Call { status: CallStatus::Ringing, ..inbound("ringing") },
             Call { to: Some("+15005550007".to_owned()), ..inbound("other number") },
         ];
-        let missed: Vec<_> = unanswered(&calls, NUMBER).map(|call| call.sid).collect();
-        assert_eq!(missed, ["error message", "rang out"]);
+        let missed: Vec<_> = ended(&calls, NUMBER).map(|call| call.sid).collect();
+        assert_eq!(missed, ["error message", "voicemail", "rang out"]);
     }
 }
