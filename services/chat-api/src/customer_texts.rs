@@ -30,21 +30,42 @@ use crate::state::AppState;
 use crate::store_message::{IncomingMessage, StoredMessage, append};
 use crate::urgent_chat_limits::Source;
 
-const BATCH_SIZE: i64 = 100;
+/// The queue is reread after each batch, so this is the most that a new text waits behind.
+const BATCH_SIZE: usize = 10;
+const BATCHES_PER_RUN: usize = 10;
+/// How much of a backlog is searched for emergencies.
+const LOOK_AHEAD: i64 = 200;
 
 /// A failed text blocks only later texts from the same sender.
 pub(crate) async fn process_batch(state: &AppState) -> Result<(), Problem> {
     let mut result = Ok(());
     let mut failed_senders = HashSet::new();
-    for text in run_query(state.store.inbound_texts(state.clock.now(), BATCH_SIZE)).await? {
-        if !failed_senders.contains(&text.phone)
-            && let Err(problem) = process_text(state, &text).await
-        {
-            failed_senders.insert(text.phone);
-            result = Err(problem);
+    for _ in 0..BATCHES_PER_RUN {
+        let mut texts = run_query(state.store.inbound_texts(state.clock.now(), LOOK_AHEAD)).await?;
+        texts.retain(|text| !failed_senders.contains(&text.phone));
+        let has_backlog = texts.len() > BATCH_SIZE;
+        if has_backlog {
+            put_urgent_senders_first(state, &mut texts);
+        }
+        for text in texts.into_iter().take(BATCH_SIZE) {
+            if !failed_senders.contains(&text.phone)
+                && let Err(problem) = process_text(state, &text).await
+            {
+                failed_senders.insert(text.phone);
+                result = Err(problem);
+            }
+        }
+        if !has_backlog {
+            break;
         }
     }
     result
+}
+
+fn put_urgent_senders_first(state: &AppState, texts: &mut [InboundText]) {
+    let urgent = texts.iter().filter(|text| urgency(state, text, None).is_some());
+    let senders: HashSet<String> = urgent.map(|text| text.phone.clone()).collect();
+    texts.sort_by_key(|text| !senders.contains(&text.phone));
 }
 
 async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Problem> {

@@ -14,6 +14,7 @@ use serde_json::{Value, json};
 use crate::offline_replies::enable_offline_replies;
 use crate::opt_outs::BORIS;
 use crate::reply_side_effects::wait_for_text;
+use crate::sms_replies::sms;
 use crate::uptime_status::status;
 
 /// With the five minutes that it can take to notice an outage, this makes the promised fifteen.
@@ -276,4 +277,27 @@ async fn heartbeat_url_is_tested_and_pinged_only_while_healthy() {
     assert_eq!(monitor.requests().len(), pings);
     deskbell.start_all().await;
     wait_until("the pings resume", SOON, async || monitor.requests().len() > pings).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn urgent_and_new_texts_go_ahead_of_a_backlog() {
+    let deskbell = &mut Deployment::start(Mode::Services, setup()).await;
+    deskbell.kill9(Service::ChatApi);
+    for number in 10..25 {
+        deskbell.twilio.receive(sms(&format!("+141555502{number}"), "A quote, please")).await.unwrap();
+    }
+    for body in ["This is Boris", "I smell gas"] {
+        deskbell.twilio.receive(sms(BORIS, body)).await.unwrap();
+    }
+    let database = deskbell.database();
+    database.execute("UPDATE customer_texts SET received_at = received_at - interval '10 minutes'").await;
+    deskbell.twilio.receive(sms("+14155550299", "Are you open?")).await.unwrap();
+    deskbell.start_all().await;
+    wait_until("the queue is empty", EVENTUALLY, async || database.count("customer_texts").await == 0).await;
+    let first = "FROM (SELECT * FROM messages WHERE author = 'visitor' ORDER BY created_at LIMIT 3) AS first";
+    let rows: Vec<Value> = database.rows("'body', body", first).await;
+    assert_eq!(
+        Vec::from_iter(rows.iter().map(|row| &row["body"])),
+        ["This is Boris", "I smell gas", "Are you open?"]
+    );
 }

@@ -62,11 +62,20 @@ pub(crate) async fn inbound_texts(
 ) -> QueryResult<Vec<InboundText>> {
     // A later due time was set by a clock that ran ahead.
     let upcoming = (now.plus(Duration::from_micros(1)), now.plus(CALL_TIME_LIMIT + CLOCK_SKEW_MAX));
+    // After an outage, someone who is writing now goes ahead of the backlog. Their own texts stay in order.
+    let recent = diesel::alias!(customer_texts as recent);
+    let active_senders = recent
+        .filter(recent.field(customer_texts::received_at).gt(now.minus(Duration::from_mins(1))))
+        .select(recent.field(customer_texts::phone));
     customer_texts::table
         .filter(
             customer_texts::due_at.is_null().or(customer_texts::due_at.not_between(upcoming.0, upcoming.1)),
         )
-        .order((customer_texts::received_at, customer_texts::id))
+        .order((
+            customer_texts::phone.ne_all(active_senders),
+            customer_texts::received_at,
+            customer_texts::id,
+        ))
         .limit(limit)
         .select(InboundText::as_select())
         .load(conn)
