@@ -1,4 +1,4 @@
-/** Offers push notifications and email while texts can't be delivered. */
+/** Offers push notifications and email for when texts can't be delivered. */
 
 import type { Me } from "@deskbell/core/api/types.ts";
 import { useQuery } from "@tanstack/react-query";
@@ -28,6 +28,24 @@ export function OtherChannels({ me, recipients }: { me: Me; recipients: readonly
       </p>
       {canEmail && own && <EmailMe recipient={own} address={own.email ?? me.email} />}
       {canEmail === false && <EmailConnection onSaved={emailMe} />}
+    </Section>
+  );
+}
+
+export function OutageAlerts({ me }: { me: Me }) {
+  const canEmail = useQuery(sendersQuery).data?.can_mail;
+  return (
+    <Section
+      title="Outage alerts"
+      text="If your Twilio balance runs out or texts fail, Deskbell can't text you about it."
+    >
+      {canEmail && <p>We'll email {me.email} about the problem and each waiting customer.</p>}
+      {canEmail === false && (
+        <>
+          <p>Connect email, and we'll tell you about the problem and each waiting customer.</p>
+          <EmailConnection />
+        </>
+      )}
     </Section>
   );
 }

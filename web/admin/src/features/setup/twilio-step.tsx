@@ -1,4 +1,4 @@
-/** Connects Twilio, and offers other channels until texts work. */
+/** Connects Twilio, and offers other channels for when texts don't work. */
 
 import type { Me } from "@deskbell/core/api/types.ts";
 import { useQuery } from "@tanstack/react-query";
@@ -8,7 +8,7 @@ import { textingQuery } from "../connections/queries.ts";
 import { TwilioConnection } from "../connections/twilio-connection.tsx";
 import { settingsQuery } from "../notifications/queries.ts";
 import type { Recipient } from "../notifications/types.ts";
-import { OtherChannels } from "./other-channels.tsx";
+import { OtherChannels, OutageAlerts } from "./other-channels.tsx";
 import styles from "./page.module.css";
 
 interface Props {
@@ -25,6 +25,7 @@ export function TwilioStep({ me, recipients, onDone }: Props) {
       <TwilioConnection />
       <CarrierTerms />
       {setup && !canText && <OtherChannels me={me} recipients={recipients} />}
+      {canText && <OutageAlerts me={me} />}
       <div className={styles.actions}>
         <Button variant={setup?.connected ? "primary" : "quiet"} onClick={onDone}>
           {setup?.connected ? "Continue" : "Skip for now"}

@@ -1,6 +1,7 @@
 /** Reads setup progress from the settings, so a skipped step never counts as complete. */
 import { useQuery } from "@tanstack/react-query";
-import { recipientsQuery, sendersQuery, settingsQuery } from "../notifications/queries.ts";
+import { isText } from "../notifications/channel.ts";
+import { recipientsQuery, sendersQuery, settingsQuery, testQuery } from "../notifications/queries.ts";
 import { useTestNotification } from "../notifications/send-test/use-test-notification.ts";
 import { routingQuery } from "../on-call/queries.ts";
 import { installationsQuery } from "../widget-settings/queries.ts";
@@ -15,14 +16,15 @@ export function useProgress(isLoggedIn: boolean): Progress | undefined {
   const recipients = useQuery({ ...recipientsQuery, ...options }).data;
   const senders = useQuery({ ...sendersQuery, ...options }).data;
   const websites = useQuery({ ...installationsQuery, ...options }).data?.installations;
-  const test = useTestNotification();
+  const { last } = useTestNotification();
+  const test = useQuery({ ...testQuery(last?.eventId ?? "", last?.startedAt ?? 0), enabled: last !== null });
   if (isLoggedIn && !(settings && routing && recipients && senders)) return undefined;
   return {
     account: isLoggedIn,
     phone: Boolean(recipients?.length),
     hours: Boolean(settings && routing && hasNightSettings(settings, routing)),
     twilio: Boolean(senders?.can_text),
-    test: Boolean(senders?.can_text && test.last),
+    test: Boolean(test.data?.deliveries.some((sent) => isText(sent) && sent.step === "delivered")),
     website: Boolean(websites?.length),
   };
 }
