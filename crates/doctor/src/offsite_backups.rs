@@ -49,6 +49,15 @@ fn evaluate(status: &OffsiteStatus, now: Timestamp) -> Check {
             "The last attempt failed: {error}. The next successful upload clears this. {GUIDE}"
         ));
     }
+    if let Some(skipped) = status.first_skipped.as_ref().filter(|_| check.status == Status::Ok) {
+        return Check::warning(
+            Subject::OffsiteBackup,
+            format!("{}, but some files couldn't be read", check.title),
+        )
+        .with_remedy(format!(
+            "The first was {skipped}. Check its permissions, and that the bucket doesn't archive old files."
+        ));
+    }
     match check.status {
         Status::Ok if status.other_folders.is_empty() => check,
         Status::Ok => check.with_remedy(format!(

@@ -23,7 +23,7 @@ pub use deskbell_media::{MediaRejection, SUPPORTS_HEIC};
 pub use error::FileError;
 pub use network_limits::{NetworkLimits, NetworkUpload};
 pub use sanitize::{Expected, PreparedFile};
-pub use storage::{Listing, Storage};
+pub use storage::{Listing, Storage, with_retries};
 pub use upload::{FileBytes, SpooledFile, Upload};
 
 const SWEEP_BATCH_SIZE: i64 = 200;

@@ -1,6 +1,7 @@
 //! Blob storage, backed by a local folder or an S3 bucket.
 
 mod bucket;
+mod bucket_errors;
 mod folder;
 
 use std::fs::File;
@@ -15,6 +16,7 @@ use futures_util::stream::BoxStream;
 
 use bucket::Bucket;
 pub use bucket::Listing;
+pub use bucket_errors::with_retries;
 
 pub type ByteStream = BoxStream<'static, io::Result<Bytes>>;
 
@@ -68,9 +70,7 @@ impl Storage {
     pub async fn copy(&self, name: &str, source: File, length: u64) -> io::Result<()> {
         match &self.0 {
             Backend::Folder(path) => folder::write(path.join(name), source).await,
-            Backend::Bucket(bucket) => {
-                bucket.write_stream(name, folder::stream(source, 0..length), length).await
-            }
+            Backend::Bucket(bucket) => bucket.write_file(name, source, length).await,
         }
     }
 

@@ -10,7 +10,7 @@ use deskbell_store::model::offsite_backup::StoredFile;
 
 use crate::DAYS_KEPT;
 use crate::manifest::{Checksum, Folder};
-use crate::transfer::{Staged, is_intact};
+use crate::transfer::{Staged, is_intact, reason_to_skip};
 
 pub(crate) struct AttachmentUpload<'a> {
     pub(crate) from: Option<&'a Storage>,
@@ -22,6 +22,7 @@ pub(crate) struct AttachmentUpload<'a> {
     /// From the previous manifest.
     pub(crate) known: BTreeMap<String, Checksum>,
     pub(crate) now: Timestamp,
+    pub(crate) skipped: &'a mut Vec<String>,
 }
 
 impl AttachmentUpload<'_> {
@@ -47,18 +48,30 @@ impl AttachmentUpload<'_> {
         let key = self.folder.files() + name;
         let is_listed = self.listed.get(name) == Some(&bytes);
         if let Some(known) = self.known.remove(name).filter(|_| is_listed)
-            && (!self.is_due_for_check(&known) || is_intact(self.bucket, &key, &known).await?)
+            && (!self.is_due_for_check(&known) || self.has_good_copy(&key, &known).await)
         {
             return Ok(Some(known));
         }
         let Some(from) = self.from else { return Ok(None) };
         let temp_file = tempfile::tempfile_in(self.temp_folder)?;
-        let Some(staged) = Staged::fetch(from, name, bytes, temp_file).await? else { return Ok(None) };
+        let staged = match Staged::fetch(from, name, bytes, temp_file).await {
+            Ok(Some(staged)) => staged,
+            Ok(None) => return Ok(None),
+            Err(error) => {
+                self.skipped.push(reason_to_skip(self.bucket, name, error).await?);
+                return Ok(None);
+            }
+        };
         // An interrupted backup may have uploaded it.
-        if is_listed && is_intact(self.bucket, &key, &staged.checksum).await? {
+        if is_listed && self.has_good_copy(&key, &staged.checksum).await {
             return Ok(Some(staged.checksum));
         }
         staged.store(self.bucket, &key).await.map(Some)
+    }
+
+    /// A copy that can't be read, such as an archived one, is replaced.
+    async fn has_good_copy(&self, key: &str, checksum: &Checksum) -> bool {
+        is_intact(self.bucket, key, checksum).await.unwrap_or(false)
     }
 
     /// Every backup relies on the same copy, so each is read back once a month.

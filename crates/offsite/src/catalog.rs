@@ -29,8 +29,8 @@ pub struct Backup {
 pub struct Catalog {
     /// Each database's backups, oldest first.
     pub backups: Vec<Backup>,
-    /// The IDs of backups whose manifests can't be read.
-    pub damaged: Vec<String>,
+    /// The IDs of backups whose manifests can't be read, each with the reason.
+    pub unreadable: Vec<String>,
 }
 
 impl Entry {
@@ -61,11 +61,10 @@ impl OffsiteBackups {
         let mut catalog = Catalog::default();
         for folder in self.folders().await? {
             for entry in self.entries(&folder).await? {
-                match self.manifest(&entry).await? {
-                    Some(Manifest { created_at, format, chats, .. }) => {
-                        catalog.backups.push(Backup { entry, created_at, format, chats });
-                    }
-                    None => catalog.damaged.push(entry.id()),
+                if let Some(Manifest { created_at, format, chats, .. }) =
+                    self.manifest_or_skip(&entry, &mut catalog.unreadable).await?
+                {
+                    catalog.backups.push(Backup { entry, created_at, format, chats });
                 }
             }
         }
@@ -85,11 +84,24 @@ impl OffsiteBackups {
         Ok(entries.collect())
     }
 
-    /// `None` if it's damaged.
-    pub(crate) async fn manifest(&self, entry: &Entry) -> io::Result<Option<Manifest>> {
-        let mut json = Vec::new();
+    pub(crate) async fn manifest(&self, entry: &Entry) -> io::Result<Manifest> {
         let bytes = entry.manifest_bytes.min(MANIFEST_BYTES_MAX);
-        transfer::read(&self.bucket, &entry.folder.manifest(&entry.name), bytes, &mut json).await?;
-        Ok(Manifest::parse(&json))
+        let json = transfer::read_to_memory(&self.bucket, &entry.folder.manifest(&entry.name), bytes).await?;
+        Manifest::parse(&json).ok_or_else(|| io::Error::other("its manifest is DAMAGED"))
+    }
+
+    /// One that's damaged or archived must not block the other backups.
+    pub(crate) async fn manifest_or_skip(
+        &self,
+        entry: &Entry,
+        skipped: &mut Vec<String>,
+    ) -> io::Result<Option<Manifest>> {
+        match self.manifest(entry).await {
+            Ok(manifest) => Ok(Some(manifest)),
+            Err(error) => {
+                skipped.push(transfer::reason_to_skip(&self.bucket, &entry.id(), error).await?);
+                Ok(None)
+            }
+        }
     }
 }

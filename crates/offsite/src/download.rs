@@ -11,14 +11,14 @@ use deskbell_runtime::disk_space::SpaceCheckedWriter;
 use flate2::read::GzDecoder;
 
 use crate::manifest::Checksum;
-use crate::transfer::{Staged, is_intact};
+use crate::transfer::{Staged, is_intact, reason_to_skip};
 use crate::{Backup, OffsiteBackups};
 
 const DAMAGED: &str = "this backup is damaged; choose an earlier one with --backup";
 
 impl OffsiteBackups {
-    /// Writes the database to a new file, and adds the attachments to `files`. Returns the names of damaged
-    /// attachments, which aren't worth losing the chats for.
+    /// Writes the database to a new file, and adds the attachments to `files`. Returns the names of damaged or
+    /// unreadable attachments, which aren't worth losing the chats for.
     pub async fn download(
         &self,
         backup: &Backup,
@@ -26,7 +26,7 @@ impl OffsiteBackups {
         files: Option<&Storage>,
     ) -> anyhow::Result<Vec<String>> {
         let entry = &backup.entry;
-        let manifest = self.manifest(entry).await?.context(DAMAGED)?;
+        let manifest = self.manifest(entry).await?;
         let to = std::path::absolute(to)?;
         let temp_folder = to.parent().context("specify a file")?;
         let database =
@@ -39,13 +39,14 @@ impl OffsiteBackups {
             if is_intact(files, &name, &checksum).await? {
                 continue;
             }
-            let Some(staged) = self.fetch(&(entry.folder.files() + &name), &checksum, temp_folder).await?
-            else {
-                damaged.push(name);
-                continue;
-            };
-            files.prepare()?;
-            staged.store(files, &name).await?;
+            match self.fetch(&(entry.folder.files() + &name), &checksum, temp_folder).await {
+                Ok(Some(staged)) => {
+                    files.prepare()?;
+                    staged.store(files, &name).await?;
+                }
+                Ok(None) => damaged.push(format!("{name} (it's missing or damaged)")),
+                Err(error) => damaged.push(reason_to_skip(&self.bucket, &name, error).await?),
+            }
         }
 
         let file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&to);

@@ -21,11 +21,11 @@ pub use catalog::{Backup, Catalog};
 pub use manifest::Format;
 pub use upload::{Source, Uploaded};
 
-use std::fmt;
+use std::{fmt, io};
 
 use anyhow::{Context as _, ensure};
 use deskbell_domain::{FileId, SystemClock};
-use deskbell_files::Storage;
+use deskbell_files::{Storage, with_retries};
 use deskbell_runtime::settings::{Bucket, FileLocation};
 
 /// Backups are kept for this many of the days that have any.
@@ -46,12 +46,20 @@ impl OffsiteBackups {
     pub async fn probe(&self) -> anyhow::Result<()> {
         let name = FileId::mint(&SystemClock).to_string();
         let key = format!("probes/{name}");
-        self.bucket.write(&key, vec![0]).await.context("couldn't write")?;
+        self.write(&key, &[0]).await.context("couldn't write")?;
         let listed = self.bucket.list("probes/").await.context("couldn't list");
-        let read = transfer::read(&self.bucket, &key, 1, std::io::sink()).await.context("couldn't read");
-        self.bucket.delete(&key).await.context("couldn't delete")?;
-        ensure!(listed?.sizes.contains_key(&name) && read?.is_some(), "a test file went missing");
+        let read = transfer::read_to_memory(&self.bucket, &key, 1).await.context("couldn't read");
+        self.delete(&key).await.context("couldn't delete")?;
+        ensure!(listed?.sizes.contains_key(&name) && read? == [0], "a test file went missing");
         Ok(())
+    }
+
+    async fn write(&self, key: &str, bytes: &[u8]) -> io::Result<()> {
+        with_retries(|| self.bucket.write(key, bytes.to_vec())).await
+    }
+
+    async fn delete(&self, key: &str) -> io::Result<()> {
+        with_retries(|| self.bucket.delete(key)).await
     }
 }
 

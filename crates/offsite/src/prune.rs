@@ -14,18 +14,19 @@ impl OffsiteBackups {
         newest: &Entry,
         earlier: &[Entry],
         mut unused: Vec<String>,
+        skipped: &mut Vec<String>,
     ) -> io::Result<()> {
         let folder = &newest.folder;
         let (expired, kept) = earlier.split_at(count_expired(newest, earlier));
         for entry in expired {
-            self.bucket.delete(&folder.manifest(&entry.name)).await?;
+            self.delete(&folder.manifest(&entry.name)).await?;
         }
         for object in self.bucket.list(&folder.databases()).await?.sizes.keys() {
             if let Some(name) = BackupName::parse(object, ".gz")
                 && name < newest.name
                 && kept.iter().all(|entry| entry.name != name)
             {
-                self.bucket.delete(&folder.database(&name)).await?;
+                self.delete(&folder.database(&name)).await?;
             }
         }
         unused.retain(|name| is_attachment(name));
@@ -33,12 +34,12 @@ impl OffsiteBackups {
             if unused.is_empty() {
                 break;
             }
-            // A damaged manifest may list any of them.
-            let Some(manifest) = self.manifest(entry).await? else { return Ok(()) };
+            // An unreadable manifest may list any of them.
+            let Some(manifest) = self.manifest_or_skip(entry, skipped).await? else { return Ok(()) };
             unused.retain(|name| !manifest.files.contains_key(name));
         }
         for name in unused {
-            self.bucket.delete(&(folder.files() + &name)).await?;
+            self.delete(&(folder.files() + &name)).await?;
         }
         Ok(())
     }

@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::{self, ErrorKind, Seek as _, Write};
 
 use anyhow::ensure;
-use deskbell_files::Storage;
+use deskbell_files::{Storage, with_retries};
 use deskbell_runtime::disk_space::SpaceCheckedWriter;
 use flate2::Compression;
 use flate2::write::GzEncoder;
@@ -27,7 +27,11 @@ impl Staged {
         bytes: u64,
         mut file: File,
     ) -> io::Result<Option<Self>> {
-        let checksum = read(from, name, bytes, SpaceCheckedWriter(&file)).await?;
+        let download = || async {
+            (&file).rewind()?;
+            read(from, name, bytes, SpaceCheckedWriter(&file)).await
+        };
+        let checksum = with_retries(download).await?;
         file.rewind()?;
         Ok(checksum.map(|checksum| Self { file, checksum }))
     }
@@ -44,23 +48,40 @@ impl Staged {
 
     /// Writes the object and reads it back.
     pub(crate) async fn store(self, to: &Storage, name: &str) -> anyhow::Result<Checksum> {
-        to.copy(name, self.file, self.checksum.bytes).await?;
+        let upload = || async {
+            (&self.file).rewind()?;
+            to.copy(name, self.file.try_clone()?, self.checksum.bytes).await
+        };
+        with_retries(upload).await?;
         ensure!(is_intact(to, name, &self.checksum).await?, "{name} was damaged while being stored");
         Ok(self.checksum)
     }
 }
 
 pub(crate) async fn is_intact(storage: &Storage, name: &str, expected: &Checksum) -> io::Result<bool> {
-    Ok(read(storage, name, expected.bytes, io::sink()).await?.as_ref() == Some(expected))
+    Ok(with_retries(|| read(storage, name, expected.bytes, io::sink())).await?.as_ref() == Some(expected))
+}
+
+/// Reads a small object. It's incomplete if it's missing or too short.
+pub(crate) async fn read_to_memory(from: &Storage, name: &str, bytes: u64) -> io::Result<Vec<u8>> {
+    let download = || async {
+        let mut contents = Vec::new();
+        read(from, name, bytes, &mut contents).await?;
+        Ok(contents)
+    };
+    with_retries(download).await
+}
+
+/// Explains why one object is skipped. Fails instead if the disk is full or the whole bucket is unavailable.
+pub(crate) async fn reason_to_skip(bucket: &Storage, name: &str, error: io::Error) -> io::Result<String> {
+    if error.kind() == ErrorKind::StorageFull || bucket.list("").await.is_err() {
+        return Err(error);
+    }
+    Ok(format!("{name} ({error})"))
 }
 
 /// `None` if the object is missing or too short.
-pub(crate) async fn read(
-    from: &Storage,
-    name: &str,
-    bytes: u64,
-    to: impl Write,
-) -> io::Result<Option<Checksum>> {
+async fn read(from: &Storage, name: &str, bytes: u64, to: impl Write) -> io::Result<Option<Checksum>> {
     if bytes == 0 {
         return Ok(None);
     }

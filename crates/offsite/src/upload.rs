@@ -35,8 +35,10 @@ pub struct Uploaded {
     pub id: String,
     pub chats: i64,
     pub attachments: usize,
-    /// Attachments that the database lists, but the server no longer has.
+    /// Attachments that the database lists, but the server can't provide.
     pub missing_attachments: usize,
+    /// The attachments and earlier manifests that couldn't be read, each with the reason.
+    pub skipped: Vec<String>,
 }
 
 impl OffsiteBackups {
@@ -75,8 +77,9 @@ impl OffsiteBackups {
     ) -> anyhow::Result<Uploaded> {
         let folder = Folder::for_epoch(&source.store.epoch().await?);
         let earlier = self.entries(&folder).await?;
+        let mut skipped = Vec::new();
         let previous = match earlier.last() {
-            Some(entry) => self.manifest(entry).await?,
+            Some(entry) => self.manifest_or_skip(entry, &mut skipped).await?,
             None => None,
         };
         let name = BackupName::after(earlier.last().map(|entry| &entry.name), now);
@@ -94,6 +97,7 @@ impl OffsiteBackups {
             listed: &listed,
             known: previous.map(|manifest| manifest.files).unwrap_or_default(),
             now,
+            skipped: &mut skipped,
         };
         let files = attachments.run(&stored_files).await?;
         listed.retain(|name, _| !files.contains_key(name));
@@ -103,21 +107,23 @@ impl OffsiteBackups {
         let json =
             serde_json::to_vec(&Manifest { created_at: now, format: source.format, chats, database, files })?;
         let entry = Entry { folder, name, manifest_bytes: json.len() as u64 };
-        self.bucket.write(&entry.folder.manifest(&entry.name), json).await?;
-        ensure!(self.manifest(&entry).await?.is_some(), "the manifest was damaged while being stored");
+        self.write(&entry.folder.manifest(&entry.name), &json).await?;
+        self.manifest(&entry).await.context("couldn't read the new backup")?;
         status.uploaded_at = Some(now);
         status.destination = self.url_of(&entry.folder);
 
         let others = self.folders().await?.into_iter().filter(|other| *other != entry.folder);
         status.other_folders = others.map(|other| other.0).collect();
-        self.prune(&entry, &earlier, listed.into_keys().collect())
+        self.prune(&entry, &earlier, listed.into_keys().collect(), &mut skipped)
             .await
             .context("the backup was uploaded, but old ones couldn't be deleted")?;
+        status.first_skipped = skipped.first().cloned();
         Ok(Uploaded {
             id: entry.id(),
             chats,
             attachments,
             missing_attachments: stored_files.len() - attachments,
+            skipped,
         })
     }
 }

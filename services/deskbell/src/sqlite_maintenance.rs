@@ -99,6 +99,7 @@ async fn upload_if_due(OffsiteJob { backups, source }: &OffsiteJob) -> anyhow::R
     let uploaded = backups.upload(source, now).await?;
     tracing::info!(
         missing_attachments = uploaded.missing_attachments,
+        unreadable_files = uploaded.skipped.len(),
         "uploaded backup {} to {backups}",
         uploaded.id
     );

@@ -9,7 +9,7 @@ use deskbell_files::Storage;
 use deskbell_offsite::{Format, OffsiteBackups, Source};
 use deskbell_runtime::settings::{Bucket, FileLocation};
 use deskbell_store::{Store, StoreOptions};
-use deskbell_testkit::{S3Server, TcpProxy, on_small_disk, wait_until};
+use deskbell_testkit::{S3Fault, S3Server, on_small_disk, start_s3_proxy, wait_until};
 use serde_json::Value;
 
 use crate::attachments::{download, first_url, start_chat_with_photo};
@@ -110,6 +110,12 @@ impl Site {
         }
     }
 
+    /// The endpoint ends in the bucket's name, as Cloudflare R2 shows it.
+    async fn fail_requests(&mut self, choose: impl FnMut(&str) -> Option<S3Fault> + Send + 'static) {
+        let url = start_s3_proxy(&self.s3.url, choose).await;
+        self.deskbell.set_env("DESKBELL__BACKUP__S3_ENDPOINT", &format!("{url}/backups/"));
+    }
+
     fn restore_first_backup(&self) -> Result<String, String> {
         let list = self.deskbell.run(&["restore", URL, "--list"])?;
         let id =
@@ -167,9 +173,7 @@ async fn empty_new_server_neither_prunes_nor_hides_good_backups() {
 async fn interrupted_upload_and_damaged_objects_cost_no_good_backup() {
     let Some(mut site) = Site::new().await else { return };
     let before = site.contents().await;
-    let proxy = TcpProxy::start(&site.s3.url).await;
-    proxy.break_after(8_000);
-    site.deskbell.set_env("DESKBELL__BACKUP__S3_ENDPOINT", &proxy.url());
+    site.fail_requests(|request| request.starts_with("PUT").then_some(S3Fault::CutOff)).await;
     site.deskbell.run(&["backup", "--upload"]).unwrap_err();
     assert_eq!(site.keys("manifests").await.len(), 1);
     site.deskbell.set_env("DESKBELL__BACKUP__S3_ENDPOINT", &site.s3.url);
@@ -185,7 +189,7 @@ async fn interrupted_upload_and_damaged_objects_cost_no_good_backup() {
 
     site.damage("files").await;
     site.lose_disk();
-    assert!(site.restore_first_backup().unwrap().contains("skipped the damaged attachment"));
+    assert!(site.restore_first_backup().unwrap().contains("it's missing or damaged"));
     assert_eq!(site.contents().await.0, before.0);
 }
 
@@ -228,4 +232,42 @@ async fn full_disk_fails_cleanly() {
         assert_eq!(site.contents().await, before);
     })
     .await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn backup_and_restore_finish_while_requests_keep_failing() {
+    const BUSY: S3Fault = S3Fault::Error { status: 503, message: "Try again" };
+    const LOCKED: S3Fault = S3Fault::Error { status: 400, message: "Object Lock needs a checksum" };
+    let Some(mut site) = Site::new().await else { return };
+    let before = site.contents().await;
+    for (every, fault) in [(2, BUSY), (2, S3Fault::CutOff), (10, BUSY)] {
+        let mut count = 0;
+        site.fail_requests(move |request| {
+            count += 1;
+            let lacks_checksum = request.starts_with("PUT") && !request.contains("content-md5: ");
+            if lacks_checksum { Some(LOCKED) } else { (count % every == 0).then_some(fault) }
+        })
+        .await;
+        let uploaded = site.deskbell.run(&["backup", "--upload"]).unwrap();
+        site.lose_disk();
+        let output = uploaded + &site.deskbell.run(&["restore", URL]).unwrap();
+        assert!(!output.contains("couldn't read"), "{output}");
+        assert_eq!(site.contents().await, before);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn archived_objects_are_reported_and_block_nothing() {
+    const ARCHIVED: S3Fault = S3Fault::Error { status: 403, message: "It's in the archive" };
+    let Some(mut site) = Site::new().await else { return };
+    let before = site.contents().await;
+    site.fail_requests(|request| request.contains("manifests/000001").then_some(ARCHIVED)).await;
+    assert!(site.deskbell.run(&["backup", "--upload"]).unwrap().contains("in the archive"));
+    assert!(site.deskbell.run(&["doctor"]).unwrap().contains("some files couldn't be read"));
+
+    let is_archived = |request: &str| request.contains("manifests/000001") || request.contains(".full?");
+    site.fail_requests(move |request| is_archived(request).then_some(ARCHIVED)).await;
+    site.lose_disk();
+    assert_eq!(site.deskbell.run(&["restore", URL]).unwrap().matches("in the archive").count(), 2);
+    assert_eq!(site.contents().await.0, before.0);
 }

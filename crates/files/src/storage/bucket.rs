@@ -1,20 +1,24 @@
 //! S3-compatible storage. The bucket stays private: presigned URLs never leave this module.
 
 use std::collections::BTreeMap;
+use std::fs::File;
 use std::ops::Range;
 use std::time::Duration;
 use std::{fmt, io};
 
+use base64::prelude::{BASE64_STANDARD, Engine as _};
 use deskbell_runtime::settings;
-use futures_util::{StreamExt as _, stream};
+use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use md5::{Digest as _, Md5};
 use reqwest::header::{CONTENT_LENGTH, RANGE};
 use reqwest::redirect::Policy;
-use reqwest::{Body, Client, RequestBuilder, Response, StatusCode};
+use reqwest::{Body, Client, RequestBuilder};
 use rusty_s3::actions::{ListObjectsV2, ListObjectsV2Response};
 use rusty_s3::{Credentials, S3Action as _, UrlStyle};
 use secrecy::ExposeSecret as _;
 
-use super::ByteStream;
+use super::bucket_errors::{send, transport_error, with_retries};
+use super::{ByteStream, folder};
 
 /// Allows for several minutes of clock skew.
 const SIGNATURE_TTL: Duration = Duration::from_secs(15 * 60);
@@ -27,6 +31,9 @@ const BYTES_PER_SECOND_MIN: u64 = 250_000;
 /// Up to a million objects.
 const LIST_PAGES_MAX: usize = 1_000;
 const LIST_PAGE_BYTES_MAX: usize = 4_000_000;
+
+const S3_NAMESPACE: &str = "http://s3.amazonaws.com/doc/2006-03-01/";
+const GOOGLE_NAMESPACE: &str = "http://doc.s3.amazonaws.com/2006-03-01";
 
 /// The direct children of a folder, by their names within it.
 #[derive(Debug, Default)]
@@ -60,15 +67,29 @@ impl Bucket {
     }
 
     pub(super) async fn write(&self, name: &str, bytes: Vec<u8>) -> io::Result<()> {
-        let url = self.bucket.put_object(Some(&self.credentials), &self.key(name)).sign(SIGNATURE_TTL);
-        send(self.http.put(url).body(bytes).timeout(TIMEOUT)).await.map(drop)
+        let request = self.put(&self.http, name, Md5::new_with_prefix(&bytes));
+        send(request.body(bytes).timeout(TIMEOUT)).await.map(drop)
     }
 
-    pub(super) async fn write_stream(&self, name: &str, chunks: ByteStream, length: u64) -> io::Result<()> {
-        let url = self.bucket.put_object(Some(&self.credentials), &self.key(name)).sign(SIGNATURE_TTL);
+    /// A bucket with Object Lock requires the checksum.
+    fn put(&self, http: &Client, name: &str, checksum: Md5) -> RequestBuilder {
+        let key = self.key(name);
+        let checksum = BASE64_STANDARD.encode(checksum.finalize());
+        let mut action = self.bucket.put_object(Some(&self.credentials), &key);
+        action.headers_mut().insert("content-md5", checksum.clone());
+        http.put(action.sign(SIGNATURE_TTL)).header("content-md5", checksum)
+    }
+
+    pub(super) async fn write_file(&self, name: &str, file: File, length: u64) -> io::Result<()> {
+        let mut checksum = Md5::new();
+        let mut chunks = folder::stream(file.try_clone()?, 0..length);
+        while let Some(chunk) = chunks.try_next().await? {
+            checksum.update(chunk);
+        }
+        let body = Body::wrap_stream(folder::stream(file, 0..length));
         // S3 rejects chunked encoding.
         let request =
-            self.streaming_http.put(url).header(CONTENT_LENGTH, length).body(Body::wrap_stream(chunks));
+            self.put(&self.streaming_http, name, checksum).header(CONTENT_LENGTH, length).body(body);
         send(request.timeout(TIMEOUT + Duration::from_secs(length / BYTES_PER_SECOND_MIN))).await.map(drop)
     }
 
@@ -95,7 +116,7 @@ impl Bucket {
         let mut listing = Listing::default();
         let mut token = None;
         for _ in 0..LIST_PAGES_MAX {
-            let page = self.list_page(&prefix, token).await?;
+            let page = with_retries(|| self.list_page(&prefix, token.clone())).await?;
             listing.folders.extend(page.common_prefixes.iter().filter_map(|folder| child(&folder.prefix)));
             listing
                 .sizes
@@ -122,9 +143,7 @@ impl Bucket {
         {
             body.extend(chunk);
         }
-        ListObjectsV2::parse_response(&String::from_utf8_lossy(&body)).map_err(|error| {
-            io::Error::other(format!("the storage server returned an invalid listing: {error}"))
-        })
+        parse_listing(&String::from_utf8_lossy(&body))
     }
 
     fn key(&self, name: &str) -> String {
@@ -138,31 +157,20 @@ impl fmt::Display for Bucket {
     }
 }
 
-async fn send(request: RequestBuilder) -> io::Result<Response> {
-    let mut response = request.send().await.map_err(transport_error)?;
-    let status = response.status();
-    if status.is_success() {
-        return Ok(response);
-    }
-    let body = response.chunk().await.ok().flatten().unwrap_or_default();
-    let body = String::from_utf8_lossy(&body);
-    let code =
-        body.split_once("<Code>").and_then(|(_, rest)| rest.split_once('<')).map_or("", |(code, _)| code);
-    let kind = match status {
-        // A missing bucket also returns 404, and must not look like a deleted file.
-        StatusCode::NOT_FOUND if code == "NoSuchKey" => io::ErrorKind::NotFound,
-        StatusCode::RANGE_NOT_SATISFIABLE => io::ErrorKind::UnexpectedEof,
-        _ => io::ErrorKind::Other,
-    };
-    let hint = match code {
-        "SignatureDoesNotMatch" => "; check the secret key and the region",
-        "InvalidAccessKeyId" => "; check the access key",
-        "NoSuchBucket" | "AccessDenied" => "; check the bucket's name and the key's permissions",
-        _ => "",
-    };
-    Err(io::Error::new(kind, format!("the storage server returned {status} {code}{hint}").trim_end()))
+fn parse_listing(xml: &str) -> io::Result<ListObjectsV2Response> {
+    ListObjectsV2::parse_response(&xml.replacen(GOOGLE_NAMESPACE, S3_NAMESPACE, 1))
+        .map_err(|error| io::Error::other(format!("the storage server returned an invalid listing: {error}")))
 }
 
-fn transport_error(error: reqwest::Error) -> io::Error {
-    io::Error::other(deskbell_runtime::exit::format_chain(&error.without_url()))
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn reads_a_listing_from_google() {
+        let xml = "<?xml version='1.0' encoding='UTF-8'?><ListBucketResult xmlns='http://doc.s3.amazonaws.com/2006-03-01'>\
+            <Name>backups</Name><Prefix></Prefix><IsTruncated>false</IsTruncated>\
+            <Contents><Key>a.gz</Key><Generation>7</Generation><Size>12</Size></Contents></ListBucketResult>";
+        assert_eq!(parse_listing(xml).unwrap().contents[0].size, Some(12));
+    }
 }

@@ -29,8 +29,13 @@ impl BucketFields<'_> {
     pub(super) fn bucket(&self) -> Option<Bucket> {
         let path = format!("{}/", self.path()?.trim_end_matches('/'));
         let (name, prefix) = path.split_once('/')?;
+        let mut endpoint = self.endpoint?.clone();
+        // Cloudflare R2 shows the endpoint with the bucket's name in it.
+        if endpoint.path().trim_matches('/') == name {
+            endpoint.set_path("");
+        }
         Some(Bucket {
-            endpoint: self.endpoint?.clone(),
+            endpoint,
             region: self.region.to_owned(),
             name: name.to_owned(),
             prefix: prefix.to_owned(),

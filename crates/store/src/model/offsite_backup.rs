@@ -10,6 +10,8 @@ pub struct OffsiteStatus {
     pub destination: String,
     /// Why the latest attempt failed.
     pub error: Option<String>,
+    /// The first object that the latest upload couldn't read, with the reason.
+    pub first_skipped: Option<String>,
     /// The bucket's folders that hold another database's backups.
     pub other_folders: Vec<String>,
 }

@@ -90,12 +90,15 @@ async fn upload(
     let source = Source { store, files, format, database };
     let backups = OffsiteBackups::open(bucket)?;
     let result = shutdown.run_until_cancelled(backups.upload(&source, SystemClock.now())).await;
-    let Uploaded { id, chats, attachments, missing_attachments } = result
+    let Uploaded { id, chats, attachments, missing_attachments, skipped } = result
         .context("the upload was interrupted; earlier backups are unchanged")?
         .with_context(|| format!("couldn't finish the backup to {backups}"))?;
     print_line(format_args!(
         "Uploaded and verified {id} in {backups} (chats: {chats}, attachments: {attachments})."
     ))?;
+    for object in skipped {
+        print_line(format_args!("Warning: couldn't read {object}."))?;
+    }
     if missing_attachments > 0 {
         print_line(format_args!(
             "Attachments missing from this server and not backed up: {missing_attachments}."

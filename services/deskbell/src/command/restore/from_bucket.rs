@@ -24,7 +24,7 @@ pub(super) async fn restore(url: &str, args: &RestoreArgs, settings: &Settings) 
     print_catalog(&catalog)?;
     ensure!(
         !catalog.backups.is_empty(),
-        "{backups} has no backups. Use the whole URL from DESKBELL__BACKUP__STORE"
+        "{backups} has no readable backups. Use the whole URL from DESKBELL__BACKUP__STORE"
     );
     if args.list {
         return Ok(());
@@ -65,7 +65,10 @@ fn print_catalog(catalog: &Catalog) -> anyhow::Result<()> {
         let time = jiff::Timestamp::from_microsecond(backup.created_at.as_micros())?.strftime("%H:%M UTC");
         print_line(format_args!("{}  {time}  chats: {}", backup.id(), backup.chats))?;
     }
-    catalog.damaged.iter().try_for_each(|id| print_line(format_args!("{id}  DAMAGED")))
+    catalog
+        .unreadable
+        .iter()
+        .try_for_each(|backup| print_line(format_args!("Warning: couldn't read {backup}.")))
 }
 
 fn choose<'a>(catalog: &'a Catalog, id: Option<&str>) -> anyhow::Result<&'a Backup> {
@@ -91,7 +94,5 @@ async fn download(
     let files = files.map(Storage::open).transpose()?;
     let damaged =
         backups.download(backup, to, files.as_ref()).await.context("the database wasn't changed")?;
-    damaged
-        .iter()
-        .try_for_each(|name| print_line(format_args!("Warning: skipped the damaged attachment {name}.")))
+    damaged.iter().try_for_each(|name| print_line(format_args!("Warning: skipped the attachment {name}.")))
 }
