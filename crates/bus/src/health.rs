@@ -4,7 +4,7 @@ pub struct Health {
     pub connected: bool,
     /// The broker's reason while it blocks publishers (low memory or disk).
     pub blocked: Option<String>,
-    /// Why the last session ended or could not be opened; cleared by the next one.
+    /// Why the last session ended or could not be opened. While connected, why hints aren't available.
     pub last_error: Option<String>,
 }
 

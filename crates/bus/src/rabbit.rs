@@ -8,6 +8,7 @@ mod acknowledge;
 mod consumer;
 mod declare;
 mod hints;
+mod live;
 mod open_connection;
 mod properties;
 mod publisher;

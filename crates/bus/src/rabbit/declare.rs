@@ -2,7 +2,7 @@
 
 use lapin::options::{ExchangeDeclareOptions, QueueBindOptions, QueueDeclareOptions};
 use lapin::types::{AMQPValue, FieldTable};
-use lapin::{Channel, Connection, ErrorKind, Result};
+use lapin::{Channel, Connection, ErrorKind, ExchangeKind, Result};
 use uuid::Uuid;
 
 use super::topology::{
@@ -21,6 +21,23 @@ pub(super) async fn ensure_topology(connection: &Connection, role: Role) -> Resu
     }
 }
 
+/// The exchange isn't durable, so a restart of the broker deletes it. Fails if it's missing and this user may not
+/// declare it.
+pub(super) async fn open_live_channel(connection: &Connection) -> Result<Channel> {
+    let declare = async |passive| {
+        let channel = connection.create_channel().await?;
+        let options = ExchangeDeclareOptions { passive, ..Default::default() };
+        channel
+            .exchange_declare(LIVE_EXCHANGE.into(), ExchangeKind::Fanout, options, FieldTable::default())
+            .await?;
+        Ok(channel)
+    };
+    match declare(false).await {
+        Err(_) => declare(true).await,
+        declared => declared,
+    }
+}
+
 /// Declares this instance's own queue for hints and returns its name.
 pub(super) async fn declare_live_queue(channel: &Channel, connection_name: &str) -> Result<String> {
     let name = format!("{LIVE_QUEUE_PREFIX}{connection_name}.{}", Uuid::new_v4());
@@ -32,7 +49,7 @@ pub(super) async fn declare_live_queue(channel: &Channel, connection_name: &str)
 }
 
 async fn declare_all(channel: &Channel) -> Result<()> {
-    for exchange in EXCHANGES {
+    for exchange in EXCHANGES.into_iter().filter(|exchange| exchange.name != LIVE_EXCHANGE) {
         let options = ExchangeDeclareOptions { durable: exchange.durable, ..Default::default() };
         channel.exchange_declare(exchange.name.into(), exchange.kind, options, FieldTable::default()).await?;
     }
@@ -47,7 +64,7 @@ async fn declare_all(channel: &Channel) -> Result<()> {
 }
 
 async fn verify(channel: &Channel, role: Role) -> Result<()> {
-    let needs_exchange = |name| name == LIVE_EXCHANGE || (name == EVENTS_EXCHANGE && role != Role::LiveOnly);
+    let needs_exchange = |name| name == EVENTS_EXCHANGE && role != Role::LiveOnly;
     for exchange in EXCHANGES.into_iter().filter(|exchange| needs_exchange(exchange.name)) {
         let options = ExchangeDeclareOptions { passive: true, ..Default::default() };
         channel.exchange_declare(exchange.name.into(), exchange.kind, options, FieldTable::default()).await?;

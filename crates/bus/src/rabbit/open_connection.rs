@@ -30,6 +30,10 @@ impl OpenConnection {
         Self { connection, publisher, failure }
     }
 
+    pub(super) fn connection(&self) -> &Connection {
+        &self.connection
+    }
+
     /// Queues the event and waits for its confirm.
     pub(super) async fn publish(&self, event: &Event) -> Result<(), PublishError> {
         let (done, result) = oneshot::channel();

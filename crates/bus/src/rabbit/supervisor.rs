@@ -3,21 +3,20 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures_util::{Stream, StreamExt};
-use lapin::options::{BasicConsumeOptions, BasicPublishOptions};
+use futures_util::StreamExt;
+use futures_util::future::OptionFuture;
 use lapin::tcp::OwnedTLSConfig;
-use lapin::types::FieldTable;
 use lapin::uri::AMQPUri;
-use lapin::{BasicProperties, Channel, Connection, ConnectionProperties, Event};
+use lapin::{Connection, ConnectionProperties, Event};
 use tokio::sync::{broadcast, mpsc, watch};
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 use tokio_util::sync::CancellationToken;
 
 use super::declare;
-use super::hints::{HINTS_MAX, decode, encode};
+use super::hints::HINTS_MAX;
+use super::live::Live;
 use super::open_connection::OpenConnection;
 use super::publisher::PublishLimits;
-use super::topology::LIVE_EXCHANGE;
 use crate::backoff::Backoff;
 use crate::{BusSettings, Health, Hint, Role, hint};
 
@@ -30,7 +29,8 @@ const HEARTBEAT_S: u16 = 10;
 /// process 8 MB.
 const FRAME_MAX: u32 = 16 * 1024;
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
-const HINT_TIMEOUT: Duration = Duration::from_secs(1);
+/// Without the live exchange, the services reread the database this often instead.
+const LIVE_RETRY_INTERVAL: Duration = Duration::from_secs(5);
 /// Hints that follow others this closely wait and share a message, which leaves the broker free for events.
 const HINT_INTERVAL: Duration = Duration::from_millis(5);
 
@@ -55,8 +55,7 @@ pub(super) struct Supervisor {
 struct Session {
     link: Arc<OpenConnection>,
     events: futures_util::stream::BoxStream<'static, Event>,
-    live: Channel,
-    hints: lapin::Consumer,
+    live: lapin::Result<Live>,
 }
 
 impl Supervisor {
@@ -104,7 +103,7 @@ impl Supervisor {
             }
             let delay = RECONNECT.jittered_delay(failures);
             failures = failures.saturating_add(1);
-            self.report_down(end, delay);
+            self.report_down(&end, delay);
             closed.run_until_cancelled(sleep(delay)).await;
         }
         metrics::gauge!("bus_connected").set(0.0);
@@ -130,18 +129,14 @@ impl Supervisor {
         let events = connection.events_listener().boxed();
 
         declare::ensure_topology(&connection, self.role).await?;
-        let live = connection.create_channel().await?;
-        let queue = declare::declare_live_queue(&live, &self.connection_name).await?;
-        let options = BasicConsumeOptions { no_ack: true, exclusive: true, ..Default::default() };
-        let hints = live.basic_consume(queue.into(), "".into(), options, FieldTable::default()).await?;
-
+        let live = Live::open(&connection, &self.connection_name).await;
         let link = Arc::new(OpenConnection::new(connection, self.publish_limits));
-        Ok(Session { link, events, live, hints })
+        Ok(Session { link, events, live })
     }
 
     /// Returns why the session ended.
     async fn run_session(&mut self, mut session: Session) -> String {
-        self.report_up(&session.link);
+        self.report_up(&session);
         let end = self.run_event_loop(&mut session).await;
         self.senders.connections.send_replace(None);
         // Fail in-flight requests now instead of letting them time out.
@@ -153,11 +148,14 @@ impl Supervisor {
     async fn run_event_loop(&mut self, session: &mut Session) -> String {
         let mut to_send = Vec::with_capacity(HINTS_MAX);
         let mut send_at = Instant::now();
+        let mut retry_at = Instant::now() + LIVE_RETRY_INTERVAL;
         loop {
             let pending_hints = async {
                 sleep_until(send_at).await;
                 self.hints_to_send.recv_many(&mut to_send, HINTS_MAX).await
             };
+            let lacks_live = session.live.is_err();
+            let received = OptionFuture::from(session.live.as_mut().ok().map(Live::receive));
             tokio::select! {
                 () = self.closed.cancelled() => return "the bus was closed".to_owned(),
                 reason = session.link.failure() => return reason,
@@ -166,7 +164,11 @@ impl Supervisor {
                         return end;
                     }
                 }
-                hints = next_hints(&mut session.hints) => match hints {
+                () = sleep_until(retry_at), if lacks_live => {
+                    self.retry_live(session).await;
+                    retry_at = Instant::now() + LIVE_RETRY_INTERVAL;
+                }
+                Some(hints) = received => match hints {
                     Some(hints) => hints.into_iter().for_each(|hint| drop(self.senders.hints.send(hint))),
                     None => return "the connection was closed".to_owned(),
                 },
@@ -174,7 +176,7 @@ impl Supervisor {
                     if count < HINTS_MAX {
                         send_at = Instant::now() + HINT_INTERVAL;
                     }
-                    self.send_hints(&session.live, &to_send).await;
+                    self.send_hints(session.live.as_ref().ok(), &to_send).await;
                     to_send.clear();
                 }
             }
@@ -200,34 +202,47 @@ impl Supervisor {
         None
     }
 
-    async fn send_hints(&self, channel: &Channel, hints: &[Hint]) {
-        let blocked = self.senders.health.borrow().blocked.is_some();
-        let options = BasicPublishOptions::default();
-        let body = encode(hints);
-        let publish = channel.basic_publish(
-            LIVE_EXCHANGE.into(),
-            "".into(),
-            options,
-            &body,
-            BasicProperties::default(),
-        );
-        if blocked || !matches!(timeout(HINT_TIMEOUT, publish).await, Ok(Ok(_))) {
+    async fn retry_live(&self, session: &mut Session) {
+        let open = Live::open(session.link.connection(), &self.connection_name);
+        if let Ok(Ok(live)) = timeout(self.connect_timeout, open).await {
+            tracing::info!("live updates are working again");
+            session.live = Ok(live);
+            self.senders.health.send_modify(|health| health.last_error = None);
+        }
+        let _may_have_no_receivers = self.senders.hints.send(Hint::resync());
+    }
+
+    async fn send_hints(&self, live: Option<&Live>, hints: &[Hint]) {
+        let is_blocked = self.senders.health.borrow().blocked.is_some();
+        let is_sent = match live {
+            Some(live) if !is_blocked => live.send(hints).await,
+            _ => false,
+        };
+        if !is_sent {
             hints.iter().for_each(|_| hint::count_dropped());
         }
     }
 
-    fn report_up(&self, link: &Arc<OpenConnection>) {
+    fn report_up(&self, Session { link, live, .. }: &Session) {
         tracing::info!(bus.host = %self.uri.authority.host, bus.port = self.uri.authority.port, "connected to the broker");
         metrics::gauge!("bus_connected").set(1.0);
-        self.senders.health.send_replace(Health { connected: true, blocked: None, last_error: None });
+        let last_error = live.as_ref().err().map(ToString::to_string);
+        if let Some(error) = &last_error {
+            tracing::warn!(
+                bus.error = error,
+                "live updates are delayed; import the output of deploy/rabbitmq/with-passwords.sh again"
+            );
+        }
+        self.senders.health.send_replace(Health { connected: true, blocked: None, last_error });
         self.senders.connections.send_replace(Some(Arc::clone(link)));
         // Fails only when there are no receivers yet.
         let _ = self.senders.hints.send(Hint::resync());
     }
 
     /// A repeated error is logged only once.
-    fn report_down(&self, end: String, retry_in: Duration) {
-        if self.senders.health.borrow().last_error.as_deref() == Some(&end) {
+    fn report_down(&self, end: &str, retry_in: Duration) {
+        let down = Health { connected: false, blocked: None, last_error: Some(end.to_owned()) };
+        if *self.senders.health.borrow() == down {
             return;
         }
         tracing::warn!(
@@ -238,13 +253,6 @@ impl Supervisor {
             "broker connection unavailable",
         );
         metrics::gauge!("bus_connected").set(0.0);
-        self.senders.health.send_replace(Health { connected: false, blocked: None, last_error: Some(end) });
+        self.senders.health.send_replace(down);
     }
-}
-
-/// `None` when the consumer has ended.
-async fn next_hints(
-    deliveries: &mut (impl Stream<Item = lapin::Result<lapin::message::Delivery>> + Unpin),
-) -> Option<Vec<Hint>> {
-    Some(decode(deliveries.next().await?.ok()?.data.into()))
 }

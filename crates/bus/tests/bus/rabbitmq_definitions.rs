@@ -5,16 +5,16 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use deskbell_bus::topology::{
-    Argument, BINDINGS, DEAD_EXCHANGE, DEAD_QUEUE, EVENTS_QUEUE, EXCHANGES, QUEUES,
+    Argument, BINDINGS, DEAD_EXCHANGE, DEAD_QUEUE, EVENTS_QUEUE, EXCHANGES, LIVE_EXCHANGE, QUEUES,
 };
 use deskbell_bus::{BusSettings, Hint, MAX_EVENT_BODY_BYTES, Role};
-use deskbell_testkit::RabbitServer;
+use deskbell_testkit::{RabbitServer, wait_until};
 use lapin::options::{BasicConsumeOptions, BasicPublishOptions, ConfirmSelectOptions, QueueDeclareOptions};
 use lapin::types::FieldTable;
 use lapin::{BasicProperties, Channel, Connection, ConnectionProperties};
 use serde_json::{Value, json};
 
-use crate::harness::{connect, next, publish, settings, with_timeout};
+use crate::harness::{WAIT_TIMEOUT, connect, next, publish, settings, with_timeout};
 
 const USERS: [&str; 3] = ["chat-api", "sms-notifier", "admin-api"];
 const VHOST: &str = "deskbell";
@@ -105,18 +105,47 @@ fn missing_password_is_an_error() {
     assert!(String::from_utf8_lossy(&output.stderr).contains("RABBITMQ_ADMIN_API_PASSWORD"));
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn deployed_broker_grants_least_privilege() {
+/// As after a restart, the broker has no live exchange.
+fn start_deployed_broker(change: impl FnOnce(&mut Value)) -> RabbitServer {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("definitions.json");
     let output = with_passwords().output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    std::fs::write(&file, output.stdout).unwrap();
+    let mut definitions: Value = serde_json::from_slice(&output.stdout).unwrap();
+    definitions["exchanges"].as_array_mut().unwrap().retain(|exchange| exchange["name"] != LIVE_EXCHANGE);
+    change(&mut definitions);
+    std::fs::write(&file, definitions.to_string()).unwrap();
     let configuration = read("rabbitmq.conf")
         .replace("/var/lib/rabbitmq/definitions.json", &file.to_string_lossy())
         .replace("disk_free_limit.absolute = 1GB", "disk_free_limit.absolute = 50MB");
-    let server = RabbitServer::start_with(&configuration).unwrap();
+    RabbitServer::start_with(&configuration).unwrap()
+}
 
+#[tokio::test(flavor = "multi_thread")]
+async fn events_flow_while_no_user_can_declare_the_live_exchange() {
+    let server = start_deployed_broker(|definitions| {
+        definitions["permissions"][1]["configure"] = json!(r"^deskbell\.live\..*$");
+    });
+    let open = async |user: &str, role| {
+        connect(&BusSettings {
+            connection_name: user.to_owned(),
+            ..settings(url(&server, user)).with_role(role)
+        })
+        .await
+    };
+    let notifier = open("sms-notifier", Role::Consumer).await;
+    publish(&notifier, "hello").await;
+    assert_eq!(next(&mut notifier.events()).await.body, "hello");
+    assert!(notifier.health().last_error.unwrap().contains(LIVE_EXCHANGE));
+    assert!(with_timeout("a resync instead of hints", notifier.hints().recv()).await.unwrap().is_resync());
+
+    open("chat-api", Role::Publisher).await;
+    wait_until("hints are back", WAIT_TIMEOUT, async || notifier.health().last_error.is_none()).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn deployed_broker_grants_least_privilege() {
+    let server = start_deployed_broker(|_| {});
     assert_services_have_required_access(&server).await;
     for user in ["chat-api", "admin-api"] {
         assert_cannot_consume(&server, user, EVENTS_QUEUE).await;

@@ -39,7 +39,8 @@ pub(super) fn database(snapshot: &Snapshot) -> Option<Condition> {
 }
 
 pub(super) fn broker(snapshot: &Snapshot) -> Option<Condition> {
-    Some(Condition::outage(Cause::Broker, broker_problem(&snapshot.broker)?))
+    let outage = (!snapshot.broker.is_ready()).then_some(Cause::Broker);
+    Some(Condition { outage, ..broker_problem(&snapshot.broker)?.into() })
 }
 
 pub(super) fn services(
@@ -114,11 +115,17 @@ pub(crate) fn broker_problem(health: &deskbell_bus::Health) -> Option<Check> {
     if !health.connected {
         return Some(broker_unreachable(health.last_error.as_deref().unwrap_or("timed out")));
     }
+    if let Some(error) = health.last_error.as_ref().filter(|_| health.is_ready()) {
+        let check = Check::warning(Subject::Broker, "new messages take a few seconds to appear");
+        return Some(check.with_remedy(format!(
+            "Import the output of deploy/rabbitmq/with-passwords.sh again. RabbitMQ reported: {error}."
+        )));
+    }
     let remedy = format!(
         "Free up memory or disk space on the RabbitMQ server, which reported: {}.",
         health.blocked.as_ref()?
     );
-    let title = format!("the message queue is blocked, so texts aren't going out. {STILL_SAVED}");
+    let title = format!("the message queue is blocked, so no one is notified of new chats. {STILL_SAVED}");
     Some(Check::failed(Subject::Broker, title).with_remedy(remedy))
 }
 
@@ -155,7 +162,7 @@ pub fn database_pending(title: impl Into<String>) -> Check {
 fn broker_unreachable(error: impl std::fmt::Display) -> Check {
     Check::failed(
         Subject::Broker,
-        format!("the message queue is down, so texts aren't going out. {STILL_SAVED}"),
+        format!("the message queue is down, so no one is notified of new chats. {STILL_SAVED}"),
     )
     .with_remedy(format!(
         "Check that RabbitMQ is running and AMQP_URL is correct (couldn't connect: {error})."
