@@ -99,6 +99,7 @@ on_server systemctl stop other-server
 
 (eventually test -s "$CURL_CA_BUNDLE" && cat "$CURL_CA_BUNDLE" >>$root/etc/ssl/certs/ca-certificates.crt) &
 check 'setup installs and configures Caddy' setup "https://www.$domain/" --simulator
+check 'Caddy restarts after a crash' on_server sh -c 'systemctl show caddy | grep -qx Restart=on-failure'
 check 'a rerun keeps the chosen hostname' printed "$desk/setup#"
 code=$(sed -n 's/.*setup#//p' $output)
 check 'the setup link works' api POST /setup \

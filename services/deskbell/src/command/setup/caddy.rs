@@ -13,6 +13,7 @@ use crate::command::print_line;
 
 const MAIN_FILE: &str = "/etc/caddy/Caddyfile";
 const SITES_FILE: &str = "/etc/caddy/deskbell.caddy";
+const UNIT_OVERRIDES: &str = "/etc/systemd/system/caddy.service.d";
 const MAIN_TEMPLATE: &str = include_str!("main.caddy");
 /// The welcome page that Caddy's packages come with.
 const STOCK_DIRECTIVES: &str = ":80 { root * /usr/share/caddy file_server }";
@@ -50,6 +51,7 @@ pub(super) async fn configure(hostnames: &Hostnames, settings: &Settings) -> any
             .await
             .context("couldn't install Caddy. Install it yourself, then run this command again")?;
     }
+    restart_after_crashes().await?;
     add_sites(&fill(include_str!("sites.caddy"))).await
 }
 
@@ -62,6 +64,16 @@ async fn install() -> anyhow::Result<()> {
         system::run("apt-get", &arguments).await?;
     }
     Ok(())
+}
+
+/// Debian's unit leaves Caddy stopped. An administrator's own `override.conf` sorts later, so it still wins.
+async fn restart_after_crashes() -> anyhow::Result<()> {
+    std::fs::create_dir_all(UNIT_OVERRIDES).with_context(|| format!("couldn't create {UNIT_OVERRIDES}"))?;
+    system::replace_file(
+        &format!("{UNIT_OVERRIDES}/deskbell.conf"),
+        "[Service]\nRestart=on-failure\nRestartSec=5\n",
+    )?;
+    system::run("systemctl", &["daemon-reload"]).await
 }
 
 async fn add_sites(sites: &str) -> anyhow::Result<Proxy> {

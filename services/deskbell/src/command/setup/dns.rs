@@ -15,28 +15,45 @@ const LOOKUP_TIMEOUT: Duration = Duration::from_secs(10);
 
 pub(super) async fn check(hostnames: &Hostnames) -> anyhow::Result<()> {
     let own = public_address();
-    let value = own.map_or_else(|| "this server's public IP address".to_owned(), |ip| ip.to_string());
     let mut records = Vec::new();
     for host in [&hostnames.chat, &hostnames.desk] {
         let found = timeout(LOOKUP_TIMEOUT, lookup_host((host.as_str(), 0))).await;
         let addresses: Vec<IpAddr> = found.into_iter().flatten().flatten().map(|found| found.ip()).collect();
-        let record = format!("  Type: A   Name: {host}   Value: {value}");
-        match addresses.first() {
-            None => records.push(record),
-            Some(other) if own.is_some() && !addresses.iter().any(|ip| is_local(*ip)) => {
-                records.push(format!("{record} (now {other})"));
-            }
-            Some(address) => print_line(format_args!("{host} points to {address}."))?,
+        let changes = needed_changes(host, &addresses, own, is_local);
+        if let Some(address) = addresses.first().filter(|_| changes.is_empty()) {
+            print_line(format_args!("{host} points to {address}."))?;
         }
+        records.extend(changes);
     }
     ensure!(
         records.is_empty(),
-        "nothing was changed. Add these DNS records where you manage your domain:\n\n{}\n\nWait a few minutes, then \
+        "nothing was changed. Update these DNS records where you manage your domain:\n\n{}\n\nWait a few minutes, then \
          run this command again. To use other names, add --chat and --desk. \
-         If a CDN or load balancer forwards to this server, add --skip-checks.",
+         On Cloudflare, set both records to \"DNS only\". If another CDN or a load balancer forwards to this server, add --skip-checks.",
         records.join("\n")
     );
     Ok(())
+}
+
+/// Every address must be this server's, because Let's Encrypt may try any, and prefers IPv6.
+fn needed_changes(
+    host: &str,
+    addresses: &[IpAddr],
+    own: Option<IpAddr>,
+    is_local: impl Fn(IpAddr) -> bool,
+) -> Vec<String> {
+    // Behind NAT, there's no telling which IPv4 address is ours.
+    let is_foreign = |ip: &&IpAddr| !ip.is_loopback() && !is_local(**ip) && (ip.is_ipv6() || own.is_some());
+    let mut changes = Vec::new();
+    for ip in addresses.iter().filter(is_foreign) {
+        let kind = if ip.is_ipv6() { "AAAA" } else { "A" };
+        changes.push(format!("  Delete   Type: {kind}   Name: {host}   Value: {ip}"));
+    }
+    if changes.len() == addresses.len() {
+        let value = own.map_or_else(|| "this server's public IP address".to_owned(), |ip| ip.to_string());
+        changes.push(format!("  Add      Type: A   Name: {host}   Value: {value}"));
+    }
+    changes
 }
 
 /// `None` behind NAT. Connecting a UDP socket only selects a route, so nothing is sent.
@@ -48,4 +65,25 @@ fn public_address() -> Option<IpAddr> {
 
 fn is_local(ip: IpAddr) -> bool {
     UdpSocket::bind((ip, 0)).is_ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn stale_record_beside_a_correct_one_must_be_deleted() {
+        let [ours, old, old_v6] = ["203.0.113.7", "203.0.113.8", "2001:db8::1"].map(|ip| ip.parse().unwrap());
+        let changes =
+            |addresses: &[IpAddr], own| needed_changes("chat", addresses, own, |ip| Some(ip) == own);
+        for own in [Some(ours), None] {
+            assert!(changes(&[ours], own).is_empty());
+            assert_eq!(
+                changes(&[ours, old_v6], own),
+                ["  Delete   Type: AAAA   Name: chat   Value: 2001:db8::1"]
+            );
+        }
+        assert_eq!(changes(&[ours, old], Some(ours)).len(), 1);
+        assert!(changes(&[old], Some(ours))[1].contains("Add"));
+    }
 }
