@@ -32,6 +32,11 @@ pub struct IncomingNumber {
     pub trunk_sid: Option<String>,
     #[serde(deserialize_with = "unless_empty")]
     pub status_callback: Option<String>,
+    /// Requested when `sms_url` fails.
+    #[serde(deserialize_with = "unless_empty")]
+    pub sms_fallback_url: Option<String>,
+    #[serde(deserialize_with = "unless_empty")]
+    pub voice_fallback_url: Option<String>,
     #[serde(deserialize_with = "unless_empty")]
     pub status_callback_method: Option<String>,
 }

@@ -112,6 +112,7 @@ pub(super) fn review(inventory: &Inventory, notifier_url: Option<&Url>) -> Vec<F
         if review.config.capabilities.voice {
             findings.push(review.calls());
         }
+        findings.extend(review.foreign_fallback().map(Finding::from));
     }
     // Several numbers can share a service's finding.
     let mut unique: Vec<Finding> = Vec::new();
@@ -287,6 +288,25 @@ impl<'a> NumberReview<'a> {
         // The number's own webhook will apply once the service defers to it.
         let is_number_ready = self.target(NumberWebhook::IncomingText) == Target::Deskbell;
         (!is_number_ready).then(|| self.number_texts()).into_iter().chain([finding]).collect()
+    }
+
+    /// A TwiML Bin is the fallback that the manual recommends.
+    fn foreign_fallback(&self) -> Option<Check> {
+        let fallbacks = [
+            (NumberWebhook::IncomingText, &self.config.sms_fallback_url),
+            (NumberWebhook::IncomingCall, &self.config.voice_fallback_url),
+        ];
+        let ours = host(self.base_url?);
+        let other = fallbacks
+            .into_iter()
+            .filter(|(webhook, _)| self.target(*webhook) == Target::Deskbell)
+            .filter_map(|(_, url)| url.as_deref().map(host))
+            .find(|other| *other != ours && other != "handler.twilio.com")?;
+        let title = format!("whenever Deskbell is down, texts or calls to {} go to {other}", self.number);
+        let check = Check { needs_server_access: false, ..Check::warning(Subject::TwilioCallbacks, title) };
+        Some(check.with_remedy(
+"If that's a system you no longer use, clear the number's \"Primary handler fails\" URLs in the Twilio Console.",
+))
     }
 
     fn texts_arrive(&self) -> Check {

@@ -109,3 +109,9 @@ fn service_that_takes_over_texts_is_fixed_unless_shared() {
         assert_eq!(outcome(config, Some(service), Subject::IncomingTexts), expected, "case {index}");
     }
 }
+
+#[test]
+fn another_systems_fallback_is_reported_but_not_changed() {
+    let config = IncomingNumber { sms_fallback_url: set(FOREIGN), ..configured() };
+    assert_eq!(outcome(config, None, Subject::TwilioCallbacks), (Warning, 0));
+}
