@@ -39,7 +39,8 @@ libraries=$(env -C "$work" dpkg-shlibdeps -O deb/usr/lib/deskbell/{deskbell,twil
 deb_version=${version/-/\~}
 sed -e "s/@VERSION@/$deb_version/; s/@ARCH@/$arch/; s/@LIBRARIES@/${libraries#*=}/" \
   -e "s/@SIZE@/$(du -sk --apparent-size "$deb/usr" | cut -f 1)/" deploy/debian/control >"$deb/DEBIAN/control"
-dpkg-deb --root-owner-group -Zzstd -z9 --build "$deb" $out
+# GitHub renames an asset with a tilde, which then no longer matches SHA256SUMS.
+dpkg-deb --root-owner-group -Zzstd -z9 --build "$deb" "$out/deskbell_${version}_$arch.deb"
 
 name=deskbell-$version-linux-$arch
 install -D -t "$work/$name" "$program" "$bin_dir/twilio-sim"

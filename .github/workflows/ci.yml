@@ -92,6 +92,13 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      # conda-forge has no SeaweedFS for arm64, so the off-site test is skipped there.
+      - if: matrix.arch == 'amd64'
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - if: matrix.arch == 'amd64'
+        run: micromamba create --yes --prefix "$PWD/target/seaweedfs" --override-channels --channel conda-forge seaweedfs
       - run: make test-compose
       - name: Push the tested image
         run: |

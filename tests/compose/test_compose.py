@@ -1,6 +1,7 @@
 """Uses docker-compose.yml as an operator would. The classes run in alphabetical order, on one stack."""
 
 import json
+import platform
 import re
 import secrets
 import shutil
@@ -195,6 +196,7 @@ class Recovery(unittest.TestCase):
                 run("deploy/restore.sh", str(path))
         self.assertEqual(client.admin("GET", chat.path)["name"], "Kept")
 
+    @unittest.skipIf(platform.machine() == "aarch64", "conda-forge has no SeaweedFS for this platform")
     def test_offsite_backup_survives_the_loss_of_every_volume(self) -> None:
         client = Client()
         client.start_chat_with_file("Offsite", "photo", samples.photo(600, 400))
