@@ -168,7 +168,7 @@ GRANT SELECT, INSERT, UPDATE (expires_at, confirmed_at), DELETE ON sessions TO a
 GRANT SELECT, INSERT, UPDATE (recipient_id, expires_at), DELETE ON opened_chats TO admin_api;
 GRANT SELECT, INSERT, DELETE ON audit TO admin_api;
 GRANT SELECT, INSERT, DELETE ON setup_codes, recovery_codes, passkey_challenges TO admin_api;
-GRANT SELECT, INSERT, UPDATE (used_at), DELETE ON invitations TO admin_api;
+GRANT SELECT, INSERT, UPDATE (used_at, recipient_id), DELETE ON invitations TO admin_api;
 GRANT SELECT, INSERT, UPDATE (confirmed_at, last_step), DELETE ON totp TO admin_api;
 GRANT SELECT, INSERT, UPDATE (credential, last_used_at), DELETE ON passkeys TO admin_api;
 GRANT SELECT, INSERT (conversation_id), UPDATE (

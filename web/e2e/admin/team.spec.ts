@@ -37,8 +37,10 @@ test("inviting a teammate shows the link once", { tag: "@quick" }, async ({ page
   await expect(row).toContainText("+1 415 555 0101");
   await row.getByRole("button", { name: "Manage" }).click();
   await page.getByRole("menuitem", { name: "Revoke invitation" }).click();
+  await expect(dialog.getByLabel("Also remove +1 415 555 0101")).toBeChecked();
+  await dialog.getByRole("button", { name: "Revoke", exact: true }).click();
   await expect(page.getByText("Invitation revoked")).toBeVisible();
-  await expect(row).toContainText("No login");
+  await expect(row).toBeHidden();
 });
 
 test("inviting from an unattended session requires the password", async ({ page, server, db }) => {

@@ -1,8 +1,9 @@
 //! Invitations and password resets.
 
 use deskbell_domain::team::bearer_token::TokenHash;
+use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::user::UserRole;
-use deskbell_domain::{InvitationId, Timestamp, UserId};
+use deskbell_domain::{InvitationId, RecipientId, Timestamp, UserId};
 use diesel::prelude::*;
 
 use super::settings_and_audit::AuditEntry;
@@ -23,6 +24,26 @@ pub struct Invitation {
     pub expires_at: Timestamp,
     pub used_at: Option<Timestamp>,
     pub created_by: Option<UserId>,
+    /// See [`Self::recipient`].
+    pub recipient_id: Option<RecipientId>,
+}
+
+impl Invitation {
+    /// The invitee's phone. "Add teammate" saves the same name and email on both, since an address alone may be shared.
+    /// The ID is stored before an edit can change either.
+    pub fn recipient<'a>(&self, recipients: &'a [Recipient]) -> Option<&'a Recipient> {
+        if self.user_id.is_some() {
+            return None;
+        }
+        let unlinked = || recipients.iter().filter(|person| person.user_id.is_none());
+        let has_same_details = |person: &&Recipient| {
+            person.name == self.name
+                && person.email.as_ref().is_some_and(|email| email.eq_ignore_ascii_case(&self.email))
+        };
+        unlinked()
+            .find(|person| Some(person.id) == self.recipient_id)
+            .or_else(|| unlinked().find(has_same_details))
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -47,6 +47,7 @@ diesel::table! {
         expires_at -> Instant,
         used_at -> Nullable<Instant>,
         created_by -> Nullable<Id>,
+        recipient_id -> Nullable<Id>,
     }
 }
 

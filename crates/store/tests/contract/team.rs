@@ -173,6 +173,7 @@ pub fn invitation(db: &Db, email: &str, existing_user: Option<&User>) -> Invitat
         created_at: db.now(),
         expires_at: db.in_s(3_600),
         used_at: None,
+        recipient_id: None,
         created_by: None,
     }
 }

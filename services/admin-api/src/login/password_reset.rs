@@ -39,6 +39,7 @@ pub(crate) async fn begin(
         created_at: now,
         expires_at: now.plus(LINK_TTL),
         used_at: None,
+        recipient_id: None,
         created_by: by.user_id(),
     };
     let token = InvitationToken::generate(&mut rand::rng());

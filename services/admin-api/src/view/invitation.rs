@@ -1,8 +1,9 @@
 //! An invitation link is shown only once, because only its hash is stored.
 
 use deskbell_domain::team::bearer_token::InvitationToken;
+use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::user::UserRole;
-use deskbell_domain::{InvitationId, Timestamp};
+use deskbell_domain::{InvitationId, RecipientId, Timestamp};
 use deskbell_store::model::invitation::Invitation;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -20,11 +21,14 @@ pub(crate) struct InvitationView {
     created_at: Timestamp,
     /// When the invitation expires. If it has already expired, invite the person again.
     expires_at: Timestamp,
+    /// The recipient whose phone is linked to the new user when they accept.
+    recipient_id: Option<RecipientId>,
 }
 
-impl From<Invitation> for InvitationView {
-    fn from(invitation: Invitation) -> Self {
+impl InvitationView {
+    pub(crate) fn new(invitation: Invitation, recipients: &[Recipient]) -> Self {
         Self {
+            recipient_id: invitation.recipient(recipients).map(|recipient| recipient.id),
             id: invitation.id,
             email: invitation.email,
             name: invitation.name,

@@ -221,7 +221,7 @@ async fn demoting_admin_revokes_their_invitations(app: TestApp) {
 
 on_each_database! {
     accepting_invitation_creates_user_and_logs_in,
-    accepting_links_the_phone_with_the_same_name_and_email,
+    accepting_links_the_invitees_phone_even_after_corrections,
     unknown_replaced_revoked_or_expired_link_is_rejected,
     invitation_fields_are_validated,
     concurrent_accepts_create_one_user,
@@ -244,7 +244,7 @@ async fn link_attempts_are_rate_limited() {
     app.anonymous().post(ACCEPT, accept_body("guess")).await.assert_problem(429, "too_many_requests");
 }
 
-async fn accepting_links_the_phone_with_the_same_name_and_email(app: TestApp) {
+async fn accepting_links_the_invitees_phone_even_after_corrections(app: TestApp) {
     const RECIPIENTS: &str = "/api/v1/notifications/recipients";
     let admin = app.admin().await;
     for (name, email, phone) in [
@@ -257,8 +257,12 @@ async fn accepting_links_the_phone_with_the_same_name_and_email(app: TestApp) {
             .await
             .ok(201);
     }
+    invite(&admin, json!({ "name": "Kim", "email": "kim@example.com", "role": "agent" })).await;
+    let pending = admin.get("/api/v1/invitations").await.ok(200);
+    let path = format!("{RECIPIENTS}/{}", pending["invitations"][0]["recipient_id"].as_str().unwrap());
+    admin.patch(&path, json!({ "name": "Kym", "email": "kym@example.com" })).await.ok(200);
     let (_, token) =
-        invite(&admin, json!({ "name": "Kim", "email": "kim@example.com", "role": "agent" })).await;
+        invite(&admin, json!({ "name": "Kym Park", "email": "kim@example.com", "role": "agent" })).await;
     let accept = json!({ "token": token, "name": "Office", "password": "four words in a row" });
     assert_eq!(app.anonymous().post("/api/v1/invitations/accept", accept).await.status, 204);
 

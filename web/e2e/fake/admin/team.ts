@@ -46,7 +46,10 @@ const INVITATION_ROUTES = [
   route("GET", "/invitations", ({ db }) => {
     const pending = orgOf(db).invitations.filter(({ purpose }) => purpose === "invitation");
     return ok({
-      invitations: pending.map(({ token: _token, purpose: _purpose, ...rest }) => rest),
+      invitations: pending.map(({ token: _token, purpose: _purpose, ...rest }) => ({
+        ...rest,
+        recipient_id: noticesOf(db).recipients.find(({ email }) => email === rest.email)?.id ?? null,
+      })),
     });
   }),
   route("POST", "/invitations", (request) => {

@@ -77,17 +77,9 @@ pub(crate) async fn handle(
     }
 }
 
-/// "Add teammate" saves the same name and email on a recipient and an invitation. An address alone may be shared.
 async fn link_phone(state: &AppState, invitation: &Invitation, user: &User) -> StoreResult<()> {
-    if invitation.user_id.is_some() {
-        return Ok(());
-    }
-    let is_invitee = |recipient: &Recipient| {
-        recipient.user_id.is_none()
-            && recipient.name == invitation.name
-            && recipient.email.as_ref().is_some_and(|email| email.eq_ignore_ascii_case(&invitation.email))
-    };
-    let Some(phone) = state.store.recipients().await?.into_iter().find(is_invitee) else { return Ok(()) };
+    let recipients = state.store.recipients().await?;
+    let Some(phone) = invitation.recipient(&recipients) else { return Ok(()) };
     let link = |recipient: &mut Recipient| {
         let detail = json!({ "user_id": { "from": recipient.user_id.replace(user.id), "to": user.id } });
         let target = format!("recipient:{}", recipient.id);

@@ -54,6 +54,7 @@ pub(crate) async fn handle(
         created_at: now,
         expires_at: now.plus(INVITATION_TTL),
         used_at: None,
+        recipient_id: None,
         created_by: Some(admin.id),
     };
     let token = InvitationToken::generate(&mut rand::rng());

@@ -19,5 +19,7 @@ pub(crate) struct Invitations {
 ))]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Invitations>, Problem> {
     let invitations = state.store.invitations().await?;
-    Ok(Json(Invitations { invitations: invitations.into_iter().map(InvitationView::from).collect() }))
+    let recipients = state.store.recipients().await?;
+    let view = |invitation| InvitationView::new(invitation, &recipients);
+    Ok(Json(Invitations { invitations: invitations.into_iter().map(view).collect() }))
 }

@@ -32,7 +32,7 @@ interface Props {
 
 export function AddTeammateDialog({ open, invitee, onClose }: Props) {
   const add = useMutation({
-    mutationFn: (person: NewTeammate) => addTeammate(person, invitee?.recipient),
+    mutationFn: (person: NewTeammate) => addTeammate(person, invitee),
     onSuccess: (link, { name, verified }) => {
       if (link) return;
       toast({

@@ -7,6 +7,7 @@ import { queryClient } from "../../app/query-client.ts";
 import { recipientsQuery } from "../notifications/queries.ts";
 import type { Recipient } from "../notifications/types.ts";
 import { invitationsQuery } from "./queries.ts";
+import type { Teammate } from "./teammates.ts";
 
 export interface NewTeammate {
   name: string;
@@ -16,16 +17,18 @@ export interface NewTeammate {
   login: { email: string; role: Member["role"] } | null;
 }
 
-/** `recipient` is their existing number. Returns the invitation link, if they get a login. */
-export async function addTeammate(person: NewTeammate, recipient?: Recipient): Promise<PersonalLink | null> {
+/** Returns the invitation link, if they get a login. */
+export async function addTeammate(person: NewTeammate, existing?: Teammate): Promise<PersonalLink | null> {
   const { name, login } = person;
   const link = login && (await unwrap(api.POST("/api/v1/invitations", { body: { name, ...login } })));
   try {
-    await savePhone(person, recipient);
+    await savePhone(person, existing?.recipient);
   } catch (error) {
     if (link?.id) await revokeInvitation(link.id);
     throw error;
   }
+  // A link for a mistyped address must not claim their phone.
+  if (link && existing?.invitation) await revokeInvitation(existing.invitation.id);
   await Promise.all([
     queryClient.invalidateQueries(invitationsQuery),
     queryClient.invalidateQueries(recipientsQuery),

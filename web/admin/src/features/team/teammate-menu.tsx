@@ -8,14 +8,14 @@ import { MenuButton } from "../../ui/menu-button.tsx";
 import { toast, toastError } from "../../ui/toast.tsx";
 import { RecipientDialog } from "../notifications/recipients/recipient-dialog.tsx";
 import { RemoveRecipientDialog } from "../notifications/recipients/remove-dialog.tsx";
-import { revokeInvitation } from "./add-teammate.ts";
 import { DisableDialog } from "./disable-dialog.tsx";
 import { ResetPasswordDialog } from "./reset-password-dialog.tsx";
+import { RevokeDialog } from "./revoke-dialog.tsx";
 import { RoleDialog } from "./role-dialog.tsx";
 import { setActive } from "./set-active.ts";
 import type { Teammate } from "./teammates.ts";
 
-type DialogName = "phone" | "remove" | "role" | "reset" | "disable";
+type DialogName = "phone" | "remove" | "role" | "reset" | "disable" | "revoke";
 
 interface Props {
   teammate: Teammate;
@@ -41,7 +41,7 @@ export function TeammateMenu({ teammate: { name, member, invitation, recipient }
       ];
   const loginEntries = member
     ? memberEntries(member, isMe, setDialog)
-    : invitationEntries(invitation, onInvite);
+    : invitationEntries(invitation, onInvite, () => setDialog("revoke"));
   return (
     <>
       <MenuButton
@@ -60,6 +60,14 @@ export function TeammateMenu({ teammate: { name, member, invitation, recipient }
       />
       {recipient && (
         <RemoveRecipientDialog recipient={recipient} open={dialog === "remove"} onClose={close} />
+      )}
+      {invitation && (
+        <RevokeDialog
+          invitation={invitation}
+          recipient={recipient}
+          open={dialog === "revoke"}
+          onClose={close}
+        />
       )}
       {member && (
         <>
@@ -95,15 +103,14 @@ function memberEntries(
   ];
 }
 
-function invitationEntries(invitation: Invitation | undefined, onInvite: () => void): MenuEntry[] {
+function invitationEntries(
+  invitation: Invitation | undefined,
+  onInvite: () => void,
+  onRevoke: () => void,
+): MenuEntry[] {
   if (!invitation) return [{ icon: "key", label: "Give them a login", run: onInvite }];
-  const revoke = () =>
-    revokeInvitation(invitation.id).then(
-      () => toast({ title: "Invitation revoked", text: `${invitation.name}'s link no longer works.` }),
-      (error) => toastError("Couldn't revoke the invitation", error),
-    );
   return [
     { icon: "link", label: "Create a new link", run: onInvite },
-    { icon: "lock", label: "Revoke invitation", run: revoke },
+    { icon: "lock", label: "Revoke invitation", run: onRevoke },
   ];
 }

@@ -22,12 +22,10 @@ export function listTeammates(
       member,
       recipient: recipients.find(({ user_id }) => user_id === member.id),
     })),
-    ...invitations.map((invitation) => ({
-      id: invitation.id,
-      name: invitation.name,
-      invitation,
-      recipient: recipients.find((recipient) => isInvitee(recipient, invitation)),
-    })),
+    ...invitations.map((invitation) => {
+      const recipient = recipients.find(({ id }) => id === invitation.recipient_id);
+      return { id: invitation.id, name: recipient?.name ?? invitation.name, invitation, recipient };
+    }),
   ];
   const phoneOnly = recipients.filter(
     (recipient) => !withLogin.some((person) => person.recipient === recipient),
@@ -36,9 +34,4 @@ export function listTeammates(
     ...withLogin,
     ...phoneOnly.map((recipient) => ({ id: recipient.id, name: recipient.name, recipient })),
   ];
-}
-
-/** The server links the two by the same rule when the invitation is accepted. */
-function isInvitee({ user_id, name, email }: Recipient, invitation: Invitation): boolean {
-  return !user_id && name === invitation.name && email?.toLowerCase() === invitation.email.toLowerCase();
 }

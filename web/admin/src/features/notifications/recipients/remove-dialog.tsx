@@ -14,6 +14,12 @@ interface Props {
   onClose: () => void;
 }
 
+export async function removeAndRefresh({ id }: Recipient): Promise<void> {
+  await removeRecipient(id);
+  queryClient.setQueryData(recipientsQuery.queryKey, (cached) => cached?.filter((other) => other.id !== id));
+  for (const { queryKey } of [routingQuery, onCallQuery]) void queryClient.invalidateQueries({ queryKey });
+}
+
 export function RemoveRecipientDialog({ recipient, open, onClose }: Props) {
   return (
     <ConfirmDialog
@@ -21,15 +27,7 @@ export function RemoveRecipientDialog({ recipient, open, onClose }: Props) {
       onClose={onClose}
       title={`Remove ${recipient.name}?`}
       action="Remove"
-      onConfirm={async () => {
-        const { id } = recipient;
-        await removeRecipient(id);
-        queryClient.setQueryData(recipientsQuery.queryKey, (cached) =>
-          cached?.filter((other) => other.id !== id),
-        );
-        for (const { queryKey } of [routingQuery, onCallQuery])
-          void queryClient.invalidateQueries({ queryKey });
-      }}
+      onConfirm={() => removeAndRefresh(recipient)}
     >
       <p>
         <bdi>{recipient.name}</bdi> will stop getting texts
