@@ -14,6 +14,7 @@ use tempfile::NamedTempFile;
 use url::Url;
 
 pub const FILE_NAME: &str = "connections.json";
+const TEMP_SUFFIX_CHARS: usize = 6;
 const FILE_BYTES_MAX: u64 = 256 * 1024;
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -103,10 +104,38 @@ impl Connections {
         file.write_all(&serde_json::to_vec_pretty(self)?)?;
         file.as_file().sync_all()?;
         file.persist(&path)?;
+        remove_unfinished_saves(folder)?;
         File::open(folder)?.sync_all()
     }
 }
 
+/// A process that's killed while saving leaves a temporary file with the passwords.
+fn remove_unfinished_saves(folder: &Path) -> io::Result<()> {
+    for entry in folder.read_dir()? {
+        let name = entry?.file_name();
+        let suffix = name.to_str().and_then(|name| name.strip_prefix(FILE_NAME)).unwrap_or_default();
+        if suffix.len() == TEMP_SUFFIX_CHARS && suffix.chars().all(|c| c.is_ascii_alphanumeric()) {
+            std::fs::remove_file(folder.join(name))?;
+        }
+    }
+    Ok(())
+}
+
 fn expose<S: Serializer>(secret: &SecretString, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(secret.expose_secret())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn saving_removes_what_a_killed_save_left() {
+        let folder = tempfile::tempdir().unwrap();
+        let (_, leftover) = NamedTempFile::with_prefix_in(FILE_NAME, &folder).unwrap().keep().unwrap();
+        let own_copy = folder.path().join("connections.json.saved");
+        File::create(&own_copy).unwrap();
+        Connections::default().write(&folder.path().join(FILE_NAME)).unwrap();
+        assert!(own_copy.exists() && !leftover.exists());
+    }
 }
