@@ -1,6 +1,7 @@
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Json};
 use deskbell_doctor::email_form_remedy;
+use deskbell_domain::text::clean_input::clean_pasted;
 use deskbell_http::{JsonBody, Problem};
 use deskbell_mail::{Account, Mailer};
 use deskbell_runtime::connections::EmailConnection;
@@ -68,20 +69,20 @@ pub(crate) async fn handle(
 }
 
 fn to_connection(body: &ConnectEmail, saved: Option<EmailConnection>) -> Result<EmailConnection, Problem> {
-    let host = Host::parse(body.host.trim())
+    let host = Host::parse(&clean_pasted(&body.host))
         .map_err(|_| Problem::invalid_field("/host", "must be only a name, such as smtp.example.com"))?
         .to_string();
-    let username = body.username.trim().to_owned();
+    let username = clean_pasted(&body.username);
     // Otherwise, an admin could read the password by having it sent to their own server.
     let saved =
         saved.filter(|saved| saved.host == host && saved.port == body.port && saved.username == username);
-    let typed = body.password.as_ref().map(|password| password.expose_secret().trim());
+    let typed = body.password.as_ref().map(|password| clean_pasted(password.expose_secret()));
     let password = match (typed, saved) {
         (Some(password), _) if (1..=PASSWORD_BYTES_MAX).contains(&password.len()) => password.into(),
         (None, Some(saved)) => saved.password,
         _ => return Err(Problem::invalid_field("/password", "must be entered for this server and username")),
     };
-    Ok(EmailConnection { host, port: body.port, username, password, from: body.from.trim().to_owned() })
+    Ok(EmailConnection { host, port: body.port, username, password, from: clean_pasted(&body.from) })
 }
 
 async fn send_test(state: &AppState, account: Account, to: &str) -> Result<(), Problem> {
