@@ -61,7 +61,7 @@ methods! {
     pub change revoke_all_sessions(id: UserId, entry: &AuditEntry) -> usize => sessions;
 
     pub change add_setup_code(code: TokenHash, now: Timestamp) -> () => setup;
-    pub read is_valid_setup_code(code: TokenHash) -> bool => setup;
+    pub read is_valid_setup_code(code: TokenHash, now: Timestamp) -> bool => setup;
     pub change set_up(setup: &Setup<'_>) -> SetupOutcome => setup;
 
     pub change add_user(user: &User, entry: &AuditEntry) -> bool => users;

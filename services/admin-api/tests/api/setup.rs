@@ -125,3 +125,11 @@ async fn owner_phone_takes_the_name_from_setup_or_the_profile() {
     app.admin().await.put("/api/v1/me", json!({ "name": "Dana" })).await.ok(200);
     assert_eq!(app.store.recipients().await.unwrap()[0].name, "Dana");
 }
+
+#[tokio::test]
+async fn code_expires_after_a_week() {
+    let app = TestApp::with(Database::sqlite(), &NO_ADMIN_ENV).await;
+    let code = create_setup_code(&app).await;
+    app.clock.advance(std::time::Duration::from_hours(7 * 24));
+    app.anonymous().post(PATH, setup_body(&code)).await.assert_problem(403, "wrong_setup_code");
+}

@@ -1,5 +1,7 @@
 //! First-user setup and its one-time codes.
 
+use std::time::Duration;
+
 use deskbell_domain::Timestamp;
 use deskbell_domain::team::bearer_token::TokenHash;
 use diesel::QueryResult;
@@ -14,9 +16,16 @@ use crate::schema::setup_codes;
 
 /// Maximum valid setup codes, enough for all processes that may start together.
 const SETUP_CODES_KEPT: i64 = 16;
+const SETUP_CODE_TTL: Duration = Duration::from_hours(7 * 24);
 
-pub(crate) async fn is_valid_setup_code(conn: &mut Conn, code: TokenHash) -> QueryResult<bool> {
-    let known = setup_codes::table.find(code.as_bytes().as_slice());
+pub(crate) async fn is_valid_setup_code(
+    conn: &mut Conn,
+    code: TokenHash,
+    now: Timestamp,
+) -> QueryResult<bool> {
+    let known = setup_codes::table
+        .find(code.as_bytes().as_slice())
+        .filter(setup_codes::created_at.gt(now.minus(SETUP_CODE_TTL)));
     diesel::select(diesel::dsl::exists(known)).get_result(conn).await
 }
 

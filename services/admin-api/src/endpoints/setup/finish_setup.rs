@@ -69,7 +69,7 @@ pub(crate) async fn handle(
         return Err(already_set_up());
     }
     let code = SetupCode::parse(body.code.trim()).map_err(|_| wrong_code())?;
-    if !state.store.is_valid_setup_code(code.hash()).await? {
+    if !state.store.is_valid_setup_code(code.hash(), state.now()).await? {
         return Err(wrong_code());
     }
     let before = state.store.settings().await?;
@@ -137,8 +137,8 @@ async fn first_user(
 
 fn wrong_code() -> Problem {
     Problem::new(StatusCode::FORBIDDEN, "wrong_setup_code", "Incorrect setup code").with_detail(
-        "Check the server log for the setup code. One is logged on every start until the first \
-         account is created.",
+        "This code is incorrect or more than 7 days old. For a new one, run `deskbell setup` again, or restart \
+         Deskbell and check the server log.",
     )
 }
 
