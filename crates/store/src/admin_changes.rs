@@ -5,7 +5,7 @@ use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 
 use crate::backend::{Store, methods};
-use crate::error::StoreResult;
+use crate::error::{StoreResult, retry_deadlocks};
 use crate::model::account::{EditUser, UserEditOutcome};
 use crate::model::recipient::{EditRecipient, RecipientEditOutcome};
 use crate::model::settings_and_audit::{AuditEntry, SettingsChange};
@@ -13,7 +13,7 @@ use crate::model::settings_and_audit::{AuditEntry, SettingsChange};
 methods! {
     in admin_changes:
 
-    pub change update_settings(change: &SettingsChange<'_>) -> Option<i64> => settings_changes;
+    change update_settings_once(change: &SettingsChange<'_>) -> Option<i64> => settings_changes;
     pub change seed_settings(settings: &NotificationSettings, recipients: &[Recipient], now: Timestamp) -> bool => settings_changes;
 
     /// Returns false if the number is taken.
@@ -39,5 +39,10 @@ impl Store {
         edit_recipient: &EditRecipient<'_>,
     ) -> StoreResult<UserEditOutcome> {
         self.edit_team_member(id, edit, Some(edit_recipient)).await
+    }
+
+    /// Returns the new version, or `None` if the change's version is stale.
+    pub async fn update_settings(&self, change: &SettingsChange<'_>) -> StoreResult<Option<i64>> {
+        retry_deadlocks(|| self.update_settings_once(change)).await
     }
 }

@@ -12,7 +12,7 @@ use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{Clock, ConversationId, MessageId, Timestamp, UserId};
 
 use crate::backend::{Store, methods};
-use crate::error::StoreResult;
+use crate::error::{StoreResult, retry_deadlocks};
 use crate::model::conversation::{
     Contact, Conversation, ConversationCounts, ConversationFilter, Message, MessagePage, NewUrgentMark,
     Preview,
@@ -20,9 +20,6 @@ use crate::model::conversation::{
 use crate::model::integration::ConversationExtras;
 use crate::model::note::{Note, NoteOutcome};
 use crate::model::settings_and_audit::AuditEntry;
-
-/// Erasing can deadlock with sms-notifier, which may lock the same rows in another order.
-const ERASE_ATTEMPTS: usize = 3;
 
 /// Maximum conversations per query; longer lists are chunked.
 pub(crate) const IDS_PER_QUERY: usize = 5_000;
@@ -137,13 +134,7 @@ impl Store {
         now: Timestamp,
         entry: &AuditEntry,
     ) -> StoreResult<usize> {
-        for _ in 1..ERASE_ATTEMPTS {
-            match self.erase_once(ids, now, entry).await {
-                Err(error) if error.is_transient() => {}
-                done => return done,
-            }
-        }
-        self.erase_once(ids, now, entry).await
+        retry_deadlocks(|| self.erase_once(ids, now, entry)).await
     }
 
     pub async fn set_visitors_online_until(

@@ -106,3 +106,18 @@ fn is_transient_message(message: &str) -> bool {
 }
 
 pub type StoreResult<T> = Result<T, StoreError>;
+
+/// For the few transactions that lock too many chats to follow the lock order.
+pub(crate) async fn retry_deadlocks<T, Attempt>(attempt: impl Fn() -> Attempt) -> StoreResult<T>
+where
+    Attempt: Future<Output = StoreResult<T>>,
+{
+    const RETRIES: usize = 2;
+    for _ in 0..RETRIES {
+        match attempt().await {
+            Err(error) if error.is_transient() => {}
+            done => return done,
+        }
+    }
+    attempt().await
+}

@@ -10,6 +10,7 @@ use deskbell_domain::team::recipient::RecipientRole::{Manager, Owner};
 use deskbell_store::model::conversation::{Assignee, ChangeOutcome, ConversationChange};
 use deskbell_store::model::link::OpenLinkOutcome;
 use deskbell_store::{RecipientEditOutcome, SettingsChange};
+use deskbell_testkit::wait_until;
 use futures_util::future::join_all;
 
 use crate::delivery_claims::{claim_due, link_hash};
@@ -160,4 +161,20 @@ async fn opening_link_during_number_change_leaves_no_access(db: Db) {
         );
         assert_eq!(db.count("opened_chats").await, 0, "no browser keeps access");
     }
+}
+
+#[tokio::test]
+async fn saving_settings_survives_a_deadlock() {
+    let db = Db::postgres().await;
+    create_chat(&db, "First").await;
+    db.advance_s(1);
+    let lock = db.lock_conversation(create_chat(&db, "Second").await.conversation_id).await;
+    let lock_in_reverse = async {
+        let blocked = "pg_stat_activity WHERE wait_event_type = 'Lock' AND datname = current_database()";
+        wait_until("the save waits", Duration::from_secs(20), async || db.count(blocked).await > 0).await;
+        lock.finish("SET LOCAL deadlock_timeout = '1min'; UPDATE conversations SET name = 'Ada'").await;
+    };
+    let settings = NotificationSettings::default();
+    let (saved, ()) = tokio::join!(db.save_settings(&settings, 0), lock_in_reverse);
+    assert_eq!(saved, Some(1));
 }

@@ -11,7 +11,7 @@ use super::team::recipients;
 use super::{Conn, audit, events};
 use crate::model::settings_and_audit::SettingsChange;
 
-pub(crate) async fn update_settings(
+pub(crate) async fn update_settings_once(
     conn: &mut Conn,
     change: &SettingsChange<'_>,
 ) -> QueryResult<Option<i64>> {

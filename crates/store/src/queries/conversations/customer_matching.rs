@@ -96,6 +96,9 @@ pub(crate) async fn unindexed_customers(conn: &mut Conn, limit: i64) -> QueryRes
 
 /// Stores normalized contacts. An unusable value is stored as an empty string.
 pub(crate) async fn index_customers(conn: &mut Conn, contacts: &[Contact]) -> QueryResult<()> {
+    // In ID order, the lock order for conversations.
+    let mut contacts: Vec<_> = contacts.iter().collect();
+    contacts.sort_by_key(|contact| contact.conversation_id);
     in_transaction!(conn, async |conn| {
         for Contact { conversation_id, email, phone } in contacts {
             let normalized = (
