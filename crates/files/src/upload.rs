@@ -7,7 +7,7 @@ use std::time::Duration;
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::Payload;
-use bytes::Bytes;
+use bytes::{Bytes, BytesMut};
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::files::MEDIA_BYTES_MAX;
 use deskbell_domain::{ConversationId, FileId};
@@ -167,6 +167,9 @@ impl Files {
     }
 }
 
+/// A multipart parser splits its input at everything that looks like a boundary, and each write costs a thread switch.
+const WRITE_BYTES_MIN: usize = 8 * 1024;
+
 /// Returns the total length.
 async fn read_chunks<E>(
     body: &mut (impl Stream<Item = Result<Bytes, E>> + Unpin),
@@ -175,6 +178,7 @@ async fn read_chunks<E>(
 ) -> Result<usize, FileError> {
     let started = Instant::now();
     let mut length = 0;
+    let mut buffer = BytesMut::new();
     let deadline = |length| {
         Instant::now().min(started + Duration::from_millis(length as u64).min(DURATION_MAX)) + IDLE_TIMEOUT
     };
@@ -186,7 +190,28 @@ async fn read_chunks<E>(
         if length > bytes_max {
             return Err(FileError::TooLarge { bytes_max });
         }
-        on_chunk(chunk).await?;
+        buffer.extend_from_slice(&chunk);
+        if buffer.len() >= WRITE_BYTES_MIN {
+            on_chunk(buffer.split().freeze()).await?;
+        }
     }
+    on_chunk(buffer.freeze()).await?;
     Ok(length)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn tiny_chunks_are_written_together() {
+        let mut body = futures_util::stream::repeat(Ok::<_, ()>(Bytes::from_static(b"\r\n--"))).take(3_000);
+        let mut writes = Vec::new();
+        let record = async |chunk: Bytes| {
+            writes.push(chunk.len());
+            Ok(())
+        };
+        read_chunks(&mut body, usize::MAX, record).await.unwrap();
+        assert_eq!(writes, [8_192, 3_808]);
+    }
 }
