@@ -37,7 +37,7 @@ report "Don't treat a query error as an empty result. Handle or propagate it." \
 report 'PostgreSQL and SQLite must have the same migrations.' "$(cd crates/store/migrations && diff <(ls postgres) <(ls sqlite))"
 report '.config/nextest.toml refers to a missing test or module. Update the name there.' "$(
   grep -oP '\btest\(\K[^ ]+' .config/nextest.toml | grep -oP '\b[a-z]\w*[a-z]\b' |
-    while read -r name; do git grep --untracked -qP "(fn|mod|\\\$test,) $name\b|^ +$name: \"" -- '*.rs' || echo "$name"; done
+    while read -r name; do git grep --untracked -qP "(fn|mod|\\\$test,) $name\b|^ +$name: [\"A-Z]" -- '*.rs' || echo "$name"; done
 )"
 report 'Regenerate it: scripts/configuration-docs.sh > docs/configuration.md' \
   "$(scripts/configuration-docs.sh | diff --brief - docs/configuration.md)"

@@ -13,6 +13,8 @@ pub struct Account {
     pub default_webhooks: NumberWebhooks,
     /// The account owns any number that a client looks up. All of them are in its one Messaging Service.
     pub numbers: BTreeMap<String, NumberWebhooks>,
+    /// A number that lookups no longer find.
+    pub released_number: Option<String>,
     /// Whether the Messaging Service has no webhook and doesn't defer to its numbers.
     pub discards_texts: bool,
     pub is_trial: bool,

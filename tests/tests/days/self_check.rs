@@ -165,3 +165,19 @@ async fn lost_webhook_is_reported_and_so_is_its_repair() {
     assert!(site.deskbell.wait_for_texts(OWNER, 2).await[1].body.contains("problem fixed: Incoming texts."));
     site.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn diverted_calls_are_reported_once_and_then_accepted() {
+    let site = Site::new().await;
+    site.deskbell.twilio.update_account(|account| {
+        account.numbers.entry(deskbell_e2e::SENDER.to_owned()).or_default().voice_url =
+            Some("https://crm.example".to_owned());
+    });
+    for (day, is_shown) in [(0, true), (6, true), (8, false)] {
+        site.go_to(day, 8).await;
+        site.go_to(day, 9).await;
+        assert_eq!(site.emails(), ["Deskbell needs attention: Incoming calls"]);
+        assert_eq!(site.health().await.contains("no longer reach Deskbell"), is_shown, "day {day}");
+    }
+    site.stop().await;
+}

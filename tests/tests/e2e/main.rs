@@ -19,6 +19,7 @@ mod erase_customer;
 mod external_publisher;
 mod first_run;
 mod full_disk;
+mod health_conditions;
 mod idle_connections;
 mod import;
 mod incoming_calls;

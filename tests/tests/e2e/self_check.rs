@@ -37,7 +37,7 @@ fn setup() -> Setup {
     Setup::standard().with_email()
 }
 
-async fn restart_with_fast_self_check(deskbell: &mut Deployment) {
+pub async fn restart_with_fast_self_check(deskbell: &mut Deployment) {
     wait_for_marker(deskbell, "twilio_in_use").await;
     deskbell.stop();
     deskbell.set_env("DESKBELL__ADMIN_API__SELF_CHECK_INTERVAL_MS", "200");

@@ -26,7 +26,7 @@ pub async fn status(deskbell: &Deployment, method: Method) -> u16 {
     request.send().await.expect("admin-api responds").status().as_u16()
 }
 
-async fn wait_for_status(deskbell: &Deployment, expected: u16) {
+pub async fn wait_for_status(deskbell: &Deployment, expected: u16) {
     let has_status = async || (status(deskbell, Method::GET).await == expected).then_some(());
     eventually(&format!("/statusz returns {expected}"), EVENTUALLY, has_status).await;
 }

@@ -73,6 +73,7 @@ fn list_numbers(account: &mut Account, request: &ApiRequest<'_>) -> Value {
 fn find_number(account: &mut Account, request: &ApiRequest<'_>) -> Value {
     let owned =
         request.param("PhoneNumber").filter(|number| is_phone_number(number) && *number != UNOWNED_NUMBER);
+    let owned = owned.filter(|number| account.released_number.as_deref() != Some(*number));
     let found = owned.map(|number| number_json(number, add_number(account, number)));
     json!({ "incoming_phone_numbers": found.as_slice() })
 }

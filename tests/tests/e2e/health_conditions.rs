@@ -1,0 +1,122 @@
+//! Each condition on Health, Diagnostics, `/statusz`, and alerts, as it starts and as it ends.
+
+mod situations;
+
+use deskbell_e2e::{Admin, Deployment, EVENTUALLY, eventually};
+use deskbell_testkit::wait_until;
+use serde_json::Value;
+
+use self::situations::{Site, Situation};
+use crate::uptime_status::wait_for_status;
+
+/// Enough to confirm an outage, or to recheck any other finding.
+const RUNS: u64 = 12;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Level {
+    /// Fails `/statusz`, and is announced at any hour.
+    Outage,
+    /// Fails `/statusz`, but has a notification of its own.
+    Limit,
+    /// A warning that's announced in the morning.
+    Change,
+    Warning,
+}
+
+struct Expected {
+    level: Level,
+    part: &'static str,
+    id: &'static str,
+    words: &'static str,
+}
+
+macro_rules! conditions {
+    ($($test:ident: $situation:expr => $level:ident, $part:literal, $id:literal, $words:literal;)+) => {$(
+        #[tokio::test(flavor = "multi_thread")]
+        async fn $test() {
+            use Situation::*;
+            Box::pin(starts_and_ends($situation, Expected { level: Level::$level, part: $part, id: $id, words: $words })).await;
+        }
+    )+};
+}
+
+conditions! {
+    writes_rejected: WritesRejected => Outage, "database", "database", "rejecting writes";
+    broker_down: BrokerDown => Outage, "broker", "broker", "message queue is down";
+    chat_api_down: ChatApiDown => Outage, "services", "services", "texts and missed calls are waiting";
+    twilio_settings_lost: TwilioSettingsLost => Outage, "sms", "sms", "Twilio settings are missing";
+    token_replaced: WrongToken => Outage, "sms", "sms", "rejected your credentials";
+    no_balance_20003: NoBalance { status: 401, code: 20_003 } => Outage, "sms", "sms", "balance ran out";
+    no_balance_20403: NoBalance { status: 403, code: 20_403 } => Outage, "sms", "sms", "balance ran out";
+    no_balance_70051: NoBalance { status: 403, code: 70_051 } => Outage, "sms", "sms", "balance ran out";
+    number_released: NumberReleased => Outage, "twilio_numbers", "twilio_sender", "isn't in your Twilio account";
+    number_unregistered: NumberUnregistered => Outage, "sms", "sms", "no approved A2P 10DLC";
+    everyone_opted_out: EveryoneOptedOut => Outage, "sms", "recipients", "of your recipients can receive";
+    text_overdue: TextOverdue => Outage, "notices", "notices", "hasn't been sent yet";
+    daily_limit: DailyLimit => Limit, "sms", "sms", "reached your daily limit";
+    calls_diverted: CallsDiverted => Change, "twilio_numbers", "incoming_calls", "no longer reach Deskbell";
+    email_settings_lost: EmailSettingsLost => Change, "mail", "email_server", "email settings are missing";
+    spam_filtered: SpamFiltered => Warning, "sms", "sms", "filtered the message";
+    terms_missing: TermsMissing => Warning, "sms", "offline_replies", "can't be texted until";
+    no_notification_types: NoNotificationTypes => Warning, "sms", "recipients", "no one is notified";
+}
+
+async fn starts_and_ends(situation: Situation, expected: Expected) {
+    let mut site = Site::new(situation).await;
+    assert_eq!(expected.on_health(&site.admin).await, None);
+    site.start(situation).await;
+    expected.assert_started(&site).await;
+    site.end(situation).await;
+    expected.assert_ended(&site).await;
+}
+
+impl Expected {
+    async fn assert_started(&self, Site { deskbell, admin, .. }: &Site) {
+        let is_down = matches!(self.level, Level::Outage | Level::Limit);
+        let item = eventually("Health shows it", EVENTUALLY, async || self.on_health(admin).await).await;
+        assert_eq!(item["status"], if is_down { "alarm" } else { "warning" });
+        let check = self.on_diagnostics(admin).await.expect("Diagnostics shows it");
+        assert_eq!(check["status"], if is_down { "failed" } else { "warning" });
+        assert!(item["remedy"].is_string() && item["remedy"] == check["remedy"], "{item} {check}");
+        deskbell.wait_for_self_checks(RUNS).await;
+        wait_for_status(deskbell, if is_down { 503 } else { 200 }).await;
+        assert_eq!(self.emails(deskbell, "needs attention"), usize::from(self.level == Level::Outage));
+        assert_eq!(self.is_in_morning_alert(deskbell).await, self.level == Level::Change);
+    }
+
+    async fn assert_ended(&self, Site { deskbell, admin, .. }: &Site) {
+        wait_until("Health drops it", EVENTUALLY, async || self.on_health(admin).await.is_none()).await;
+        wait_for_status(deskbell, 200).await;
+        assert_eq!(self.on_diagnostics(admin).await, None);
+        deskbell.wait_for_self_checks(RUNS).await;
+        assert_eq!(self.emails(deskbell, "problem fixed"), usize::from(self.level == Level::Outage));
+        assert!(!self.is_in_morning_alert(deskbell).await);
+    }
+
+    async fn on_health(&self, admin: &Admin) -> Option<Value> {
+        self.find(&admin.get("/api/v1/health").await["words"], "part", self.part)
+    }
+
+    async fn on_diagnostics(&self, admin: &Admin) -> Option<Value> {
+        self.find(&admin.get("/api/v1/doctor").await["checks"], "id", self.id)
+    }
+
+    fn find(&self, items: &Value, field: &str, value: &str) -> Option<Value> {
+        let is_match = |item: &&Value| item[field] == value && item["title"].to_string().contains(self.words);
+        items.as_array().expect("the response has a list").iter().find(is_match).cloned()
+    }
+
+    /// Whether a change is emailed depends on the hour, so `days/self_check.rs` covers that.
+    fn emails(&self, deskbell: &Deployment, subject: &str) -> usize {
+        let emails = deskbell.smtp.emails().into_iter().filter(|_| self.level != Level::Change);
+        emails.filter(|email| email.subject.contains(subject) && email.body.contains(self.words)).count()
+    }
+
+    async fn is_in_morning_alert(&self, deskbell: &Deployment) -> bool {
+        let rows: Vec<Value> = deskbell
+            .database()
+            .rows("'findings', value -> 'findings'", "FROM settings WHERE section = 'self_check'")
+            .await;
+        rows[0].to_string().contains(self.words)
+    }
+}
