@@ -1,6 +1,7 @@
 /** The chat button, rendered in its own shadow root. */
 import { addStyle } from "../style.ts";
 import css from "./loader.css?inline";
+import { followVisibleArea } from "./visible-area.ts";
 
 type ButtonElements = [
   host: HTMLElement,
@@ -28,7 +29,10 @@ export function createButton(): ButtonElements {
   const root = host.attachShadow({ mode: "open" });
   addStyle(root, css);
 
-  const frame = append(root, "section");
+  const area = append(root, "div");
+  area.className = "area";
+  followVisibleArea(host, area);
+  const frame = append(area, "section");
   frame.className = "at";
   const button = append(frame, "button");
   append(button, "i");

@@ -1,6 +1,8 @@
 /** On phones, the widget fills the area above the keyboard. */
 
-const FULL_SCREEN = "(max-width: 480px), (max-height: 420px)";
+/** Includes the device's size, because phones lay out a page with no viewport tag at 980 px. */
+const FULL_SCREEN =
+  "(max-width: 480px), (max-height: 420px), (max-device-width: 480px), (max-device-height: 480px)";
 
 export function isFullScreen(): boolean {
   return matchMedia(FULL_SCREEN).matches;
