@@ -41,7 +41,11 @@ test("numbers read left to right in Arabic", async ({ page, server, site, visito
     expect(await digitsInVisualOrder(page.locator(selector)), selector).toBe("+14155550142");
 });
 
-test("only phone numbers in replies become links, and they don't wrap", async ({ page, server, visitor }) => {
+test("links in replies skip other numbers, and phone numbers don't wrap", async ({
+  page,
+  server,
+  visitor,
+}) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await page.goto(`${server.url}/demo`);
   await visitor.startChat(`I am on ${NUMBER}`);
@@ -51,6 +55,7 @@ test("only phone numbers in replies become links, and they don't wrap", async ({
     "(415) 555-2671",
     "+49 (0)30 1234567",
     "https://shop.example/4155550142",
+    "Book at www.oak.example/book, ZIP 94601-1234",
     "On 2026-12-28 10:30 or 28.12.2026, for 1 250.00. Pay to DE89 3704 0044 0532 0130 00, quote INV-202612345 to ann4155550142@example.com",
   ];
   for (const reply of replies) server.chat.addAgentReply(reply);
@@ -70,5 +75,9 @@ test("only phone numbers in replies become links, and they don't wrap", async ({
     ["tel:4155552671", 1],
     ["tel:+49301234567", 1],
   ]);
-  expect(links.slice(3).map(([href]) => href)).toEqual(["https://shop.example/4155550142"]);
+  expect(links.slice(3).map(([href]) => href)).toEqual([
+    "https://shop.example/4155550142",
+    "https://www.oak.example/book",
+    "mailto:ann4155550142@example.com",
+  ]);
 });

@@ -1,13 +1,11 @@
 /** Asks for contact details and shows how replies will arrive. Only promises channels the server has confirmed. */
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { findPhoneNumbers } from "../../../links/find-links.ts";
 import type { ChatState, ContactInput } from "../chat/state.ts";
 import { interpolateLtr } from "./bidi.tsx";
 import { isEmailOnly } from "./reply-channels.ts";
 import { useContactFields } from "./use-contact-fields.tsx";
 import type { ViewProps } from "./view-props.ts";
-
-/** Requires nine or more digits, since a date has eight. */
-const PHONE = /[+(]*\d(\)?[ ./-]?\(?\d){8,}/;
 
 /** Older servers don't accept contact details after the first message. */
 const canUpdateContact = ({ info }: ChatState) => !!info?.answers_by;
@@ -30,7 +28,7 @@ export function shouldAskForContact(state: ChatState): boolean {
 function findPhoneInMessages({ timeline }: ChatState): string {
   let phone = "";
   for (const { author, body } of timeline.messages) {
-    if (author === "visitor") phone = PHONE.exec(body)?.[0] ?? phone;
+    if (author === "visitor") phone = findPhoneNumbers(body)[0] ?? phone;
   }
   return phone;
 }

@@ -78,7 +78,7 @@ export function Conversation(view: ViewProps) {
     <>
       {advice && (
         <p class="advice alert" role="alert" dir="auto" tabIndex={0}>
-          {linkify(advice.body, false)}
+          {linkify(advice.body)}
         </p>
       )}
       <div class={showContactPrompt || hasPostChatForm ? "stage has-form" : "stage"}>

@@ -1,14 +1,10 @@
-/** Finds URLs and phone numbers in text, and links them in replies. */
+/** Renders message text with links, and keeps numbers readable in right-to-left text. */
 import type { ComponentChildren } from "preact";
+import { findLinks } from "../../../links/find-links.ts";
 import { ltr } from "./bidi.tsx";
 
-/** Matches a URL, or seven or more digits plus adjacent letters (as in an account number or email address). */
-const URL_OR_NUMBER =
-  /(https?:\/\/[^\s<>"']+[^\s<>"'.,;:!?)\]])|[\w+(.-]{0,30}\p{N}(\)?[ ./-]?\(?\p{N}){6,}([\w@]\S*)?/gu;
-
-/** Tested without punctuation. Excludes dates (8 digits) and account numbers (over 15). */
-const DIALABLE = /^\+?\d{9,15}$/;
-const DATE_AND_HOUR = /^\d+[./-]\d+[./-]\d+ /;
+/** Seven or more digits plus adjacent letters, as in an account number. */
+const LONG_NUMBER = /([\w+(.-]{0,30}\p{N}(?:\)?[ ./-]?\(?\p{N}){6,}(?:[\w@]\S*)?)/u;
 
 export const externalLink = (url: string, text: string) => (
   <a href={url} target="_blank" rel="noopener noreferrer nofollow">
@@ -16,22 +12,13 @@ export const externalLink = (url: string, text: string) => (
   </a>
 );
 
-function asLink(text: string, isUrl: boolean) {
-  if (isUrl) return externalLink(text, text);
-  const digits = text.replace(/\(0\)|[ ()./-]/g, "");
-  return DIALABLE.test(digits) && !DATE_AND_HOUR.test(text) ? <a href={`tel:${digits}`}>{text}</a> : text;
+export function isolateNumbers(text: string): ComponentChildren[] {
+  return text.split(LONG_NUMBER).map((part, index) => (index % 2 ? ltr(part) : part));
 }
 
-/** Isolates numbers as left-to-right text. Unless `isPlain`, also links phone numbers and URLs. */
-export function linkify(text: string, isPlain: boolean): ComponentChildren[] {
-  const parts: ComponentChildren[] = [];
-  let end = 0;
-  for (const match of text.matchAll(URL_OR_NUMBER)) {
-    const [part, url] = match;
-    const node = isPlain ? part : asLink(part, !!url);
-    parts.push(text.slice(end, match.index), url ? node : ltr(node));
-    end = match.index + part.length;
-  }
-  parts.push(text.slice(end));
-  return parts;
+export function linkify(message: string): ComponentChildren[] {
+  return findLinks(message).map(({ text, href }) => {
+    if (!href) return isolateNumbers(text);
+    return href.startsWith("http") ? externalLink(href, text) : ltr(<a href={href}>{text}</a>);
+  });
 }

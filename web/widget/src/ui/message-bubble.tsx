@@ -1,7 +1,7 @@
 /** Renders a pending or stored message. */
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { formatTime } from "./format.ts";
-import { linkify } from "./linkify.tsx";
+import { isolateNumbers, linkify } from "./linkify.tsx";
 import type { MessageItem } from "./message-items.ts";
 import type { ViewProps } from "./view-props.ts";
 
@@ -46,7 +46,11 @@ export function MessageBubble({ item, newest, strings, options, act, files, agen
       {(body || !item.files) && (
         <p class="bubble" dir="auto">
           {body ? (
-            linkify(body, author === "visitor")
+            author === "visitor" ? (
+              isolateNumbers(body)
+            ) : (
+              linkify(body)
+            )
           ) : (
             <i>{author === "visitor" ? strings.byText : strings.textOnly}</i>
           )}
