@@ -269,7 +269,7 @@ test.describe("on a phone with the keyboard up", () => {
     await expect.poll(() => server.chat.log.length).toBe(4);
     await expectPromptInView(visitor);
     expect(server.chat.contactChanges).toEqual([]);
-    await page.getByRole("button", { name: "OK", exact: true }).click();
+    await page.getByRole("button", { name: "Save", exact: true }).click();
     await expect.poll(() => server.chat.contactChanges).toEqual([{ phone: NUMBER, agrees_to_texts: true }]);
   });
 

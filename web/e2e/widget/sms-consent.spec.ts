@@ -24,7 +24,7 @@ test("empty checkbox gives no consent until it's checked", { tag: "@quick" }, as
   visitor,
 }) => {
   await visitor.startChatWithPhone("Hello");
-  await expect(visitor.replyChannelHint).toContainText("We can't text you");
+  await expect(visitor.replyChannelHint).toContainText("Texts are off");
   await page.getByRole("button", { name: "Change" }).click();
   await expect(page.getByLabel(CHECKBOX)).toHaveAccessibleDescription(/Harbor Plumbing.*rates.*STOP/);
   await expectAccessible(page);
@@ -36,6 +36,48 @@ test("empty checkbox gives no consent until it's checked", { tag: "@quick" }, as
   );
   await page.getByRole("button", { name: "Change" }).click();
   await expect(page.getByLabel(CHECKBOX)).toBeChecked();
+});
+
+test("one tap records consent after the checkbox was skipped", async ({ page, server, visitor }) => {
+  await page.setViewportSize({ width: 360, height: 400 });
+  await visitor.startChatWithPhone("Hello");
+  const agree = page.getByRole("button", { name: CHECKBOX });
+  await expect(page.getByRole("form", { name: NUMBER })).toBeInViewport({ ratio: 0.95 });
+  await expect(agree).toHaveAccessibleDescription(/Harbor Plumbing.*rates.*STOP/);
+  await expectAccessible(page);
+  await agree.click();
+  await expect(visitor.replyChannelHint).toHaveText(TEXT_PROMISE);
+  expect(server.chat.contactChanges.at(-1)).toEqual({ phone: NUMBER, sms_consent: true });
+
+  await page.getByRole("button", { name: "Change" }).click();
+  await page.getByLabel(CHECKBOX).uncheck();
+  await visitor.submitPhone();
+  await expect(visitor.replyChannelHint).toContainText("Texts are off");
+  await expect(agree).toBeHidden();
+});
+
+test("double tap on Save can't accept the text offer", async ({ page, visitor }) => {
+  await visitor.open();
+  await visitor.sendFirstMessage();
+  await visitor.log.evaluate((log) => {
+    const root = log.getRootNode() as ShadowRoot;
+    const tapOffer = () => root.querySelector<HTMLElement>(".text-offer .primary")?.click();
+    new MutationObserver(tapOffer).observe(log.parentNode as Node, { childList: true });
+  });
+  await visitor.submitPhone();
+  await expect(page.getByRole("button", { name: CHECKBOX })).toBeEnabled();
+  await expect(visitor.replyChannelHint).toContainText("Texts are off");
+});
+
+test("declined text offer doesn't return", async ({ page, server, visitor }) => {
+  server.chat.info.contact_first = true;
+  await visitor.startChat();
+  await page.getByRole("button", { name: "No thanks" }).click();
+  await expect(page.getByRole("button", { name: CHECKBOX })).toBeHidden();
+  await visitor.reload();
+  await expect(visitor.replyChannelHint).toContainText("Texts are off");
+  await expect(page.getByRole("button", { name: CHECKBOX })).toBeHidden();
+  expect(server.chat.contactChanges).toEqual([]);
 });
 
 test("consent survives a reload while offline", async ({ page, server, visitor }) => {
@@ -56,7 +98,7 @@ test("consent survives a reload while offline", async ({ page, server, visitor }
 test("pre-chat form sends the empty checkbox with the first message", async ({ server, visitor }) => {
   server.chat.info.contact_first = true;
   await visitor.startChat();
-  await expect(visitor.replyChannelHint).toContainText("We can't text you");
+  await expect(visitor.replyChannelHint).toContainText("Texts are off");
   expect(server.chat.started).toMatchObject({ phone: NUMBER, sms_consent: false });
   await expect(visitor.contactForm).toBeHidden();
 

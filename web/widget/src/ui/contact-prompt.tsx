@@ -33,11 +33,13 @@ function findPhoneInMessages({ timeline }: ChatState): string {
   return phone;
 }
 
-export function ContactPrompt(props: ViewProps & { autoFocus: boolean; onDone: () => void }) {
+export function ContactPrompt(
+  props: ViewProps & { autoFocus: boolean; onDone: (given?: ContactInput) => void },
+) {
   const { state, strings, act, autoFocus, onDone } = props;
   const submit = (given?: ContactInput) => {
     act.give(given);
-    onDone();
+    onDone(given);
   };
   const { form, contact, switchChannel } = useContactFields(props, false, submit, findPhoneInMessages(state));
   useLayoutEffect(() => {

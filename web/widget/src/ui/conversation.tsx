@@ -1,6 +1,7 @@
 /** The message list and its scroll behavior. */
 import { Fragment } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { ContactInput } from "../chat/state.ts";
 import { unreadCount } from "../chat/state-machine.ts";
 import { Composer } from "./composer.tsx";
 import { ContactPrompt, ContactStatus, shouldAskForContact } from "./contact-prompt.tsx";
@@ -10,6 +11,7 @@ import { Icon } from "./icons.tsx";
 import { linkify } from "./linkify.tsx";
 import { MessageBubble } from "./message-bubble.tsx";
 import { buildMessageItems, pinnedAdvice } from "./message-items.ts";
+import { canOfferTexts, TextOffer } from "./sms-consent.tsx";
 import { StatusNotices } from "./status-notices.tsx";
 import type { ViewProps } from "./view-props.ts";
 
@@ -35,6 +37,9 @@ export function Conversation(view: ViewProps) {
   const hasPostChatForm = hasAgentReply && postChat.part?.hasField(state);
   // The prompt keeps its phone field in view, which would scroll a post-chat field away.
   const showContactPrompt = editingContact || (shouldAskForContact(state) && !hasPostChatForm);
+  // Only right after a number is entered, so a visitor who declined isn't asked each time the widget opens.
+  const [isNumberNew, setIsNumberNew] = useState(!state.identity?.conversationId);
+  const showTextOffer = isNumberNew && canOfferTexts(state) && !showContactPrompt && !hasPostChatForm;
   if (hasAgentReply && !state.paused) void postChat.load();
   const find = (selector: string) => scroller.current?.querySelector(selector);
 
@@ -43,13 +48,20 @@ export function Conversation(view: ViewProps) {
     const element = scroller.current as HTMLDivElement;
     element.scrollTop = element.scrollHeight;
     const priorityItem = !find("input:focus") && find(".agent:last-child,.failed:last-child");
-    if (showContactPrompt) (priorityItem || find("#phone,#email"))?.scrollIntoView({ block: "nearest" });
+    if (showContactPrompt || showTextOffer)
+      (priorityItem || find("#phone,#email"))?.scrollIntoView({ block: "nearest" });
   };
   const autoScroll = useRef(scrollToEnd);
   autoScroll.current = () => {
     if (atEnd && !find("#name:focus")) scrollToEnd();
   };
-  useLayoutEffect(autoScroll.current, [items.length, agentTyping, showContactPrompt, newest?.phase]);
+  useLayoutEffect(autoScroll.current, [
+    items.length,
+    agentTyping,
+    showContactPrompt,
+    showTextOffer,
+    newest?.phase,
+  ]);
   // Always scroll when the visitor sends a message or opens the contact prompt.
   useLayoutEffect(scrollToEnd, [visitorItems.length, editingContact]);
   // Stay at the bottom when the keyboard opens, the composer grows, or attachments render late.
@@ -70,7 +82,9 @@ export function Conversation(view: ViewProps) {
     const { scrollTop, scrollHeight, clientHeight } = scroller.current as HTMLDivElement;
     setAtEnd(scrollHeight - scrollTop - clientHeight < NEAR_END_PX + (find("form")?.clientHeight ?? 0));
   };
-  const closeContactPrompt = () => {
+  const closeContactPrompt = (given?: ContactInput) => {
+    // A visitor who was getting texts cleared the checkbox on purpose.
+    setIsNumberNew(!!given?.phone && !state.contact?.answers_to);
     setEditingContact(false);
     composer.current?.focus();
   };
@@ -129,6 +143,7 @@ export function Conversation(view: ViewProps) {
           {showContactPrompt && (
             <ContactPrompt {...view} autoFocus={editingContact} onDone={closeContactPrompt} />
           )}
+          {showTextOffer && <TextOffer {...view} onDone={() => closeContactPrompt()} />}
           {hasAgentReply && postChat.part && <postChat.part.After {...view} words={strings} />}
         </div>
         {!atEnd && (

@@ -1,9 +1,16 @@
-/** The SMS consent disclosures and checkbox, worded as US and Canadian carriers require. */
+/** The SMS consent disclosures, checkbox, and button, worded as US and Canadian carriers require. */
 
 import type { WidgetInfo } from "@deskbell/api-client";
+import { useLayoutEffect, useState } from "preact/hooks";
+import type { ChatState } from "../chat/state.ts";
+import { interpolateLtr } from "./bidi.tsx";
 import { interpolate } from "./format.ts";
 import { externalLink } from "./linkify.tsx";
 import type { Strings } from "./strings.ts";
+import type { ViewProps } from "./view-props.ts";
+
+/** The offer can appear under the finger that just tapped Save. */
+const DOUBLE_TAP_MS = 700;
 
 export function smsNotice(info: WidgetInfo | null, strings: Strings) {
   if (!info?.text_terms) return strings.texts;
@@ -24,5 +31,40 @@ export function SmsCheckbox({ strings, hasAgreed }: { strings: Strings; hasAgree
       <input type="checkbox" id="consent" aria-describedby="terms" defaultChecked={hasAgreed} />
       {strings.smsCheckbox}
     </label>
+  );
+}
+
+/** Whether the saved number lacks only the visitor's consent. */
+export function canOfferTexts({ info, contact, identity, presence }: ChatState): boolean {
+  return !!info?.sms_consent_required && !!contact?.sms_declined && !identity?.given && !presence?.closed;
+}
+
+/** A second chance for a visitor who overlooked the checkbox. Its wording must match, since both store the same ID. */
+export function TextOffer({ state, strings, act, onDone }: ViewProps & { onDone: () => void }) {
+  const phone = state.contact?.phone ?? "";
+  const [isReady, setIsReady] = useState(false);
+  useLayoutEffect(() => {
+    const timer = setTimeout(() => setIsReady(true), DOUBLE_TAP_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  const agree = () => {
+    act.give({ phone, sms_consent: true });
+    onDone();
+  };
+  return (
+    <form class="text-offer" aria-labelledby="text-offer">
+      <h3 id="text-offer">{interpolateLtr(strings.textOffer, phone)}</h3>
+      <p class="terms" id="terms">
+        {smsNotice(state.info, strings)}
+      </p>
+      <div class="row">
+        <button type="button" class="primary" aria-describedby="terms" disabled={!isReady} onClick={agree}>
+          {strings.smsCheckbox}
+        </button>
+        <button type="button" class="link" disabled={!isReady} onClick={onDone}>
+          {strings.noThanks}
+        </button>
+      </div>
+    </form>
   );
 }
