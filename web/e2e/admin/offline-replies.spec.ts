@@ -159,8 +159,11 @@ test("texts to customers are kept distinct from team notifications", async ({ pa
   await expect(page.getByRole("button", { name: "Mark as resolved" })).toBeHidden();
 });
 
-test("number typed in a message is saved with one click", async ({ page, server, db }) => {
-  const { id } = db.startChat("Boris", "Order 123456789 leaks, call me on 415 555 2699");
+test("valid number typed in a message is saved with one click", async ({ page, server, db }) => {
+  const { id } = db.startChat(
+    "Boris",
+    "Order 123456789 leaks, call me at 94601 415 555 2699, meter 2001234567",
+  );
   await page.goto(`${server.url}/inbox/${id}`);
   await page.getByRole("button", { name: "Save 415 555 2699 as their number" }).click();
   await expect.poll(() => db.conversations.get(id)?.phone).toBe("415 555 2699");

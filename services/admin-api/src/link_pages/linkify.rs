@@ -3,12 +3,13 @@
 use std::ops::RangeInclusive;
 
 use deskbell_domain::conversations::message_input::mailto_uri;
-use deskbell_domain::phone::{Country, tel_uri};
+use deskbell_domain::phone::{Country, contains_valid_number, tel_uri};
 use maud::{Markup, html};
 use url::Url;
 
-/// Parsing phone numbers is slow, and a message could contain hundreds.
 const LINKS_MAX: usize = 5;
+/// Parsing phone numbers is slow, and a message could contain hundreds.
+const NUMBERS_CHECKED_MAX: usize = 8;
 /// Starts at nine to exclude dates, which have eight digits.
 const NUMBER_DIGITS: RangeInclusive<usize> = 9..=15;
 const NUMBER_MAX_CHARS: usize = 30;
@@ -21,6 +22,7 @@ pub(super) fn linkify(text: &str, country: Country) -> Markup {
     let mut links = Vec::new();
     let mut consumed = 0;
     let mut before = ' ';
+    let mut checks_left = NUMBERS_CHECKED_MAX;
     for (at, ch) in text.char_indices() {
         let begins_word = before.is_whitespace() || "(<:,".contains(before);
         before = ch;
@@ -28,7 +30,11 @@ pub(super) fn linkify(text: &str, country: Country) -> Markup {
             continue;
         }
         let rest = &text[at..];
-        let number = || match_phone(rest, country).filter(|_| !ends_with_reference_label(&text[..at]));
+        let number = || {
+            let matched = match_digits(rest).filter(|_| !ends_with_reference_label(&text[..at]))?;
+            checks_left = checks_left.checked_sub(1)?;
+            Some((matched, valid_tel_uri(matched, country)?))
+        };
         if let Some((matched, uri)) = match_email(rest).or_else(number).or_else(|| match_street(rest)) {
             links.push((&text[consumed..at], matched, uri));
             consumed = at + matched.len();
@@ -87,8 +93,8 @@ fn match_email(text: &str) -> Option<(&str, String)> {
     Some((matched, mailto_uri(matched)?))
 }
 
-/// Returns the leading phone number and its `tel:` URI.
-fn match_phone(text: &str, country: Country) -> Option<(&str, String)> {
+/// Returns the leading digits, if they look like a phone number.
+fn match_digits(text: &str) -> Option<&str> {
     let matched = take_prefix(text, NUMBER_MAX_CHARS, |ch| ch.is_ascii_digit() || "+() .-/".contains(ch));
     let matched = matched.split(". ").next()?.trim_end_matches(|ch: char| !ch.is_ascii_digit());
     let digits = matched.chars().filter(char::is_ascii_digit).count();
@@ -98,7 +104,11 @@ fn match_phone(text: &str, country: Country) -> Option<(&str, String)> {
     if !begins || continues || !NUMBER_DIGITS.contains(&digits) {
         return None;
     }
-    Some((matched, tel_uri(matched, country)?))
+    Some(matched)
+}
+
+fn valid_tel_uri(digits: &str, country: Country) -> Option<String> {
+    if contains_valid_number(digits, country) { tel_uri(digits, country) } else { None }
 }
 
 fn take_prefix(text: &str, chars_max: usize, predicate: impl Fn(char) -> bool) -> &str {
@@ -123,6 +133,17 @@ mod tests {
             ("", None),
         ] {
             assert_eq!(match_street(text).map(|(matched, _)| matched), found, "{text}");
+        }
+    }
+
+    #[test]
+    fn zip_code_is_not_part_of_a_phone_number() {
+        for zip in ["94601", "94601-1234", "02134"] {
+            let html = linkify(&format!("{zip}, or {zip} 415-555-0145"), Country::US).into_string();
+            assert_eq!(
+                html,
+                format!(r#"{zip}, or {zip} <a href="tel:+14155550145" dir="ltr">415-555-0145</a>"#)
+            );
         }
     }
 

@@ -33,6 +33,10 @@ export const INBOX_ROUTES = [
     const next_cursor = end < rows.length ? String(end) : null;
     return ok({ conversations: rows.slice(from, end), next_cursor });
   }),
+  route("GET", "/conversations/text-preview", ({ query }) => {
+    const isValid = query.get("phone")?.includes("555");
+    return ok({ needs_consent: true, reason: isValid ? null : "no_number" });
+  }),
   route("GET", "/conversations/waiting-count", ({ db }) => {
     const waiting = [...db.conversations.values()].filter(
       ({ status, waiting_since }) => status !== "closed" && waiting_since !== null,
