@@ -43,7 +43,7 @@ async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, P
     let reader_of = |chat: &Conversation| opened.iter().find(|opened| opened.conversation_id == chat.id);
     let waiting = chats.iter().filter(|chat| is_waiting(chat)).count();
     let title = match waiting {
-        0 => "No customers waiting".to_owned(),
+        0 => "Chats you've opened".to_owned(),
         1 => "1 customer waiting".to_owned(),
         count => format!("{count} customers waiting"),
     };

@@ -4,6 +4,7 @@
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
+use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_domain::team::bearer_token::{LinkToken, SessionToken, TokenError};
 use deskbell_domain::{ConversationId, EventId};
 use deskbell_http::Problem;
@@ -46,20 +47,20 @@ async fn respond(state: &AppState, request: &HttpRequest, token: &str) -> Result
         return Ok(rejection);
     }
     let settings = state.store.settings().await?.settings;
-    Ok(landing_page(&settings.business_name, waiting_label(state, &chats).await?, open, chats.len() - open))
+    let mut waiting = state.store.conversations_by_ids(&chats).await?;
+    waiting.retain(is_waiting);
+    let since = waiting_label(&waiting, &business_clock(state).await?);
+    Ok(landing_page(&settings.business_name, &title(waiting.len(), chats.len()), since, chats.len() - open))
 }
 
 /// For example, "Urgent, since 14:02". Omits chat content, since anyone with the link can see it. `None` if
 /// no one is waiting.
-async fn waiting_label(state: &AppState, chats: &[ConversationId]) -> Result<Option<Markup>, Problem> {
-    let mut waiting = state.store.conversations_by_ids(chats).await?;
-    waiting.retain(is_waiting);
-    let clock = business_clock(state).await?;
+fn waiting_label(waiting: &[Conversation], clock: &BusinessClock) -> Option<Markup> {
     let first = waiting.iter().filter_map(Conversation::needs_reply_since).min();
     let is_urgent = waiting.iter().any(|chat| chat.urgent_since.is_some());
-    Ok(first.map(|at| {
+    first.map(|at| {
         html! { @if is_urgent { strong.urgent { "Urgent" } ", since " } @else { "Since " } (clock.format_time(at)) }
-    }))
+})
 }
 
 /// Ignores trailing punctuation, which phones may include in the link.
@@ -92,16 +93,19 @@ pub(super) fn destination(chats: &[ConversationId]) -> String {
     if let [chat] = chats { chat_path(*chat) } else { CHAT_LIST_PATH.to_owned() }
 }
 
-/// `open` counts the link's chats that this browser already has open, and `unopened` the rest.
-fn landing_page(business_name: &str, since: Option<Markup>, open: usize, unopened: usize) -> HttpResponse {
+/// Speaks only of the link's own chats, since others may be waiting too.
+fn title(waiting: usize, total: usize) -> String {
+    match (waiting, total) {
+        (0, 1) => "This chat isn't waiting for a reply".to_owned(),
+        (0, _) => "These chats aren't waiting for a reply".to_owned(),
+        (1, _) => "A customer is waiting".to_owned(),
+        _ => format!("{waiting} customers are waiting"),
+    }
+}
+
+/// `unopened` counts the link's chats that this browser doesn't have open yet.
+fn landing_page(business_name: &str, title: &str, since: Option<Markup>, unopened: usize) -> HttpResponse {
     let (noun, button) = if unopened == 1 { ("the chat", "Open chat") } else { ("the chats", "Open chats") };
-    let title = match (open, unopened) {
-        _ if since.is_none() => "No one is waiting right now".to_owned(),
-        (0, 1) => "A customer is waiting".to_owned(),
-        (0, count) => format!("{count} customers are waiting"),
-        (_, 1) => "1 more customer is waiting".to_owned(),
-        (_, count) => format!("{count} more customers are waiting"),
-    };
     page(
         StatusCode::OK,
         button,

@@ -57,7 +57,7 @@ async fn link_opens_remaining_chats(app: TestApp) {
         assert_eq!(phone.call(method, &notice.path(), None).await.status, 200);
     }
     let page = phone.get(&notice.path()).await.text;
-    assert!(page.contains("2 more customers are waiting") && page.contains(">Open chats<"), "{page}");
+    assert!(page.contains("3 customers are waiting") && page.contains(">Open chats<"), "{page}");
     assert_eq!(are_open(&phone, &chats).await, [true, false, false], "previewing the link opens no chats");
 
     for _ in 0..2 {
@@ -72,7 +72,7 @@ async fn deleted_chat_is_excluded_from_waiting_count(app: TestApp) {
     let admin = app.admin().await;
     admin.delete(&chats[2].path("")).await.ok(204);
     let page = phone.get(&notice.path()).await.text;
-    assert!(page.contains("1 more customer is waiting") && page.contains(">Open chat<"), "{page}");
+    assert!(page.contains("2 customers are waiting") && page.contains(">Open chat<"), "{page}");
     admin.delete(&chats[0].path("")).await.ok(204);
     assert!(phone.get(&notice.path()).await.text.contains("A customer is waiting"));
     assert_eq!(tap(&mut phone, &notice).await, chats[1].page(""));

@@ -81,7 +81,7 @@ async fn page_shows_wait_status_and_other_recipients(app: TestApp) {
 
     let reply = json!({ "client_message_id": Uuid::new_v4(), "body": "On our way" });
     admin.post(&chat.path("/messages"), reply).await.ok(201);
-    assert!(app.anonymous().get(&mo.path()).await.text.contains("No one is waiting"));
+    assert!(app.anonymous().get(&mo.path()).await.text.contains("This chat isn't waiting"));
     assert!(!phone.get(&chat.page("")).await.text.contains("Texted"));
 }
 
