@@ -35,7 +35,7 @@ pub(crate) use show_landing_page::not_found_page;
 
 async fn business_clock(state: &AppState) -> Result<BusinessClock, Problem> {
     let settings = state.store.settings().await?.settings;
-    Ok(settings.clock(state.site.default_country, state.now()))
+    Ok(settings.clock(state.site.default_country, state.now()).with_zone_label())
 }
 
 /// Whether a script is reloading an unattended page, in which case nothing is marked as seen.

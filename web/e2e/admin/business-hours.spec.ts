@@ -65,14 +65,14 @@ test("open status uses the saved hours and the inputs' time format", async ({ pa
   // Noon on a Tuesday in New York.
   await page.clock.install({ time: "2030-12-03T17:00:00Z" });
   await page.goto(`${server.url}/business`);
-  await expect(page.getByText("Open until 6:00 PM.")).toBeVisible();
+  await expect(page.getByText("Open until 6:00 PM (New York time).")).toBeVisible();
   await expect(page.getByText("25 December 2030")).toBeVisible();
   await page.getByRole("switch", { name: "Open on Tuesday" }).click();
   await expect(saveBar(page)).toContainText("Tuesday");
-  await expect(page.getByText("Open until 6:00 PM.")).toBeVisible();
+  await expect(page.getByText("Open until 6:00 PM (New York time).")).toBeVisible();
   await page.getByLabel("Country").selectOption("US");
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByText("Closed now. Opens tomorrow at 8:00 AM.")).toBeVisible();
+  await expect(page.getByText("Closed now. Opens tomorrow at 8:00 AM (New York time).")).toBeVisible();
   await expect(page.getByText("December 25, 2030")).toBeVisible();
 });
 

@@ -43,11 +43,18 @@ pub struct BusinessClock {
     now: Timestamp,
     zone: TimeZone,
     country: Country,
+    shows_zone: bool,
 }
 
 impl BusinessClock {
     pub const fn new(zone: TimeZone, country: Country, now: Timestamp) -> Self {
-        Self { now, zone, country }
+        Self { now, zone, country, shows_zone: false }
+    }
+
+    /// Formats times as "2:02 PM PST", for readers who may be in another time zone.
+    #[must_use]
+    pub fn with_zone_label(self) -> Self {
+        Self { shows_zone: true, ..self }
     }
 
     pub fn country(&self) -> Country {
@@ -103,7 +110,7 @@ impl BusinessClock {
         let Ok(local) = jiff::Timestamp::from_microsecond(at.as_micros()) else { return at.to_string() };
         let has_twelve_hours = TWELVE_HOUR_COUNTRIES.split(' ').any(|code| code == self.country.code());
         let time = if has_twelve_hours { "%-I:%M %p" } else { "%H:%M" };
-        let zone = if self.zone == TimeZone::UTC { " UTC" } else { "" };
+        let zone = if self.shows_zone || self.zone == TimeZone::UTC { " %Z" } else { "" };
         local.to_zoned_datetime(self.zone.clone()).strftime(&format!("{day}{time}{zone}")).to_string()
     }
 }
@@ -113,11 +120,15 @@ mod tests {
     use super::*;
 
     fn clock(zone: &str, country: &str) -> BusinessClock {
-        BusinessClock {
-            now: "2026-03-02T07:30:00Z".parse().unwrap(),
-            zone: TimeZone::get(zone).unwrap(),
-            country: country.parse().unwrap(),
-        }
+        let now = "2026-03-02T07:30:00Z".parse().unwrap();
+        BusinessClock::new(TimeZone::get(zone).unwrap(), country.parse().unwrap(), now)
+    }
+
+    #[test]
+    fn zone_label_follows_daylight_saving_time() {
+        let clock = clock("America/Los_Angeles", "US").with_zone_label();
+        assert_eq!(clock.format_time(clock.now), "11:30 PM PST");
+        assert_eq!(clock.format_time("2026-07-01T19:06:00Z".parse().unwrap()), "Jul 1, 12:06 PM PDT");
     }
 
     fn formatted(at: &str, zone: &str, country: &str) -> String {

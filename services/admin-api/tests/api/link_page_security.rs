@@ -159,5 +159,5 @@ async fn times_use_business_time_zone() {
     });
     settings["country"] = "DE".into();
     admin.put("/api/v1/notifications/settings", settings).await.ok(200);
-    assert!(client.get(&chat.page("")).await.text.contains(">22:26<"));
+    assert!(client.get(&chat.page("")).await.text.contains(">22:26 CEST<"));
 }

@@ -3,10 +3,10 @@
  * Import this only from lazily loaded code, to keep the date library out of the initial bundle.
  */
 
-import { dateOf, daysBetween } from "@deskbell/core/time/calendar.ts";
+import { dateOf, daysBetween, MINUTE_MS } from "@deskbell/core/time/calendar.ts";
 import { formatDay, formatTime, formatWeekday, type Instant } from "@deskbell/core/time/format.ts";
 import { fromDate, parseDateTime } from "@internationalized/date";
-import { browserTimeZone, zoneLabel } from "./zones.ts";
+import { zoneAbbreviation, zoneLabel } from "./zones.ts";
 
 export class BusinessClock {
   readonly zone: string;
@@ -47,8 +47,10 @@ export class BusinessClock {
     return formatDay(at, this.zone);
   }
 
+  /** "11:06 AM", or "11:06 AM PST" if the browser's local time differs. */
   formatTime(at: Instant): string {
-    return formatTime(at, this.zone);
+    const time = formatTime(at, this.zone);
+    return this.matchesBrowser(at) ? time : `${time} ${zoneAbbreviation(this.zone, at)}`;
   }
 
   formatWeekday(at: Instant, length: "long" | "short" = "long"): string {
@@ -70,7 +72,11 @@ export class BusinessClock {
 
   /** Returns a suffix like " (New York time)" if the browser's local time differs. */
   zoneSuffix(now: number): string {
-    const matchesBrowser = new BusinessClock(browserTimeZone()).toWallTime(now) === this.toWallTime(now);
-    return matchesBrowser ? "" : ` (${zoneLabel(this.zone)})`;
+    return this.matchesBrowser(now) ? "" : ` (${zoneLabel(this.zone)})`;
+  }
+
+  private matchesBrowser(at: Instant): boolean {
+    const instant = new Date(at);
+    return fromDate(instant, this.zone).offset === -instant.getTimezoneOffset() * MINUTE_MS;
   }
 }

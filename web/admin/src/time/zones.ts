@@ -1,4 +1,7 @@
 /** The browser's time zones, grouped for a select. */
+import type { Instant } from "@deskbell/core/time/format.ts";
+import { locale } from "@deskbell/core/time/locale.ts";
+
 interface ZoneGroup {
   region: string;
   zones: readonly { id: string; label: string }[];
@@ -55,3 +58,9 @@ export function groupTimeZones(zones: readonly string[], selected: string): read
 
 /** "New York time", or "UTC". */
 export const zoneLabel = (zone: string) => (zone === "UTC" ? zone : `${zoneName(zone)} time`);
+
+/** "PST", or "GMT+1" if the locale has no name for it. */
+export function zoneAbbreviation(timeZone: string, at: Instant): string {
+  const format = new Intl.DateTimeFormat(locale(), { timeZone, timeZoneName: "short" });
+  return format.formatToParts(new Date(at)).find(({ type }) => type === "timeZoneName")?.value ?? timeZone;
+}

@@ -1,4 +1,6 @@
 /** Shows whether customers currently see the business as open. */
+
+import { BusinessClock } from "../../time/business-clock.ts";
 import { useNow } from "../../time/use-now.ts";
 import type { Hours } from "./hours.ts";
 import { formatOpenStatus, getOpenStatus } from "./open-status.ts";
@@ -10,7 +12,8 @@ export function OpenStatusLabel({ hours }: { hours: Hours | null }) {
   return (
     <>
       <span className="dot" data-off={status.open ? undefined : ""} />
-      {formatOpenStatus(status)}.
+      {formatOpenStatus(status)}
+      {status.next && new BusinessClock(hours?.timeZone).zoneSuffix(now)}.
     </>
   );
 }

@@ -72,9 +72,7 @@ function OnCallLabel({
   const { clock, now } = schedule;
   const { recipient } = onCall.shift;
   const gap = describeCoverageGap(onCall.shift, schedule);
-  const until = onCall.until
-    ? ` until ${clock.formatUpcoming(onCall.until, now)}${clock.zoneSuffix(now)}`
-    : "";
+  const until = onCall.until ? ` until ${clock.formatUpcoming(onCall.until, now)}` : "";
   return (
     <>
       <bdi className={styles.name}>{isMine ? "You" : (recipient?.name ?? "No one")}</bdi>

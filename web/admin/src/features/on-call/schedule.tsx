@@ -54,7 +54,7 @@ function RotationSection({ group, schedule }: { group: Group; schedule: OnCallSc
   return (
     <Section
       title={groups.length > 1 ? `On call: ${group.name}` : "On call"}
-      text={`Shifts change every ${every === "day" ? "day" : clock.formatWeekday(first)} at ${clock.formatTime(first)}${clock.zoneSuffix(now)}.`}
+      text={`Shifts change every ${every === "day" ? "day" : clock.formatWeekday(first)} at ${clock.formatTime(first)}.`}
     >
       <ul className={`lines ${styles.shifts}`}>
         {(isLong && !showsAll ? shifts.slice(0, COLLAPSED_DAYS) : shifts).map((shift) => (

@@ -54,9 +54,8 @@ export function TimeOffForm({ schedule, onAdded, onClose }: Props) {
       span(),
       absences.filter((timeOff) => Date.parse(timeOff.until) > now),
     );
-  const startHint =
-    !errors.from && `Starts ${from > now ? clock.formatDateTime(from) + clock.zoneSuffix(now) : "now"}.`;
-  const endHint = errors.until ? "" : `Ends ${clock.formatDateTime(until)}${clock.zoneSuffix(now)}. `;
+  const startHint = !errors.from && `Starts ${from > now ? clock.formatDateTime(from) : "now"}.`;
+  const endHint = errors.until ? "" : `Ends ${clock.formatDateTime(until)}. `;
   if (recipients.length === 0) return <UnlinkedAccountNotice onNavigate={onClose} />;
   return (
     <form {...form} className="stack">

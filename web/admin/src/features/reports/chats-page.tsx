@@ -6,19 +6,18 @@ import { formatWaitTime } from "@deskbell/core/time/format.ts";
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { getRouteApi, Link, Navigate } from "@tanstack/react-router";
 import { useIsOffline } from "../../app/offline-status.ts";
-import { BusinessClock } from "../../time/business-clock.ts";
 import { Button, buttonClass } from "../../ui/button.tsx";
 import { EmptyState } from "../../ui/empty-state.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { PageHeader } from "../../ui/page-header.tsx";
-import { settingsQuery } from "../notifications/queries.ts";
 import styles from "./chats-page.module.css";
 import { LoadStatus } from "./load-status.tsx";
 import { reportChatsQuery, reportQuery } from "./queries.ts";
 import { parseChatsFilter, parseReportsSearch, toReportParams } from "./search-params.ts";
 import { filterHeading, formatDateRange, formatDuration } from "./strings.ts";
 import type { ReportChatsFilter } from "./types.ts";
+import { useBusinessClock } from "./use-business-clock.ts";
 
 const route = getRouteApi("/shell/reports/chats");
 
@@ -30,6 +29,7 @@ export function ReportChatsPage() {
   const reportSearch = parseReportsSearch(search);
   const filter = parseChatsFilter({ ...search });
   const teammate = useTeammateName(filter);
+  const zone = useBusinessClock().zoneSuffix(Date.now());
   if (!filter) return <Navigate to="/reports" replace />;
   const back = (
     <Link
@@ -47,7 +47,7 @@ export function ReportChatsPage() {
   const related = relatedFilter(filter);
   return (
     <main ref={scrollToTop} className="page">
-      <PageHeader title={filterHeading(filter, teammate)} text={dates} back={back} />
+      <PageHeader title={filterHeading(filter, teammate)} text={dates + zone} back={back} />
       {related && (
         <Link to="/reports/chats" search={{ ...search, ...related.filter }} className={styles.next}>
           {related.label}
@@ -77,7 +77,7 @@ function relatedFilter(filter: ReportChatsFilter): { label: string; filter: Repo
 function ChatList({ filter }: { filter: ReportChatsFilter }) {
   const isOffline = useIsOffline();
   const list = useInfiniteQuery({ ...reportChatsQuery(filter), enabled: !isOffline });
-  const clock = new BusinessClock(useQuery(settingsQuery).data?.local_time_zone);
+  const clock = useBusinessClock();
   if (!list.data) return <LoadStatus error={list.error} onRetry={() => void list.refetch()} />;
   const chats = list.data.pages.flatMap((page) => page.conversations);
   if (chats.length === 0)

@@ -2,15 +2,13 @@
 
 import { addDays } from "@deskbell/core/time/calendar.ts";
 import { locale } from "@deskbell/core/time/locale.ts";
-import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
-import { BusinessClock } from "../../time/business-clock.ts";
 import { Button } from "../../ui/button.tsx";
 import { SelectField, TextField } from "../../ui/field.tsx";
-import { settingsQuery } from "../notifications/queries.ts";
 import styles from "./page.module.css";
 import { PERIODS, type ReportsSearch, rangeError, splitRange } from "./search-params.ts";
 import type { DateRange } from "./types.ts";
+import { useBusinessClock } from "./use-business-clock.ts";
 
 const MONTHS_LISTED = 13;
 
@@ -20,7 +18,7 @@ interface Props {
 }
 
 function useToday(): string {
-  return new BusinessClock(useQuery(settingsQuery).data?.local_time_zone).toDate(Date.now());
+  return useBusinessClock().toDate(Date.now());
 }
 
 /** A custom range starts from the dates that are `shown`. */

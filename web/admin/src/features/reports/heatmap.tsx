@@ -5,12 +5,14 @@ import { MetricLink, ReportSection } from "./metric-link.tsx";
 import { heatmapShade } from "./stats.ts";
 import { cellName, formatCount, formatHourRange, WEEKDAYS } from "./strings.ts";
 import type { HeatmapCell } from "./types.ts";
+import { useBusinessClock } from "./use-business-clock.ts";
 
 const HOURS = [0, 3, 6, 9, 12, 15, 18, 21];
 
 export function Heatmap({ cells }: { cells: readonly HeatmapCell[] }) {
+  const zone = useBusinessClock().zoneSuffix(Date.now());
   return (
-    <ReportSection title="Chats by day and time" anchor="when">
+    <ReportSection title={`Chats by day and time${zone}`} anchor="when">
       <table className={styles.week}>
         <thead>
           <tr>

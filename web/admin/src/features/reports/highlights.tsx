@@ -9,6 +9,7 @@ import { ratingsEnabledQuery } from "./queries.ts";
 import { countByWait, findSlowestCell, SAMPLE_SIZE_MIN } from "./stats.ts";
 import { cellName, formatCount, NO_REPLY } from "./strings.ts";
 import type { Report } from "./types.ts";
+import { useBusinessClock } from "./use-business-clock.ts";
 
 interface Props {
   report: Report;
@@ -72,6 +73,7 @@ function Ratings({ report }: Props) {
 }
 
 function SlowestHours({ report }: Props) {
+  const zone = useBusinessClock().zoneSuffix(Date.now());
   const cell = findSlowestCell(report.cells);
   if (!cell) {
     if (report.chats >= SAMPLE_SIZE_MIN && report.totals.slow === 0)
@@ -82,7 +84,7 @@ function SlowestHours({ report }: Props) {
   return (
     <li>
       <MetricLink count={chats} filter={{ weekday, hour }} className={styles.fact}>
-        <b>{cellName(weekday, hour)}</b> had the slowest replies
+        <b>{cellName(weekday, hour)}</b> had the slowest replies{zone}
       </MetricLink>
       <MetricLink count={slow} filter={{ weekday, hour, slow: true }} className={styles.more}>
         {formatCount(slow)} of {formatCount(chats)} waited over 15 minutes.
