@@ -3,6 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { formatWaitingCount, waitingCountQuery } from "../../conversations/queries.ts";
 import { formatTotal, pluralize } from "../notifications/strings.ts";
+import { CostExclusions } from "../notifications/usage/cost-exclusions.tsx";
 import styles from "./highlights.module.css";
 import { MetricLink } from "./metric-link.tsx";
 import { ratingsEnabledQuery } from "./queries.ts";
@@ -25,6 +26,11 @@ export function Highlights({ report }: Props) {
         <SlowestHours report={report} />
         <TextCost report={report} />
       </ul>
+      {report.texts.cost && report.texts.messages > 0 && (
+        <small className={styles.note}>
+          The cost covers only sent texts. <CostExclusions />
+        </small>
+      )}
       {inboxCount > report.waiting && (
         <small className={styles.note}>
           Live Chat shows {formatWaitingCount(inboxCount)} waiting because it also counts follow-up questions

@@ -8,6 +8,7 @@ import { Spinner } from "../../../ui/spinner.tsx";
 import { usageQuery } from "../queries.ts";
 import { formatPrice, formatUsage, pluralize } from "../strings.ts";
 import type { Spend } from "../types.ts";
+import { CostExclusions } from "./cost-exclusions.tsx";
 import { DailyUsage } from "./daily-usage.tsx";
 import styles from "./usage.module.css";
 
@@ -24,8 +25,7 @@ export function Usage() {
         </p>
         {price_per_segment && (
           <small>
-            Estimated at {formatPrice(price_per_segment)} per text, as set under Costs. Carrier fees aren't
-            included.
+            Estimated at {formatPrice(price_per_segment)} per text, as set under Costs. <CostExclusions />
           </small>
         )}
         <small>
