@@ -234,3 +234,8 @@ test("attributes keypress claims to the phone call", () => {
   const pressed = entry("conversation.claim", {}, { actor: "Sam (by call)", actor_id: null });
   expect(rows(pressed)).toMatchObject([{ actor: "Sam", source: "Via phone call" }]);
 });
+
+test("links a change to incoming calls to their tab", () => {
+  const change = { incoming_calls: { from: "ring_first", to: "take_message" } };
+  expect(rows(entry("routing.update", change))).toMatchObject([{ path: "/notifications/calls" }]);
+});

@@ -66,6 +66,7 @@ const PAGES: {
         .first()
         .click(),
   },
+  { path: "/notifications/calls", heading: "Mobile Notifications" },
   { path: "/notifications/usage", heading: "Mobile Notifications" },
   { path: "/phone", heading: "My notifications" },
   { path: "/business", heading: "Business" },

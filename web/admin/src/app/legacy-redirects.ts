@@ -16,6 +16,7 @@ const REDIRECTS: Readonly<Record<string, Page>> = {
   "/notifications#quiet-hours": "/notifications/rules",
   "/notifications#sent": "/notifications/log",
   "/notifications#urgent-words": "/notifications/rules",
+  "/notifications/routing#calls": "/notifications/calls",
   "/notifications/who-is-told": "/notifications/routing",
   "/numbers": "/reports",
   "/numbers/chats": "/reports/chats",

@@ -234,6 +234,13 @@ const routing = createRoute({
   component: lazyPage(() => import("../features/routing/page.tsx"), "RoutingTab"),
 });
 
+const calls = createRoute({
+  getParentRoute: () => notifications,
+  path: "calls",
+  loader: () => queryClient.ensureQueryData(routingQuery),
+  component: lazyPage(() => import("../features/routing/page.tsx"), "CallsTab"),
+});
+
 const log = createRoute({
   getParentRoute: () => notifications,
   path: "log",
@@ -299,7 +306,7 @@ const routes = root.addChildren([
     ...settingsRoutes,
     reports,
     reportChats,
-    notifications.addChildren([recipients, rules, routing, log, usage]),
+    notifications.addChildren([recipients, rules, routing, calls, log, usage]),
     widget.addChildren([widgetSetup, ratings]),
     replies.addChildren([quickReplies, autoReplies, offlineReplies, blockedNumbers]),
     home,

@@ -13,6 +13,7 @@ test.for([
   ["/notifications#customers", "/replies/offline", "Offline replies"],
   ["/notifications#quiet-hours", "/notifications/rules", "Quiet hours"],
   ["/notifications?abcDEF12#limits", "/notifications/usage", "Daily limits"],
+  ["/notifications/routing#calls", "/notifications/calls", "Incoming calls"],
   ["/notifications/who-is-told#turns", "/notifications/routing", "On-call rotation"],
   ["/numbers", "/reports", "Reports"],
   ["/quick-replies", "/replies", "Quick replies"],

@@ -37,11 +37,14 @@ export const SETTINGS: readonly Page[] = [
     settings: [
       ["turns", "On-call rotation", "routing oncall schedule shifts time off vacation"],
       ["emergency", "Escalation", "routing urgent emergency phone calls wake escalate"],
-      ["calls", "Incoming calls", "routing missed voicemail forward ring"],
       ["groups", "Groups", "routing departments teams by page keywords"],
       ["desks", "Auto-assignment", "routing assign distribute round robin"],
       ["rehearsal", "Routing preview", "who is notified test simulate"],
     ],
+  },
+  {
+    to: "/notifications/calls",
+    settings: [["calls", "Incoming calls", "missed voicemail forward ring"]],
   },
   {
     to: "/notifications/log",

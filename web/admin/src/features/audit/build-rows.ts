@@ -139,6 +139,7 @@ function describeEntry(
   if (entry.action !== "settings.update" && entry.action !== "site.update")
     return (lookUp(ACTIONS, entry.action) ?? describeUnknown)(context).map((description) => ({
       description,
+      path: changesIncomingCalls(detail) ? "/notifications/calls" : undefined,
     }));
   const describe = diffFields(
     entry.action === "site.update"
@@ -174,4 +175,11 @@ export function matchesFilter(
   const rowText = `${actor} ${toPlainText(description)} ${source}`.toLowerCase();
   const terms = filter.text.toLowerCase().split(/\s+/);
   return terms.every((word) => rowText.includes(word));
+}
+
+/** Incoming calls are stored with the routing, but have their own tab. */
+function changesIncomingCalls(detail: Fields): boolean {
+  const { from, to } = parseChange(detail);
+  const handling = (routing: unknown) => asRecord(routing).incoming_calls ?? "ring_first";
+  return handling(from) !== handling(to);
 }

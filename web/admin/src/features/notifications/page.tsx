@@ -1,4 +1,4 @@
-/** Mobile Notifications: delivery status, the on/off switch, and Send test, above five tabs. */
+/** Mobile Notifications: delivery status, the on/off switch, and Send test, above the tabs. */
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { Outlet } from "@tanstack/react-router";
 import { createContext, use } from "react";
@@ -26,6 +26,7 @@ const TABS: readonly Tab[] = [
   ["/notifications", "Recipients"],
   ["/notifications/rules", "Rules"],
   ["/notifications/routing", "Routing"],
+  ["/notifications/calls", "Calls"],
   ["/notifications/log", "Log"],
   ["/notifications/usage", "Usage"],
 ];

@@ -1,5 +1,6 @@
 /** What happens when a customer calls the business's Twilio number. */
 
+import { Link } from "@tanstack/react-router";
 import { RadioGroup } from "../../ui/radio-group.tsx";
 import { Section } from "../../ui/section.tsx";
 import { ConnectLink } from "../connections/connect-link.tsx";
@@ -40,6 +41,13 @@ export function IncomingCallsSection({ stored, value, set, readOnly }: RoutingSe
             Incoming calls aren't set up on this server. <ConnectLink account="Twilio" />
           </p>
         )}
+        <p className={styles.soft}>
+          To have Deskbell call your team about urgent chats, go to{" "}
+          <Link to="/notifications/routing" hash="emergency">
+            Escalation
+          </Link>
+          .
+        </p>
       </div>
     </Section>
   );

@@ -1,4 +1,4 @@
-/** The Routing tab: on-call rotation, time off, escalation, calls, groups, auto-assignment, and the routing preview. */
+/** The Routing and Calls tabs, which edit the same stored settings. */
 import { useSuspenseQueries } from "@tanstack/react-query";
 import { useMe } from "../../app/session.ts";
 import { recipientsQuery } from "../notifications/queries.ts";
@@ -13,19 +13,23 @@ import styles from "./page.module.css";
 import { RoutingPreview } from "./preview.tsx";
 import { RotationSection } from "./rotation-section.tsx";
 
-export function RoutingTab() {
+function useStoredRoutingForm() {
   const [{ data: stored }, { data: recipients }] = useSuspenseQueries({
     queries: [routingQuery, recipientsQuery],
   });
   const readOnly = useMe().role !== "admin";
-  const { sectionProps, isDirty, submit, saveBar } = useRoutingForm(stored, recipients, readOnly);
+  return useRoutingForm(stored, recipients, readOnly);
+}
+
+export function RoutingTab() {
+  const { sectionProps, isDirty, submit, saveBar } = useStoredRoutingForm();
   return (
     <>
       <form className={styles.form} noValidate onSubmit={submit}>
         <RotationSection {...sectionProps} />
         <Schedule />
         <EscalationSection {...sectionProps} />
-        <IncomingCallsSection {...sectionProps} />
+
         <div className={styles.advanced}>
           <GroupsSection {...sectionProps} />
           <AutoAssignmentSection {...sectionProps} />
@@ -34,5 +38,15 @@ export function RoutingTab() {
       </form>
       <RoutingPreview {...sectionProps} isDirty={isDirty} />
     </>
+  );
+}
+
+export function CallsTab() {
+  const { sectionProps, submit, saveBar } = useStoredRoutingForm();
+  return (
+    <form className={styles.form} noValidate onSubmit={submit}>
+      <IncomingCallsSection {...sectionProps} />
+      {saveBar}
+    </form>
   );
 }
