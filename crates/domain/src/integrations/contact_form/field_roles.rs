@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::field::{Field, InputKind, is_among, without_street, words};
+use super::field::{Field, InputKind, is_among, readable, without_street, words};
 use super::{ChosenRoles, urgency};
 use crate::conversations::message_input::normalize_email;
 use crate::phone::{Country, PhoneNumber, extract_number};
@@ -146,11 +146,17 @@ fn is_qualified(field: &Field) -> bool {
         .is_some_and(|(_, remark)| !is_among(&words(remark), "required optional mobile cell"))
 }
 
+/// Such as `lead_id=8841203`. A label that a person wrote, or a unit number, may matter to the job.
+fn is_internal_id(field: &Field, id: &str) -> bool {
+    let has_written_label = id.contains(' ') || field.label != readable(id);
+    !has_written_label
+        && field.label.rsplit(' ').next().is_some_and(|word| is_among(word, "id oid uuid"))
+        && !field.mentions("unit apt")
+        && !field.value.contains([' ', '@'])
+}
+
 /// The guess that doesn't depend on other fields.
 fn guess_alone(field: &Field) -> FieldRole {
-    // A person would write "Unit ID".
-    let is_id = field.label.rsplit(' ').next().is_some_and(|word| is_among(word, "id oid uuid"))
-        && !field.value.contains([' ', '@']);
     let is_tracking = field.mentions("utm campaign referrer referer gclid fbclid msclkid")
         || field.is_named("page,post title,keyword");
     let id = field.key.rsplit('/').next().unwrap_or_default();
@@ -159,7 +165,10 @@ fn guess_alone(field: &Field) -> FieldRole {
     });
     if is_consent && field.kind != InputKind::Hidden {
         FieldRole::Consent
-    } else if is_id || is_tracking || matches!(field.kind, InputKind::Hidden | InputKind::ContactRecord) {
+    } else if is_internal_id(field, id)
+        || is_tracking
+        || matches!(field.kind, InputKind::Hidden | InputKind::ContactRecord)
+    {
         FieldRole::Ignore
     } else if urgency::asks_if_urgent(field) {
         FieldRole::Emergency

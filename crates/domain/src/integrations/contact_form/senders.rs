@@ -7,7 +7,7 @@ use std::collections::HashMap;
 
 use super::answers::{Answer, Answers, Place};
 use super::field::InputKind;
-use super::payload::Payload;
+use super::payload::{Payload, short_key};
 
 /// Paths are separated by spaces.
 struct Sender {
@@ -147,10 +147,22 @@ fn typeform(envelope: &Payload, answers: &mut Answers) {
             choices.into_iter().flat_map(Payload::texts).collect()
         };
         let id = answer.text("field/id").unwrap_or_default();
-        let label = titles.get(id).copied().or_else(|| answer.text("field/ref"));
+        let label = titles.get(id).copied().or_else(|| answer.text("field/ref")).map(without_placeholders);
         let kind = InputKind::from_type(answer.text("field/type type").unwrap_or_default());
-        answers.push(Answer::new(id, label, texts.join(", "), kind));
+        answers.push(Answer::new(id, label.as_deref(), texts.join(", "), kind));
     }
+}
+
+/// A question can quote an earlier answer: "Thanks, {{field:name}}! What's wrong?" becomes "Thanks! What's wrong?"
+fn without_placeholders(title: &str) -> String {
+    let mut text = String::new();
+    let mut rest = short_key(title);
+    while let Some((before, placeholder)) = rest.split_once("{{") {
+        text.push_str(before.trim_end_matches([',', ' ']));
+        rest = placeholder.split_once("}}").map_or("", |(_, after)| after);
+    }
+    text.push_str(rest);
+    text.trim_start_matches([',', ' ']).to_owned()
 }
 
 fn wix(envelope: &Payload, answers: &mut Answers) {

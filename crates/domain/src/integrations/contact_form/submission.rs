@@ -16,6 +16,7 @@ use crate::{ClientMessageId, FileId, Timestamp};
 const METADATA: &str = "form id,form name,form title,entry id,submission id,id,submit,remote ip,ip,ip address,user agent,powered by,\
     page title,timestamp,submitted at,created at,date created,date updated,token,authenticity token,password,api key,access key,google key,crm key";
 const SECRETS: &str = "captcha recaptcha turnstile nonce wpnonce csrf csrfmiddlewaretoken";
+const LINE_BREAK_TAGS: [&str; 4] = ["<br />", "<br/>", "<br>", "<BR>"];
 /// For all answers together. Once it's used up, each answer keeps only its start.
 const TEXT_BYTES_MAX: usize = 64_000;
 const ANSWER_BYTES_MIN: usize = 100;
@@ -119,7 +120,12 @@ fn field(answer: &Answer, form_id: &str, form_key: &str) -> Option<Field> {
 }
 
 fn clean(text: &str, form_key: &str) -> String {
-    decode_html_entities(text).replace("\r\n", "\n").replace('\0', "").replace(form_key, "").trim().to_owned()
+    let mut text = decode_html_entities(text).replace("\r\n", "\n");
+    for tag in LINE_BREAK_TAGS {
+        // PHP's `nl2br` keeps the original line break after the tag.
+        text = text.replace(&format!("{tag}\n"), "\n").replace(tag, "\n");
+    }
+    text.replace('\0', "").replace(form_key, "").trim().to_owned()
 }
 
 /// The same for a double click, whose message must equal the first.

@@ -176,6 +176,14 @@ fn details_are_read_as_senders_write_them() {
             r#"{"agent":{"phone":"4155550100"},"customer":{"phone":"4155550134"}}"#,
             "|4155550134|||(Form) Phone: 4155550100",
         ),
+        ("Unit id=AC-20931&apt_id=12", "||||(Form) Unit id: AC-20931\nApt id: 12"),
+        (r#"[{"id":"f1","label":"Unit id","value":"AC-20931"}]"#, "||||(Form) Unit id: AC-20931"),
+        (r#"{"message":"Tub<br />\r\nSink&lt;br&gt;Under <5 psi"}"#, "||||(Form) Tub\nSink\nUnder <5 psi"),
+        (
+            r#"{"form_response":{"definition":{"fields":[{"id":"a","title":"{{hidden:n}}, any pets, {{field:b-1}}?"}]},
+                "answers":[{"type":"text","text":"Cat","field":{"id":"a"}}]}}"#,
+            "||||(Form) any pets? Cat",
+        ),
         ("last=Ann&first=Anna", "Anna Ann||||(Form) No message"),
         ("Work phone=4155550100&Home phone=4155550134", "|4155550134|||(Form) Work phone: 4155550100"),
         (
