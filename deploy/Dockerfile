@@ -14,6 +14,7 @@ WORKDIR /src
 # web/.npmrc links to this file, which disables install scripts.
 COPY .npmrc .
 COPY web web
+COPY docs docs
 RUN npm ci --prefix web --no-audit --no-fund && npm run build --prefix web
 
 FROM ${RUST_IMAGE} AS builder

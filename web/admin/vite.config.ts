@@ -1,6 +1,7 @@
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vite";
 import { earlyScript } from "./build/early-script.ts";
+import { manual } from "./build/manual.ts";
 import { serviceWorker } from "./build/service-worker.ts";
 
 /** The admin-api that `npm run dev` proxies to. */
@@ -9,7 +10,7 @@ const server = process.env.DESKBELL_ADMIN_API ?? "http://127.0.0.1:8081";
 const proxyOptions = { target: server, headers: { origin: server } };
 
 export default defineConfig({
-  plugins: [react(), earlyScript(), serviceWorker()],
+  plugins: [react(), earlyScript(), manual(), serviceWorker()],
   build: {
     target: ["es2022", "chrome111", "firefox113", "safari16.4"],
     // The CSP allows data: URLs only for images, and the polyfill would add a request.

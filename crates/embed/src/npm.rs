@@ -8,10 +8,13 @@ const INSTALL_HINT: &str = "Install Node.js 20.19 or newer with npm, and try aga
 
 /// Returns the output folder, or a one-line error with the fix.
 pub(crate) fn build(web: &Path, part: &str, build_dir: &Path) -> Result<PathBuf, String> {
-    crate::copy_folder(web, build_dir);
+    let web_copy = build_dir.join("web");
+    crate::copy_folder(web, &web_copy);
+    // The admin panel includes the manual.
+    crate::copy_folder(&web.join("../docs"), &build_dir.join("docs"));
     let npm = |arguments: &[&str]| {
         // Cargo reads standard output as instructions, and shows standard error after a failure.
-        match Command::new("npm").args(arguments).current_dir(build_dir).stdout(io::stderr()).status() {
+        match Command::new("npm").args(arguments).current_dir(&web_copy).stdout(io::stderr()).status() {
             Ok(status) if status.success() => Ok(()),
             Ok(_) => Err(format!(
                 "`npm {}` failed for web/{part}. It requires network access and Node.js 20.19 or newer. \
@@ -25,5 +28,5 @@ pub(crate) fn build(web: &Path, part: &str, build_dir: &Path) -> Result<PathBuf,
     };
     npm(&["ci", "--include=dev", "--engine-strict", "--no-audit", "--no-fund"])?;
     npm(&["run", "build", "--workspace=api-client", &format!("--workspace={part}")])?;
-    Ok(build_dir.join(part).join("dist"))
+    Ok(web_copy.join(part).join("dist"))
 }

@@ -29,6 +29,7 @@ const WORKER_PATH: &str = "/sw.js";
 /// A service worker, including its `fetch` calls and notification icons, follows the policy served with its
 /// script.
 const WORKER_POLICY: &str = "default-src 'none'; connect-src 'self'; img-src 'self'; frame-ancestors 'none'";
+const MANUAL_POLICY: &str = "default-src 'none'; style-src 'self'; img-src 'self'; frame-ancestors 'none'";
 /// `no-referrer` would hide the `Origin` that the CSRF check needs.
 const REFERRER_POLICY: &str = "same-origin";
 
@@ -51,9 +52,8 @@ pub(crate) async fn fallback(state: Data<AppState>, request: HttpRequest) -> Htt
     }
     if let Some(file) = FILES.find(path) {
         let mut response = file.respond(&request, CACHE_REVALIDATE);
-        if path == WORKER_PATH {
-            let policy = HeaderValue::from_static(WORKER_POLICY);
-            response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, policy);
+        if let Some(policy) = file_policy(path) {
+            response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(policy));
         }
         return response;
     }
@@ -64,6 +64,10 @@ pub(crate) async fn fallback(state: Data<AppState>, request: HttpRequest) -> Htt
         return Problem::not_found("no resource exists at this URL").error_response();
     }
     page(&state, &request)
+}
+
+fn file_policy(path: &str) -> Option<&'static str> {
+    if path == WORKER_PATH { Some(WORKER_POLICY) } else { is_under(path, "/manual").then_some(MANUAL_POLICY) }
 }
 
 pub(crate) fn warn_unless_built() {

@@ -9,7 +9,7 @@ const SOURCE = fileURLToPath(new URL("../src/worker/sw.ts", import.meta.url));
 const PUBLIC = fileURLToPath(new URL("../public/", import.meta.url));
 const PAGE = "index.html";
 /** Files that aren't needed offline or are only used by the build. */
-const PRECACHE_EXCLUDE = /^assets\/manifest\.json$|^icon-.*\.png$/;
+const PRECACHE_EXCLUDE = /^assets\/manifest\.json$|^manual\/|^icon-.*\.png$/;
 
 export function serviceWorker(): Plugin {
   return {

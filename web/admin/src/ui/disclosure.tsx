@@ -2,6 +2,7 @@
 import { type ReactNode, useState } from "react";
 import styles from "./disclosure.module.css";
 import { Icon } from "./icon.tsx";
+import { ServerText } from "./server-text.tsx";
 
 interface Props {
   title: string;
@@ -52,7 +53,9 @@ export function Disclosure({
 export function OperatorDetails({ children }: { children: ReactNode }) {
   return (
     <Disclosure title="Technical details">
-      <div className={styles.small}>{children}</div>
+      <div className={styles.small}>
+        {typeof children === "string" ? <ServerText text={children} /> : children}
+      </div>
     </Disclosure>
   );
 }

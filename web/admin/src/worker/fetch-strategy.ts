@@ -3,7 +3,17 @@
 type FetchStrategy = "page" | "file" | "network";
 
 /** Never cached or served the app shell: the API and SMS link pages. */
-const SERVER_PATHS = ["/api", "/r", "/healthz", "/readyz", "/statusz", "/metrics", "/openapi.json", "/docs"];
+const SERVER_PATHS = [
+  "/api",
+  "/r",
+  "/healthz",
+  "/readyz",
+  "/statusz",
+  "/metrics",
+  "/openapi.json",
+  "/docs",
+  "/manual",
+];
 
 export function strategyFor(
   request: { method: string; mode: string; url: string },

@@ -1,6 +1,7 @@
 /** Lists what keeps a connected Twilio account from working. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { Notice } from "../../ui/notice.tsx";
+import { ServerText } from "../../ui/server-text.tsx";
 import { asSentence } from "../health/strings.ts";
 import styles from "./page.module.css";
 
@@ -18,14 +19,19 @@ export function TwilioIssues({ issues }: { issues: readonly Check[] }) {
         .map(({ title, remedy, status }) => (
           <Notice key={title} kind={status === "failed" ? "bad" : "warning"}>
             <p>
-              <strong>{asSentence(title)}</strong> {remedy}
+              <strong>
+                <ServerText text={asSentence(title)} />
+              </strong>{" "}
+              <ServerText text={remedy ?? ""} />
             </p>
           </Notice>
         ))}
       {fixable.length > 0 && (
         <ul className={styles.issues}>
           {fixable.map(({ title }) => (
-            <li key={title}>{asSentence(title)}</li>
+            <li key={title}>
+              <ServerText text={asSentence(title)} />
+            </li>
           ))}
         </ul>
       )}

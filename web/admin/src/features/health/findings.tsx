@@ -3,6 +3,7 @@ import { Link } from "@tanstack/react-router";
 import { useMe } from "../../app/session.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { OperatorDetails } from "../../ui/disclosure.tsx";
+import { ServerText } from "../../ui/server-text.tsx";
 import styles from "./page.module.css";
 import type { Finding } from "./strings.ts";
 
@@ -22,7 +23,9 @@ function PassedFinding({ name, title, technical }: Finding) {
   return (
     <div className={styles.text}>
       <p>{name}</p>
-      <small>{title}</small>
+      <small>
+        <ServerText text={title} />
+      </small>
       {technical && <OperatorDetails>{technical}</OperatorDetails>}
     </div>
   );
@@ -35,8 +38,14 @@ function IssueFinding({ name, severity, title, remedy, technical, page }: Findin
       <small>
         {severity === "bad" ? <Badge tone="bad">Error</Badge> : <Badge tone="notice">Warning</Badge>} · {name}
       </small>
-      <p className={styles.title}>{title}</p>
-      {remedy && <p>{remedy}</p>}
+      <p className={styles.title}>
+        <ServerText text={title} />
+      </p>
+      {remedy && (
+        <p>
+          <ServerText text={remedy} />
+        </p>
+      )}
       {page && isAdmin && (
         <p>
           <Link to={page.to}>Go to {page.label}</Link>

@@ -47,7 +47,11 @@ function CarrierTerms() {
       <Link to="/replies/offline" target="_blank">
         add your terms and privacy policy
       </Link>
-      . The answers for Twilio's form are in the manual's Twilio setup page, <code>twilio-setup.md</code>.
+      . The manual has{" "}
+      <a href="/manual/twilio-setup.html#form-answers" target="_blank" rel="noreferrer">
+        sample answers for Twilio's form
+      </a>
+      .
     </p>
   );
 }

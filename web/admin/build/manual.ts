@@ -1,0 +1,54 @@
+// Renders docs/ to /manual, so the panel can link to the guides for the installed version.
+import { readdir, readFile } from "node:fs/promises";
+import { Marked } from "marked";
+import { gfmHeadingId } from "marked-gfm-heading-id";
+import type { Plugin } from "vite";
+
+const DOCS = new URL("../../../docs/", import.meta.url);
+const STYLES = ["../../tokens/tokens.css", "manual.css"].map((path) => new URL(path, import.meta.url));
+
+const markdown = new Marked(gfmHeadingId(), {
+  walkTokens(token) {
+    if (token.type === "link") token.href = token.href.replace(/^([\w-]+)\.md/, "$1.html");
+  },
+  renderer: {
+    // The rest of the repository isn't served. `false` selects the default rendering.
+    link({ href, tokens }) {
+      return href.startsWith("../") && this.parser.parseInline(tokens);
+    },
+  },
+});
+
+function renderGuide(source: string): string {
+  const body = markdown.parse(source, { async: false });
+  const title = /<h1[^>]*>(.*?)</.exec(body)?.[1] ?? "Manual";
+  return `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="robots" content="noindex">
+<title>${title} · Deskbell</title>
+<link rel="stylesheet" href="manual.css">
+<nav><a href="/">Deskbell</a> · <a href="README.html">All guides</a></nav>
+<main>${body}</main>`;
+}
+
+export function manual(): Plugin {
+  return {
+    name: "deskbell-manual",
+    apply: "build",
+    async generateBundle() {
+      const emit = (name: string, source: string | Uint8Array) =>
+        this.emitFile({ type: "asset", fileName: `manual/${name}`, source });
+      const images = new Set<string>();
+      for (const name of await readdir(DOCS)) {
+        if (!name.endsWith(".md")) continue;
+        const page = renderGuide(await readFile(new URL(name, DOCS), "utf8"));
+        emit(name.replace(/md$/, "html"), page);
+        for (const [path] of page.matchAll(/(?<=src=")images\/[^"]+/g)) images.add(path);
+      }
+      for (const path of images) emit(path, await readFile(new URL(path, DOCS)));
+      emit("manual.css", Buffer.concat(await Promise.all(STYLES.map((file) => readFile(file)))));
+    },
+  };
+}
