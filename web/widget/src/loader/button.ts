@@ -12,6 +12,9 @@ type ButtonElements = [
   note: HTMLAnchorElement,
 ];
 
+/** Copy-protection and fast-tap scripts cancel these outside form fields, and can't see the fields in a shadow root. */
+const CONTAINED_EVENTS = ["mousedown", "pointerdown", "touchend", "contextmenu", "copy", "cut"];
+
 export function append<K extends keyof HTMLElementTagNameMap>(
   parent: Node,
   tag: K,
@@ -28,6 +31,7 @@ export function createButton(): ButtonElements {
   const host = document.createElement("deskbell-chat");
   const root = host.attachShadow({ mode: "open" });
   addStyle(root, css);
+  for (const type of CONTAINED_EVENTS) host.addEventListener(type, (event) => event.stopPropagation());
 
   const area = append(root, "div");
   area.className = "area";

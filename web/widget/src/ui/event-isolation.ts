@@ -19,8 +19,9 @@ export function isolateEvents(host: HTMLElement): void {
     event.stopImmediatePropagation();
     // Safari ends IME composition before the confirming Enter, which has key code 229.
     if (type !== "keydown" || isComposing || keyCode === 229) return;
-    // A plain Event stays in the shadow root. In Firefox, a KeyboardEvent would escape and loop back here.
-    const copy = Object.assign(new Event(type, { bubbles: true, cancelable: true }), { key, shiftKey });
+    // A CustomEvent stays in the shadow root. In Firefox, a KeyboardEvent would escape and loop back here.
+    // MooTools replaces the plain `Event` constructor.
+    const copy = Object.assign(new CustomEvent(type, { bubbles: true, cancelable: true }), { key, shiftKey });
     if (!event.composedPath()[0]?.dispatchEvent(copy)) event.preventDefault();
   };
   const preventCancel = (event: Event) => {
