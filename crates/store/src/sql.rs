@@ -3,6 +3,21 @@
 pub use deskbell_domain::diesel_mappings::{Id, Instant, Json, SqlJson};
 pub use diesel::sql_types::{BigInt, Binary, Bool, Integer, Nullable, Text};
 
+use diesel::dsl::Eq;
+use diesel::expression::AsExpression;
+use diesel::sql_types::{SingleValue, SqlType};
+use diesel::{Expression, ExpressionMethods as _};
+
+/// Keeps SQLite from using an index for `condition`. It assumes that equality is selective, but one recipient or state
+/// can match most of a table.
+pub(crate) fn unindexed<C>(condition: C) -> Eq<C, bool>
+where
+    C: Expression<SqlType: SqlType + SingleValue>,
+    bool: AsExpression<C::SqlType>,
+{
+    condition.eq(true)
+}
+
 #[diesel::declare_sql_function]
 extern "SQL" {
     fn coalesce(value: Nullable<Text>, otherwise: Text) -> Text;

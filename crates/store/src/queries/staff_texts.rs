@@ -5,6 +5,7 @@ use super::*;
 mod claim_by_phone;
 mod forward_reply;
 pub(crate) mod notified_chats;
+mod other_chats;
 mod reply_targets;
 pub(crate) mod sms_replies;
 pub(crate) mod sms_threads;

@@ -1,12 +1,14 @@
 //! Groups chats by customer, matching on email address, phone number, or verified customer ID.
 
+use crate::sql::{Bool, Nullable};
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::offline_replies::sms_sender_name;
 use diesel::QueryResult;
+use diesel::dsl::sql;
 use diesel::prelude::*;
 
-use super::{Conn, chat_extras};
+use super::{Conn, Db, chat_extras};
 use crate::model::conversation::{Contact, Conversation};
 use crate::run_query::RunQueryDsl;
 use crate::schema::conversations::{self, dsl};
@@ -40,9 +42,14 @@ pub(crate) async fn related_conversations(
         let logged_in = conversation_extras::table.filter(conversation_extras::customer_id.is_not_null());
         query = query.filter(dsl::id.ne_all(logged_in.select(chat)));
     }
+    let mut is_related = has_contact(email, phone);
+    // An empty list would keep SQLite from using the indexes.
+    if !account_chats.is_empty() {
+        is_related = Box::new(is_related.or(dsl::id.eq_any(account_chats)));
+    }
     query
         .filter(dsl::id.ne(contact.conversation_id))
-        .filter(dsl::known_email.eq(email).or(dsl::known_phone.eq(phone)).or(dsl::id.eq_any(account_chats)))
+        .filter(is_related)
         .order(dsl::last_message_at.desc())
         .limit(limit)
         .load(conn)
@@ -67,9 +74,19 @@ pub(crate) async fn name_for_number(conn: &mut Conn, phone: &str) -> QueryResult
     Ok(name.first(conn).await.optional()?.unwrap_or(placeholder))
 }
 
+/// Repeats the conditions of the two partial indexes.
+fn has_contact<'a>(
+    email: Option<&'a str>,
+    phone: Option<&'a str>,
+) -> Box<dyn BoxableExpression<conversations::table, Db, SqlType = Nullable<Bool>> + 'a> {
+    let by_email = dsl::known_email.eq(email).and(sql::<Bool>("known_email <> ''"));
+    let by_phone = dsl::known_phone.eq(phone).and(sql::<Bool>("known_phone <> ''"));
+    Box::new(by_email.or(by_phone))
+}
+
 /// Up to two of the customer IDs that have used this address or number.
 async fn customer_ids(conn: &mut Conn, email: Option<&str>, phone: Option<&str>) -> QueryResult<Vec<String>> {
-    let chats = conversations::table.filter(dsl::known_email.eq(email).or(dsl::known_phone.eq(phone)));
+    let chats = conversations::table.into_boxed().filter(has_contact(email, phone));
     conversation_extras::table
         .filter(conversation_extras::conversation_id.eq_any(chats.select(dsl::id)))
         .filter(conversation_extras::customer_id.is_not_null())

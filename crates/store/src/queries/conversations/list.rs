@@ -24,7 +24,8 @@ use crate::sql::{Instant, substr};
 const PREVIEW_CHARS: i32 = 120;
 /// The customer has an unanswered message. Literal SQL, because a partial index is used only by queries that
 /// repeat its condition.
-const NEEDS_REPLY: &str = "conversations.waiting_since IS NOT NULL AND conversations.status <> 'closed'";
+pub(super) const NEEDS_REPLY: &str =
+    "conversations.waiting_since IS NOT NULL AND conversations.status <> 'closed'";
 
 /// Staff replied, but the reply wasn't delivered.
 const ONLY_UNDELIVERED: &str = "conversations.unreached_seq > 0 AND conversations.unreached_seq > conversations.seen_by_visitor \

@@ -7,7 +7,7 @@ use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::{Conn, reports};
+use super::{Conn, list, reports};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{chat_handling, conversations};
 use crate::sql::Bool;
@@ -19,10 +19,16 @@ const ESCALATION_WINDOW: Duration = Duration::from_mins(30);
 
 /// Makes recent waits due, so that they follow new settings. Returns their chats.
 pub(crate) async fn recheck_all(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<ConversationId>> {
-    let waiting = conversations::table
+    let waiting: Vec<ConversationId> = conversations::table
         .filter(conversations::waiting_since.gt(now.minus(WAIT_AGE_MAX)))
-        .filter(conversations::status.ne(ConversationStatus::Closed))
+        .filter(diesel::dsl::sql::<Bool>(list::NEEDS_REPLY))
         .filter(diesel::dsl::sql::<Bool>(&format!("NOT {}", reports::IS_IMPORTED)))
+        .select(conversations::id)
+        .load(conn)
+        .await?;
+    // Sorting the query above would make SQLite scan the table in ID order.
+    let waiting = conversations::table
+        .filter(conversations::id.eq_any(waiting))
         .order(conversations::id)
         .select(conversations::id);
     let waiting: Vec<ConversationId> = locked!(waiting).load(conn).await?;

@@ -1,5 +1,6 @@
 //! Phone calls: availability, recent call counts, and claiming a chat by keypress.
 
+use crate::sql::unindexed;
 use std::time::Duration;
 
 use deskbell_domain::conversations::sms_replies::StaffTextState;
@@ -65,8 +66,8 @@ pub(crate) async fn is_being_called(
     let calls = attempts::table
         .inner_join(deliveries::table)
         .filter(attempts::started_at.between(at.minus(CALL_DURATION_MAX), at))
-        .filter(deliveries::recipient_id.eq(person).and(deliveries::provider.eq(CALL)))
-        .filter(deliveries::state.eq_any([Sending, Ambiguous, Accepted, Sent]).or(just_ended));
+        .filter(unindexed(deliveries::recipient_id.eq(person)).and(deliveries::provider.eq(CALL)))
+        .filter(unindexed(deliveries::state.eq_any([Sending, Ambiguous, Accepted, Sent]).or(just_ended)));
     Ok(calls.count().get_result::<i64>(conn).await? > 0)
 }
 

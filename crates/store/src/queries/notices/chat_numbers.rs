@@ -1,5 +1,6 @@
 //! A sending number per chat, so that each customer has their own thread on a recipient's phone.
 
+use crate::sql::unindexed;
 use std::time::Duration;
 
 use deskbell_domain::delivery::DeliveryState;
@@ -101,8 +102,7 @@ pub(crate) async fn chat_number_failures(
         .filter(attempts::started_at.gt(since))
         .filter(attempts::chat_number.is_not_null().and(attempts::code.is_not_null()))
         .filter(
-            deliveries::state
-                .eq_any([DeliveryState::Sent, DeliveryState::Delivered])
+            unindexed(deliveries::state.eq_any([DeliveryState::Sent, DeliveryState::Delivered]))
                 .and(deliveries::attempts.eq(2)),
         )
         .order(attempts::started_at.desc())

@@ -1,3 +1,4 @@
+use crate::sql::Bool;
 use std::collections::HashMap;
 
 use deskbell_domain::delivery::{
@@ -8,6 +9,8 @@ use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use diesel::QueryResult;
+use diesel::dsl::sql;
+use diesel::expression::SqlLiteral;
 use diesel::prelude::*;
 
 use super::business::settings;
@@ -77,6 +80,11 @@ pub(crate) async fn delivery_attempts(conn: &mut Conn, batch: &[Delivery]) -> Qu
         .select(Attempt::as_select())
         .load(conn)
         .await
+}
+
+/// Literal SQL, because a partial index is used only by queries that repeat its condition.
+pub(super) fn is_unsettled() -> SqlLiteral<Bool> {
+    sql("deliveries.state IN ('ready', 'sending', 'ambiguous')")
 }
 
 /// Filters out kinds written by a newer release that is running alongside this one.
@@ -152,11 +160,7 @@ const NEEDS_REVIEW: [DeliveryReason; 2] = [DeliveryReason::NeverFound, DeliveryR
 
 pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResult<NoticeHealth> {
     let is_text = || deliveries::provider.ne_all(NON_SMS_PROVIDERS);
-    let due = || {
-        deliveries::table
-            .filter(deliveries::state.eq_any(DeliveryState::UNSETTLED))
-            .filter(deliveries::due_at.le(now))
-    };
+    let due = || deliveries::table.filter(is_unsettled()).filter(deliveries::due_at.le(now));
     let (oldest_due_at, unsettled): (Option<Timestamp>, i64) = due()
         .filter(is_text())
         .select((diesel::dsl::min(deliveries::due_at), diesel::dsl::count_star()))
@@ -172,6 +176,7 @@ pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResul
         due().filter(deliveries::provider.eq(EMAIL)).select(diesel::dsl::min(deliveries::due_at));
     let oldest_email_due_at: Option<Timestamp> = oldest_email.first(conn).await?;
     let over_cap = deliveries::table
+        .filter(is_unsettled())
         .filter(
             deliveries::state.eq(DeliveryState::Ready).and(deliveries::reason.eq(DeliveryReason::DailyCap)),
         )
@@ -179,7 +184,7 @@ pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResul
         .get_result(conn)
         .await?;
     let unknown = deliveries::table
-        .filter(deliveries::state.eq(DeliveryState::Unknown).and(deliveries::acknowledged_at.is_null()))
+        .filter(sql::<Bool>("state = 'unknown' AND acknowledged_at IS NULL"))
         .filter(deliveries::reason.eq_any(NEEDS_REVIEW).and(deliveries::provider.ne_all([PUSH, CALL])))
         .count()
         .get_result(conn)
@@ -230,7 +235,7 @@ async fn latest_failure(conn: &mut Conn) -> QueryResult<Option<TextFailure>> {
 
 pub(crate) async fn has_overdue_notice(conn: &mut Conn, due_before: Timestamp) -> QueryResult<bool> {
     let overdue = deliveries::table
-        .filter(deliveries::state.eq_any(DeliveryState::UNSETTLED).and(deliveries::due_at.le(due_before)))
+        .filter(is_unsettled().and(deliveries::due_at.le(due_before)))
         .filter(deliveries::recipient_id.is_not_null().and(deliveries::provider.ne_all([PUSH, CALL])))
         // This is one phone that's off or out of range.
         .filter(deliveries::reason.is_null().or(deliveries::reason.ne(DeliveryReason::CarrierBusy)));

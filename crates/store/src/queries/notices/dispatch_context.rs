@@ -1,5 +1,6 @@
 //! Loads the state that `deskbell_domain::notices::dispatch` needs to decide on due notices.
 
+use crate::sql::unindexed;
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use deskbell_domain::conversations::ConversationStatus;
@@ -55,7 +56,7 @@ pub(crate) async fn add_bundle_members(
     let is_due = deliveries::next_at.le(request.now).or(deliveries::reason.eq_any(DEFERRED_REASONS));
     let due: Vec<DeliveryId> = deliveries::table
         .filter(deliveries::state.eq(DeliveryState::Ready).and(is_due))
-        .filter(deliveries::recipient_id.eq_any(people))
+        .filter(unindexed(deliveries::recipient_id.eq_any(people)))
         .filter(deliveries::id.ne_all(candidate_ids.clone()))
         .filter(deliveries::provider.eq_any(request.providers))
         .filter(has_known_kind())
@@ -323,7 +324,7 @@ async fn texts(
         .inner_join(deliveries::table)
         .filter(attempts::started_at.gt(now.minus(WINDOW)))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(unsent)))
-        .filter(deliveries::recipient_id.eq_any(people.to_vec()))
+        .filter(unindexed(deliveries::recipient_id.eq_any(people.to_vec())))
         .filter(deliveries::provider.eq_any(providers))
         .filter(has_known_kind())
         .order(attempts::started_at)

@@ -1,3 +1,4 @@
+use super::deliveries::is_unsettled;
 use std::time::Duration;
 
 use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState, EMAIL, cancel_obsolete};
@@ -15,6 +16,8 @@ use crate::schema::{attempts, deliveries, sender_budgets};
 
 /// Email stays enabled this long after an email-capable notifier's last heartbeat, to cover a restart.
 const ANNOUNCEMENT_TTL: Duration = Duration::from_secs(120);
+/// How many of a recipient's deliveries are searched for their latest email.
+const LOOK_BACK_MAX: i64 = 1_000;
 
 pub(crate) async fn announce_email(
     conn: &mut Conn,
@@ -41,7 +44,7 @@ pub(crate) async fn announce_email(
 async fn abandon_pending(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
         let waiting = deliveries::table
-            .filter(deliveries::state.eq_any(DeliveryState::UNSETTLED))
+            .filter(is_unsettled())
             .filter(deliveries::provider.eq(EMAIL))
             .order(deliveries::id)
             .select(delivery_columns());
@@ -64,6 +67,7 @@ async fn abandon_pending(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
 
 pub(crate) async fn retry_rejected_emails(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
     let rejected = deliveries::table
+        .filter(is_unsettled())
         .filter(deliveries::state.eq(DeliveryState::Ready).and(deliveries::provider.eq(EMAIL)))
         .filter(deliveries::reason.eq(DeliveryReason::Configuration));
     diesel::update(rejected).set(deliveries::next_at.eq(now)).execute(conn).await.map(drop)
@@ -76,7 +80,7 @@ pub(crate) async fn oldest_overdue_email(
     let last_attempt = attempts::delivery_id.eq(deliveries::id).and(attempts::ended_at.is_not_null());
     deliveries::table
         .left_join(attempts::table.on(last_attempt))
-        .filter(deliveries::state.eq_any(DeliveryState::UNSETTLED).and(deliveries::provider.eq(EMAIL)))
+        .filter(is_unsettled().and(deliveries::provider.eq(EMAIL)))
         .filter(deliveries::due_at.le(due_before))
         .order((deliveries::recipient_id.is_null(), deliveries::due_at, attempts::number.desc()))
         .select((delivery_columns(), attempts::status.nullable()))
@@ -112,8 +116,15 @@ pub(crate) async fn recipients_with_failing_email(conn: &mut Conn) -> QueryResul
     let mut failing = Vec::new();
     for person in recipients::recipients(conn).await? {
         let Some(address) = person.notification_email() else { continue };
-        let latest: Option<DeliveryState> = deliveries::table
+        let recent: Vec<DeliveryId> = deliveries::table
             .filter(deliveries::recipient_id.eq(person.id))
+            .order(deliveries::id.desc())
+            .limit(LOOK_BACK_MAX)
+            .select(deliveries::id)
+            .load(conn)
+            .await?;
+        let latest: Option<DeliveryState> = deliveries::table
+            .filter(deliveries::id.eq_any(recent))
             .filter(deliveries::phone.eq(address))
             .filter(deliveries::attempts.gt(0).and(deliveries::state.ne_all(DeliveryState::UNSETTLED)))
             .order(deliveries::id.desc())

@@ -1,5 +1,6 @@
 //! What a recipient was recently sent on any channel, and who they replied to.
 
+use crate::sql::unindexed;
 use std::time::Duration;
 
 use deskbell_domain::conversations::sms_replies::{Activity, ActivityKind};
@@ -79,7 +80,7 @@ pub(crate) async fn notices_until(
     let may_have_arrived = deliveries::state.ne(DeliveryState::Undelivered).or(deliveries::provider.eq(CALL));
     let sent: Vec<SentNotice> = attempts::table
         .inner_join(deliveries::table)
-        .filter(deliveries::recipient_id.eq(person.id))
+        .filter(unindexed(deliveries::recipient_id.eq(person.id)))
         .filter(deliveries::phone.eq(person.phone.as_e164()).or(deliveries::provider.eq(EMAIL)))
         .filter(
             deliveries::state

@@ -1,6 +1,7 @@
 //! Makes deferred notices due when the delay no longer applies: the clock was corrected, the settings
 //! changed, or the push device was removed. The next claim reevaluates them.
 
+use super::deliveries::is_unsettled;
 use std::time::Duration;
 
 use deskbell_domain::delivery::{Delivery, DeliveryState, EMAIL};
@@ -52,7 +53,7 @@ pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<u
         let is_push_fallback = deliveries::text_after_s.gt(0).and(deliveries::reason.is_null());
         let is_orphaned_fallback = is_push_fallback.and(deliveries::recipient_id.ne_all(with_device));
         let deferred: Vec<DeliveryId> = deliveries::table
-            .filter(deliveries::state.eq_any(DeliveryState::UNSETTLED))
+            .filter(is_unsettled())
             .filter(deliveries::next_at.gt(ahead))
             .filter(deliveries::updated_at.gt(ahead).or(needs_replanning).or(is_orphaned_fallback))
             .limit(BATCH_SIZE)

@@ -1,10 +1,11 @@
 //! The chats a recipient was notified about, which are the possible targets of their SMS replies.
 
+use crate::sql::unindexed;
 use std::collections::HashMap;
 
+use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::opening::is_nameless;
 use deskbell_domain::conversations::sms_replies::{Activity, ActivityKind, NotifiedChat, may_address};
-use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::DeliveryState;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::team::recipient::Recipient;
@@ -17,10 +18,10 @@ use super::notices::chat_numbers;
 use super::notices::linked_chats::{self, Notified, TEXTS_MAX, UNDELIVERED_STATES};
 use super::reply_targets::describe;
 use super::team::recipients;
-use super::{Conn, files};
+use super::{Conn, files, other_chats};
 use crate::model::sms_reply::TextedCustomer;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{attempts, audit, conversations, deliveries, links, messages};
+use crate::schema::{attempts, audit, deliveries, links, messages};
 use crate::sql::SqlJson;
 
 /// A name or number ends within this many characters.
@@ -75,19 +76,12 @@ pub(super) async fn unannounced(
     offered: &[Option<ConversationId>],
     now: Timestamp,
 ) -> QueryResult<Vec<NotifiedChat>> {
-    let others: Vec<(ConversationId, Option<String>, Option<String>)> = conversations::table
-        .filter(conversations::status.eq_any(ConversationStatus::NOT_CLOSED))
-        .filter(conversations::id.ne_all(known.iter().map(|chat| chat.id).collect::<Vec<_>>()))
-        .order(conversations::last_message_at.desc())
-        .limit(TEXTS_MAX)
-        .select((conversations::id, conversations::name, conversations::phone))
-        .load(conn)
-        .await?;
+    let others = other_chats::open(conn, known).await?;
     let start: String = text.chars().take(ADDRESS_CHARS_MAX).collect();
-    let named = others.iter().filter(|(id, name, number)| {
-        offered.contains(&Some(*id)) || may_address(&start, name.as_deref(), number.as_deref())
+    let named = others.iter().filter(|chat| {
+        offered.contains(&Some(chat.id)) || may_address(&start, chat.name.as_deref(), chat.phone.as_deref())
     });
-    let named: Notified = named.map(|(id, ..)| (*id, Timestamp::default())).collect();
+    let named: Notified = named.map(|chat| (chat.id, Timestamp::default())).collect();
     if named.is_empty() {
         return Ok(Vec::new());
     }
@@ -189,7 +183,7 @@ async fn was_sent_name(
 ) -> QueryResult<bool> {
     let notified: Vec<SqlJson> = deliveries::table
         .filter(deliveries::conversation_id.eq(id))
-        .filter(deliveries::recipient_id.eq(phone))
+        .filter(unindexed(deliveries::recipient_id.eq(phone)))
         .filter(
             deliveries::state.ne_all(UNDELIVERED_STATES).and(deliveries::state.ne(DeliveryState::Suppressed)),
         )
@@ -211,7 +205,7 @@ async fn notified_in_thread(
     let Some(chat) = chat_numbers::find_chat(conn, phone, number).await? else { return Ok(HashMap::new()) };
     let texts: Vec<Timestamp> = attempts::table
         .inner_join(deliveries::table)
-        .filter(deliveries::conversation_id.eq(chat).and(deliveries::recipient_id.eq(phone)))
+        .filter(deliveries::conversation_id.eq(chat).and(unindexed(deliveries::recipient_id.eq(phone))))
         .filter(attempts::chat_number.eq(number).and(attempts::started_at.le(at)))
         .filter(attempts::number.eq(deliveries::attempts).and(deliveries::state.ne_all(UNDELIVERED_STATES)))
         .filter(
@@ -235,25 +229,4 @@ pub(crate) async fn latest(
 ) -> QueryResult<Option<TextedCustomer>> {
     let Some(latest) = known.iter().max_by_key(|chat| chat.notified_at) else { return Ok(None) };
     customer(conn, known, latest.id, phone).await
-}
-
-/// The names in the other chats that are open or were active after `since`, which the sender may know from the admin panel.
-pub(super) async fn other_names(
-    conn: &mut Conn,
-    known: &[NotifiedChat],
-    since: Timestamp,
-) -> QueryResult<Vec<String>> {
-    conversations::table
-        .filter(
-            conversations::last_message_at
-                .ge(since)
-                .or(conversations::status.eq_any(ConversationStatus::NOT_CLOSED)),
-        )
-        .filter(conversations::name.is_not_null())
-        .filter(conversations::id.ne_all(known.iter().map(|chat| chat.id).collect::<Vec<_>>()))
-        .order(conversations::last_message_at.desc())
-        .limit(TEXTS_MAX)
-        .select(conversations::name.assume_not_null())
-        .load(conn)
-        .await
 }

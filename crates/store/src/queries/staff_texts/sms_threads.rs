@@ -12,7 +12,7 @@ use super::business::settings;
 use super::notices::recipient_activity::{self, LOOK_BACK};
 use super::notices::{calls, last_restore, reply_topics};
 use super::team::recipients;
-use super::{Conn, notified_chats};
+use super::{Conn, notified_chats, other_chats};
 use crate::model::sms_reply::SmsReplyRow;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{sms_answers, sms_threads};
@@ -77,7 +77,7 @@ impl Thread {
             state,
             sender_name: sender.name.clone(),
             teammates: teammates.map(|person| person.name).collect(),
-            other_customers: notified_chats::other_names(conn, &chats, now.minus(LOOK_BACK)).await?,
+            other_customers: other_chats::names(conn, &chats, now.minus(LOOK_BACK)).await?,
             is_dedicated: number.is_some(),
             is_being_called: calls::is_being_called(conn, sender.id, now).await?,
             chats,

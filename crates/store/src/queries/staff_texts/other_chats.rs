@@ -1,0 +1,65 @@
+//! Chats that a recipient wasn't notified about, but may know from the admin panel.
+
+use std::cmp::Reverse;
+
+use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::sms_replies::NotifiedChat;
+use deskbell_domain::{ConversationId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+
+use super::Conn;
+use crate::run_query::RunQueryDsl;
+use crate::schema::conversations::dsl::{conversations, id, last_message_at, name, phone, status};
+
+const CHATS_MAX: u16 = 500;
+
+#[derive(Queryable)]
+pub(super) struct OtherChat {
+    pub(super) id: ConversationId,
+    pub(super) name: Option<String>,
+    pub(super) phone: Option<String>,
+    last_message_at: Timestamp,
+}
+
+pub(super) async fn open(conn: &mut Conn, known: &[NotifiedChat]) -> QueryResult<Vec<OtherChat>> {
+    let mut chats = Vec::new();
+    for wanted in ConversationStatus::NOT_CLOSED {
+        chats.extend(with_status(conn, known, wanted, Timestamp::default()).await?);
+    }
+    Ok(latest(chats))
+}
+
+/// The names in the chats that are open or were active after `since`.
+pub(super) async fn names(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    since: Timestamp,
+) -> QueryResult<Vec<String>> {
+    let mut chats = open(conn, known).await?;
+    chats.extend(with_status(conn, known, ConversationStatus::Closed, since).await?);
+    Ok(latest(chats).into_iter().filter_map(|chat| chat.name).collect())
+}
+
+/// One status at a time, because only then does an index have the chats in order.
+async fn with_status(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    wanted: ConversationStatus,
+    since: Timestamp,
+) -> QueryResult<Vec<OtherChat>> {
+    conversations
+        .filter(status.eq(wanted).and(last_message_at.ge(since)))
+        .filter(id.ne_all(known.iter().map(|chat| chat.id).collect::<Vec<_>>()))
+        .order(last_message_at.desc())
+        .limit(CHATS_MAX.into())
+        .select((id, name, phone, last_message_at))
+        .load(conn)
+        .await
+}
+
+fn latest(mut chats: Vec<OtherChat>) -> Vec<OtherChat> {
+    chats.sort_by_key(|chat| Reverse(chat.last_message_at));
+    chats.truncate(CHATS_MAX.into());
+    chats
+}

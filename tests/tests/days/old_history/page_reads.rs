@@ -1,0 +1,94 @@
+//! Counts the pages that each statement reads, whether or not they're cached.
+
+use std::collections::BTreeMap;
+use std::sync::Mutex;
+
+use deskbell_e2e::Database;
+use deskbell_testkit::PostgresServer;
+use diesel::connection::{Instrumentation, InstrumentationEvent, set_default_instrumentation};
+use serde::Deserialize;
+
+/// Pages per run, by statement: the most on SQLite, and the mean on PostgreSQL.
+pub type PageReads = BTreeMap<String, u64>;
+
+const SQLITE_PAGE_BYTES: u64 = 4_096;
+const DATABASE_ID: &str = "(SELECT oid FROM pg_database WHERE datname = current_database())";
+
+/// By file path.
+static SQLITE_READS: Mutex<BTreeMap<String, PageReads>> = Mutex::new(BTreeMap::new());
+
+pub async fn start_postgres() -> PostgresServer {
+    let mut server = PostgresServer::start().expect("PostgreSQL starts");
+    let preload = "ALTER SYSTEM SET shared_preload_libraries = pg_stat_statements";
+    Database::Postgres(server.url()).execute(preload).await;
+    server.restart().expect("PostgreSQL restarts");
+    server
+}
+
+/// On SQLite, applies to connections that this process opens later.
+pub async fn enable(database: &Database) {
+    match database {
+        Database::Postgres(_) => database.execute("CREATE EXTENSION pg_stat_statements").await,
+        Database::Sqlite(_) => {
+            database.execute("PRAGMA default_cache_size = 20").await;
+            set_default_instrumentation(|| Some(Box::<ReadCounter>::default())).expect("lock isn't poisoned");
+        }
+    }
+}
+
+/// The reads since the last call, without those of the test's own queries.
+pub async fn take(database: &Database) -> PageReads {
+    let mut reads = match database {
+        Database::Postgres(_) => take_from_postgres(database).await,
+        Database::Sqlite(path) => {
+            SQLITE_READS.lock().expect("lock isn't poisoned").remove(path).unwrap_or_default()
+        }
+    };
+    reads.retain(|statement, _| !statement.starts_with("SELECT json_"));
+    reads
+}
+
+async fn take_from_postgres(database: &Database) -> PageReads {
+    #[derive(Deserialize)]
+    struct Statement {
+        query: String,
+        pages: u64,
+    }
+    let columns = "'query', query, 'pages', (shared_blks_hit + shared_blks_read) / calls";
+    let from = format!("FROM pg_stat_statements WHERE dbid = {DATABASE_ID} AND calls > 0");
+    let statements: Vec<Statement> = database.rows(columns, &from).await;
+    database.execute(&format!("SELECT pg_stat_statements_reset(0, {DATABASE_ID})")).await;
+    statements.into_iter().map(|Statement { query, pages }| (query, pages)).collect()
+}
+
+#[derive(Default)]
+struct ReadCounter {
+    path: String,
+    bytes_at_start: u64,
+}
+
+impl Instrumentation for ReadCounter {
+    fn on_connection_event(&mut self, event: InstrumentationEvent<'_>) {
+        match event {
+            InstrumentationEvent::StartEstablishConnection { url, .. } => url.clone_into(&mut self.path),
+            InstrumentationEvent::StartQuery { .. } => self.bytes_at_start = bytes_read_by_thread(),
+            InstrumentationEvent::FinishQuery { query, .. } => {
+                let pages = bytes_read_by_thread().saturating_sub(self.bytes_at_start) / SQLITE_PAGE_BYTES;
+                let query = query.to_string();
+                // Skips batches such as `COMMIT`, which may copy the whole log.
+                let Some((sql, _)) = query.split_once(" -- binds") else { return };
+                let mut reads = SQLITE_READS.lock().expect("lock isn't poisoned");
+                let most =
+                    reads.entry(self.path.clone()).or_default().entry(sql.replace("?, ", "")).or_default();
+                *most = pages.max(*most);
+            }
+            _ => {}
+        }
+    }
+}
+
+fn bytes_read_by_thread() -> u64 {
+    let counters = std::fs::read_to_string("/proc/thread-self/io").expect("Linux counts a thread's reads");
+    let bytes = counters.lines().find_map(|line| line.strip_prefix("rchar: ")?.parse().ok());
+    bytes.expect("the counters include rchar")
+}
