@@ -45,6 +45,8 @@ pub struct Store {
     pub(crate) backend: Backend,
     /// The error of the latest heartbeat, if it failed.
     pub(crate) write_error: Arc<Mutex<Option<String>>>,
+    /// When the disk probe last succeeded.
+    pub(crate) probed_at: Arc<Mutex<Option<Instant>>>,
     pub(crate) is_damaged: Arc<AtomicBool>,
 }
 
@@ -75,7 +77,12 @@ impl Store {
                 return Err(StoreError::UnknownScheme(scheme));
             }
         };
-        Ok(Self { backend, write_error: Arc::default(), is_damaged: Arc::default() })
+        Ok(Self {
+            backend,
+            write_error: Arc::default(),
+            probed_at: Arc::default(),
+            is_damaged: Arc::default(),
+        })
     }
 
     /// The SQLite file; `None` for PostgreSQL and in-memory databases.

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::incoming_calls::CallLimit;
+use tokio::time::Instant;
 
 use crate::backend::{Backend, Store, methods};
 use crate::error::{StoreError, StoreResult};
@@ -14,6 +15,7 @@ use crate::model::marker::Marker;
 
 /// Matches the timeout for customers' requests.
 const HEARTBEAT_TIMEOUT: Duration = Duration::from_secs(5);
+const DISK_PROBE_INTERVAL: Duration = Duration::from_mins(1);
 
 methods! {
     in health:
@@ -29,13 +31,17 @@ methods! {
     /// The limits that affected a call in the last 24 hours.
     pub read reached_call_limits(now: Timestamp) -> Vec<CallLimit>;
     pub(crate) change applied_migrations() -> Vec<String>;
+    heartbeat probe_disk() -> ();
     heartbeat write_heartbeat(service: &str, now: Timestamp) -> ();
 }
 
 impl Store {
     /// Writes a service's heartbeat and remembers the result for [`Self::check_writes`].
     pub async fn heartbeat(&self, service: &str, now: Timestamp) -> StoreResult<()> {
-        let beat = self.write_heartbeat(service, now);
+        let beat = async {
+            self.probe_disk_if_due().await?;
+            self.write_heartbeat(service, now).await
+        };
         let beat = tokio::time::timeout(HEARTBEAT_TIMEOUT, beat).await.unwrap_or_else(|_| {
             Err(StoreError::Unavailable(format!("write timed out after {} s", HEARTBEAT_TIMEOUT.as_secs())))
         });
@@ -51,6 +57,17 @@ impl Store {
         });
         *self.write_error.lock().unwrap_or_else(PoisonError::into_inner) = write_error;
         beat
+    }
+
+    /// A failed probe is repeated with every heartbeat, so that the error lasts until there's space again.
+    async fn probe_disk_if_due(&self) -> StoreResult<()> {
+        let probed_at = || self.probed_at.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_due = probed_at().is_none_or(|at| at.elapsed() >= DISK_PROBE_INTERVAL);
+        if is_due {
+            self.probe_disk().await?;
+            *probed_at() = Some(Instant::now());
+        }
+        Ok(())
     }
 
     /// Whether this process has found the SQLite file corrupt. That lasts, because a restore needs a restart.

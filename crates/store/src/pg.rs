@@ -115,7 +115,7 @@ pub(crate) async fn lock_name(conn: &mut Conn, name: &str) -> QueryResult<()> {
 /// Briefly uses disk space, with a sort that exceeds `work_mem`. Rewriting a row alone may need none.
 pub(crate) const DISK_PROBE_SQL: &[&str] = &[
     "SET LOCAL work_mem = '64kB'",
-    "SELECT max(x) FROM (SELECT repeat(n::text, 400) AS x FROM generate_series(1, 500) AS n ORDER BY random()) AS room",
+    "SELECT max(x) FROM (SELECT repeat(n::text, 400) AS x FROM generate_series(1, 350) AS n ORDER BY random()) AS room",
 ];
 
 pub(crate) const NOW_SQL: &str = "clock_timestamp()";

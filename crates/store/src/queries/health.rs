@@ -20,22 +20,26 @@ const MAIN_TABLES: [(&str, &str); 4] = [
 ];
 
 pub(crate) async fn write_heartbeat(conn: &mut Conn, service: &str, now: Timestamp) -> QueryResult<()> {
+    for (_, table) in MAIN_TABLES.iter().filter(|(writer, _)| *writer == service) {
+        diesel::sql_query(format!("INSERT INTO {table} SELECT '' WHERE false")).execute(conn).await?;
+    }
     let beat_at = dsl::beat_at.eq(now);
+    diesel::insert_into(heartbeats::table)
+        .values((dsl::service.eq(service), beat_at))
+        .on_conflict(dsl::service)
+        .do_update()
+        .set(beat_at)
+        .execute(conn)
+        .await
+        .map(drop)
+}
+
+pub(crate) async fn probe_disk(conn: &mut Conn) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
         for statement in DISK_PROBE_SQL {
             diesel::sql_query(*statement).execute(conn).await?;
         }
-        for (_, table) in MAIN_TABLES.iter().filter(|(writer, _)| *writer == service) {
-            diesel::sql_query(format!("INSERT INTO {table} SELECT '' WHERE false")).execute(conn).await?;
-        }
-        diesel::insert_into(heartbeats::table)
-            .values((dsl::service.eq(service), beat_at))
-            .on_conflict(dsl::service)
-            .do_update()
-            .set(beat_at)
-            .execute(conn)
-            .await
-            .map(drop)
+        Ok(())
     })
     .await
 }
