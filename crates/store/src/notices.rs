@@ -46,7 +46,7 @@ methods! {
     /// Attempts whose lease expired while their request was in flight.
     pub read lost_attempts(now: Timestamp, limit: i64) -> Vec<AttemptId> => deliveries;
     /// Returns a past time if something is due now.
-    pub read next_due_at(now: Timestamp, urgent_only: bool) -> Option<Timestamp> => deliveries;
+    pub read next_due_at(urgent_only: bool) -> Option<Timestamp> => deliveries;
     pub read notice_health(now: Timestamp) -> NoticeHealth => deliveries;
     /// Considers only texts and emails to recipients.
     pub read has_overdue_notice(due_before: Timestamp) -> bool => deliveries;

@@ -10,6 +10,9 @@ use crate::engine::{Engine, StepError};
 
 const EVERY_SECOND: Schedule = Schedule::every(Duration::from_secs(1));
 
+/// About as often as Prometheus scrapes.
+const METRICS: Schedule = Schedule::every(Duration::from_secs(15)).starting_now();
+
 pub(crate) fn start(tasks: &mut Tasks, engine: &Engine, oldest_due_alarm: Duration) {
     let channel = engine.channel();
     let engine = &Arc::new(engine.clone());
@@ -31,7 +34,7 @@ pub(crate) fn start(tasks: &mut Tasks, engine: &Engine, oldest_due_alarm: Durati
         tasks.every("lease expiry", EVERY_SECOND, engine, Engine::expire_leases);
         tasks.every("unreachable recipients", EVERY_SECOND, engine, Engine::warn_about_unreachable);
         let with_alarm = Arc::new(QueueMonitor { engine: Arc::clone(engine), oldest_due_alarm });
-        tasks.every("notification metrics", EVERY_SECOND, &with_alarm, record_metrics);
+        tasks.every("notification metrics", METRICS, &with_alarm, record_metrics);
     }
 }
 

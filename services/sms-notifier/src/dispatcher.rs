@@ -145,7 +145,7 @@ impl Lane {
     /// `Err` holds the longest to wait when nothing is due.
     async fn check_due(&self, urgent_only: bool) -> Result<(), Duration> {
         let now = self.engine.clock().now();
-        let next = self.engine.store().next_due_at(now, urgent_only).await;
+        let next = self.engine.store().next_due_at(urgent_only).await;
         match next.map_err(|error| log_claim_error(&error))? {
             Some(at) if at <= now => Ok(()),
             Some(at) => Err(self.until(at)),

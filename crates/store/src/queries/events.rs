@@ -297,13 +297,14 @@ pub(crate) async fn claim_outbox(
     limit: i64,
 ) -> QueryResult<Vec<OutboxEvent>> {
     let latest = lease_until.plus(CLOCK_SKEW_MAX);
+    let due = outbox::table
+        .filter(outbox::published_at.is_null())
+        .filter(outbox::lease_until.le(now).or(outbox::lease_until.gt(latest)));
+    if !diesel::select(diesel::dsl::exists(due)).get_result::<bool>(conn).await? {
+        return Ok(Vec::new());
+    }
     in_transaction!(conn, async |conn| {
-        let due = outbox::table
-            .filter(outbox::published_at.is_null())
-            .filter(outbox::lease_until.le(now).or(outbox::lease_until.gt(latest)))
-            .order(outbox::lease_until)
-            .limit(limit)
-            .select(OutboxEvent::as_select());
+        let due = due.order(outbox::lease_until).limit(limit).select(OutboxEvent::as_select());
         let events: Vec<OutboxEvent> = skip_locked!(due).load(conn).await?;
         let ids: Vec<EventId> = events.iter().map(|event| event.id).collect();
         let lease = diesel::update(outbox::table.filter(outbox::id.eq_any(ids)))

@@ -32,12 +32,13 @@ pub(crate) async fn check_waits(
     default_country: Country,
     build_event: &BuildWaitEvent<'_>,
 ) -> QueryResult<CheckedWaits> {
+    if !lock_due::has_due_chats(conn, now).await? {
+        return Ok(CheckedWaits::default());
+    }
     in_transaction!(conn, async |conn| {
         let due = lock_due::chats(conn, now, limit).await?;
         let mut checked = CheckedWaits { chats: due.len(), ..CheckedWaits::default() };
-        if due.is_empty() {
-            return Ok(checked);
-        }
+
         let settings = settings::settings(conn).await?.settings;
         let mut bytes = 0;
         for (mut chat, has_new_messages) in due {

@@ -112,7 +112,7 @@ async fn planned_delivery_round_trips(db: Db) {
     assert_eq!((stored.resend, stored.attempts), (None, 0));
     assert_eq!((stored.due_at, stored.next_at), (db.in_s(90), Some(db.in_s(90))));
     assert_eq!((stored.created_at, stored.updated_at), (db.now(), db.now()));
-    assert_eq!(db.store.next_due_at(db.now(), false).await.unwrap(), Some(db.in_s(90)));
+    assert_eq!(db.store.next_due_at(false).await.unwrap(), Some(db.in_s(90)));
 }
 
 async fn suppressed_delivery_is_logged_with_reason(db: Db) {
@@ -129,7 +129,7 @@ async fn suppressed_delivery_is_logged_with_reason(db: Db) {
         (DeliveryState::Suppressed, Some(DeliveryReason::NoRecipients))
     );
     assert_eq!((stored.recipient_id, stored.phone.as_str(), stored.next_at), (None, "", None));
-    assert_eq!(db.store.next_due_at(db.now(), false).await.unwrap(), None);
+    assert_eq!(db.store.next_due_at(false).await.unwrap(), None);
     assert_eq!(db.store.notice_health(db.in_s(60)).await.unwrap().unsettled, 0);
 }
 

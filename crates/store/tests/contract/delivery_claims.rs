@@ -182,7 +182,7 @@ async fn delivery_is_not_claimed_until_due(db: Db) {
     assert_eq!(claim_due(&db).await, []);
     db.advance_s(60);
     assert_eq!(claim_due(&db).await.len(), 1);
-    assert_eq!(db.store.next_due_at(db.now(), false).await.unwrap(), None);
+    assert_eq!(db.store.next_due_at(false).await.unwrap(), None);
 }
 
 async fn attempt_is_committed_before_sending(db: Db) {

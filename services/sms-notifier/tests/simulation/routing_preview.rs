@@ -188,11 +188,11 @@ async fn simulate_notices(
         for body in std::mem::take(&mut events) {
             texts.consume(&[RawEvent { name: "", body: &body }], 0).await.unwrap();
         }
-        while store.next_due_at(now, false).await.unwrap().is_some_and(|at| at <= now) {
+        while store.next_due_at(false).await.unwrap().is_some_and(|at| at <= now) {
             send_due(&texts).await;
             send_due(&calls).await;
         }
-        let Some(next) = store.next_due_at(now, false).await.unwrap().into_iter().chain(next_check_at).min()
+        let Some(next) = store.next_due_at(false).await.unwrap().into_iter().chain(next_check_at).min()
         else {
             break;
         };

@@ -175,7 +175,7 @@ impl World {
                 && self.store.lost_attempts(Timestamp::from_micros(i64::MAX), 1).await.unwrap().is_empty();
             let all_planned = self.every_event_is_planned().await;
             if is_idle && all_planned && (self.is_multi_day || self.all_statuses_are_final().await) {
-                match self.store.next_due_at(self.clock.now(), false).await.unwrap() {
+                match self.store.next_due_at(false).await.unwrap() {
                     None => break,
                     // Held back by quiet hours.
                     Some(at) if self.is_multi_day => self.clock.set(at.max(self.clock.now())),

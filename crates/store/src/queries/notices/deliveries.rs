@@ -38,28 +38,16 @@ pub(crate) async fn lost_attempts(
         .await
 }
 
-pub(crate) async fn next_due_at(
-    conn: &mut Conn,
-    now: Timestamp,
-    urgent_only: bool,
-) -> QueryResult<Option<Timestamp>> {
+pub(crate) async fn next_due_at(conn: &mut Conn, urgent_only: bool) -> QueryResult<Option<Timestamp>> {
     let priority_limit = if urgent_only { URGENT_PRIORITY_LIMIT } else { i32::MAX };
-    let ready = || {
-        deliveries::table
-            .filter(deliveries::state.eq(DeliveryState::Ready))
-            .filter(deliveries::priority.lt(priority_limit))
-    };
-    // Thousands may be due, and any one of them will do.
-    let due: Option<Option<Timestamp>> = ready()
-        .filter(deliveries::next_at.le(now))
-        .select(deliveries::next_at)
+    deliveries::table
+        .filter(deliveries::state.eq(DeliveryState::Ready).and(deliveries::next_at.is_not_null()))
+        .filter(deliveries::priority.lt(priority_limit))
+        .order(deliveries::next_at)
+        .select(deliveries::next_at.assume_not_null())
         .first(conn)
         .await
-        .optional()?;
-    if let Some(due) = due {
-        return Ok(due);
-    }
-    ready().select(diesel::dsl::min(deliveries::next_at)).first(conn).await
+        .optional()
 }
 
 pub(crate) async fn attempt(conn: &mut Conn, id: AttemptId) -> QueryResult<Option<(Attempt, Delivery)>> {

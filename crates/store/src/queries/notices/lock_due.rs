@@ -6,6 +6,7 @@ use deskbell_domain::notices::policy::BATCHING_MAX;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
+use diesel::dsl::{auto_type, exists};
 use diesel::prelude::*;
 
 use super::deliveries::has_known_kind;
@@ -47,30 +48,18 @@ pub(crate) async fn chats(
     now: Timestamp,
     limit: i64,
 ) -> QueryResult<Vec<(Conversation, bool)>> {
-    use conversations::{announce_at, repeat_at};
-    let ahead = now.plus(CLOCK_SKEW_MAX);
-    let is_ahead = conversations::waiting_since.gt(ahead).or(conversations::urgent_since.gt(ahead));
-    let columns = || (Conversation::as_select(), announce_at.is_not_null());
-    let repeats = conversations::table
-        .filter(repeat_at.is_not_null().and(repeat_at.le(now).or(is_ahead)))
-        .order(repeat_at)
-        .limit(limit)
-        .select(columns());
-    let mut due: Vec<(Conversation, bool)> = skip_locked!(repeats).load(conn).await?;
-
-    let announcements = conversations::table
-        .filter(announce_at.le(now).or(announce_at.gt(ahead.plus(BATCHING_MAX))))
-        .order(announce_at)
-        .limit(limit)
-        .select(columns());
-    due.extend(skip_locked!(announcements).load::<(Conversation, bool)>(conn).await?);
-
-    let misdated: Vec<ConversationId> = chat_handling::table
-        .filter(chat_handling::updated_at.gt(ahead))
-        .limit(limit)
-        .select(chat_handling::conversation_id)
-        .load(conn)
-        .await?;
+    let columns = || (Conversation::as_select(), conversations::announce_at.is_not_null());
+    let repeats = due_repeats(now).order(conversations::repeat_at).limit(limit).select(columns());
+    let announcements =
+        due_announcements(now).order(conversations::announce_at).limit(limit).select(columns());
+    let misdated = misdated_handling(now).limit(limit).select(chat_handling::conversation_id);
+    let (mut due, announcements, misdated) = run_all!(
+        conn,
+        skip_locked!(repeats).load::<(Conversation, bool)>(conn),
+        skip_locked!(announcements).load::<(Conversation, bool)>(conn),
+        misdated.load::<ConversationId>(conn),
+    )?;
+    due.extend(announcements);
     if !misdated.is_empty() {
         let misdated = conversations::table.filter(conversations::id.eq_any(misdated)).select(columns());
         due.extend(skip_locked!(misdated).load::<(Conversation, bool)>(conn).await?);
@@ -78,4 +67,33 @@ pub(crate) async fn chats(
     due.sort_by_key(|(chat, _)| chat.id);
     due.dedup_by_key(|(chat, _)| chat.id);
     Ok(due)
+}
+
+/// Saves an idle poll its transaction.
+pub(crate) async fn has_due_chats(conn: &mut Conn, now: Timestamp) -> QueryResult<bool> {
+    // `EXISTS` would drop the order, which keeps PostgreSQL on the index.
+    let misdated = misdated_handling(now).select(chat_handling::updated_at).single_value();
+    let is_any_due = exists(due_repeats(now)).or(exists(due_announcements(now))).or(misdated.is_not_null());
+    diesel::select(is_any_due).get_result(conn).await
+}
+
+#[auto_type(no_type_alias)]
+fn due_repeats(now: Timestamp) -> _ {
+    let ahead: Timestamp = now.plus(CLOCK_SKEW_MAX);
+    let is_ahead = conversations::waiting_since.gt(ahead).or(conversations::urgent_since.gt(ahead));
+    conversations::table
+        .filter(conversations::repeat_at.is_not_null().and(conversations::repeat_at.le(now).or(is_ahead)))
+}
+
+#[auto_type(no_type_alias)]
+fn due_announcements(now: Timestamp) -> _ {
+    let latest: Timestamp = now.plus(CLOCK_SKEW_MAX + BATCHING_MAX);
+    let is_due = conversations::announce_at.le(now).or(conversations::announce_at.gt(latest));
+    conversations::table.filter(conversations::announce_at.is_not_null().and(is_due))
+}
+
+#[auto_type(no_type_alias)]
+fn misdated_handling(now: Timestamp) -> _ {
+    let ahead: Timestamp = now.plus(CLOCK_SKEW_MAX);
+    chat_handling::table.filter(chat_handling::updated_at.gt(ahead)).order(chat_handling::updated_at)
 }

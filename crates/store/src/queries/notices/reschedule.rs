@@ -26,44 +26,43 @@ const BATCH_SIZE: i64 = 1_000;
 const GRACE_MAX: Duration = Duration::from_secs((15 + 5) * 60);
 
 pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
+    let ahead = now.plus(CLOCK_SKEW_MAX);
+    let texted: Vec<DeliveryId> = attempts::table
+        .filter(attempts::started_at.gt(ahead))
+        .limit(BATCH_SIZE)
+        .select(attempts::delivery_id)
+        .load(conn)
+        .await?;
+    // A concurrent planner may have missed the change.
+    let changed_at = settings::changed_at(conn).await?.filter(|at| !at.is_ahead_of(now)).unwrap_or_default();
+    let is_outdated = deliveries::updated_at.lt(changed_at.plus(CLOCK_SKEW_MAX));
+    let depends_on_settings = deliveries::reason.is_null().or(deliveries::reason.eq_any(DEFERRED_REASONS));
+    let grace_kinds = [NoticeKind::ReplyUndelivered, NoticeKind::Assigned, NoticeKind::FollowUp];
+    let has_grace = deliveries::provider.eq(EMAIL).or(deliveries::kind.eq_any(grace_kinds));
+    let is_in_grace = has_grace.and(deliveries::due_at.le(now.plus(GRACE_MAX)));
+    let needs_replanning = deliveries::state
+        .eq(DeliveryState::Ready)
+        .and(depends_on_settings)
+        .and(is_outdated)
+        .and(diesel::dsl::not(is_in_grace));
+    let devices = push_devices::table.on(push_devices::user_id.nullable().eq(recipients::user_id));
+    let with_device = recipients::table.inner_join(devices).select(recipients::id.nullable());
+    let is_push_fallback = deliveries::text_after_s.gt(0).and(deliveries::reason.is_null());
+    let is_orphaned_fallback = is_push_fallback.and(deliveries::recipient_id.ne_all(with_device));
+    let deferred: Vec<DeliveryId> = deliveries::table
+        .filter(is_unsettled())
+        .filter(deliveries::next_at.gt(ahead))
+        .filter(deliveries::updated_at.gt(ahead).or(needs_replanning).or(is_orphaned_fallback))
+        .order(deliveries::due_at)
+        .limit(BATCH_SIZE)
+        .select(deliveries::id)
+        .load(conn)
+        .await?;
+    let ids: Vec<DeliveryId> = texted.iter().chain(&deferred).copied().collect();
+    if ids.is_empty() {
+        return Ok(0);
+    }
     in_transaction!(conn, async |conn| {
-        let ahead = now.plus(CLOCK_SKEW_MAX);
-        let texted: Vec<DeliveryId> = attempts::table
-            .filter(attempts::started_at.gt(ahead))
-            .limit(BATCH_SIZE)
-            .select(attempts::delivery_id)
-            .load(conn)
-            .await?;
-        // A concurrent planner may have missed the change.
-        let changed_at =
-            settings::changed_at(conn).await?.filter(|at| !at.is_ahead_of(now)).unwrap_or_default();
-        let is_outdated = deliveries::updated_at.lt(changed_at.plus(CLOCK_SKEW_MAX));
-        let depends_on_settings =
-            deliveries::reason.is_null().or(deliveries::reason.eq_any(DEFERRED_REASONS));
-        let grace_kinds = [NoticeKind::ReplyUndelivered, NoticeKind::Assigned, NoticeKind::FollowUp];
-        let has_grace = deliveries::provider.eq(EMAIL).or(deliveries::kind.eq_any(grace_kinds));
-        let is_in_grace = has_grace.and(deliveries::due_at.le(now.plus(GRACE_MAX)));
-        let needs_replanning = deliveries::state
-            .eq(DeliveryState::Ready)
-            .and(depends_on_settings)
-            .and(is_outdated)
-            .and(diesel::dsl::not(is_in_grace));
-        let devices = push_devices::table.on(push_devices::user_id.nullable().eq(recipients::user_id));
-        let with_device = recipients::table.inner_join(devices).select(recipients::id.nullable());
-        let is_push_fallback = deliveries::text_after_s.gt(0).and(deliveries::reason.is_null());
-        let is_orphaned_fallback = is_push_fallback.and(deliveries::recipient_id.ne_all(with_device));
-        let deferred: Vec<DeliveryId> = deliveries::table
-            .filter(is_unsettled())
-            .filter(deliveries::next_at.gt(ahead))
-            .filter(deliveries::updated_at.gt(ahead).or(needs_replanning).or(is_orphaned_fallback))
-            .limit(BATCH_SIZE)
-            .select(deliveries::id)
-            .load(conn)
-            .await?;
-        let ids: Vec<DeliveryId> = texted.iter().chain(&deferred).copied().collect();
-        if ids.is_empty() {
-            return Ok(0);
-        }
         let locked = lock_deliveries(conn, ids.clone()).await?;
         if !texted.is_empty() || locked.iter().any(|delivery| delivery.created_at.is_ahead_of(now)) {
             clamp_future_timestamps(conn, ids, ahead, now).await?;

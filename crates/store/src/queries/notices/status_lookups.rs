@@ -57,19 +57,19 @@ async fn lease_due(
     next_check_at: &(dyn Fn(Timestamp) -> Option<Timestamp> + Send + Sync),
     limit: i64,
 ) -> QueryResult<Vec<(Delivery, Attempt)>> {
+    let due: Vec<DeliveryId> = deliveries::table
+        .filter(deliveries::state.eq_any(states.iter().copied()))
+        .filter(deliveries::next_at.le(now))
+        .filter(deliveries::provider.eq_any(providers))
+        .order(deliveries::next_at)
+        .limit(limit)
+        .select(deliveries::id)
+        .load(conn)
+        .await?;
+    if due.is_empty() {
+        return Ok(Vec::new());
+    }
     in_transaction!(conn, async |conn| {
-        let due: Vec<DeliveryId> = deliveries::table
-            .filter(deliveries::state.eq_any(states.iter().copied()))
-            .filter(deliveries::next_at.le(now))
-            .filter(deliveries::provider.eq_any(providers))
-            .order(deliveries::next_at)
-            .limit(limit)
-            .select(deliveries::id)
-            .load(conn)
-            .await?;
-        if due.is_empty() {
-            return Ok(Vec::new());
-        }
         let locked = lock_deliveries(conn, due).await?;
         let is_due = |delivery: &Delivery| {
             states.contains(&delivery.state) && delivery.next_at.is_some_and(|next_at| next_at <= now)

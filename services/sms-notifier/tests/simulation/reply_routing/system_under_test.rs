@@ -213,7 +213,7 @@ impl System {
         let now = self.clock.now();
         for engine in self.engines.iter().cycle() {
             self.follow_up_undelivered().await;
-            if self.store.next_due_at(now, false).await.unwrap().is_none_or(|at| at > now) {
+            if self.store.next_due_at(false).await.unwrap().is_none_or(|at| at > now) {
                 break;
             }
             crate::routing_preview::send_due(engine).await;
