@@ -12,7 +12,7 @@ use deskbell_domain::settings::NotificationSettings;
 use diesel::QueryResult;
 
 use super::business::settings;
-use super::conversations::unanswered::{self, QUOTED_WITHIN};
+use super::conversations::unanswered::{self, CustomerMessages, QUOTED_WITHIN};
 use super::conversations::{auto_replies, conversation, handling, lifecycle};
 use super::notices::lock_due;
 use super::offline_replies::{automatic_texts, reachability};
@@ -68,6 +68,7 @@ pub(crate) async fn check_waits(
 pub(crate) struct LoadedWait<'a> {
     pub(crate) wait: Wait,
     chat: &'a Conversation,
+    messages: CustomerMessages,
     requests: Vec<Message>,
     unread: Vec<Message>,
     settings: &'a NotificationSettings,
@@ -81,14 +82,18 @@ impl<'a> LoadedWait<'a> {
         settings: &'a NotificationSettings,
         now: Timestamp,
     ) -> QueryResult<Self> {
-        let reply = unanswered::last_reply(conn, chat.id).await?;
-        let handling = handling::load(conn, chat, now).await?;
+        let (reply, handling, messages) = run_all!(
+            conn,
+            unanswered::last_reply(conn, chat.id),
+            handling::load(conn, chat, now),
+            CustomerMessages::load(conn, chat.id),
+        )?;
         // Without contact details, there's nothing to do about an ordinary reply that didn't arrive.
         let can_follow_up = chat.phone.is_some() || chat.email.is_some() || chat.is_urgent(now);
         let failed = reply.as_ref().filter(|_| chat.has_undelivered_reply() && can_follow_up);
         let since = chat.open_wait().into_iter().chain(failed.map(|reply| reply.created_at.min(now))).min();
         let requests = match since {
-            Some(since) => requests(conn, chat, since).await?,
+            Some(since) => messages.requests(conn, since).await?,
             None => Vec::new(),
         };
         let summarize = |message: &Message| {
@@ -111,7 +116,7 @@ impl<'a> LoadedWait<'a> {
             ignored: 0,
             last_ignored_at: now,
         };
-        Ok(Self { wait, chat, requests, unread: Vec::new(), settings, now })
+        Ok(Self { wait, chat, messages, requests, unread: Vec::new(), settings, now })
     }
 
     /// Only ingest knows whether a message was automatic, so it sets `has_new_messages` for those that weren't.
@@ -122,9 +127,8 @@ impl<'a> LoadedWait<'a> {
             return Ok(());
         }
         let announced = unanswered::announced_seq(conn, chat).await?.max(seen);
-        self.unread =
-            unanswered::customer_messages(conn, chat.id, chat.seen_by_agent, Timestamp::default()).await?;
-        let new = unanswered::customer_messages(conn, chat.id, announced, Timestamp::default()).await?;
+        self.unread = self.messages.after(conn, chat.seen_by_agent, Timestamp::default()).await?;
+        let new = self.messages.after(conn, announced, Timestamp::default()).await?;
         let is_news = |message: &Message| {
             // A reaction may quote the business's name, which only ingest takes into account.
             let is_latest = has_new_messages && message.seq == chat.last_seq && message.intent().is_some();
@@ -240,15 +244,4 @@ impl<'a> LoadedWait<'a> {
         let announced = &current[..current.partition_point(is_announced)];
         if notice.is_urgent || announced.is_empty() { current } else { announced }
     }
-}
-
-/// After a transfer or a failed reply, the wait is about the customer's last request, although it had a reply.
-async fn requests(conn: &mut Conn, chat: &Conversation, since: Timestamp) -> QueryResult<Vec<Message>> {
-    let mut requests = unanswered::customer_messages(conn, chat.id, 0, since).await?;
-    requests.retain(Message::is_request);
-    if requests.is_empty() {
-        let earlier = unanswered::customer_messages(conn, chat.id, 0, Timestamp::default()).await?;
-        requests.extend(earlier.into_iter().rfind(Message::is_request));
-    }
-    Ok(requests)
 }

@@ -8,7 +8,7 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::{Conn, files};
+use super::{Conn, PipelinedConn, files};
 use crate::model::conversation::{Conversation, Message, MessagePage};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, messages};
@@ -75,7 +75,10 @@ pub(crate) async fn messages(
 }
 
 /// The message that last made the chat urgent, or the customer's last one before a teammate marked it.
-pub(crate) async fn urgent_cause(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<Message>> {
+pub(crate) async fn urgent_cause(
+    conn: &mut impl PipelinedConn,
+    chat: &Conversation,
+) -> QueryResult<Option<Message>> {
     let Some(since) = chat.urgent_since else { return Ok(None) };
     messages::table
         .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor)))

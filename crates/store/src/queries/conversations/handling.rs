@@ -11,13 +11,17 @@ use diesel::prelude::*;
 
 use super::notices::deliveries::urgent_notice_recipients;
 use super::team::{recipients, users};
-use super::{Conn, unanswered};
+use super::{Conn, PipelinedConn, unanswered};
 use crate::model::conversation::{Assignee, Conversation};
 use crate::run_query::RunQueryDsl;
 use crate::schema::chat_handling as table;
 
 /// Leaves out a claim that's older than the chat's emergency, or than its reopening.
-pub(crate) async fn load(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> QueryResult<Handling> {
+pub(crate) async fn load(
+    conn: &mut impl PipelinedConn,
+    chat: &Conversation,
+    now: Timestamp,
+) -> QueryResult<Handling> {
     let columns = (
         table::handler_id,
         table::handled_at,

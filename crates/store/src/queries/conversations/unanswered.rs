@@ -8,7 +8,7 @@ use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::{Conn, conversation};
+use super::{Conn, PipelinedConn, conversation};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::message::is_written_by_person;
 use crate::run_query::RunQueryDsl;
@@ -19,7 +19,10 @@ pub(crate) const EACH_END: u8 = 10;
 /// A text doesn't quote messages that are this much older than its latest.
 pub(crate) const QUOTED_WITHIN: Duration = Duration::from_hours(20);
 
-pub(crate) async fn last_reply(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
+pub(crate) async fn last_reply(
+    conn: &mut impl PipelinedConn,
+    id: ConversationId,
+) -> QueryResult<Option<Message>> {
     messages::table
         .filter(messages::conversation_id.eq(id))
         .filter(messages::author.eq(Author::Agent))
@@ -44,7 +47,7 @@ pub(crate) async fn customer_wrote_at(conn: &mut Conn, id: ConversationId) -> Qu
 
 /// The customer's messages after `seq` that were written at `since` or later, oldest first.
 pub(crate) async fn customer_messages(
-    conn: &mut Conn,
+    conn: &mut impl PipelinedConn,
     id: ConversationId,
     seq: i64,
     since: Timestamp,
@@ -62,6 +65,45 @@ pub(crate) async fn customer_messages(
         found.extend(latest.into_iter().rev());
     }
     Ok(found)
+}
+
+/// Answers several [`customer_messages`] queries with one read, unless the chat is long.
+pub(crate) struct CustomerMessages {
+    chat: ConversationId,
+    both_ends: Vec<Message>,
+}
+
+impl CustomerMessages {
+    pub(crate) async fn load(conn: &mut impl PipelinedConn, chat: ConversationId) -> QueryResult<Self> {
+        Ok(Self { chat, both_ends: customer_messages(conn, chat, 0, Timestamp::default()).await? })
+    }
+
+    pub(crate) async fn after(
+        &self,
+        conn: &mut Conn,
+        seq: i64,
+        since: Timestamp,
+    ) -> QueryResult<Vec<Message>> {
+        if self.both_ends.len() == 2 * usize::from(EACH_END) {
+            return customer_messages(conn, self.chat, seq, since).await;
+        }
+        Ok(self
+            .both_ends
+            .iter()
+            .filter(|message| message.seq > seq && message.created_at >= since)
+            .cloned()
+            .collect())
+    }
+
+    /// After a transfer or a failed reply, the wait is about the customer's last request, although it had a reply.
+    pub(crate) async fn requests(&self, conn: &mut Conn, since: Timestamp) -> QueryResult<Vec<Message>> {
+        let mut requests = self.after(conn, 0, since).await?;
+        requests.retain(Message::is_request);
+        if requests.is_empty() {
+            requests.extend(self.both_ends.iter().rfind(|message| message.is_request()).cloned());
+        }
+        Ok(requests)
+    }
 }
 
 /// The recent messages that are unread or still need a reply, without bare thanks.
@@ -85,7 +127,10 @@ pub(crate) fn is_outstanding(chat: &Conversation, message: &Message) -> bool {
 }
 
 /// The message that last raised `urgent_chat`.
-pub(super) async fn urgent_seq(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<i64>> {
+pub(super) async fn urgent_seq(
+    conn: &mut impl PipelinedConn,
+    chat: &Conversation,
+) -> QueryResult<Option<i64>> {
     Ok(conversation::urgent_cause(conn, chat).await?.map(|cause| cause.seq))
 }
 
