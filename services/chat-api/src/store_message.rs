@@ -193,26 +193,29 @@ async fn build_urgent_event(
         && run_query(state.store.topic_message(&conversation))
             .await?
             .is_some_and(|cause| !is_hazard(&cause.body));
-    let usage = if is_closed || raises_priority || should_raise_urgent(conversation.urgent_since, context.now)
-    {
+    let count_against_quota = async {
+        if !(is_closed || raises_priority || should_raise_urgent(conversation.urgent_since, context.now)) {
+            // Staff were just notified about this conversation and won't be again, so don't count it.
+            return Ok(UrgentQuotaUsage::Begun);
+        }
         let networks =
             state.emergency_limiter.shares_for(source, &state.settings.current(), context.now).await?;
-        state.emergency_limiter.count(urgency, message_id, networks, context.now).await?
-    } else {
-        // Staff were just notified about this conversation and won't be again, so don't count it.
-        UrgentQuotaUsage::Begun
+        state.emergency_limiter.count(urgency, message_id, networks, context.now).await
     };
-    let quotes = urgent_quotes(state, &conversation, message).await?;
-    let chat = outbox_events::chat_event(&conversation, message_id, quotes);
+    let (usage, quotes, owner) = tokio::join!(
+        count_against_quota,
+        urgent_quotes(state, &conversation, message),
+        run_query(state.store.owner(&conversation, context.now)),
+    );
+    let chat = outbox_events::chat_event(&conversation, message_id, quotes?);
     // No one has claimed a new emergency, and a chat that it reopens has no handler.
-    let handler =
-        run_query(state.store.owner(&conversation, context.now)).await?.handler().filter(|_| !is_closed);
+    let handler = owner?.handler().filter(|_| !is_closed);
     let chat = ChatEvent {
         handler: Some(Handler {
             id: handler.map(|id| id.to_string()).unwrap_or_default(),
             ..Handler::default()
         }),
-        emergency_share: outbox_events::encode_quota_usage(usage),
+        emergency_share: outbox_events::encode_quota_usage(usage?),
         callback: message.callback.clone(),
         ..chat
     };
