@@ -4,7 +4,7 @@ use deskbell_domain::reports::{ChatSource, FunnelStep, ReportChat};
 use diesel::QueryableByName;
 use uuid::Uuid;
 
-use crate::sql::{Bool, Id, Integer, Nullable, Text};
+use crate::sql::{Id, Integer, Nullable, Text};
 
 /// Texts that the provider accepted or may have accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -13,21 +13,32 @@ pub struct TextUsage {
     pub segments: u64,
 }
 
+/// A decimal place in the integer that a report groups chats by. PostgreSQL sorts that much faster than five columns.
+#[derive(Clone, Copy)]
+pub(crate) enum ChatTrait {
+    /// A position in [`Rating::ALL`] counting from 1, or 0 if unrated.
+    Rating = 1,
+    /// An index into [`FunnelStep::ALL`].
+    Step = 10,
+    /// An index into [`ChatSource::ALL`].
+    Source = 100,
+    WasUrgent = 1_000,
+    IsWaiting = 10_000,
+}
+
+impl ChatTrait {
+    /// Moves a digit or a boolean to this place.
+    pub(crate) fn sql(self, value: &str) -> String {
+        format!("{} * CAST({value} AS integer)", self as i32)
+    }
+}
+
 /// Chats that differ only in their times. A row per chat would take several times the memory.
 #[derive(Default, QueryableByName)]
 pub(crate) struct ChatGroup {
-    #[diesel(sql_type = Nullable<Text>)]
-    pub(crate) rating: Option<Rating>,
-    /// An index into [`FunnelStep::ALL`].
+    /// See [`ChatTrait`].
     #[diesel(sql_type = Integer)]
-    pub(crate) step: i32,
-    /// An index into [`ChatSource::ALL`].
-    #[diesel(sql_type = Integer)]
-    pub(crate) source: i32,
-    #[diesel(sql_type = Bool)]
-    pub(crate) was_urgent: bool,
-    #[diesel(sql_type = Bool)]
-    pub(crate) is_waiting: bool,
+    pub(crate) traits: i32,
     #[diesel(sql_type = Nullable<Id>)]
     pub(crate) responder: Option<UserId>,
     /// Each chat's start and wait in seconds, as in `1700000000 45,1700000900 -1`. A wait of -1 means no response.
@@ -38,16 +49,17 @@ pub(crate) struct ChatGroup {
 impl ChatGroup {
     /// Decodes one item of `times`.
     pub(crate) fn chat(&self, times: &str) -> Option<ReportChat> {
+        let digit = |name: ChatTrait| self.traits.unsigned_abs() as usize / name as usize % 10;
         let (started_s, wait_s) = times.split_once(' ')?;
         Some(ReportChat {
             started_s: started_s.parse().ok()?,
             wait_s: wait_s.parse().ok(),
             responder: self.responder.map_or(Uuid::nil(), UserId::as_uuid),
-            rating: self.rating,
-            step: *FunnelStep::ALL.get(usize::try_from(self.step).ok()?)?,
-            source: *ChatSource::ALL.get(usize::try_from(self.source).ok()?)?,
-            was_urgent: self.was_urgent,
-            is_waiting: self.is_waiting,
+            rating: digit(ChatTrait::Rating).checked_sub(1).and_then(|index| Rating::ALL.get(index).copied()),
+            step: *FunnelStep::ALL.get(digit(ChatTrait::Step))?,
+            source: *ChatSource::ALL.get(digit(ChatTrait::Source))?,
+            was_urgent: digit(ChatTrait::WasUrgent) == 1,
+            is_waiting: digit(ChatTrait::IsWaiting) == 1,
         })
     }
 }

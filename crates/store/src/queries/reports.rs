@@ -6,6 +6,7 @@ mod drill_down;
 mod first_response;
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::delivery::{AttemptOutcome, NON_SMS_PROVIDERS};
 use deskbell_domain::incoming_calls::{ANSWERED_CALL, MISSED_CALL_PREFIX};
 use deskbell_domain::reports::{ChatSource, Period, ReportChat, TOP_PAGES};
@@ -16,7 +17,7 @@ use diesel::sql_types::{BigInt, Nullable, Text};
 use first_response::IS_FIRST_CALL;
 
 use super::{Conn, Db, PAGE_SQL, instant_sql, seconds_sql, uuid_sql, wait_sql};
-use crate::model::report::{ChatGroup, TextUsage};
+use crate::model::report::{ChatGroup, ChatTrait, TextUsage};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries};
 
@@ -36,14 +37,20 @@ pub(crate) async fn report_chats(
 ) -> QueryResult<Vec<ReportChat>> {
     let response = FirstResponse::new(counts_calls, str::to_owned);
     let FirstResponse { at, by } = &response;
+    let [good, bad] = Rating::ALL;
+    let traits = [
+        ChatTrait::Rating
+            .sql(&format!("CASE extras.rating WHEN '{good}' THEN 1 WHEN '{bad}' THEN 2 ELSE 0 END")),
+        ChatTrait::Step.sql(&response.funnel_step()),
+        ChatTrait::Source.sql(&source_sql("extras.source")),
+        ChatTrait::WasUrgent.sql("urgent_since IS NOT NULL OR extras.was_urgent IS TRUE"),
+        ChatTrait::IsWaiting
+            .sql(&format!("{at} IS NULL AND waiting_since IS NOT NULL AND status <> 'closed'")),
+    ];
     let query = format!(
-        "SELECT extras.rating, {step} AS step, {source} AS source, \
-         urgent_since IS NOT NULL OR extras.was_urgent IS TRUE AS was_urgent, \
-         {at} IS NULL AND waiting_since IS NOT NULL AND status <> 'closed' AS is_waiting, \
-         CASE WHEN {at} IS NOT NULL THEN {by} END AS responder, \
-         {times} AS times FROM {chats} GROUP BY 1, 2, 3, 4, 5, 6",
-        step = response.funnel_step(),
-        source = source_sql("extras.source"),
+        "SELECT {traits} AS traits, CASE WHEN {at} IS NOT NULL THEN {by} END AS responder, \
+         {times} AS times FROM {chats} GROUP BY 1, 2",
+        traits = traits.join(" + "),
         times = times_sql(&response),
         chats = chats_sql(period),
     );
