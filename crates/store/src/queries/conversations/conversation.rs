@@ -12,6 +12,7 @@ use super::{Conn, PipelinedConn, files};
 use crate::model::conversation::{Conversation, Message, MessagePage};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, messages};
+use crate::statement_cache::Prepared;
 
 /// The longest run of messages like "Thanks!" that is looked past.
 pub(crate) const COURTESY_MESSAGES_MAX: u8 = 10;
@@ -19,12 +20,10 @@ pub(crate) const COURTESY_MESSAGES_MAX: u8 = 10;
 /// Takes the chat's row lock, and reads it.
 pub(crate) async fn lock(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Conversation>> {
     // A no-op update takes the lock on both databases.
-    diesel::update(conversations::table.find(id))
+    let update = diesel::update(conversations::table.find(id))
         .set(conversations::last_seq.eq(conversations::last_seq))
-        .returning(Conversation::as_returning())
-        .get_result(conn)
-        .await
-        .optional()
+        .returning(Conversation::as_returning());
+    Prepared(update).get_result(conn).await.optional()
 }
 
 pub(crate) async fn conversation(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Conversation>> {

@@ -11,6 +11,7 @@ use crate::model::chat_update::ChatUpdate;
 use crate::model::conversation::Conversation;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{chat_handling, conversations, customer_reach};
+use crate::statement_cache::Prepared;
 
 /// For an event that's never refused. Returns the chat's new state.
 pub(crate) async fn apply(
@@ -67,7 +68,7 @@ pub(crate) async fn apply_loaded(
 
 async fn save(conn: &mut Conn, id: ConversationId, before: &Chat, change: &Change) -> QueryResult<()> {
     if let Some(update) = ChatUpdate::new(before, change) {
-        diesel::update(conversations::table.find(id)).set(update).execute(conn).await?;
+        Prepared(diesel::update(conversations::table.find(id)).set(update)).execute(conn).await?;
     }
     if change.effects.saves_handling {
         save_handling(conn, id, change.handling, change.now).await?;
@@ -100,12 +101,10 @@ async fn save_handling(
         chat_handling::marked_not_urgent_at.eq(handling.marked_not_urgent_at),
         chat_handling::updated_at.eq(now),
     );
-    diesel::insert_into(chat_handling::table)
+    let upsert = diesel::insert_into(chat_handling::table)
         .values((chat_handling::conversation_id.eq(id), values))
         .on_conflict(chat_handling::conversation_id)
         .do_update()
-        .set(values)
-        .execute(conn)
-        .await
-        .map(drop)
+        .set(values);
+    Prepared(upsert).execute(conn).await.map(drop)
 }
