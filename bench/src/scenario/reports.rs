@@ -1,9 +1,10 @@
 //! Report latency and idle CPU use with a year of chats. Each chat has four messages and one notification.
 
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, ensure};
 use serde_json::Value;
+use tokio::time::sleep;
 
 use super::one_process::idle_cpu_percent;
 use super::{Bench, Sample};
@@ -16,6 +17,8 @@ use crate::staff_client::StaffClient;
 const READS: usize = 7;
 /// Just under a year, so retention deletes nothing during the run.
 const SPAN_SECONDS: u64 = 363 * 86_400;
+/// The first self-check runs after a minute, and reads the whole SQLite file. After that, it does so once a day.
+const FIRST_SELF_CHECK: Duration = Duration::from_mins(1);
 
 pub(super) async fn run(bench: &Bench) -> Result<Vec<Sample>> {
     let chats = bench.options.sizes.last().context("--sizes takes two numbers")? / 4;
@@ -30,6 +33,7 @@ pub(super) async fn run(bench: &Bench) -> Result<Vec<Sample>> {
         samples.push((&metrics::YEAR_REPORT[index], median_ms(&mut staff, 365, Some(chats)).await?));
         let database = bench.servers.postgres_pid().filter(|_| deployment == Deployment::Postgres);
         let pids: Vec<u32> = running.pids().chain(database).collect();
+        sleep(FIRST_SELF_CHECK).await;
         samples.push((&metrics::FULL_IDLE_CPU[index], idle_cpu_percent(&pids).await));
     }
     Ok(samples)
