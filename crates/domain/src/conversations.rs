@@ -13,7 +13,6 @@ pub mod quick_reply;
 pub mod rating;
 pub mod recovery;
 pub mod search;
-pub mod sms_replies;
 pub mod urgency;
 pub mod urgent_offer;
 pub mod vcard;

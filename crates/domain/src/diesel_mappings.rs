@@ -121,7 +121,7 @@ enums! {
     team::recipient::DisabledReason team::recipient::RecipientRole team::user::UserRole crate::reports::ChatSource
     team::push_device::Platform team::recipient::EmailPolicy NoticeType CallCapability conversations::MessageUrgency
     offline_replies::EmailAudience offline_replies::SenderKind offline_replies::TextConsent
-    conversations::sms_replies::StaffTextState
+    crate::staff_texts::StaffTextState
 }
 
 column!(Timestamp as Instant);

@@ -22,6 +22,7 @@ pub mod routing;
 pub mod self_check;
 pub mod settings;
 pub mod sms;
+pub mod staff_texts;
 pub mod team;
 pub mod text;
 pub mod time;

@@ -8,7 +8,7 @@ use deskbell_domain::team::recipient::Recipient;
 use crate::backend::methods;
 use crate::model::inbound_sms::{InboundSmsOutcome, Recovered, SmsKeyword};
 use crate::model::incoming_call::{Call, CallContext, CallEvent};
-use crate::model::sms_reply::InboundSms;
+use crate::model::staff_text::InboundSms;
 
 methods! {
     in inbound:

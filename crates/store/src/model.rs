@@ -27,7 +27,7 @@ pub mod recipient;
 pub mod report;
 pub mod settings_and_audit;
 pub(crate) mod settings_json;
-pub mod sms_reply;
+pub mod staff_text;
 pub mod user;
 pub mod wait;
 pub mod widget_settings;

@@ -4,17 +4,17 @@ use deskbell_domain::Timestamp;
 
 use crate::backend::methods;
 use crate::model::event::OutboxEvent;
-use crate::model::sms_reply::{SettleSmsReply, SmsReply};
+use crate::model::staff_text::{SettleStaffText, StaffText};
 
 methods! {
     in staff_texts:
 
     /// Ids of the oldest unprocessed SMS.
-    pub read pending_sms_replies(limit: i64) -> Vec<String> => sms_replies;
+    pub read pending_staff_texts(limit: i64) -> Vec<String> => settle;
     /// Ids of held SMS whose question has expired, or was asked by an earlier release.
-    pub read overdue_sms_replies(now: Timestamp) -> Vec<String> => sms_threads;
+    pub read overdue_staff_texts(now: Timestamp) -> Vec<String> => sms_threads;
     /// Acts on a new or overdue SMS in one transaction with its effects. `None` if it is already settled.
-    pub change settle_sms_reply(sid: &str, options: &SettleSmsReply<'_>) -> Option<(SmsReply, Option<OutboxEvent>)> => sms_replies;
+    pub change settle_staff_text(sid: &str, options: &SettleStaffText<'_>) -> Option<(StaffText, Option<OutboxEvent>)> => settle;
     /// Deletes only settled SMS.
-    pub change purge_sms_replies(before: Timestamp) -> usize => sms_replies;
+    pub change purge_staff_texts(before: Timestamp) -> usize => settle;
 }

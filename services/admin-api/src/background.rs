@@ -11,8 +11,8 @@ mod retention;
 mod search_index;
 pub(crate) mod self_check;
 pub(crate) mod shift_notifications;
-pub(crate) mod sms_replies;
 pub(crate) mod staff_reachability;
+pub(crate) mod staff_texts;
 mod twilio_status;
 
 use std::sync::Arc;
@@ -29,7 +29,7 @@ use crate::state::AppState;
 
 pub(crate) fn start(tasks: &mut Tasks, state: &Arc<AppState>, settings: &Settings, stop: &CancellationToken) {
     start_heartbeat(tasks, &state.store, &state.clock, "admin-api");
-    tasks.every("SMS replies", Schedule::POLL, state, sms_replies::settle_all);
+    tasks.every("SMS replies", Schedule::POLL, state, staff_texts::settle_all);
     tasks.every("offline replies", Schedule::POLL, state, offline_replies::process_due);
     tasks.every("auto-replies", Schedule::POLL, state, auto_replies::send_due);
     tasks.every("all-clear notifications", Schedule::POLL, state, emergencies::send_all_clears);

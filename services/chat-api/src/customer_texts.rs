@@ -10,13 +10,11 @@ use deskbell_domain::conversations::channel::is_wordless_call;
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::no_reply_needed::needs_no_reply;
 use deskbell_domain::conversations::recovery::{Staleness, URGENT_AGE_MAX, with_delay_note};
-use deskbell_domain::conversations::sms_replies::{
-    is_approving_reaction, is_automatic, own_words, should_ignore,
-};
 use deskbell_domain::conversations::urgent_offer::{accepts_offer, had_recent_reply, is_acceptance, is_away};
 use deskbell_domain::incoming_calls::{EmergencyKey, WORDLESS_EMERGENCY};
 use deskbell_domain::notices::first_message::{Urgency, detect_call_urgency, detect_urgency};
 use deskbell_domain::offline_replies::TextConsent;
+use deskbell_domain::staff_texts::{is_approving_reaction, is_automatic, own_words, should_ignore};
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_events::v1::Callback;
 use deskbell_http::{Problem, RequestTrace};

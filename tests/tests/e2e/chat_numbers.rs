@@ -4,7 +4,7 @@ use deskbell_e2e::{Deployment, FirstMessage, OWNER, SENDER, SOON, Service, Setup
 use deskbell_twilio_sim::NewInbound;
 use reqwest::Method;
 
-use crate::sms_replies::{sms, wait_for_replies};
+use crate::staff_texts::{sms, wait_for_replies};
 
 const CHAT_NUMBER: &str = "+14155550001";
 /// Not in the simulator's account.

@@ -14,7 +14,7 @@ use deskbell_twilio_sim::{ManagementApi, NumberWebhooks};
 use reqwest::Method;
 use serde_json::{Value, json};
 
-use crate::sms_replies::sms;
+use crate::staff_texts::sms;
 
 const ROOT: &str = "/api/v1/connections";
 const OTHER_NUMBER: &str = "+14155550199";

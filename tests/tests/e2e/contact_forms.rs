@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 use crate::offline_replies::{enable_offline_replies, wait_for_reply_state};
-use crate::sms_replies::sms;
+use crate::staff_texts::sms;
 
 const ADA: &str = "+14155550134";
 const FORMS: &str = "/api/v1/contact-forms";

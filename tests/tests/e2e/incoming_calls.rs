@@ -12,7 +12,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use crate::offline_replies::enable_offline_replies;
-use crate::sms_replies::{deliver_sms, sms, wait_for_replies};
+use crate::staff_texts::{deliver_sms, sms, wait_for_replies};
 
 const BORIS: &str = "+14155550101";
 const CALL_NUMBER: &str = "+14155550190";

@@ -42,7 +42,7 @@ mod round_trips;
 mod routing;
 mod self_check;
 mod shutdown;
-mod sms_replies;
+mod staff_texts;
 mod startup;
 mod status_callbacks;
 mod twilio_errors;

@@ -12,7 +12,7 @@ use reqwest::Method;
 use serde_json::json;
 
 use crate::offline_replies::enable_offline_replies;
-use crate::sms_replies::{sms, wait_for_replies};
+use crate::staff_texts::{sms, wait_for_replies};
 
 const SHORT_CODE: &str = "33733";
 

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::attachments::{declared_file, download};
 use crate::offline_replies::enable_offline_replies;
-use crate::sms_replies::{deliver_sms, sms};
+use crate::staff_texts::{deliver_sms, sms};
 
 const BORIS: &str = "+14155550101";
 

@@ -6,7 +6,7 @@ use serde_json::json;
 use uuid::Uuid;
 
 use crate::offline_replies::{enable_offline_replies, link_token};
-use crate::sms_replies::sms;
+use crate::staff_texts::sms;
 
 const ADA: &str = "+14155550134";
 const CHATS: &str = "/api/v1/conversations";

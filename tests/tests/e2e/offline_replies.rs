@@ -10,7 +10,7 @@ use uuid::Uuid;
 
 use crate::websocket_floods::open_socket;
 
-use crate::sms_replies::sms;
+use crate::staff_texts::sms;
 
 const BORIS: &str = "+14155550101";
 

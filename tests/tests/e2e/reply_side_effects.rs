@@ -4,7 +4,7 @@ use deskbell_e2e::{Chat, Deployment, FirstMessage, OWNER, SOON, Setup, e2e_tests
 use serde_json::json;
 
 use crate::offline_replies::{enable_offline_replies, link_token, wait_for_reply_state};
-use crate::sms_replies::sms;
+use crate::staff_texts::sms;
 use crate::websocket_floods::open_socket;
 
 const TOM: &str = "+14155550101";

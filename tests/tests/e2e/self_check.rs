@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use crate::offline_replies::enable_offline_replies;
 use crate::opt_outs::BORIS;
 use crate::reply_side_effects::wait_for_text;
-use crate::sms_replies::sms;
+use crate::staff_texts::sms;
 use crate::uptime_status::status;
 
 /// With the five minutes that it can take to notice an outage, this makes the promised fifteen.

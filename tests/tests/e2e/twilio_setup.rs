@@ -5,7 +5,7 @@ use deskbell_twilio_sim::{Account, ManagementApi, NewIncomingCall, NumberWebhook
 use serde_json::json;
 
 use crate::offline_replies::{enable_offline_replies, wait_for_reply_state};
-use crate::sms_replies::sms;
+use crate::staff_texts::sms;
 
 const BORIS: &str = "+14155550101";
 

@@ -4,7 +4,7 @@ use deskbell_e2e::{Deployment, FirstMessage, MANAGER, OWNER, SOON, Setup, e2e_te
 use deskbell_twilio_sim::{FaultKind, FaultSpec, NewInbound, Outcome, RecipientRule};
 use serde_json::Value;
 
-use crate::sms_replies::{sms, with_manager};
+use crate::staff_texts::{sms, with_manager};
 
 e2e_tests! {
     twilio_opt_out_disables_recipient with with_manager(),

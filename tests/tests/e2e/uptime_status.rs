@@ -10,7 +10,7 @@ use serde_json::json;
 
 use crate::incoming_calls::quiet_for_days;
 use crate::offline_replies::{enable_offline_replies, wait_for_reply_state};
-use crate::sms_replies::sms;
+use crate::staff_texts::sms;
 
 e2e_tests! {
     unregistered_number_is_down_until_a_text_is_delivered with Setup::standard().with_email(),

@@ -5,13 +5,13 @@ use std::time::Duration;
 
 use crate::business::business_hours::is_open;
 use crate::conversations::owner::OWNERSHIP;
-use crate::conversations::sms_replies::is_yes;
 use crate::conversations::urgency::is_hazard;
 use crate::incoming_calls::WORDLESS_EMERGENCY;
 use crate::notices::policy::ACTIVE_CHAT_WINDOW;
 use crate::notices::quiet_hours::{is_business_quiet, next_allowed_at};
 use crate::notices::templates::offline_reply::offer_sentence;
 use crate::settings::NotificationSettings;
+use crate::staff_texts::is_yes;
 use crate::team::recipient::Recipient;
 use crate::text::simplify::simplify;
 use crate::time::Timestamp;

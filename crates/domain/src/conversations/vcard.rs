@@ -158,7 +158,7 @@ mod tests {
 
     #[test]
     fn card_is_never_mistaken_for_a_reaction() {
-        use crate::conversations::sms_replies::should_ignore;
+        use crate::staff_texts::should_ignore;
 
         let card =
             summarize(b"FN:Joe's Electric\nURL:https://reviews.example/r/abc", Author::Visitor).unwrap();

@@ -1,13 +1,13 @@
 use std::time::Duration;
 
 use super::*;
-use crate::conversations::sms_replies::is_automatic;
 use crate::delivery::DeliveryReason;
 use crate::delivery::DeliveryReason::{
     CustomerCap, CustomerTextsOff, NewNumbersLimit, NoNumber, NotTextable, NumberLimit,
 };
 use crate::phone::Country;
 use crate::settings::{CustomerTexts, NotificationSettings};
+use crate::staff_texts::is_automatic;
 use crate::time::Timestamp;
 
 fn business_in(country: &str) -> NotificationSettings {

@@ -4,13 +4,13 @@ use std::time::Duration;
 
 use super::OfflineReplyPolicy;
 use crate::conversations::opening::{OPENING_CHARS, nameless_label};
-use crate::conversations::sms_replies::quote_excerpt;
 use crate::delivery::DeliveryReason;
 use crate::ids::RecipientId;
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::recipients::{ChatChanges, recheck};
 use crate::notices::template_facts::{NoticeFacts, ReplyFacts};
 use crate::phone::{PhoneNumber, extract_number};
+use crate::staff_texts::quote_excerpt;
 use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
 

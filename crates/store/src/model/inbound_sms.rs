@@ -1,7 +1,7 @@
 use deskbell_domain::Timestamp;
 
 use super::incoming_call::Call;
-use super::sms_reply::InboundSms;
+use crate::model::staff_text::InboundSms;
 
 /// A keyword that the provider recognizes. It is not meant for a customer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

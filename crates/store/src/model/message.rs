@@ -2,9 +2,9 @@ use deskbell_domain::conversations::auto_replies::AutoReplyKind;
 use deskbell_domain::conversations::channel::{MessageChannel, is_wordless_call};
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
-use deskbell_domain::conversations::sms_replies::{is_definite_auto_reply, should_ignore};
 use deskbell_domain::conversations::{Author, MessageUrgency, TextPrivacy, Via};
 use deskbell_domain::notices::policy::Intent;
+use deskbell_domain::staff_texts::{is_definite_auto_reply, should_ignore};
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId, Timestamp, UserId};
 use diesel::prelude::*;
 

@@ -7,6 +7,6 @@ mod forward_reply;
 pub(crate) mod notified_chats;
 mod other_chats;
 mod reply_targets;
-pub(crate) mod sms_replies;
+pub(crate) mod settle;
 pub(crate) mod sms_threads;
 mod stale_replies;

@@ -4,11 +4,11 @@ use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_domain::team::recipient::{DisabledReason, Recipient};
 use deskbell_store::Store;
 use deskbell_store::model::inbound_sms::{InboundSmsOutcome, SmsKeyword};
-use deskbell_store::model::sms_reply::InboundSms;
+use deskbell_store::model::staff_text::InboundSms;
 use futures_util::future::join_all;
 
 use crate::fixtures::recipient;
-use crate::sms_replies::receive_reply;
+use crate::staff_texts::receive_reply;
 use crate::test_database::Db;
 
 on_both_databases![
@@ -127,7 +127,7 @@ async fn yes_is_reply_unless_opted_out(db: Db) {
         receive_keyword(&db, &db.store, &person, "SM3", SmsKeyword::Yes).await,
         InboundSmsOutcome::KeywordApplied
     );
-    assert_eq!(db.store.pending_sms_replies(10).await.unwrap(), ["SM1"]);
+    assert_eq!(db.store.pending_staff_texts(10).await.unwrap(), ["SM1"]);
 }
 
 async fn old_inbound_sms_records_are_purged(db: Db) {

@@ -65,7 +65,7 @@ mod ingest_writer;
 mod reminders;
 mod schema;
 mod slow_server;
-mod sms_replies;
+mod staff_texts;
 mod tls;
 mod users;
 mod widget_settings;

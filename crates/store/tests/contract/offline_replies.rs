@@ -22,7 +22,7 @@ use deskbell_store::model::inbound_sms::SmsKeyword;
 use deskbell_store::model::offline_reply::{
     ContactAuthor, ContactChange, ContactChangeOutcome, OfflineReplyProgress, OptOutReason,
 };
-use deskbell_store::model::sms_reply::InboundSms;
+use deskbell_store::model::staff_text::InboundSms;
 use deskbell_store::{ClaimedAttempt, StartConversation, Store};
 use deskbell_testkit::postgres_roles::{ROLES, apply_roles};
 

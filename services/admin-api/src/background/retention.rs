@@ -37,7 +37,7 @@ pub(super) async fn sweep(Sweeper { state, retention }: &Sweeper) -> StoreResult
     store.purge_links(now.minus(LINK_RETENTION)).await?;
     store.purge_invitations(now.minus(LINK_RETENTION)).await?;
     store.purge_challenges(now).await?;
-    store.purge_sms_replies(now.minus(DAY)).await?;
+    store.purge_staff_texts(now.minus(DAY)).await?;
     store.purge_reply_topics(now).await?;
     store.purge_inbound_sms(now.minus(INBOUND_SMS_RETENTION)).await?;
     store.purge_presence(now.minus(PRESENCE_RETENTION)).await?;

@@ -2,7 +2,7 @@ use std::time::Duration;
 
 use deskbell_domain::Clock as _;
 use deskbell_store::model::inbound_sms::{InboundSmsOutcome, SmsKeyword};
-use deskbell_store::model::sms_reply::InboundSms;
+use deskbell_store::model::staff_text::InboundSms;
 use serde_json::{Value, json};
 
 use crate::client::Client;

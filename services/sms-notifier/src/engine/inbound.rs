@@ -6,7 +6,7 @@ use deskbell_domain::conversations::files::MmsPart;
 use deskbell_domain::phone::{Country, PhoneNumber};
 use deskbell_live::hint::NoticeHint;
 use deskbell_store::model::inbound_sms::InboundSmsOutcome;
-use deskbell_store::model::sms_reply::InboundSms;
+use deskbell_store::model::staff_text::InboundSms;
 
 use super::{Engine, StepError};
 use crate::mms::MmsContents;

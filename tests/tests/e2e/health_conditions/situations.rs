@@ -9,7 +9,7 @@ use serde_json::json;
 
 use crate::offline_replies::enable_offline_replies;
 use crate::self_check::restart_with_fast_self_check;
-use crate::sms_replies::sms;
+use crate::staff_texts::sms;
 
 #[derive(Clone, Copy)]
 pub enum Situation {

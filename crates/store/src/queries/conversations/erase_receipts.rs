@@ -7,9 +7,9 @@ use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::opening::{
     OPENING_CHARS, nameless_label, quote_opening, without_markers,
 };
-use deskbell_domain::conversations::sms_replies::{label, quote_briefly, quote_excerpt};
 use deskbell_domain::delivery::{Delivery, DeliveryState};
 use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::staff_texts::{label, quote_briefly, quote_excerpt};
 use deskbell_domain::{ConversationId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

@@ -11,7 +11,7 @@ use diesel::prelude::*;
 use super::{Conn, attach_all, new_row};
 use crate::model::conversation::Message;
 use crate::model::file::{FileMetadata, MmsFile};
-use crate::model::sms_reply::InboundSms;
+use crate::model::staff_text::InboundSms;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{customer_reach, files, messages};
 

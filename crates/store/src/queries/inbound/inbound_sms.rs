@@ -2,8 +2,8 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::files::{Attachments, MmsPart};
-use deskbell_domain::conversations::sms_replies::StaffTextState;
 use deskbell_domain::offline_replies::{OPTED_OUT_PREFIX, is_opt_out_request};
+use deskbell_domain::staff_texts::StaffTextState;
 use diesel::QueryResult;
 use diesel::prelude::*;
 
@@ -14,7 +14,7 @@ use super::team::recipients;
 use super::{Conn, missed_notices};
 use crate::model::inbound_sms::{InboundSmsOutcome, SmsKeyword};
 use crate::model::offline_reply::OptOutReason;
-use crate::model::sms_reply::InboundSms;
+use crate::model::staff_text::InboundSms;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{inbound_sms, sms_answers};
 

@@ -3,10 +3,10 @@
 use crate::sql::unindexed;
 use std::time::Duration;
 
-use deskbell_domain::conversations::sms_replies::StaffTextState;
 use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery, DeliveryReason, DeliveryState};
 use deskbell_domain::notices::call_limits::{CALL_LIMIT_WINDOW, CallCapability, RecentCalls, UrgentCall};
 use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::staff_texts::StaffTextState;
 use deskbell_domain::{AttemptId, DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

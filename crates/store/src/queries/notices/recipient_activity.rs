@@ -3,10 +3,10 @@
 use crate::sql::unindexed;
 use std::time::Duration;
 
-use deskbell_domain::conversations::sms_replies::{Activity, ActivityKind};
 use deskbell_domain::delivery::{CALL, Channel, DeliveryState, EMAIL};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::policy::Occasion;
+use deskbell_domain::staff_texts::{Activity, ActivityKind};
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;

@@ -1,8 +1,8 @@
 //! What a recipient may be responding to that the delivery log doesn't show: forwarded calls and deleted chats.
 
-use deskbell_domain::conversations::sms_replies::{Activity, ActivityKind, NotifiedChat, is_same_number};
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::incoming_calls::{CALL_TIME_LIMIT, RING_TIME};
+use deskbell_domain::staff_texts::{Activity, ActivityKind, NotifiedChat, is_same_number};
 use deskbell_domain::{RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

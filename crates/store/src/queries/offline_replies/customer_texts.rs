@@ -22,7 +22,7 @@ use super::notices::budgets;
 use super::{Conn, automatic_texts, consent, files, lock_name, reachability};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::offline_reply::{InboundText, OfflineReplyRow, TextedChat};
-use crate::model::sms_reply::InboundSms;
+use crate::model::staff_text::InboundSms;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, customer_reach, customer_texts, recipients, visitor_keys};
 

@@ -4,8 +4,8 @@
 use std::time::Duration;
 
 use deskbell_domain::conversations::lifecycle::Event;
-use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
 use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::staff_texts::{NotifiedChat, Reason};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 
@@ -13,7 +13,7 @@ use super::chat_actions::staff_changes;
 use super::conversations::{conversation, lifecycle, read_marks, unanswered};
 use super::{Conn, notified_chats};
 use crate::model::conversation::{ChangeOutcome, Conversation, ConversationChange};
-use crate::model::sms_reply::SmsReplyOutcome;
+use crate::model::staff_text::StaffTextOutcome;
 
 /// A teammate may have closed or blocked the chat since the notification, so don't reopen it.
 pub(super) async fn claim_unless_closed(
@@ -22,12 +22,12 @@ pub(super) async fn claim_unless_closed(
     id: ConversationId,
     sender: RecipientId,
     now: Timestamp,
-) -> QueryResult<SmsReplyOutcome> {
+) -> QueryResult<StaffTextOutcome> {
     conversation::lock(conn, id).await?;
     match notified_chats::customer(conn, known, id, sender).await? {
-        None => Ok(SmsReplyOutcome::Declined(Reason::NoChat)),
+        None => Ok(StaffTextOutcome::Declined(Reason::NoChat)),
         Some(customer) if customer.conversation.status == ConversationStatus::Closed => {
-            Ok(SmsReplyOutcome::Closed(customer))
+            Ok(StaffTextOutcome::Closed(customer))
         }
         Some(_) => claim_chat(conn, known, id, sender, now).await,
     }
@@ -39,14 +39,14 @@ async fn claim_chat(
     id: ConversationId,
     sender: RecipientId,
     now: Timestamp,
-) -> QueryResult<SmsReplyOutcome> {
+) -> QueryResult<StaffTextOutcome> {
     let changed = staff_changes::change(conn, id, ConversationChange::ClaimByLink(sender), now).await?;
     let by = if let ChangeOutcome::ClaimedBy(other) = changed { Some(other) } else { None };
     if let ChangeOutcome::Done(chat) = &changed {
         mark_read(conn, known, chat, now).await?;
     }
     let customer = notified_chats::customer(conn, known, id, sender).await?;
-    Ok(customer.map_or(SmsReplyOutcome::Declined(Reason::NoChat), |customer| SmsReplyOutcome::Claimed {
+    Ok(customer.map_or(StaffTextOutcome::Declined(Reason::NoChat), |customer| StaffTextOutcome::Claimed {
         customer,
         by,
     }))
@@ -82,15 +82,15 @@ pub(super) async fn dismiss(
     known: &[NotifiedChat],
     id: ConversationId,
     now: Timestamp,
-) -> QueryResult<SmsReplyOutcome> {
+) -> QueryResult<StaffTextOutcome> {
     conversation::lock(conn, id).await?;
-    let refused = SmsReplyOutcome::Declined(Reason::NeedsReply);
+    let refused = StaffTextOutcome::Declined(Reason::NeedsReply);
     let Some(chat) = conversation::conversation(conn, id).await?.filter(|chat| !chat.is_urgent(now)) else {
         return Ok(refused);
     };
     let seen = shown_seq(conn, known, &chat).await?;
     Ok(match staff_changes::change(conn, id, ConversationChange::EndWait { seen }, now).await? {
-        ChangeOutcome::Done(chat) => SmsReplyOutcome::Dismissed(*chat),
+        ChangeOutcome::Done(chat) => StaffTextOutcome::Dismissed(*chat),
         _ => refused,
     })
 }
@@ -100,13 +100,13 @@ pub(super) async fn ask_urgency(
     known: &[NotifiedChat],
     id: ConversationId,
     sender: RecipientId,
-) -> QueryResult<SmsReplyOutcome> {
+) -> QueryResult<StaffTextOutcome> {
     let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
-        return Ok(SmsReplyOutcome::Declined(Reason::NoChat));
+        return Ok(StaffTextOutcome::Declined(Reason::NoChat));
     };
     let message = conversation::topic_message(conn, &customer.conversation).await?;
     let words = message.map_or_else(String::new, |message| message.body_with_file_labels());
-    Ok(SmsReplyOutcome::UrgencyQuestion { customer, words })
+    Ok(StaffTextOutcome::UrgencyQuestion { customer, words })
 }
 
 pub(super) async fn mark_not_urgent(
@@ -115,10 +115,10 @@ pub(super) async fn mark_not_urgent(
     id: ConversationId,
     sender: RecipientId,
     now: Timestamp,
-) -> QueryResult<SmsReplyOutcome> {
+) -> QueryResult<StaffTextOutcome> {
     conversation::lock(conn, id).await?;
     let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
-        return Ok(SmsReplyOutcome::Declined(Reason::NoChat));
+        return Ok(StaffTextOutcome::Declined(Reason::NoChat));
     };
     let chat = &customer.conversation;
     let was_urgent = chat.urgent_since.is_some();
@@ -130,7 +130,7 @@ pub(super) async fn mark_not_urgent(
     let seen =
         later.iter().map(|message| message.seq - 1).fold(shown_seq(conn, known, chat).await?, Ord::min);
     Ok(match staff_changes::change(conn, id, ConversationChange::NotUrgent { seen }, now).await? {
-        ChangeOutcome::Done(_) => SmsReplyOutcome::MarkedNotUrgent { customer, was_urgent },
-        _ => SmsReplyOutcome::Declined(Reason::StillUrgent),
+        ChangeOutcome::Done(_) => StaffTextOutcome::MarkedNotUrgent { customer, was_urgent },
+        _ => StaffTextOutcome::Declined(Reason::StillUrgent),
     })
 }

@@ -5,11 +5,11 @@ use std::time::Duration;
 use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::MessageBody;
-use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::DeliveryState;
 use deskbell_domain::notices::templates::fits_in_text;
 use deskbell_domain::offline_replies::ReplyForecast;
+use deskbell_domain::staff_texts::{NotifiedChat, Reason};
 use deskbell_domain::{ClientMessageId, Clock, ConversationId, MessageId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -20,7 +20,7 @@ use super::offline_replies::unseen_replies;
 use super::{Conn, files, notified_chats};
 use crate::model::conversation::{Message, NewReply};
 use crate::model::message::is_written_by_person;
-use crate::model::sms_reply::{SettleSmsReply, SmsReplyOutcome};
+use crate::model::staff_text::{SettleStaffText, StaffTextOutcome};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{deliveries, messages};
 
@@ -36,9 +36,9 @@ pub(super) async fn forward(
     id: ConversationId,
     sender: RecipientId,
     texts: &[(&str, &Attachments)],
-    options: &SettleSmsReply<'_>,
+    options: &SettleStaffText<'_>,
     is_confirmed: bool,
-) -> QueryResult<SmsReplyOutcome> {
+) -> QueryResult<StaffTextOutcome> {
     conversation::lock(conn, id).await?;
     let last_reply = last_reply(conn, id).await?;
     let unseen = unseen_messages(conn, known, id, options.clock.now()).await?;
@@ -61,7 +61,7 @@ pub(super) async fn forward(
         replies::resume_wait(conn, &unseen, options.clock.now()).await?;
     }
     let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
-        return Ok(SmsReplyOutcome::Declined(Reason::NoChat));
+        return Ok(StaffTextOutcome::Declined(Reason::NoChat));
     };
     let now = options.clock.now();
     let is_continuation = last_reply.as_ref().is_some_and(|last| {
@@ -80,7 +80,7 @@ pub(super) async fn forward(
     let previous_reply = last_reply.filter(|last| {
         customer.may_open && last.recipient_id != Some(sender) && now.since(last.created_at) < OVERLAP
     });
-    Ok(SmsReplyOutcome::Sent { customer, messages, is_confirmed, previous_reply, outlook, is_shortened })
+    Ok(StaffTextOutcome::Sent { customer, messages, is_confirmed, previous_reply, outlook, is_shortened })
 }
 
 /// The messages that the reply doesn't answer. `None` if it answers nothing: its sender was never told about the

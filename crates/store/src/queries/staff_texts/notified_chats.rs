@@ -5,9 +5,9 @@ use std::collections::HashMap;
 
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::opening::is_nameless;
-use deskbell_domain::conversations::sms_replies::{Activity, ActivityKind, NotifiedChat, may_address};
 use deskbell_domain::delivery::DeliveryState;
 use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::staff_texts::{Activity, ActivityKind, NotifiedChat, may_address};
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
@@ -19,7 +19,7 @@ use super::notices::linked_chats::{self, Notified, TEXTS_MAX, UNDELIVERED_STATES
 use super::reply_targets::describe;
 use super::team::recipients;
 use super::{Conn, files, other_chats};
-use crate::model::sms_reply::TextedCustomer;
+use crate::model::staff_text::TextedCustomer;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, audit, deliveries, links, messages};
 use crate::sql::SqlJson;

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use deskbell_domain::conversations::ConversationStatus;
-use deskbell_domain::conversations::sms_replies::NotifiedChat;
+use deskbell_domain::staff_texts::NotifiedChat;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

@@ -1,7 +1,7 @@
 //! Loads what the reply router needs to know about an SMS thread, and stores the thread's state.
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::conversations::sms_replies::{
+use deskbell_domain::staff_texts::{
     Activity, ActivityKind, Decision, NotifiedChat, ReplyRouter, StaffTextState, ThreadState,
 };
 use deskbell_domain::team::recipient::Recipient;
@@ -13,7 +13,7 @@ use super::notices::recipient_activity::{self, LOOK_BACK};
 use super::notices::{calls, last_restore, reply_topics};
 use super::team::recipients;
 use super::{Conn, notified_chats, other_chats};
-use crate::model::sms_reply::SmsReplyRow;
+use crate::model::staff_text::StaffTextRow;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{sms_answers, sms_threads};
 use crate::sql::SqlJson;
@@ -21,7 +21,7 @@ use crate::sql::SqlJson;
 pub(super) struct Thread {
     pub(super) chats: Vec<NotifiedChat>,
     /// Oldest first.
-    pub(super) held: Vec<SmsReplyRow>,
+    pub(super) held: Vec<StaffTextRow>,
     pub(super) state: ThreadState,
     history: Vec<Activity>,
     is_dedicated: bool,
@@ -38,7 +38,7 @@ impl Thread {
     pub(super) async fn load(
         conn: &mut Conn,
         sender: &Recipient,
-        sms: &SmsReplyRow,
+        sms: &StaffTextRow,
         now: Timestamp,
         processed_at: Timestamp,
     ) -> QueryResult<Self> {
@@ -107,7 +107,7 @@ impl Thread {
 }
 
 /// Returns one held text from each thread that no longer has an open question.
-pub(crate) async fn overdue_sms_replies(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<String>> {
+pub(crate) async fn overdue_staff_texts(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<String>> {
     let mut held = held(conn).await?;
     let mut overdue = Vec::new();
     held.sort_by(|one, other| one.thread().cmp(&other.thread()));
@@ -123,11 +123,11 @@ pub(crate) async fn overdue_sms_replies(conn: &mut Conn, now: Timestamp) -> Quer
 }
 
 /// The router limits how many texts each thread holds.
-async fn held(conn: &mut Conn) -> QueryResult<Vec<SmsReplyRow>> {
+async fn held(conn: &mut Conn) -> QueryResult<Vec<StaffTextRow>> {
     sms_answers::table
         .filter(sms_answers::state.eq(StaffTextState::Held))
         .order((sms_answers::received_at, sms_answers::sid))
-        .select(SmsReplyRow::as_select())
+        .select(StaffTextRow::as_select())
         .load(conn)
         .await
 }
@@ -136,7 +136,7 @@ async fn held(conn: &mut Conn) -> QueryResult<Vec<SmsReplyRow>> {
 /// So does one from a backup, because the phone may show a later question.
 async fn state(
     conn: &mut Conn,
-    sms: &SmsReplyRow,
+    sms: &StaffTextRow,
     restored_at: Option<Timestamp>,
 ) -> QueryResult<ThreadState> {
     let stored: Option<SqlJson> =
@@ -147,7 +147,7 @@ async fn state(
 
 pub(super) async fn save_state(
     conn: &mut Conn,
-    sms: &SmsReplyRow,
+    sms: &StaffTextRow,
     state: &ThreadState,
 ) -> QueryResult<usize> {
     let (recipient, number) = sms.thread();
@@ -163,7 +163,7 @@ pub(super) async fn save_state(
 }
 
 /// Returns true once a day, for the question that explains how to address a customer.
-pub(super) async fn take_daily_tip(conn: &mut Conn, sms: &SmsReplyRow, now: Timestamp) -> QueryResult<bool> {
+pub(super) async fn take_daily_tip(conn: &mut Conn, sms: &StaffTextRow, now: Timestamp) -> QueryResult<bool> {
     let settings = settings::settings(conn).await?.settings;
     let row = sms_threads::table.find(sms.thread());
     let shown_at: Option<Timestamp> = row.select(sms_threads::tip_shown_at).first(conn).await?;

@@ -2,14 +2,14 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::recovery::Staleness;
-use deskbell_domain::conversations::sms_replies::{StaffTextState, should_ignore};
+use deskbell_domain::staff_texts::{StaffTextState, should_ignore};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::Conn;
 use super::business::settings;
 use super::notices::last_restore;
-use crate::model::sms_reply::SmsReplyRow;
+use crate::model::staff_text::StaffTextRow;
 use crate::run_query::RunQueryDsl;
 use crate::schema::sms_answers;
 
@@ -17,7 +17,7 @@ const ROWS_MAX: i64 = 1_000;
 
 pub(super) struct StaleReplies {
     pub(super) cause: Staleness,
-    pub(super) rows: Vec<SmsReplyRow>,
+    pub(super) rows: Vec<StaffTextRow>,
     /// The texts that a person wrote, oldest first.
     pub(super) quotes: Vec<String>,
 }
@@ -25,18 +25,18 @@ pub(super) struct StaleReplies {
 /// `None` unless `sms` itself is stale.
 pub(super) async fn from_sender_of(
     conn: &mut Conn,
-    sms: &SmsReplyRow,
+    sms: &StaffTextRow,
     now: Timestamp,
 ) -> QueryResult<Option<StaleReplies>> {
     let restored_at = last_restore::restored_at(conn, now).await?;
-    let staleness = |sms: &SmsReplyRow| Staleness::of(sms.received_at, restored_at, now);
+    let staleness = |sms: &StaffTextRow| Staleness::of(sms.received_at, restored_at, now);
     let cause = match staleness(sms) {
         None => return Ok(None),
         // A held text expires with its question.
         Some(Staleness::Outage) if sms.is_held() => return Ok(None),
         Some(cause) => cause,
     };
-    let mut rows: Vec<SmsReplyRow> = sms_answers::table
+    let mut rows: Vec<StaffTextRow> = sms_answers::table
         .filter(
             sms_answers::recipient_id
                 .eq(sms.recipient_id)
@@ -44,7 +44,7 @@ pub(super) async fn from_sender_of(
         )
         .order((sms_answers::received_at, sms_answers::sid))
         .limit(ROWS_MAX)
-        .select(SmsReplyRow::as_select())
+        .select(StaffTextRow::as_select())
         .load(conn)
         .await?;
     rows.retain(|row| staleness(row).is_some());

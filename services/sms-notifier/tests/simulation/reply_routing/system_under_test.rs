@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use deskbell_admin_api::settle_sms_reply;
+use deskbell_admin_api::settle_staff_text;
 use deskbell_chat_api::wait_event;
 use deskbell_domain::delivery::{CALL, PUSH, ProviderStatus, TWILIO};
 use deskbell_domain::phone::{Country, PhoneNumber};
@@ -155,10 +155,10 @@ impl System {
     }
 
     async fn settle_staff_texts(&mut self) {
-        let overdue = self.store.overdue_sms_replies(self.clock.now()).await.unwrap();
-        for sid in self.store.pending_sms_replies(BATCH).await.unwrap().into_iter().chain(overdue) {
+        let overdue = self.store.overdue_staff_texts(self.clock.now()).await.unwrap();
+        for sid in self.store.pending_staff_texts(BATCH).await.unwrap().into_iter().chain(overdue) {
             let settled =
-                settle_sms_reply(&self.store, &*self.clock, Country::US, self.clock.now(), &sid).await;
+                settle_staff_text(&self.store, &*self.clock, Country::US, self.clock.now(), &sid).await;
             self.events.extend(settled.unwrap().and_then(|(_, receipt)| receipt).map(|event| event.payload));
         }
     }

@@ -2,10 +2,8 @@
 //! "OK" mustn't silence it.
 
 use super::{AskingUrgency, RECENT, ReplyRouter, decide};
-use crate::conversations::sms_replies::parse_choice::{is_same_text, parse_yes_no, split_leading_digit};
-use crate::conversations::sms_replies::{
-    ActivityKind, Decision, NotifiedChat, Reason, ReplyAction, WaitKind,
-};
+use crate::staff_texts::parse_choice::{is_same_text, parse_yes_no, split_leading_digit};
+use crate::staff_texts::{ActivityKind, Decision, NotifiedChat, Reason, ReplyAction, WaitKind};
 
 /// People copy our own words, which aren't for the customer. Each is listed with the command that it stands for.
 const LABELS: [(&str, usize); 4] = [("not urgent", 0), ("claim", 1), ("claim it", 1), ("to claim", 1)];

@@ -1,8 +1,8 @@
 //! Words the question that asks a teammate who their text is for.
 
 use deskbell_domain::business::local_time::BusinessClock;
-use deskbell_domain::conversations::sms_replies::{NameOffer, Note, quote, short_name};
-use deskbell_store::model::sms_reply::{SmsQuestion, TextedCustomer};
+use deskbell_domain::staff_texts::{NameOffer, Note, quote, short_name};
+use deskbell_store::model::staff_text::{SmsQuestion, TextedCustomer};
 
 use super::labels::{choice_labels, label};
 

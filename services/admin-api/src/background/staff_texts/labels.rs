@@ -5,8 +5,8 @@ use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::opening::{
     OPENING_CHARS, choose_detail, choose_opening, nameless_label, quote_opening, without_markers,
 };
-use deskbell_domain::conversations::sms_replies::{self, common_prefix_len, quote_briefly, quote_excerpt};
-use deskbell_store::model::sms_reply::TextedCustomer;
+use deskbell_domain::staff_texts::{self, common_prefix_len, quote_briefly, quote_excerpt};
+use deskbell_store::model::staff_text::TextedCustomer;
 
 /// Labels the offered customers. Duplicate labels are disambiguated by message text, then by message time.
 pub(super) fn choice_labels(
@@ -75,7 +75,7 @@ pub(super) fn full_label(customer: &TextedCustomer) -> String {
 
 fn short_label(customer: &TextedCustomer) -> String {
     by_opening(customer)
-        .unwrap_or_else(|| sms_replies::label(customer.conversation.name.as_deref(), None, false))
+        .unwrap_or_else(|| staff_texts::label(customer.conversation.name.as_deref(), None, false))
 }
 
 fn by_opening(customer: &TextedCustomer) -> Option<String> {

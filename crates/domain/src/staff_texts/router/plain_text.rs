@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use super::{Asking, RECENT, ReplyRouter};
-use crate::conversations::sms_replies::name_matching::{find, may_open_with_name_of, opens_with_chat};
-use crate::conversations::sms_replies::{ActivityKind, Decision, NotifiedChat, ReplyAction};
 use crate::conversations::vcard::without_summaries;
+use crate::staff_texts::name_matching::{find, may_open_with_name_of, opens_with_chat};
+use crate::staff_texts::{ActivityKind, Decision, NotifiedChat, ReplyAction};
 
 /// A text this short, such as "Omw", could be for anyone.
 const SHORT_TEXT_WORDS: usize = 3;

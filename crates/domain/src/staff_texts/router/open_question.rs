@@ -1,15 +1,13 @@
 //! A text that arrives while a question is open answers it, joins it, or neither.
 
 use super::{CROSSING, PROMPTS_MAX, ReplyRouter, decide, ids};
-use crate::conversations::sms_replies::ThreadState::{Asking, Idle};
-use crate::conversations::sms_replies::parse_choice::{
-    is_same_text, parse_lone_digit, parse_yes_no, split_leading_digit,
-};
-use crate::conversations::sms_replies::phone_auto_replies::is_likely_unintended;
-use crate::conversations::sms_replies::{
+use crate::ids::ConversationId;
+use crate::staff_texts::ThreadState::{Asking, Idle};
+use crate::staff_texts::parse_choice::{is_same_text, parse_lone_digit, parse_yes_no, split_leading_digit};
+use crate::staff_texts::phone_auto_replies::is_likely_unintended;
+use crate::staff_texts::{
     ActivityKind, Decision, NameOffer, Note, NotifiedChat, Question, Reason, ReplyAction, name_matching,
 };
-use crate::ids::ConversationId;
 
 impl ReplyRouter<'_> {
     /// `None` if the text isn't an answer.

@@ -22,8 +22,8 @@ mod reactions;
 mod router;
 mod thread_state;
 
-use super::opening::is_nameless;
-use super::recovery::Staleness;
+use crate::conversations::opening::is_nameless;
+use crate::conversations::recovery::Staleness;
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 

@@ -3,13 +3,13 @@
 use std::time::Duration;
 
 use deskbell_domain::EventId;
-use deskbell_domain::conversations::sms_replies::Reason;
 use deskbell_domain::delivery::NewDelivery;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::Country;
+use deskbell_domain::staff_texts::Reason;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
-use deskbell_store::model::sms_reply::{InboundSms, SettleSmsReply, SmsReply, SmsReplyOutcome};
+use deskbell_store::model::staff_text::{InboundSms, SettleStaffText, StaffText, StaffTextOutcome};
 use deskbell_store::{StartConversation, Store};
 use futures_util::future::join_all;
 
@@ -65,26 +65,26 @@ pub async fn receive_reply(db: &Db, store: &Store, from: &Recipient, sid: &str, 
     store.store_inbound_sms(&sms).await.unwrap()
 }
 
-pub async fn settle(db: &Db, store: &Store, sid: &str) -> Option<SmsReplyOutcome> {
+pub async fn settle(db: &Db, store: &Store, sid: &str) -> Option<StaffTextOutcome> {
     settle_with_details(db, store, sid).await.map(|reply| reply.outcome)
 }
 
-async fn settle_with_details(db: &Db, store: &Store, sid: &str) -> Option<SmsReply> {
-    let describe = |_: &SmsReply| (Some(event(db, "answer_receipt")), Some(db.audit_entry("test")));
-    let options = SettleSmsReply {
+async fn settle_with_details(db: &Db, store: &Store, sid: &str) -> Option<StaffText> {
+    let describe = |_: &StaffText| (Some(event(db, "answer_receipt")), Some(db.audit_entry("test")));
+    let options = SettleStaffText {
         clock: &db.clock,
         default_country: Country::default(),
         lease_until: db.now(),
         describe: &describe,
     };
-    store.settle_sms_reply(sid, &options).await.unwrap().map(|(reply, _)| reply)
+    store.settle_staff_text(sid, &options).await.unwrap().map(|(reply, _)| reply)
 }
 
 async fn concurrent_settles_store_one_reply(db: Db) {
     let (person, chat) = notified_recipient(&db).await;
     assert!(receive_reply(&db, &db.store, &person, "SM1", "On my way").await);
     assert!(!receive_reply(&db, &db.store, &person, "SM1", "On my way").await, "duplicate SID");
-    assert_eq!(db.store.pending_sms_replies(10).await.unwrap(), ["SM1"]);
+    assert_eq!(db.store.pending_staff_texts(10).await.unwrap(), ["SM1"]);
     let other = db.open_second_store();
     let settled = join_all((0..8).map(|number: usize| {
         let store = if number.is_multiple_of(2) { &db.store } else { &other };
@@ -97,15 +97,15 @@ async fn concurrent_settles_store_one_reply(db: Db) {
     assert_eq!(messages[1].recipient_id, Some(person.id));
 }
 
-async fn send(db: &Db, from: &Recipient, body: &str) -> SmsReplyOutcome {
+async fn send(db: &Db, from: &Recipient, body: &str) -> StaffTextOutcome {
     let sid = EventId::mint(&db.clock).to_string();
     receive_reply(db, &db.store, from, &sid, body).await;
     settle(db, &db.store, &sid).await.unwrap()
 }
 
 /// `None` unless the outcome is a question.
-fn offers_yes(outcome: &SmsReplyOutcome) -> Option<bool> {
-    let SmsReplyOutcome::Question(question) = outcome else { return None };
+fn offers_yes(outcome: &StaffTextOutcome) -> Option<bool> {
+    let StaffTextOutcome::Question(question) = outcome else { return None };
     Some(question.options.iter().any(|(number, _)| *number == 1))
 }
 
@@ -113,12 +113,12 @@ async fn expired_held_text_is_reported_once(db: Db) {
     let (person, _) = notified_recipient(&db).await;
     notify_of_new_chat(&db, &person).await;
     assert_eq!(offers_yes(&send(&db, &person, "On my way").await), Some(true));
-    assert!(db.store.overdue_sms_replies(db.in_s(899)).await.unwrap().is_empty());
+    assert!(db.store.overdue_staff_texts(db.in_s(899)).await.unwrap().is_empty());
     db.advance_s(900);
-    let sid = db.store.overdue_sms_replies(db.now()).await.unwrap().remove(0);
+    let sid = db.store.overdue_staff_texts(db.now()).await.unwrap().remove(0);
     assert_eq!(settle_with_details(&db, &db.store, &sid).await.unwrap().unsent, ["On my way"]);
     assert_eq!(settle(&db, &db.store, &sid).await, None);
-    assert_eq!(send(&db, &person, "1").await, SmsReplyOutcome::Declined(Reason::TooLate));
+    assert_eq!(send(&db, &person, "1").await, StaffTextOutcome::Declined(Reason::TooLate));
 }
 
 async fn mark_as_restored(db: &Db) {
@@ -134,7 +134,7 @@ async fn texts_from_before_a_restore_are_reported_together(db: Db) {
     db.advance_s(10);
     receive_reply(&db, &db.store, &person, "SM1", "1").await;
     mark_as_restored(&db).await;
-    let held = db.store.overdue_sms_replies(db.now()).await.unwrap().remove(0);
+    let held = db.store.overdue_staff_texts(db.now()).await.unwrap().remove(0);
     assert_eq!(settle_with_details(&db, &db.store, &held).await.unwrap().unsent, ["On my way", "1"]);
     assert_eq!(settle(&db, &db.store, "SM1").await, None);
     assert_eq!(db.count("messages WHERE author = 'agent'").await, 0);
@@ -150,11 +150,11 @@ async fn question_from_earlier_release_is_asked_again(db: Db) {
     let (person, _) = notified_recipient(&db).await;
     receive_reply(&db, &db.store, &person, "SM1", "On my way").await;
     db.execute("UPDATE sms_answers SET state = 'asked'").await;
-    assert_eq!(db.store.overdue_sms_replies(db.now()).await.unwrap(), ["SM1"]);
+    assert_eq!(db.store.overdue_staff_texts(db.now()).await.unwrap(), ["SM1"]);
     for outcome in [settle(&db, &db.store, "SM1").await.unwrap(), send(&db, &person, "1").await] {
-        assert!(matches!(outcome, SmsReplyOutcome::Question(question) if question.held == ["On my way"]));
+        assert!(matches!(outcome, StaffTextOutcome::Question(question) if question.held == ["On my way"]));
     }
-    assert!(db.store.overdue_sms_replies(db.now()).await.unwrap().is_empty());
+    assert!(db.store.overdue_staff_texts(db.now()).await.unwrap().is_empty());
 }
 
 async fn reply_to_deleted_customer_reaches_no_one_else(db: Db) {
@@ -173,7 +173,7 @@ async fn call_is_a_topic_until_two_hours_after_it_ends(db: Db) {
     db.store.end_forwarded_call("CA1", db.now()).await.unwrap();
     db.advance_s(2 * 3_600);
     notify(&db, &person, &chat, NEW_CHAT).await;
-    assert!(matches!(send(&db, &person, "On my way").await, SmsReplyOutcome::Sent { .. }));
+    assert!(matches!(send(&db, &person, "On my way").await, StaffTextOutcome::Sent { .. }));
     assert_eq!(db.store.purge_reply_topics(db.in_s(2 * 86_400)).await.unwrap(), 1);
 }
 
@@ -183,14 +183,14 @@ async fn reply_to_teammates_chat_needs_confirmation(db: Db) {
     assert!(offers_yes(&send(&db, &person, "Thanks!").await).is_some(), "the text may be for the teammate");
     db.advance_s(60);
     notify(&db, &person, &chat, NEW_CHAT).await;
-    assert!(matches!(send(&db, &person, "On my way").await, SmsReplyOutcome::Sent { .. }));
+    assert!(matches!(send(&db, &person, "On my way").await, StaffTextOutcome::Sent { .. }));
 }
 
 async fn revoking_links_disables_sms_replies(db: Db) {
     let (person, chat) = notified_recipient(&db).await;
     db.store.revoke_links(chat.conversation_id, &db.audit_entry("test")).await.unwrap();
     receive_reply(&db, &db.store, &person, "SM1", "Hello").await;
-    assert_eq!(settle(&db, &db.store, "SM1").await, Some(SmsReplyOutcome::Declined(Reason::NoChat)));
+    assert_eq!(settle(&db, &db.store, "SM1").await, Some(StaffTextOutcome::Declined(Reason::NoChat)));
 }
 
 async fn settling_clears_stored_body(db: Db) {
@@ -198,8 +198,8 @@ async fn settling_clears_stored_body(db: Db) {
     receive_reply(&db, &db.store, &person, "SM1", "On my way").await;
     settle(&db, &db.store, "SM1").await;
     assert_eq!(db.query_strings("SELECT state || body AS value FROM sms_answers").await, ["settled"]);
-    assert_eq!(db.store.purge_sms_replies(db.now()).await.unwrap(), 0);
-    assert_eq!(db.store.purge_sms_replies(db.in_s(1)).await.unwrap(), 1);
+    assert_eq!(db.store.purge_staff_texts(db.now()).await.unwrap(), 0);
+    assert_eq!(db.store.purge_staff_texts(db.in_s(1)).await.unwrap(), 1);
 }
 
 async fn messages_not_texted_to_recipient_still_need_reply(db: Db) {
@@ -234,14 +234,14 @@ async fn receipts_to_auto_responder_are_capped(db: Db) {
         db.advance_s(15);
         let sid = format!("SM{number}");
         receive_reply(&db, &db.store, &person, &sid, &format!("Ticket {number}: we are closed")).await;
-        let describe = |_: &SmsReply| (Some(event(&db, "answer_receipt")), None);
-        let options = SettleSmsReply {
+        let describe = |_: &StaffText| (Some(event(&db, "answer_receipt")), None);
+        let options = SettleStaffText {
             clock: &db.clock,
             default_country: Country::default(),
             lease_until: db.now(),
             describe: &describe,
         };
-        let (_, receipt) = db.store.settle_sms_reply(&sid, &options).await.unwrap().unwrap();
+        let (_, receipt) = db.store.settle_staff_text(&sid, &options).await.unwrap().unwrap();
         receipts += usize::from(receipt.is_some());
     }
     assert_eq!(receipts, 20);

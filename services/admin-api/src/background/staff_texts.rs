@@ -15,7 +15,7 @@ use deskbell_live::hint::ConversationActivity;
 use deskbell_store::model::conversation::{Assignee, ConversationChange};
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::model::settings_and_audit::AuditEntry;
-use deskbell_store::model::sms_reply::{SettleSmsReply, SmsReply, SmsReplyOutcome};
+use deskbell_store::model::staff_text::{SettleStaffText, StaffText, StaffTextOutcome};
 use deskbell_store::{Store, StoreResult};
 use serde_json::json;
 
@@ -30,10 +30,10 @@ const BATCH: i64 = 100;
 /// One failed reply doesn't block the others.
 pub(super) async fn settle_all(state: &AppState) -> StoreResult<()> {
     let mut result = Ok(());
-    for sid in state.store.pending_sms_replies(BATCH).await? {
+    for sid in state.store.pending_staff_texts(BATCH).await? {
         result = settle(state, &sid).await.and(result);
     }
-    for sid in state.store.overdue_sms_replies(state.now()).await? {
+    for sid in state.store.overdue_staff_texts(state.now()).await? {
         result = settle(state, &sid).await.and(result);
     }
     notify_undelivered_file(state).await.and(result)
@@ -69,22 +69,22 @@ async fn notify_undelivered_file(state: &AppState) -> StoreResult<()> {
 
 /// Processes a staff text and writes its receipt in one transaction. Returns `None` if it was already
 /// settled.
-pub async fn settle_sms_reply(
+pub async fn settle_staff_text(
     store: &Store,
     clock: &dyn Clock,
     default_country: Country,
     lease_until: Timestamp,
     sid: &str,
-) -> StoreResult<Option<(SmsReply, Option<OutboxEvent>)>> {
+) -> StoreResult<Option<(StaffText, Option<OutboxEvent>)>> {
     let names = Names::load(store).await?;
     let business_clock = store.settings().await?.settings.clock(default_country, clock.now());
-    let describe = &|sms: &SmsReply| receipt_and_audit_entry(clock, &names, &business_clock, sms);
-    store.settle_sms_reply(sid, &SettleSmsReply { clock, default_country, lease_until, describe }).await
+    let describe = &|sms: &StaffText| receipt_and_audit_entry(clock, &names, &business_clock, sms);
+    store.settle_staff_text(sid, &SettleStaffText { clock, default_country, lease_until, describe }).await
 }
 
 async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
     let country = state.site.default_country;
-    let settled = settle_sms_reply(&state.store, &*state.clock, country, state.lease_until(), sid).await?;
+    let settled = settle_staff_text(&state.store, &*state.clock, country, state.lease_until(), sid).await?;
     let Some((sms, event)) = settled else { return Ok(()) };
     if let Some(event) = event {
         state.publish(event);
@@ -92,17 +92,17 @@ async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
     let by = Assignee::Recipient(sms.sender.id);
     match &sms.outcome {
         // Its sender hasn't seen the chat, so teammates' notifications stand.
-        SmsReplyOutcome::Sent { customer, messages, .. }
+        StaffTextOutcome::Sent { customer, messages, .. }
             if !customer.may_open || customer.conversation.status == ConversationStatus::Waiting =>
         {
             for message in messages {
                 reply::publish(state, message);
             }
         }
-        SmsReplyOutcome::Sent { customer, messages, .. } => {
+        StaffTextOutcome::Sent { customer, messages, .. } => {
             reply::broadcast(state, customer.conversation.id, messages, by).await;
         }
-        SmsReplyOutcome::Claimed { customer, by: None } => {
+        StaffTextOutcome::Claimed { customer, by: None } => {
             let id = customer.conversation.id;
             let seq = customer.conversation.seen_by_agent;
             hint::publish_activity(&state.bus, id, ConversationActivity::Seen { author: Author::Agent, seq });
@@ -122,7 +122,7 @@ fn receipt_and_audit_entry(
     clock: &dyn Clock,
     names: &Names,
     business_clock: &BusinessClock,
-    sms: &SmsReply,
+    sms: &StaffText,
 ) -> (Option<OutboxEvent>, Option<AuditEntry>) {
     let receipt = receipt::build(sms, names, business_clock);
     let event = receipt.map(|(chat, receipt)| {
@@ -145,15 +145,15 @@ fn receipt_and_audit_entry(
     (event, entry.or(naming))
 }
 
-const fn change_made(sms: &SmsReply) -> Option<(ConversationId, ConversationChange)> {
+const fn change_made(sms: &StaffText) -> Option<(ConversationId, ConversationChange)> {
     match &sms.outcome {
-        SmsReplyOutcome::Claimed { customer, by: None } => {
+        StaffTextOutcome::Claimed { customer, by: None } => {
             Some((customer.conversation.id, ConversationChange::ClaimByLink(sms.sender.id)))
         }
-        SmsReplyOutcome::Dismissed(chat) => {
+        StaffTextOutcome::Dismissed(chat) => {
             Some((chat.id, ConversationChange::EndWait { seen: chat.last_seq }))
         }
-        SmsReplyOutcome::MarkedNotUrgent { customer, was_urgent: true } => {
+        StaffTextOutcome::MarkedNotUrgent { customer, was_urgent: true } => {
             let chat = &customer.conversation;
             Some((chat.id, ConversationChange::NotUrgent { seen: chat.last_seq }))
         }

@@ -4,13 +4,13 @@ use std::cmp::Reverse;
 use std::time::Duration;
 
 use super::{CROSSING, RECENT, ReplyRouter, Talking};
-use crate::conversations::sms_replies::ActivityKind::{Call, Notification, Receipt, Reminder, Reply};
-use crate::conversations::sms_replies::name_matching::{
+use crate::ids::ConversationId;
+use crate::staff_texts::ActivityKind::{Call, Notification, Receipt, Reminder, Reply};
+use crate::staff_texts::name_matching::{
     is_question_to, leading_number, mentions, opens_with, opens_with_chat,
 };
-use crate::conversations::sms_replies::phone_auto_replies::is_likely_unintended;
-use crate::conversations::sms_replies::{Activity, NotifiedChat, WaitKind};
-use crate::ids::ConversationId;
+use crate::staff_texts::phone_auto_replies::is_likely_unintended;
+use crate::staff_texts::{Activity, NotifiedChat, WaitKind};
 use crate::time::Timestamp;
 
 /// How long after a notification a waiting customer remains a topic, and any open chat is offered.

@@ -1,15 +1,13 @@
 //! A text that starts with a name goes to that customer, unless the name may be someone else's.
 
 use super::{Asking, RECENT, ReplyRouter};
-use crate::conversations::sms_replies::name_matching::{
+use crate::staff_texts::name_matching::{
     find, is_introduced_as, is_part_of, name_after_greeting, name_before_comma, name_to_save, opens_with,
     without_addressee,
 };
-use crate::conversations::sms_replies::parse_choice::parse_lone_digit;
-use crate::conversations::sms_replies::phone_auto_replies::is_likely_unintended;
-use crate::conversations::sms_replies::{
-    Activity, ActivityKind, Decision, Note, NotifiedChat, ReplyAction, WaitKind,
-};
+use crate::staff_texts::parse_choice::parse_lone_digit;
+use crate::staff_texts::phone_auto_replies::is_likely_unintended;
+use crate::staff_texts::{Activity, ActivityKind, Decision, Note, NotifiedChat, ReplyAction, WaitKind};
 
 impl ReplyRouter<'_> {
     pub(super) fn route_addressed<'t>(

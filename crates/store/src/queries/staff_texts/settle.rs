@@ -3,7 +3,7 @@
 use std::slice::from_ref;
 use std::time::Duration;
 
-use deskbell_domain::conversations::sms_replies::{
+use deskbell_domain::staff_texts::{
     Decision, NameOffer, Note, Reason, ReplyAction, StaffTextState, ThreadState, is_same_text, may_address,
     should_ignore, without_addressee,
 };
@@ -21,7 +21,7 @@ use super::sms_threads::{Thread, save_state, take_daily_tip};
 use super::team::recipients;
 use super::{Conn, audit, events, notified_chats, stale_replies};
 use crate::model::event::OutboxEvent;
-use crate::model::sms_reply::{SettleSmsReply, SmsQuestion, SmsReply, SmsReplyOutcome, SmsReplyRow};
+use crate::model::staff_text::{SettleStaffText, SmsQuestion, StaffText, StaffTextOutcome, StaffTextRow};
 use crate::run_query::RunQueryDsl;
 use crate::schema::sms_answers;
 
@@ -32,7 +32,7 @@ const ATTACHMENT_RECEIPT_COOLDOWN: Duration = Duration::from_secs(15 * 60);
 const RECEIPTS_MAX: i64 = 20;
 const RATE_WINDOW: Duration = Duration::from_secs(10 * 60);
 
-pub(crate) async fn pending_sms_replies(conn: &mut Conn, limit: i64) -> QueryResult<Vec<String>> {
+pub(crate) async fn pending_staff_texts(conn: &mut Conn, limit: i64) -> QueryResult<Vec<String>> {
     sms_answers::table
         .filter(sms_answers::state.eq(StaffTextState::New))
         .order((sms_answers::received_at, sms_answers::sid))
@@ -42,7 +42,7 @@ pub(crate) async fn pending_sms_replies(conn: &mut Conn, limit: i64) -> QueryRes
         .await
 }
 
-pub(crate) async fn purge_sms_replies(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn purge_staff_texts(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     diesel::delete(sms_answers::table)
         .filter(sms_answers::state.eq(StaffTextState::Settled))
         .filter(sms_answers::received_at.lt(before))
@@ -50,11 +50,11 @@ pub(crate) async fn purge_sms_replies(conn: &mut Conn, before: Timestamp) -> Que
         .await
 }
 
-pub(crate) async fn settle_sms_reply(
+pub(crate) async fn settle_staff_text(
     conn: &mut Conn,
     sid: &str,
-    options: &SettleSmsReply<'_>,
-) -> QueryResult<Option<(SmsReply, Option<OutboxEvent>)>> {
+    options: &SettleStaffText<'_>,
+) -> QueryResult<Option<(StaffText, Option<OutboxEvent>)>> {
     in_transaction!(conn, async |conn| {
         let unsettled =
             || sms_answers::table.find(sid).filter(sms_answers::state.ne(StaffTextState::Settled));
@@ -63,7 +63,7 @@ pub(crate) async fn settle_sms_reply(
         let Some(sender) = sender else { return Ok(None) };
         // The row lock serializes texts from the same phone.
         let Some(sender) = recipients::lock(conn, sender).await? else { return Ok(None) };
-        let row = unsettled().select(SmsReplyRow::as_select()).first(conn).await.optional()?;
+        let row = unsettled().select(StaffTextRow::as_select()).first(conn).await.optional()?;
         let Some(sms) = row else { return Ok(None) };
         let recent = if sms.is_held() {
             0
@@ -93,7 +93,7 @@ async fn allowance(conn: &mut Conn, sender: &Recipient, now: Timestamp) -> Query
 }
 
 /// Recent texts from the phone in this thread, including this one.
-async fn count_recent(conn: &mut Conn, sms: &SmsReplyRow) -> QueryResult<i64> {
+async fn count_recent(conn: &mut Conn, sms: &StaffTextRow) -> QueryResult<i64> {
     let recent = sms_answers::table
         .filter(sms_answers::recipient_id.eq(sms.recipient_id))
         .filter(sms_answers::received_at.gt(sms.received_at.minus(RATE_WINDOW)))
@@ -108,15 +108,15 @@ async fn count_recent(conn: &mut Conn, sms: &SmsReplyRow) -> QueryResult<i64> {
 async fn process(
     conn: &mut Conn,
     sender: Recipient,
-    sms: &SmsReplyRow,
-    options: &SettleSmsReply<'_>,
-) -> QueryResult<SmsReply> {
+    sms: &StaffTextRow,
+    options: &SettleStaffText<'_>,
+) -> QueryResult<StaffText> {
     let now = options.clock.now();
     let text = sms.body.trim();
     let has_files = !sms.files.is_empty();
-    let mut reply = SmsReply {
+    let mut reply = StaffText {
         sender,
-        outcome: SmsReplyOutcome::Quiet,
+        outcome: StaffTextOutcome::Quiet,
         unsent: Vec::new(),
         named_chat: None,
         is_rate_limit_reached: false,
@@ -127,9 +127,9 @@ async fn process(
     if let Some(stale) = stale_replies::from_sender_of(conn, sms, now).await? {
         mark_settled(conn, &stale.rows).await?;
         if !stale.quotes.is_empty() {
-            reply.outcome = SmsReplyOutcome::Declined(Reason::Stale(stale.cause));
+            reply.outcome = StaffTextOutcome::Declined(Reason::Stale(stale.cause));
         }
-        return Ok(SmsReply { unsent: stale.quotes, ..reply });
+        return Ok(StaffText { unsent: stale.quotes, ..reply });
     }
     let as_of = if sms.is_held() { now } else { sms.received_at };
     let thread = Thread::load(conn, &reply.sender, sms, as_of, now).await?;
@@ -145,7 +145,7 @@ async fn process(
         // Always report an attachment whose text was lost with it.
         if !text.is_empty() || !follows_recent_attachment(conn, sms).await? {
             let customer = notified_chats::latest(conn, &thread.chats, sms.recipient_id).await?;
-            reply.outcome = SmsReplyOutcome::UnsupportedAttachment(customer);
+            reply.outcome = StaffTextOutcome::UnsupportedAttachment(customer);
         }
     } else if has_files || !text.is_empty() {
         let decision = thread.decide(Some((text, has_files)));
@@ -157,11 +157,11 @@ async fn process(
 async fn apply(
     conn: &mut Conn,
     thread: &Thread,
-    sms: &SmsReplyRow,
+    sms: &StaffTextRow,
     Decision { action, state, drops_held }: Decision<'_>,
-    mut reply: SmsReply,
-    options: &SettleSmsReply<'_>,
-) -> QueryResult<SmsReply> {
+    mut reply: StaffText,
+    options: &SettleStaffText<'_>,
+) -> QueryResult<StaffText> {
     let chats = &thread.chats;
     let sender = sms.recipient_id;
     // A question, and its answer, leave postponed texts alone.
@@ -173,9 +173,9 @@ async fn apply(
     let (dropped, held) = affected.split_at(if drops_held { affected.len() } else { 0 });
     save_state(conn, sms, &state).await?;
     mark_settled(conn, dropped).await?;
-    reply.unsent = dropped.iter().map(SmsReplyRow::label).collect();
+    reply.unsent = dropped.iter().map(StaffTextRow::label).collect();
     reply.outcome = match action {
-        ReplyAction::Ignore => SmsReplyOutcome::Quiet,
+        ReplyAction::Ignore => StaffTextOutcome::Quiet,
         ReplyAction::Claim(chat) => {
             claim_unless_closed(conn, chats, chat, sender, options.clock.now()).await?
         }
@@ -194,7 +194,7 @@ async fn apply(
             send_held(conn, thread, chat, thread.state.name_offer(), &mut reply, options).await?
         }
         ReplyAction::Ask { text, note } => {
-            let mut quoted: Vec<_> = held.iter().map(SmsReplyRow::label).collect();
+            let mut quoted: Vec<_> = held.iter().map(StaffTextRow::label).collect();
             if let Some(text) = text {
                 let hold = (sms_answers::state.eq(StaffTextState::Held), sms_answers::body.eq(text));
                 diesel::update(sms_answers::table.find(&sms.sid)).set(hold).execute(conn).await?;
@@ -209,13 +209,13 @@ async fn apply(
                 && question.note.is_none()
                 && sms.chat_number.is_none();
             question.has_tip = can_teach && take_daily_tip(conn, sms, options.clock.now()).await?;
-            SmsReplyOutcome::Question(question)
+            StaffTextOutcome::Question(question)
         }
         ReplyAction::Decline(reason) => {
             let is_command = reason == Reason::Discarded;
             reply.unsent.extend((!is_command && !sms.is_held()).then(|| sms.label()));
             reply.is_rate_limit_reached = reason != Reason::TooLate && state.is_last_dead_end();
-            SmsReplyOutcome::Declined(reason)
+            StaffTextOutcome::Declined(reason)
         }
     };
     Ok(reply)
@@ -227,9 +227,9 @@ async fn send_held(
     Thread { chats, state, held, .. }: &Thread,
     chat: ConversationId,
     accepted: Option<&NameOffer>,
-    reply: &mut SmsReply,
-    options: &SettleSmsReply<'_>,
-) -> QueryResult<SmsReplyOutcome> {
+    reply: &mut StaffText,
+    options: &SettleStaffText<'_>,
+) -> QueryResult<StaffTextOutcome> {
     let held = held.get(state.postponed()..).unwrap_or_default();
     mark_settled(conn, held).await?;
     let mut texts: Vec<_> = held.iter().map(|held| (&*held.body, &held.files)).collect();
@@ -277,7 +277,7 @@ async fn describe_question(
 }
 
 /// Clears the body: the text is either in the chat now or should not be kept.
-async fn mark_settled(conn: &mut Conn, rows: &[SmsReplyRow]) -> QueryResult<usize> {
+async fn mark_settled(conn: &mut Conn, rows: &[StaffTextRow]) -> QueryResult<usize> {
     diesel::update(sms_answers::table)
         .filter(sms_answers::sid.eq_any(rows.iter().map(|sms| &sms.sid)))
         .set((sms_answers::state.eq(StaffTextState::Settled), sms_answers::body.eq("")))
@@ -286,7 +286,7 @@ async fn mark_settled(conn: &mut Conn, rows: &[SmsReplyRow]) -> QueryResult<usiz
 }
 
 /// Consecutive attachments get one reply, which also stops an auto-responder that sends them.
-async fn follows_recent_attachment(conn: &mut Conn, sms: &SmsReplyRow) -> QueryResult<bool> {
+async fn follows_recent_attachment(conn: &mut Conn, sms: &StaffTextRow) -> QueryResult<bool> {
     let before = sms_answers::table
         .filter(sms_answers::recipient_id.eq(sms.recipient_id))
         .filter(sms_answers::has_picture.eq(true))

@@ -2,11 +2,11 @@
 
 use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_domain::conversations::recovery::Staleness;
-use deskbell_domain::conversations::sms_replies::{self, Reason};
 use deskbell_domain::notices::templates::REPLY_CHARS_MAX;
 use deskbell_domain::offline_replies::ReplyForecast;
+use deskbell_domain::staff_texts::{self, Reason};
 use deskbell_store::model::conversation::{Assignee, Conversation, Message};
-use deskbell_store::model::sms_reply::{SmsReply, SmsReplyOutcome, TextedCustomer};
+use deskbell_store::model::staff_text::{StaffText, StaffTextOutcome, TextedCustomer};
 
 use super::labels::{full_label, label};
 use super::question::{self, quote_all};
@@ -14,7 +14,7 @@ use crate::view::user::Names;
 
 /// Returns the receipt and its chat, or `None` if there's nothing to report.
 pub(super) fn build<'a>(
-    reply: &'a SmsReply,
+    reply: &'a StaffText,
     names: &Names,
     clock: &BusinessClock,
 ) -> Option<(Option<&'a Conversation>, String)> {
@@ -28,18 +28,18 @@ pub(super) fn build<'a>(
 }
 
 fn format_outcome<'a>(
-    reply: &'a SmsReply,
+    reply: &'a StaffText,
     names: &Names,
     clock: &BusinessClock,
 ) -> Option<(Option<&'a Conversation>, String)> {
     let (chat, mut receipt) = match &reply.outcome {
-        SmsReplyOutcome::Quiet | SmsReplyOutcome::Dismissed(_) => return None,
-        SmsReplyOutcome::Sent { is_confirmed: false, previous_reply: None, is_shortened: false, .. }
+        StaffTextOutcome::Quiet | StaffTextOutcome::Dismissed(_) => return None,
+        StaffTextOutcome::Sent { is_confirmed: false, previous_reply: None, is_shortened: false, .. }
             if reply.unsent.is_empty() =>
         {
             return None;
         }
-        SmsReplyOutcome::Sent { customer, messages, previous_reply, outlook, is_shortened, .. } => {
+        StaffTextOutcome::Sent { customer, messages, previous_reply, outlook, is_shortened, .. } => {
             let mut notes = previous_reply
                 .as_ref()
                 .map_or_else(String::new, |message| earlier_reply_note(message, names, clock));
@@ -48,7 +48,7 @@ fn format_outcome<'a>(
             }
             (Some(customer), format_forwarded(&full_label(customer), messages.len(), *outlook, &notes, clock))
         }
-        SmsReplyOutcome::Claimed { customer, by } => {
+        StaffTextOutcome::Claimed { customer, by } => {
             let who = match by {
                 None => "you",
                 Some(Assignee::User(id)) => names.user_name(*id),
@@ -56,22 +56,22 @@ fn format_outcome<'a>(
             };
             (Some(customer), format!("{who} claimed the chat with {}", full_label(customer)))
         }
-        SmsReplyOutcome::Closed(customer) => {
+        StaffTextOutcome::Closed(customer) => {
             (Some(customer), format!("the chat with {} is already closed", full_label(customer)))
         }
-        SmsReplyOutcome::Question(question) => {
+        StaffTextOutcome::Question(question) => {
             let first = question.options.first().map(|(_, customer)| customer);
             let assignee = first.map(|first| assignee_note(first, reply, names)).unwrap_or_default();
             (first.or(question.latest.as_ref()), question::format(question, clock) + &assignee)
         }
-        SmsReplyOutcome::UrgencyQuestion { customer, words } => {
+        StaffTextOutcome::UrgencyQuestion { customer, words } => {
             (Some(customer), question::format_urgency(customer, words))
         }
-        SmsReplyOutcome::MarkedNotUrgent { customer, .. } => {
+        StaffTextOutcome::MarkedNotUrgent { customer, .. } => {
             (Some(customer), format!("the chat with {} is marked not urgent", full_label(customer)))
         }
-        SmsReplyOutcome::Declined(reason) => (None, explain(*reason, reply).to_owned()),
-        SmsReplyOutcome::UnsupportedAttachment(customer) => {
+        StaffTextOutcome::Declined(reason) => (None, explain(*reason, reply).to_owned()),
+        StaffTextOutcome::UnsupportedAttachment(customer) => {
             (customer.as_ref(), "not sent. Can't forward this attachment".to_owned())
         }
     };
@@ -81,7 +81,7 @@ fn format_outcome<'a>(
     if !reply.unsent.is_empty() {
         receipt += &list_unsent(reply);
     }
-    if let SmsReplyOutcome::Question(question) = &reply.outcome {
+    if let StaffTextOutcome::Question(question) = &reply.outcome {
         receipt += &question::advice(question);
     }
     if let Some(label) = link_label(&reply.outcome) {
@@ -90,9 +90,9 @@ fn format_outcome<'a>(
     Some((chat.filter(|customer| customer.may_open).map(|customer| &customer.conversation), receipt))
 }
 
-fn list_unsent(reply: &SmsReply) -> String {
+fn list_unsent(reply: &StaffText) -> String {
     const STALE_QUOTES_MAX: usize = 4;
-    let SmsReplyOutcome::Declined(Reason::Stale(cause)) = reply.outcome else {
+    let StaffTextOutcome::Declined(Reason::Stale(cause)) = reply.outcome else {
         return format!(". Not sent: {}", quote_all(&reply.unsent));
     };
     let status = if cause == Staleness::BeforeRestore { "May not have been sent" } else { "Not sent" };
@@ -101,7 +101,7 @@ fn list_unsent(reply: &SmsReply) -> String {
     format!(". {status}: {}{rest}", quote_all(&reply.unsent[earlier..]))
 }
 
-const fn explain(reason: Reason, reply: &SmsReply) -> &'static str {
+const fn explain(reason: Reason, reply: &StaffText) -> &'static str {
     match reason {
         Reason::Discarded if reply.unsent.is_empty() => "nothing to discard. Sent replies can't be recalled",
         Reason::Discarded => "discarded",
@@ -139,13 +139,13 @@ fn format_forwarded(
 }
 
 /// Introduces the link that ends the receipt.
-fn link_label(settled: &SmsReplyOutcome) -> Option<String> {
+fn link_label(settled: &StaffTextOutcome) -> Option<String> {
     match settled {
-        SmsReplyOutcome::Sent { outlook: ReplyForecast::Held(_), .. } => Some("To send it now".to_owned()),
-        SmsReplyOutcome::UnsupportedAttachment(Some(customer)) => {
+        StaffTextOutcome::Sent { outlook: ReplyForecast::Held(_), .. } => Some("To send it now".to_owned()),
+        StaffTextOutcome::UnsupportedAttachment(Some(customer)) => {
             Some(format!("Type or record it in the chat with {}", full_label(customer)))
         }
-        SmsReplyOutcome::UnsupportedAttachment(None) | SmsReplyOutcome::Declined(_) => {
+        StaffTextOutcome::UnsupportedAttachment(None) | StaffTextOutcome::Declined(_) => {
             Some("All chats".to_owned())
         }
         _ => None,
@@ -153,7 +153,7 @@ fn link_label(settled: &SmsReplyOutcome) -> Option<String> {
 }
 
 /// Names the teammate assigned to the chat, if any.
-fn assignee_note(customer: &TextedCustomer, reply: &SmsReply, names: &Names) -> String {
+fn assignee_note(customer: &TextedCustomer, reply: &StaffText, names: &Names) -> String {
     match customer.conversation.assignee() {
         Some(Assignee::Recipient(id)) if id != reply.sender.id => {
             let name = customer.conversation.name.clone().filter(|_| !customer.introduction.is_empty());
@@ -171,5 +171,5 @@ fn earlier_reply_note(message: &Message, names: &Names, clock: &BusinessClock) -
         (None, None) => "Someone",
     };
     let time = clock.format_past(message.created_at);
-    format!(". {who} replied at {time}: {}", sms_replies::quote_excerpt(&message.body_with_file_labels()))
+    format!(". {who} replied at {time}: {}", staff_texts::quote_excerpt(&message.body_with_file_labels()))
 }

@@ -1,9 +1,9 @@
-//! Recipients' SMS replies.
+//! Texts from staff, and what became of them.
 
 use deskbell_domain::conversations::files::{Attachments, MmsPart};
-use deskbell_domain::conversations::sms_replies::{NameOffer, Note, Reason, StaffTextState};
 use deskbell_domain::offline_replies::ReplyForecast;
 use deskbell_domain::phone::Country;
+use deskbell_domain::staff_texts::{NameOffer, Note, Reason, StaffTextState};
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
@@ -32,7 +32,7 @@ pub struct InboundSms<'a> {
 /// A recipient's SMS that is not settled yet.
 #[derive(Clone, Debug, Queryable, Selectable)]
 #[diesel(table_name = sms_answers)]
-pub(crate) struct SmsReplyRow {
+pub(crate) struct StaffTextRow {
     pub(crate) sid: String,
     pub(crate) recipient_id: RecipientId,
     pub(crate) body: String,
@@ -48,7 +48,7 @@ pub(crate) struct SmsReplyRow {
     state: StaffTextState,
 }
 
-impl SmsReplyRow {
+impl StaffTextRow {
     pub(crate) fn is_held(&self) -> bool {
         self.state == StaffTextState::Held
     }
@@ -64,7 +64,7 @@ impl SmsReplyRow {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SmsReplyOutcome {
+pub enum StaffTextOutcome {
     /// The SMS was automatic, or repeats a held text.
     Quiet,
     /// The SMS, or the texts held for a choice, were added to a chat.
@@ -136,9 +136,9 @@ pub struct TextedCustomer {
 }
 
 #[derive(Clone, Debug)]
-pub struct SmsReply {
+pub struct StaffText {
     pub sender: Recipient,
-    pub outcome: SmsReplyOutcome,
+    pub outcome: StaffTextOutcome,
     /// The texts that were discarded.
     pub unsent: Vec<String>,
     /// The chat whose customer was given a name.
@@ -154,14 +154,14 @@ pub struct SmsReply {
 }
 
 /// Builds the event that tells the sender the outcome of their SMS, and the audit entry, if any.
-pub type DescribeSmsReply<'a> =
-    dyn Fn(&SmsReply) -> (Option<OutboxEvent>, Option<AuditEntry>) + Send + Sync + 'a;
+pub type DescribeStaffText<'a> =
+    dyn Fn(&StaffText) -> (Option<OutboxEvent>, Option<AuditEntry>) + Send + Sync + 'a;
 
-pub struct SettleSmsReply<'a> {
+pub struct SettleStaffText<'a> {
     pub clock: &'a dyn Clock,
     /// Used if the company has not set a country.
     pub default_country: Country,
     /// End of the caller's lease on the event.
     pub lease_until: Timestamp,
-    pub describe: &'a DescribeSmsReply<'a>,
+    pub describe: &'a DescribeStaffText<'a>,
 }
