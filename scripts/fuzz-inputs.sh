@@ -16,7 +16,7 @@ for target in "${targets[@]}"; do
   number=0
   while IFS= read -r seed; do printf '%b' "$seed" >"$corpus/seed-$((++number))"; done <"tests/fuzz/seeds/$target.txt"
   case $target in
-    form) cp crates/domain/src/integrations/contact_form/tests/fixtures/* "$corpus" ;;
+    form) cp crates/domain/src/contact_forms/tests/fixtures/* "$corpus" ;;
     media)
       cp crates/media/tests/recordings/* "$corpus"
       # The decoder process has its own limits, so slow and large inputs are saved without ending the run.

@@ -6,7 +6,7 @@ use std::process::Command;
 use std::rc::Rc;
 
 use anyhow::Result;
-use deskbell_domain::conversations::auto_replies::AutoReplySettings;
+use deskbell_domain::auto_replies::AutoReplySettings;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::settings::{DAILY_CAP_SEGMENTS_MAX, NotificationSettings};
 use deskbell_domain::team::recipient::{Recipient, RecipientRole};

@@ -1,7 +1,5 @@
 //! Conversation states, message content, and message classification.
 
-pub mod auto_replies;
-pub mod can_wait;
 pub mod channel;
 pub mod files;
 pub mod lifecycle;
@@ -13,8 +11,6 @@ pub mod quick_reply;
 pub mod rating;
 pub mod recovery;
 pub mod search;
-pub mod urgency;
-pub mod urgent_offer;
 pub mod vcard;
 
 use std::time::Duration;

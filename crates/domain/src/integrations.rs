@@ -1,6 +1,5 @@
-//! Webhooks, contact forms, transcripts, CSV export, and identity verification.
+//! Webhooks, transcripts, CSV export, and identity verification.
 
-pub mod contact_form;
 pub mod csv;
 pub mod identity_token;
 pub mod secrets;

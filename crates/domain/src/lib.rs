@@ -3,7 +3,9 @@
 //! Pure: no I/O, no async, no clock or randomness of its own. Decisions about money, messages or people belong
 //! here, where they are cheap to test.
 
+pub mod auto_replies;
 pub mod business;
+pub mod contact_forms;
 pub mod conversations;
 pub mod delivery;
 #[cfg(feature = "diesel")]
@@ -26,6 +28,7 @@ pub mod staff_texts;
 pub mod team;
 pub mod text;
 pub mod time;
+pub mod urgency;
 
 pub use ids::{
     ApiTokenId, AttemptId, AuditId, ChallengeId, ClientMessageId, ClientNoteId, ConversationId, DeadLetterId,

@@ -10,12 +10,12 @@ use crate::business::business_hours::{BusinessHours, QuietHours};
 use crate::business::local_time::{BusinessClock, LocalDay};
 use crate::business::sms_prices::{Amount, Currency};
 use crate::business::time_zone::NamedTimeZone;
-use crate::conversations::urgency::UrgentKeywords;
 use crate::notices::kind::{NoticeType, known_types};
 use crate::notices::templates::OtherScripts;
 use crate::phone::Country;
 use crate::routing::Routing;
 use crate::time::Timestamp;
+use crate::urgency::UrgentKeywords;
 
 pub const CUSTOMER_REPLY_AFTER_S_MAX: u32 = 3_600;
 pub const UNASSIGNED_AFTER_S: std::ops::RangeInclusive<u32> = 60..=86_400;

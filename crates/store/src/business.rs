@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::auto_replies::{AutoReplyRules, AutoReplySettings};
 use deskbell_domain::business::widget_settings::WidgetSettings;
-use deskbell_domain::conversations::auto_replies::{AutoReplyRules, AutoReplySettings};
 use deskbell_domain::conversations::quick_reply::QuickReplies;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::Country;

@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
+use deskbell_domain::auto_replies::AutoReplyRules;
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::auto_replies::AutoReplyRules;
 use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;

@@ -1,8 +1,8 @@
 //! Webhooks, transcripts, ratings, and contact forms.
 
+use deskbell_domain::contact_forms::{FormSettings, Submission};
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::integrations::PostChatSettings;
-use deskbell_domain::integrations::contact_form::{FormSettings, Submission};
 use deskbell_domain::integrations::secrets::Secrets;
 use deskbell_domain::integrations::webhooks::Webhook;
 use deskbell_domain::phone::Country;

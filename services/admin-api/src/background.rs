@@ -2,7 +2,6 @@
 
 mod auto_assignment;
 mod auto_replies;
-mod emergencies;
 mod file_maintenance;
 mod follow_ups;
 mod offline_replies;
@@ -14,6 +13,7 @@ pub(crate) mod shift_notifications;
 pub(crate) mod staff_reachability;
 pub(crate) mod staff_texts;
 mod twilio_status;
+mod urgency;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -32,8 +32,8 @@ pub(crate) fn start(tasks: &mut Tasks, state: &Arc<AppState>, settings: &Setting
     tasks.every("SMS replies", Schedule::POLL, state, staff_texts::settle_all);
     tasks.every("offline replies", Schedule::POLL, state, offline_replies::process_due);
     tasks.every("auto-replies", Schedule::POLL, state, auto_replies::send_due);
-    tasks.every("all-clear notifications", Schedule::POLL, state, emergencies::send_all_clears);
-    tasks.every("abandoned claims", Schedule::POLL, state, emergencies::release_abandoned_claims);
+    tasks.every("all-clear notifications", Schedule::POLL, state, urgency::send_all_clears);
+    tasks.every("abandoned claims", Schedule::POLL, state, urgency::release_abandoned_claims);
     tasks.every("follow-ups", Schedule::POLL, state, follow_ups::send_due);
     tasks.every("shift notifications", Schedule::POLL, state, shift_notifications::check_shift_change);
     tasks.every("notification status", staff_reachability::SCHEDULE, state, staff_reachability::publish);

@@ -1,5 +1,5 @@
-use deskbell_domain::conversations::urgency::is_hazard;
 use deskbell_domain::notices::excerpt::Quotes;
+use deskbell_domain::urgency::is_hazard;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, GroupId, RecipientId, UserId};
 use deskbell_events::v1::{
     AnswerReceipt, ChatEvent, ChatTaken, Envelope, Event, LinkRequested, SettingsChanged, TestNotification,

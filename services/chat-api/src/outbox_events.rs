@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use deskbell_domain::conversations::message_input::preview;
 use deskbell_domain::conversations::opening::{OPENING_CHARS, without_markers};
-use deskbell_domain::conversations::urgency::is_hazard;
 use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::first_message::{MessageNotice, Urgency};
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
 use deskbell_domain::notices::policy::{Audience, Occasion};
+use deskbell_domain::urgency::is_hazard;
 use deskbell_domain::{Clock, ConversationId, EventId, MessageId, Timestamp};
 use deskbell_events::v1;
 use deskbell_events::v1::{ChatEvent, Envelope, Event, UrgentReason};

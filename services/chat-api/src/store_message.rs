@@ -2,18 +2,18 @@
 
 use actix_web::ResponseError as _;
 use actix_web::http::StatusCode;
-use deskbell_domain::conversations::can_wait::says_it_can_wait;
 use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
-use deskbell_domain::conversations::urgency::is_hazard;
 use deskbell_domain::conversations::{ConversationStatus, MessageUrgency, TextPrivacy};
 use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::first_message::{Urgency, detect_urgency};
 use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
 use deskbell_domain::notices::policy::should_raise_urgent;
 use deskbell_domain::team::bearer_token::TokenHash;
+use deskbell_domain::urgency::can_wait::says_it_can_wait;
+use deskbell_domain::urgency::is_hazard;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
 use deskbell_events::v1::{Callback, ChatEvent, Handler};
 use deskbell_http::{NetworkKey, Problem, RequestTrace};

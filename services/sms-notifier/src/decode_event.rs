@@ -5,7 +5,6 @@
 use std::str::FromStr;
 
 use deskbell_domain::conversations::owner::Owner;
-use deskbell_domain::conversations::urgency::is_hazard;
 use deskbell_domain::integrations::webhooks::WebhookEvent;
 use deskbell_domain::notices::excerpt::EXCERPT_CHARS;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
@@ -14,6 +13,7 @@ use deskbell_domain::notices::planner::Notification;
 use deskbell_domain::notices::policy::Occasion;
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_domain::notices::template_facts::{Callback, NoticeFacts, QuotedMessage};
+use deskbell_domain::urgency::is_hazard;
 use deskbell_domain::{EventId, Timestamp};
 use deskbell_events::DecodeError;
 use deskbell_events::v1::{self, ChatEvent, Envelope, Event};

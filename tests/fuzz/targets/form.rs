@@ -3,8 +3,8 @@
 
 use std::hint::black_box;
 
+use deskbell_domain::contact_forms::{ChosenRoles, Lead, Payload, Submission};
 use deskbell_domain::conversations::message_input::MessageBody;
-use deskbell_domain::integrations::contact_form::{ChosenRoles, Lead, Payload, Submission};
 use deskbell_domain::phone::Country;
 use deskbell_fuzz::{SETTINGS, stretch};
 

@@ -9,8 +9,8 @@ use std::time::Duration;
 
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::BODY_MAX_CHARS;
+use deskbell_domain::conversations::no_reply_needed;
 use deskbell_domain::conversations::search::{SearchDocument, SearchQuery};
-use deskbell_domain::conversations::{no_reply_needed, urgency, urgent_offer};
 use deskbell_domain::incoming_calls::{add_speech, missed_call_message};
 use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::first_message::detect_urgency;
@@ -20,6 +20,7 @@ use deskbell_domain::notices::templates::{ComposeInput, EmailText, PushText, Sms
 use deskbell_domain::offline_replies::{is_opt_out_request, message_from_sms};
 use deskbell_domain::phone::Country;
 use deskbell_domain::staff_texts;
+use deskbell_domain::urgency::{self, offer};
 use deskbell_fuzz::{SETTINGS, stretch_text};
 
 libfuzzer_sys::fuzz_target!(|input: &[u8]| read(input));
@@ -31,8 +32,8 @@ fn read(input: &[u8]) {
     black_box(urgency::is_hazard(&text).then(|| urgency::hazard_language(&text, "en")));
     black_box(no_reply_needed::needs_no_reply(&text));
     black_box(no_reply_needed::is_acknowledgment(&text));
-    black_box(urgent_offer::accepts_offer(&text, true));
-    black_box(urgent_offer::says_only_urgent(&text));
+    black_box(offer::accepts_offer(&text, true));
+    black_box(offer::says_only_urgent(&text));
     black_box(staff_texts::is_automatic(&text, &SETTINGS, Duration::ZERO));
     black_box(staff_texts::is_approving_reaction(&text, &SETTINGS));
     black_box(staff_texts::own_words(&text, &SETTINGS.business_name));

@@ -4,8 +4,8 @@
 
 use super::TextPrivacy;
 use super::recovery::without_delay_note;
+use crate::contact_forms::FORM_PREFIX;
 use crate::incoming_calls::{ANSWERED_CALL, MISSED_CALL_PREFIX};
-use crate::integrations::contact_form::FORM_PREFIX;
 use crate::team::bearer_token::TokenHash;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

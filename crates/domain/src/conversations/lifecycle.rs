@@ -27,9 +27,9 @@ pub use chat::{Assignee, Chat};
 pub use event::{Claimant, Event, MessageKind, NewMessage, Teammate};
 
 use super::ConversationStatus::{Closed, Open, Waiting};
-use super::auto_replies::POLL_INTERVAL;
 use super::channel::MessageChannel;
 use super::owner::{CLAIM_CHECK, Handling, Owner};
+use crate::auto_replies::POLL_INTERVAL;
 use crate::ids::TeammateId;
 use crate::notices::policy::{Occasion, WaitCheck};
 use crate::time::Timestamp;

@@ -1,8 +1,8 @@
 //! A customer with no name is known by their digits and opening words: `3006 "Sam its Mike. Drywall..."`.
 
 use super::recovery::without_delay_note;
+use crate::contact_forms::FORM_PREFIX;
 use crate::incoming_calls::{ANSWERED_CALL, MISSED_CALL_PREFIX, WORDLESS_EMERGENCY};
-use crate::integrations::contact_form::FORM_PREFIX;
 use crate::offline_replies::OPTED_OUT_PREFIX;
 use crate::staff_texts::{is_placeholder_name, quote};
 

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use crate::conversations::urgency::is_hazard;
+use crate::urgency::is_hazard;
 
 pub const EMERGENCY_DIGIT: &str = "9";
 /// People in a panic press the key several times.

@@ -1,7 +1,7 @@
 //! Chooses which of a customer's words a notification quotes.
 
 use crate::conversations::message_input::{preview, single_line};
-use crate::conversations::urgent_offer::is_acceptance;
+use crate::urgency::offer::is_acceptance;
 
 pub const EXCERPT_CHARS: usize = 300;
 /// The limit of an event's `preview`.

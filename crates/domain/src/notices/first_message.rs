@@ -1,12 +1,12 @@
 //! Which notice a customer's message causes, and whether it is urgent.
 
 use crate::conversations::MessageUrgency;
-use crate::conversations::urgency::is_hazard;
 use crate::incoming_calls::EmergencyKey;
 use crate::notices::kind::NoticeType;
 use crate::notices::priority::Priority;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
+use crate::urgency::is_hazard;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Urgency {

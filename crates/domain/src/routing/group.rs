@@ -7,10 +7,10 @@ use serde::{Deserialize, Serialize, Serializer};
 use super::validation::{InvalidRouting, require};
 use crate::business::hidden_pages::PagePattern;
 use crate::business::local_time::LocalDay;
-use crate::conversations::urgency::UrgentKeywords;
 use crate::ids::{GroupId, RecipientId};
 use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
+use crate::urgency::UrgentKeywords;
 
 /// Applies separately to members, pages, and keywords.
 const LIST_MAX: usize = 50;

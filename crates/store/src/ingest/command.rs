@@ -4,11 +4,13 @@ use std::sync::Arc;
 use deskbell_domain::conversations::channel::ChatOrigin;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::lifecycle::MessageKind;
-use deskbell_domain::conversations::{Author, MessageUrgency, TextPrivacy, auto_replies};
+use deskbell_domain::conversations::{Author, MessageUrgency, TextPrivacy};
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::team::bearer_token::TokenHash;
-use deskbell_domain::{ClientMessageId, ConversationId, EventId, GroupId, MessageId, Timestamp};
+use deskbell_domain::{
+    ClientMessageId, ConversationId, EventId, GroupId, MessageId, Timestamp, auto_replies,
+};
 
 use crate::error::StoreError;
 use crate::model::conversation::Message;

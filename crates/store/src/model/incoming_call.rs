@@ -1,6 +1,6 @@
 //! Calls to the business's number.
 
-use deskbell_domain::conversations::auto_replies::AutoReplyRules;
+use deskbell_domain::auto_replies::AutoReplyRules;
 use deskbell_domain::incoming_calls::Voicemail;
 use deskbell_domain::team::recipient::Recipient;
 

@@ -1,4 +1,4 @@
-use deskbell_domain::conversations::auto_replies::AutoReplyKind;
+use deskbell_domain::auto_replies::AutoReplyKind;
 use deskbell_domain::conversations::channel::{MessageChannel, is_wordless_call};
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};

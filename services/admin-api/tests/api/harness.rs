@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_admin_api::{Application, create_admin};
+use deskbell_domain::auto_replies::AutoReplySettings;
 use deskbell_domain::conversations::MessageUrgency;
-use deskbell_domain::conversations::auto_replies::AutoReplySettings;
 use deskbell_domain::team::bearer_token::{SessionToken, TokenHash, VisitorToken};
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, ManualClock, MessageId, UserId};

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
+use deskbell_domain::auto_replies::AutoReplyRules;
 use deskbell_domain::business::business_hours::is_open;
-use deskbell_domain::conversations::auto_replies::AutoReplyRules;
 use deskbell_domain::incoming_calls::{CallerPrompts, EmergencyKey, Voicemail, is_valid_caller_id};
 use deskbell_domain::notices::first_message::detect_call_urgency;
 use deskbell_domain::phone::{PhoneNumber, extract_number};

@@ -1,7 +1,7 @@
 //! Auto-reply rules, stored as a settings section.
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::conversations::auto_replies::{AutoReplyRules, AutoReplySettings};
+use deskbell_domain::auto_replies::{AutoReplyRules, AutoReplySettings};
 use deskbell_domain::phone::Country;
 use diesel::QueryResult;
 

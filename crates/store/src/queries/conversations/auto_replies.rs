@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use deskbell_domain::conversations::auto_replies::{
+use deskbell_domain::auto_replies::{
     AutoReply, AutoReplyContext, AutoReplyDecision, AutoReplyKind, AutoReplyRules, MAX_PER_DAY,
 };
 use deskbell_domain::conversations::{Author, ConversationStatus};

@@ -3,8 +3,8 @@
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::opening::{OPENING_MESSAGES, is_nameless};
-use deskbell_domain::conversations::urgent_offer::says_only_urgent;
 use deskbell_domain::team::bearer_token::TokenHash;
+use deskbell_domain::urgency::offer::says_only_urgent;
 use diesel::QueryResult;
 use diesel::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use deskbell_domain::conversations::auto_replies::MAX_PER_DAY;
+use deskbell_domain::auto_replies::MAX_PER_DAY;
 use deskbell_domain::conversations::{Author, ConversationStatus, MessageUrgency};
 use deskbell_domain::{ConversationId, RecipientId, UserId};
 use diesel::QueryResult;

@@ -1,11 +1,11 @@
 //! Corrects a false emergency.
 
 use deskbell_domain::conversations::MessageUrgency;
-use deskbell_domain::conversations::can_wait::may_take_back;
 use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::lifecycle::Event;
-use deskbell_domain::conversations::urgency::is_hazard;
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::urgency::can_wait::may_take_back;
+use deskbell_domain::urgency::is_hazard;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

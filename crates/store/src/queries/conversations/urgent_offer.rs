@@ -2,12 +2,12 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::channel::MessageChannel;
-use deskbell_domain::conversations::urgent_offer::{
-    TEXT_OFFER_COOLDOWN, covers, had_recent_reply, is_held_by_quiet_hours, offer_at,
-};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::policy::ACTIVE_CHAT_WINDOW;
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::urgency::offer::{
+    TEXT_OFFER_COOLDOWN, covers, had_recent_reply, is_held_by_quiet_hours, offer_at,
+};
 use diesel::QueryResult;
 use diesel::prelude::*;
 

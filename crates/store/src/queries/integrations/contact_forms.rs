@@ -1,8 +1,8 @@
 //! Contact form settings, and the chats that forms started.
 
+use deskbell_domain::contact_forms::{FormSettings, Submission};
 use deskbell_domain::conversations::lifecycle::{Chat, Event};
 use deskbell_domain::conversations::owner::Handling;
-use deskbell_domain::integrations::contact_form::{FormSettings, Submission};
 use deskbell_domain::reports::ChatSource;
 use deskbell_domain::{ClientMessageId, ConversationId, Timestamp};
 use diesel::QueryResult;

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use deskbell_domain::conversations::channel::ChatOrigin;
 use deskbell_domain::conversations::files::Attachments;
-use deskbell_domain::conversations::urgent_offer::TEXT_OFFER_COOLDOWN;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
 use deskbell_domain::incoming_calls::CALL_TIME_LIMIT;
 use deskbell_domain::offline_replies::chat_matching::{Candidate, THREAD_TIMEOUT, chat_for_text};
@@ -12,6 +11,7 @@ use deskbell_domain::offline_replies::consent_rules::{ConsentEvent, may_declinin
 use deskbell_domain::offline_replies::{OfflineReplyPolicy, TextConsent, message_from_sms};
 use deskbell_domain::phone::Country;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
+use deskbell_domain::urgency::offer::TEXT_OFFER_COOLDOWN;
 use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

@@ -2,9 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use deskbell_domain::conversations::auto_replies::{
-    AutoReplyKind, AutoReplySettings, AutoReplyTemplate, language_tags,
-};
+use deskbell_domain::auto_replies::{AutoReplyKind, AutoReplySettings, AutoReplyTemplate, language_tags};
 use deskbell_http::Problem;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

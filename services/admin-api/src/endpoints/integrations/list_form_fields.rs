@@ -4,8 +4,8 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use actix_web::web::{Data, Json, block};
+use deskbell_domain::contact_forms::{ChosenRoles, FieldRole, Lead, Submission};
 use deskbell_domain::conversations::message_input::preview;
-use deskbell_domain::integrations::contact_form::{ChosenRoles, FieldRole, Lead, Submission};
 use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::notices::template_facts::{Callback, NoticeFacts};

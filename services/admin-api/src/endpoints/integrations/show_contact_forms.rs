@@ -1,6 +1,6 @@
 use actix_web::web::{Data, Json};
 use deskbell_domain::Timestamp;
-use deskbell_domain::integrations::contact_form::FormSettings;
+use deskbell_domain::contact_forms::FormSettings;
 use deskbell_domain::team::bearer_token::FormKey;
 use deskbell_http::Problem;
 use serde::Serialize;

@@ -1,5 +1,5 @@
 use actix_web::web::Json;
-use deskbell_domain::conversations::urgency::UrgentKeywords;
+use deskbell_domain::urgency::UrgentKeywords;
 
 /// Get default urgent keywords
 ///

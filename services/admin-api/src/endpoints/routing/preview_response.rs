@@ -1,5 +1,5 @@
 use deskbell_domain::Timestamp;
-use deskbell_domain::conversations::auto_replies::FirstMessage;
+use deskbell_domain::auto_replies::FirstMessage;
 use deskbell_domain::conversations::message_input::preview;
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::notices::call_limits::CallCapability;

@@ -4,8 +4,8 @@
 use std::collections::{HashMap, HashSet};
 
 use anyhow::{Context as _, bail, ensure};
+use deskbell_domain::auto_replies::AutoReplySettings;
 use deskbell_domain::business::widget_settings::WidgetSettings;
-use deskbell_domain::conversations::auto_replies::AutoReplySettings;
 use deskbell_domain::conversations::message_input::{normalize_email, preview};
 use deskbell_domain::conversations::quick_reply::QuickReplies;
 use deskbell_domain::integrations::PostChatSettings;

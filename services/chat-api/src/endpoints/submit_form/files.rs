@@ -1,11 +1,11 @@
 //! Holds a submission's files until its chat exists. A refused file is only counted, so it never costs the lead.
 
 use actix_web::web::Bytes;
+use deskbell_domain::contact_forms::file_id;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::files::{
     Attachment, Attachments, FILE_BYTES_MAX, FILES_PER_MESSAGE, FileKind, MEDIA_BYTES_MAX,
 };
-use deskbell_domain::integrations::contact_form::file_id;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_files::{FileError, NetworkUpload, SpooledFile, Upload};
 use deskbell_http::{NetworkKey, Problem};

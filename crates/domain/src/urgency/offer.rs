@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use crate::business::business_hours::is_open;
 use crate::conversations::owner::OWNERSHIP;
-use crate::conversations::urgency::is_hazard;
 use crate::incoming_calls::WORDLESS_EMERGENCY;
 use crate::notices::policy::ACTIVE_CHAT_WINDOW;
 use crate::notices::quiet_hours::{is_business_quiet, next_allowed_at};
@@ -15,6 +14,7 @@ use crate::staff_texts::is_yes;
 use crate::team::recipient::Recipient;
 use crate::text::simplify::simplify;
 use crate::time::Timestamp;
+use crate::urgency::is_hazard;
 
 /// The minimum time between offers by text in one chat.
 pub const TEXT_OFFER_COOLDOWN: Duration = Duration::from_hours(12);

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::integrations::contact_form::answers::{Answer, Answers};
-use crate::integrations::contact_form::field::{InputKind, without_street};
-use crate::integrations::contact_form::payload::Payload;
+use crate::contact_forms::answers::{Answer, Answers};
+use crate::contact_forms::field::{InputKind, without_street};
+use crate::contact_forms::payload::Payload;
 
 /// A field without parts has only part 0.
 type Parts = BTreeMap<u16, String>;

@@ -1,9 +1,9 @@
 //! Jotform sends the answers as JSON in `rawRequest`, under names such as `q3_yourName`. Their labels are only in
 //! `pretty`, which reads `Your name:Ada Holt, Phone:415 5550134`.
 
-use crate::integrations::contact_form::answers::{Answer, Answers, named_value};
-use crate::integrations::contact_form::field::{InputKind, readable};
-use crate::integrations::contact_form::payload::Payload;
+use crate::contact_forms::answers::{Answer, Answers, named_value};
+use crate::contact_forms::field::{InputKind, readable};
+use crate::contact_forms::payload::Payload;
 
 /// How far ahead an answer is looked for in `pretty`.
 const LOOKAHEAD_BYTES: usize = 2_000;

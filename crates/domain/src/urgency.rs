@@ -11,12 +11,14 @@
 //! applies to custom phrases.
 
 mod arabic;
+pub mod can_wait;
 mod default_keywords;
 mod false_positives;
 mod grammar;
 mod implied_emergencies;
 mod keyword_rule;
 mod narrowing;
+pub mod offer;
 mod spelling;
 mod synonyms;
 
@@ -189,7 +191,7 @@ impl Matcher {
 
     /// The first matching phrase for which `accepts` returns true.
     fn find(&self, text: &str, accepts: impl Fn(&str) -> bool) -> Option<&str> {
-        let text = super::vcard::without_summaries(text);
+        let text = crate::conversations::vcard::without_summaries(text);
         self.find_as_spelled(text, |candidate| accepts(&candidate.word)).or_else(|| {
             self.find_as_spelled(&spelling::correct_typos(text)?, |candidate| {
                 candidate.rule.is_built_in() && accepts(&candidate.word)

@@ -3,8 +3,8 @@
 use super::FieldRole;
 use super::field::{Field, InputKind, is_among, without_street};
 use super::field_roles::{Entry, MESSAGE_WORDS};
-use crate::conversations::urgency::{UrgentKeywords, is_hazard};
 use crate::notices::first_message::Urgency;
+use crate::urgency::{UrgentKeywords, is_hazard};
 
 const URGENT_LABELS: &str = "emergency urgent emergencia urgente urgence notfall dringend";
 /// After "emergency", these make a label ask something else.

@@ -1,7 +1,7 @@
 //! A customer may call off an emergency that Deskbell only guessed from their own words.
 
-use super::MessageUrgency;
-use super::channel::MessageChannel;
+use crate::conversations::MessageUrgency;
+use crate::conversations::channel::MessageChannel;
 use crate::text::simplify::simplify;
 
 /// The word that our texts ask for, and the messages that the widget's button sends.
