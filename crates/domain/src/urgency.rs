@@ -13,6 +13,7 @@
 mod arabic;
 pub mod can_wait;
 mod default_keywords;
+pub mod detect;
 mod false_positives;
 mod grammar;
 mod implied_emergencies;

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use deskbell_domain::notices::first_message::Urgency;
 use deskbell_domain::notices::network_hash::{DailySecret, NetworkQuota, UrgentQuotaUsage};
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::urgency::detect::Urgency;
 use deskbell_domain::{MessageId, Timestamp};
 use deskbell_http::{NetworkKey, Problem};
 use deskbell_store::{NewUrgentMark, Store, StoreResult};

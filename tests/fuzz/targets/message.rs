@@ -13,13 +13,13 @@ use deskbell_domain::conversations::no_reply_needed;
 use deskbell_domain::conversations::search::{SearchDocument, SearchQuery};
 use deskbell_domain::incoming_calls::{add_speech, missed_call_message};
 use deskbell_domain::notices::excerpt::Quotes;
-use deskbell_domain::notices::first_message::detect_urgency;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::notices::templates::{ComposeInput, EmailText, PushText, SmsText};
 use deskbell_domain::offline_replies::{is_opt_out_request, message_from_sms};
 use deskbell_domain::phone::Country;
 use deskbell_domain::staff_texts;
+use deskbell_domain::urgency::detect::detect_urgency;
 use deskbell_domain::urgency::{self, offer};
 use deskbell_fuzz::{SETTINGS, stretch_text};
 

@@ -9,10 +9,10 @@ use super::{ChosenRoles, DUPLICATE_WINDOW, FORM_PREFIX, FieldRole, Submission, u
 use crate::conversations::message_input::{
     BODY_MAX_CHARS, ContactEmail, ContactPhone, CustomerName, normalize_email, preview,
 };
-use crate::notices::first_message::Urgency;
 use crate::phone::{Country, extract_number};
 use crate::settings::NotificationSettings;
 use crate::text::simplify::simplify;
+use crate::urgency::detect::Urgency;
 use crate::{ClientMessageId, Timestamp};
 
 const SHORTENED: &str = "... (shortened)";

@@ -5,9 +5,9 @@ use proptest::prelude::*;
 use super::*;
 use crate::Timestamp;
 use crate::conversations::message_input::MessageBody;
-use crate::notices::first_message::Urgency;
 use crate::phone::Country;
 use crate::settings::NotificationSettings;
+use crate::urgency::detect::Urgency;
 
 const KEY: &str = "Zm9ybS1rZXk";
 

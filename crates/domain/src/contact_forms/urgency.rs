@@ -3,7 +3,7 @@
 use super::FieldRole;
 use super::field::{Field, InputKind, is_among, without_street};
 use super::field_roles::{Entry, MESSAGE_WORDS};
-use crate::notices::first_message::Urgency;
+use crate::urgency::detect::Urgency;
 use crate::urgency::{UrgentKeywords, is_hazard};
 
 const URGENT_LABELS: &str = "emergency urgent emergencia urgente urgence notfall dringend";

@@ -7,7 +7,7 @@ use super::Group;
 use crate::delivery::DeliveryReason;
 use crate::notices::bundling::BATCH_DELAY;
 use crate::notices::call_limits::{RecentCalls, UrgentCall};
-use crate::notices::first_message::{MessageNotice, detect_urgency, notice_for_first_message};
+use crate::notices::first_message::{MessageNotice, notice_for_first_message};
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::policy::{Audience, Wait};
 use crate::notices::priority::Priority;
@@ -16,6 +16,7 @@ use crate::notices::template_facts::NoticeFacts;
 use crate::settings::NotificationSettings;
 use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
+use crate::urgency::detect::detect_urgency;
 
 #[derive(Clone, Copy, Debug)]
 pub struct PreviewInput<'a> {

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use super::reactions::{self, QUOTES, Reaction};
 use crate::conversations::vcard::without_summaries;
-use crate::notices::first_message::detect_urgency;
 use crate::settings::NotificationSettings;
+use crate::urgency::detect::detect_urgency;
 
 use crate::notices::templates::sent_forms;
 use crate::sms::LEFT_TO_RIGHT;

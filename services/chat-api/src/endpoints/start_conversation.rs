@@ -11,10 +11,10 @@ use deskbell_domain::conversations::message_input::{
     ContactEmail, ContactPhone, CustomerName, Locale, MessageBody, PageUrl,
 };
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
-use deskbell_domain::notices::first_message::detect_urgency;
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::VisitorToken;
+use deskbell_domain::urgency::detect::detect_urgency;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_http::{ClientIp, JsonBody, Problem, RequestTrace};
 use deskbell_store::Visitor;

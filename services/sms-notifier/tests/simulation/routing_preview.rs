@@ -10,7 +10,7 @@ use async_trait::async_trait;
 use deskbell_chat_api::wait_event;
 use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::delivery::{CALL, ProviderStatus, SendOutcome, TWILIO};
-use deskbell_domain::notices::first_message::{Urgency, detect_urgency, notice_for_first_message};
+use deskbell_domain::notices::first_message::notice_for_first_message;
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::notices::templates::{CallScript, ComposeInput, SmsText};
@@ -19,6 +19,7 @@ use deskbell_domain::phone::Country;
 use deskbell_domain::routing::preview::{PreviewInput, preview_routing};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::TokenHash;
+use deskbell_domain::urgency::detect::{Urgency, detect_urgency};
 use deskbell_domain::{
     ClientMessageId, Clock as _, ConversationId, EventId, ManualClock, MessageId, Timestamp,
 };

@@ -1,0 +1,95 @@
+//! Whether a message, text, or call is urgent, and why.
+
+use super::is_hazard;
+use crate::conversations::MessageUrgency;
+use crate::incoming_calls::EmergencyKey;
+use crate::notices::priority::Priority;
+use crate::settings::NotificationSettings;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Urgency {
+    MarkedByVisitor,
+    /// The message contains an urgent keyword.
+    Keyword,
+    MarkedWithKeyword,
+    /// The message is urgent for either reason, and reports gas, carbon monoxide, or fire.
+    Hazard,
+}
+
+impl Urgency {
+    pub const fn priority(self) -> Priority {
+        Priority::urgent(matches!(self, Self::Hazard))
+    }
+}
+
+impl From<Urgency> for MessageUrgency {
+    fn from(urgency: Urgency) -> Self {
+        if urgency == Urgency::Keyword { Self::Guessed } else { Self::Certain }
+    }
+}
+
+pub fn detect_urgency(text: &str, is_marked: bool, settings: &NotificationSettings) -> Option<Urgency> {
+    classify(
+        text,
+        settings.urgent_words.matches(text).is_some(),
+        settings.visitor_may_mark_urgent && is_marked,
+    )
+}
+
+/// For a call that offered the emergency key. A person can press it, so the word "urgent" isn't enough.
+pub fn detect_call_urgency(
+    speech: &str,
+    key: EmergencyKey,
+    settings: &NotificationSettings,
+) -> Option<Urgency> {
+    classify(
+        speech,
+        settings.urgent_words.matches_beyond_urgent(speech).is_some(),
+        key == EmergencyKey::Pressed,
+    )
+}
+
+fn classify(text: &str, has_keyword: bool, is_marked: bool) -> Option<Urgency> {
+    match (has_keyword, is_marked) {
+        (false, false) => None,
+        _ if is_hazard(text) => Some(Urgency::Hazard),
+        (true, true) => Some(Urgency::MarkedWithKeyword),
+        (true, false) => Some(Urgency::Keyword),
+        (false, true) => Some(Urgency::MarkedByVisitor),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn saying_urgent_is_not_enough_on_a_call_that_offered_the_key() {
+        let detect =
+            |speech| detect_call_urgency(speech, EmergencyKey::Offered, &NotificationSettings::default());
+        for speech in [
+            "This is an urgent message about your listing",
+            "We urgently need to reach you",
+            "Un mensaje urgente",
+            "Un message urgent",
+            "Eine dringende Nachricht",
+            "رسالة عاجلة",
+        ] {
+            assert_eq!(detect(speech), None, "{speech}");
+        }
+        for speech in ["It's an emergency", "C'est une urgence", "Urgent, a pipe burst"] {
+            assert_eq!(detect(speech), Some(Urgency::Keyword), "{speech}");
+        }
+    }
+
+    #[test]
+    fn urgent_mark_applies_only_if_allowed() {
+        let settings = NotificationSettings::default();
+        assert_eq!(detect_urgency("Gas leak in the kitchen!", true, &settings), Some(Urgency::Hazard));
+        assert_eq!(detect_urgency("A pipe burst", true, &settings), Some(Urgency::MarkedWithKeyword));
+        assert_eq!(detect_urgency("Hello", true, &settings), Some(Urgency::MarkedByVisitor));
+        assert_eq!(detect_urgency("Hello", false, &settings), None);
+        let forbidden = NotificationSettings { visitor_may_mark_urgent: false, ..settings };
+        assert_eq!(detect_urgency("Hello", true, &forbidden), None);
+    }
+}
