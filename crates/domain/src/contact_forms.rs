@@ -24,7 +24,6 @@ pub use self::payload::Payload;
 pub use self::submission::{Submission, file_id};
 use crate::team::bearer_token::{FormKey, TokenHash};
 
-pub const FORM_PREFIX: &str = "(Form)";
 /// The same submission within this time is a double click or a retry.
 pub const DUPLICATE_WINDOW: Duration = Duration::from_mins(10);
 pub const CHOSEN_ROLES_MAX: usize = 500;

@@ -16,15 +16,10 @@ pub use prompts::{CallerPrompts, RECIPIENT_PROMPT, SCREENING_PROMPT};
 pub use transcript::add_speech;
 pub use voicemail::{EMERGENCY_DIGIT, EmergencyKey, Voicemail};
 
+use crate::conversations::channel::MISSED_CALL_PREFIX;
 use crate::conversations::message_input::MessageBody;
 use crate::phone::{Country, PhoneNumber};
 
-/// Starts the message, so that staff see it even in a shortened notification.
-pub const MISSED_CALL_PREFIX: &str = "(Missed call)";
-/// The only message in a chat that was created to hold an answered call.
-pub const ANSWERED_CALL: &str = "(Answered call)";
-/// The message of a caller who pressed the emergency key and said nothing.
-pub const WORDLESS_EMERGENCY: &str = "(Missed call) (Pressed 9 for an emergency)";
 /// A minute of speech is well below this.
 const SPEECH_CHARS_MAX: usize = 3_000;
 

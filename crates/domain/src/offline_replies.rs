@@ -20,7 +20,7 @@ mod undelivered_notice;
 pub use channel_choice::Destination;
 pub use consent::TextConsent;
 pub use eligibility::{EmailAudience, OfflineReplyPolicy, SenderKind};
-pub use inbound::{OPTED_OUT_PREFIX, UNSUPPORTED_ATTACHMENT, message_from_sms, sms_sender_name};
+pub use inbound::{UNSUPPORTED_ATTACHMENT, message_from_sms, sms_sender_name};
 pub use limits::{LIMITS_WINDOW, SentText, check_email_limits, check_limits, check_receipt_limit};
 pub use opt_out::is_opt_out_request;
 pub use reach_forecast::{ContactHistory, ReplyForecast};

@@ -13,7 +13,6 @@
 //!
 //! A plain text for someone else while rule 1 holds can't be detected.
 
-mod customer_labels;
 mod introductions;
 mod name_matching;
 mod parse_choice;
@@ -25,9 +24,9 @@ mod thread_state;
 use crate::conversations::opening::is_nameless;
 use crate::conversations::recovery::Staleness;
 use crate::ids::ConversationId;
+use crate::text::labels;
 use crate::time::Timestamp;
 
-pub use customer_labels::{common_prefix_len, label, quote, quote_briefly, quote_excerpt};
 pub use introductions::possible_names;
 pub use name_matching::{is_placeholder_name, is_same_number, may_address, short_name, without_addressee};
 pub use parse_choice::{is_same_text, is_yes};
@@ -93,7 +92,7 @@ impl NotifiedChat {
 
     /// Whether the customer's name would look the same as `name` in a text.
     pub fn has_same_label(&self, name: &str) -> bool {
-        self.name.as_deref().is_some_and(|own| customer_labels::is_same(own, name))
+        self.name.as_deref().is_some_and(|own| labels::is_same(own, name))
     }
 }
 

@@ -1,4 +1,5 @@
-//! Cleanup and comparison of user input.
+//! Cleanup, comparison, and quoting of user input.
 
 pub mod clean_input;
+pub mod labels;
 pub(crate) mod simplify;

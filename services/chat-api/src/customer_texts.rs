@@ -6,11 +6,11 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
-use deskbell_domain::conversations::channel::is_wordless_call;
+use deskbell_domain::conversations::channel::{WORDLESS_EMERGENCY, is_wordless_call};
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::no_reply_needed::needs_no_reply;
 use deskbell_domain::conversations::recovery::{Staleness, URGENT_AGE_MAX, with_delay_note};
-use deskbell_domain::incoming_calls::{EmergencyKey, WORDLESS_EMERGENCY};
+use deskbell_domain::incoming_calls::EmergencyKey;
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::staff_texts::{is_approving_reaction, is_automatic, own_words, should_ignore};
 use deskbell_domain::team::bearer_token::TokenHash;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use deskbell_domain::contact_forms::FORM_PREFIX;
+use deskbell_domain::conversations::channel::FORM_PREFIX;
 use uuid::Uuid;
 
 use super::{DatabaseSnapshot, Message, Violation};

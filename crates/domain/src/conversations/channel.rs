@@ -4,9 +4,16 @@
 
 use super::TextPrivacy;
 use super::recovery::without_delay_note;
-use crate::contact_forms::FORM_PREFIX;
-use crate::incoming_calls::{ANSWERED_CALL, MISSED_CALL_PREFIX};
 use crate::team::bearer_token::TokenHash;
+
+// Prefixes start the message, so that staff see them even in a shortened notification.
+pub const MISSED_CALL_PREFIX: &str = "(Missed call)";
+pub const FORM_PREFIX: &str = "(Form)";
+pub const OPTED_OUT_PREFIX: &str = "(Opted out of texts)";
+/// The only message in a chat that was created to hold an answered call.
+pub const ANSWERED_CALL: &str = "(Answered call)";
+/// The message of a caller who pressed the emergency key and said nothing.
+pub const WORDLESS_EMERGENCY: &str = "(Missed call) (Pressed 9 for an emergency)";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageChannel {

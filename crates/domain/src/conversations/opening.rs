@@ -1,10 +1,11 @@
 //! A customer with no name is known by their digits and opening words: `3006 "Sam its Mike. Drywall..."`.
 
 use super::recovery::without_delay_note;
-use crate::contact_forms::FORM_PREFIX;
-use crate::incoming_calls::{ANSWERED_CALL, MISSED_CALL_PREFIX, WORDLESS_EMERGENCY};
-use crate::offline_replies::OPTED_OUT_PREFIX;
-use crate::staff_texts::{is_placeholder_name, quote};
+use crate::conversations::channel::{
+    ANSWERED_CALL, FORM_PREFIX, MISSED_CALL_PREFIX, OPTED_OUT_PREFIX, WORDLESS_EMERGENCY,
+};
+use crate::staff_texts::is_placeholder_name;
+use crate::text::labels::quote;
 
 /// Enough to get past a greeting, while three choices fit into two segments.
 pub const OPENING_CHARS: usize = 36;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use crate::notices::kind::NoticeKind;
 use crate::notices::template_facts::NoticeFacts;
 use crate::settings::NotificationSettings;
-use crate::staff_texts::quote_excerpt;
+use crate::text::labels::quote_excerpt;
 use crate::time::Timestamp;
 
 /// Time to open the chat before being texted. An open admin panel doesn't prove that anyone is watching it.

@@ -4,8 +4,6 @@ use crate::conversations::files::Attachments;
 use crate::conversations::message_input::MessageBody;
 use crate::phone::PhoneNumber;
 
-/// Goes before the message, so that staff see it even in a shortened notification.
-pub const OPTED_OUT_PREFIX: &str = "(Opted out of texts)";
 pub const UNSUPPORTED_ATTACHMENT: &str = "(Sent an attachment that can't be displayed)";
 /// Above the provider's SMS limit and below our message limit.
 const CHARS_MAX: usize = 3_000;

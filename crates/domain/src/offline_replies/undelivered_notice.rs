@@ -10,8 +10,8 @@ use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::recipients::{ChatChanges, recheck};
 use crate::notices::template_facts::{NoticeFacts, ReplyFacts};
 use crate::phone::{PhoneNumber, extract_number};
-use crate::staff_texts::quote_excerpt;
 use crate::team::recipient::Recipient;
+use crate::text::labels::quote_excerpt;
 use crate::time::Timestamp;
 
 /// Time for a user who replied in the admin panel to handle the failure there; shorter for urgent chats.

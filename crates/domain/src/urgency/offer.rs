@@ -4,8 +4,8 @@
 use std::time::Duration;
 
 use crate::business::business_hours::is_open;
+use crate::conversations::channel::WORDLESS_EMERGENCY;
 use crate::conversations::owner::OWNERSHIP;
-use crate::incoming_calls::WORDLESS_EMERGENCY;
 use crate::notices::policy::ACTIVE_CHAT_WINDOW;
 use crate::notices::quiet_hours::{is_business_quiet, next_allowed_at};
 use crate::notices::templates::offline_reply::offer_sentence;

@@ -6,9 +6,9 @@ mod drill_down;
 mod first_response;
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::channel::{ANSWERED_CALL, MISSED_CALL_PREFIX};
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::delivery::{AttemptOutcome, NON_SMS_PROVIDERS};
-use deskbell_domain::incoming_calls::{ANSWERED_CALL, MISSED_CALL_PREFIX};
 use deskbell_domain::reports::{ChatSource, Period, ReportChat, TOP_PAGES};
 use diesel::dsl::{count_star, sql, sum};
 use diesel::prelude::*;

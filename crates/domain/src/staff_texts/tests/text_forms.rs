@@ -1,6 +1,7 @@
 //! Quotes, labels, and reactions.
 
 use super::*;
+use crate::text::labels::quote;
 
 const BUSINESS: &str = "Acme Plumbing";
 
@@ -43,23 +44,4 @@ fn reactions_and_auto_replies_are_ignored() {
     }
     assert!(should_ignore("„New chat https://chat.acme.example/r/AbC“ gefällt mir", ""));
     assert!(should_ignore("Loved “On my way”", "Acme"), "reaction to the sender's own text");
-}
-
-#[test]
-fn label_uses_name_or_message_excerpt() {
-    for (name, text, is_ambiguous, expected) in [
-        (Some("María Fernández-Gómez"), "My boiler\nis cold", false, "María Fernánde"),
-        (Some("María Fernández-Gómez"), "My boiler\nis cold", true, "María Fern (\"My boiler\")"),
-        (None, "  tap\n\ndrips a lot", false, "\"tap drips\""),
-    ] {
-        assert_eq!(label(name, Some(text), is_ambiguous), expected);
-    }
-}
-
-#[test]
-fn common_prefix_ends_at_word_boundary() {
-    assert_eq!(common_prefix_len(&["Hello, my sink leaks", "Hello, my tap drips"]), "Hello, my ".len());
-    assert_eq!(common_prefix_len(&["Hello", "Hello, my tap drips"]), 0);
-    assert_eq!(common_prefix_len(&["Hello you", "Hello you"]), "Hello ".len());
-    assert_eq!(common_prefix_len(&["Ünal ruft an", "Über uns"]), 0);
 }

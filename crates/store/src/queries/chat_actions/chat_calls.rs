@@ -2,9 +2,10 @@
 
 use std::collections::HashMap;
 
+use deskbell_domain::conversations::channel::ANSWERED_CALL;
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
-use deskbell_domain::incoming_calls::{ANSWERED_CALL, CallOutcome};
+use deskbell_domain::incoming_calls::CallOutcome;
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, ManualClock, MessageId, RecipientId};

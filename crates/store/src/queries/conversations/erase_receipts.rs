@@ -9,7 +9,7 @@ use deskbell_domain::conversations::opening::{
 };
 use deskbell_domain::delivery::{Delivery, DeliveryState};
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::staff_texts::{label, quote_briefly, quote_excerpt};
+use deskbell_domain::text::labels::{label, quote_briefly, quote_excerpt};
 use deskbell_domain::{ConversationId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

@@ -2,10 +2,11 @@
 
 use std::time::Duration;
 
+use deskbell_domain::conversations::channel::MISSED_CALL_PREFIX;
 use deskbell_domain::incoming_calls::CallState::{self, Answered, Missed, Ringing};
 use deskbell_domain::incoming_calls::{
-    EmergencyKey, MISSED_CALL_PREFIX, POSTED_AFTER_ANSWER, POSTED_AFTER_END, POSTED_AFTER_PARTIAL,
-    POSTED_AFTER_SPEECH, POSTED_AFTER_START, RING_TIME, add_speech, missed_call_message,
+    EmergencyKey, POSTED_AFTER_ANSWER, POSTED_AFTER_END, POSTED_AFTER_PARTIAL, POSTED_AFTER_SPEECH,
+    POSTED_AFTER_START, RING_TIME, add_speech, missed_call_message,
 };
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::recipient::Recipient;

@@ -7,14 +7,14 @@ use std::time::Duration;
 use deskbell_domain::auto_replies::AutoReplyRules;
 use deskbell_domain::business::business_hours::is_open;
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::channel::MessageChannel;
+use deskbell_domain::conversations::channel::{MessageChannel, OPTED_OUT_PREFIX};
 use deskbell_domain::conversations::files::UploadState;
 use deskbell_domain::conversations::recovery::Staleness;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::{NoticeFacts, ReplyFacts};
 use deskbell_domain::notices::templates;
 use deskbell_domain::offline_replies::{
-    OPTED_OUT_PREFIX, SEND_DEADLINE, TextConsent, UNSUPPORTED_ATTACHMENT, is_opt_out_request,
+    SEND_DEADLINE, TextConsent, UNSUPPORTED_ATTACHMENT, is_opt_out_request,
 };
 use deskbell_domain::phone::Country;
 use deskbell_domain::urgency::{hazard_language, is_hazard};

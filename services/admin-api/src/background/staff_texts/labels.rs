@@ -5,7 +5,7 @@ use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::opening::{
     OPENING_CHARS, choose_detail, choose_opening, nameless_label, quote_opening, without_markers,
 };
-use deskbell_domain::staff_texts::{self, common_prefix_len, quote_briefly, quote_excerpt};
+use deskbell_domain::text::labels::{self, common_prefix_len, quote_briefly, quote_excerpt};
 use deskbell_store::model::staff_text::TextedCustomer;
 
 /// Labels the offered customers. Duplicate labels are disambiguated by message text, then by message time.
@@ -74,8 +74,7 @@ pub(super) fn full_label(customer: &TextedCustomer) -> String {
 }
 
 fn short_label(customer: &TextedCustomer) -> String {
-    by_opening(customer)
-        .unwrap_or_else(|| staff_texts::label(customer.conversation.name.as_deref(), None, false))
+    by_opening(customer).unwrap_or_else(|| labels::label(customer.conversation.name.as_deref(), None, false))
 }
 
 fn by_opening(customer: &TextedCustomer) -> Option<String> {

@@ -1,7 +1,8 @@
 //! Words the question that asks a teammate who their text is for.
 
 use deskbell_domain::business::local_time::BusinessClock;
-use deskbell_domain::staff_texts::{NameOffer, Note, quote, short_name};
+use deskbell_domain::staff_texts::{NameOffer, Note, short_name};
+use deskbell_domain::text::labels::quote;
 use deskbell_store::model::staff_text::{SmsQuestion, TextedCustomer};
 
 use super::labels::{choice_labels, label};

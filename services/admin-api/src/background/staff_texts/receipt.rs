@@ -4,7 +4,8 @@ use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_domain::conversations::recovery::Staleness;
 use deskbell_domain::notices::templates::REPLY_CHARS_MAX;
 use deskbell_domain::offline_replies::ReplyForecast;
-use deskbell_domain::staff_texts::{self, Reason};
+use deskbell_domain::staff_texts::Reason;
+use deskbell_domain::text::labels::quote_excerpt;
 use deskbell_store::model::conversation::{Assignee, Conversation, Message};
 use deskbell_store::model::staff_text::{StaffText, StaffTextOutcome, TextedCustomer};
 
@@ -171,5 +172,5 @@ fn earlier_reply_note(message: &Message, names: &Names, clock: &BusinessClock) -
         (None, None) => "Someone",
     };
     let time = clock.format_past(message.created_at);
-    format!(". {who} replied at {time}: {}", staff_texts::quote_excerpt(&message.body_with_file_labels()))
+    format!(". {who} replied at {time}: {}", quote_excerpt(&message.body_with_file_labels()))
 }

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use anyhow::Context as _;
+use deskbell_domain::conversations::channel::MISSED_CALL_PREFIX;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
-use deskbell_domain::incoming_calls::MISSED_CALL_PREFIX;
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::reports::{ChatSource, FunnelStep, Interval, Period};

@@ -11,6 +11,7 @@ const SHORT_EXCERPT_CHARS: usize = 10;
 const LONG_EXCERPT_CHARS: usize = 40;
 
 /// The customer's name, or an excerpt of their last message if they have none. Both if `is_ambiguous`.
+/// Only stored questions from earlier releases have these excerpts, and erasure must still find them.
 pub fn label(name: Option<&str>, last_message: Option<&str>, is_ambiguous: bool) -> String {
     let first = |text, chars| single_line(text).take(chars).collect::<String>();
     let excerpt =
@@ -53,7 +54,31 @@ pub fn common_prefix_len(all: &[&str]) -> usize {
 }
 
 /// Whether two names look the same in a question.
-pub(super) fn is_same(one: &str, other: &str) -> bool {
+pub(crate) fn is_same(one: &str, other: &str) -> bool {
     let normalize = |name| simplify(&label(Some(name), None, false));
     normalize(one) == normalize(other)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn label_uses_name_or_message_excerpt() {
+        for (name, text, is_ambiguous, expected) in [
+            (Some("María Fernández-Gómez"), "My boiler\nis cold", false, "María Fernánde"),
+            (Some("María Fernández-Gómez"), "My boiler\nis cold", true, "María Fern (\"My boiler\")"),
+            (None, "  tap\n\ndrips a lot", false, "\"tap drips\""),
+        ] {
+            assert_eq!(label(name, Some(text), is_ambiguous), expected);
+        }
+    }
+
+    #[test]
+    fn common_prefix_ends_at_word_boundary() {
+        assert_eq!(common_prefix_len(&["Hello, my sink leaks", "Hello, my tap drips"]), "Hello, my ".len());
+        assert_eq!(common_prefix_len(&["Hello", "Hello, my tap drips"]), 0);
+        assert_eq!(common_prefix_len(&["Hello you", "Hello you"]), "Hello ".len());
+        assert_eq!(common_prefix_len(&["Ünal ruft an", "Über uns"]), 0);
+    }
 }
