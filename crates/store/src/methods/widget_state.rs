@@ -4,8 +4,8 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, Timestamp};
 
 use crate::backend::{Store, methods};
-use crate::conversations::IDS_PER_QUERY;
 use crate::error::StoreResult;
+use crate::methods::conversations::IDS_PER_QUERY;
 use crate::model::widget_state::{FirstReply, LiveView};
 
 methods! {

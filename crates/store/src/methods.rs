@@ -1,0 +1,29 @@
+//! The methods of `Store`, as one table per subject. Each entry runs the function of the same name in `queries`.
+
+mod admin_changes;
+mod audit;
+mod business;
+mod chat_actions;
+mod conversations;
+mod dispatch;
+mod events;
+mod export;
+mod files;
+mod health;
+mod inbound;
+mod integrations;
+mod links;
+mod notices;
+mod offline_replies;
+mod offsite_backups;
+mod push;
+mod reports;
+mod retention;
+mod routing;
+mod search;
+mod search_index;
+mod self_check;
+mod staff_texts;
+mod team;
+mod wait_reminders;
+mod widget_state;
