@@ -10,20 +10,20 @@ use deskbell_runtime::{CancellationToken, Settings};
 use deskbell_store::Store;
 
 use crate::background::Background;
-use crate::business_hours::BusinessHours;
-use crate::landing_page::AdminUrl;
+use crate::background::business_hours::BusinessHours;
+use crate::background::settings_watch::SettingsWatch;
+use crate::intake::urgent_chat_limits::EmergencyLimiter;
 use crate::live::{Live, VisitorPresence};
 use crate::rate_limits::RateLimits;
 use crate::readiness::probes;
 use crate::routes::Routes;
-use crate::settings_watch::SettingsWatch;
-use crate::standalone_chat_page::BasePath;
 use crate::state::AppState;
-use crate::static_files;
-use crate::typical_reply_time::ReplyTimeCache;
-use crate::urgent_chat_limits::EmergencyLimiter;
-use crate::widget_installations::Installations;
-use crate::widget_loader::Loader;
+use crate::widget::installations::Installations;
+use crate::widget::landing_page::AdminUrl;
+use crate::widget::loader::Loader;
+use crate::widget::standalone_chat_page::BasePath;
+use crate::widget::static_files;
+use crate::widget::typical_reply_time::ReplyTimeCache;
 
 /// The chat API, bound to its port but not yet serving.
 pub struct Application {

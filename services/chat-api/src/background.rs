@@ -1,5 +1,9 @@
 //! Background tasks. They stop in this order: timers, then the writer, then the relay.
 
+pub(crate) mod business_hours;
+pub(crate) mod settings_watch;
+pub(crate) mod wait_reminders;
+
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -11,13 +15,13 @@ use deskbell_runtime::shutdown::drain;
 use deskbell_runtime::{CancellationToken, Schedule, Settings, Tasks};
 use deskbell_store::{IngestLimits, IngestWriter, Store};
 
-use crate::business_hours::BusinessHours;
-use crate::customer_texts;
+use self::business_hours::BusinessHours;
+use self::settings_watch::SettingsRefresher;
+use self::wait_reminders::WaitReminders;
+use crate::intake::customer_texts;
 use crate::live::{Live, VisitorPresence};
-use crate::settings_watch::SettingsRefresher;
 use crate::state::AppState;
-use crate::wait_reminders::{self, WaitReminders};
-use crate::widget_installations::InstallationRecorder;
+use crate::widget::installations::InstallationRecorder;
 
 /// Time allowed for draining after the last request. Unpublished events stay in the outbox.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(5);

@@ -1,4 +1,5 @@
 pub(crate) mod change_contact;
+pub(crate) mod field_errors;
 pub(crate) mod list_messages;
 pub(crate) mod message_view;
 pub(crate) mod open_websocket;
@@ -7,6 +8,7 @@ pub(crate) mod rate_conversation;
 pub(crate) mod redeem_link;
 pub(crate) mod request_transcript;
 pub(crate) mod send_message;
+pub(crate) mod serve_file;
 pub(crate) mod show_contact;
 pub(crate) mod show_post_chat;
 pub(crate) mod show_widget;

@@ -9,38 +9,22 @@
 #[cfg(not(test))]
 mod application;
 mod background;
-mod business_hours;
-mod customer_texts;
 mod endpoints;
-mod field_errors;
-mod first_message;
-mod landing_page;
+mod intake;
 mod live;
 mod openapi;
-mod outbox_events;
 mod problems;
 mod rate_limits;
 mod readiness;
 mod routes;
-mod serve_file;
-mod settings_watch;
 #[cfg(not(test))]
 mod standalone;
-mod standalone_chat_page;
 mod state;
-mod static_files;
-mod store_message;
-mod typical_reply_time;
-mod urgent_chat_limits;
-mod verified_customer;
-mod visitor_auth;
-mod wait_reminders;
-mod widget_installations;
-mod widget_loader;
+mod widget;
 
 #[cfg(not(test))]
 pub use application::Application;
+pub use intake::outbox_events::wait_event;
 pub use openapi::document as openapi_document;
-pub use outbox_events::wait_event;
 #[cfg(not(test))]
 pub use standalone::run;

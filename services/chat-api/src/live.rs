@@ -14,7 +14,7 @@ use deskbell_live::{ConnectionLimits, ConnectionRegistry, RoomUpdater, Rooms, Ro
 use deskbell_runtime::settings::ChatApiSettings;
 use deskbell_store::{Store, StoreResult};
 
-use crate::business_hours::BusinessHours;
+use crate::background::business_hours::BusinessHours;
 
 pub(crate) use presence::{VisitorPresence, Visits};
 pub(crate) use session::{SessionContext, serve_connection};

@@ -4,14 +4,14 @@ use deskbell_http::{Origins, Probes, StrictTransport};
 
 use crate::endpoints::{
     change_contact, list_messages, open_websocket, opt_out, rate_conversation, redeem_link,
-    request_transcript, send_message, show_contact, show_post_chat, show_widget, start_conversation,
-    submit_form, upload_file,
+    request_transcript, send_message, serve_file, show_contact, show_post_chat, show_widget,
+    start_conversation, submit_form, upload_file,
 };
-use crate::landing_page::{self, AdminUrl};
-use crate::standalone_chat_page::{self, BasePath};
 use crate::state::AppState;
-use crate::widget_loader::{self, Loader};
-use crate::{serve_file, static_files};
+use crate::widget::landing_page::{self, AdminUrl};
+use crate::widget::loader::{self, Loader};
+use crate::widget::standalone_chat_page::{self, BasePath};
+use crate::widget::static_files;
 
 const API: &str = "/api/v1";
 
@@ -49,7 +49,7 @@ impl Routes {
         self.probes.configure(config);
         let loader = resource("/widget.js").app_data(self.loader.clone());
         config
-            .service(get_and_head(loader, widget_loader::handle))
+            .service(get_and_head(loader, loader::handle))
             .service(get_and_head(resource("/deskbell-react.tgz"), static_files::react_package))
             .service(get_and_head(resource("/widget/{file}"), static_files::widget_chunk));
         // Servers post here, so it's outside the API's origin checks.

@@ -8,12 +8,12 @@ use deskbell_domain::{Clock, ConversationId};
 use deskbell_files::Files;
 use deskbell_store::{IngestWriter, Store};
 
+use crate::background::settings_watch::{SendCapabilities, SettingsWatch};
+use crate::intake::urgent_chat_limits::EmergencyLimiter;
 use crate::live::Live;
 use crate::rate_limits::RateLimits;
-use crate::settings_watch::{SendCapabilities, SettingsWatch};
-use crate::typical_reply_time::ReplyTimeCache;
-use crate::urgent_chat_limits::EmergencyLimiter;
-use crate::widget_installations::Installations;
+use crate::widget::installations::Installations;
+use crate::widget::typical_reply_time::ReplyTimeCache;
 
 pub(crate) struct AppState {
     /// For reading; messages go through `ingest`.

@@ -16,8 +16,8 @@ use super::show_contact::Contact;
 use crate::openapi::{ContactProblems, OriginProblem, VisitorProblems};
 use crate::problems::{conversation_not_found, run_query};
 use crate::state::AppState;
-use crate::verified_customer;
-use crate::visitor_auth::VisitorAuth;
+use crate::widget::verified_customer;
+use crate::widget::visitor_auth::VisitorAuth;
 
 /// The contact details to update. Omitted or blank fields are left unchanged. Limits are the same as when
 /// starting a chat.

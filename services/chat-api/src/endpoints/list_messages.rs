@@ -14,7 +14,7 @@ use super::message_view::MessageView;
 use crate::openapi::{OriginProblem, QueryProblems, VisitorProblems};
 use crate::problems::{conversation_not_found, run_query};
 use crate::state::AppState;
-use crate::visitor_auth::VisitorAuth;
+use crate::widget::visitor_auth::VisitorAuth;
 
 const DEFAULT_PAGE_SIZE: u16 = 50;
 const PAGE_MAX: u16 = 200;

@@ -14,7 +14,7 @@ use super::show_post_chat::PostChatOptions;
 use crate::openapi::{OriginProblem, RatingProblems, VisitorProblems};
 use crate::problems::run_query;
 use crate::state::AppState;
-use crate::visitor_auth::VisitorAuth;
+use crate::widget::visitor_auth::VisitorAuth;
 
 /// The customer's response to "Was this chat helpful?"
 #[derive(Deserialize, Validate, ToSchema)]

@@ -13,7 +13,7 @@ use validator::Validate;
 use crate::openapi::{OriginProblem, TranscriptProblems, VisitorProblems};
 use crate::problems::run_query;
 use crate::state::AppState;
-use crate::visitor_auth::VisitorAuth;
+use crate::widget::visitor_auth::VisitorAuth;
 
 /// The email address to send a transcript to.
 #[derive(Deserialize, Serialize, Validate, ToSchema)]

@@ -10,10 +10,10 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use super::message_view::MessageView;
+use crate::intake::store_message::{Draft, Sender, StoredMessage, send};
 use crate::openapi::{MessageProblems, OriginProblem, VisitorProblems};
 use crate::state::AppState;
-use crate::store_message::{Draft, Sender, StoredMessage, send};
-use crate::visitor_auth::VisitorAuth;
+use crate::widget::visitor_auth::VisitorAuth;
 
 /// A message to add to an existing chat.
 #[derive(Deserialize, Validate, ToSchema)]

@@ -14,7 +14,7 @@ use utoipa::ToSchema;
 use crate::openapi::{OriginProblem, QueryProblems, VisitorProblems};
 use crate::problems::{conversation_not_found, run_query};
 use crate::state::AppState;
-use crate::visitor_auth::VisitorAuth;
+use crate::widget::visitor_auth::VisitorAuth;
 
 /// The customer's contact details, as entered. `name` and `email` are null while replies go only by text.
 /// In a chat that began with a text or call, `name` is a placeholder.

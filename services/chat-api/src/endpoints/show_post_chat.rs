@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 use crate::openapi::{OriginProblem, QueryProblems, VisitorProblems};
 use crate::problems::{conversation_not_found, run_query};
 use crate::state::AppState;
-use crate::visitor_auth::VisitorAuth;
+use crate::widget::visitor_auth::VisitorAuth;
 
 /// The rating and transcript options available after the business replies. Fetch them again when the chat
 /// closes.

@@ -10,7 +10,7 @@ use deskbell_http::{ClientIp, Problem};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::business_hours::BusinessHours;
+use crate::background::business_hours::BusinessHours;
 use crate::openapi::{OriginProblem, StorageProblem};
 use crate::problems::run_query;
 use crate::state::AppState;

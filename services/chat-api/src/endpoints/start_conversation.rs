@@ -23,13 +23,13 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use super::message_view::MessageView;
-use crate::field_errors::FieldErrors;
-use crate::first_message::{FirstMessage, create_conversation};
+use crate::endpoints::field_errors::FieldErrors;
+use crate::intake::first_message::{FirstMessage, create_conversation};
+use crate::intake::store_message::StoredMessage;
+use crate::intake::urgent_chat_limits::Source;
 use crate::openapi::{MessageProblems, OriginProblem};
 use crate::state::AppState;
-use crate::store_message::StoredMessage;
-use crate::urgent_chat_limits::Source;
-use crate::verified_customer;
+use crate::widget::verified_customer;
 
 /// The first message and optional customer details. Invalid details don't cause the message to be rejected:
 /// `name`, `email`, and `phone` are stored as text up to their length limits, and an invalid `page_url` or

@@ -22,11 +22,11 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use self::files::FormFiles;
-use crate::first_message::{FirstMessage, create_conversation};
+use crate::intake::first_message::{FirstMessage, create_conversation};
+use crate::intake::urgent_chat_limits::Source;
 use crate::openapi::FormProblems;
 use crate::problems::run_query;
 use crate::state::AppState;
-use crate::urgent_chat_limits::Source;
 
 /// The submission is saved.
 #[derive(Serialize, ToSchema)]

@@ -12,7 +12,7 @@ use deskbell_http::{ClientIp, Problem};
 use crate::openapi::FileProblems;
 use crate::problems::run_query;
 use crate::state::AppState;
-use crate::visitor_auth::VisitorAuth;
+use crate::widget::visitor_auth::VisitorAuth;
 
 /// Upload a file
 ///

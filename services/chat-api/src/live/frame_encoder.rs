@@ -6,7 +6,7 @@ use deskbell_live::{ConversationState, Frame, FrameEncoder, RoomEvent};
 use deskbell_store::model::conversation::Message;
 
 use super::frames::ServerFrame;
-use crate::business_hours::BusinessHours;
+use crate::background::business_hours::BusinessHours;
 
 pub(super) fn visitor_encoder(hours: BusinessHours, addresses: FileUrlSigner) -> Box<FrameEncoder> {
     Box::new(move |_, event| match event {

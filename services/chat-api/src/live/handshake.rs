@@ -8,7 +8,7 @@ use tokio::net::TcpStream;
 use super::frame_encoder::state_frame;
 use super::frames::{ClientFrame, ServerFrame};
 use super::session::{Session, SessionContext, problem_frame};
-use crate::business_hours::BusinessHours;
+use crate::background::business_hours::BusinessHours;
 use crate::problems::run_query;
 
 /// A connection that ended before the handshake completed.

@@ -19,9 +19,9 @@ use tokio::time::Instant;
 
 use super::frames::{ClientFrame, ServerFrame};
 use super::handshake::perform_handshake;
+use crate::intake::store_message::{Draft, Sender, StoredMessage, send};
 use crate::problems::{run_query, store_problem};
 use crate::state::AppState;
-use crate::store_message::{Draft, Sender, StoredMessage, send};
 
 /// Minimum interval between forwarded typing indicators.
 const TYPING_INTERVAL: Duration = Duration::from_secs(3);

@@ -8,7 +8,7 @@ use deskbell_live::Rooms;
 use deskbell_runtime::CancellationToken;
 use tokio::time::MissedTickBehavior;
 
-use crate::settings_watch::SettingsWatch;
+use crate::background::settings_watch::SettingsWatch;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 

@@ -15,7 +15,7 @@ use flate2::write::GzEncoder;
 use serde_json::json;
 
 use crate::state::AppState;
-use crate::static_files::{FILES, allow_cross_origin};
+use crate::widget::static_files::{FILES, allow_cross_origin};
 
 /// Short, because the loader's URL never changes.
 const CACHE_POLICY: &str = "public, max-age=300";

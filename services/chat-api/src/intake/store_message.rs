@@ -22,10 +22,10 @@ use deskbell_store::model::conversation::{Conversation, Message};
 use deskbell_store::{AppendMessage, IngestError, IngestedMessage, PendingEvent};
 use tokio::time::timeout;
 
-use crate::outbox_events::{self, EventContext};
+use crate::intake::outbox_events::{self, EventContext};
+use crate::intake::urgent_chat_limits::Source;
 use crate::problems::{STORAGE_TIMEOUT, conversation_not_found, ingest_problem, run_query, storage_timeout};
 use crate::state::AppState;
-use crate::urgent_chat_limits::Source;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Sender {

@@ -10,7 +10,7 @@ use deskbell_domain::phone::tel_uri;
 use maud::Render as _;
 
 use crate::state::AppState;
-use crate::static_files::{FILES, PAGE_CSP};
+use crate::widget::static_files::{FILES, PAGE_CSP};
 
 /// The path of `PUBLIC_CHAT_URL`, without a trailing slash.
 #[derive(Clone)]

@@ -5,8 +5,8 @@ use actix_web::http::header::{self, ContentType};
 use actix_web::web::Data;
 use maud::{DOCTYPE, html};
 
-use crate::standalone_chat_page::BasePath;
-use crate::static_files::PAGE_CSP;
+use crate::widget::standalone_chat_page::BasePath;
+use crate::widget::static_files::PAGE_CSP;
 
 /// `PUBLIC_ADMIN_URL`.
 #[derive(Clone)]

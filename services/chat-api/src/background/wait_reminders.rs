@@ -13,7 +13,7 @@ use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::{Store, StoreResult};
 use tokio::sync::mpsc;
 
-use crate::outbox_events::wait_event;
+use crate::intake::outbox_events::wait_event;
 
 pub(crate) const SCHEDULE: Schedule = Schedule::every(Duration::from_secs(1)).starting_now();
 /// Maximum conversations per transaction. Each takes a dozen queries, and its customer can't write until all are done.

@@ -22,11 +22,11 @@ use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_store::Visitor;
 use deskbell_store::model::offline_reply::{InboundText, TextedChat};
 
-use crate::first_message::{FirstMessage, create_conversation};
+use crate::intake::first_message::{FirstMessage, create_conversation};
+use crate::intake::store_message::{IncomingMessage, StoredMessage, append};
+use crate::intake::urgent_chat_limits::Source;
 use crate::problems::run_query;
 use crate::state::AppState;
-use crate::store_message::{IncomingMessage, StoredMessage, append};
-use crate::urgent_chat_limits::Source;
 
 /// The queue is reread after each batch, so this is the most that a new text waits behind.
 const BATCH_SIZE: usize = 10;

@@ -12,11 +12,11 @@ use deskbell_events::v1::{Callback, ChatEvent};
 use deskbell_http::{Problem, RequestTrace};
 use deskbell_store::{StartConversation, Visitor};
 
-use crate::outbox_events::EventContext;
+use crate::intake::outbox_events::EventContext;
+use crate::intake::store_message::{StoredMessage, finish_write};
+use crate::intake::urgent_chat_limits::Source;
+use crate::intake::{outbox_events, urgent_chat_limits};
 use crate::state::AppState;
-use crate::store_message::{StoredMessage, finish_write};
-use crate::urgent_chat_limits::Source;
-use crate::{outbox_events, urgent_chat_limits};
 
 pub(crate) struct FirstMessage {
     pub(crate) client_message_id: ClientMessageId,
