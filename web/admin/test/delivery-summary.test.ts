@@ -1,6 +1,6 @@
 import type { Delivery } from "@deskbell/core/api/types.ts";
 import { expect, test } from "vitest";
-import { summarizeNotices } from "../src/features/inbox/chat/notice-summary.ts";
+import { summarizeNotices } from "../src/features/inbox/chat/timeline/notice-summary.ts";
 
 /** Each argument is "name step [provider]", such as "Sam delivered" or "Ana sent mail". */
 function summarize(...notices: string[]): string {

@@ -10,7 +10,7 @@ import {
 } from "@deskbell/core/time/format.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { describeDeliveryOutcome } from "../src/features/inbox/chat/delivery-outcome.ts";
+import { describeDeliveryOutcome } from "../src/features/inbox/chat/timeline/delivery-outcome.ts";
 
 test("only HTTP and HTTPS URLs become links", () => {
   expect(safeHttpUrl("https://a.example/x?y=1")).toBe("https://a.example/x?y=1");

@@ -1,8 +1,8 @@
 import type { Delivery, Message, TimelineEntry } from "@deskbell/core/api/types.ts";
 import { toPending } from "@deskbell/core/live/outbox.ts";
 import { expect, test } from "vitest";
-import { foldUpdates } from "../src/features/inbox/chat/fold-updates.ts";
-import { buildTimelineItems } from "../src/features/inbox/chat/timeline-items.ts";
+import { foldUpdates } from "../src/features/inbox/chat/timeline/fold-updates.ts";
+import { buildTimelineItems } from "../src/features/inbox/chat/timeline/timeline-items.ts";
 
 const at = (hour: number, day = 2) => new Date(2026, 2, day, hour).toISOString();
 

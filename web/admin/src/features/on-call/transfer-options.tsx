@@ -7,7 +7,7 @@ import { useMe } from "../../app/session.ts";
 import { updateConversation } from "../../live/cache-updates.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { toast, toastError } from "../../ui/toast.tsx";
-import styles from "../inbox/chat/customer-details.module.css";
+import styles from "../inbox/chat/details/customer-details.module.css";
 import { routingQuery } from "./queries.ts";
 import type { Group } from "./shifts.ts";
 

@@ -21,16 +21,16 @@ import { toast, toastChunkLoadError } from "../../../ui/toast.tsx";
 import { type DraftKind, useDraft, useDraftKind } from "../drafts.ts";
 import { FileOverlays } from "../files/file-overlays.tsx";
 import { type ChatActions, useChatActions } from "../use-chat-actions.ts";
-import { CallPrompt } from "./call-prompt.tsx";
+import { CallPrompt } from "./banners/call-prompt.tsx";
+import { ClaimPrompt } from "./banners/claim-prompt.tsx";
 import styles from "./chat.module.css";
-import { ClaimPrompt } from "./claim-prompt.tsx";
-import { Composer } from "./composer.tsx";
-import { CustomerDetails } from "./customer-details.tsx";
-import { ChatHeader } from "./header.tsx";
-import type { ChatDialogName } from "./lazy-dialogs.tsx";
-import { Messages } from "./messages.tsx";
+import { Composer } from "./composer/composer.tsx";
+import { CustomerDetails } from "./details/customer-details.tsx";
+import type { ChatDialogName } from "./dialogs/lazy-dialogs.tsx";
+import { ChatHeader } from "./header/header.tsx";
+import { Messages } from "./timeline/messages.tsx";
 
-const ChatDialogs = lazy(lazyImport(() => import("./lazy-dialogs.tsx")));
+const ChatDialogs = lazy(lazyImport(() => import("./dialogs/lazy-dialogs.tsx")));
 
 export function ChatPage() {
   const { id } = useParams({ from: "/shell/inbox/$id" });
