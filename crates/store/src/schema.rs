@@ -30,7 +30,8 @@ diesel::table! {
 
 diesel::table! {
     use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
-    inbox (consumer, event_id) {
+    #[sql_name = "inbox"]
+    consumed_events (consumer, event_id) {
         consumer -> Text,
         event_id -> Id,
         received_at -> Instant,
@@ -233,7 +234,8 @@ diesel::table! {
 
 diesel::table! {
     use crate::sql::{Bool, Id, Instant, Nullable, Text};
-    sms_answers (sid) {
+    #[sql_name = "sms_answers"]
+    staff_texts (sid) {
         sid -> Text,
         recipient_id -> Id,
         body -> Text,
@@ -276,7 +278,8 @@ diesel::table! {
 
 diesel::table! {
     use crate::sql::{BigInt, Id, Instant};
-    emergencies (message_id, network) {
+    #[sql_name = "emergencies"]
+    urgent_marks (message_id, network) {
         message_id -> Id,
         network -> BigInt,
         raised_at -> Instant,
@@ -295,15 +298,15 @@ diesel::joinable!(messages -> conversations (conversation_id));
 diesel::joinable!(attempts -> deliveries (delivery_id));
 diesel::joinable!(sessions -> users (user_id));
 diesel::allow_tables_to_appear_in_same_query! {
-    conversations, messages, notes, visitor_presence, outbox, inbox, dead_letters, settings, recipients,
+    conversations, messages, notes, visitor_presence, outbox, consumed_events, dead_letters, settings, recipients,
     deliveries, attempts, links, sender_budgets, users, sessions, opened_chats, link_chats, audit,
-    installations, setup_codes, invitations, totp, recovery_codes, passkeys, passkey_challenges, customer_reach,
+    installations, setup_codes, invitations, totp, recovery_codes, passkeys, passkey_challenges, customer_contacts,
 }
 
 diesel::allow_tables_to_appear_in_same_query!(recipients, push_devices);
 diesel::allow_tables_to_appear_in_same_query!(deliveries, push_devices);
 diesel::allow_tables_to_appear_in_same_query!(sessions, push_devices);
-diesel::allow_tables_to_appear_in_same_query!(recipients, absences);
+diesel::allow_tables_to_appear_in_same_query!(recipients, time_off);
 diesel::allow_tables_to_appear_in_same_query!(conversations, conversation_extras);
 diesel::allow_tables_to_appear_in_same_query!(conversations, chat_calls);
 diesel::allow_tables_to_appear_in_same_query!(conversations, chat_handling);

@@ -81,7 +81,7 @@ pub async fn consume_batch(
 }
 
 pub async fn acknowledge(batch: Vec<ReceivedEvent>) {
-    // If the session is gone the broker redelivers, and the inbox deduplicates.
+    // If the session is gone the broker redelivers, and `consumed_events` deduplicates.
     let _ack_result = join_all(batch.into_iter().map(ReceivedEvent::ack)).await;
 }
 

@@ -1,4 +1,4 @@
-//! The outbox, the inbox and dead letters. An event is published again until a consumer has recorded it.
+//! The outbox, consumed events, and dead letters. An event is published again until a consumer has recorded it.
 
 use std::time::Duration;
 
@@ -36,12 +36,12 @@ methods! {
     pub read dead_letter(id: DeadLetterId) -> Option<DeadLetter>;
     pub read event_name(id: EventId) -> Option<String>;
     purge purge_recorded(before: Timestamp) -> usize;
-    purge purge_inbox(before: Timestamp) -> usize;
+    purge purge_consumed(before: Timestamp) -> usize;
 }
 
 impl Store {
-    /// Deletes recorded events older than `before`, and inbox rows older than `inbox_before`.
-    pub async fn purge_events(&self, before: Timestamp, inbox_before: Timestamp) -> StoreResult<usize> {
-        Ok(self.purge_recorded(before).await? + self.purge_inbox(inbox_before).await?)
+    /// Deletes recorded events older than `before`, and `consumed_events` rows older than `consumed_before`.
+    pub async fn purge_events(&self, before: Timestamp, consumed_before: Timestamp) -> StoreResult<usize> {
+        Ok(self.purge_recorded(before).await? + self.purge_consumed(consumed_before).await?)
     }
 }

@@ -21,7 +21,7 @@ use super::delivery::Attempt;
 use super::event::OutboxEvent;
 use crate::ingest::{ConversationState, StartConversation};
 use crate::schema::{
-    attempts, conversations, deliveries, emergencies, inbox, link_chats, links, messages, outbox,
+    attempts, consumed_events, conversations, deliveries, link_chats, links, messages, outbox, urgent_marks,
     visitor_presence,
 };
 use crate::sql::SqlJson;
@@ -30,8 +30,10 @@ use crate::sql::SqlJson;
 pub(crate) type Parameter<'a> = Box<dyn QueryFragment<Pg> + Send + Sync + 'a>;
 
 pub(crate) trait BulkRow: Sized {
-    const TABLE: &str;
     const COLUMNS: &[&str];
+
+    /// Renders as the table's stored name.
+    fn table() -> Parameter<'static>;
 
     /// One array for each of the columns.
     fn arrays(rows: &[Self]) -> Vec<Parameter<'_>>;
@@ -46,8 +48,11 @@ macro_rules! row {
         }
 
         impl $(<$life>)? BulkRow for $row $(<$life>)? {
-            const TABLE: &'static str = stringify!($table);
             const COLUMNS: &'static [&'static str] = &[$(<$table::$name as Column>::NAME),+];
+
+            fn table() -> Parameter<'static> {
+                Box::new($table::table)
+            }
 
             fn arrays(rows: &[Self]) -> Vec<Parameter<'_>> {
                 vec![$({
@@ -195,7 +200,7 @@ impl<'a> OutboxInsert<'a> {
 
 row! {
     #[derive(Insertable)]
-    InboxInsert<'a> in inbox {
+    ConsumedEventInsert<'a> in consumed_events {
         consumer: &'a str,
         event_id: EventId,
         received_at: Timestamp,
@@ -212,7 +217,7 @@ row! {
 
 row! {
     #[derive(Insertable)]
-    UrgentMarkInsert in emergencies {
+    UrgentMarkInsert in urgent_marks {
         message_id: MessageId,
         network: i64,
         raised_at: Timestamp,

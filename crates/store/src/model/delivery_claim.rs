@@ -8,7 +8,7 @@ use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{AttemptId, ConversationId, EventId, Timestamp};
 
-/// The notifier's consumer name in the inbox table.
+/// The notifier's consumer name in `consumed_events`.
 pub const NOTIFIER: &str = "sms-notifier";
 
 pub type PlanEvent<'a> =

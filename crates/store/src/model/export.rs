@@ -10,7 +10,7 @@ use super::chat_call::ChatCall;
 use super::conversation::{Conversation, FollowUp, Message};
 use super::integration::ConversationExtras;
 use super::note::Note;
-use crate::schema::{chat_numbers, customer_reach};
+use crate::schema::{chat_numbers, customer_contacts};
 
 /// A conversation with all its related data.
 #[derive(Clone, Debug)]
@@ -55,7 +55,7 @@ pub enum ChatSelection<'a> {
 /// Where a chat's offline replies go, which also routes incoming texts to it, and the customer's consent.
 /// The field names are part of the export format.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Queryable, Selectable, Insertable, Serialize, Deserialize)]
-#[diesel(table_name = customer_reach, treat_none_as_default_value = false)]
+#[diesel(table_name = customer_contacts, treat_none_as_default_value = false)]
 #[serde(default)]
 pub struct ContactRecord {
     pub phone: Option<String>,

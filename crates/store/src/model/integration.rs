@@ -6,7 +6,7 @@ use deskbell_domain::{ApiTokenId, ConversationId, OutboundJobId, Timestamp, User
 use diesel::prelude::*;
 
 use super::settings_and_audit::AuditEntry;
-use crate::schema::{api_tokens, conversation_extras, outgoing};
+use crate::schema::{api_tokens, conversation_extras, outbound_jobs};
 
 /// Optional data that most conversations don't have.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Queryable, Selectable)]
@@ -65,7 +65,7 @@ pub type EditWebhook<'a> = dyn Fn(&mut Webhook) -> AuditEntry + Send + Sync + 'a
 
 /// A queued webhook request or transcript email.
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
-#[diesel(table_name = outgoing)]
+#[diesel(table_name = outbound_jobs)]
 pub struct OutboundJob {
     pub id: OutboundJobId,
     /// `None` for a transcript.

@@ -15,11 +15,11 @@ use deskbell_domain::{ClientMessageId, Clock, ConversationId, DeliveryId, Recipi
 use diesel::prelude::*;
 
 use super::conversation::Conversation;
-use crate::schema::{customer_reach, customer_texts};
+use crate::schema::{customer_contacts, customer_texts};
 
 /// The columns are explained in `schema/offline_replies.rs`.
 #[derive(Clone, Debug, Queryable, Selectable)]
-#[diesel(table_name = customer_reach)]
+#[diesel(table_name = customer_contacts)]
 pub(crate) struct OfflineReplyRow {
     pub(crate) conversation_id: ConversationId,
     pub(crate) planned_seq: i64,

@@ -10,7 +10,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use super::settings_and_audit::AuditEntry;
-use crate::schema::{absences, push_devices, recipients};
+use crate::schema::{push_devices, recipients, time_off};
 use crate::sql::SqlJson;
 
 #[derive(Clone, Debug, Queryable, Selectable)]
@@ -47,7 +47,7 @@ fn has_device() -> _ {
 
 #[diesel::dsl::auto_type]
 fn has_absences() -> _ {
-    diesel::dsl::exists(absences::table.filter(absences::recipient_id.eq(recipients::id)))
+    diesel::dsl::exists(time_off::table.filter(time_off::recipient_id.eq(recipients::id)))
 }
 
 /// Skips notice types that this release does not know.

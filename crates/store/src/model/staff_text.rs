@@ -11,7 +11,7 @@ use diesel::prelude::*;
 use super::conversation::{Assignee, Conversation, Message};
 use super::event::OutboxEvent;
 use super::settings_and_audit::AuditEntry;
-use crate::schema::sms_answers;
+use crate::schema::staff_texts;
 
 #[derive(Clone, Debug)]
 pub struct InboundSms<'a> {
@@ -31,7 +31,7 @@ pub struct InboundSms<'a> {
 
 /// A recipient's SMS that is not settled yet.
 #[derive(Clone, Debug, Queryable, Selectable)]
-#[diesel(table_name = sms_answers)]
+#[diesel(table_name = staff_texts)]
 pub(crate) struct StaffTextRow {
     pub(crate) sid: String,
     pub(crate) recipient_id: RecipientId,

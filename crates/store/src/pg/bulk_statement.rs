@@ -29,16 +29,16 @@ impl<'a> Statement<'a> {
 
     /// `INSERT INTO table (a, b) SELECT * FROM unnest($1, $2) AS given (a, b)`
     pub(crate) fn insert<R: BulkRow>(self, rows: &'a [R]) -> Self {
-        let insert = format!("INSERT INTO {} ({}) SELECT *", R::TABLE, R::COLUMNS.join(", "));
-        self.sql(&insert).with_rows(R::COLUMNS, R::arrays(rows))
+        let columns = format!(" ({}) SELECT *", R::COLUMNS.join(", "));
+        self.sql("INSERT INTO ").bind(R::table()).sql(&columns).with_rows(R::COLUMNS, R::arrays(rows))
     }
 
     /// `UPDATE table AS stored SET a = given.a FROM unnest($1, $2) AS given (id, a) WHERE stored.id = given.id`
     pub(crate) fn update<R: BulkRow>(self, rows: &'a [R]) -> Self {
         let changed = R::COLUMNS.iter().filter(|name| **name != "id");
         let set: Vec<_> = changed.map(|name| format!("{name} = given.{name}")).collect();
-        let update = format!("UPDATE {} AS stored SET {}", R::TABLE, set.join(", "));
-        self.sql(&update).with_rows(R::COLUMNS, R::arrays(rows)).sql(" WHERE stored.id = given.id")
+        let update = self.sql("UPDATE ").bind(R::table()).sql(" AS stored SET ").sql(&set.join(", "));
+        update.with_rows(R::COLUMNS, R::arrays(rows)).sql(" WHERE stored.id = given.id")
     }
 
     fn with_rows(mut self, columns: &[&str], arrays: Vec<Parameter<'a>>) -> Self {

@@ -9,7 +9,7 @@ use deskbell_domain::{AttemptId, ConversationId, EventId, Timestamp};
 use diesel::QueryResult;
 
 use super::business::settings;
-use super::events::{self, insert_inbox};
+use super::events::{self, insert_consumed};
 use super::integrations::{enqueue, webhooks};
 use super::notices::enqueue::{enqueue, insert_deliveries, planning_context};
 use super::notices::transitions::write_deliveries;
@@ -56,7 +56,7 @@ pub(crate) async fn record_and_claim(
         let (budget, new_events, due, stored, people, listeners) = run_all!(
             conn,
             budgets::budget(conn, request.sender),
-            insert_inbox(conn, consumer, events, request.now),
+            insert_consumed(conn, consumer, events, request.now),
             lock_due::notices(conn, request),
             settings::settings(conn),
             recipients::recipients(conn),
@@ -162,7 +162,7 @@ pub(crate) async fn record_events(
     in_transaction!(conn, async |conn| {
         let (inserted, stored, people, listeners) = run_all!(
             conn,
-            events::insert_inbox(conn, consumer, events, now),
+            events::insert_consumed(conn, consumer, events, now),
             settings::settings(conn),
             recipients::recipients(conn),
             webhooks::listeners(conn),

@@ -1,4 +1,4 @@
-//! Events: outbox, inbox, dead letters.
+//! The outbox, consumed events, and dead letters.
 
 use std::collections::HashSet;
 use std::time::Duration;
@@ -12,17 +12,17 @@ use diesel::prelude::*;
 use diesel::result::{DatabaseErrorKind, Error};
 
 use super::{Conn, PipelinedConn, audit};
-use crate::model::bulk_rows::{InboxInsert, OutboxInsert};
+use crate::model::bulk_rows::{ConsumedEventInsert, OutboxInsert};
 use crate::model::event::{DeadLetter, OutboxEvent};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{dead_letters, deliveries, inbox, outbox};
+use crate::schema::{consumed_events, dead_letters, deliveries, outbox};
 use crate::statement_cache::Prepared;
 
 pub(crate) use super::mark_published;
 
 /// Returns the events that were new, in the given order.
-pub(crate) async fn insert_inbox(
+pub(crate) async fn insert_consumed(
     conn: &mut impl PipelinedConn,
     consumer: &str,
     events: &[EventId],
@@ -31,9 +31,12 @@ pub(crate) async fn insert_inbox(
     let mut keys = events.to_vec();
     keys.sort_unstable();
     keys.dedup();
-    let rows: Vec<_> =
-        keys.into_iter().map(|event_id| InboxInsert { consumer, event_id, received_at: now }).collect();
-    let inserted: Vec<EventId> = insert_rows!(conn, inbox::table, rows, inbox::event_id as EventId)?;
+    let rows: Vec<_> = keys
+        .into_iter()
+        .map(|event_id| ConsumedEventInsert { consumer, event_id, received_at: now })
+        .collect();
+    let inserted: Vec<EventId> =
+        insert_rows!(conn, consumed_events::table, rows, consumed_events::event_id as EventId)?;
     let mut inserted: HashSet<EventId> = inserted.into_iter().collect();
     Ok(events.iter().copied().filter(|event| inserted.remove(event)).collect())
 }
@@ -56,7 +59,7 @@ pub(crate) async fn add_dead_letter(
             .execute(conn)
             .await?;
         if let Some(event_id) = message.event_id {
-            insert_inbox(conn, consumer, &[event_id], message.received_at).await?;
+            insert_consumed(conn, consumer, &[event_id], message.received_at).await?;
         }
         Ok(())
     })
@@ -74,7 +77,7 @@ pub(crate) async fn dead_letters(conn: &mut Conn, limit: i64) -> QueryResult<Vec
         .await
 }
 
-/// Re-queues a dead letter and deletes its inbox row, so that it counts as new.
+/// Re-queues a dead letter and deletes its `consumed_events` row, so that it counts as new.
 pub(crate) async fn requeue(
     conn: &mut Conn,
     message: &DeadLetter,
@@ -89,7 +92,9 @@ pub(crate) async fn requeue(
     if marked == 0 {
         return Ok(false);
     }
-    diesel::delete(inbox::table.filter(inbox::event_id.eq(event.id))).execute(conn).await?;
+    diesel::delete(consumed_events::table.filter(consumed_events::event_id.eq(event.id)))
+        .execute(conn)
+        .await?;
     diesel::delete(outbox::table.filter(outbox::id.eq(event.id))).execute(conn).await?;
     insert_outbox(conn, event, now, now).await?;
     Ok(true)
@@ -130,7 +135,9 @@ pub(crate) async fn write_unaudited_event(
 
 pub(crate) async fn reclaim(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
-        let recorded = inbox::table.filter(inbox::event_id.eq(outbox::id)).select(inbox::event_id);
+        let recorded = consumed_events::table
+            .filter(consumed_events::event_id.eq(outbox::id))
+            .select(consumed_events::event_id);
         diesel::update(outbox::table.filter(not(diesel::dsl::exists(recorded))))
             .set((outbox::published_at.eq(None::<Timestamp>), outbox::lease_until.eq(now)))
             .execute(conn)
@@ -165,7 +172,9 @@ pub(crate) async fn republish_unrecorded(
     min_delay: Duration,
     now: Timestamp,
 ) -> QueryResult<usize> {
-    let recorded = inbox::table.filter(inbox::event_id.eq(outbox::id)).select(inbox::event_id);
+    let recorded = consumed_events::table
+        .filter(consumed_events::event_id.eq(outbox::id))
+        .select(consumed_events::event_id);
     let is_ahead = outbox::published_at.gt(now.plus(CLOCK_SKEW_MAX));
     let candidates: Vec<(EventId, Timestamp, Option<Timestamp>)> = outbox::table
         .filter(outbox::published_at.lt(now.minus(min_delay)).or(is_ahead))
@@ -196,7 +205,9 @@ pub(crate) async fn republish_unrecorded(
 
 /// Creation time of the oldest unrecorded event, if that is before `before`.
 pub(crate) async fn oldest_unrecorded(conn: &mut Conn, before: Timestamp) -> QueryResult<Option<Timestamp>> {
-    let recorded = inbox::table.filter(inbox::event_id.eq(outbox::id)).select(inbox::event_id);
+    let recorded = consumed_events::table
+        .filter(consumed_events::event_id.eq(outbox::id))
+        .select(consumed_events::event_id);
     outbox::table
         .filter(outbox::created_at.lt(before))
         .filter(not(diesel::dsl::exists(recorded)))
@@ -207,16 +218,18 @@ pub(crate) async fn oldest_unrecorded(conn: &mut Conn, before: Timestamp) -> Que
 
 /// Deletes a batch of published events that were recorded.
 pub(crate) async fn purge_recorded(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    let recorded = inbox::table.filter(inbox::event_id.eq(outbox::id)).select(inbox::event_id);
+    let recorded = consumed_events::table
+        .filter(consumed_events::event_id.eq(outbox::id))
+        .select(consumed_events::event_id);
     let is_done = outbox::published_at.lt(before).and(diesel::dsl::exists(recorded));
     purge_batch!(conn, outbox::id as EventId, is_done)
 }
 
-/// Deletes a batch of inbox rows whose events can no longer be redelivered.
-pub(crate) async fn purge_inbox(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    let pending = outbox::table.filter(outbox::id.eq(inbox::event_id)).select(outbox::id);
-    let is_expired = inbox::received_at.lt(before).and(not(diesel::dsl::exists(pending)));
-    purge_batch!(conn, inbox::event_id as EventId, is_expired)
+/// Deletes a batch of `consumed_events` rows whose events can no longer be redelivered.
+pub(crate) async fn purge_consumed(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+    let pending = outbox::table.filter(outbox::id.eq(consumed_events::event_id)).select(outbox::id);
+    let is_expired = consumed_events::received_at.lt(before).and(not(diesel::dsl::exists(pending)));
+    purge_batch!(conn, consumed_events::event_id as EventId, is_expired)
 }
 
 pub(crate) async fn event_name(conn: &mut Conn, id: EventId) -> QueryResult<Option<String>> {

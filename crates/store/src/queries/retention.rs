@@ -8,8 +8,8 @@ use super::Conn;
 use super::search_index::BATCH_BYTES_MAX;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{
-    audit, conversations, dead_letters, deliveries, follow_ups, link_chats, links, opened_chats, outgoing,
-    visitor_keys, visitor_presence,
+    audit, conversations, dead_letters, deliveries, follow_ups, link_chats, links, opened_chats,
+    outbound_jobs, visitor_keys, visitor_presence,
 };
 use crate::sql::BigInt;
 
@@ -58,7 +58,7 @@ pub(crate) async fn purge_conversations(conn: &mut Conn, before: Timestamp) -> Q
 pub(crate) async fn purge_dependent_rows(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<()> {
     let notices = deliveries::table.filter(deliveries::conversation_id.eq_any(ids.clone()));
     diesel::delete(notices).execute(conn).await?;
-    let jobs = outgoing::table.filter(outgoing::conversation_id.eq_any(ids.clone()));
+    let jobs = outbound_jobs::table.filter(outbound_jobs::conversation_id.eq_any(ids.clone()));
     diesel::delete(jobs).execute(conn).await?;
     let opened = links::table.filter(links::conversation_id.eq_any(ids.clone()));
     diesel::delete(opened).execute(conn).await?;

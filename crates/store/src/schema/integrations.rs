@@ -1,6 +1,7 @@
 diesel::table! {
     use crate::sql::{Id, Instant, Json, Nullable, Text};
-    hooks (id) {
+    #[sql_name = "hooks"]
+    webhooks (id) {
         id -> Id,
         url -> Text,
         events -> Text,
@@ -15,7 +16,8 @@ diesel::table! {
 
 diesel::table! {
     use crate::sql::{Id, Instant, Integer, Nullable, Text};
-    outgoing (id) {
+    #[sql_name = "outgoing"]
+    outbound_jobs (id) {
         id -> Id,
         hook_id -> Nullable<Id>,
         address -> Nullable<Text>,

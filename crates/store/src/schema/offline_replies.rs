@@ -3,7 +3,8 @@
 diesel::table! {
     use crate::sql::{BigInt, Bool, Id, Instant, Integer, Nullable, Text};
 
-    customer_reach (conversation_id) {
+    #[sql_name = "customer_reach"]
+    customer_contacts (conversation_id) {
         conversation_id -> Id,
         /// The last reply that has a delivery, or needs none.
         #[sql_name = "told_seq"]
@@ -99,7 +100,8 @@ diesel::table! {
 diesel::table! {
     use crate::sql::{Instant, Nullable, Text};
 
-    silenced (address) {
+    #[sql_name = "silenced"]
+    opt_outs (address) {
         address -> Text,
         reason -> Nullable<Text>,
         since -> Instant,
@@ -115,4 +117,4 @@ diesel::table! {
     }
 }
 
-diesel::allow_tables_to_appear_in_same_query!(customer_reach, visitor_keys);
+diesel::allow_tables_to_appear_in_same_query!(customer_contacts, visitor_keys);

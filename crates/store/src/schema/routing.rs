@@ -1,6 +1,7 @@
 diesel::table! {
     use crate::sql::{Id, Instant, Nullable};
-    absences (id) {
+    #[sql_name = "absences"]
+    time_off (id) {
         id -> Id,
         recipient_id -> Id,
         from_at -> Instant,
@@ -13,7 +14,8 @@ diesel::table! {
 
 diesel::table! {
     use crate::sql::{Id, Instant, Nullable};
-    duties (group_id) {
+    #[sql_name = "duties"]
+    shifts (group_id) {
         group_id -> Id,
         recipient_id -> Nullable<Id>,
         until_at -> Instant,
@@ -22,7 +24,8 @@ diesel::table! {
 
 diesel::table! {
     use crate::sql::{Bool, Id, Instant};
-    offers (conversation_id, user_id) {
+    #[sql_name = "offers"]
+    assignment_offers (conversation_id, user_id) {
         conversation_id -> Id,
         user_id -> Id,
         offered_at -> Instant,

@@ -144,7 +144,7 @@ fn declared() -> Columns {
     let mut sql_name = None;
     for line in SCHEMA.lines().map(str::trim) {
         if let Some((name, _)) = line.strip_suffix(") {").and_then(|line| line.split_once(" (")) {
-            table = Some(name).filter(|name| *name != MIGRATIONS_TABLE);
+            table = sql_name.take().or(Some(name)).filter(|name| *name != MIGRATIONS_TABLE);
         } else if line.starts_with("#[sql_name") {
             sql_name = line.split('"').nth(1);
         } else if let (Some((column, declared)), Some(table)) = (line.split_once(" -> "), table) {

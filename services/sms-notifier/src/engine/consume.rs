@@ -1,4 +1,4 @@
-//! Turns events into deliveries, in the same transaction as their inbox entries.
+//! Turns events into deliveries, in the transaction that records them as consumed.
 
 use std::collections::HashMap;
 use std::sync::Once;

@@ -12,7 +12,7 @@ use diesel::prelude::*;
 use super::{Conn, audit, lifecycle};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{blocked_numbers, conversations, customer_reach, messages};
+use crate::schema::{blocked_numbers, conversations, customer_contacts, messages};
 
 const LIST_LIMIT: i64 = 5_000;
 
@@ -85,16 +85,16 @@ async fn remove(conn: &mut Conn, phone: &str, now: Timestamp) -> QueryResult<Vec
 }
 
 async fn originating_number(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<String>> {
-    let phone = started_by_text().filter(customer_reach::conversation_id.eq(id));
-    Ok(phone.select(customer_reach::phone).first(conn).await.optional()?.flatten())
+    let phone = started_by_text().filter(customer_contacts::conversation_id.eq(id));
+    Ok(phone.select(customer_contacts::phone).first(conn).await.optional()?.flatten())
 }
 
 /// In id order, the lock order for conversations.
 async fn chats_started_by(conn: &mut Conn, phone: &str) -> QueryResult<Vec<ConversationId>> {
     started_by_text()
-        .filter(customer_reach::phone.eq(phone))
-        .order(customer_reach::conversation_id)
-        .select(customer_reach::conversation_id)
+        .filter(customer_contacts::phone.eq(phone))
+        .order(customer_contacts::conversation_id)
+        .select(customer_contacts::conversation_id)
         .load(conn)
         .await
 }
@@ -103,15 +103,15 @@ async fn chats_started_by(conn: &mut Conn, phone: &str) -> QueryResult<Vec<Conve
 fn started_by_text() -> _ {
     let agent: Author = Author::Agent;
     let first_text = messages::table
-        .filter(messages::conversation_id.eq(customer_reach::conversation_id))
+        .filter(messages::conversation_id.eq(customer_contacts::conversation_id))
         .filter(messages::seq.eq(1i64).and(messages::privacy.is_not_null().or(messages::author.eq(agent))));
     // A call doesn't confirm its number, but records it with the caller's choice about texts. So do staff.
     let by_call: [TextConsent; 3] = [TextConsent::CallKey, TextConsent::CallDeclined, TextConsent::Staff];
-    let is_caller = customer_reach::consent_sentence
+    let is_caller = customer_contacts::consent_sentence
         .eq_any(by_call)
-        .and(customer_reach::consent_phone.eq(customer_reach::phone));
-    customer_reach::table
-        .filter(customer_reach::corrections.eq(0i32))
-        .filter(customer_reach::confirmed_at.is_not_null().or(is_caller))
+        .and(customer_contacts::consent_phone.eq(customer_contacts::phone));
+    customer_contacts::table
+        .filter(customer_contacts::corrections.eq(0i32))
+        .filter(customer_contacts::confirmed_at.is_not_null().or(is_caller))
         .filter(diesel::dsl::exists(first_text))
 }

@@ -12,7 +12,7 @@ use super::{Conn, Db, chat_extras};
 use crate::model::conversation::{Contact, Conversation};
 use crate::run_query::RunQueryDsl;
 use crate::schema::conversations::{self, dsl};
-use crate::schema::{conversation_extras, customer_reach, messages};
+use crate::schema::{conversation_extras, customer_contacts, messages};
 
 /// The latest other conversations with the same address, number or ID.
 ///
@@ -61,13 +61,15 @@ pub(crate) async fn related_conversations(
 pub(crate) async fn name_for_number(conn: &mut Conn, phone: &str) -> QueryResult<String> {
     let placeholder = sms_sender_name(phone);
     let by_phone = messages::table
-        .filter(messages::conversation_id.eq(dsl::id).and(messages::seq.gt(customer_reach::phone_since_seq)))
+        .filter(
+            messages::conversation_id.eq(dsl::id).and(messages::seq.gt(customer_contacts::phone_since_seq)),
+        )
         .filter(
             messages::privacy.is_not_null().or(messages::seq.eq(1).and(messages::author.eq(Author::Agent))),
         );
-    let name = customer_reach::table
-        .inner_join(conversations::table.on(dsl::id.eq(customer_reach::conversation_id)))
-        .filter(customer_reach::phone.eq(phone).and(diesel::dsl::exists(by_phone)))
+    let name = customer_contacts::table
+        .inner_join(conversations::table.on(dsl::id.eq(customer_contacts::conversation_id)))
+        .filter(customer_contacts::phone.eq(phone).and(diesel::dsl::exists(by_phone)))
         .filter(dsl::is_blocked.eq(false).and(dsl::name.ne(placeholder.clone())))
         .order(dsl::last_message_at.desc())
         .select(dsl::name.assume_not_null());

@@ -77,7 +77,7 @@ async fn erase_events(conn: &mut Conn, conversations: Vec<String>, now: Timestam
         query = query.or_filter(payload_contains!(id));
     }
     let erased: Vec<EventId> = query.returning(outbox::id).get_results(conn).await?;
-    events::insert_inbox(conn, NOTIFIER, &erased, now).await?;
+    events::insert_consumed(conn, NOTIFIER, &erased, now).await?;
     Ok(())
 }
 

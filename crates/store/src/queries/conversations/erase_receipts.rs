@@ -69,7 +69,7 @@ pub(super) async fn erase_events(conn: &mut Conn, labels: &[String], now: Timest
     let erased = receipts.iter().filter(|(_, payload)| mentions(&String::from_utf8_lossy(payload), labels));
     let erased: Vec<EventId> = erased.map(|(id, _)| *id).collect();
     diesel::delete(outbox::table.filter(outbox::id.eq_any(erased.clone()))).execute(conn).await?;
-    events::insert_inbox(conn, NOTIFIER, &erased, now).await.map(drop)
+    events::insert_consumed(conn, NOTIFIER, &erased, now).await.map(drop)
 }
 
 /// Unsent questions are only edited, because replies to other customers may depend on them.

@@ -10,7 +10,7 @@ use super::{Conn, PipelinedConn, commit_without_flush};
 use crate::model::bulk_rows::UrgentMarkInsert;
 use crate::model::conversation::NewUrgentMark;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{daily_secrets, emergencies};
+use crate::schema::{daily_secrets, urgent_marks};
 
 pub(crate) async fn daily_secret(
     conn: &mut Conn,
@@ -35,7 +35,7 @@ pub(crate) async fn purge_daily_secrets(conn: &mut Conn, now: Timestamp) -> Quer
 }
 
 pub(crate) async fn purge_urgent_marks(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    purge_batch!(conn, emergencies::message_id as MessageId, emergencies::raised_at.lt(before))
+    purge_batch!(conn, urgent_marks::message_id as MessageId, urgent_marks::raised_at.lt(before))
 }
 
 /// The message is committed next, which also flushes this transaction to disk.
@@ -72,7 +72,7 @@ pub(crate) async fn record_urgent_mark(
                 raised_at: *now,
             })
             .collect();
-        insert_rows!(conn, emergencies::table, rows, emergencies::message_id as MessageId)?;
+        insert_rows!(conn, urgent_marks::table, rows, urgent_marks::message_id as MessageId)?;
         Ok(usage)
     })
     .await
@@ -84,16 +84,16 @@ async fn latest(
     limit: i64,
 ) -> QueryResult<Vec<(NetworkHash, Timestamp)>> {
     let keys: Vec<i64> = keys.iter().map(|key| key.as_number()).collect();
-    let rows: Vec<(i64, Timestamp)> = emergencies::table
-        .filter(emergencies::network.eq_any(keys))
-        .order(emergencies::raised_at.desc())
+    let rows: Vec<(i64, Timestamp)> = urgent_marks::table
+        .filter(urgent_marks::network.eq_any(keys))
+        .order(urgent_marks::raised_at.desc())
         .limit(limit)
-        .select((emergencies::network, emergencies::raised_at))
+        .select((urgent_marks::network, urgent_marks::raised_at))
         .load(conn)
         .await?;
     Ok(rows.into_iter().map(|(key, at)| (NetworkHash::from_number(key), at)).collect())
 }
 
 pub(crate) async fn cancel_urgent_mark(conn: &mut Conn, message_id: MessageId) -> QueryResult<usize> {
-    diesel::delete(emergencies::table.filter(emergencies::message_id.eq(message_id))).execute(conn).await
+    diesel::delete(urgent_marks::table.filter(urgent_marks::message_id.eq(message_id))).execute(conn).await
 }

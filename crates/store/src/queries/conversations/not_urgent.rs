@@ -14,7 +14,7 @@ use super::{Conn, audit, conversation, handling, lifecycle, unanswered};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{chat_handling, customer_reach, messages};
+use crate::schema::{chat_handling, customer_contacts, messages};
 
 /// With this many urgent messages in one wait, it's no longer a guess.
 const GUESSES_MAX: u8 = 20;
@@ -61,9 +61,9 @@ pub(crate) async fn may_customer_correct(
         .select(Message::as_select())
         .load(conn)
         .await?;
-    let number_replaced_after: Option<i64> = customer_reach::table
+    let number_replaced_after: Option<i64> = customer_contacts::table
         .find(chat.id)
-        .select(customer_reach::phone_since_seq)
+        .select(customer_contacts::phone_since_seq)
         .first(conn)
         .await
         .optional()?;

@@ -8,7 +8,7 @@ use diesel::prelude::*;
 use super::Conn;
 use crate::model::offline_reply::OptOutReason;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{blocked_numbers, recipients, silenced};
+use crate::schema::{blocked_numbers, opt_outs, recipients};
 
 pub(crate) use super::conversations::blocking::add as import_blocked_number;
 
@@ -18,9 +18,9 @@ pub(crate) async fn opt_outs_after(
     conn: &mut Conn,
     after: &str,
 ) -> QueryResult<Vec<(String, Option<String>, Timestamp)>> {
-    silenced::table
-        .filter(silenced::address.gt(after))
-        .order(silenced::address)
+    opt_outs::table
+        .filter(opt_outs::address.gt(after))
+        .order(opt_outs::address)
         .limit(PAGE_SIZE)
         .load(conn)
         .await
@@ -46,10 +46,10 @@ pub(crate) async fn import_opt_out(
     reason: Option<OptOutReason>,
     at: Timestamp,
 ) -> QueryResult<usize> {
-    let values = (silenced::reason.eq(reason.map(OptOutReason::as_str)), silenced::since.eq(at));
-    let new = diesel::insert_into(silenced::table).values((silenced::address.eq(address), values));
+    let values = (opt_outs::reason.eq(reason.map(OptOutReason::as_str)), opt_outs::since.eq(at));
+    let new = diesel::insert_into(opt_outs::table).values((opt_outs::address.eq(address), values));
     new.on_conflict_do_nothing().execute(conn).await?;
-    diesel::update(silenced::table.find(address).filter(silenced::since.lt(at)))
+    diesel::update(opt_outs::table.find(address).filter(opt_outs::since.lt(at)))
         .set(values)
         .execute(conn)
         .await

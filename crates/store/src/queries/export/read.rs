@@ -16,7 +16,8 @@ use crate::model::export::{ChatNumber, ChatSelection, ContactRecord, FullConvers
 use crate::model::note::Note;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{
-    attempts, chat_numbers, conversations, customer_reach, deliveries, follow_ups, messages, notes, settings,
+    attempts, chat_numbers, conversations, customer_contacts, deliveries, follow_ups, messages, notes,
+    settings,
 };
 use crate::sql::{Integer, SqlJson};
 
@@ -103,9 +104,9 @@ async fn contacts(
     conn: &mut Conn,
     ids: Vec<ConversationId>,
 ) -> QueryResult<HashMap<ConversationId, ContactRecord>> {
-    let rows: Vec<(ConversationId, ContactRecord)> = customer_reach::table
-        .filter(customer_reach::conversation_id.eq_any(ids))
-        .select((customer_reach::conversation_id, ContactRecord::as_select()))
+    let rows: Vec<(ConversationId, ContactRecord)> = customer_contacts::table
+        .filter(customer_contacts::conversation_id.eq_any(ids))
+        .select((customer_contacts::conversation_id, ContactRecord::as_select()))
         .load(conn)
         .await?;
     Ok(rows.into_iter().filter(|(_, contact)| *contact != ContactRecord::default()).collect())

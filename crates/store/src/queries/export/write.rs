@@ -15,7 +15,7 @@ use crate::model::conversation::{Conversation, Message};
 use crate::model::export::FullConversation;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{
-    chat_numbers, conversation_extras as extras, conversations, customer_reach, follow_ups, messages,
+    chat_numbers, conversation_extras as extras, conversations, customer_contacts, follow_ups, messages,
     settings,
 };
 use crate::sql::SqlJson;
@@ -109,8 +109,9 @@ async fn insert_contact(conn: &mut Conn, chat: &FullConversation) -> QueryResult
     let Conversation { id, last_seq, .. } = chat.conversation;
     if let Some(contact) = &chat.contact {
         // Mark imported replies as sent so they aren't sent again.
-        let row = (customer_reach::conversation_id.eq(id), customer_reach::planned_seq.eq(last_seq), contact);
-        diesel::insert_into(customer_reach::table).values(row).execute(conn).await?;
+        let row =
+            (customer_contacts::conversation_id.eq(id), customer_contacts::planned_seq.eq(last_seq), contact);
+        diesel::insert_into(customer_contacts::table).values(row).execute(conn).await?;
     }
     for number in &chat.chat_numbers {
         let row = (chat_numbers::conversation_id.eq(id), number);

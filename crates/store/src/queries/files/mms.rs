@@ -13,7 +13,7 @@ use crate::model::conversation::Message;
 use crate::model::file::{FileMetadata, MmsFile};
 use crate::model::staff_text::InboundSms;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{customer_reach, files, messages};
+use crate::schema::{customer_contacts, files, messages};
 
 /// How long files are kept before they're attached to a chat.
 const UNATTACHED_TTL: Duration = Duration::from_secs(48 * 3_600);
@@ -102,8 +102,8 @@ pub(crate) async fn next_missed_mms(conn: &mut Conn) -> QueryResult<Option<(File
 pub(crate) async fn settle_missed_mms(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<usize> {
     // Has the automatic texts planned again, which tells a customer about their file.
     let is_from_customer = messages::table.find((id, seq)).filter(messages::author.eq(Author::Visitor));
-    diesel::update(customer_reach::table.find(id).filter(diesel::dsl::exists(is_from_customer)))
-        .set(customer_reach::has_new_text.eq(true))
+    diesel::update(customer_contacts::table.find(id).filter(diesel::dsl::exists(is_from_customer)))
+        .set(customer_contacts::has_new_text.eq(true))
         .execute(conn)
         .await?;
     let message_files = files::table.filter(files::conversation_id.eq(id).and(files::seq.eq(seq)));

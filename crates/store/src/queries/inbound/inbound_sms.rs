@@ -17,7 +17,7 @@ use crate::model::inbound_sms::{InboundSmsOutcome, SmsKeyword};
 use crate::model::offline_reply::OptOutReason;
 use crate::model::staff_text::InboundSms;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{inbound_sms, sms_answers};
+use crate::schema::{inbound_sms, staff_texts};
 
 pub(crate) async fn store_inbound_sms(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
     in_transaction!(conn, async |conn| Ok(receive(conn, sms, None).await? == InboundSmsOutcome::Stored)).await
@@ -138,16 +138,16 @@ async fn add_reply(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
     let has_other_media = sms.media.contains(&MmsPart::Unsupported);
     let files = if has_other_media { Attachments::default() } else { mms::attachments_for(sms) };
     mms::insert_pending(conn, sms, &files).await?;
-    let inserted = diesel::insert_into(sms_answers::table)
+    let inserted = diesel::insert_into(staff_texts::table)
         .values((
-            sms_answers::sid.eq(sms.sid),
-            sms_answers::recipient_id.eq(sender),
-            sms_answers::body.eq(sms.body),
-            sms_answers::has_picture.eq(has_other_media),
-            sms_answers::files.eq(files.to_json()),
-            sms_answers::received_at.eq(sms.received_at),
-            sms_answers::state.eq(StaffTextState::New),
-            sms_answers::chat_number.eq(chat_number),
+            staff_texts::sid.eq(sms.sid),
+            staff_texts::recipient_id.eq(sender),
+            staff_texts::body.eq(sms.body),
+            staff_texts::has_picture.eq(has_other_media),
+            staff_texts::files.eq(files.to_json()),
+            staff_texts::received_at.eq(sms.received_at),
+            staff_texts::state.eq(StaffTextState::New),
+            staff_texts::chat_number.eq(chat_number),
         ))
         .on_conflict_do_nothing()
         .execute(conn)

@@ -19,7 +19,7 @@ use super::{Conn, audit, settings_sections, webhooks};
 use crate::model::integration::{TranscriptRequestOutcome, WebhookSubscription};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::outgoing;
+use crate::schema::outbound_jobs;
 
 const DEDUPE_WINDOW: Duration = Duration::from_secs(120);
 const HOUR: Duration = Duration::from_secs(3_600);
@@ -44,15 +44,20 @@ async fn insert(
     };
     let id = OutboundJobId::mint(&ManualClock::new(now));
     let row = (
-        outgoing::id.eq(id),
-        outgoing::hook_id.eq(webhook),
-        outgoing::address.eq(address),
-        outgoing::event.eq(event),
-        outgoing::conversation_id.eq(chat),
-        outgoing::next_at.eq(now),
-        outgoing::created_at.eq(now),
+        outbound_jobs::id.eq(id),
+        outbound_jobs::hook_id.eq(webhook),
+        outbound_jobs::address.eq(address),
+        outbound_jobs::event.eq(event),
+        outbound_jobs::conversation_id.eq(chat),
+        outbound_jobs::next_at.eq(now),
+        outbound_jobs::created_at.eq(now),
     );
-    diesel::insert_into(outgoing::table).values(row).on_conflict_do_nothing().execute(conn).await.map(|_| id)
+    diesel::insert_into(outbound_jobs::table)
+        .values(row)
+        .on_conflict_do_nothing()
+        .execute(conn)
+        .await
+        .map(|_| id)
 }
 
 async fn for_listeners(
@@ -160,12 +165,14 @@ pub(crate) async fn request_transcript(
         {
             return Ok(TranscriptRequestOutcome::NotOffered);
         }
-        let today: Vec<(Option<ConversationId>, Option<String>, Timestamp)> = outgoing::table
+        let today: Vec<(Option<ConversationId>, Option<String>, Timestamp)> = outbound_jobs::table
             .filter(
-                outgoing::hook_id.is_null().and(outgoing::id.gt(OutboundJobId::lowest_at(now.minus(DAY)))),
+                outbound_jobs::hook_id
+                    .is_null()
+                    .and(outbound_jobs::id.gt(OutboundJobId::lowest_at(now.minus(DAY)))),
             )
-            .filter(outgoing::event.eq(RequestedBy::Customer.as_str()))
-            .select((outgoing::conversation_id, outgoing::address, outgoing::created_at))
+            .filter(outbound_jobs::event.eq(RequestedBy::Customer.as_str()))
+            .select((outbound_jobs::conversation_id, outbound_jobs::address, outbound_jobs::created_at))
             .load(conn)
             .await?;
         let is_to = |to: &Option<String>| to.as_deref() == Some(address);

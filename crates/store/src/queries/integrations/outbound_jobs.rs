@@ -10,11 +10,11 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::notices::enqueue::{enqueue, planning_context};
-use super::{Conn, audit, webhooks};
+use super::{Conn, audit};
 use crate::model::integration::{AttemptResult, OutboundJob, OutboundJobFilter};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{hooks, outgoing as table};
+use crate::schema::{outbound_jobs as table, webhooks};
 use crate::sql::coalesce;
 
 pub(crate) async fn outbound_jobs(
@@ -68,8 +68,9 @@ pub(crate) async fn claim_outbound_jobs(
     } else {
         due.filter(table::hook_id.is_null())
     };
-    let pause = hooks::paused_until.between(now.plus(Duration::from_micros(1)), now.plus(RETRY_DELAY_MAX));
-    let paused = hooks::table.filter(hooks::id.nullable().eq(webhook).and(pause)).select(hooks::paused_until);
+    let pause = webhooks::paused_until.between(now.plus(Duration::from_micros(1)), now.plus(RETRY_DELAY_MAX));
+    let paused =
+        webhooks::table.filter(webhooks::id.nullable().eq(webhook).and(pause)).select(webhooks::paused_until);
     let due = match paused.first::<Option<Timestamp>>(conn).await.optional()? {
         // Someone is waiting for a test's result, so it's sent anyway.
         Some(until) => {
@@ -111,7 +112,7 @@ pub(crate) async fn settle_outbound_job(
         let is_test = job.event == TEST_EVENT;
         // Lock the webhook before its jobs, in the same order as edits do.
         let mut webhook = match job.hook_id {
-            Some(id) => webhooks::lock(conn, id).await?,
+            Some(id) => super::webhooks::lock(conn, id).await?,
             None => None,
         };
         let before = webhook.clone();
@@ -139,7 +140,7 @@ pub(crate) async fn settle_outbound_job(
             .execute(conn)
             .await?;
         let Some(webhook) = webhook.filter(|webhook| before.as_ref() != Some(webhook)) else { return Ok(()) };
-        webhooks::save(conn, &webhook).await?;
+        super::webhooks::save(conn, &webhook).await?;
         match disable_reason {
             Some(reason) => {
                 let setup = planning_context(conn, default_country).await?;
@@ -168,7 +169,6 @@ pub(crate) async fn retry_outbound_job(
 }
 
 pub(crate) async fn purge_outbound_jobs(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    use crate::schema::outgoing;
-    let is_old = outgoing::id.lt(OutboundJobId::lowest_at(before)).and(outgoing::next_at.is_null());
-    purge_batch!(conn, outgoing::id as OutboundJobId, is_old)
+    let is_old = table::id.lt(OutboundJobId::lowest_at(before)).and(table::next_at.is_null());
+    purge_batch!(conn, table::id as OutboundJobId, is_old)
 }

@@ -8,7 +8,7 @@ use crate::model::integration::{EditWebhook, WebhookSubscription};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::model::settings_json::read_settings;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{hooks, outgoing};
+use crate::schema::{outbound_jobs, webhooks};
 use crate::sql::SqlJson;
 
 #[derive(Queryable)]
@@ -43,12 +43,13 @@ fn parse_events(names: &str) -> Vec<WebhookEvent> {
 }
 
 pub(crate) async fn webhooks(conn: &mut Conn) -> QueryResult<Vec<Webhook>> {
-    Ok(hooks::table.order(hooks::id).load::<Row>(conn).await?.into_iter().map(from_row).collect())
+    Ok(webhooks::table.order(webhooks::id).load::<Row>(conn).await?.into_iter().map(from_row).collect())
 }
 
 /// The only webhook data that chat-api and the notifier are allowed to read.
 pub(crate) async fn listeners(conn: &mut impl PipelinedConn) -> QueryResult<Vec<WebhookSubscription>> {
-    let enabled = hooks::table.filter(hooks::off_reason.is_null()).select((hooks::id, hooks::events));
+    let enabled =
+        webhooks::table.filter(webhooks::off_reason.is_null()).select((webhooks::id, webhooks::events));
     let enabled: Vec<(WebhookId, String)> = enabled.load(conn).await?;
     Ok(enabled
         .into_iter()
@@ -57,34 +58,36 @@ pub(crate) async fn listeners(conn: &mut impl PipelinedConn) -> QueryResult<Vec<
 }
 
 pub(super) async fn lock(conn: &mut Conn, id: WebhookId) -> QueryResult<Option<Webhook>> {
-    Ok(locked!(hooks::table.find(id)).load::<Row>(conn).await?.pop().map(from_row))
+    Ok(locked!(webhooks::table.find(id)).load::<Row>(conn).await?.pop().map(from_row))
 }
 
 /// Saving a disabled webhook cancels its pending jobs.
 pub(super) async fn save(conn: &mut Conn, webhook: &Webhook) -> QueryResult<()> {
     let names: Vec<&str> = webhook.events.iter().map(|event| event.as_str()).collect();
     let values = (
-        hooks::url.eq(&webhook.url),
-        hooks::events.eq(names.join(" ")),
-        hooks::secrets.eq(SqlJson(serde_json::json!(webhook.secrets))),
-        hooks::options.eq(SqlJson(serde_json::json!(webhook.options))),
-        hooks::paused_until.eq(webhook.paused_until),
-        hooks::failing_since.eq(webhook.failing_since),
-        hooks::off_reason.eq(webhook.off_reason),
+        webhooks::url.eq(&webhook.url),
+        webhooks::events.eq(names.join(" ")),
+        webhooks::secrets.eq(SqlJson(serde_json::json!(webhook.secrets))),
+        webhooks::options.eq(SqlJson(serde_json::json!(webhook.options))),
+        webhooks::paused_until.eq(webhook.paused_until),
+        webhooks::failing_since.eq(webhook.failing_since),
+        webhooks::off_reason.eq(webhook.off_reason),
     );
-    let row = (hooks::id.eq(webhook.id), hooks::created_at.eq(webhook.created_at), values.clone());
-    diesel::insert_into(hooks::table)
+    let row = (webhooks::id.eq(webhook.id), webhooks::created_at.eq(webhook.created_at), values.clone());
+    diesel::insert_into(webhooks::table)
         .values(row)
-        .on_conflict(hooks::id)
+        .on_conflict(webhooks::id)
         .do_update()
         .set(values)
         .execute(conn)
         .await?;
     if webhook.off_reason.is_some() {
-        let pending =
-            outgoing::table.filter(outgoing::hook_id.eq(webhook.id).and(outgoing::next_at.is_not_null()));
-        let canceled =
-            (outgoing::next_at.eq(None::<Timestamp>), outgoing::last_error.eq("The webhook was turned off."));
+        let pending = outbound_jobs::table
+            .filter(outbound_jobs::hook_id.eq(webhook.id).and(outbound_jobs::next_at.is_not_null()));
+        let canceled = (
+            outbound_jobs::next_at.eq(None::<Timestamp>),
+            outbound_jobs::last_error.eq("The webhook was turned off."),
+        );
         diesel::update(pending).set(canceled).execute(conn).await?;
     }
     Ok(())
@@ -92,7 +95,7 @@ pub(super) async fn save(conn: &mut Conn, webhook: &Webhook) -> QueryResult<()> 
 
 pub(crate) async fn add_webhook(conn: &mut Conn, webhook: &Webhook, entry: &AuditEntry) -> QueryResult<bool> {
     in_transaction!(conn, async |conn| {
-        if hooks::table.count().get_result::<i64>(conn).await? >= WEBHOOKS_MAX {
+        if webhooks::table.count().get_result::<i64>(conn).await? >= WEBHOOKS_MAX {
             return Ok(false);
         }
         save(conn, webhook).await?;
@@ -117,8 +120,8 @@ pub(crate) async fn edit_webhook(
 
 pub(crate) async fn remove_webhook(conn: &mut Conn, id: WebhookId, entry: &AuditEntry) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
-        diesel::delete(hooks::table.find(id)).execute(conn).await?;
-        diesel::delete(outgoing::table.filter(outgoing::hook_id.eq(id))).execute(conn).await?;
+        diesel::delete(webhooks::table.find(id)).execute(conn).await?;
+        diesel::delete(outbound_jobs::table.filter(outbound_jobs::hook_id.eq(id))).execute(conn).await?;
         audit::write_audit(conn, entry).await
     })
     .await

@@ -14,7 +14,7 @@ use diesel::prelude::*;
 use super::{Conn, budgets};
 use crate::model::delivery::delivery_columns;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{attempts, deliveries, recipients, sender_budgets, sms_answers};
+use crate::schema::{attempts, deliveries, recipients, sender_budgets, staff_texts};
 
 /// A call whose end was never reported is over by then.
 const CALL_DURATION_MAX: Duration = Duration::from_mins(3);
@@ -91,13 +91,13 @@ pub(crate) async fn record_keypress(
         return Ok(());
     }
     let row = (
-        sms_answers::sid.eq(id.to_string()),
-        sms_answers::recipient_id.eq(recipient),
-        sms_answers::conversation_id.eq(chat),
-        sms_answers::body.eq("1"),
-        sms_answers::has_picture.eq(false),
-        sms_answers::received_at.eq(now),
-        sms_answers::state.eq(StaffTextState::New),
+        staff_texts::sid.eq(id.to_string()),
+        staff_texts::recipient_id.eq(recipient),
+        staff_texts::conversation_id.eq(chat),
+        staff_texts::body.eq("1"),
+        staff_texts::has_picture.eq(false),
+        staff_texts::received_at.eq(now),
+        staff_texts::state.eq(StaffTextState::New),
     );
-    diesel::insert_into(sms_answers::table).values(row).on_conflict_do_nothing().execute(conn).await.map(drop)
+    diesel::insert_into(staff_texts::table).values(row).on_conflict_do_nothing().execute(conn).await.map(drop)
 }

@@ -31,7 +31,7 @@ use super::{Conn, reachability};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::offline_reply::OfflineReplyRow;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{customer_reach, deliveries};
+use crate::schema::{customer_contacts, deliveries};
 use crate::sql::SqlJson;
 
 /// No receipt is sent within this time of any other text, so that two auto-responders cannot loop.
@@ -43,8 +43,8 @@ const MESSAGES_CHECKED: u16 = 20;
 
 /// Has admin-api run [`plan`] for the chat, once it has a number.
 pub(crate) async fn request(conn: &mut Conn, id: ConversationId) -> QueryResult<()> {
-    diesel::update(reachability::row(id).filter(customer_reach::phone.is_not_null()))
-        .set(customer_reach::has_new_text.eq(true))
+    diesel::update(reachability::row(id).filter(customer_contacts::phone.is_not_null()))
+        .set(customer_contacts::has_new_text.eq(true))
         .execute(conn)
         .await
         .map(drop)
@@ -59,7 +59,7 @@ pub(crate) async fn plan(
     default_country: Country,
 ) -> QueryResult<()> {
     diesel::update(reachability::row(chat.id))
-        .set(customer_reach::has_new_text.eq(false))
+        .set(customer_contacts::has_new_text.eq(false))
         .execute(conn)
         .await?;
     let now = clock.now();

@@ -12,7 +12,7 @@ use crate::model::conversation::Conversation;
 use crate::model::offline_reply::OfflineReplyRow;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::customer_reach;
+use crate::schema::customer_contacts;
 
 /// Saves what `consent_rules` decides. The chat must be locked.
 pub(crate) async fn apply(
@@ -39,11 +39,11 @@ async fn record(
     at: Timestamp,
 ) -> QueryResult<()> {
     let proof = (
-        customer_reach::consent_phone.eq(phone),
-        customer_reach::consent_sentence.eq(consent),
-        customer_reach::consent_at.eq(Some(at)),
-        customer_reach::consent_by.eq(None::<&str>),
-        customer_reach::consent_label.eq(None::<&str>),
+        customer_contacts::consent_phone.eq(phone),
+        customer_contacts::consent_sentence.eq(consent),
+        customer_contacts::consent_at.eq(Some(at)),
+        customer_contacts::consent_by.eq(None::<&str>),
+        customer_contacts::consent_label.eq(None::<&str>),
     );
     diesel::update(reachability::row(id)).set(proof).execute(conn).await.map(drop)
 }
@@ -75,9 +75,9 @@ pub(crate) async fn record_by_staff(
     let id = row.conversation_id;
     // An earlier reply is still undelivered, but its reason no longer holds.
     let generic_reason = (row.undelivered_reason() == Some(DeliveryReason::NoConsent))
-        .then_some(customer_reach::undelivered_reason.eq(DeliveryReason::CarrierRefused));
+        .then_some(customer_contacts::undelivered_reason.eq(DeliveryReason::CarrierRefused));
     diesel::update(reachability::row(id))
-        .set((customer_reach::consent_by.eq(&entry.actor), generic_reason))
+        .set((customer_contacts::consent_by.eq(&entry.actor), generic_reason))
         .execute(conn)
         .await?;
     audit::write_audit(conn, &AuditEntry { target: format!("conversation:{id}"), ..entry.clone() }).await
@@ -100,18 +100,18 @@ pub(crate) async fn record_first(
 
 pub(crate) async fn record_form_label(conn: &mut Conn, id: ConversationId, label: &str) -> QueryResult<()> {
     diesel::update(reachability::row(id))
-        .set(customer_reach::consent_label.eq(label))
+        .set(customer_contacts::consent_label.eq(label))
         .execute(conn)
         .await
         .map(drop)
 }
 
 async fn clear(conn: &mut Conn, id: ConversationId, up_to: Timestamp) -> QueryResult<()> {
-    let is_older = customer_reach::consent_at.le(up_to);
+    let is_older = customer_contacts::consent_at.le(up_to);
     let cleared = (
-        customer_reach::consent_phone.eq(None::<&str>),
-        customer_reach::consent_sentence.eq(None::<&str>),
-        customer_reach::consent_at.eq(None::<Timestamp>),
+        customer_contacts::consent_phone.eq(None::<&str>),
+        customer_contacts::consent_sentence.eq(None::<&str>),
+        customer_contacts::consent_at.eq(None::<Timestamp>),
     );
     diesel::update(reachability::row(id).filter(is_older)).set(cleared).execute(conn).await.map(drop)
 }

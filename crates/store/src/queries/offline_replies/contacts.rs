@@ -19,7 +19,7 @@ use crate::model::offline_reply::{
 };
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{conversations, customer_reach, messages};
+use crate::schema::{conversations, customer_contacts, messages};
 
 /// Stops a customer from having each reply sent to a different stranger.
 const CORRECTIONS_MAX: i32 = 3;
@@ -47,7 +47,7 @@ pub(crate) async fn update_contact_as_visitor(
             consent::apply(conn, &row, event, phone, author.now).await?;
         }
         diesel::update(reachability::row(id))
-            .set(customer_reach::corrections.eq(corrections))
+            .set(customer_contacts::corrections.eq(corrections))
             .execute(conn)
             .await?;
         Ok(ContactChangeOutcome::Done(Box::new(
@@ -129,17 +129,17 @@ pub(crate) async fn apply_change(
     if replaces_email(chat, change) {
         customer_links::revoke(conn, chat.id, row.phone.as_deref(), kept_key).await?;
         diesel::update(reachability::row(chat.id))
-            .set(customer_reach::email.eq(None::<&str>))
+            .set(customer_contacts::email.eq(None::<&str>))
             .execute(conn)
             .await?;
     }
     if replaces {
         customer_links::revoke(conn, chat.id, row.email.as_deref(), kept_key).await?;
         let unbound = (
-            customer_reach::phone.eq(None::<&str>),
-            customer_reach::phone_since_seq.eq(chat.last_seq),
-            customer_reach::confirmed_at.eq(None::<Timestamp>),
-            customer_reach::delivery_id.eq(None::<DeliveryId>),
+            customer_contacts::phone.eq(None::<&str>),
+            customer_contacts::phone_since_seq.eq(chat.last_seq),
+            customer_contacts::confirmed_at.eq(None::<Timestamp>),
+            customer_contacts::delivery_id.eq(None::<DeliveryId>),
         );
         diesel::update(reachability::row(chat.id)).set(unbound).execute(conn).await?;
     }

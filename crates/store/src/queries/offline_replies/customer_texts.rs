@@ -24,7 +24,7 @@ use crate::model::conversation::{Conversation, Message};
 use crate::model::offline_reply::{InboundText, OfflineReplyRow, TextedChat};
 use crate::model::staff_text::InboundSms;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{conversations, customer_reach, customer_texts, recipients, visitor_keys};
+use crate::schema::{conversations, customer_contacts, customer_texts, recipients, visitor_keys};
 
 /// Maximum chats to compare with the sender's number.
 const CANDIDATES_MAX: i64 = 500;
@@ -136,11 +136,13 @@ pub(crate) async fn chats_bound_to(
     is_sender_blocked: bool,
     at: Timestamp,
 ) -> QueryResult<Vec<Candidate>> {
-    let bound: Vec<(OfflineReplyRow, Conversation)> = customer_reach::table
-        .inner_join(conversations::table.on(conversations::id.eq(customer_reach::conversation_id)))
-        .filter(customer_reach::phone.eq(phone).and(customer_reach::texted_at.gt(at.minus(THREAD_TIMEOUT))))
+    let bound: Vec<(OfflineReplyRow, Conversation)> = customer_contacts::table
+        .inner_join(conversations::table.on(conversations::id.eq(customer_contacts::conversation_id)))
+        .filter(
+            customer_contacts::phone.eq(phone).and(customer_contacts::texted_at.gt(at.minus(THREAD_TIMEOUT))),
+        )
         .filter(conversations::is_blocked.eq_any([false, is_sender_blocked]))
-        .order(customer_reach::texted_at.desc())
+        .order(customer_contacts::texted_at.desc())
         .limit(CANDIDATES_MAX)
         .select((OfflineReplyRow::as_select(), Conversation::as_select()))
         .load(conn)

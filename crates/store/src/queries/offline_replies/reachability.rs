@@ -21,16 +21,16 @@ use crate::model::offline_reply::{
     OfflineReplyProgress, OfflineReplyRow, OfflineReplyStatus, PlanningContext, VisitorChannels,
 };
 use crate::run_query::RunQueryDsl;
-use crate::schema::{conversations, customer_reach, deliveries};
+use crate::schema::{conversations, customer_contacts, deliveries};
 
-pub(crate) fn row(id: ConversationId) -> diesel::dsl::Find<customer_reach::table, ConversationId> {
-    customer_reach::table.find(id)
+pub(crate) fn row(id: ConversationId) -> diesel::dsl::Find<customer_contacts::table, ConversationId> {
+    customer_contacts::table.find(id)
 }
 
 /// Creates the row if it's missing. Replies up to `notified_seq` predate it and are never sent.
 pub(crate) async fn ensure(conn: &mut Conn, id: ConversationId, notified_seq: i64) -> QueryResult<()> {
-    let new = (customer_reach::conversation_id.eq(id), customer_reach::planned_seq.eq(notified_seq));
-    diesel::insert_into(customer_reach::table)
+    let new = (customer_contacts::conversation_id.eq(id), customer_contacts::planned_seq.eq(notified_seq));
+    diesel::insert_into(customer_contacts::table)
         .values(new)
         .on_conflict_do_nothing()
         .execute(conn)
@@ -52,8 +52,8 @@ pub(crate) async fn lock(
 
 /// Chats without a row are left out.
 pub(crate) async fn rows(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<Vec<OfflineReplyRow>> {
-    customer_reach::table
-        .filter(customer_reach::conversation_id.eq_any(ids))
+    customer_contacts::table
+        .filter(customer_contacts::conversation_id.eq_any(ids))
         .select(OfflineReplyRow::as_select())
         .load(conn)
         .await
@@ -65,7 +65,7 @@ pub(crate) async fn schedule_check(
     at: Option<Timestamp>,
     now: Timestamp,
 ) -> QueryResult<()> {
-    let when = (customer_reach::check_at.eq(at), customer_reach::check_scheduled_at.eq(Some(now)));
+    let when = (customer_contacts::check_at.eq(at), customer_contacts::check_scheduled_at.eq(Some(now)));
     diesel::update(row(id)).set(when).execute(conn).await.map(drop)
 }
 
@@ -76,7 +76,7 @@ pub(crate) async fn bind_phone(
     phone: &str,
     now: Timestamp,
 ) -> QueryResult<()> {
-    let texted = (customer_reach::phone.eq(phone), customer_reach::texted_at.eq(Some(now)));
+    let texted = (customer_contacts::phone.eq(phone), customer_contacts::texted_at.eq(Some(now)));
     diesel::update(row(id)).set(texted).execute(conn).await.map(drop)
 }
 
@@ -87,8 +87,8 @@ pub(crate) async fn confirm_phone(
     phone: &str,
     now: Timestamp,
 ) -> QueryResult<()> {
-    let confirmed = customer_reach::confirmed_at.eq(Some(now));
-    diesel::update(row(id).filter(customer_reach::phone.eq(phone)))
+    let confirmed = customer_contacts::confirmed_at.eq(Some(now));
+    diesel::update(row(id).filter(customer_contacts::phone.eq(phone)))
         .set(confirmed)
         .execute(conn)
         .await
@@ -103,14 +103,14 @@ pub(crate) async fn destination(
     email: Option<&str>,
     consent: Option<TextConsent>,
 ) -> QueryResult<Result<Destination, DeliveryReason>> {
-    let mut silenced = suppressions::find_suppressed(conn, setup.rules().addresses(phone, email)).await?;
-    silenced.extend(setup.rules().consent_suppression(phone, consent));
+    let mut suppressions = suppressions::find_suppressed(conn, setup.rules().addresses(phone, email)).await?;
+    suppressions.extend(setup.rules().consent_suppression(phone, consent));
     if let Ok(number) = setup.rules().textable_number(phone)
         && is_landline(conn, number.as_e164()).await?
     {
-        silenced.push((number.as_e164().to_owned(), DeliveryReason::BadNumber));
+        suppressions.push((number.as_e164().to_owned(), DeliveryReason::BadNumber));
     }
-    Ok(setup.rules().destination(phone, email, &silenced))
+    Ok(setup.rules().destination(phone, email, &suppressions))
 }
 
 /// Whether a text to the number failed because it's a landline, and it has never texted us.
@@ -118,15 +118,19 @@ async fn is_landline(conn: &mut Conn, phone: &str) -> QueryResult<bool> {
     /// Twilio's errors for a number that isn't mobile, before and after sending.
     const CODES: [i32; 2] = [21_614, 30_006];
     let chats = || {
-        customer_reach::table
-            .filter(customer_reach::phone.eq(phone))
-            .select(customer_reach::conversation_id.nullable())
+        customer_contacts::table
+            .filter(customer_contacts::phone.eq(phone))
+            .select(customer_contacts::conversation_id.nullable())
     };
     let failed = deliveries::table
         .filter(deliveries::conversation_id.eq_any(chats()))
         .filter(deliveries::phone.eq(phone).and(deliveries::code.eq_any(CODES)));
     Ok(failed.count().get_result::<i64>(conn).await? > 0
-        && chats().filter(customer_reach::confirmed_at.is_not_null()).count().get_result::<i64>(conn).await?
+        && chats()
+            .filter(customer_contacts::confirmed_at.is_not_null())
+            .count()
+            .get_result::<i64>(conn)
+            .await?
             == 0)
 }
 
@@ -144,14 +148,14 @@ pub(crate) async fn enqueue_delivery(
         Ok(Destination { via: Via::Text, address }) => {
             bind_phone(conn, chat.id, address, clock.now()).await?;
             let is_offer = facts.answer.as_ref().is_some_and(|text| text.is_urgent_offer);
-            let offered_at = customer_reach::urgent_offered_at.eq(is_offer.then(|| clock.now()));
+            let offered_at = customer_contacts::urgent_offered_at.eq(is_offer.then(|| clock.now()));
             // After "Created ticket 4412", a yes still answers the offer.
             if !facts.answer.as_ref().is_some_and(|text| text.is_automated) {
                 diesel::update(row(chat.id)).set(offered_at).execute(conn).await?;
             }
         }
         Ok(Destination { via: Via::Mail, address }) => {
-            diesel::update(row(chat.id)).set(customer_reach::email.eq(address)).execute(conn).await?;
+            diesel::update(row(chat.id)).set(customer_contacts::email.eq(address)).execute(conn).await?;
         }
         Err(_) => {}
     }
@@ -171,9 +175,9 @@ pub(crate) async fn customer_reachability(
     let rules = setup.rules();
     let addresses: Vec<String> =
         chats.iter().flat_map(|chat| rules.addresses(chat.phone.as_deref(), chat.email.as_deref())).collect();
-    let silenced = suppressions::find_suppressed(conn, addresses.clone()).await?;
+    let suppressions = suppressions::find_suppressed(conn, addresses.clone()).await?;
     let mut history = send_checks::history(conn, addresses, now).await?;
-    history.suppressed.splice(..0, silenced.clone());
+    history.suppressed.splice(..0, suppressions.clone());
     let rows = rows(conn, chats.iter().map(|chat| chat.id).collect()).await?;
     let ids: Vec<DeliveryId> = rows.iter().filter_map(|row| row.delivery_id).collect();
     let texts: Vec<Delivery> =
@@ -187,7 +191,7 @@ pub(crate) async fn customer_reachability(
         let last_text = texts.iter().find(|text| text.conversation_id == Some(chat.id) && text.is_text());
         let row = rows.iter().find(|row| row.conversation_id == chat.id);
         let declined = rules.consent_suppression(phone, row.and_then(OfflineReplyRow::consent));
-        let suppressed: Vec<_> = silenced.iter().chain(&declined).cloned().collect();
+        let suppressed: Vec<_> = suppressions.iter().chain(&declined).cloned().collect();
         let channel = |email| rules.destination(phone, email, &suppressed).map(|to| to.via);
         let next_email = email.filter(|_| !is_text_only);
         OfflineReplyStatus {
@@ -211,10 +215,10 @@ pub(crate) async fn visitor_reachability(
 ) -> QueryResult<VisitorChannels> {
     let rows = rows(conn, vec![id]).await?;
     let [row] = &rows[..] else { return Ok(VisitorChannels::default()) };
-    let silenced =
+    let suppressions =
         suppressions::find_suppressed(conn, row.phone.iter().chain(&row.email).cloned().collect()).await?;
     let is_opted_out = |used: &Option<String>| {
-        silenced
+        suppressions
             .iter()
             .any(|(address, reason)| Some(address) == used.as_ref() && *reason != DeliveryReason::Blocked)
     };

@@ -11,7 +11,7 @@ use super::conversations::read_marks;
 use super::{Conn, suppressions};
 use crate::model::offline_reply::OfflineReplyRow;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{customer_reach, messages, visitor_keys};
+use crate::schema::{customer_contacts, messages, visitor_keys};
 
 /// The chats whose next reply may only be texted.
 pub(crate) async fn text_only_chats(
@@ -66,10 +66,10 @@ pub(crate) async fn verified_after(
     key: TokenHash,
 ) -> QueryResult<Option<i64>> {
     let key = visitor_keys::table.find(key.as_bytes().to_vec()).filter(visitor_keys::conversation_id.eq(id));
-    customer_reach::table
+    customer_contacts::table
         .find(id)
-        .filter(customer_reach::phone.eq_any(key.select(visitor_keys::phone.nullable())))
-        .select(customer_reach::phone_since_seq)
+        .filter(customer_contacts::phone.eq_any(key.select(visitor_keys::phone.nullable())))
+        .select(customer_contacts::phone_since_seq)
         .first(conn)
         .await
         .optional()

@@ -17,7 +17,7 @@ use super::{Conn, suppressions};
 use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::OfflineReplyRow;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{attempts, conversations, customer_reach, deliveries};
+use crate::schema::{attempts, conversations, customer_contacts, deliveries};
 
 /// The length of the day that daylight saving time ends.
 const LONGEST_DAY: Duration = Duration::from_secs(25 * 3_600);
@@ -36,15 +36,15 @@ pub(crate) async fn load<'a>(
         .load(conn)
         .await?;
     let settled = dispatch_context::settled_chats(conn, &chats).await?;
-    let bound: Vec<(ConversationId, Option<String>, Option<String>)> = customer_reach::table
-        .filter(customer_reach::conversation_id.eq_any(chats.clone()))
-        .select((customer_reach::conversation_id, customer_reach::phone, customer_reach::email))
+    let bound: Vec<(ConversationId, Option<String>, Option<String>)> = customer_contacts::table
+        .filter(customer_contacts::conversation_id.eq_any(chats.clone()))
+        .select((customer_contacts::conversation_id, customer_contacts::phone, customer_contacts::email))
         .load(conn)
         .await?;
-    let declined: Vec<ConversationId> = customer_reach::table
-        .filter(customer_reach::conversation_id.eq_any(chats))
-        .filter(customer_reach::consent_sentence.eq_any(TextConsent::DECLINED))
-        .select(customer_reach::conversation_id)
+    let declined: Vec<ConversationId> = customer_contacts::table
+        .filter(customer_contacts::conversation_id.eq_any(chats))
+        .filter(customer_contacts::consent_sentence.eq_any(TextConsent::DECLINED))
+        .select(customer_contacts::conversation_id)
         .load(conn)
         .await?;
     let awaits_opt_outs = texts.iter().any(|text| text.provider == TWILIO)
@@ -98,8 +98,8 @@ pub(crate) async fn history(
     if addresses.is_empty() {
         return Ok(ContactHistory::default());
     }
-    let chats: Vec<OfflineReplyRow> = customer_reach::table
-        .filter(customer_reach::phone.eq_any(addresses))
+    let chats: Vec<OfflineReplyRow> = customer_contacts::table
+        .filter(customer_contacts::phone.eq_any(addresses))
         .select(OfflineReplyRow::as_select())
         .load(conn)
         .await?;

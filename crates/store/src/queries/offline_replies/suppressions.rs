@@ -13,7 +13,7 @@ use super::{Conn, audit};
 use crate::model::offline_reply::OptOutReason;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{blocked_numbers, customer_reach, silenced};
+use crate::schema::{blocked_numbers, customer_contacts, opt_outs};
 
 /// Applies a request made at `at`, unless a later one is known. `None` is START.
 pub(crate) async fn set(
@@ -23,11 +23,11 @@ pub(crate) async fn set(
     at: Timestamp,
     now: Timestamp,
 ) -> QueryResult<()> {
-    let values = (silenced::reason.eq(opt_out.map(OptOutReason::as_str)), silenced::since.eq(at));
-    let new = diesel::insert_into(silenced::table).values((silenced::address.eq(phone), values));
+    let values = (opt_outs::reason.eq(opt_out.map(OptOutReason::as_str)), opt_outs::since.eq(at));
+    let new = diesel::insert_into(opt_outs::table).values((opt_outs::address.eq(phone), values));
     new.on_conflict_do_nothing().execute(conn).await?;
-    let is_clock_skewed = silenced::since.gt(now.plus(OPT_OUT_SKEW_MAX));
-    let earlier = silenced::table.find(phone).filter(silenced::since.le(at).or(is_clock_skewed));
+    let is_clock_skewed = opt_outs::since.gt(now.plus(OPT_OUT_SKEW_MAX));
+    let earlier = opt_outs::table.find(phone).filter(opt_outs::since.le(at).or(is_clock_skewed));
     diesel::update(earlier).set(values).execute(conn).await.map(drop)
 }
 
@@ -41,8 +41,8 @@ pub(crate) async fn stop_texting(conn: &mut Conn, phone: &str, entry: &AuditEntr
 
 /// `None` unless the number is opted out.
 pub(crate) async fn opted_out_at(conn: &mut Conn, phone: &str) -> QueryResult<Option<Timestamp>> {
-    let opt_out = silenced::table.find(phone).filter(silenced::reason.is_not_null());
-    opt_out.select(silenced::since).first(conn).await.optional()
+    let opt_out = opt_outs::table.find(phone).filter(opt_outs::reason.is_not_null());
+    opt_out.select(opt_outs::since).first(conn).await.optional()
 }
 
 /// The addresses that are opted out or blocked, each with the reason.
@@ -52,14 +52,14 @@ pub(crate) async fn find_suppressed(
 ) -> QueryResult<Vec<(String, DeliveryReason)>> {
     let blocked = blocked_numbers::table.filter(blocked_numbers::phone.eq_any(addresses.clone()));
     let blocked: Vec<String> = blocked.select(blocked_numbers::phone).load(conn).await?;
-    let mut query = silenced::table.filter(silenced::address.eq_any(addresses.clone())).into_boxed();
+    let mut query = opt_outs::table.filter(opt_outs::address.eq_any(addresses.clone())).into_boxed();
     // All aliases of a mailbox start with the same character.
     let emails = addresses.iter().filter(|address| address.contains('@'));
     for first in emails.filter_map(|address| address.chars().next()).collect::<BTreeSet<_>>() {
-        query = query.or_filter(silenced::address.like(format!("{first}%@%")));
+        query = query.or_filter(opt_outs::address.like(format!("{first}%@%")));
     }
     let found: Vec<String> =
-        query.filter(silenced::reason.is_not_null()).select(silenced::address).load(conn).await?;
+        query.filter(opt_outs::reason.is_not_null()).select(opt_outs::address).load(conn).await?;
     let is_opted_out = |address: &String| found.iter().any(|other| is_same_mailbox(address, other));
     let with_reason = addresses.into_iter().filter(is_opted_out).map(|address| {
         let reason =
@@ -71,11 +71,11 @@ pub(crate) async fn find_suppressed(
 
 pub(crate) async fn chats_texting(conn: &mut Conn, phone: &str) -> QueryResult<Vec<ConversationId>> {
     const CHATS_MAX: i64 = 10;
-    customer_reach::table
-        .filter(customer_reach::phone.eq(phone))
-        .order(customer_reach::conversation_id.desc())
+    customer_contacts::table
+        .filter(customer_contacts::phone.eq(phone))
+        .order(customer_contacts::conversation_id.desc())
         .limit(CHATS_MAX)
-        .select(customer_reach::conversation_id)
+        .select(customer_contacts::conversation_id)
         .load(conn)
         .await
 }

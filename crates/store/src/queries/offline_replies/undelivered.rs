@@ -21,7 +21,7 @@ use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::OptOutReason;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{customer_reach, deliveries};
+use crate::schema::{customer_contacts, deliveries};
 
 /// Must match the condition of the partial index `deliveries_missed_customer`.
 const IS_UNDELIVERED: &str = "kind = 'customer_answer' AND state IN ('failed', 'undelivered', 'unknown', 'suppressed') \
@@ -55,7 +55,7 @@ pub(crate) async fn follow_up_undelivered(
                 .await?;
         }
         if reason == DeliveryReason::BadNumber {
-            let landline = customer_reach::landline_phone.eq(&text.phone);
+            let landline = customer_contacts::landline_phone.eq(&text.phone);
             diesel::update(reachability::row(chat.id)).set(landline).execute(conn).await?;
         }
         let state = ChatAfterFailure {
@@ -101,8 +101,8 @@ async fn fall_back_to_email(
     };
     let email =
         reachability::enqueue_delivery(conn, chat, text.kind, text.facts.clone(), to, &setup, clock).await?;
-    let if_still_latest = reachability::row(chat.id).filter(customer_reach::delivery_id.eq(text.id));
-    diesel::update(if_still_latest).set(customer_reach::delivery_id.eq(email)).execute(conn).await?;
+    let if_still_latest = reachability::row(chat.id).filter(customer_contacts::delivery_id.eq(text.id));
+    diesel::update(if_still_latest).set(customer_contacts::delivery_id.eq(email)).execute(conn).await?;
     Ok(true)
 }
 
@@ -118,10 +118,10 @@ pub(crate) async fn mark(
         return Ok(());
     }
     lifecycle::apply(conn, chat, Event::ReplyFailed { seq }, now).await?;
-    let reason = customer_reach::undelivered_reason.eq(reason);
+    let reason = customer_contacts::undelivered_reason.eq(reason);
     // If the chat is already marked undelivered, notify again only when it gets its first number.
     let needs_notice = (!chat.has_undelivered_reply() || chat.phone.is_none())
-        .then_some(customer_reach::needs_staff_notice.eq(true));
+        .then_some(customer_contacts::needs_staff_notice.eq(true));
     diesel::update(reachability::row(chat.id)).set((reason, needs_notice)).execute(conn).await.map(drop)
 }
 
@@ -134,7 +134,7 @@ pub(crate) async fn notify_staff(
     default_country: Country,
 ) -> QueryResult<()> {
     diesel::update(reachability::row(chat.id))
-        .set(customer_reach::needs_staff_notice.eq(false))
+        .set(customer_contacts::needs_staff_notice.eq(false))
         .execute(conn)
         .await?;
 

@@ -22,7 +22,7 @@ use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::{OfflineReplyRow, PlanningContext};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{customer_reach, deliveries, messages};
+use crate::schema::{customer_contacts, deliveries, messages};
 
 /// Limits on replies and characters per email. Texts are truncated much sooner. The link opens the full chat.
 const REPLIES_MAX: i64 = 300;
@@ -33,24 +33,24 @@ pub(crate) async fn unseen_replies_due(
     now: Timestamp,
     limit: i64,
 ) -> QueryResult<Vec<ConversationId>> {
-    let is_clock_skewed = customer_reach::check_scheduled_at.gt(now.plus(CLOCK_SKEW_MAX));
-    customer_reach::table
+    let is_clock_skewed = customer_contacts::check_scheduled_at.gt(now.plus(CLOCK_SKEW_MAX));
+    customer_contacts::table
         .filter(
-            customer_reach::check_at
+            customer_contacts::check_at
                 .is_not_null()
-                .or(customer_reach::needs_staff_notice)
-                .or(customer_reach::has_new_text),
+                .or(customer_contacts::needs_staff_notice)
+                .or(customer_contacts::has_new_text),
         )
         .filter(
-            customer_reach::check_at
+            customer_contacts::check_at
                 .le(now)
                 .or(is_clock_skewed)
-                .or(customer_reach::needs_staff_notice)
-                .or(customer_reach::has_new_text),
+                .or(customer_contacts::needs_staff_notice)
+                .or(customer_contacts::has_new_text),
         )
-        .order(customer_reach::check_at)
+        .order(customer_contacts::check_at)
         .limit(limit)
-        .select(customer_reach::conversation_id)
+        .select(customer_contacts::conversation_id)
         .load(conn)
         .await
 }
@@ -268,9 +268,9 @@ async fn plan_delivery(
     clock: &dyn Clock,
 ) -> QueryResult<()> {
     let phone = to.as_ref().map_or("", |to| &to.address);
-    let confirmed = customer_reach::table
-        .filter(customer_reach::phone.eq(phone))
-        .filter(customer_reach::confirmed_at.is_not_null());
+    let confirmed = customer_contacts::table
+        .filter(customer_contacts::phone.eq(phone))
+        .filter(customer_contacts::confirmed_at.is_not_null());
     let is_confirmed = diesel::select(diesel::dsl::exists(confirmed)).get_result(conn).await?;
     let seq = facts.seq;
     let facts = NoticeFacts {
@@ -280,6 +280,6 @@ async fn plan_delivery(
     };
     let delivery =
         reachability::enqueue_delivery(conn, chat, NoticeKind::OfflineReply, facts, to, setup, clock).await?;
-    let changes = (customer_reach::planned_seq.eq(seq), customer_reach::delivery_id.eq(delivery));
+    let changes = (customer_contacts::planned_seq.eq(seq), customer_contacts::delivery_id.eq(delivery));
     diesel::update(reachability::row(chat.id)).set(changes).execute(conn).await.map(drop)
 }

@@ -18,7 +18,7 @@ use super::conversations::unanswered;
 use super::team::recipients;
 use crate::model::conversation::{Assignee, Conversation, ConversationChange};
 use crate::run_query::RunQueryDsl;
-use crate::schema::{conversations, offers};
+use crate::schema::{assignment_offers, conversations};
 
 /// Maximum chats per pass, longest wait first.
 const WAITING_MAX: i64 = 500;
@@ -36,7 +36,7 @@ struct Offer {
 pub(crate) async fn open_offers(
     conn: &mut Conn,
 ) -> QueryResult<HashMap<ConversationId, (UserId, Timestamp)>> {
-    let open: Vec<Offer> = offers::table.filter(offers::is_open).load(conn).await?;
+    let open: Vec<Offer> = assignment_offers::table.filter(assignment_offers::is_open).load(conn).await?;
     Ok(open.into_iter().map(|offer| (offer.conversation_id, (offer.user_id, offer.offered_at))).collect())
 }
 
@@ -55,8 +55,10 @@ pub(crate) async fn auto_assign(
             .copied()
             .filter(|user| person(user).is_none_or(|person| !person.is_away(now)))
             .collect();
-        let recent_offers: Vec<Offer> =
-            offers::table.filter(offers::offered_at.gt(now.minus(OFFER_TTL))).load(conn).await?;
+        let recent_offers: Vec<Offer> = assignment_offers::table
+            .filter(assignment_offers::offered_at.gt(now.minus(OFFER_TTL)))
+            .load(conn)
+            .await?;
         let chats = assignable_chats(conn, online_users, now).await?;
         let outsiders = |chat: &Conversation| {
             let is_outsider = |user: &UserId| {
@@ -88,8 +90,8 @@ pub(crate) async fn auto_assign(
 }
 
 pub(super) async fn revoke_offers(conn: &mut Conn, id: ConversationId) -> QueryResult<usize> {
-    let of_chat = offers::table.filter(offers::conversation_id.eq(id));
-    diesel::update(of_chat).set(offers::is_open.eq(false)).execute(conn).await
+    let of_chat = assignment_offers::table.filter(assignment_offers::conversation_id.eq(id));
+    diesel::update(of_chat).set(assignment_offers::is_open.eq(false)).execute(conn).await
 }
 
 async fn offer(conn: &mut Conn, chat: &Conversation, user: UserId, now: Timestamp) -> QueryResult<()> {
@@ -98,13 +100,15 @@ async fn offer(conn: &mut Conn, chat: &Conversation, user: UserId, now: Timestam
     {
         staff_changes::change(conn, chat.id, ConversationChange::Release, now).await?;
     }
-    let earlier = offers::conversation_id.eq(chat.id).and(offers::user_id.eq(user));
-    diesel::delete(offers::table.filter(earlier.or(offers::offered_at.le(now.minus(OFFER_TTL)))))
-        .execute(conn)
-        .await?;
-    let key = (offers::conversation_id.eq(chat.id), offers::user_id.eq(user));
-    let row = (key, offers::offered_at.eq(now), offers::is_open.eq(true));
-    diesel::insert_into(offers::table).values(row).execute(conn).await.map(drop)
+    let earlier = assignment_offers::conversation_id.eq(chat.id).and(assignment_offers::user_id.eq(user));
+    diesel::delete(
+        assignment_offers::table.filter(earlier.or(assignment_offers::offered_at.le(now.minus(OFFER_TTL)))),
+    )
+    .execute(conn)
+    .await?;
+    let key = (assignment_offers::conversation_id.eq(chat.id), assignment_offers::user_id.eq(user));
+    let row = (key, assignment_offers::offered_at.eq(now), assignment_offers::is_open.eq(true));
+    diesel::insert_into(assignment_offers::table).values(row).execute(conn).await.map(drop)
 }
 
 /// Returns waiting chats that are unassigned, or whose customer came back while the assignee is offline.

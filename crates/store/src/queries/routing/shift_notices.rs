@@ -17,7 +17,7 @@ use super::conversations::wait_timers;
 use super::notices::enqueue::{enqueue, planning_context};
 use super::team::recipients;
 use crate::run_query::RunQueryDsl;
-use crate::schema::duties;
+use crate::schema::shifts;
 
 type ShiftRow = (GroupId, Option<RecipientId>, Timestamp);
 
@@ -32,7 +32,7 @@ pub(crate) async fn has_on_call_changed(conn: &mut Conn, now: Timestamp) -> Quer
         return Ok(false);
     }
     let people = recipients::recipients(conn).await?;
-    let notified: Vec<ShiftRow> = duties::table.load(conn).await?;
+    let notified: Vec<ShiftRow> = shifts::table.load(conn).await?;
     Ok(settings.routing.groups.iter().any(|group| {
         let rotation = Rotation::for_group(group, &people, settings.local_time_zone());
         rotation.is_some_and(|rotation| !notified.contains(&current_shift(group.id, &rotation, now)))
@@ -49,16 +49,16 @@ pub(crate) async fn notify_on_call(
         let setup = planning_context(conn, default_country).await?;
         let now = clock.now();
         let settings = &setup.settings;
-        let notified = duties::table.load::<ShiftRow>(conn).await?;
+        let notified = shifts::table.load::<ShiftRow>(conn).await?;
         for group in &settings.routing.groups {
             let Some(rotation) = Rotation::for_group(group, &setup.recipients, settings.local_time_zone())
             else {
                 continue;
             };
             let (id, on_call, until) = current_shift(group.id, &rotation, now);
-            let values = (duties::recipient_id.eq(on_call), duties::until_at.eq(until));
-            let row = diesel::insert_into(duties::table).values((duties::group_id.eq(id), values));
-            row.on_conflict(duties::group_id).do_update().set(values).execute(conn).await?;
+            let values = (shifts::recipient_id.eq(on_call), shifts::until_at.eq(until));
+            let row = diesel::insert_into(shifts::table).values((shifts::group_id.eq(id), values));
+            row.on_conflict(shifts::group_id).do_update().set(values).execute(conn).await?;
             // Ignore stale rows from rotations that were disabled long ago.
             let before = notified
                 .iter()

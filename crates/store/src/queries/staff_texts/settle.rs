@@ -23,7 +23,7 @@ use super::{Conn, audit, events, notified_chats, stale_replies};
 use crate::model::event::OutboxEvent;
 use crate::model::staff_text::{SettleStaffText, SmsQuestion, StaffText, StaffTextOutcome, StaffTextRow};
 use crate::run_query::RunQueryDsl;
-use crate::schema::sms_answers;
+use crate::schema::staff_texts;
 
 /// Minimum time between receipts saying that attachments weren't delivered.
 const ATTACHMENT_RECEIPT_COOLDOWN: Duration = Duration::from_secs(15 * 60);
@@ -33,19 +33,19 @@ const RECEIPTS_MAX: i64 = 20;
 const RATE_WINDOW: Duration = Duration::from_secs(10 * 60);
 
 pub(crate) async fn pending_staff_texts(conn: &mut Conn, limit: i64) -> QueryResult<Vec<String>> {
-    sms_answers::table
-        .filter(sms_answers::state.eq(StaffTextState::New))
-        .order((sms_answers::received_at, sms_answers::sid))
+    staff_texts::table
+        .filter(staff_texts::state.eq(StaffTextState::New))
+        .order((staff_texts::received_at, staff_texts::sid))
         .limit(limit)
-        .select(sms_answers::sid)
+        .select(staff_texts::sid)
         .load(conn)
         .await
 }
 
 pub(crate) async fn purge_staff_texts(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    diesel::delete(sms_answers::table)
-        .filter(sms_answers::state.eq(StaffTextState::Settled))
-        .filter(sms_answers::received_at.lt(before))
+    diesel::delete(staff_texts::table)
+        .filter(staff_texts::state.eq(StaffTextState::Settled))
+        .filter(staff_texts::received_at.lt(before))
         .execute(conn)
         .await
 }
@@ -57,9 +57,9 @@ pub(crate) async fn settle_staff_text(
 ) -> QueryResult<Option<(StaffText, Option<OutboxEvent>)>> {
     in_transaction!(conn, async |conn| {
         let unsettled =
-            || sms_answers::table.find(sid).filter(sms_answers::state.ne(StaffTextState::Settled));
+            || staff_texts::table.find(sid).filter(staff_texts::state.ne(StaffTextState::Settled));
         let sender: Option<RecipientId> =
-            unsettled().select(sms_answers::recipient_id).first(conn).await.optional()?;
+            unsettled().select(staff_texts::recipient_id).first(conn).await.optional()?;
         let Some(sender) = sender else { return Ok(None) };
         // The row lock serializes texts from the same phone.
         let Some(sender) = recipients::lock(conn, sender).await? else { return Ok(None) };
@@ -94,13 +94,13 @@ async fn allowance(conn: &mut Conn, sender: &Recipient, now: Timestamp) -> Query
 
 /// Recent texts from the phone in this thread, including this one.
 async fn count_recent(conn: &mut Conn, sms: &StaffTextRow) -> QueryResult<i64> {
-    let recent = sms_answers::table
-        .filter(sms_answers::recipient_id.eq(sms.recipient_id))
-        .filter(sms_answers::received_at.gt(sms.received_at.minus(RATE_WINDOW)))
-        .filter(sms_answers::received_at.le(sms.received_at));
+    let recent = staff_texts::table
+        .filter(staff_texts::recipient_id.eq(sms.recipient_id))
+        .filter(staff_texts::received_at.gt(sms.received_at.minus(RATE_WINDOW)))
+        .filter(staff_texts::received_at.le(sms.received_at));
     match &sms.chat_number {
-        Some(number) => recent.filter(sms_answers::chat_number.eq(number)).count().get_result(conn).await,
-        None => recent.filter(sms_answers::chat_number.is_null()).count().get_result(conn).await,
+        Some(number) => recent.filter(staff_texts::chat_number.eq(number)).count().get_result(conn).await,
+        None => recent.filter(staff_texts::chat_number.is_null()).count().get_result(conn).await,
     }
 }
 
@@ -196,8 +196,8 @@ async fn apply(
         ReplyAction::Ask { text, note } => {
             let mut quoted: Vec<_> = held.iter().map(StaffTextRow::label).collect();
             if let Some(text) = text {
-                let hold = (sms_answers::state.eq(StaffTextState::Held), sms_answers::body.eq(text));
-                diesel::update(sms_answers::table.find(&sms.sid)).set(hold).execute(conn).await?;
+                let hold = (staff_texts::state.eq(StaffTextState::Held), staff_texts::body.eq(text));
+                diesel::update(staff_texts::table.find(&sms.sid)).set(hold).execute(conn).await?;
                 quoted.push(sms.files.with_localized_label("en", text));
             }
             let mut question = describe_question(conn, thread, sender, &state, quoted, note).await?;
@@ -278,20 +278,20 @@ async fn describe_question(
 
 /// Clears the body: the text is either in the chat now or should not be kept.
 async fn mark_settled(conn: &mut Conn, rows: &[StaffTextRow]) -> QueryResult<usize> {
-    diesel::update(sms_answers::table)
-        .filter(sms_answers::sid.eq_any(rows.iter().map(|sms| &sms.sid)))
-        .set((sms_answers::state.eq(StaffTextState::Settled), sms_answers::body.eq("")))
+    diesel::update(staff_texts::table)
+        .filter(staff_texts::sid.eq_any(rows.iter().map(|sms| &sms.sid)))
+        .set((staff_texts::state.eq(StaffTextState::Settled), staff_texts::body.eq("")))
         .execute(conn)
         .await
 }
 
 /// Consecutive attachments get one reply, which also stops an auto-responder that sends them.
 async fn follows_recent_attachment(conn: &mut Conn, sms: &StaffTextRow) -> QueryResult<bool> {
-    let before = sms_answers::table
-        .filter(sms_answers::recipient_id.eq(sms.recipient_id))
-        .filter(sms_answers::has_picture.eq(true))
-        .filter(sms_answers::sid.ne(&sms.sid))
-        .filter(sms_answers::received_at.le(sms.received_at))
-        .filter(sms_answers::received_at.gt(sms.received_at.minus(ATTACHMENT_RECEIPT_COOLDOWN)));
+    let before = staff_texts::table
+        .filter(staff_texts::recipient_id.eq(sms.recipient_id))
+        .filter(staff_texts::has_picture.eq(true))
+        .filter(staff_texts::sid.ne(&sms.sid))
+        .filter(staff_texts::received_at.le(sms.received_at))
+        .filter(staff_texts::received_at.gt(sms.received_at.minus(ATTACHMENT_RECEIPT_COOLDOWN)));
     diesel::select(diesel::dsl::exists(before)).get_result(conn).await
 }

@@ -15,7 +15,7 @@ use super::team::recipients;
 use super::{Conn, notified_chats, other_chats};
 use crate::model::staff_text::StaffTextRow;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{sms_answers, sms_threads};
+use crate::schema::{sms_threads, staff_texts};
 use crate::sql::SqlJson;
 
 pub(super) struct Thread {
@@ -124,9 +124,9 @@ pub(crate) async fn overdue_staff_texts(conn: &mut Conn, now: Timestamp) -> Quer
 
 /// The router limits how many texts each thread holds.
 async fn held(conn: &mut Conn) -> QueryResult<Vec<StaffTextRow>> {
-    sms_answers::table
-        .filter(sms_answers::state.eq(StaffTextState::Held))
-        .order((sms_answers::received_at, sms_answers::sid))
+    staff_texts::table
+        .filter(staff_texts::state.eq(StaffTextState::Held))
+        .order((staff_texts::received_at, staff_texts::sid))
         .select(StaffTextRow::as_select())
         .load(conn)
         .await

@@ -11,7 +11,7 @@ use super::business::settings;
 use super::notices::last_restore;
 use crate::model::staff_text::StaffTextRow;
 use crate::run_query::RunQueryDsl;
-use crate::schema::sms_answers;
+use crate::schema::staff_texts;
 
 const ROWS_MAX: i64 = 1_000;
 
@@ -36,13 +36,13 @@ pub(super) async fn from_sender_of(
         Some(Staleness::Outage) if sms.is_held() => return Ok(None),
         Some(cause) => cause,
     };
-    let mut rows: Vec<StaffTextRow> = sms_answers::table
+    let mut rows: Vec<StaffTextRow> = staff_texts::table
         .filter(
-            sms_answers::recipient_id
+            staff_texts::recipient_id
                 .eq(sms.recipient_id)
-                .and(sms_answers::state.ne(StaffTextState::Settled)),
+                .and(staff_texts::state.ne(StaffTextState::Settled)),
         )
-        .order((sms_answers::received_at, sms_answers::sid))
+        .order((staff_texts::received_at, staff_texts::sid))
         .limit(ROWS_MAX)
         .select(StaffTextRow::as_select())
         .load(conn)

@@ -8,7 +8,7 @@ use super::business::settings;
 use super::{Conn, PipelinedConn, audit, recipients};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{absences, users};
+use crate::schema::{time_off, users};
 
 type Row = (RecipientId, TimeOffId, Option<RecipientId>, Timestamp, Timestamp, Option<UserId>);
 
@@ -16,9 +16,9 @@ pub(super) async fn load_into(
     conn: &mut impl PipelinedConn,
     recipients: &mut [Recipient],
 ) -> QueryResult<()> {
-    use absences::{created_by, from_at, id, instead_id, recipient_id, until_at};
+    use time_off::{created_by, from_at, id, instead_id, recipient_id, until_at};
     let columns = (recipient_id, id, instead_id, from_at, until_at, created_by);
-    let rows: Vec<Row> = absences::table.order((from_at, id)).select(columns).load(conn).await?;
+    let rows: Vec<Row> = time_off::table.order((from_at, id)).select(columns).load(conn).await?;
     for (owner_id, key, substitute, from, until, by) in rows {
         if let Some(recipient) = recipients.iter_mut().find(|recipient| recipient.id == owner_id) {
             recipient.time_off.push(TimeOff { id: key, substitute, from, until, created_by: by });
@@ -35,9 +35,9 @@ pub(crate) async fn add_time_off(
 ) -> QueryResult<bool> {
     in_transaction!(conn, async |conn| {
         let now = entry.at;
-        let for_recipient = |person| absences::table.filter(absences::recipient_id.eq(person));
+        let for_recipient = |person| time_off::table.filter(time_off::recipient_id.eq(person));
         let upcoming: i64 =
-            for_recipient(owner_id).filter(absences::until_at.gt(now)).count().get_result(conn).await?;
+            for_recipient(owner_id).filter(time_off::until_at.gt(now)).count().get_result(conn).await?;
         if usize::try_from(upcoming).is_ok_and(|upcoming| upcoming >= TIME_OFF_MAX) {
             return Ok(false);
         }
@@ -47,7 +47,7 @@ pub(crate) async fn add_time_off(
                 recipients::id_by_user(conn, author).await?.filter(|own| Some(*own) == period.substitute)
         {
             let active: Vec<TimeOffId> =
-                for_recipient(own).filter(absences::from_at.le(now)).select(absences::id).load(conn).await?;
+                for_recipient(own).filter(time_off::from_at.le(now)).select(time_off::id).load(conn).await?;
             end(conn, &active).await?;
         }
         insert(conn, owner_id, period, now).await?;
@@ -68,9 +68,9 @@ pub(crate) async fn remove_time_off(conn: &mut Conn, id: TimeOffId, entry: &Audi
 
 /// Also clears the user's away status if the time off came from "Away for…".
 async fn end(conn: &mut Conn, ids: &[TimeOffId]) -> QueryResult<()> {
-    let ended = absences::table.filter(absences::id.eq_any(ids));
+    let ended = time_off::table.filter(time_off::id.eq_any(ids));
     let rows: Vec<(Option<UserId>, Timestamp)> =
-        ended.clone().select((absences::created_by, absences::until_at)).load(conn).await?;
+        ended.clone().select((time_off::created_by, time_off::until_at)).load(conn).await?;
     for (user, until) in rows {
         let still_away = users::table.filter(users::id.nullable().eq(user).and(users::away_until.eq(until)));
         diesel::update(still_away).set(users::away_until.eq(None::<Timestamp>)).execute(conn).await?;
@@ -88,8 +88,8 @@ pub(crate) async fn set_away(
         let before: Option<Timestamp> = users::table.find(user).select(users::away_until).first(conn).await?;
         diesel::update(users::table.find(user)).set(users::away_until.eq(until)).execute(conn).await?;
         // Keep vacations and shift covers.
-        let is_previous_away = absences::created_by.eq(user).and(absences::until_at.nullable().eq(before));
-        diesel::delete(absences::table.filter(is_previous_away).filter(absences::instead_id.is_null()))
+        let is_previous_away = time_off::created_by.eq(user).and(time_off::until_at.nullable().eq(before));
+        diesel::delete(time_off::table.filter(is_previous_away).filter(time_off::instead_id.is_null()))
             .execute(conn)
             .await?;
         let now = clock.now();
@@ -116,17 +116,17 @@ pub(crate) async fn insert(
     now: Timestamp,
 ) -> QueryResult<usize> {
     let row = (
-        absences::id.eq(period.id),
-        absences::recipient_id.eq(owner_id),
-        absences::instead_id.eq(period.substitute),
-        absences::from_at.eq(period.from),
-        absences::until_at.eq(period.until),
-        absences::created_by.eq(period.created_by),
-        absences::created_at.eq(now),
+        time_off::id.eq(period.id),
+        time_off::recipient_id.eq(owner_id),
+        time_off::instead_id.eq(period.substitute),
+        time_off::from_at.eq(period.from),
+        time_off::until_at.eq(period.until),
+        time_off::created_by.eq(period.created_by),
+        time_off::created_at.eq(now),
     );
-    diesel::insert_into(absences::table).values(row).execute(conn).await
+    diesel::insert_into(time_off::table).values(row).execute(conn).await
 }
 
 pub(crate) async fn purge_time_off(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    diesel::delete(absences::table.filter(absences::until_at.lt(before))).execute(conn).await
+    diesel::delete(time_off::table.filter(time_off::until_at.lt(before))).execute(conn).await
 }
