@@ -45,7 +45,7 @@ impl Message {
 
     /// `None` for the widget.
     pub fn via(&self) -> Option<Via> {
-        self.privacy.map(|_| Via::Text)
+        self.channel().is_phone().then_some(Via::Text)
     }
 
     /// When the provider received a text or call, which is when its ID was minted.
@@ -92,7 +92,7 @@ impl Message {
     }
 
     pub fn is_text_only_reply(&self) -> bool {
-        self.author == Author::Agent && self.privacy.is_some()
+        self.author == Author::Agent && self.channel().is_phone()
     }
 
     /// Makes a text-only reply readable for a visitor who has proved that its number is theirs.
@@ -121,4 +121,10 @@ impl Message {
 #[diesel::dsl::auto_type(no_type_alias)]
 pub(crate) fn is_written_by_person() -> _ {
     messages::auto.is_null().and(diesel::dsl::not(messages::is_automated))
+}
+
+/// A text, a call, or a text-only reply: [`MessageChannel::is_phone`] in SQL.
+#[diesel::dsl::auto_type]
+pub(crate) fn is_by_phone() -> _ {
+    messages::privacy.is_not_null()
 }

@@ -16,6 +16,7 @@ use diesel::result::Error::DatabaseError;
 use super::{Conn, audit};
 use crate::model::conversation::Message;
 use crate::model::file::{FileMetadata, FileRow, FileUsage, MessageFile};
+use crate::model::message::is_by_phone;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{files, messages};
@@ -62,7 +63,7 @@ pub(crate) async fn announced_file(
     if let Some(author) = by {
         query = query
             .filter(messages::author.eq(author))
-            .filter(messages::privacy.is_null().or(messages::author.eq(Author::Agent)));
+            .filter(diesel::dsl::not(is_by_phone()).or(messages::author.eq(Author::Agent)));
     }
     let Some(mut message) = query.first(conn).await.optional()? else { return Ok(None) };
     load_attachments(conn, std::slice::from_mut(&mut message)).await?;

@@ -138,7 +138,7 @@ fn message(message: &Message) -> ChatMessage {
         recipient_id: message.recipient_id,
         automatic: message.auto.map(|kind| kind.as_str().to_owned()),
         automated: message.is_automated,
-        by_text: message.privacy.is_some(),
+        by_text: message.channel().is_phone(),
         files: message.files.to_vec(),
         text: message.body.clone(),
     }

@@ -15,7 +15,7 @@ use diesel::prelude::*;
 
 use super::{Conn, chat_extras, conversation, unanswered};
 use crate::model::conversation::{Conversation, Message};
-use crate::model::message::is_written_by_person;
+use crate::model::message::{is_by_phone, is_written_by_person};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversation_extras, conversations, deliveries, messages};
 
@@ -103,7 +103,7 @@ pub(crate) async fn recent_visitor_messages(
     let Some(since) = chat.needs_reply_since() else { return Ok(Vec::new()) };
     messages::table
         .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor)))
-        .filter(messages::privacy.is_not_null().eq(by_text))
+        .filter(is_by_phone().eq(by_text))
         .filter(messages::created_at.ge(since.max(now.minus(SAFETY_ADVICE_WINDOW))))
         .order(messages::seq.desc())
         .limit(RECENT_MESSAGES_MAX)

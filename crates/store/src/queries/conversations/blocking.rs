@@ -10,6 +10,7 @@ use diesel::dsl::exists;
 use diesel::prelude::*;
 
 use super::{Conn, audit, lifecycle};
+use crate::model::message::is_by_phone;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{blocked_numbers, conversations, customer_contacts, messages};
@@ -104,7 +105,7 @@ fn started_by_text() -> _ {
     let agent: Author = Author::Agent;
     let first_text = messages::table
         .filter(messages::conversation_id.eq(customer_contacts::conversation_id))
-        .filter(messages::seq.eq(1i64).and(messages::privacy.is_not_null().or(messages::author.eq(agent))));
+        .filter(messages::seq.eq(1i64).and(is_by_phone().or(messages::author.eq(agent))));
     // A call doesn't confirm its number, but records it with the caller's choice about texts. So do staff.
     let by_call: [TextConsent; 3] = [TextConsent::CallKey, TextConsent::CallDeclined, TextConsent::Staff];
     let is_caller = customer_contacts::consent_sentence

@@ -10,6 +10,7 @@ use diesel::prelude::*;
 
 use super::{Conn, Db, chat_extras};
 use crate::model::conversation::{Contact, Conversation};
+use crate::model::message::is_by_phone;
 use crate::run_query::RunQueryDsl;
 use crate::schema::conversations::{self, dsl};
 use crate::schema::{conversation_extras, customer_contacts, messages};
@@ -64,9 +65,7 @@ pub(crate) async fn name_for_number(conn: &mut Conn, phone: &str) -> QueryResult
         .filter(
             messages::conversation_id.eq(dsl::id).and(messages::seq.gt(customer_contacts::phone_since_seq)),
         )
-        .filter(
-            messages::privacy.is_not_null().or(messages::seq.eq(1).and(messages::author.eq(Author::Agent))),
-        );
+        .filter(is_by_phone().or(messages::seq.eq(1).and(messages::author.eq(Author::Agent))));
     let name = customer_contacts::table
         .inner_join(conversations::table.on(dsl::id.eq(customer_contacts::conversation_id)))
         .filter(customer_contacts::phone.eq(phone).and(diesel::dsl::exists(by_phone)))

@@ -14,6 +14,7 @@ use diesel::sql_types::Bool;
 
 use super::{Conn, audit, consent, customer_links, reachability, reports, suppressions, undelivered};
 use crate::model::conversation::Conversation;
+use crate::model::message::is_by_phone;
 use crate::model::offline_reply::{
     ContactAuthor, ContactChange, ContactChangeOutcome, OfflineReplyRow, OptOutReason,
 };
@@ -81,7 +82,7 @@ enum Calls {
 async fn has_texted(conn: &mut Conn, id: ConversationId, calls: Calls) -> QueryResult<bool> {
     let is_text = not(sql::<Bool>(&reports::is_call_sql()));
     let texts = messages::table
-        .filter(messages::conversation_id.eq(id).and(messages::privacy.is_not_null()))
+        .filter(messages::conversation_id.eq(id).and(is_by_phone()))
         .filter(is_text.or::<_, Bool>(calls == Calls::Included));
     diesel::select(diesel::dsl::exists(texts)).get_result(conn).await
 }

@@ -9,6 +9,7 @@ use diesel::prelude::*;
 
 use super::conversations::read_marks;
 use super::{Conn, suppressions};
+use crate::model::message::is_by_phone;
 use crate::model::offline_reply::OfflineReplyRow;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{customer_contacts, messages, visitor_keys};
@@ -86,7 +87,8 @@ pub(crate) async fn mark_seen_by_visitor(
         .filter(messages::conversation_id.eq(id).and(messages::seq.le(seq)))
         .filter(messages::author.eq(Author::Agent).and(messages::auto.is_null()))
         .order(messages::seq.desc());
-    let is_readable = messages::privacy.is_null().or(messages::seq.gt(verified_after.unwrap_or(i64::MAX)));
+    let is_readable =
+        diesel::dsl::not(is_by_phone()).or(messages::seq.gt(verified_after.unwrap_or(i64::MAX)));
     let seq = match replies.select(is_readable).first(conn).await.optional()? {
         Some(false) => {
             replies.filter(is_readable).select(messages::seq).first(conn).await.optional()?.unwrap_or(0)

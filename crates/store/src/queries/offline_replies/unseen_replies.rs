@@ -19,6 +19,7 @@ use super::notices::enqueue::planning_context;
 use super::{Conn, audit, automatic_texts, reachability, undelivered};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::delivery::delivery_columns;
+use crate::model::message::is_by_phone;
 use crate::model::offline_reply::{OfflineReplyRow, PlanningContext};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
@@ -232,15 +233,15 @@ pub(crate) async fn visitor_location(
     id: ConversationId,
     now: Timestamp,
 ) -> QueryResult<VisitorLocation> {
-    let last: Option<(Option<String>, i64, Timestamp)> = messages::table
+    let last: Option<(bool, i64, Timestamp)> = messages::table
         .filter(messages::conversation_id.eq(id))
         .filter(messages::author.eq(Author::Visitor))
         .order(messages::seq.desc())
-        .select((messages::privacy, messages::seq, messages::created_at))
+        .select((is_by_phone(), messages::seq, messages::created_at))
         .first(conn)
         .await
         .optional()?;
-    let Some((privacy, last_seq, wrote_at)) = last else {
+    let Some((is_texting, last_seq, wrote_at)) = last else {
         return Ok(VisitorLocation {
             presence: CustomerPresence::Texting,
             last_seq: 0,
@@ -248,12 +249,12 @@ pub(crate) async fn visitor_location(
         });
     };
     let online_until = presence::visitors_online_until(conn, &[id]).await?;
-    let presence = match (privacy, online_until.get(&id)) {
-        (Some(_), _) => CustomerPresence::Texting,
-        (None, Some(until)) if until.reset_if_beyond(PRESENCE_TTL + CLOCK_SKEW_MAX, now) > now => {
+    let presence = match online_until.get(&id) {
+        _ if is_texting => CustomerPresence::Texting,
+        Some(until) if until.reset_if_beyond(PRESENCE_TTL + CLOCK_SKEW_MAX, now) > now => {
             CustomerPresence::OnWebsite
         }
-        (None, _) => CustomerPresence::Left,
+        _ => CustomerPresence::Left,
     };
     Ok(VisitorLocation { presence, last_seq, wrote_at })
 }
