@@ -1,10 +1,14 @@
 //! Whether a message, text, or call is urgent, and why.
 
 use super::is_hazard;
+use super::offer::{accepts_offer, had_recent_reply, is_acceptance, is_away};
 use crate::conversations::MessageUrgency;
+use crate::conversations::recovery::URGENT_AGE_MAX;
 use crate::incoming_calls::EmergencyKey;
 use crate::notices::priority::Priority;
 use crate::settings::NotificationSettings;
+use crate::staff_texts::own_words;
+use crate::time::Timestamp;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Urgency {
@@ -34,6 +38,35 @@ pub fn detect_urgency(text: &str, is_marked: bool, settings: &NotificationSettin
         settings.urgent_words.matches(text).is_some(),
         settings.visitor_may_mark_urgent && is_marked,
     )
+}
+
+/// A customer's text or voicemail.
+#[derive(Clone, Copy, Debug)]
+pub struct PhoneMessage<'a> {
+    pub body: &'a str,
+    pub received_at: Timestamp,
+    /// `None` unless it's a call that offered the key.
+    pub emergency_key: Option<EmergencyKey>,
+    /// Whether our latest text to the customer is a recent emergency offer.
+    pub follows_offer: bool,
+    /// When a teammate last replied.
+    pub replied_at: Option<Timestamp>,
+}
+
+impl PhoneMessage<'_> {
+    pub fn urgency(&self, settings: &NotificationSettings, now: Timestamp) -> Option<Urgency> {
+        if now.since(self.received_at) > URGENT_AGE_MAX {
+            return None;
+        }
+        let words = own_words(self.body, &settings.business_name);
+        if let Some(key) = self.emergency_key {
+            return detect_call_urgency(&words, key, settings);
+        }
+        let may_answer_reply = self.replied_at.is_some_and(|at| had_recent_reply(at, self.received_at));
+        let has_accepted = self.follows_offer
+            && accepts_offer(&words, is_away(settings, self.received_at) && !may_answer_reply);
+        detect_urgency(&words, is_acceptance(&words) || has_accepted, settings)
+    }
 }
 
 /// For a call that offered the emergency key. A person can press it, so the word "urgent" isn't enough.

@@ -9,13 +9,12 @@ use std::time::Duration;
 use deskbell_domain::conversations::channel::{WORDLESS_EMERGENCY, is_wordless_call};
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::no_reply_needed::needs_no_reply;
-use deskbell_domain::conversations::recovery::{Staleness, URGENT_AGE_MAX, with_delay_note};
+use deskbell_domain::conversations::recovery::{Staleness, with_delay_note};
 use deskbell_domain::incoming_calls::EmergencyKey;
 use deskbell_domain::offline_replies::TextConsent;
-use deskbell_domain::staff_texts::{is_approving_reaction, is_automatic, own_words, should_ignore};
+use deskbell_domain::staff_texts::{is_approving_reaction, is_automatic, should_ignore};
 use deskbell_domain::team::bearer_token::TokenHash;
-use deskbell_domain::urgency::detect::{Urgency, detect_call_urgency, detect_urgency};
-use deskbell_domain::urgency::offer::{accepts_offer, had_recent_reply, is_acceptance, is_away};
+use deskbell_domain::urgency::detect::{PhoneMessage, Urgency};
 use deskbell_events::v1::Callback;
 use deskbell_http::{Problem, RequestTrace};
 use deskbell_live::hint::{self, ConversationActivity};
@@ -156,19 +155,14 @@ fn body(state: &AppState, text: &InboundText, is_stale: bool) -> Result<MessageB
 }
 
 fn urgency(state: &AppState, text: &InboundText, chat: Option<TextedChat>) -> Option<Urgency> {
-    if state.clock.now().since(text.received_at) > URGENT_AGE_MAX {
-        return None;
-    }
-    let settings = &state.settings.current();
-    let words = own_words(&text.body, &settings.business_name);
-    let has_accepted = chat.filter(|chat| chat.has_urgent_offer).is_some_and(|chat| {
-        let may_answer_reply = chat.replied_at.is_some_and(|at| had_recent_reply(at, text.received_at));
-        accepts_offer(&words, is_away(settings, text.received_at) && !may_answer_reply)
-    });
-    match text.emergency_key {
-        Some(key) => detect_call_urgency(&words, key, settings),
-        None => detect_urgency(&words, is_acceptance(&words) || has_accepted, settings),
-    }
+    let message = PhoneMessage {
+        body: &text.body,
+        received_at: text.received_at,
+        emergency_key: text.emergency_key,
+        follows_offer: chat.is_some_and(|chat| chat.has_urgent_offer),
+        replied_at: chat.and_then(|chat| chat.replied_at),
+    };
+    message.urgency(&state.settings.current(), state.clock.now())
 }
 
 fn callback(text: &InboundText, was_textable: bool) -> Option<Callback> {
