@@ -10,7 +10,7 @@ use deskbell_files::Files;
 use deskbell_http::{BoundServer, Dependency, Listener, Probes, bind};
 use deskbell_mail::Mailer;
 use deskbell_relay::start_heartbeat;
-use deskbell_runtime::{Schedule, Settings, Tasks, shutdown};
+use deskbell_runtime::{Settings, Tasks, shutdown};
 use deskbell_store::Store;
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
@@ -134,18 +134,7 @@ impl Application {
         for engine in &self.engines {
             self.start_engine(&mut tasks, engine, &wake);
         }
-        if let Some(mms) = self.mms {
-            tasks.every(
-                "MMS downloads",
-                Schedule::POLL.interruptible(),
-                &Arc::new(mms),
-                MmsFetcher::fetch_due,
-            );
-        }
-        if let Some(push) = &self.native_push {
-            let schedule = Schedule::every(Duration::from_secs(5)).retry_after(Duration::from_secs(60));
-            tasks.every("push receipts", schedule.interruptible(), push, NativePush::check_receipts);
-        }
+        background::start_provider_jobs(&mut tasks, self.mms, self.native_push);
         let served = self.bound.run_until_stopped().await;
         self.shutdown.cancel();
         let mut finished = Ok(());

@@ -7,6 +7,8 @@ use deskbell_domain::delivery::Channel;
 use deskbell_runtime::{Schedule, Tasks};
 
 use crate::engine::{Engine, StepError};
+use crate::mms::MmsFetcher;
+use crate::providers::NativePush;
 
 const EVERY_SECOND: Schedule = Schedule::every(Duration::from_secs(1));
 
@@ -35,6 +37,21 @@ pub(crate) fn start(tasks: &mut Tasks, engine: &Engine, oldest_due_alarm: Durati
         tasks.every("unreachable recipients", EVERY_SECOND, engine, Engine::warn_about_unreachable);
         let with_alarm = Arc::new(QueueMonitor { engine: Arc::clone(engine), oldest_due_alarm });
         tasks.every("notification metrics", METRICS, &with_alarm, record_metrics);
+    }
+}
+
+/// The jobs that belong to no engine.
+pub(crate) fn start_provider_jobs(
+    tasks: &mut Tasks,
+    mms: Option<MmsFetcher>,
+    native_push: Option<Arc<NativePush>>,
+) {
+    if let Some(mms) = mms {
+        tasks.every("MMS downloads", Schedule::POLL.interruptible(), &Arc::new(mms), MmsFetcher::fetch_due);
+    }
+    if let Some(push) = native_push {
+        let schedule = Schedule::every(Duration::from_secs(5)).retry_after(Duration::from_secs(60));
+        tasks.every("push receipts", schedule.interruptible(), &push, NativePush::check_receipts);
     }
 }
 
