@@ -59,6 +59,7 @@ report "Change a chat's status, wait, or assignee with a lifecycle event." "$(
     crates/store/src/queries
 )"
 forbid 'Bind one value per statement.' '^\s*let \([^=]*,[^=]*\) = \((.*, .*\);)?$' '*.rs'
+forbid 'Bind one value per statement.' '^\s*(const|let) \[[^=]*,[^=]*\] = \[(.*\];)?$' "${code[@]}"
 # Prints "SUBJECT IMPORTED_SUBJECT" for each `super::` path in the store's queries.
 query_imports() {
   cd crates/store/src/queries || return

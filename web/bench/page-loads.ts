@@ -31,7 +31,8 @@ const MESSAGE = "my kitchen tap";
 
 const site = JSON.parse(process.env.DESKBELL_SITE ?? "") as Site;
 const network = new SlowNetwork();
-const [chatUrl, adminUrl] = [await network.proxy(site.chat), await network.proxy(site.admin)];
+const chatUrl = await network.proxy(site.chat);
+const adminUrl = await network.proxy(site.admin);
 const browser = await chromium.launch(DEFAULT_BROWSER);
 
 /** Opens a tab with an empty cache. */
@@ -106,11 +107,9 @@ async function openPanel(): Promise<[Timing, Timing]> {
   return [first, await visit(await context.newPage())];
 }
 
-const [widget, smsLink, [firstVisit, nextVisit]] = [
-  await openWidget(),
-  await followSmsLink(),
-  await openPanel(),
-];
+const widget = await openWidget();
+const smsLink = await followSmsLink();
+const [firstVisit, nextVisit] = await openPanel();
 console.log(JSON.stringify({ widget, smsLink, firstVisit, nextVisit }));
 await browser.close();
 process.exit();

@@ -57,7 +57,8 @@ export class SlowNetwork {
   /** The longest chain of requests in this period in which each began after the previous one ended. */
   roundTrips(from: number, to: number): number {
     const finished = this.#exchanges.flatMap(({ start, end }) => (end && end <= to ? [{ start, end }] : []));
-    let [count, chainEnd] = [0, from];
+    let count = 0;
+    let chainEnd = from;
     for (const { start, end } of finished.sort((one, other) => one.end - other.end)) {
       if (start >= chainEnd) [count, chainEnd] = [count + 1, end];
     }

@@ -57,7 +57,8 @@ export async function record(onTick, onEnd, onProgress) {
   const id = newId();
   /** @type {() => import("./prepare.js").Draft | undefined} */
   const draft = () => {
-    const [blob, duration_ms] = [new Blob(chunks, { type: recorder.mimeType || type() || "" }), elapsedMs()];
+    const blob = new Blob(chunks, { type: recorder.mimeType || type() || "" });
+    const duration_ms = elapsedMs();
     return blob.size && duration_ms >= 500 ? { id, kind: "voice", blob, duration_ms } : undefined;
   };
   recorder.ondataavailable = ({ data }) => {

@@ -26,7 +26,8 @@ function refresh() {
 
 /** @type {(page: Document) => void} */
 function render(page) {
-  const [current, fresh] = [document.querySelector("main"), page.querySelector("main")];
+  const current = document.querySelector("main");
+  const fresh = page.querySelector("main");
   if (!current || !fresh || fresh.outerHTML === serverHtml) return;
   serverHtml = fresh.outerHTML;
   const focusedHref = document.activeElement?.getAttribute("href");

@@ -40,7 +40,9 @@ import { setTimeout as pause } from "node:timers/promises";
 const USAGE =
   "Usage: CHATWOOT_TOKEN=… node chatwoot.mjs https://chatwoot.example.com ACCOUNT_ID > chats.jsonl";
 const TOKEN_ADVICE = "Set CHATWOOT_TOKEN to the access token from a Chatwoot administrator's profile.";
-const [INCOMING, OUTGOING, ACTIVITY] = [0, 1, 2];
+const INCOMING = 0;
+const OUTGOING = 1;
+const ACTIVITY = 2;
 const MESSAGE_ID_MAX = 2 ** 31 - 1;
 const MAX_RETRIES = 10;
 const MAX_RETRY_DELAY_S = 60;
@@ -174,7 +176,8 @@ function shouldExport(message) {
 /** @param {Message} message */
 function authorFields(message) {
   if (message.message_type === INCOMING) return { author: "visitor" };
-  const [person, attributes] = [sendingUser(message), message.content_attributes];
+  const person = sendingUser(message);
+  const attributes = message.content_attributes;
   // An echo was sent from another app, such as WhatsApp, so it has no sender.
   if (
     message.message_type === OUTGOING &&
@@ -202,10 +205,8 @@ async function exportChat(conversation) {
   const { meta, additional_attributes: attributes, waiting_since } = conversation;
   const all = await fetchMessages(conversation.id);
   const kept = all.filter(shouldExport);
-  const [publicMessages, privateNotes] = [
-    kept.filter((message) => !message.private),
-    kept.filter((message) => message.private),
-  ];
+  const publicMessages = kept.filter((message) => !message.private);
+  const privateNotes = kept.filter((message) => message.private);
   if (publicMessages.length === 0) return undefined;
   const assignee = (meta.assignee_type ?? "User") === "User" ? meta.assignee : undefined;
   const isClosed = conversation.status === "resolved";
@@ -260,7 +261,8 @@ async function* exportRecords() {
   const known = new Set(agents.map(({ id }) => id));
   yield { type: "deskbell", format: 1 };
   yield* agents.map(toUserRecord);
-  let [chats, empty] = [0, 0];
+  let chats = 0;
+  let empty = 0;
   for await (const conversation of fetchConversations()) {
     const found = await exportChat(conversation);
     if (!found) {

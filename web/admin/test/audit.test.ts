@@ -113,7 +113,8 @@ test("formats types, delays, countries, and keywords as the settings pages do", 
 });
 
 test("groups days with the same business hours change", () => {
-  const [long, short] = [[{ from: "08:00", to: "18:00" }], [{ from: "08:00", to: "16:00" }]];
+  const long = [{ from: "08:00", to: "18:00" }];
+  const short = [{ from: "08:00", to: "16:00" }];
   const from = { time_zone: "UTC", weekly: { monday: long, tuesday: long, wednesday: long, friday: long } };
   const to = { ...from, weekly: { monday: long, tuesday: short, friday: short }, holidays: ["2026-12-25"] };
   expect(setting("opening_hours", from, to)).toEqual([
@@ -128,7 +129,8 @@ test("groups days with the same business hours change", () => {
 });
 
 test("reports a time zone change once, though it's stored twice", () => {
-  const [from, to] = ["Europe/London", "America/New_York"];
+  const from = "Europe/London";
+  const to = "America/New_York";
   const both = entry("settings.update", {
     time_zone: { from, to },
     opening_hours: { from: { time_zone: from }, to: { time_zone: to } },

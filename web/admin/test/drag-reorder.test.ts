@@ -50,7 +50,8 @@ describe("dragged row", () => {
 it("reordering preserves all items", () => {
   fc.assert(
     fc.property(fc.uniqueArray(fc.nat(), { minLength: 1 }), fc.nat(), fc.nat(), (items, a, b) => {
-      const [from, to] = [a % items.length, b % items.length];
+      const from = a % items.length;
+      const to = b % items.length;
       const moved = moveItem(items, from, to);
       expect(moved[to]).toBe(items[from]);
       expect([...moved].sort()).toEqual([...items].sort());

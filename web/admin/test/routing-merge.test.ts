@@ -5,10 +5,12 @@ import { findConflicts, rebaseEdit } from "../src/settings/merge.ts";
 
 const group = (id: string, rest: Partial<Group> = {}): Group => ({ id, name: id, members: ["1"], ...rest });
 const mergers = { groups: mergeGroups };
-const [a, b] = [group("a"), group("b")];
+const a = group("a");
+const b = group("b");
 
 function merge(base: Group[], mine: Group[], groups: Group[]) {
-  const [edit, theirs] = [{ base: { groups: base }, change: { groups: mine } }, { groups }];
+  const edit = { base: { groups: base }, change: { groups: mine } };
+  const theirs = { groups };
   return {
     asked: findConflicts(edit, theirs, mergers).length > 0,
     mine: rebaseEdit(edit, theirs, "mine", mergers).change.groups,

@@ -66,7 +66,8 @@ test("files can be picked, dropped, or pasted, and sent without text", { tag: "@
 });
 
 test("draft attachments stay with their chat across a reload", async ({ page, server, db }) => {
-  const [maria, tom] = [db.startChat("Maria", "Hello?").id, db.startChat("Tom", "Hi").id];
+  const maria = db.startChat("Maria", "Hello?").id;
+  const tom = db.startChat("Tom", "Hi").id;
   await page.goto(`${server.url}/inbox/${maria}`);
   await chooseFiles(page, PDF);
   await page.getByRole("link", { name: /^Tom\b/ }).click();

@@ -42,7 +42,8 @@ test("photo uploads, loads, and is removed without layout shift", async ({ page,
 
 test("photos, PDFs, and recordings still open after their URLs expire", async ({ page, server, db }) => {
   test.slow();
-  const [tall, wide] = [await makePhoto(page), await makePhoto(page, 500, 200)];
+  const tall = await makePhoto(page);
+  const wide = await makePhoto(page, 500, 200);
   const { id } = db.startChat("Maria", "Hello?");
   db.files.addVisitorFiles(id, "Under the sink", [
     { kind: "photo", bytes: tall.buffer },

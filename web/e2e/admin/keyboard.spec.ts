@@ -14,7 +14,8 @@ async function expectFocusVisible(page: Page): Promise<void> {
       const element = document.activeElement;
       if (!(element instanceof HTMLElement) || element === document.body) return "nothing has the focus";
       const { left, top, width, height } = element.getBoundingClientRect();
-      const [x, y] = [left + width / 2, top + height / 2];
+      const x = left + width / 2;
+      const y = top + height / 2;
       const topmost = document.elementFromPoint(x, y);
       const name = element.getAttribute("aria-label") ?? element.textContent ?? element.tagName;
       if (!topmost || !(element.contains(topmost) || topmost.contains(element)))

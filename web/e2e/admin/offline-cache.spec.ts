@@ -59,7 +59,8 @@ test("cached chats show their last update and accept replies offline", async ({ 
 });
 
 test("last messages before going offline are cached, even if unopened", async ({ page, server, db }) => {
-  const [ada, bob] = [db.startChat("Ada", "Hello?").id, db.startChat("Bob", "Hi").id];
+  const ada = db.startChat("Ada", "Hello?").id;
+  const bob = db.startChat("Bob", "Hi").id;
   await primeCache(page, server, "Hello?");
   await expect.poll(() => dumpStorage(page)).toContain('"body":"Hi","created_at"');
   await chatRow(page, "Ada").click();

@@ -57,7 +57,8 @@ test("queued replies survive closing the app, and legacy entries send without a 
   db,
   context,
 }) => {
-  const [ada, bob] = [db.startChat("Ada", "Hello?").id, db.startChat("Bob", "Hi").id];
+  const ada = db.startChat("Ada", "Hello?").id;
+  const bob = db.startChat("Bob", "Hi").id;
   await openChat(page, server, ada);
   server.crash();
   await sendBackdatedReplies(page, "one", "two", "three");
@@ -109,7 +110,8 @@ test("reply queued in two tabs is sent once", async ({ page, server, db, context
 });
 
 test("teammate's reply holds only that chat's queue, even after a reload", async ({ page, server, db }) => {
-  const [ada, bob] = [db.startChat("Ada", "Hello?").id, db.startChat("Bob", "Hi").id];
+  const ada = db.startChat("Ada", "Hello?").id;
+  const bob = db.startChat("Bob", "Hi").id;
   const toasts = waitForToastChunk(page);
   await openChat(page, server, ada);
   await chatRow(page, "Bob").click();

@@ -148,7 +148,8 @@ test("one day off offers no swap and flags an unavailable substitute", async ({ 
   await dialog.getByLabel("First day").fill("2026-12-29");
   await dialog.getByLabel("Covered by").selectOption("Ben (also away)");
   await expect(dialog).toContainText("This person has overlapping time off.");
-  const [from, until] = [newYork("2026-12-29T08:00"), newYork("2026-12-30T08:00")];
+  const from = newYork("2026-12-29T08:00");
+  const until = newYork("2026-12-30T08:00");
   onCallOf(db).changedShifts = [shift(ana, from, until, dana)];
   await dialog.getByLabel("Covered by").selectOption("Ana");
   await dialog.getByRole("button", { name: "Save" }).click();

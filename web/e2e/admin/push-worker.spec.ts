@@ -88,7 +88,8 @@ test("tap opens the chat without a reload, Reply focuses the field, and drafts s
   server,
   db,
 }) => {
-  const [ada, ben] = [db.startChat("Ada", "My sink leaks").id, db.startChat("Ben", "Hello").id];
+  const ada = db.startChat("Ada", "My sink leaks").id;
+  const ben = db.startChat("Ben", "Hello").id;
   const loaded = page.waitForResponse(/\/local-notification-.*js/);
   await page.goto(`${server.url}/inbox/${ben}`);
   await replyBox(page).fill("Half a thou");

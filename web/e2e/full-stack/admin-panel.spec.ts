@@ -18,7 +18,8 @@ test("chat is found by its note, assigned, and answered from a translated page o
   browser,
   harness,
 }) => {
-  const [marker, question] = [uniqueMarker(), `${uniqueMarker()} No hot water`];
+  const marker = uniqueMarker();
+  const question = `${uniqueMarker()} No hot water`;
   const [visitorContext, visitor] = await startChat(browser, harness, question);
   await logIn(page, harness, (await harness.createTeammate(`Office ${marker}`)).email);
   await page.getByRole("link", { name: question }).click();

@@ -50,15 +50,11 @@ const expectSize = (picture: Locator, size: number[]) =>
 test("photo survives a dropped connection and a reload, and the owner replies with photo and voice", {
   tag: "@quick",
 }, async ({ page, browser, harness }) => {
-  const [[, visitorPage], [, phone]] = [
-    await openIsolatedPage(browser, WITH_MICROPHONE),
-    await openIsolatedPage(browser, WITH_MICROPHONE),
-  ];
-  const [visitor, marker, errors] = [
-    new Visitor(visitorPage),
-    uniqueMarker(),
-    [visitorPage, phone, page].map(collectErrors),
-  ];
+  const [, visitorPage] = await openIsolatedPage(browser, WITH_MICROPHONE);
+  const [, phone] = await openIsolatedPage(browser, WITH_MICROPHONE);
+  const visitor = new Visitor(visitorPage);
+  const marker = uniqueMarker();
+  const errors = [visitorPage, phone, page].map(collectErrors);
   await visitorPage.goto(`${harness.config.chat}/chat`);
   await chooseFiles(visitorPage, await createNoisyPhoto(visitorPage));
   await expect(visitorPage.locator(".tray li")).toHaveCount(1);
@@ -123,10 +119,8 @@ test("video plays for the customer and the team, and other files download", asyn
   browser,
   freshHarness: harness,
 }) => {
-  const [[, visitorPage], [, phone]] = [
-    await openIsolatedPage(browser, PHONE),
-    await openIsolatedPage(browser, PHONE),
-  ];
+  const [, visitorPage] = await openIsolatedPage(browser, PHONE);
+  const [, phone] = await openIsolatedPage(browser, PHONE);
   const marker = uniqueMarker();
   await visitorPage.goto(`${harness.config.chat}/chat`);
   await chooseFiles(

@@ -305,7 +305,8 @@ test("reply is texted to a customer who left, who continues by text and on anoth
     })
     .toMatchObject({ answers_by: ["text"] });
 
-  const [question, reply] = [`${uniqueMarker()} My tap drips`, `${uniqueMarker()} At ten`];
+  const question = `${uniqueMarker()} My tap drips`;
+  const reply = `${uniqueMarker()} At ten`;
   const [firstPhone, first] = await openIsolatedPage(browser, PHONE);
   await first.goto(`${harness.config.chat}/chat?from=van`);
   const visitor = new Visitor(first);

@@ -6,7 +6,9 @@ import { collectErrors, logIn, sendReply, startChat } from "./helpers.ts";
 
 test("report counts real chats and links to them", async ({ page, browser, freshHarness: harness }) => {
   const errors = collectErrors(page);
-  const [answered, reply, waiting] = ["No hot water", "I can come at five", "The drain is slow"];
+  const answered = "No hot water";
+  const reply = "I can come at five";
+  const waiting = "The drain is slow";
   const [answeredContext, visitor] = await startChat(browser, harness, answered);
   const [waitingContext] = await startChat(browser, harness, waiting);
   await logIn(page, harness);

@@ -13,10 +13,8 @@ test("files appear despite a missed frame and can be removed", async ({ page, se
   await page.clock.install();
   await openWidget({ server, site, visitor });
   await visitor.sendFirstMessage();
-  const [picture, pdf] = [
-    server.files.create("photo"),
-    server.files.create("document", undefined, { name: "<b>Offer.pdf" }),
-  ];
+  const picture = server.files.create("photo");
+  const pdf = server.files.create("document", undefined, { name: "<b>Offer.pdf" });
   server.chat.addAgentReply("Like this?", [picture, pdf, server.files.create("voice")]);
   await expect(page.getByText("A photo is on its way.")).toBeVisible();
   server.files.completeUpload(picture, await makeJpeg(page));

@@ -81,7 +81,8 @@ test("identifies by token, forwards refreshed tokens, and resets when the token 
 });
 
 test("subscribes once and calls the latest handler while mounted", async () => {
-  const [first, second] = [vi.fn(), vi.fn()];
+  const first = vi.fn();
+  const second = vi.fn();
   await act(() => root.render(<DeskbellChat src={SRC} button="none" label="Ask us" onUnread={first} />));
   await act(() => root.render(<DeskbellChat src={SRC} button="none" label="Ask us" onUnread={second} />));
   expect(page.deskbell).toEqual([

@@ -23,7 +23,8 @@ const cases: [string, (list: Pair[]) => unknown, (list: Pair[]) => unknown][] = 
 test.each(cases)("%s matches the native method", (_, ours, native) => {
   fc.assert(
     fc.property(fc.array(pair), (list) => {
-      const [actual, expected] = [[...list], [...list]];
+      const actual = [...list];
+      const expected = [...list];
       expect(ours(actual)).toEqual(native(expected));
       expect(actual).toEqual(expected);
     }),

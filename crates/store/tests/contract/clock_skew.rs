@@ -88,7 +88,8 @@ async fn clock_correction_does_not_delay_reminders(db: Db) {
 }
 
 async fn clock_correction_does_not_delay_events(db: Db) {
-    let [leased, published] = [event(&db, "new_chat"), event(&db, "new_chat")];
+    let leased = event(&db, "new_chat");
+    let published = event(&db, "new_chat");
     db.advance_s(20);
     for event in [&leased, &published] {
         db.store.write_event(event, &db.audit_entry("event"), db.in_s(30)).await.unwrap();

@@ -294,7 +294,8 @@ async fn unknown_attempt_is_ignored(db: Db) {
     let changes = [accepted(&db, AttemptId::mint(&db.clock)), accepted(&db, known.attempt_id), again];
     let results = db.store.apply_delivery_changes(SENDER, &changes).await.unwrap();
     assert!(results[0].is_none());
-    let [first, again] = [results[1].unwrap(), results[2].unwrap()];
+    let first = results[1].unwrap();
+    let again = results[2].unwrap();
     assert_eq!(first.progress.state, DeliveryState::Accepted);
     assert_eq!(first.event_id, known.delivery.event_id);
     assert_eq!((first.transitioned, again.transitioned), (true, false), "only state changes are reported");

@@ -90,7 +90,9 @@ async fn published_events_are_not_claimed(db: Db) {
 
 async fn unconsumed_events_are_republished(db: Db) {
     let events = write_events(&db, 3).await;
-    let [recorded, lost, unpublished] = [events[0].id, events[1].id, events[2].id];
+    let recorded = events[0].id;
+    let lost = events[1].id;
+    let unpublished = events[2].id;
     db.store.mark_published(&[recorded, lost], db.now()).await.unwrap();
     db.store.record_events("notifier", &[recorded], db.now(), &|_, _, _| Vec::new()).await.unwrap();
     assert_eq!(claim_all(&db).await, HashSet::from([unpublished]));
@@ -116,7 +118,9 @@ async fn unconsumed_events_are_republished(db: Db) {
 
 async fn only_consumed_events_are_purged(db: Db) {
     let events = write_events(&db, 3).await;
-    let [recorded, lost, unpublished] = [events[0].id, events[1].id, events[2].id];
+    let recorded = events[0].id;
+    let lost = events[1].id;
+    let unpublished = events[2].id;
     db.store.mark_published(&[recorded, lost], db.now()).await.unwrap();
     db.store
         .record_events("notifier", &[recorded, unpublished], db.now(), &|_, _, _| Vec::new())

@@ -116,7 +116,8 @@ async fn recipient_phone_is_unique(db: Db) {
 }
 
 async fn unreachable_recipient_is_reported_once_per_opt_out(db: Db) {
-    let [owner, manager] = [recipient(&db, Owner, 1), recipient(&db, Manager, 2)];
+    let owner = recipient(&db, Owner, 1);
+    let manager = recipient(&db, Manager, 2);
     for person in [&owner, &manager] {
         db.store.add_recipient(person, &db.audit_entry("recipient.add")).await.unwrap();
     }

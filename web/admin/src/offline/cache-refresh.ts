@@ -28,7 +28,9 @@ interface RefreshContext {
 export function startCacheRefresh(engine: LiveEngine, userId: string): () => void {
   const stopped = new AbortController();
   const updates: RefreshContext["updates"] = new Map();
-  let [isBusy, hasUpdates, lastAt] = [false, true, 0];
+  let isBusy = false;
+  let hasUpdates = true;
+  let lastAt = 0;
   const run = async () => {
     if (isBusy || connectivity.isOffline) return;
     [isBusy, hasUpdates] = [true, false];

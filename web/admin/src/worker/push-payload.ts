@@ -81,7 +81,8 @@ export function parsePush(
 }
 
 export function parseReceipt(value: unknown): PushReceipt | null {
-  const [delivery, device] = [asId(asRecord(value).delivery), asId(asRecord(value).device)];
+  const delivery = asId(asRecord(value).delivery);
+  const device = asId(asRecord(value).device);
   return delivery && device ? { delivery, device } : null;
 }
 

@@ -82,7 +82,8 @@ test("disabling a teammate stops their texts by default", async ({ db }) => {
 });
 
 test("disabling a teammate removes only the selected destinations", async ({ db }) => {
-  const [integrations, notices] = [integrationsOf(db), noticesOf(db)];
+  const integrations = integrationsOf(db);
+  const notices = noticesOf(db);
   const webhook = { id: crypto.randomUUID(), host: "luis.example" };
   integrations.webhooks.push({
     id: webhook.id,

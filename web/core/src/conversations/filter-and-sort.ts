@@ -133,7 +133,8 @@ function replaceConversation(pages: ConversationPages, conversation: Conversatio
 
 function precedes(filter: Filter, chat: Conversation, other: Conversation): boolean {
   if (filter.order === "waiting") return queuedAt(chat) < queuedAt(other);
-  const [a, b] = [Date.parse(chat.last_message_at), Date.parse(other.last_message_at)];
+  const a = Date.parse(chat.last_message_at);
+  const b = Date.parse(other.last_message_at);
   return a > b || (a === b && chat.id > other.id);
 }
 

@@ -244,11 +244,9 @@ function filterConversations({ db, query }: FakeRequest): StoredConversation[] {
         text && db.messagesOf(item.id).find((message) => message.body.toLowerCase().includes(text))?.body;
       if (!text || !body) return item;
       const at = body.toLowerCase().indexOf(text);
-      const [before, found, after] = [
-        body.slice(0, at),
-        body.slice(at, at + text.length),
-        body.slice(at + text.length),
-      ];
+      const before = body.slice(0, at);
+      const found = body.slice(at, at + text.length);
+      const after = body.slice(at + text.length);
       return { ...item, hit: { before, found, after, in_note: false } };
     });
   if (query.get("order") === "waiting")

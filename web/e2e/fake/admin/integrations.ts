@@ -88,7 +88,8 @@ const POST_CHAT_ROUTES = [
     return ok(state.postChat);
   }),
   route("POST", "/conversations/{id}/transcript", ({ db, params, body }) => {
-    const [id, address] = [params.id ?? "", String(body.address)];
+    const id = params.id ?? "";
+    const address = String(body.address);
     const email = integrationsOf(db).enqueue({ event: "transcript.agent", conversation_id: id, address });
     const change = { actor: db.me.email, action: "conversation.mail", detail: {} };
     db.recordActivity(id, { type: "change", ...change }, email.created_at);

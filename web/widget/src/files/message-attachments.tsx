@@ -146,7 +146,8 @@ function renderFailure(
   { context: { strings, snapshot }, outgoing, focus }: FileServices,
   { draft, code = "" }: Upload,
 ) {
-  const [id, noun] = [draft.id, nounOf(draft)] as const;
+  const id = draft.id;
+  const noun = nounOf(draft);
   const phone = snapshot.info?.emergency_phone;
   const errorKey = noun === "voice" && code === "unreadable_file" ? "unreadableVoice" : ERROR_KEYS[code];
   const [before, after] = strings.offCall.split("%");

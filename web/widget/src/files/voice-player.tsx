@@ -105,7 +105,9 @@ export class VoicePlayer {
 
   /** Retries once with a fresh URL, in case the old one expired. */
   async #recover(): Promise<void> {
-    const [audio, file, failed] = [this.#audio, this.#file, this.#audio.src];
+    const audio = this.#audio;
+    const file = this.#file;
+    const failed = this.#audio.src;
     if (!this.#renewed && !failed.startsWith("blob:")) await this.stored.refresh();
     if (!file || file !== this.#file) return;
     const { url } = this.stored.get(file);

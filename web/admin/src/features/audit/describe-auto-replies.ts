@@ -19,7 +19,8 @@ const DEFAULTS = {
 const diffTexts =
   (title: string): ChangeFormatter =>
   ({ from, to }) => {
-    const [before, after] = [asRecord(from), asRecord(to)];
+    const before = asRecord(from);
+    const after = asRecord(to);
     return uniqueKeys(before, after)
       .filter((tag) => before[tag] !== after[tag])
       .map(

@@ -28,7 +28,8 @@ export function diffHours({ label, empty, absent }: HoursLabels): ChangeFormatte
   const diffWhole = diffValue(label, (all) => formatWeek(asRecord(all).weekly) || empty, absent);
   const weekly: ChangeFormatter = ({ from, to, owner }) =>
     groupDays((day) => {
-      const [before, after] = [formatSlots(from, day) || empty, formatSlots(to, day) || empty];
+      const before = formatSlots(from, day) || empty;
+      const after = formatSlots(to, day) || empty;
       return before === after ? "" : `from ${before} to ${after}`;
     }).map(([days, description]) => phrase`changed ${settingLabel(label, owner)} on ${days} ${description}`);
   const diffByField = diffFields({

@@ -11,7 +11,8 @@ const describeReplies = (titles: readonly unknown[]) =>
     : phrase`the quick reply ${formatTitles(titles)}`;
 
 export const describeQuickReplies: ActionFormatter = ({ detail, previous }) => {
-  const [before, after] = [asArray(previous?.titles), asArray(detail.titles)];
+  const before = asArray(previous?.titles);
+  const after = asArray(detail.titles);
   const fallback = [phrase`saved the quick replies: ${formatTitles(after) || "none remaining"}`];
   if (!previous) return fallback;
   const { added, removed } = compareLists({ from: before, to: after });

@@ -55,7 +55,8 @@ function diffGroups(names: NameIndex): ChangeFormatter {
     words: diffList("Keywords", quote),
   });
   return ({ from, to }) => {
-    const [oldGroups, newGroups] = [asArray(from).map(asRecord), asArray(to).map(asRecord)];
+    const oldGroups = asArray(from).map(asRecord);
+    const newGroups = asArray(to).map(asRecord);
     if (newGroups.length === 0) return [phrase`reset routing to notify everyone`];
     const findGroup = (all: readonly Fields[], { id }: Fields) => all.find((other) => other.id === id);
     const describeNewGroup = ({ name, members, turns }: Fields) => {

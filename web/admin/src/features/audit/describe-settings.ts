@@ -55,7 +55,8 @@ const diffUrgentKeywords =
   (defaults: unknown): ChangeFormatter =>
   ({ from, to }) => {
     if (!(from ?? defaults) || !(to ?? defaults)) return [phrase`changed “Urgent keywords”`];
-    const [before, after] = [asRecord(from ?? defaults), asRecord(to ?? defaults)];
+    const before = asRecord(from ?? defaults);
+    const after = asRecord(to ?? defaults);
     return uniqueKeys(before, after).flatMap((tag) =>
       diffList(`Urgent keywords in ${formatLanguage(tag)}`, quote)({ from: before[tag], to: after[tag] }),
     );

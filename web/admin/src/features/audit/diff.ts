@@ -45,7 +45,8 @@ export function compareLists({ from, to }: Change): {
   added: readonly unknown[];
   removed: readonly unknown[];
 } {
-  const [before, after] = [asArray(from), asArray(to)];
+  const before = asArray(from);
+  const after = asArray(to);
   return {
     added: after.filter((item) => !before.includes(item)),
     removed: before.filter((item) => !after.includes(item)),
@@ -80,7 +81,8 @@ export function uniqueKeys(...all: readonly Fields[]): readonly string[] {
 export const diffFields =
   (formatters: ChangeFormatters): ChangeFormatter =>
   ({ from, to, owner }) => {
-    const [before, after] = [asRecord(from), asRecord(to)];
+    const before = asRecord(from);
+    const after = asRecord(to);
     // The server may omit false and empty values.
     const serialize = (item: unknown) => JSON.stringify(item === false ? null : (item ?? null));
     return uniqueKeys(before, after)

@@ -42,7 +42,8 @@ export function useDraft(settings: Settings, afterSave: (undo?: Undo) => void) {
 
 function changedLabels(base: Settings, current: Draft): string[] {
   const before = toDraft(base);
-  const [oldHours, newHours] = [toWire(before.hours), toWire(current.hours)];
+  const oldHours = toWire(before.hours);
+  const newHours = toWire(current.hours);
   const days = current.alwaysOpen
     ? []
     : DAYS.filter((day) => !isEqual(oldHours.weekly[day], newHours.weekly[day]));

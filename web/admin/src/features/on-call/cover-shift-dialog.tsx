@@ -23,7 +23,8 @@ interface Props {
 export function CoverShiftDialog(props: Props) {
   const { onCall, schedule, onClose } = props;
   const { recipient, in_place_of } = onCall.shift;
-  const [ownRecipient, from] = [schedule.ownRecipient, recipient ?? in_place_of];
+  const ownRecipient = schedule.ownRecipient;
+  const from = recipient ?? in_place_of;
   return (
     <Dialog open onClose={onClose} title="Cover shift">
       {!ownRecipient && <UnlinkedAccountNotice onNavigate={onClose} />}

@@ -74,7 +74,8 @@ function TimeOffSection({ schedule, onAddTimeOff }: { schedule: OnCallSchedule; 
   const { clock, now } = schedule;
   const absences = schedule.absences.filter(({ until }) => Date.parse(until) > now);
   const button = useRef<HTMLButtonElement>(null);
-  const [removing, adding] = [useRemoveTimeOff(schedule), useAddTimeOff()];
+  const removing = useRemoveTimeOff(schedule);
+  const adding = useAddTimeOff();
   const remove = async (timeOff: TimeOff) => {
     const { recipient, instead, from, until } = timeOff;
     await removing.mutateAsync([timeOff]);

@@ -22,9 +22,11 @@ export function TimeOffForm({ schedule, onAdded, onClose }: Props) {
   const today = clock.toDate(now);
   const [draft, setDraft] = useState({ who: ownRecipient?.id ?? "", first: today, last: "", instead: "" });
   const { who, first } = draft;
-  const [last, instead] = [draft.last || first, draft.instead === who ? "" : draft.instead];
+  const last = draft.last || first;
+  const instead = draft.instead === who ? "" : draft.instead;
   const bounds = (day: string) => dayBounds(day, who, groups, clock);
-  const [{ from }, { until }] = [bounds(first), bounds(last)];
+  const { from } = bounds(first);
+  const { until } = bounds(last);
   // Allow yesterday while its overnight shift is still running, in case someone gets sick at night.
   const earliest = now < bounds(today).from ? addDays(today, -1) : today;
   const add = useAddTimeOff();

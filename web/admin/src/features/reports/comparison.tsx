@@ -57,7 +57,8 @@ export function Comparison({ report }: { report: Report }) {
 function ComparedFigure({ figure, report: { totals, previous } }: { figure: Figure; report: Report }) {
   const { label, value, format, count, filter, words } = figure;
   const { from, to, stats } = previous;
-  const [current, before] = [value(totals), stats.chats > 0 ? value(stats) : null];
+  const current = value(totals);
+  const before = stats.chats > 0 ? value(stats) : null;
   const change = current !== null && before !== null ? describeChange(current, before, words) : null;
   const tone =
     count === "chats"

@@ -29,7 +29,8 @@ import { useRestoredScroll } from "./use-restored-scroll.ts";
 const route = getRouteApi("/shell/reports");
 
 export function ReportsPage() {
-  const [search, navigate] = [parseReportsSearch(route.useSearch()), route.useNavigate()];
+  const search = parseReportsSearch(route.useSearch());
+  const navigate = route.useNavigate();
   const show = (next: ReportsSearch) => void navigate({ search: next, replace: true, resetScroll: false });
   const isOffline = useIsOffline();
   const params = toReportParams(search);

@@ -74,7 +74,9 @@ const CHARTS = {
   response(series: readonly PeriodStats[]): ChartSpec {
     const scaled = (figure: "median_s" | "p90_s") =>
       series.map(({ stats }) => (stats[figure] === null ? null : Math.log10(Math.max(1, stats[figure]))));
-    const [median, p90, ticks] = [scaled("median_s"), scaled("p90_s"), TIME_TICKS.map(Math.log10)];
+    const median = scaled("median_s");
+    const p90 = scaled("p90_s");
+    const ticks = TIME_TICKS.map(Math.log10);
     const known = [...median, ...p90].filter((value) => value !== null);
     const low = ticks.filter((tick) => tick <= Math.min(Math.log10(60), ...known)).at(-1) ?? 0;
     const high = ticks.find((tick) => tick >= Math.max(Math.log10(900), ...known)) ?? Math.max(...known);
@@ -144,7 +146,8 @@ function createChart(element: HTMLElement, spec: ChartSpec, series: readonly Per
 /** Returns a function that stops watching. */
 function followSizeAndTheme(chart: uPlot, element: HTMLElement): () => void {
   const redraw = () => chart.setSize({ width: element.clientWidth, height: chart.height });
-  const [size, theme] = [new ResizeObserver(redraw), new MutationObserver(redraw)];
+  const size = new ResizeObserver(redraw);
+  const theme = new MutationObserver(redraw);
   const systemTheme = matchMedia("(prefers-color-scheme: dark)");
   size.observe(element);
   theme.observe(document.documentElement, { attributeFilter: ["data-theme"] });

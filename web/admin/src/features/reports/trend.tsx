@@ -43,7 +43,8 @@ export function Trend({ report: { interval, series }, onIntervalChange }: Props)
 }
 
 function Charts({ series, interval }: Pick<Report, "series" | "interval">) {
-  const [navigate, search] = [useNavigate(), use(ChatsSearchContext)];
+  const navigate = useNavigate();
+  const search = use(ChatsSearchContext);
   const [selected, setSelected] = useState<PeriodStats>();
   const open = ({ from, to, stats }: PeriodStats) => {
     if (stats.chats > 0) void navigate({ to: "/reports/chats", search: { ...search, from, to } });

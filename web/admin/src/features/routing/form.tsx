@@ -39,7 +39,8 @@ const routingModel: SettingsModel<StoredRouting, Routing> = {
 export function useRoutingForm(stored: StoredRouting, recipients: readonly Recipient[], readOnly: boolean) {
   const draft = useVersionedSettings(routingModel, stored);
   const { changed, error, set } = draft;
-  const [clientErrors, serverErrors] = [validateRouting(draft.value), serverFieldErrors(error)];
+  const clientErrors = validateRouting(draft.value);
+  const serverErrors = serverFieldErrors(error);
   const errors = { ...serverErrors, ...clientErrors };
   const [firstError] = Object.entries(errors);
   const labels: Record<string, string> = {

@@ -16,7 +16,8 @@ export interface TimelineEntry {
 export function buildTimeline(steps: readonly PreviewStep[]): TimelineEntry[] {
   const entries: TimelineEntry[] = [];
   for (const step of steps) {
-    const [next, last] = [toEntry(step), entries.at(-1)];
+    const next = toEntry(step);
+    const last = entries.at(-1);
     if (last && isEqual([last.notified, last.skipped], [next.notified, next.skipped]))
       last.repeatsAt.push(step.at);
     else entries.push(next);

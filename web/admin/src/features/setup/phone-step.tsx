@@ -29,7 +29,8 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
   const [editing, setEditing] = useState(isChanging ? own : undefined);
   const [phone, setPhone] = useState(editing ? formatPhone(editing.phone) : "");
   const [submitted, setSubmitted] = useState(false);
-  const [add, edit] = [useAddRecipient(), useEditRecipient()];
+  const add = useAddRecipient();
+  const edit = useEditRecipient();
   const test = useTestNotification();
   const { setOwn } = useOwnPhone(me.id);
   const emergencyPhone = useEmergencyPhoneField();

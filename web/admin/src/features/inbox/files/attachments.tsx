@@ -107,7 +107,8 @@ function AttachmentContent({ file, from, stored }: AttachmentSource & { file: Ch
     );
   }
   const isMedia = isUploaded && (file.kind === "video" || file.kind === "audio");
-  const [bytes, name] = [file.bytes || draft?.blob.size, file.name ?? draft?.name];
+  const bytes = file.bytes || draft?.blob.size;
+  const name = file.name ?? draft?.name;
   const format = name?.match(/\.(\w{2,4})$/)?.[1]?.toUpperCase();
   const download = (
     <button

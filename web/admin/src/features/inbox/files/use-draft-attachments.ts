@@ -66,11 +66,9 @@ export function useDraftAttachments(chat: string, isReply: boolean) {
         ([id, place]) => place.chat === chat && stages.includes(place.stage) && !outboxFileIds.includes(id),
       )
       .flatMap(([id]) => fileStore.upload(id)?.draft ?? []);
-  const [all, forReply, aside] = [
-    draftsInStage("chosen", "aside"),
-    draftsInStage("chosen"),
-    draftsInStage("aside"),
-  ];
+  const all = draftsInStage("chosen", "aside");
+  const forReply = draftsInStage("chosen");
+  const aside = draftsInStage("aside");
   const freeSlots = Math.max(0, FILES_MAX - all.length - preparation.preparing);
   const setWarnings = (...warnings: string[]) => updateState(chat, () => ({ warnings }));
   const ids = (drafts: Draft[]) => drafts.map(({ id }) => id);

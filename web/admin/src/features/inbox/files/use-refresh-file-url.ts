@@ -17,7 +17,8 @@ export function useRefreshFileUrl(stored: MessageRef | undefined, id: string): R
   const engine = useEngine();
   return async () => {
     if (!stored) return undefined;
-    const [conversationId, afterSeq] = [stored.chat, stored.seq - 1];
+    const conversationId = stored.chat;
+    const afterSeq = stored.seq - 1;
     const { messages } = await engine.ports.fetchMessages(conversationId, afterSeq, 1);
     engine.dispatch({ type: "loaded", conversationId, afterSeq, messages, hasMore: false });
     return messages[0]?.files?.find((file) => file.id === id);

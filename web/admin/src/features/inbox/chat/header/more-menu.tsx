@@ -21,7 +21,8 @@ export function MoreMenu({
   closeOrReopen,
 }: ChatProps & { closeOrReopen: () => void }) {
   const isAdmin = useMe().role === "admin";
-  const [isPhone, isWide] = [useIsPhone(), useIsWide()];
+  const isPhone = useIsPhone();
+  const isWide = useIsWide();
   const remind = useFollowUp(chat.id).set;
   const online = useDisabledWhenOffline();
   const { hasEmail, willAskForRating } = usePostChat(chat);
