@@ -43,3 +43,5 @@ seed_demo_data "$DESKBELL_TEST_POSTGRES_URL"
 pg_dump --no-owner --no-privileges "$DESKBELL_TEST_POSTGRES_URL" |
   grep --invert-match --extended-regexp '^(\\(un)?restrict |SET transaction_timeout)' >"$release/postgres.sql"
 cp web/api-client/openapi/*.json "$release"
+# Compressed, so that searches of the repository skip them.
+gzip --best --no-name --force "$release"/{*-api.json,everything.jsonl,postgres.sql}

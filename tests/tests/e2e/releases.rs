@@ -7,12 +7,14 @@ mod openapi_diff;
 mod restore;
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
 use deskbell_e2e::{Admin, Database, Deployment, FirstMessage, Mode, Service, Setup};
 use deskbell_testkit::shared_servers;
+use flate2::read::GzDecoder;
 use serde_json::{Map, Value};
+use tempfile::{NamedTempFile, TempPath};
 
 use crate::attachments::download;
 
@@ -70,6 +72,14 @@ fn every_release_is_tested() {
         let name = folder.unwrap().file_name();
         assert!(RELEASES.contains(&name.to_str().unwrap()), "add {name:?} to `releases!` as `newest`");
     }
+}
+
+/// Decompresses one of the release's text files into a temporary file.
+fn unpack(release: &Path, name: &str) -> TempPath {
+    let archive = fs::File::open(release.join(format!("{name}.gz"))).expect("the release has this file");
+    let mut unpacked = NamedTempFile::with_suffix(name).expect("the temporary folder is writable");
+    io::copy(&mut GzDecoder::new(archive), &mut unpacked).expect("the archive is intact");
+    unpacked.into_temp_path()
 }
 
 fn read_json(file: &Path) -> Value {
@@ -220,7 +230,7 @@ async fn sqlite_data_upgrades_and_moves_to_postgres(release: &Path) {
 async fn postgres_data_upgrades(release: &Path) {
     let database = shared_servers::database();
     let vhost = shared_servers::vhost();
-    database.execute_file(&release.join("postgres.sql")).unwrap();
+    database.execute_file(&unpack(release, "postgres.sql")).unwrap();
     let stored = read_tables(&Database::from_url(database.url())).await;
     let mut deskbell = Deployment::prepare(
         Mode::Services,
@@ -235,7 +245,7 @@ async fn postgres_data_upgrades(release: &Path) {
 }
 
 async fn export_imports(release: &Path) {
-    let export = release.join("everything.jsonl");
+    let export = unpack(release, "everything.jsonl");
     let mut chats = 0;
     let mut deskbell = Deployment::start(Mode::Embedded, with_unlimited_retention()).await;
     deskbell.run(&["import", "--settings", export.to_str().unwrap()]).unwrap();
@@ -262,7 +272,7 @@ fn api_is_backward_compatible() {
     for release in RELEASES.iter().map(|name| releases_folder().join(name)) {
         for document in ["chat-api.json", "admin-api.json"] {
             let breaks = openapi_diff::breaking_changes(
-                &read_json(&release.join(document)),
+                &read_json(&unpack(&release, document)),
                 &read_json(&current.join(document)),
             );
             assert!(breaks.is_empty(), "{document} of {}:\n{}", release.display(), breaks.join("\n"));

@@ -10,7 +10,7 @@ use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, SqliteConnection};
 use serde_json::{Value, json};
 
-use super::read_tables;
+use super::{read_tables, unpack};
 
 const SQL_FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../deploy/postgres");
 
@@ -63,7 +63,7 @@ pub(super) async fn postgres_dump_restores(release: &Path) {
     replaced.execute("INSERT INTO blocked_numbers VALUES ('+14155550123', now())").unwrap();
 
     let restored = shared_servers::database();
-    restored.execute_file(&release.join("postgres.sql")).unwrap();
+    restored.execute_file(&unpack(release, "postgres.sql")).unwrap();
     deskbell.use_database(restored.url());
     let stored = read_tables(&deskbell.database()).await;
     deskbell.run(&["migrate"]).unwrap();
