@@ -49,6 +49,19 @@ report 'This page of the manual does not exist.' "$(
   git grep --untracked -ohIP '(?<!\w/)docs/[\w-]+\.md' -- . ':!tests/releases' | sort -u |
     while read -r page; do [ -f "$page" ] || echo "$page"; done
 )"
+# Prints the paths in ARCHITECTURE.md's feature table, without extensions.
+feature_paths() {
+  sed -n '/^| Feature/,/^$/p' ARCHITECTURE.md | tail -n +3 | sed 's/[`,]\|None//g' |
+    while IFS='|' read -r _ _ rules queries entry_points screens; do
+      for name in $rules; do echo "crates/domain/src/$name"; done
+      for name in $queries; do echo "crates/store/src/queries/$name"; done
+      for name in $entry_points; do echo "services/${name%%/*}/src/${name#*/}"; done
+      for name in $screens; do echo "web/admin/src/features/$name"; done
+    done
+}
+report "ARCHITECTURE.md's feature table names a module that doesn't exist." "$(
+  feature_paths | while read -r path; do [ -d "$path" ] || [ -f "$path.rs" ] || [ -f "$path.tsx" ] || echo "$path"; done
+)"
 report "admin-api's top-level modules import each other in a cycle. Move the shared part to a lower module." "$(
   cd services/admin-api/src && grep -roP 'crate::\K(\w+|\{[^}]*)' . |
     awk -F : '{ split($1, path, /[.\/]+/); split($2, used, /[{, ]+/); for (i in used) if (used[i]) print path[2], used[i] }' |
