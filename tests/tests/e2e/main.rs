@@ -16,6 +16,7 @@ mod docker_compose;
 mod doctor;
 mod email;
 mod erase_customer;
+mod events_guide;
 mod external_publisher;
 mod first_run;
 mod full_disk;
