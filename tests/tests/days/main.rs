@@ -69,6 +69,11 @@ async fn ordinary_week_matches_script() {
     assert_script(include_str!("week.txt"), Setup::standard()).await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn owner_guide_matches_script() {
+    assert_script(include_str!("owner_guide.txt"), Setup::standard()).await;
+}
+
 fn three_day_scripts() -> (&'static str, &'static str) {
     let both = include_str!("three_days.txt");
     let (first, second) = both.split_at(both.find("\nANOTHER COMPANY").expect("file has a second script"));

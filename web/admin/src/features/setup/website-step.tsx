@@ -24,6 +24,13 @@ export function WebsiteStep({ onDone }: { onDone: () => void }) {
       <p className={styles.app}>
         To get push notifications for new messages, <Link to="/phone">install Deskbell on your phone</Link>.
       </p>
+      <p className={styles.app}>
+        Read{" "}
+        <a href="/manual/owner-and-crew.html" target="_blank" rel="noreferrer">
+          how to reply by text
+        </a>
+        , and send that page to your crew.
+      </p>
       <div className={styles.actions}>
         <Button variant="primary" busy={customerTexts.isSaving} onClick={finish}>
           Go to Live Chat
