@@ -18,7 +18,7 @@ async fn three_typical_days_match_script() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn sms_replies_reach_correct_customer() {
+async fn staff_texts_reach_correct_customer() {
     assert_script(include_str!("answers_by_sms.txt"), Setup::standard()).await;
 }
 

@@ -110,7 +110,7 @@ async fn texts_and_calls_are_recovered_after_sixty_hours(deskbell: &mut Deployme
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn sms_reply_survives_database_outage() {
+async fn staff_text_survives_database_outage() {
     let server = PostgresServer::start().expect("PostgreSQL starts");
     let database = server.create_database("deskbell").expect("database is created");
     let vhost = shared_servers::vhost();

@@ -9,7 +9,7 @@ use crate::mms::media;
 
 e2e_tests! {
     rate_limited_sender_is_notified,
-    sms_reply_reaches_customer_once,
+    staff_text_reaches_customer_once,
     non_replies_are_not_forwarded,
     ambiguous_reply_prompts_for_customer,
     texting_one_claims_chat with with_manager(),
@@ -50,7 +50,7 @@ pub async fn wait_for_replies(chat: &Chat, replies: &[&str]) {
     .await;
 }
 
-async fn sms_reply_reaches_customer_once(deskbell: &mut Deployment) {
+async fn staff_text_reaches_customer_once(deskbell: &mut Deployment) {
     let chat = deskbell.website.start_chat(FirstMessage::new("Hello").with_name("Ada")).await;
     deskbell.first_text(OWNER).await;
     deliver_sms(deskbell, NewInbound { times: Some(2), ..sms(OWNER, " On my way, 20 min\n") }).await;

@@ -1,5 +1,6 @@
 //! Which notice a customer's first message causes.
 
+use crate::business::business_hours::is_open;
 use crate::notices::kind::NoticeType;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
@@ -16,8 +17,7 @@ pub fn notice_for_first_message(
     settings: &NotificationSettings,
     now: Timestamp,
 ) -> MessageNotice {
-    let open = settings.opening_hours.as_ref().is_none_or(|hours| hours.is_open(now));
-    let kind = match (urgency, open) {
+    let kind = match (urgency, is_open(settings.opening_hours.as_ref(), now)) {
         (Some(_), _) => NoticeType::UrgentChat,
         (None, true) => NoticeType::NewChat,
         (None, false) => NoticeType::OfflineHours,

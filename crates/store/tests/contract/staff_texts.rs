@@ -23,7 +23,7 @@ use crate::test_database::Db;
 on_both_databases![
     concurrent_settles_store_one_reply,
     reply_to_teammates_chat_needs_confirmation,
-    revoking_links_disables_sms_replies,
+    revoking_links_disables_staff_texts,
     expired_held_text_is_reported_once,
     question_from_earlier_release_is_asked_again,
     reply_to_deleted_customer_reaches_no_one_else,
@@ -186,7 +186,7 @@ async fn reply_to_teammates_chat_needs_confirmation(db: Db) {
     assert!(matches!(send(&db, &person, "On my way").await, StaffTextOutcome::Sent { .. }));
 }
 
-async fn revoking_links_disables_sms_replies(db: Db) {
+async fn revoking_links_disables_staff_texts(db: Db) {
     let (person, chat) = notified_recipient(&db).await;
     db.store.revoke_links(chat.conversation_id, &db.audit_entry("test")).await.unwrap();
     receive_reply(&db, &db.store, &person, "SM1", "Hello").await;

@@ -18,7 +18,7 @@ export function exportUrl(dataset: "chats" | "messages" | "everything", options:
   return String(query) ? `${path}?${query}` : path;
 }
 
-/** Bypasses `ui/locale.ts`, because spreadsheets use the computer's locale, not the business's. */
+/** Bypasses `time/locale.ts`, because spreadsheets use the computer's locale, not the business's. */
 function usesDecimalComma(): boolean {
   return (1.5).toLocaleString(navigator.language).includes(",");
 }
