@@ -25,6 +25,7 @@ on_both_databases![
     sent_bundle_is_reassigned_and_its_body_cleared,
     prompts_naming_customer_are_deleted,
     queued_question_is_sent_without_the_customer,
+    queued_question_loses_quotes_of_any_length,
     multiple_chats_are_erased_atomically,
 ];
 
@@ -204,6 +205,28 @@ async fn queued_question_is_sent_without_the_customer(db: Db) {
         r#"who gets "Hi (deleted)"? Text 1 Anna, 2 (deleted), 0 to discard"#
     );
     assert_eq!(db.count("outbox WHERE name = 'answer_receipt'").await, 0);
+}
+
+async fn queued_question_loses_quotes_of_any_length(db: Db) {
+    let owner = recipient(&db, Owner, 1);
+    for (asked, expected) in [
+        (r#"1 Anna ("A leak"), 2 Ann ("tap drips"), 0 none"#, r#"1 Anna ("A leak"), 2 (deleted), 0 none"#),
+        (r#"Ann wrote "My 2" tap". Not urgent?"#, "(deleted). Not urgent?"),
+        (r#"the customer wrote "My 2". Tap". Not urgent?"#, "the customer. Not urgent?"),
+    ] {
+        let mut ann = start(&db, "My 2\" tap drips");
+        ann.visitor.name = Some("Ann".to_owned());
+        expect_created(db.store.start_conversation(ann.clone()).await);
+        let mut question = delivery(&db, EventId::mint(&db.clock), &owner, NoticeKind::ReplyReceipt);
+        question.conversation_id = Some(ann.conversation_id);
+        asked.clone_into(&mut question.facts.preview);
+        plan_deliveries(&db, vec![question]).await;
+        erase(&db, &[&ann]).await;
+        let attempt = claim_due(&db).await.remove(0);
+        assert_eq!(attempt.delivery.facts.preview, expected);
+        db.store.apply_delivery_changes(SENDER, &[accepted(&db, attempt.attempt_id)]).await.unwrap();
+        db.advance_s(60);
+    }
 }
 
 async fn multiple_chats_are_erased_atomically(db: Db) {

@@ -129,6 +129,22 @@ fn redact(receipt: &str, labels: &[String]) -> String {
             }
         }
     }
+    without_attached_quotes(&receipt)
+}
+
+/// Removes the quote after a redacted label. It can be any part of a message, so no label matches it.
+fn without_attached_quotes(receipt: &str) -> String {
+    if let Some((name @ (PLACEHOLDER | "the customer"), rest)) = receipt.split_once(" wrote \"")
+        && let Some((_, question)) = rest.rsplit_once('"')
+    {
+        return format!("{name}{question}");
+    }
+    let opener = format!("{PLACEHOLDER} (\"");
+    let mut receipt = receipt.to_owned();
+    while let Some((before, rest)) = receipt.split_once(&opener) {
+        let after = rest.split_once("\")").map_or("", |(_, after)| after);
+        receipt = format!("{before}{PLACEHOLDER}{after}");
+    }
     receipt
 }
 
