@@ -59,7 +59,8 @@ releases! {
     format_2: "343f5c4" and export_imports,
     v1_0_0: "1.0.0" and export_imports,
     v1_1_0: "1.1.0" and export_imports,
-    newest: "1.2.0" and export_imports,
+    v1_2_0: "1.2.0" and export_imports,
+    newest: "1.3.0" and export_imports,
 }
 
 fn releases_folder() -> PathBuf {
