@@ -24,8 +24,7 @@ mod twilio;
 pub use backups::check_archived_backups;
 pub use check::{Check, Status, Subject};
 pub use conditions::servers::{
-    database_damaged, database_pending, database_unreachable, missing_services, not_running,
-    unusable_database,
+    database_damaged, database_pending, database_unreachable, not_running, unusable_database,
 };
 pub use conditions::{Cause, Condition, Snapshot};
 pub use database_contents::check_chat_numbers;
@@ -51,7 +50,9 @@ use deskbell_runtime::settings::{
 use deskbell_store::{Store, StoreError};
 use tokio::sync::watch;
 
-use crate::conditions::servers::{SERVICES, broker_problem, services_down, writes_rejected};
+use crate::conditions::servers::{
+    SERVICES, broker_problem, missing_services, services_down, writes_rejected,
+};
 use crate::twilio::TwilioReport;
 
 /// The name of the doctor's own heartbeat.
@@ -184,6 +185,17 @@ impl Doctor {
             services_down(&missing)
         };
         Some(check)
+    }
+
+    /// Whether admin-api should treat the notifier as stopped.
+    pub async fn is_notifier_stopped(&self, store: &Store, now: Timestamp) -> Result<bool, StoreError> {
+        // Without a broker, the notifier runs in this process, even if its heartbeat is late after a pause.
+        if !self.needs_broker {
+            return Ok(false);
+        }
+        let missing = missing_services(&store.heartbeats().await?, now);
+        // If our own heartbeat looks old too, the clock has jumped.
+        Ok(missing.contains(&"sms-notifier") && !missing.contains(&"admin-api"))
     }
 
     /// Compares this machine's clock with the database's; `None` if they agree.

@@ -132,11 +132,6 @@ impl ScriptRunner {
         site["emergency_phone"] = json!("020 7946 0000");
         admin.send(Method::PUT, "/api/v1/site", Some(&site)).await.assert_success();
         self.deskbell.website.wait_until_staff_can_be_notified().await;
-        // After a clock jump, whichever service reported last would briefly look down.
-        self.deskbell
-            .database()
-            .execute("CREATE TRIGGER frozen BEFORE UPDATE ON heartbeats BEGIN SELECT RAISE(IGNORE); END")
-            .await;
     }
 
     /// Performs a script line, unless it is expected output such as a text or what a customer reads.

@@ -144,16 +144,31 @@ async fn unregistered_number_is_down_until_a_text_is_delivered(deskbell: &mut De
 
 async fn stopped_notifier_is_down_until_restarted(deskbell: &mut Deployment) {
     deskbell.kill9(Service::SmsNotifier);
-    let database = deskbell.database();
-    database
-        .execute(&format!(
-            "UPDATE heartbeats SET beat_at = {} WHERE service = 'sms-notifier'",
-            database.seconds_ago(61)
-        ))
-        .await;
+    age_notifier_heartbeat(deskbell).await;
     assert_eq!(status(deskbell, Method::GET).await, 503);
+    let health = deskbell.admin().await.get("/api/v1/health").await;
+    assert_eq!(health["staff_reach"]["obstacle"], "notifier_down");
     deskbell.start_all().await;
     wait_for_status(deskbell, 200).await;
+}
+
+/// After a pause or a clock jump, admin-api's heartbeat may be written before the notifier's.
+#[tokio::test(flavor = "multi_thread")]
+async fn late_notifier_heartbeat_in_one_process_is_not_an_outage() {
+    let (deskbell, admin) = start(Setup::standard()).await;
+    deskbell.website.wait_until_staff_can_be_notified().await;
+    age_notifier_heartbeat(&deskbell).await;
+    let health = admin.get("/api/v1/health").await;
+    assert_eq!(health["staff_reach"]["urgent"], true, "{health:#}");
+    assert_eq!(status(&deskbell, Method::GET).await, 200);
+}
+
+async fn age_notifier_heartbeat(deskbell: &Deployment) {
+    let database = deskbell.database();
+    let earlier = database.seconds_ago(61);
+    database
+        .execute(&format!("UPDATE heartbeats SET beat_at = {earlier} WHERE service = 'sms-notifier'"))
+        .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -76,7 +76,7 @@ pub(super) fn failed_events(snapshot: &Snapshot) -> Option<Condition> {
     (count > 0).then(|| Check::warning(Subject::DeadLetters, title).with_remedy(remedy).into())
 }
 
-pub fn missing_services(heartbeats: &[(String, Timestamp)], now: Timestamp) -> Vec<&'static str> {
+pub(crate) fn missing_services(heartbeats: &[(String, Timestamp)], now: Timestamp) -> Vec<&'static str> {
     services_silent_for(HEARTBEAT_TIMEOUT, heartbeats, now)
 }
 

@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use deskbell_doctor::missing_services;
 use deskbell_domain::notices::staff_reachability::{ChannelStatus, NotificationBlocker, StaffReachability};
 use deskbell_live::hint;
 use deskbell_runtime::Schedule;
@@ -32,11 +31,9 @@ pub(crate) async fn read(state: &AppState) -> StoreResult<StaffReachability> {
 
 pub(crate) async fn channels(state: &AppState) -> StoreResult<ChannelStatus> {
     let mut channels = state.store.staff_channels(state.now()).await?;
-    let missing = missing_services(&state.store.heartbeats().await?, state.now());
-    // If our own heartbeat looks old too, the clock has jumped.
-    let is_notifier_missing = missing.contains(&"sms-notifier") && !missing.contains(&"admin-api");
+    let is_notifier_stopped = state.site.doctor.is_notifier_stopped(&state.store, state.now()).await?;
     channels.outage =
-        (is_notifier_missing || !state.bus.health().is_ready()).then_some(NotificationBlocker::NotifierDown);
+        (is_notifier_stopped || !state.bus.health().is_ready()).then_some(NotificationBlocker::NotifierDown);
     // The last sender stays registered while its credentials are missing.
     if state.site.doctor.is_dry_run() && state.store.marker(Marker::TwilioInUse).await?.is_some() {
         channels.text_blocker = Some(NotificationBlocker::TextsNotSetUp);
