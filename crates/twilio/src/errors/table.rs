@@ -11,6 +11,10 @@ use super::ErrorClass::{
 const REGISTRATION_REMEDY: &str = "Check the registration's status in Settings > Health or the Twilio Console, \
     and send a test once it's approved. Approval can take three weeks. Use push notifications and email until then.";
 
+const ACCESS_DENIED: &str = "Your Twilio balance ran out or Twilio rejected your credentials.";
+const CHECK_ACCESS: &str = "Check your balance in the Twilio Console, then your account SID and auth token (or API key \
+    and secret). If you use an API key, make sure it has permission to send messages.";
+
 pub(super) struct Row {
     pub(super) code: u32,
     pub(super) class: ErrorClass,
@@ -35,8 +39,7 @@ pub(super) static TABLE: &[Row] = &[
         CHECK_BALANCE),
     row(14107, Later, "These two numbers exchanged too many replies within 30 seconds.",
         "No action needed. Sending resumes after a short pause."),
-    row(20003, Config, "Your Twilio balance ran out or Twilio rejected your credentials.",
-        "Check your balance in the Twilio Console, then your account SID and auth token (or API key and secret). If you use an API key, make sure it has permission to send messages."),
+    row(20003, Config, ACCESS_DENIED, CHECK_ACCESS),
     row(20005, Config, "Your Twilio account isn't active.",
         CHECK_BALANCE),
     row(20403, Config, "Your Twilio account is suspended or closed.",
@@ -158,6 +161,7 @@ pub(super) static TABLE: &[Row] = &[
         "No action needed. We'll retry later."),
     row(63038, Later, "Your Twilio account reached its 24-hour message limit.",
         "We'll retry every hour. To send more, ask Twilio to raise your daily limit, or upgrade if you're on a trial."),
+    row(70051, Config, ACCESS_DENIED, CHECK_ACCESS),
     row(572_002, Sender, "Trial accounts can only text each person from the number Twilio assigned to them.",
         UPGRADE),
     row(572_005, NotAllowed, "Trial accounts can only text people who have entered a Twilio verification code.",
