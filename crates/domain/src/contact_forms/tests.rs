@@ -108,6 +108,18 @@ fn urgency_comes_from_values_and_from_labels_answered_with_yes() {
 }
 
 #[test]
+fn keyword_does_not_turn_a_checked_emergency_box_into_a_guess() {
+    for body in [
+        "emergency=on&message=Burst+pipe",
+        "message=Burst+pipe&Is+this+an+emergency?=Yes",
+        r#"{"isUrgent":true,"message":"The basement is flooding"}"#,
+    ] {
+        assert_eq!(parse(body).urgency, Some(Urgency::MarkedWithKeyword), "{body}");
+    }
+    assert_eq!(parse("emergency=0&message=Burst+pipe").urgency, Some(Urgency::Keyword));
+}
+
+#[test]
 fn only_a_positive_sms_consent_is_consent() {
     let agrees = |field| parse(&format!("phone=4155550134&{field}")).consent_label.is_some();
     assert_eq!(

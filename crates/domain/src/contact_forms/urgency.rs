@@ -22,7 +22,7 @@ pub(super) fn detect(entries: &[Entry<'_>], keywords: &UrgentKeywords) -> Option
     let questions = || entries.iter().filter(|entry| entry.role == FieldRole::Emergency);
     let is_marked = questions().any(marks_urgent);
     let is_denied = !is_marked && questions().any(|entry| is_denial(entry.field));
-    let mut urgency = is_marked.then_some(Urgency::MarkedByVisitor);
+    let mut has_keyword = false;
     for entry in entries {
         let Some(text) = own_words(entry) else { continue };
         let may_be_terms = entry.role == FieldRole::Other && leads_with_terms(&entry.field.choice());
@@ -37,9 +37,9 @@ pub(super) fn detect(entries: &[Entry<'_>], keywords: &UrgentKeywords) -> Option
         if (is_marked || keyword.is_some()) && is_hazard(&text) {
             return Some(Urgency::Hazard);
         }
-        urgency = keyword.map(|_| Urgency::Keyword).or(urgency);
+        has_keyword |= keyword.is_some();
     }
-    urgency
+    Urgency::from_signals(has_keyword, is_marked)
 }
 
 /// What the customer said about the job in this field, if anything.

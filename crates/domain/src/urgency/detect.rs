@@ -21,6 +21,16 @@ pub enum Urgency {
 }
 
 impl Urgency {
+    /// The urgency of a message that reports no hazard.
+    pub(crate) const fn from_signals(has_keyword: bool, is_marked: bool) -> Option<Self> {
+        match (has_keyword, is_marked) {
+            (true, true) => Some(Self::MarkedWithKeyword),
+            (true, false) => Some(Self::Keyword),
+            (false, true) => Some(Self::MarkedByVisitor),
+            (false, false) => None,
+        }
+    }
+
     pub const fn priority(self) -> Priority {
         Priority::urgent(matches!(self, Self::Hazard))
     }
@@ -83,13 +93,8 @@ pub fn detect_call_urgency(
 }
 
 fn classify(text: &str, has_keyword: bool, is_marked: bool) -> Option<Urgency> {
-    match (has_keyword, is_marked) {
-        (false, false) => None,
-        _ if is_hazard(text) => Some(Urgency::Hazard),
-        (true, true) => Some(Urgency::MarkedWithKeyword),
-        (true, false) => Some(Urgency::Keyword),
-        (false, true) => Some(Urgency::MarkedByVisitor),
-    }
+    let urgency = Urgency::from_signals(has_keyword, is_marked)?;
+    Some(if is_hazard(text) { Urgency::Hazard } else { urgency })
 }
 
 #[cfg(test)]
