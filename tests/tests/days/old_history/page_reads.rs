@@ -58,7 +58,17 @@ async fn take_from_postgres(database: &Database) -> PageReads {
     let from = format!("FROM pg_stat_statements WHERE dbid = {DATABASE_ID} AND calls > 0");
     let statements: Vec<Statement> = database.rows(columns, &from).await;
     database.execute(&format!("SELECT pg_stat_statements_reset(0, {DATABASE_ID})")).await;
-    statements.into_iter().map(|Statement { query, pages }| (query, pages)).collect()
+    statements
+        .into_iter()
+        .filter(|statement| !is_plain_insert(&statement.query))
+        .map(|Statement { query, pages }| (query, pages))
+        .collect()
+}
+
+/// These can't scan, but their count depends on which pooled connection ran them: a connection's first insert into a
+/// table reads 50 to 500 catalog pages.
+fn is_plain_insert(query: &str) -> bool {
+    query.starts_with("INSERT") && !query.contains("SELECT")
 }
 
 #[derive(Default)]
