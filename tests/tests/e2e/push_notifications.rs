@@ -5,6 +5,8 @@ use deskbell_twilio_sim::Push;
 use reqwest::Method;
 use serde_json::{Value, json};
 
+use crate::offline_replies::enable_offline_replies;
+
 /// Longer than any test waits, so any text that arrives was sent early.
 const TEXT_AFTER_S: u32 = 300;
 
@@ -68,6 +70,8 @@ async fn push_reaches_all_devices_and_viewing_last_message_cancels_text(deskbell
 }
 
 async fn any_push_failure_sends_text_immediately(deskbell: &mut Deployment) {
+    // Otherwise, Health's line about texts warns that the terms are missing.
+    enable_offline_replies(deskbell, json!(["text"])).await;
     let app = MobileApp::install(deskbell, "Sam", OWNER, TEXT_AFTER_S).await;
     let health = async || app.user.get("/api/v1/health").await.to_string();
     let mut texts = 0;
@@ -86,9 +90,10 @@ async fn any_push_failure_sends_text_immediately(deskbell: &mut Deployment) {
     }
     assert_eq!(deskbell.twilio.pushes(app.device).len(), 3, "transient failures are retried");
     assert_eq!(devices(&app).await, [] as [Value; 0]);
+    let health = health().await;
     assert!(
-        health().await.contains("No sending problems detected"),
-        "push failures don't count against the phone number"
+        health.contains("No sending problems detected"),
+        "push failures don't count against the phone number: {health}"
     );
 }
 
