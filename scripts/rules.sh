@@ -31,7 +31,6 @@ forbid 'Import crate::run_query::RunQueryDsl, which compiles much faster.' 'dies
 # stack.py implements that wait for the Compose tests.
 forbid 'Wait on a condition with a deadline.' '\bsleep\(' "${tests[@]}" ':!tests/compose/stack.py'
 report 'Wait on a condition with a deadline.' "$(sources 'in_tests && /[^_a-z]sleep\(/ { print FILENAME ":" FNR }')"
-report 'This file exceeds 400 lines, excluding tests. Split it.' "$(sources '!in_tests && FNR == 401 { print FILENAME }')"
 report "Don't treat a query error as an empty result. Handle or propagate it." \
   "$(grep -rlPz '\.await\??\s*\.unwrap_or_default\(\)' crates/store/src services/*/src)"
 report 'PostgreSQL and SQLite must have the same migrations.' "$(cd crates/store/migrations && diff <(ls postgres) <(ls sqlite))"

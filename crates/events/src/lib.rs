@@ -12,7 +12,6 @@ pub use envelope::{DecodeError, MAX_ENVELOPE_BYTES};
 pub use name::EventName;
 
 /// Version 1 of the schema, generated from `proto-schemas/deskbell/events/v1`.
-#[expect(clippy::too_many_lines, reason = "the code is generated")]
 pub mod v1 {
     pub use self::envelope::Event;
 

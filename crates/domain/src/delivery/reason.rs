@@ -210,7 +210,6 @@ impl DeliveryReason {
         self.title_and_remedy().1
     }
 
-    #[expect(clippy::too_many_lines, reason = "lookup table")]
     const fn title_and_remedy(self) -> (&'static str, &'static str) {
         const NOTHING: &str = DeliveryReason::NO_ACTION;
         const CALL: &str = "Call the customer.";
