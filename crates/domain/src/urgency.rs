@@ -6,20 +6,23 @@
 //! only whole words match (`gas leak`, not `Vegas leakage`). All lists are searched regardless of locale,
 //! because people in a panic may switch languages.
 //!
-//! Built-in phrases also match synonyms and typos, and are suppressed when the customer refers to another
-//! time or only asks a question (see `false_positives`). Some match more strictly (see `narrowing`). None of this
-//! applies to custom phrases.
+//! Built-in phrases also match synonyms, typos, and `rewordings`. Besides a negation, only the name of a part or service
+//! (`narrowing`), or a past date, thanks, or "no rush" (`cancellation`) can rule one out. None of this applies to
+//! custom phrases.
 
 mod arabic;
 pub mod can_wait;
+mod cancellation;
+mod clauses;
 mod default_keywords;
 pub mod detect;
-mod false_positives;
 mod grammar;
 mod implied_emergencies;
 mod keyword_rule;
 mod narrowing;
+mod negation;
 pub mod offer;
+mod rewordings;
 mod spelling;
 mod synonyms;
 
@@ -33,8 +36,10 @@ use aho_corasick::AhoCorasick;
 use serde::{Deserialize, Serialize};
 
 use crate::text::simplify::{simplify, simplify_phrase};
+use cancellation::Cancellation;
+use clauses::Clauses;
 use grammar::fold_digraphs;
-use keyword_rule::{Clauses, Rule};
+use keyword_rule::Rule;
 
 pub const LANGUAGES_MAX: usize = 32;
 /// Across all languages.
@@ -167,18 +172,21 @@ impl Matcher {
     fn new(by_language: &BTreeMap<String, Vec<String>>) -> Self {
         let mut numbers = HashMap::new();
         let mut rules = Vec::new();
-        for (language, words) in by_language {
-            for word in words {
-                let Some(rule) = Rule::new(language, word) else { continue };
-                let mut number = |needle| {
-                    let next = numbers.len();
-                    *numbers.entry(needle).or_insert(next)
-                };
-                let needles =
-                    rule.needles().into_iter().map(|row| row.into_iter().map(&mut number).collect());
-                rules.push(Candidate { word: word.clone(), needles: needles.collect(), rule });
-            }
+        let keywords =
+            by_language.iter().flat_map(|(language, words)| words.iter().map(move |word| (language, word)));
+        let phrases =
+            keywords.clone().filter_map(|(language, word)| Some((word, Rule::new(language, word)?)));
+        // These come last, so that a match is reported under the phrase that's closest to the text.
+        let rewordings = keywords.flat_map(|(_, word)| Rule::rewordings(word).map(move |rule| (word, rule)));
+        for (word, rule) in phrases.chain(rewordings) {
+            let mut number = |needle| {
+                let next = numbers.len();
+                *numbers.entry(needle).or_insert(next)
+            };
+            let needles = rule.needles().into_iter().map(|row| row.into_iter().map(&mut number).collect());
+            rules.push(Candidate { word: word.clone(), needles: needles.collect(), rule });
         }
+
         let mut rules_by_needle = vec![Vec::new(); numbers.len()];
         for (index, rule) in rules.iter().enumerate() {
             rule.needles.iter().take(1).flatten().for_each(|needle| rules_by_needle[*needle].push(index));
@@ -214,18 +222,17 @@ impl Matcher {
                 self.rules_by_needle[needle].iter().for_each(|rule| is_possible[*rule] = true);
             }
         }
-        let parts = LazyCell::new(|| Clauses::parse(text));
+
         let passes_prefilter = |candidate: &&Candidate| {
             candidate.needles.iter().all(|row| row.iter().any(|needle| is_present[*needle]))
         };
         let possible = self.rules.iter().zip(is_possible).filter_map(|(rule, is)| is.then_some(rule));
         let mut candidates = possible.filter(passes_prefilter).filter(|rule| accepts(rule));
-        let can_wait = |candidate: &Candidate| {
-            candidate.rule.is_built_in()
-                && false_positives::can_wait(&simplified, default_keywords::is_hazard(&candidate.word))
-        };
+
+        let clauses = LazyCell::new(|| Clauses::parse(text));
+        let cancellation = LazyCell::new(|| Cancellation::new(&clauses));
         candidates
-            .find(|candidate| candidate.rule.matches(&parts, &simplified) && !can_wait(candidate))
+            .find(|candidate| candidate.rule.matches(&clauses, &cancellation, &candidate.word))
             .map(|candidate| candidate.word.as_str())
     }
 }

@@ -19,8 +19,8 @@ pub(super) const SITUATIONS: &[(&str, &[&str])] = &[
             indoors|nowhere to|bebe",
     ]),
     ("outage with life support", &[
-        "outage|power|breaker|generator",
         "oxygen|life support|ventilator|dialysis",
+        "outage|power|breaker|generator",
     ]),
     ("tree fell on the house", &[
         "tree|limb|branch|oak|pine|maple|chimney|pole|arbol",
@@ -112,10 +112,7 @@ pub(super) const SITUATIONS: &[(&str, &[&str])] = &[
     ]),
 ];
 
-/// Situations match loosely, so any of these cues rules them out unless the message is clearly about now.
-pub(super) const ROUTINE: &str = "quote|estimate|bid|price|pricing|how much|schedule|appointment|book|serviced|tune up|inspection|\
-    install|mini split|upgrade|invoice|receipt|insurance|warranty|would|d like|interested|thinking|\
-    prevent|ever|in case|if a|if the|if my|do you|how do|how often|thanks for|thank you for|years|\
-    last year|last winter|last summer|last spring|last fall|months ago|next week|next month|\
-    next year|sometime|sometimes|no leak|no damage|no need|aren t live|nobody s|nothing s|is fine|\
-    works great";
+/// The row that says what happened. A date beside any other word is about something else: "We bought the AC last year".
+pub(super) fn event_row(rows: &[&'static str]) -> &'static str {
+    rows.get(1).unwrap_or(&rows[0])
+}

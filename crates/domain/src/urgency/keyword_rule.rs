@@ -1,14 +1,19 @@
 //! Matches one urgent keyword or phrase.
 
-use std::cell::OnceCell;
+use std::cell::LazyCell;
 use std::iter;
 
-use super::false_positives::{is_false_positive, is_routine};
-use super::grammar::{LANGUAGES, Language, is_negated, words};
-use super::implied_emergencies::SITUATIONS;
+use super::cancellation::Cancellation;
+use super::clauses::{Clause, Clauses, Mention, is_clause_break};
+use super::grammar::{Language, words};
+use super::implied_emergencies::{SITUATIONS, event_row};
+use super::negation::is_negated;
+use super::rewordings::Rewording;
 use super::{default_keywords, narrowing, synonyms};
-use crate::text::simplify::{SIMPLIFIED_MAX, simplify, simplify_phrase};
+use crate::text::simplify::simplify_phrase;
 
+/// A built-in word that's this long, or English, doesn't mean something else in another language.
+const DISTINCTIVE_CHARS: usize = 8;
 const NEEDLE_CHARS: usize = 5;
 
 pub(super) enum Rule {
@@ -16,6 +21,7 @@ pub(super) enum Rule {
     Exact(String),
     /// The words in order, in any inflection and with a few others between them, within one clause.
     Words(Phrase),
+    Rewording(Rewording),
     /// One of the [`SITUATIONS`].
     Situation(&'static [&'static str]),
 }
@@ -25,7 +31,7 @@ pub(super) struct Phrase {
     words: Vec<PhraseWord>,
     /// The most words between two of them.
     gap: usize,
-    /// Built-in phrases also match synonyms, and are ignored when not about the present.
+    /// Built-in phrases also match synonyms, and can be canceled.
     is_built_in: bool,
 }
 
@@ -41,42 +47,11 @@ pub(super) struct Word {
     needle: String,
 }
 
-/// A text split into clauses.
-pub(super) struct Clauses(Vec<Clause>);
-
-struct Clause {
-    words: Vec<String>,
-    /// The stems in each language, computed on first use.
-    stems: [OnceCell<Vec<String>>; LANGUAGES.len()],
-}
-
-const fn is_clause_break(c: char) -> bool {
-    matches!(c, '.' | ',' | ';' | ':' | '!' | '?' | '\n' | '(' | ')' | '…' | '،' | '؛' | '؟')
-}
-
-impl Clauses {
-    pub(super) fn parse(text: &str) -> Self {
-        let mut clauses = Vec::new();
-        let mut bytes = 0;
-        for simplified in text.split(is_clause_break).map(simplify) {
-            clauses.push(Clause { words: words(&simplified), stems: Default::default() });
-            bytes += simplified.len();
-            if bytes > SIMPLIFIED_MAX {
-                break;
-            }
-        }
-        Self(clauses)
-    }
-}
-
-impl Clause {
-    fn stems(&self, language: &Language) -> &[String] {
-        let stems = || self.words.iter().map(|word| language.stem(word)).collect();
-        self.stems[language.index()].get_or_init(stems)
-    }
-}
-
 impl Rule {
+    pub(super) fn rewordings(phrase: &str) -> impl Iterator<Item = Self> {
+        Rewording::all_of(phrase).map(Self::Rewording)
+    }
+
     /// Returns `None` if the phrase has no letters or digits.
     pub(super) fn new(language: &str, phrase: &str) -> Option<Self> {
         if let Some((_, rows)) = SITUATIONS.iter().find(|(example, _)| *example == phrase) {
@@ -94,11 +69,11 @@ impl Rule {
 
     /// Substrings for the prefilter: a simplified text can match only if it contains one from each row.
     pub(super) fn needles(&self) -> Vec<Vec<String>> {
+        let alternatives = |row: &str| row.split('|').map(|words| format!(" {words} ")).collect();
         match self {
             Self::Exact(simplified) => vec![vec![simplified.clone()]],
-            Self::Situation(rows) => {
-                rows.iter().map(|row| row.split('|').map(|words| format!(" {words} ")).collect()).collect()
-            }
+            Self::Situation(rows) => rows.iter().copied().map(alternatives).collect(),
+            Self::Rewording(rewording) => rewording.required_words().map(alternatives).collect(),
             Self::Words(phrase) => {
                 let before = if phrase.language.has_prefixes() { "" } else { " " };
                 let needle = |word: &Word| format!("{before}{}", word.needle);
@@ -109,22 +84,45 @@ impl Rule {
     }
 
     pub(super) const fn is_built_in(&self) -> bool {
-        matches!(self, Self::Situation(_) | Self::Words(Phrase { is_built_in: true, .. }))
+        matches!(
+            self,
+            Self::Situation(_) | Self::Rewording(_) | Self::Words(Phrase { is_built_in: true, .. })
+        )
     }
 
     /// Assumes that the text has passed the prefilter.
-    pub(super) fn matches(&self, Clauses(clauses): &Clauses, simplified: &str) -> bool {
-        let phrase = match self {
-            Self::Exact(_) => return true,
-            Self::Situation(_) => {
-                return !is_routine(simplified);
+    pub(super) fn matches(&self, clauses: &Clauses, cancellation: &Cancellation<'_>, keyword: &str) -> bool {
+        let mut mentions = self.mentions(clauses);
+        // A situation's words may be split by punctuation, so it can match without any mention.
+        let is_match_already = matches!(self, Self::Exact(_) | Self::Situation(_));
+        if !is_match_already {
+            mentions.retain(|mention| !is_negated(*mention));
+            if mentions.is_empty() {
+                return false;
             }
-            Self::Words(phrase) => phrase,
-        };
-        // One word alone may mean something else in another language: "brand" is a fire in German.
-        let language_fits =
-            |clause: &Clause| phrase.words.len() > 1 || phrase.language.could_match(&clause.words);
-        clauses.iter().any(|clause| phrase.occurs_in(clause) && language_fits(clause))
+        }
+        if !self.is_built_in() {
+            return true;
+        }
+
+        let is_hazard = default_keywords::is_hazard(keyword);
+        let is_over =
+            !mentions.is_empty() && mentions.iter().all(|mention| cancellation.is_over(*mention, is_hazard));
+        !is_over && !cancellation.can_wait(is_hazard)
+    }
+
+    /// Where the text says what happened.
+    fn mentions<'a>(&self, clauses: &'a Clauses) -> Vec<Mention<'a>> {
+        match self {
+            Self::Exact(_) => Vec::new(),
+            Self::Words(phrase) => clauses.iter().flat_map(|clause| phrase.mentions(clause)).collect(),
+            Self::Rewording(rewording) => {
+                clauses.iter().flat_map(|clause| rewording.mentions(clause)).collect()
+            }
+            Self::Situation(rows) => {
+                event_row(rows).split('|').flat_map(|event| clauses.mentions_of(event)).collect()
+            }
+        }
     }
 }
 
@@ -141,22 +139,28 @@ impl Phrase {
         Self { language, words: words.iter().map(with_synonyms).collect(), gap, is_built_in }
     }
 
-    /// Whether the clause contains the phrase, not negated and not about another time.
-    fn occurs_in(&self, clause: &Clause) -> bool {
-        let words = &clause.words;
-        (0..words.len()).any(|index| {
-            self.matches_at(&self.words, clause, index)
-                && !is_negated(&words[..index], &words[index..])
-                && !(self.is_built_in && is_false_positive(words, index, self.words.len() == 1))
+    fn mentions<'a>(&self, clause: &'a Clause) -> impl Iterator<Item = Mention<'a>> {
+        let is_in_language = LazyCell::new(|| self.language.could_match(&clause.words));
+
+        (0..clause.words.len()).filter_map(move |start| {
+            let mention = Mention::new(&clause.words, start..self.match_end(&self.words, clause, start)?);
+            // One short word may mean something else in another language: "brand" is a fire in German.
+            let is_long = mention.first().chars().count() >= DISTINCTIVE_CHARS;
+            let is_distinctive = self.is_built_in && (is_long || self.language.tag == "en");
+            (self.words.len() > 1 || is_distinctive || *is_in_language).then_some(mention)
         })
     }
 
-    /// Whether the `remaining` words of the phrase start at the clause's word `index`.
-    fn matches_at(&self, remaining: &[PhraseWord], clause: &Clause, index: usize) -> bool {
-        let Some((first, rest)) = remaining.split_first() else { return true };
-        clause.stems(self.language).get(index).is_some_and(|stem| first.matches_stem(stem))
-            && (0..=self.gap).any(|gap| self.matches_at(rest, clause, index + 1 + gap))
-            && !(self.is_built_in && narrowing::is_lookalike(&clause.words, index))
+    /// Where the `remaining` words of the phrase end, if they start at the clause's word `index`.
+    fn match_end(&self, remaining: &[PhraseWord], clause: &Clause, index: usize) -> Option<usize> {
+        let Some((first, rest)) = remaining.split_first() else { return Some(index) };
+        if !first.matches_stem(clause.stems(self.language).get(index)?) {
+            return None;
+        }
+
+        let end = (0..=self.gap).find_map(|gap| self.match_end(rest, clause, index + 1 + gap))?;
+        let is_lookalike = self.is_built_in && narrowing::is_lookalike(&clause.words, index);
+        (!is_lookalike).then_some(end)
     }
 }
 

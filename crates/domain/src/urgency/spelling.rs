@@ -19,9 +19,9 @@ const KNOWN_TYPOS: &[(&str, &str)] = &[
 ];
 /// Real words that are one typo away from a keyword.
 const NOT_TYPOS: &str = "baking balking banking barking basking bucking boiled bicker beaker brake bloke broker brooke burping burying burnt bust \
-    coding coping combing flakes frames floored flooring heated header healer heather hater leading leaning leaping leasing leaving \
+    coding coping combing flakes flamed flares flumes frames floored flooring heated header healer heather hater leading leaning leaping leasing leaving \
     looked lacked licked locker locket meeting outset pane pouting sell sells shell shells small spell spells swell \
-    smelly smelt spoke stoke smoky smoker stoking sparkling speaking sparing spanking sharks sparky straying spaying stocked \
+    smelly smelt spoke stoke smoky smokey smoker stoking sparkling speaking sparing spanking sharks sparky straying spaying stocked \
     shocker tapped tripped trapper wafer wager waiter walter waver waster sewer freeing \
     arching arming conditioned harry lighting lightening raising riding rinsing risking store story stormy";
 
