@@ -51,8 +51,11 @@ impl NoticeFacts {
         // A teammate who stands in for an unreachable phone keeps their quiet hours.
         self.is_in_conversation &= notice.only == Some(to.id);
         self.is_claimant = is_claimant && notice.kind.is_urgent();
-        self.asks_to_confirm =
-            is_claimant && matches!(notice.occasion, Some(Occasion::ClaimCheck | Occasion::Escalation));
+        self.asks_to_confirm = is_claimant
+            && matches!(
+                notice.occasion,
+                Some(Occasion::ClaimCheck | Occasion::MarkedUrgent | Occasion::Escalation)
+            );
         if is_claimant || notice.only == Some(to.id) {
             self.urgent_preview = None;
             return;

@@ -19,6 +19,7 @@
 //! | An unclaimed emergency | On call and the business owner after 3 minutes. Everyone after 10 and 30, then hourly for 12 hours |
 //! | A claimed emergency | The claimant after 30 and 33 minutes, then everyone after 40 and 60, and hourly. Ignoring a new message escalates sooner |
 //! | A statement in an answered emergency | The handler after 3 minutes, with a call if it came over 15 minutes after the reply |
+//! | A request after that call, a third late statement, or any question, missed call, or teammate's mark | The handler after 3 minutes, then everyone after 10 |
 //!
 //! Without routing groups, everyone is on call. Reminders pause outside business hours and during quiet hours, but
 //! emergencies don't.
@@ -57,7 +58,7 @@ pub enum Intent {
     Acknowledgment,
     WordlessCall,
     Statement,
-    /// It has a question mark, or is another urgent message in an emergency.
+    /// It has a question mark, or is a call or another urgent message in a claimed emergency.
     Question,
 }
 

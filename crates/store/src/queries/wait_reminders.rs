@@ -97,9 +97,9 @@ impl<'a> LoadedWait<'a> {
             None => Vec::new(),
         };
         let summarize = |message: &Message| {
-            let is_urgent_again =
-                handling.claimed_seq.is_some() && chat.is_urgent(now) && message.is_urgent();
-            let intent = if is_urgent_again { Intent::Question } else { message.intent()? };
+            let is_claimed_emergency = handling.claimed_seq.is_some() && chat.is_urgent(now);
+            let is_pressing = is_claimed_emergency && (message.is_urgent() || message.is_call());
+            let intent = if is_pressing { Intent::Question } else { message.intent()? };
             let at = if message.created_at.is_ahead_of(now) { since? } else { message.created_at };
             Some(CustomerMessage { seq: message.seq, at, intent })
         };

@@ -25,17 +25,31 @@ impl Change {
         }
     }
 
-    /// A running emergency keeps its pace, but the customer can no longer call it off.
+    /// A running escalation keeps its pace, but the customer can no longer call it off. In a claimed emergency, the
+    /// mark counts like a question from the customer.
     pub(super) fn mark_urgent(&mut self, customer_wrote_at: Timestamp) {
-        if !self.chat.is_open_emergency(self.now) {
+        let is_emergency = self.chat.is_open_emergency(self.now);
+        let is_claimed = is_emergency && self.owner().is_claimed();
+        let waited_since = self.chat.needs_reply_since();
+
+        if is_claimed && waited_since.is_none() {
+            self.handling.restarted_at = Some(self.now);
+        } else if !is_emergency || waited_since.is_none() {
             self.reopen();
             self.hand_off(self.owner().handler());
             self.handling.repeated_at = None;
-            self.chat.waiting_since.get_or_insert(customer_wrote_at);
             self.chat.urgent_since = Some(self.now);
-            self.make_due();
         }
-        if self.handling.marked_urgent_at < self.chat.urgent_since {
+        self.chat.waiting_since.get_or_insert(customer_wrote_at);
+        self.make_due();
+
+        // A second mark mustn't postpone the escalation that the first one began.
+        let is_marked_already = self.handling.marked_urgent_at.is_some_and(|at| {
+            let is_in_this_wait = waited_since.is_some_and(|since| at >= since);
+            let was_claimed_since = is_claimed && at <= self.handling.handled_at;
+            is_in_this_wait && Some(at) >= self.chat.urgent_since && !was_claimed_since
+        });
+        if !is_marked_already {
             self.set_handling(Handling { marked_urgent_at: Some(self.now), ..self.handling });
         }
     }

@@ -15,6 +15,8 @@ const SECOND_REPEAT: Duration = Duration::from_mins(10);
 const THIRD_REPEAT: Duration = Duration::from_mins(30);
 /// This soon after a reply or claim, a statement is probably an address, and its reader is driving there.
 const JUST_HANDLED: Duration = Duration::from_mins(15);
+/// A customer who writes more often than this is asking for someone, even if they give up before the call.
+const LATE_STATEMENTS_MAX: usize = 2;
 
 /// Whether a further urgent message raises `urgent_chat`, which was last raised at `urgent_since`.
 pub fn should_raise_urgent(urgent_since: Option<Timestamp>, now: Timestamp) -> bool {
@@ -54,40 +56,68 @@ impl Wait {
         steps
     }
 
-    /// Escalation starts over if the claimant ignores either a pressing message or the check on their claim.
+    /// The handler gets the first chance. Escalation starts over if they ignore a pressing message, a teammate's mark,
+    /// or the check on their claim.
     fn steps_after_claim(&self, since: Timestamp, settings: &NotificationSettings) -> Vec<WaitNotice> {
         let claimed_at = self.handling.handled_at;
-        let later = || self.requests.iter().filter(|message| Some(message.seq) > self.handling.claimed_seq);
-        // The emergency's own wait is over, so this is a later one.
-        let was_reached =
-            self.handling.is_confirmed && Some(since) > self.urgent_since && !self.has_undelivered_reply;
-        let is_late = |message: &&CustomerMessage| message.at.since(claimed_at) > JUST_HANDLED;
-        let is_pressing = |message: &&CustomerMessage| {
-            message.intent != Intent::Statement || (is_late(message) && !was_reached)
-        };
-        let pressing_at = later().find(is_pressing).map(|message| message.at.max(claimed_at));
         let check_at = (!self.handling.is_confirmed).then(|| after_gap(claimed_at, CLAIM_CHECK).max(since));
+        let marked_at = self.handling.marked_urgent_at.filter(|at| *at > claimed_at && *at >= since);
+        let early = self.requests_after_claim().find(|message| !self.is_late(message));
+        // A late statement may be "All dry now" or "My wife is on oxygen", so its repeat also rings.
+        let late = self.requests_after_claim().find(|message| self.is_late(message));
 
-        let mut steps =
-            Vec::from_iter(check_at.map(|at| urgent(at, Occasion::ClaimCheck, Audience::Handler)));
         let repeat_at =
             |message: &CustomerMessage| after_gap(message.at.max(claimed_at), settings.first_urgent_gap());
-        if let Some(message) = later().find(|message| !is_late(message)) {
-            steps.push(urgent(repeat_at(message), Occasion::HandlerReminder, Audience::Handler));
-        }
-        // A late statement may be "All dry now" or "My wife is on oxygen". Each rings once, or joins a pending call.
-        let mut call_at = Timestamp::default();
-        for message in later().filter(is_late) {
-            if message.at >= call_at {
-                call_at = repeat_at(message);
-                steps.push(urgent(call_at, Occasion::HandlerCall, Audience::Handler));
-            }
-        }
-        if let Some(from) = pressing_at.into_iter().chain(check_at).min() {
+        let call_at = late.map(repeat_at);
+        let handler_steps = [
+            (check_at, Occasion::ClaimCheck),
+            (marked_at, Occasion::MarkedUrgent),
+            (early.map(repeat_at), Occasion::HandlerReminder),
+            (call_at, Occasion::HandlerCall),
+        ];
+        let mut steps: Vec<_> = handler_steps
+            .into_iter()
+            .filter_map(|(at, occasion)| Some(urgent(at?, occasion, Audience::Handler)))
+            .collect();
+
+        let pressing_at =
+            self.first_pressing_request(since, call_at).map(|message| message.at.max(claimed_at));
+        if let Some(cause_at) = [pressing_at, marked_at, check_at].into_iter().flatten().min() {
+            let from = cause_at.max(self.handling.restarted_at.unwrap_or(cause_at));
             steps.retain(|step| step.at <= from);
             steps.extend(steps_from(from, Audience::Handler, settings));
         }
         steps
+    }
+
+    /// `call_at` is when the handler is rung about a late statement.
+    fn first_pressing_request(
+        &self,
+        since: Timestamp,
+        call_at: Option<Timestamp>,
+    ) -> Option<&CustomerMessage> {
+        // The emergency's own wait is over, so this is a later one.
+        let was_reached =
+            self.handling.is_confirmed && Some(since) > self.urgent_since && !self.has_undelivered_reply;
+
+        let one_too_many =
+            self.requests_after_claim().filter(|message| self.is_late(message)).nth(LATE_STATEMENTS_MAX);
+
+        self.requests_after_claim().find(|message| {
+            let asks_for_someone = matches!(message.intent, Intent::Question | Intent::WordlessCall);
+            let follows_ignored_call = call_at.is_some_and(|at| message.at >= at);
+            let keeps_asking =
+                follows_ignored_call || one_too_many.is_some_and(|other| other.seq == message.seq);
+            asks_for_someone || keeps_asking || (self.is_late(message) && !was_reached)
+        })
+    }
+
+    fn requests_after_claim(&self) -> impl Iterator<Item = &CustomerMessage> {
+        self.requests.iter().filter(|message| Some(message.seq) > self.handling.claimed_seq)
+    }
+
+    fn is_late(&self, message: &CustomerMessage) -> bool {
+        message.at.since(self.handling.handled_at) > JUST_HANDLED
     }
 }
 

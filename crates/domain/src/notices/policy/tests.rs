@@ -168,17 +168,25 @@ fn address_just_after_an_emergency_reply_wakes_no_one_else() {
 }
 
 #[test]
-fn late_statement_in_an_answered_emergency_rings_only_the_handler() {
+fn late_statement_rings_only_the_handler_until_they_ignore_it() {
     let messages = ["10:02", "10:20", "10:21", "11:00"].map(|time| (time, Intent::Statement));
     assert_eq!(
         schedule(Wait { urgent_since: Some(at("09:59")), ..after_reply(&messages) }, &office())[..4],
         [
             "10:05 HandlerReminder Handler",
             "10:23 HandlerCall Handler",
-            "11:03 HandlerCall Handler",
-            "08:00 Digest Handler"
+            "11:03 Escalation Handler",
+            "11:10 Escalation Team"
         ]
     );
+}
+
+#[test]
+fn third_late_statement_escalates_even_before_the_call() {
+    let messages = ["10:40", "10:41", "10:42"].map(|time| (time, Intent::Statement));
+    let wait = Wait { urgent_since: Some(at("09:59")), ..after_reply(&messages) };
+
+    assert_eq!(schedule(wait, &office())[..2], ["10:45 Escalation Handler", "10:52 Escalation Team"]);
 }
 
 #[test]
