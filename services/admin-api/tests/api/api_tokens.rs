@@ -43,7 +43,7 @@ async fn only_an_automatic_tokens_reply_leaves_the_customer_waiting(app: TestApp
     let script = app.anonymous().with_header("authorization", &format!("Bearer {}", token.as_str().unwrap()));
     for (client, is_automatic) in [(script, true), (token_client(&app, "agent").await, false)] {
         let chat = app.urgent_chat("I smell gas").await;
-        let reply = json!({ "client_message_id": uuid::Uuid::new_v4(), "body": "Created ticket 4412" });
+        let reply = json!({ "client_message_id": uuid::Uuid::new_v4(), "body": "Created ticket 4412", "claim": true });
         client.post(&chat.path("/messages"), reply).await.ok(201);
         let shown = client.get(&chat.path("")).await.ok(200);
         assert_eq!(shown["escalating"] == true, is_automatic);

@@ -2,6 +2,7 @@
 
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
+use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::{ClientMessageId, ConversationId, RecipientId};
@@ -40,7 +41,7 @@ pub(crate) struct Reply {
     #[validate(range(min = 0))]
     #[schema(minimum = 0)]
     last_seen_seq: Option<i64>,
-    /// Whether to also claim the chat if it's unassigned.
+    /// Whether to also claim the chat if it's unassigned. An API token's automatic reply never claims an urgent chat.
     #[serde(default)]
     claim: bool,
 }
@@ -72,7 +73,7 @@ pub(crate) async fn handle(
         ..new_reply(&state, *id, by, body.client_message_id, text, files)
     };
     let outcome = send_reply(&state, by, &reply).await?;
-    if body.claim && matches!(outcome, ReplyOutcome::Created(_)) {
+    if body.claim && matches!(outcome, ReplyOutcome::Created(_)) && may_claim(&state, &user, *id).await? {
         change(&state, *id, ConversationChange::Claim(user.id), by, &user.actor(), json!({})).await?;
     }
     let names = Names::load(&state.store).await?;
@@ -93,6 +94,14 @@ pub(crate) async fn handle(
         )),
         ReplyOutcome::NotFound => Err(no_such_conversation()),
     }
+}
+
+/// A claim stops an emergency's repeats, and no person has seen an automatic reply.
+async fn may_claim(state: &AppState, user: &CurrentUser, id: ConversationId) -> StoreResult<bool> {
+    if user.reply_source != ReplySource::AutomaticToken {
+        return Ok(true);
+    }
+    Ok(state.store.conversation(id).await?.is_some_and(|chat| !chat.is_urgent(state.now())))
 }
 
 /// Attributes a reply from the mobile app to that phone, so the customer's next message notifies only that
