@@ -31,6 +31,11 @@ const ACKNOWLEDGMENTS: &[&str] = &[
     "combinado", "esta bem", "muito bem", "otimo", "perfeito",
     "تمام", "حسنا", "ممتاز",
 ];
+#[rustfmt::skip]
+const WORDS_OF_THANKS: &[&str] = &[
+    "thanks", "thank", "thankyou", "thx", "cheers", "gracias", "merci", "danke", "dank", "obrigada", "obrigado", "شكرا",
+];
+const REQUEST_WORDS_MIN: usize = 5;
 const APPROVING_EMOJI: [char; 5] = ['👍', '👌', '🤝', '✅', '💯'];
 
 /// Emoji that count as a courtesy, plus skin tone and presentation modifiers.
@@ -53,6 +58,12 @@ pub fn is_acknowledgment(text: &str) -> bool {
     let is_only_emoji = !text.contains(char::is_alphanumeric) && !text.contains('🙏');
     needs_no_reply(text)
         && (is_only_emoji || text.contains(APPROVING_EMOJI) || !consists_of(text, &[THANKS_AND_GOODBYES]))
+}
+
+/// Whether a statement is too short or too grateful to be worth a reminder. It still starts a wait.
+pub fn is_closing_remark(statement: &str) -> bool {
+    let is_short = statement.split_whitespace().count() < REQUEST_WORDS_MIN;
+    is_short || simplify(statement).split(' ').any(|word| WORDS_OF_THANKS.contains(&word))
 }
 
 fn consists_of(text: &str, phrases: &[&[&str]]) -> bool {
@@ -118,6 +129,18 @@ mod tests {
         for text in ["Thanks!", "Thank you, good bye 😊", "Have a great day", "🙏", "Merci, à bientôt", "OK?"]
         {
             assert!(!is_acknowledgment(text), "{text}");
+        }
+    }
+
+    #[test]
+    fn short_or_grateful_statement_is_a_closing_remark() {
+        for text in
+            ["I'll be home then", "It works again, THANK you for coming", "Gracias por venir tan rápido"]
+        {
+            assert!(is_closing_remark(text), "{text}");
+        }
+        for text in ["Please move us to Friday", "We need it done before Thanksgiving"] {
+            assert!(!is_closing_remark(text), "{text}");
         }
     }
 

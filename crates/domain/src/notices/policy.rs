@@ -2,7 +2,7 @@
 //!
 //! - **Announce** (this file): every unread message except a bare thanks goes to the handler once. In an unclaimed
 //!   emergency, it goes to the team.
-//! - **Remind** ([`waits`]): an ordinary wait gets up to two reminders, and is listed in two digests.
+//! - **Remind** ([`waits`]): an ordinary wait gets up to two reminders, and is listed in up to two digests.
 //! - **Escalate** ([`emergencies`]): an emergency repeats for up to 12 hours, until a claim is confirmed, its wait
 //!   ends, or it's marked not urgent. A reply from an API token ends it too, unless its replies are automatic.
 //!
@@ -13,7 +13,7 @@
 //! | The chat is waiting with | Who is notified next |
 //! |---|---|
 //! | A question, or no handler | Everyone after 5 minutes, and again 30 minutes later |
-//! | A statement, and a handler | The handler, in the next digest |
+//! | A statement, and a handler | The handler after 30 minutes, unless it's short or says thanks, and in the next digest |
 //! | A request that was then claimed or assigned | Everyone, 30 minutes after that |
 //! | An undelivered reply | The phone that replied at once. If no phone did, the team after 15 minutes. Then the handler after 30 |
 //! | An unclaimed emergency | On call and the business owner after 3 minutes. Everyone after 10 and 30, then hourly for 12 hours |
@@ -57,6 +57,9 @@ pub enum Intent {
     /// "OK", or a reaction.
     Acknowledgment,
     WordlessCall,
+    /// A statement that probably closes the conversation, such as "That works".
+    Remark,
+    /// A statement that may be a request, such as "Please move us to Friday".
     Statement,
     /// It has a question mark, or is a call or another urgent message in a claimed emergency.
     Question,

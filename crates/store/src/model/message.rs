@@ -1,7 +1,8 @@
 use deskbell_domain::auto_replies::AutoReplyKind;
-use deskbell_domain::conversations::channel::{MessageChannel, is_wordless_call};
+use deskbell_domain::conversations::channel::{MessageChannel, OPTED_OUT_PREFIX, is_wordless_call};
 use deskbell_domain::conversations::files::{Attachment, Attachments};
-use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
+use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, is_closing_remark, needs_no_reply};
+use deskbell_domain::conversations::opening::without_markers;
 use deskbell_domain::conversations::{Author, MessageUrgency, TextPrivacy, Via};
 use deskbell_domain::notices::policy::Intent;
 use deskbell_domain::staff_texts::{is_definite_auto_reply, should_ignore};
@@ -70,6 +71,8 @@ impl Message {
             Some(Intent::WordlessCall)
         } else if body.contains(['?', '؟', '？']) {
             Some(Intent::Question)
+        } else if is_closing_remark(without_markers(body)) || body.starts_with(OPTED_OUT_PREFIX) {
+            Some(Intent::Remark)
         } else {
             Some(Intent::Statement)
         }

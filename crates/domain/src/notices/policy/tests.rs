@@ -89,13 +89,42 @@ fn digests_without_business_hours_need_a_time_zone() {
 #[test]
 fn only_a_question_or_a_returning_customer_reminds_the_team() {
     let first = |messages| schedule(after_reply(messages), &office()).remove(0);
-    assert_eq!(first(&[("10:10", Intent::Statement)]), "18:00 Digest Handler");
+    assert_eq!(first(&[("10:10", Intent::Statement)]), "10:40 HandlerReminder Handler");
     assert_eq!(
         first(&[("10:10", Intent::Statement), ("10:12", Intent::Question)]),
         "10:17 TeamReminder Team"
     );
     assert_eq!(first(&[("22:00", Intent::Statement)]), "08:00 TeamReminder Team");
     assert!(schedule(after_reply(&[("10:10", Intent::WordlessCall)]), &office()).is_empty());
+}
+
+#[test]
+fn statement_gets_one_reminder_and_one_digest() {
+    let sent = |messages: &[_]| schedule(after_reply(messages), &office());
+
+    assert_eq!(sent(&[("10:10", Intent::Remark)]), ["18:00 Digest Handler"]);
+    assert_eq!(
+        sent(&["10:10", "10:20"].map(|time| (time, Intent::Statement))),
+        ["10:40 HandlerReminder Handler", "18:00 Digest Handler"]
+    );
+    assert_eq!(sent(&[("17:45", Intent::Statement)]), ["18:00 Digest Handler"]);
+    assert_eq!(sent(&[("19:00", Intent::Statement)]), ["08:00 HandlerReminder Handler"]);
+}
+
+#[test]
+fn statement_after_a_reminder_gets_its_own() {
+    let mut wait = after_reply(&["10:10", "14:00"].map(|time| (time, Intent::Statement)));
+    wait.handling.repeated_at = Some(at("10:40"));
+
+    assert_eq!(wait.check(&office(), at("14:00")).repeat_at, Some(at("14:30")));
+}
+
+#[test]
+fn remark_just_before_closing_is_listed_in_the_morning() {
+    let handling = Handling::default().reached(SAM, 2, at("17:50"));
+    let wait = Wait { handling, ..after_reply(&[("17:51", Intent::Remark)]) };
+
+    assert_eq!(schedule(wait, &office()), ["08:00 Digest Handler"]);
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! Reminders and digests for a wait that isn't an emergency.
 //!
-//! A **team wait** has a question, or no handler. Any other wait is probably "That works" or an address, so it's
-//! only listed in the handler's digests.
+//! A **team wait** has a question, or no handler. Any other wait holds only statements, and concerns only the handler.
 
 use std::time::Duration;
 
@@ -12,6 +11,7 @@ use crate::settings::NotificationSettings;
 
 /// Before the second team reminder, and after a claim, an assignment, or a failed reply.
 const TEAM_GAP: Duration = Duration::from_mins(30);
+const STATEMENT_GAP: Duration = Duration::from_mins(30);
 const DIGESTS_MAX: usize = 2;
 /// A digest leaves out a message this recent.
 const DIGEST_GAP: Duration = Duration::from_mins(5);
@@ -30,6 +30,26 @@ impl Wait {
     }
 
     pub(super) fn reminders(&self, settings: &NotificationSettings) -> Vec<WaitNotice> {
+        let mut reminders = self.request_reminders(settings);
+
+        // A statement needs no reminder of its own if a digest or another reminder follows it.
+        let covered_until = reminders.last().map(|last| last.at).max(self.handling.repeated_at);
+        let mut uncovered =
+            self.requests.iter().filter(|request| covered_until.is_none_or(|at| request.at >= at));
+        if let Some(statement) = uncovered.find(|request| self.is_statement_to_handler(request, settings)) {
+            let at = settings.reminder_after(statement.at, STATEMENT_GAP);
+            reminders.push(WaitNotice::new(at, Occasion::HandlerReminder, Audience::Handler));
+        }
+        reminders
+    }
+
+    fn is_statement_to_handler(&self, request: &CustomerMessage, settings: &NotificationSettings) -> bool {
+        request.intent == Intent::Statement
+            && !self.is_for_team(request)
+            && !self.is_emergency(settings, request.at)
+    }
+
+    fn request_reminders(&self, settings: &NotificationSettings) -> Vec<WaitNotice> {
         let Some(request) = self.reminded_request() else { return Vec::new() };
         let from = request.at.max(self.handling.handled_at);
         if self.is_emergency(settings, from) {
@@ -55,10 +75,17 @@ impl Wait {
         let emergency_ends_at = self.urgent_since.map(|since| since.plus(EMERGENCY_LIFETIME));
         let from =
             [emergency_ends_at, self.handling.restarted_at].into_iter().flatten().fold(last.at, Ord::max);
+        let earliest = from.plus(DIGEST_GAP);
         let active_at = self.handling.repeated_at.unwrap_or_default().max(self.handling.handled_at);
+        // Statements are listed once, so that digest mustn't be one that leaves out a chat that was just handled.
+        let (earliest, count) = match self.reminded_request() {
+            Some(_) => (earliest, DIGESTS_MAX),
+            None => (earliest.max(self.handling.handled_at.plus(ACTIVITY_GAP)), 1),
+        };
+
         settings
-            .digest_times(from.plus(DIGEST_GAP))
-            .take(DIGESTS_MAX)
+            .digest_times(earliest)
+            .take(count)
             .filter(|at| at.since(active_at) >= ACTIVITY_GAP)
             .map(|at| WaitNotice::new(at, Occasion::Digest, Audience::Handler))
             .collect()
