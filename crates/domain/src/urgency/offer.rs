@@ -33,6 +33,13 @@ const YES_WORDS_MAX: usize = 2;
 const CONDITION_WORDS: [(&str, usize); 6] =
     [("en", 2), ("es", 3), ("fr", 2), ("de", 2), ("pt", 2), ("ar", 3)];
 
+/// When the customer began to wait, given the times of their unanswered requests. A "That works" from days ago is
+/// among them, but they haven't been waiting since.
+pub fn waited_since(requested_at: &[Timestamp]) -> Option<Timestamp> {
+    let latest = requested_at.last()?;
+    requested_at.iter().copied().find(|at| latest.since(*at) < OWNERSHIP)
+}
+
 /// When to make the offer for a wait that began at `since`: immediately if the business is closed or in quiet hours,
 /// and otherwise at the first reminder. A teammate who just replied is probably still there.
 pub fn offer_at(

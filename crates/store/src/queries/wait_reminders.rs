@@ -9,6 +9,7 @@ use deskbell_domain::notices::policy::{
 };
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::urgency::offer::waited_since;
 use diesel::QueryResult;
 
 use super::business::settings;
@@ -184,6 +185,10 @@ impl<'a> LoadedWait<'a> {
             return Ok(None);
         };
         automatic_texts::request(conn, self.chat.id).await?;
+
+        let requested_at: Vec<_> =
+            self.requests.iter().map(|request| request.created_at.max(since)).collect();
+        let since = waited_since(&requested_at).unwrap_or(since);
         Ok(Some(self.settings.first_reminder_at(since)).filter(|at| *at > self.now))
     }
 

@@ -6,7 +6,7 @@ use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::policy::ACTIVE_CHAT_WINDOW;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::urgency::offer::{
-    TEXT_OFFER_COOLDOWN, covers, had_recent_reply, is_held_by_quiet_hours, offer_at,
+    TEXT_OFFER_COOLDOWN, covers, had_recent_reply, is_held_by_quiet_hours, offer_at, waited_since,
 };
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -28,6 +28,12 @@ pub(crate) async fn urgent_offer_at(
     else {
         return Ok(None);
     };
+
+    let messages = unanswered::customer_messages(conn, chat.id, 0, since).await?;
+    let requested_at: Vec<_> =
+        messages.iter().filter(|message| message.is_request()).map(|message| message.created_at).collect();
+    let since = waited_since(&requested_at).unwrap_or(since);
+
     let replied_at = unanswered::last_reply(conn, chat.id).await?.map(|reply| reply.created_at);
     Ok(Some(offer_at(settings, since, replied_at)))
 }
