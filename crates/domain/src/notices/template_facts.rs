@@ -114,6 +114,9 @@ pub struct ReplyFacts {
     /// Whether the text says what to do in an emergency.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_urgent_offer: bool,
+    /// Whether that offer follows "not urgent", so that a mere yes doesn't accept it.
+    #[serde(skip)]
+    pub is_undo_offer: bool,
     /// Whether the text acknowledges an emergency.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_urgent_receipt: bool,

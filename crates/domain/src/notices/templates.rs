@@ -32,8 +32,8 @@ use crate::sms::{count, gsm7};
 pub use call::CallScript;
 pub use email::EmailText;
 pub use offline_reply::{
-    CustomerText, REPLY_CHARS_MAX, file_refusal, fits_in_text, opt_out_confirmation, receipt, safety_text,
-    urgent_offer, urgent_receipt,
+    CustomerText, REPLY_CHARS_MAX, file_refusal, fits_in_text, later_confirmation, opt_out_confirmation,
+    receipt, safety_text, urgent_offer, urgent_receipt,
 };
 pub use push::PushText;
 

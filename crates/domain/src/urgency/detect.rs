@@ -1,7 +1,7 @@
 //! Whether a message, text, or call is urgent, and why.
 
 use super::is_hazard;
-use super::offer::{accepts_offer, had_recent_reply, is_acceptance, is_away};
+use super::offer::{accepts_offer, had_recent_reply, is_acceptance, is_away, says_it_cannot_wait};
 use crate::conversations::MessageUrgency;
 use crate::conversations::recovery::URGENT_AGE_MAX;
 use crate::incoming_calls::EmergencyKey;
@@ -59,6 +59,8 @@ pub struct PhoneMessage<'a> {
     pub emergency_key: Option<EmergencyKey>,
     /// Whether our latest text to the customer is a recent emergency offer.
     pub follows_offer: bool,
+    /// Whether the chat was recently marked not urgent.
+    pub was_lowered: bool,
     /// When a teammate last replied.
     pub replied_at: Option<Timestamp>,
 }
@@ -75,7 +77,8 @@ impl PhoneMessage<'_> {
         let may_answer_reply = self.replied_at.is_some_and(|at| had_recent_reply(at, self.received_at));
         let has_accepted = self.follows_offer
             && accepts_offer(&words, is_away(settings, self.received_at) && !may_answer_reply);
-        detect_urgency(&words, is_acceptance(&words) || has_accepted, settings)
+        let raises_again = self.was_lowered && says_it_cannot_wait(&words);
+        detect_urgency(&words, is_acceptance(&words) || has_accepted || raises_again, settings)
     }
 }
 

@@ -1,10 +1,12 @@
 //! Keywords miss some emergencies, so a customer whom no one will see soon is offered a way to make their chat
 //! urgent: a button in the widget, or a word to text.
 
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use crate::business::business_hours::is_open;
 use crate::conversations::channel::WORDLESS_EMERGENCY;
+use crate::conversations::no_reply_needed::needs_no_reply;
 use crate::conversations::owner::OWNERSHIP;
 use crate::notices::policy::ACTIVE_CHAT_WINDOW;
 use crate::notices::quiet_hours::{is_business_quiet, next_allowed_at};
@@ -18,6 +20,9 @@ use crate::urgency::is_hazard;
 
 /// The minimum time between offers by text in one chat.
 pub const TEXT_OFFER_COOLDOWN: Duration = Duration::from_hours(12);
+
+/// For this long after a chat is marked not urgent, "It can't wait" makes it urgent again, even without an offer.
+pub const UNDO_WINDOW: Duration = Duration::from_hours(24);
 
 /// The words that our texts ask for, and the messages that the widget's button and the emergency key send.
 #[rustfmt::skip]
@@ -83,14 +88,34 @@ pub fn is_acceptance(text: &str) -> bool {
 /// yes counts only if it can't be for an earlier question, as "Yes, book it" may be.
 pub fn accepts_offer(text: &str, allows_longer_yes: bool) -> bool {
     let typed = words(text);
-    let repeats_condition = |(language, length): (&str, usize)| {
-        let offer = words(offer_sentence(language));
-        typed.windows(length).any(|part| offer.ends_with(part))
-    };
     let starts_with_yes =
         typed.first().is_some_and(|first| is_yes(first) && (first.len() > 1 || typed.len() == 1));
-    (starts_with_yes && (allows_longer_yes || typed.len() <= YES_WORDS_MAX))
-        || CONDITION_WORDS.into_iter().any(repeats_condition)
+    (starts_with_yes && (allows_longer_yes || typed.len() <= YES_WORDS_MAX)) || says_it_cannot_wait(text)
+}
+
+/// Whether a text repeats the offer's condition, in any language.
+pub fn says_it_cannot_wait(text: &str) -> bool {
+    static CONDITIONS: LazyLock<[String; 6]> = LazyLock::new(|| {
+        CONDITION_WORDS.map(|(language, length)| {
+            let offer = words(offer_sentence(language));
+            format!(" {} ", offer[offer.len() - length..].join(" "))
+        })
+    });
+
+    let typed = format!(" {} ", words(text).join(" "));
+    let typed = [" cannot ", " can not ", " dont think it can "]
+        .iter()
+        .fold(typed, |typed, form| typed.replace(form, " cant "));
+    let mut matches = CONDITIONS.iter().filter_map(|condition| typed.split_once(condition));
+    matches.any(|(before, after)| !is_figure_of_speech(before, after))
+}
+
+/// Takes the words around "can't wait", as in "Great, can't wait!" or "Nothing that can't wait".
+fn is_figure_of_speech(before: &str, after: &str) -> bool {
+    let is_about_the_problem = before.rsplit(' ').take(2).any(|word| matches!(word, "it" | "this"));
+    let is_eager = after.starts_with("to ") || (after.is_empty() && needs_no_reply(before));
+
+    (is_eager && !is_about_the_problem) || before.ends_with("nothing that")
 }
 
 /// Whether the message that made a chat urgent leaves it to an earlier one to say what's wrong.
@@ -136,12 +161,26 @@ mod tests {
             "Sí",
             "It can’t wait",
             "this cant wait until morning",
+            "Actually it cannot wait",
+            "It really can't wait to be fixed",
+            "I don't think it can wait",
+            "Can't wait",
             "No puede esperar",
             "Es eilt",
         ] {
             assert!(accepts_offer(text, false), "{text}");
         }
-        for text in ["OK", "No", "It can wait", "Puede esperar", "Y el precio?", ""] {
+        for text in [
+            "OK",
+            "No",
+            "It can wait",
+            "Puede esperar",
+            "Y el precio?",
+            "Great, can't wait!",
+            "Nothing that can't wait",
+            "Can't wait to see it",
+            "",
+        ] {
             assert!(!accepts_offer(text, true), "{text}");
         }
         assert!(accepts_offer("Yes, it's our only toilet", true) && !accepts_offer("Yes, book it", false));

@@ -72,6 +72,8 @@ methods! {
     /// `None` unless the customer is waiting and may make their chat urgent.
     pub read urgent_offer_at(chat: &Conversation, settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> => urgent_offer;
 
+    /// When the chat was marked not urgent, if the customer can still undo that by saying it can't wait.
+    pub read recently_lowered_at(id: ConversationId, now: Timestamp) -> Option<Timestamp> => not_urgent;
     /// Whether every urgent message in the wait was only a keyword, from the same sender.
     pub read may_customer_correct(
         chat: &Conversation, from: MessageChannel, settings: &NotificationSettings, now: Timestamp,

@@ -220,6 +220,8 @@ impl InboundText {
 pub struct TextedChat {
     /// Whether our latest text to the customer is a recent emergency offer.
     pub has_urgent_offer: bool,
+    /// Whether the chat was recently marked not urgent.
+    pub was_lowered: bool,
     /// When a teammate last replied.
     pub replied_at: Option<Timestamp>,
     pub id: ConversationId,

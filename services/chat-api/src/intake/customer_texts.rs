@@ -160,6 +160,7 @@ fn urgency(state: &AppState, text: &InboundText, chat: Option<TextedChat>) -> Op
         received_at: text.received_at,
         emergency_key: text.emergency_key,
         follows_offer: chat.is_some_and(|chat| chat.has_urgent_offer),
+        was_lowered: chat.is_some_and(|chat| chat.was_lowered),
         replied_at: chat.and_then(|chat| chat.replied_at),
     };
     message.urgency(&state.settings.current(), state.clock.now())

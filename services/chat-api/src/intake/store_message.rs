@@ -14,6 +14,7 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::urgency::can_wait::says_it_can_wait;
 use deskbell_domain::urgency::detect::{Urgency, detect_urgency};
 use deskbell_domain::urgency::is_hazard;
+use deskbell_domain::urgency::offer::says_it_cannot_wait;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
 use deskbell_events::v1::{Callback, ChatEvent, Handler};
 use deskbell_http::{NetworkKey, Problem, RequestTrace};
@@ -58,7 +59,9 @@ pub(crate) async fn send(
         .count_stored(sender.network, [body.as_str()].into_iter().chain(files.to_json().as_deref()))?;
     let Sender { conversation_id, token_hash, network, trace } = sender;
     let Draft { client_message_id, urgent, .. } = draft;
-    let urgency = detect_urgency(body.as_str(), urgent, &state.settings.current());
+    let raises_again = says_it_cannot_wait(body.as_str())
+        && run_query(state.store.recently_lowered_at(conversation_id, state.clock.now())).await?.is_some();
+    let urgency = detect_urgency(body.as_str(), urgent || raises_again, &state.settings.current());
     let message = IncomingMessage {
         conversation_id,
         token_hash,

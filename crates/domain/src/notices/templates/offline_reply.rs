@@ -153,6 +153,24 @@ pub fn urgent_receipt(
     automatic_text(business_name, locale, &format!("{}{later}", alerting_sentence(locale)), emergency_phone)
 }
 
+/// Confirms a customer's LATER, and says how to undo it.
+pub fn later_confirmation(
+    business_name: &str,
+    locale: &str,
+    emergency_phone: Option<&str>,
+    offers_urgent: bool,
+) -> String {
+    let confirmation = match &*language(locale) {
+        "es" => "De acuerdo, responderemos luego.",
+        "fr" => "Entendu, nous répondrons plus tard.",
+        "de" => "In Ordnung, wir melden uns später.",
+        "pt" => "Certo, responderemos mais tarde.",
+        "ar" => "حسنًا، سنرد لاحقًا.",
+        _ => "OK, we'll get back to you later.",
+    };
+    automatic_text(business_name, locale, &with_offer(confirmation, locale, offers_urgent), emergency_phone)
+}
+
 fn alerting_sentence(locale: &str) -> &'static str {
     match &*language(locale) {
         "es" => "Estamos avisando al equipo.",
@@ -254,7 +272,7 @@ mod tests {
             let Strings { reply_at, reply_by_text, read_more, stop } = Strings::for_locale(locale);
             assert!(gsm7::is_gsm7(&[reply_at, reply_by_text, read_more, stop].concat()), "{locale}");
             for (phone, offers_urgent) in [(Some("(415) 555-0100"), false), (None, true)] {
-                for compose in [receipt, urgent_offer, urgent_receipt] {
+                for compose in [receipt, urgent_offer, urgent_receipt, later_confirmation] {
                     assert_eq!(
                         SmsText::new(compose("Miller Plumbing", locale, phone, offers_urgent)).segments(),
                         1,

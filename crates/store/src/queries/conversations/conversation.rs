@@ -4,7 +4,8 @@ use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::opening::{OPENING_MESSAGES, is_nameless};
 use deskbell_domain::team::bearer_token::TokenHash;
-use deskbell_domain::urgency::offer::says_only_urgent;
+use deskbell_domain::urgency::UrgentKeywords;
+use deskbell_domain::urgency::offer::{UNDO_WINDOW, says_it_cannot_wait, says_only_urgent};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
@@ -94,7 +95,10 @@ pub(crate) async fn urgent_cause(
 /// The [`urgent_cause`], or the request before it if that only says "URGENT" or "Thanks".
 pub(crate) async fn urgent_message(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<Message>> {
     let Some(cause) = urgent_cause(conn, chat).await? else { return Ok(None) };
-    if cause.is_request() && !says_only_urgent(&cause.body_with_file_labels()) {
+    let is_described = cause.is_request() && !says_only_urgent(&cause.body_with_file_labels());
+    let only_insists = says_it_cannot_wait(&cause.body)
+        && UrgentKeywords::default().matches_description(&cause.body).is_none();
+    if is_described && !only_insists {
         return Ok(Some(cause));
     }
     let before: Vec<Message> = messages::table
@@ -105,7 +109,12 @@ pub(crate) async fn urgent_message(conn: &mut Conn, chat: &Conversation) -> Quer
         .select(Message::as_select())
         .load(conn)
         .await?;
-    Ok(before.into_iter().find(Message::is_request).or(Some(cause)))
+
+    // "Actually it can't wait" is about the emergency that was called off, not the small talk since.
+    let is_recent = |message: &Message| cause.created_at.since(message.created_at) < UNDO_WINDOW;
+    let called_off = before.iter().find(|message| only_insists && message.is_urgent() && is_recent(message));
+    let request = before.iter().find(|message| !is_described && message.is_request());
+    Ok(called_off.or(request).cloned().or(Some(cause)))
 }
 
 pub(crate) async fn topic_message(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<Message>> {

@@ -6,6 +6,7 @@ use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::urgency::can_wait::may_take_back;
 use deskbell_domain::urgency::is_hazard;
+use deskbell_domain::urgency::offer::UNDO_WINDOW;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -31,6 +32,20 @@ pub(crate) async fn event(conn: &mut Conn, chat: &Conversation, seen: i64) -> Qu
         last_urgent_seq: latest.max(unanswered::urgent_seq(conn, chat).await?).unwrap_or(0),
         announced_seq: unanswered::announced_seq(conn, chat).await?,
     })
+}
+
+pub(crate) async fn recently_lowered_at(
+    conn: &mut Conn,
+    id: ConversationId,
+    now: Timestamp,
+) -> QueryResult<Option<Timestamp>> {
+    chat_handling::table
+        .find(id)
+        .filter(chat_handling::marked_not_urgent_at.gt(now.minus(UNDO_WINDOW)))
+        .select(chat_handling::marked_not_urgent_at.assume_not_null())
+        .first(conn)
+        .await
+        .optional()
 }
 
 pub(crate) async fn may_customer_correct(

@@ -24,6 +24,7 @@ use diesel::prelude::*;
 use serde_json::json;
 
 use super::business::auto_reply_rules;
+use super::conversations::urgent_offer::TextOffer;
 use super::conversations::{auto_replies, conversation, handling, not_urgent, unanswered, urgent_offer};
 use super::notices::enqueue::planning_context;
 use super::notices::{last_restore, staff_reachability};
@@ -89,7 +90,9 @@ pub(crate) async fn plan(
     let business = &rules.settings.business_name;
     let locale = chat.locale.as_deref().unwrap_or("en");
     let is_closed = !is_open(rules.settings.opening_hours.as_ref(), now);
-    let is_offer_due = is_waiting && urgent_offer::is_text_due(conn, chat, &rules.settings, now).await?;
+    let offer =
+        if is_waiting { urgent_offer::due_text(conn, chat, &rules.settings, now).await? } else { None };
+    let is_offer_due = offer.is_some();
     let offers_urgent = is_offer_due && staff_reachability::can_notify(conn).await?;
     let emergency_phone =
         rules.site.emergency_phone.as_deref().filter(|_| is_closed || (is_offer_due && !offers_urgent));
@@ -105,10 +108,13 @@ pub(crate) async fn plan(
         texts.push((templates::file_refusal(business, locale, emergency_phone), facts));
     }
     let expects_text = started_by_text || row.consent() == Some(TextConsent::CallKey);
-    let facts = ReplyFacts { is_urgent_offer, ..ReplyFacts::default() };
+    let is_undo_offer = matches!(offer, Some(TextOffer::AfterLater | TextOffer::AfterNotUrgent));
+    let facts = ReplyFacts { is_urgent_offer, is_undo_offer, ..ReplyFacts::default() };
     if texts.is_empty() && is_waiting && expects_text && recent.is_empty() && rules.settings.acknowledge_texts
     {
         texts.push((templates::receipt(business, locale, emergency_phone, offers_urgent), facts));
+    } else if is_urgent_offer && offer == Some(TextOffer::AfterLater) {
+        texts.push((templates::later_confirmation(business, locale, emergency_phone, offers_urgent), facts));
     } else if is_urgent_offer {
         texts.push((templates::urgent_offer(business, locale, emergency_phone, offers_urgent), facts));
     }

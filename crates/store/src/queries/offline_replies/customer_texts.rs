@@ -17,7 +17,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::{settings, widget_settings};
-use super::conversations::{blocking, conversation, unanswered};
+use super::conversations::{blocking, conversation, not_urgent, unanswered};
 use super::notices::budgets;
 use super::{Conn, automatic_texts, consent, files, lock_name, reachability};
 use crate::model::conversation::{Conversation, Message};
@@ -112,15 +112,18 @@ pub(crate) async fn find_chat_for_text(
     let Some(id) = chat_for_text(&candidates, text.received_at) else { return Ok(None) };
     let row = reachability::rows(conn, vec![id]).await?.pop();
     let replied_at = unanswered::last_reply(conn, id).await?.map(|reply| reply.created_at);
+    let lowered_at = not_urgent::recently_lowered_at(conn, id, text.received_at).await?;
     Ok(conversation::token_hash(conn, id).await?.map(|token_hash| {
         let started_by_sender = ChatOrigin::decode(token_hash) == ChatOrigin::Phone
             && row.as_ref().is_none_or(|row| row.corrections == 0);
         let privacy = if started_by_sender { TextPrivacy::Shown } else { TextPrivacy::Withheld };
-        let offered_at = row.as_ref().and_then(|row| row.urgent_offered_at);
+        let offered_at =
+            row.as_ref().and_then(|row| row.urgent_offered_at).filter(|at| Some(*at) > lowered_at);
         let has_urgent_offer = offered_at.is_some_and(|at| text.received_at.since(at) < TEXT_OFFER_COOLDOWN);
         TextedChat {
             id,
             has_urgent_offer,
+            was_lowered: lowered_at.is_some(),
             replied_at,
             token_hash,
             privacy,

@@ -147,7 +147,8 @@ pub(crate) async fn enqueue_delivery(
     match &to {
         Ok(Destination { via: Via::Text, address }) => {
             bind_phone(conn, chat.id, address, clock.now()).await?;
-            let is_offer = facts.answer.as_ref().is_some_and(|text| text.is_urgent_offer);
+            let is_offer =
+                facts.answer.as_ref().is_some_and(|text| text.is_urgent_offer && !text.is_undo_offer);
             let offered_at = customer_contacts::urgent_offered_at.eq(is_offer.then(|| clock.now()));
             // After "Created ticket 4412", a yes still answers the offer.
             if !facts.answer.as_ref().is_some_and(|text| text.is_automated) {
