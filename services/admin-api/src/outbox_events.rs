@@ -35,12 +35,14 @@ pub(crate) fn link_requested(
     id: EventId,
     recipient: RecipientId,
     conversation: &Conversation,
+    opening: String,
     trace: RequestTrace,
 ) -> OutboxEvent {
     let event = Event::LinkRequested(LinkRequested {
         conversation_id: conversation.id.to_string(),
         recipient_id: recipient.to_string(),
         customer_name: conversation.name.clone().unwrap_or_default(),
+        opening,
     });
     to_outbox_event(id, event, clock, Some(trace))
 }

@@ -94,6 +94,7 @@ fn notification(event: &Event) -> Result<Option<Notification>, InvalidField> {
             let chat = Some(parse_id(&request.conversation_id, "conversation_id")?);
             let facts = NoticeFacts {
                 customer_name: optional_text(&request.customer_name),
+                opening: optional_text(&request.opening),
                 ..NoticeFacts::default()
             };
             build(NoticeKind::NewLink, Some(parse_id(&request.recipient_id, "recipient_id")?), chat, facts)
@@ -101,8 +102,11 @@ fn notification(event: &Event) -> Result<Option<Notification>, InvalidField> {
         Event::ChatTaken(taken) => {
             let chat = Some(parse_id(&taken.conversation_id, "conversation_id")?);
             let preview = describe_taken(taken);
-            let facts =
-                NoticeFacts { customer_name: optional_text(&taken.customer_name), ..with_preview(preview) };
+            let facts = NoticeFacts {
+                customer_name: optional_text(&taken.customer_name),
+                opening: optional_text(&taken.opening),
+                ..with_preview(preview)
+            };
             build(NoticeKind::ChatClaimed, Some(parse_id(&taken.recipient_id, "recipient_id")?), chat, facts)
         }
         Event::AnswerReceipt(receipt) => {

@@ -282,7 +282,7 @@ impl NoticeKind {
         match (self, facts.length) {
             (Self::Chat(_), TextLength::Full) => FULL_TEXT_SEGMENTS,
             _ if matches!(facts.callback, Some(Callback { can_text: false, .. })) => 2,
-            _ if facts.is_digest_with_opening() => 2,
+            _ if facts.needs_label() => 2,
             (_, TextLength::Repeat) if !facts.asks_to_confirm => 1,
             _ if facts.callback.is_some() => 2,
             (Self::Assigned, _) if facts.is_in_conversation => 2,

@@ -199,14 +199,16 @@ impl NoticeFacts {
         }
     }
 
-    /// What a digest of one chat calls a nameless customer, whose last words may be only "That works".
-    pub fn digest_label(&self) -> Option<String> {
-        let opening = self.opening.as_deref().filter(|_| self.is_digest_with_opening())?;
+    /// What a notice calls a nameless customer if its own words don't identify them.
+    pub fn label(&self) -> Option<String> {
+        let opening = self.opening.as_deref().filter(|_| self.needs_label())?;
         nameless_label(self.customer_name.as_deref(), opening, OPENING_CHARS)
     }
 
-    pub(super) const fn is_digest_with_opening(&self) -> bool {
-        self.opening.is_some() && matches!(self.occasion, Some(Occasion::Digest))
+    /// A digest may quote only "That works". A notice with an opening but no occasion, such as "Sam claimed it",
+    /// quotes nothing.
+    pub(super) const fn needs_label(&self) -> bool {
+        self.opening.is_some() && matches!(self.occasion, None | Some(Occasion::Digest))
     }
 
     pub fn is_text_only(&self) -> bool {

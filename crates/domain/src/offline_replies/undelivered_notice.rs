@@ -31,7 +31,7 @@ pub struct UndeliveredReply<'a> {
     pub is_urgent: bool,
     pub name: Option<&'a str>,
     /// Identifies a customer who gave no name.
-    pub first_message: &'a str,
+    pub opening: &'a str,
     /// The message that made the chat urgent. A teammate may not have seen it yet.
     pub urgent_message: Option<&'a str>,
     /// As the customer typed it.
@@ -58,7 +58,7 @@ impl UndeliveredReply<'_> {
             .map(|message| format!(". Urgent: {}", quote_excerpt(message)));
         let facts = NoticeFacts {
             business_name: settings.business_name.clone(),
-            customer_name: nameless_label(self.name, self.first_message, OPENING_CHARS)
+            customer_name: nameless_label(self.name, self.opening, OPENING_CHARS)
                 .or_else(|| self.name.map(str::to_owned)),
             preview: format!(
                 "{}. {}{}",

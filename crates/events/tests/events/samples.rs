@@ -51,11 +51,13 @@ fn event(name: EventName) -> Event {
             Event::SettingsChanged(SettingsChanged { section: "notifications".into() })
         }
         EventName::LinkRequested => Event::LinkRequested(LinkRequested {
+            opening: String::new(),
             conversation_id: CONVERSATION_ID.into(),
             recipient_id: "0198f3a0-0004-7000-8000-000000000004".into(),
             customer_name: "Zoë Müller".into(),
         }),
         EventName::ChatTaken => Event::ChatTaken(ChatTaken {
+            opening: String::new(),
             not_urgent: false,
             conversation_id: CONVERSATION_ID.into(),
             recipient_id: "0198f3a0-0004-7000-8000-000000000004".into(),

@@ -88,6 +88,8 @@ methods! {
 
     /// The message that introduces a chat to a teammate: the urgent one, or else the first.
     pub read topic_message(chat: &Conversation) -> Option<Message> => conversation;
+    /// The words that a nameless customer is known by. Empty if they have a name.
+    pub read opening_words(chat: &Conversation) -> String => conversation;
     /// Returns false if the message was already seen or does not exist.
     pub change mark_seen(id: ConversationId, by: Author, seq: i64) -> bool => read_marks;
 

@@ -80,6 +80,7 @@ async fn send(
     notified: impl IntoIterator<Item = (RecipientId, DeliveryId)>,
     news: &ChatTaken,
 ) -> StoreResult<()> {
+    let news = ChatTaken { opening: state.store.opening_words(chat).await?, ..news.clone() };
     for (recipient, delivery_id) in notified {
         let event = outbox_events::chat_claimed(&*state.clock, delivery_id, recipient, chat, news.clone());
         let lease_until = state.lease_until();

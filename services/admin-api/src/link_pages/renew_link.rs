@@ -59,7 +59,9 @@ async fn respond(
     }
     let conversation = state.store.conversation(link.conversation_id).await?;
     let conversation = conversation.ok_or_else(no_such_conversation)?;
-    let event = outbox_events::link_requested(&*state.clock, request_id, recipient.id, &conversation, trace);
+    let opening = state.store.opening_words(&conversation).await?;
+    let event =
+        outbox_events::link_requested(&*state.clock, request_id, recipient.id, &conversation, opening, trace);
     let actor = Actor::link_recipient(&recipient.name);
     let target = audit::conversation_target(conversation.id);
     let entry = state.audit_entry(&actor, "link.renew", target, json!({}));

@@ -124,7 +124,7 @@ impl Engine {
         };
         let text = match summary {
             None => {
-                let label = delivery.facts.digest_label();
+                let label = delivery.facts.label();
                 render(&ComposeInput {
                     customer_name: label.as_deref().or(single_input.customer_name),
                     ..single_input

@@ -2,7 +2,8 @@
 
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::opening::{OPENING_MESSAGES, is_nameless};
+use deskbell_domain::conversations::message_input::preview;
+use deskbell_domain::conversations::opening::{OPENING_CHARS, OPENING_MESSAGES, choose_opening, is_nameless};
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::urgency::UrgentKeywords;
 use deskbell_domain::urgency::offer::{UNDO_WINDOW, says_it_cannot_wait, says_only_urgent};
@@ -137,6 +138,12 @@ pub(crate) async fn introduction(conn: &mut Conn, chat: &Conversation) -> QueryR
         .load(conn)
         .await?;
     Ok(first.into_iter().map(files::body_or_file_label).collect())
+}
+
+pub(crate) async fn opening_words(conn: &mut Conn, chat: &Conversation) -> QueryResult<String> {
+    let introduction = introduction(conn, chat).await?;
+    // More than a label shows, so that it can be cut between words.
+    Ok(preview(choose_opening(&introduction).unwrap_or(""), 2 * OPENING_CHARS))
 }
 
 /// Returns false if the customer already has a name, which is kept.

@@ -141,7 +141,7 @@ pub(crate) async fn notify_staff(
     let Some(reply) = conversation::messages(conn, chat.id, seq - 1, 1).await?.messages.pop() else {
         return Ok(());
     };
-    let first = conversation::messages(conn, chat.id, 0, 1).await?.messages.pop();
+    let opening = conversation::opening_words(conn, chat).await?;
     let setup = planning_context(conn, default_country).await?;
     let now = clock.now();
     let urgent =
@@ -157,7 +157,7 @@ pub(crate) async fn notify_staff(
         by_phone: reply.recipient_id.or(claimant.map(|person| person.id)),
         is_urgent: chat.is_urgent(now),
         name: chat.name.as_deref(),
-        first_message: &first.map(|first| first.body_with_file_labels()).unwrap_or_default(),
+        opening: &opening,
         phone: chat.phone.as_deref(),
         has_email: chat.email.is_some(),
         urgent_message: urgent.as_deref().filter(|_| chat.is_urgent(now)),
