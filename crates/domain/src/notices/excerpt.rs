@@ -57,7 +57,7 @@ fn join(messages: &[&str], chars_max: usize, shorten: fn(&str, usize) -> String)
     shorten(first, chars_max - tail.chars().count()) + &tail
 }
 
-fn whole_words(text: &str, chars_max: usize) -> String {
+pub(super) fn whole_words(text: &str, chars_max: usize) -> String {
     let line: String = single_line(text).take(chars_max + 1).collect();
     if line.chars().count() <= chars_max {
         return line;

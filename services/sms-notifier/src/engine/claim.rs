@@ -130,13 +130,15 @@ impl Engine {
                     ..single_input
                 })
             }
-            Some(BundleSummary { names, latest, has_quotes, .. }) => {
+            Some(bundle) => {
                 let is_urgent = delivery.kind.is_urgent();
-                let names = names.join(", ");
-                let segments = SUMMARY_SEGMENTS + u32::from(*has_quotes && !is_urgent);
+                let segments = SUMMARY_SEGMENTS + u32::from(bundle.has_quotes || is_urgent);
                 // Quote the latest urgent message: earlier ones may be spam meant to hide it.
-                let (customer_name, preview) =
-                    if is_urgent { (latest.0.as_deref(), &latest.1) } else { (None, &names) };
+                let (customer_name, preview) = if is_urgent {
+                    (bundle.latest.0.as_deref(), &bundle.urgent_preview())
+                } else {
+                    (None, &bundle.names.join(", "))
+                };
                 render(&ComposeInput {
                     kind: delivery.kind,
                     bundle: summary,

@@ -5,15 +5,21 @@ use std::time::Duration;
 
 use crate::business::local_time::BusinessClock;
 use crate::conversations::opening::{OPENING_CHARS, is_nameless, nameless_label, quote_opening};
-use crate::notices::excerpt::SEPARATOR;
+use crate::notices::excerpt::{SEPARATOR, whole_words};
 use crate::notices::priority::Priority;
 use crate::notices::template_facts::{NoticeFacts, TextLength};
+use crate::notices::templates::as_quoted;
+use crate::sms::gsm7::is_gsm7;
 use crate::time::Timestamp;
 
 /// Shared among the nameless customers, so that their quotes don't crowd out the names.
 const ALL_QUOTES_CHARS: usize = 150;
 const RATIONED_QUOTES_CHARS: usize = 36;
 const QUOTE_CHARS_MIN: usize = 12;
+/// About what three segments leave for an urgent text's quote and its list of other customers.
+const URGENT_PREVIEW_CHARS: usize = 280;
+/// However long that list is, a new emergency's quote has room for an address.
+const NEW_QUOTE_CHARS_MIN: usize = 160;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BundleSummary {
@@ -27,6 +33,10 @@ pub struct BundleSummary {
     /// The name and message of the customer with the highest priority. Among equals, a network's first urgent
     /// chat wins, then the shortest wait.
     pub latest: (Option<String>, String),
+    /// Whether that customer's notice is a repeat.
+    pub is_repeat: bool,
+    /// `names` without that customer.
+    pub other_names: Vec<String>,
 }
 
 impl BundleSummary {
@@ -50,15 +60,41 @@ impl BundleSummary {
         let mut quotes = HashSet::new();
         let mut names: Vec<_> = waiting.iter().filter_map(|(facts, _)| name(facts)).collect();
         names.retain(|name| !name.starts_with('"') || quotes.insert(name.clone()));
+
+        let mut other_names = names.clone();
+        let quoted_name = quoted.and_then(|(facts, _)| name(facts));
+        if let Some(index) = names.iter().position(|name| Some(name) == quoted_name.as_ref()) {
+            other_names.remove(index);
+        }
+
         Self {
+            other_names,
+            is_repeat: quoted.is_some_and(|(facts, _)| facts.is_overdue()),
             customers: waiting.len(),
             has_quotes: quote_chars.is_some(),
             names,
             latest: quoted.map_or_else(Default::default, |(facts, _)| {
-                (name_with_number(facts, clock), facts.preview.clone())
+                let is_opening_quoted = facts.opening.is_none();
+                let name = if is_opening_quoted { name_with_number(facts, clock) } else { quoted_name };
+                (name, facts.preview.clone())
             }),
             oldest_since: waiting.first().map_or_else(String::new, |first| clock.format_past(since(first))),
         }
+    }
+
+    /// The latest message, shortened to leave room for the other customers' names.
+    pub fn urgent_preview(&self) -> String {
+        let (_, message) = &self.latest;
+        if self.other_names.is_empty() {
+            return message.clone();
+        }
+
+        let others = format!("Also waiting: {}", self.other_names.join(", "));
+        let chars_min = if self.is_repeat { OPENING_CHARS } else { NEW_QUOTE_CHARS_MIN };
+        // Outside GSM-7, a text holds too little to spare any.
+        let room = if is_gsm7(&as_quoted(&format!("{message} {others}"))) { URGENT_PREVIEW_CHARS } else { 0 };
+        let quote = whole_words(message, room.saturating_sub(others.chars().count()).max(chars_min));
+        if quote.is_empty() { others } else { format!("{quote} - {others}") }
     }
 }
 
@@ -117,6 +153,10 @@ mod tests {
         assert_eq!((summary.customers, &*summary.oldest_since), (3, "21:40 UTC"));
         assert_eq!(summary.names, ["Ben", "Ada", "\"Hello\""]);
         assert_eq!(summary.latest, (None, "Hello".to_owned()));
+        assert_eq!(summary.urgent_preview(), "Hello - Also waiting: Ben, Ada");
+
+        let wordy = BundleSummary { latest: (None, "water ".repeat(50)), ..summary }.urgent_preview();
+        assert!(wordy.ends_with("Ben, Ada") && wordy.len() < 290, "{wordy}");
     }
 
     #[test]

@@ -77,6 +77,8 @@ fn each_kind_has_expected_headline() {
         names: Vec::new(),
         oldest_since: "21:40".into(),
         latest: Default::default(),
+        is_repeat: false,
+        other_names: Vec::new(),
     };
     let text = SmsText::compose(&ComposeInput { bundle: Some(&three), ..input(Some("Maria"), "Hi") });
     assert_eq!(text.body(), format!("Acme Plumbing: 3 chats waiting, oldest since 21:40: Maria: Hi {LINK}"));
