@@ -91,7 +91,7 @@ GRANT SELECT ON absences TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (reached_at) ON reached_limits TO sms_notifier;
 GRANT SELECT (
     id, status, waiting_since, seen_by_visitor, seen_by_agent, told_seq, unreached_seq, hand_over_id, closed_at, last_message_at, is_blocked,
-    urgent_since
+    urgent_since, phone
 ) ON conversations TO sms_notifier;
 GRANT SELECT (conversation_id, notice_id) ON follow_ups TO sms_notifier;
 GRANT SELECT (conversation_id, handled_at, claimed_seq, marked_not_urgent_at) ON chat_handling TO sms_notifier;

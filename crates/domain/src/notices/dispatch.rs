@@ -4,12 +4,14 @@
 //! lock.
 
 mod bundle;
+mod filtered;
 mod first_urgent_chats;
 mod recap;
 mod recent_texts;
 mod recheck;
 
 pub use bundle::{Bundle, can_be_bundled};
+pub use filtered::FilteredChat;
 pub use first_urgent_chats::FirstUrgentChats;
 pub use recap::SentText;
 pub use recent_texts::RecentTexts;
@@ -316,6 +318,7 @@ impl<'a> Dispatch<'a> {
         } else if self.budget.would_pass_half(FULL_TEXT_SEGMENTS, &rules) {
             text.delivery.facts.length = TextLength::Rationed;
         }
+        text.redact_filtered(&context.filtered, settings.country.unwrap_or(request.default_country));
         let attempt = (request.prepare)(&text.delivery, text.summary(settings, request).as_ref(), settings);
         // An urgent notice's first attempt bypasses an open circuit, in case the problem has been fixed.
         let bypasses_circuit = kind.is_urgent() && text.delivery.attempts == 0;

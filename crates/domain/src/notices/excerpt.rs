@@ -6,7 +6,8 @@ use crate::urgency::offer::is_acceptance;
 pub const EXCERPT_CHARS: usize = 300;
 /// The limit of an event's `preview`.
 pub const PREVIEW_CHARS: usize = 200;
-pub(super) const SEPARATOR: &str = " / ";
+/// Between the quoted messages.
+pub const SEPARATOR: &str = " / ";
 const ELLIPSIS: &str = "...";
 /// The first message keeps this much, however long the later ones are.
 const FIRST_CHARS_MIN: usize = 60;

@@ -1,13 +1,15 @@
 //! The notices that go into one text. Emergencies are only bundled with other emergencies.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
-use super::ClaimRequest;
 use super::recap::{SentText, omit_shown_messages};
+use super::{ClaimRequest, FilteredChat};
 use crate::delivery::Delivery;
+use crate::ids::ConversationId;
 use crate::notices::bundling::{BundleSummary, should_bundle};
 use crate::notices::excerpt::{Quotes, SEPARATOR};
 use crate::notices::priority::Reserve;
+use crate::phone::Country;
 use crate::settings::NotificationSettings;
 
 /// One text, sent as `delivery`, that also covers `others`.
@@ -55,6 +57,18 @@ impl Bundle {
         let messages = notices.iter().flat_map(|notice| notice.facts.preview.split(SEPARATOR));
         let messages: Vec<_> = messages.filter(|message| seen.insert(*message)).map(str::to_owned).collect();
         Quotes::new(&messages).longest().clone_into(&mut self.delivery.facts.preview);
+    }
+
+    pub(super) fn redact_filtered(
+        &mut self,
+        filtered: &HashMap<ConversationId, FilteredChat>,
+        country: Country,
+    ) {
+        for notice in std::iter::once(&mut self.delivery).chain(&mut self.others) {
+            if let Some(chat) = notice.conversation_id.and_then(|id| filtered.get(&id)) {
+                chat.redact(notice, country);
+            }
+        }
     }
 
     /// `None` unless the text covers several customers.

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
-use super::{BusinessSnapshot, FirstUrgentChats, SentText};
+use super::{BusinessSnapshot, FilteredChat, FirstUrgentChats, SentText};
 use crate::delivery::{Delivery, DeliveryReason, DeliveryState};
 use crate::ids::{ConversationId, DeliveryId, EventId, RecipientId};
 use crate::notices::call_limits::RecentCalls;
@@ -37,6 +37,8 @@ pub struct RecheckContext {
     pub latest: LatestNotices,
     /// Loaded only for texts that recap earlier messages, even fresh ones.
     pub sent_texts: Vec<SentText>,
+    /// Loaded only for texts that may repeat earlier words, even fresh ones.
+    pub filtered: HashMap<ConversationId, FilteredChat>,
     pub first_urgent: FirstUrgentChats,
     /// Loaded only when claiming calls.
     pub calls: RecentCalls,

@@ -17,7 +17,7 @@ use diesel::prelude::*;
 
 use super::deliveries::has_known_kind;
 use super::lock_due::lock_deliveries;
-use super::{Conn, PipelinedConn, calls, email_deliveries, sent_texts};
+use super::{Conn, PipelinedConn, calls, email_deliveries, filtered_texts, sent_texts};
 use crate::model::delivery::delivery_columns;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, chat_handling, conversations, deliveries, follow_ups};
@@ -86,9 +86,10 @@ pub(crate) async fn conversation_states(
     request: &ClaimRequest<'_>,
 ) -> QueryResult<RecheckContext> {
     let sent_texts = sent_texts::recapped_by(conn, due).await?;
+    let filtered = filtered_texts::filtered_chats(conn, due, request.now).await?;
     let late: Vec<_> = due.iter().filter(|delivery| !is_fresh(delivery, request.now)).collect();
     if late.is_empty() {
-        return Ok(RecheckContext { sent_texts, ..RecheckContext::default() });
+        return Ok(RecheckContext { sent_texts, filtered, ..RecheckContext::default() });
     }
     let chats: HashSet<_> = late.iter().filter_map(|delivery| delivery.conversation_id).collect();
     let chats = Vec::from_iter(chats);
@@ -104,6 +105,7 @@ pub(crate) async fn conversation_states(
     let not_urgent_since = false_alarms(conn, &chats).await?;
     Ok(RecheckContext {
         sent_texts,
+        filtered,
         claimed_at: claims.into_iter().collect(),
         settled: settled_chats(conn, &chats).await?,
         unread: unread(conn, due).await?,

@@ -13,6 +13,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::settings;
+use super::filtered_texts::FILTERED;
 use super::{Conn, PipelinedConn, budgets};
 use crate::model::bulk_rows::{AttemptUpdate, DeliveryUpdate};
 use crate::model::delivery::{Attempt, delivery_columns};
@@ -173,9 +174,6 @@ impl SideEffects {
         budgets::save(conn, sender, &budget).await
     }
 }
-
-/// Twilio's code for a text that the carrier took for spam.
-const FILTERED: i32 = 30_007;
 
 /// How a text ended.
 #[derive(Queryable)]

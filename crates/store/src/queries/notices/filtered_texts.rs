@@ -1,0 +1,75 @@
+//! Finds the chats whose texts to staff a carrier took for spam.
+
+use std::collections::HashMap;
+use std::time::Duration;
+
+use deskbell_domain::delivery::Delivery;
+use deskbell_domain::notices::dispatch::{FilteredChat, is_fresh};
+use deskbell_domain::notices::excerpt::SEPARATOR;
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+
+use super::Conn;
+use crate::model::delivery::delivery_columns;
+use crate::run_query::RunQueryDsl;
+use crate::schema::{conversations, deliveries};
+use crate::sql::{Bool, unindexed};
+
+/// Twilio's code for a text that the carrier took for spam.
+pub(super) const FILTERED: i32 = 30_007;
+/// Longer than an emergency repeats.
+const REMEMBERED_FOR: Duration = Duration::from_hours(24);
+const TEXTS_MAX: i64 = 1_000;
+
+/// Reads nothing if the `due` texts quote only new messages.
+pub(super) async fn filtered_chats(
+    conn: &mut Conn,
+    due: &[Delivery],
+    now: Timestamp,
+) -> QueryResult<HashMap<ConversationId, FilteredChat>> {
+    let repeats =
+        due.iter().filter(|text| text.is_text() && !text.is_to_customer() && may_repeat_words(text, now));
+    let ids: Vec<_> = repeats.filter_map(|text| text.conversation_id).collect();
+    if ids.is_empty() {
+        return Ok(HashMap::new());
+    }
+
+    // A bundled notice shares the fate of the text that carried it.
+    let was_filtered = format!(
+        "(SELECT sent.code FROM deliveries sent WHERE sent.id = coalesce(deliveries.told_with, deliveries.id)) = {FILTERED}"
+    );
+    let texts: Vec<Delivery> = deliveries::table
+        .filter(deliveries::conversation_id.eq_any(ids))
+        .filter(unindexed(deliveries::id.gt(DeliveryId::lowest_at(now.minus(REMEMBERED_FOR)))))
+        .filter(deliveries::kind.eq_any(NoticeType::ALL.map(NoticeKind::Chat)))
+        .filter(diesel::dsl::sql::<Bool>(&was_filtered))
+        .limit(TEXTS_MAX)
+        .select(delivery_columns())
+        .load(conn)
+        .await?;
+    if texts.is_empty() {
+        return Ok(HashMap::new());
+    }
+
+    let phones: Vec<(ConversationId, Option<String>)> = conversations::table
+        .filter(
+            conversations::id.eq_any(Vec::from_iter(texts.iter().filter_map(|text| text.conversation_id))),
+        )
+        .select((conversations::id, conversations::phone))
+        .load(conn)
+        .await?;
+    let chats = phones.into_iter().map(|(id, phone)| {
+        let own = texts.iter().filter(|text| text.conversation_id == Some(id));
+        (id, FilteredChat { previews: own.map(|text| text.facts.preview.clone()).collect(), phone })
+    });
+    Ok(chats.collect())
+}
+
+fn may_repeat_words(text: &Delivery, now: Timestamp) -> bool {
+    let facts = &text.facts;
+    let quotes_earlier_words =
+        !facts.recap.is_empty() || facts.opening.is_some() || facts.preview.contains(SEPARATOR);
+    quotes_earlier_words || !is_fresh(text, now)
+}
