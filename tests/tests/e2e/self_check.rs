@@ -7,7 +7,7 @@ use deskbell_e2e::{
     Service, Setup, e2e_tests, eventually,
 };
 use deskbell_testkit::{WebhookReceiver, wait_until};
-use deskbell_twilio_sim::{FaultKind, FaultSpec, Operation, Registration};
+use deskbell_twilio_sim::{FaultKind, FaultSpec, Operation, Outcome, RecipientRule, Registration};
 use reqwest::Method;
 use serde_json::{Value, json};
 
@@ -30,6 +30,7 @@ e2e_tests! {
     rotated_token_is_reported_by_email_and_push with setup(),
     lost_twilio_settings_are_an_outage_unless_texts_are_off with setup(),
     blocked_leads_are_emailed_and_then_texted_in_one_summary with setup(),
+    emergency_that_the_carrier_filters_is_emailed with setup(),
 }
 
 /// The self-check starts out slow, because a fast one would report the services that are still starting.
@@ -88,6 +89,22 @@ async fn rotated_token_is_reported_by_email_and_push(deskbell: &mut Deployment) 
     deskbell.wait_until_settled().await;
     assert_emails(deskbell, &[TEXTS_BROKEN, ROUTINE, URGENT, TEXTS_FIXED]).await;
     assert!(deskbell.texts_to(OWNER).iter().all(|text| !text.body.contains("Deskbell")), "no stale alert");
+}
+
+async fn emergency_that_the_carrier_filters_is_emailed(deskbell: &mut Deployment) {
+    restart_with_fast_self_check(deskbell).await;
+    let admin = deskbell.admin().await;
+    let delivered = deskbell.website.start_chat(FirstMessage::new("A pipe burst")).await;
+    admin.wait_for_delivery_state(&delivered, "delivered").await;
+
+    let outcome = Outcome { statuses: vec!["undelivered".to_owned()], error_code: Some(30_007) };
+    deskbell.twilio.set_rule(OWNER, Some(RecipientRule { callbacks: None, outcome: Some(outcome) }));
+    let filtered = deskbell.website.start_chat(FirstMessage::new("I smell gas")).await;
+    admin.wait_for_delivery_state(&filtered, "undelivered").await;
+
+    assert_emails(deskbell, &[URGENT]).await;
+    let email = &deskbell.smtp.emails()[0].body;
+    assert!(email.contains("> I smell gas") && !email.contains("burst"), "{email}");
 }
 
 async fn blocked_leads_are_emailed_and_then_texted_in_one_summary(deskbell: &mut Deployment) {

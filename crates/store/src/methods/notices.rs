@@ -52,6 +52,8 @@ methods! {
     pub read has_overdue_notice(due_before: Timestamp) -> bool => deliveries;
     /// The waiting chats that are urgent, or that no text has announced.
     pub read chats_to_email(now: Timestamp) -> Vec<Conversation> => outage_backlog;
+    /// The waiting chats whose texts failed, and that no other notification told anyone about.
+    pub read chats_with_only_failed_texts(now: Timestamp) -> Vec<Conversation> => outage_backlog;
     /// Texts each recipient about the waiting chats whose latest text to them failed.
     pub change repeat_failed_notices(clock: &dyn Clock) -> () => outage_backlog;
     pub read staff_channels(now: Timestamp) -> ChannelStatus => staff_reachability;

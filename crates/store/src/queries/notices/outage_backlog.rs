@@ -1,10 +1,10 @@
-//! Finds the waiting chats whose texts didn't arrive during an outage.
+//! Finds the waiting chats whose texts didn't arrive.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::recovery::LOOK_BACK_MAX;
-use deskbell_domain::delivery::{Delivery, DeliveryState, TWILIO};
+use deskbell_domain::delivery::{Delivery, DeliveryState, NON_SMS_PROVIDERS, TWILIO};
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::{Clock, DeliveryId, Timestamp};
 use diesel::QueryResult;
@@ -22,18 +22,60 @@ const CHATS_MAX: i64 = 500;
 
 pub(crate) async fn chats_to_email(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<Conversation>> {
     let mut chats = waiting_chats(conn, now).await?;
-    let mut texts = texts_about(conn, &chats).await?;
+    let mut texts = notices_about(conn, &chats, &[TWILIO]).await?;
     texts.retain(|text| matches!(text.state, DeliveryState::Sent | DeliveryState::Delivered));
     let announced: HashSet<_> = texts.iter().filter_map(|text| text.conversation_id).collect();
     chats.retain(|chat| chat.is_urgent(now) || !announced.contains(&chat.id));
     Ok(chats)
 }
 
+pub(crate) async fn chats_with_only_failed_texts(
+    conn: &mut Conn,
+    now: Timestamp,
+) -> QueryResult<Vec<Conversation>> {
+    let mut chats = waiting_chats(conn, now).await?;
+    chats.retain(|chat| chat.is_urgent(now) || chat.seen_by_agent < chat.last_seq);
+    if chats.is_empty() {
+        return Ok(chats);
+    }
+
+    let providers = Vec::from_iter(NON_SMS_PROVIDERS.into_iter().chain([TWILIO]));
+    let mut by_chat: HashMap<_, Vec<_>> = HashMap::new();
+    for notice in notices_about(conn, &chats, &providers).await? {
+        by_chat.entry(notice.conversation_id).or_default().push(notice);
+    }
+    chats.retain(|chat| by_chat.get(&Some(chat.id)).is_some_and(|notices| reached_no_one(notices)));
+    Ok(chats)
+}
+
+/// Takes one chat's notices, oldest first.
+fn reached_no_one(notices: &[Delivery]) -> bool {
+    let failed_texts = || notices.iter().filter(|notice| notice.is_text() && has_failed(notice));
+    // What arrived before a message was written told no one about it.
+    let announcement = failed_texts().rfind(|text| !text.facts.is_overdue());
+    let mut relevant =
+        notices.iter().skip_while(|notice| announcement.is_some_and(|text| text.event_id != notice.event_id));
+
+    failed_texts().next().is_some() && !relevant.any(has_arrived)
+}
+
+const fn has_failed(text: &Delivery) -> bool {
+    matches!(text.state, DeliveryState::Failed | DeliveryState::Undelivered | DeliveryState::Unknown)
+}
+
+/// A push notification may go unnoticed, and a call may go to voicemail, so those count only once someone responds.
+fn has_arrived(notice: &Delivery) -> bool {
+    let was_sent = matches!(notice.state, DeliveryState::Sent | DeliveryState::Delivered);
+    notice.seen_at.is_some() || (was_sent && (notice.is_text() || notice.is_email()))
+}
+
 pub(crate) async fn repeat_failed_notices(conn: &mut Conn, clock: &dyn Clock) -> QueryResult<()> {
     let now = clock.now();
     let chats = waiting_chats(conn, now).await?;
-    let texts =
-        texts_about(conn, &chats).await?.into_iter().filter(|text| text.state != DeliveryState::Suppressed);
+    let texts = notices_about(conn, &chats, &[TWILIO])
+        .await?
+        .into_iter()
+        .filter(|text| text.state != DeliveryState::Suppressed);
     let latest: BTreeMap<_, _> =
         texts.map(|text| ((text.conversation_id, text.recipient_id), text)).collect();
     let urgent: HashSet<_> =
@@ -49,9 +91,7 @@ pub(crate) async fn repeat_failed_notices(conn: &mut Conn, clock: &dyn Clock) ->
         text.created_at = now;
         text.replanned(clock)
     };
-    let failed = latest.into_values().filter(|text| {
-        matches!(text.state, DeliveryState::Failed | DeliveryState::Undelivered | DeliveryState::Unknown)
-    });
+    let failed = latest.into_values().filter(has_failed);
     let repeats: Vec<_> = failed.map(repeat).collect();
     insert_deliveries(conn, &repeats).await
 }
@@ -70,13 +110,17 @@ async fn waiting_chats(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<Conve
         .await
 }
 
-/// The texts to staff about the current waits, oldest first. A bundled notice has its bundle's state.
-async fn texts_about(conn: &mut Conn, chats: &[Conversation]) -> QueryResult<Vec<Delivery>> {
+/// The notices to staff about the current waits, oldest first. A bundled notice has its bundle's state.
+async fn notices_about(
+    conn: &mut Conn,
+    chats: &[Conversation],
+    providers: &[&'static str],
+) -> QueryResult<Vec<Delivery>> {
     let waiting_since: HashMap<_, _> = chats.iter().map(|chat| (Some(chat.id), chat.waiting_since)).collect();
     let kinds = NoticeKind::ALL.into_iter().filter(|kind| matches!(kind, NoticeKind::Chat(_)));
     let mut texts: Vec<Delivery> = deliveries::table
         .filter(deliveries::conversation_id.eq_any(chats.iter().map(|chat| chat.id)))
-        .filter(deliveries::provider.eq(TWILIO).and(deliveries::kind.eq_any(kinds)))
+        .filter(deliveries::provider.eq_any(providers.to_vec()).and(deliveries::kind.eq_any(kinds)))
         .order((deliveries::created_at, deliveries::id))
         .select(delivery_columns())
         .load(conn)

@@ -1,4 +1,4 @@
-//! Emails admins about waiting chats while texts are failing, once for each wait.
+//! Emails admins about waiting chats once for each wait, if all texts are failing or that chat's did.
 //!
 //! The lease's holder may have been killed, so any other process emails an emergency that's still unsent a run later.
 
@@ -42,10 +42,24 @@ impl WaitingChats {
         is_standby: bool,
     ) -> anyhow::Result<()> {
         self.runs_until_batch = self.runs_until_batch.saturating_sub(1);
-        if !app.outbound.has_email() || !contacts.settings.enabled || !may_texts_fail(app, outage).await? {
+        if !app.outbound.has_email() || !contacts.settings.enabled {
             return Ok(());
         }
+
         let now = app.now();
+        let failed = bounded(app.store.chats_with_only_failed_texts(now)).await?;
+        let mut waiting = Vec::new();
+        if may_texts_fail(app, outage).await? {
+            waiting = bounded(app.store.chats_to_email(now)).await?;
+        }
+        let has_failed = |chat: &Conversation| failed.iter().any(|other| other.id == chat.id);
+        waiting.retain(|chat| !has_failed(chat));
+        waiting.extend(failed.iter().cloned());
+        waiting.sort_by_key(|chat| !chat.is_urgent(now));
+        if waiting.is_empty() {
+            return Ok(());
+        }
+
         let key = |chat: &Conversation| EmailedChat {
             id: chat.id,
             waiting_since: chat.waiting_since,
@@ -58,7 +72,6 @@ impl WaitingChats {
             let covering = [EmailedChat { is_urgent: true, ..key(chat) }, key(chat)];
             covering.into_iter().find(|key| emailed.contains(key))
         };
-        let waiting = bounded(app.store.chats_to_email(now)).await?;
         let mut new: Vec<_> =
             waiting.iter().filter(|chat| earlier_email(chat).is_none()).take(CHATS_MAX).collect();
         if is_standby {
@@ -67,8 +80,11 @@ impl WaitingChats {
                 std::mem::replace(&mut self.left_to_holder, new.iter().map(|chat| chat.id).collect());
             new.retain(|chat| left_earlier.contains(&chat.id));
         }
+
+        // A routine text that's merely late isn't worth an email.
+        let are_texts_down = !matches!(outage, None | Some(Cause::OtherService | Cause::Email));
         let is_batch_due =
-            self.runs_until_batch == 0 && !matches!(outage, None | Some(Cause::OtherService | Cause::Email));
+            self.runs_until_batch == 0 && (are_texts_down || new.iter().any(|chat| has_failed(chat)));
         let subject = match new.len() {
             _ if new.iter().any(|chat| chat.is_urgent(now)) => {
                 "URGENT chat: a customer is waiting".to_owned()
