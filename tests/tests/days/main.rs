@@ -60,6 +60,11 @@ async fn false_alarms_are_corrected_and_real_ones_stay_loud() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn customers_who_change_their_minds_or_keep_asking_are_heard() {
+    assert_script(include_str!("second_thoughts.txt"), Setup::standard()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn robocalls_wake_no_one_and_do_not_silence_a_gas_leak() {
     assert_script(include_str!("robocalls.txt"), Setup::standard()).await;
 }

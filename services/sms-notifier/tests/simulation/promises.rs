@@ -1,15 +1,19 @@
-//! Checks five promises over sequences of customer, staff, and timer events:
+//! Checks these promises over sequences of customer, staff, and timer events:
 //!
 //! 1. Every customer message, except a bare thanks, is read or announced to someone.
 //! 2. An emergency escalates until a person takes responsibility, and anyone that it wakes can claim it.
 //! 3. A reply that didn't arrive ends no wait.
 //! 4. Yesterday's owner hasn't claimed today's request.
 //! 5. After a person says it isn't urgent, it wakes no one until a new urgent message or mark.
+//! 6. In an emergency, a customer who keeps asking reaches a second person.
+//! 7. A customer whose chat was marked not urgent is told how to make it urgent again, and can.
+//! 8. If every text about a waiting chat fails, another channel is tried ([`filtered_texts`]).
 //!
 //! `DESKBELL_PROMISE_SEEDS=1000 cargo test --test simulation promises` runs 1,000 sequences in each of ten shards.
 
 mod business;
 mod examples;
+mod filtered_texts;
 mod oracle;
 mod timers;
 
@@ -48,6 +52,10 @@ enum Words {
     Statement,
     /// A statement that could be mistaken for calling off the visit.
     Directions,
+    /// Urgent only after someone said that the chat isn't.
+    CannotWait,
+    /// Agrees to a time, and not to an emergency offer.
+    Yes,
     Okay,
     Thanks,
 }
@@ -58,8 +66,10 @@ impl Words {
         match self {
             Self::Emergency => format!("Burst pipe #{tag}#"),
             Self::Question => format!("Anyone coming? #{tag}#"),
-            Self::Statement => format!("Yes, book it #{tag}#"),
+            Self::Statement => format!("Please book it for us #{tag}#"),
             Self::Directions => format!("Don't come in front #{tag}#"),
+            Self::CannotWait => format!("Actually it can't wait #{tag}#"),
+            Self::Yes => format!("Yes, 8 works #{tag}#"),
             Self::Okay => "OK".to_owned(),
             Self::Thanks => "Thank you".to_owned(),
         }
@@ -96,7 +106,7 @@ enum Action {
 fn random_action(rng: &mut StdRng) -> Action {
     use Words::{Directions, Emergency, Okay, Question, Statement, Thanks};
     let staff = rng.random_range(0..STAFF.len());
-    match rng.random_range(0..40) {
+    match rng.random_range(0..42) {
         0..10 => {
             Action::Write(*[Emergency, Question, Statement, Directions, Okay, Thanks].choose(rng).unwrap())
         }
@@ -117,19 +127,38 @@ fn random_action(rng: &mut StdRng) -> Action {
         29 => Action::NotUrgentInPanel,
         30..32 => Action::NotUrgentByText(staff),
         32 => Action::ItCanWait,
+        33 => Action::Write(Words::CannotWait),
+        34 => Action::Write(Words::Yes),
         _ => Action::WaitMinutes(*[1, 4, 8, 20, 41, 100, 780].choose(rng).unwrap()),
+    }
+}
+
+/// Chance alone rarely gets as far as a sleeping handler or a false alarm.
+fn random_opening(rng: &mut StdRng) -> Vec<Action> {
+    use Action::{ItCanWait, NotUrgentInPanel, ReplyInPanel, WaitMinutes, Write};
+    use Words::{Emergency, Statement};
+
+    match rng.random_range(0..10) {
+        0 => vec![Write(Emergency), ReplyInPanel, WaitMinutes(20), Write(Statement), WaitMinutes(4)],
+        1 => vec![Write(Emergency), NotUrgentInPanel],
+        2 => vec![Write(Emergency), ItCanWait],
+        3..7 => vec![Write(Emergency)],
+        _ => vec![Write(Statement)],
+    }
+}
+
+fn seeds_of(shard: u64, default_count: u64) -> Vec<u64> {
+    let count = crate::env_u64("DESKBELL_PROMISE_SEEDS").unwrap_or(default_count);
+    let first = crate::env_u64("DESKBELL_SIM_FIRST").unwrap_or(0) + shard * count;
+    match crate::env_u64("DESKBELL_SIM_SEED") {
+        Some(seed) => vec![seed],
+        None => (first..first + count).collect(),
     }
 }
 
 #[tokio::main(flavor = "current_thread")]
 async fn run_shard(shard: u64) {
-    let count = crate::env_u64("DESKBELL_PROMISE_SEEDS").unwrap_or(SEEDS_PER_SHARD);
-    let first = crate::env_u64("DESKBELL_SIM_FIRST").unwrap_or(0) + shard * count;
-    let seeds: Vec<_> = match crate::env_u64("DESKBELL_SIM_SEED") {
-        Some(seed) => vec![seed],
-        None => (first..first + count).collect(),
-    };
-    for seeds in seeds.chunks(SEEDS_PER_DATABASE) {
+    for seeds in seeds_of(shard, SEEDS_PER_SHARD).chunks(SEEDS_PER_DATABASE) {
         let mut business = Business::open().await;
         for seed in seeds {
             let rng = &mut StdRng::seed_from_u64(*seed);
@@ -140,8 +169,7 @@ async fn run_shard(shard: u64) {
                 has_rotation: rng.random_ratio(3, 4),
                 has_landline: channel != Channel::Sms && rng.random_ratio(1, 3),
             };
-            let mut actions =
-                vec![Action::Write(if rng.random() { Words::Emergency } else { Words::Statement })];
+            let mut actions = random_opening(rng);
             actions.extend((0..rng.random_range(3..9)).map(|_| random_action(rng)));
             business.play(&format!("seed {seed}"), scenario, &actions).await;
         }

@@ -19,6 +19,7 @@ use tempfile::TempDir;
 use super::oracle::Oracle;
 use super::timers::Timers;
 use super::{Action, Channel, Scenario, Words};
+use crate::reply_routing::recording_providers::Received;
 use crate::reply_routing::system_under_test::System;
 use crate::reply_routing::{CUSTOMERS, STAFF};
 use crate::world::setup::{daily, save_settings};
@@ -29,7 +30,7 @@ const REPLY_TIME: Duration = Duration::from_secs(35);
 const JOBS_MAX: usize = 1_000;
 
 pub struct Business {
-    system: System,
+    pub system: System,
     timers: Timers,
     oracle: Oracle,
     rotation: Group,
@@ -48,6 +49,7 @@ impl Business {
         // The promises must hold by text alone, so no one is called, and Sam's account has no device.
         system.settings.routing.urgent.call_after_min = None;
         let sam = system.store.recipients().await.unwrap()[0].user_id.unwrap();
+        system.store.set_can_notify(true, system.clock.now()).await.unwrap();
         let mut timers = Timers::open(&path);
         timers.remove_push_devices();
         let rotation = system.settings.routing.groups[0].clone();
@@ -55,6 +57,19 @@ impl Business {
     }
 
     pub async fn play(&mut self, name: &str, scenario: Scenario, actions: &[Action]) {
+        self.begin(name, scenario).await;
+        for (tag, action) in actions.iter().enumerate() {
+            self.oracle.log(&format!("{action:?} #{tag}#"));
+            self.act(scenario, *action, tag).await;
+            self.wait(BETWEEN_ACTIONS).await;
+        }
+        while let Some(deadline) = self.oracle.next_deadline() {
+            self.wait(deadline.since(self.now()) + BETWEEN_ACTIONS).await;
+        }
+        self.end().await;
+    }
+
+    pub async fn begin(&mut self, name: &str, scenario: Scenario) {
         // Whole rotations pass, so the same person is on call in a seed however it's run.
         let day = Timestamp::from_utc_day((self.now().utc_day() / 3 + 2) * 3);
         self.system.clock.set(day.plus(Duration::from_hours(scenario.hour)));
@@ -64,20 +79,27 @@ impl Business {
         self.oracle = Oracle::default();
         self.oracle.advance_to(self.now());
         self.oracle.log(&format!("{name}: {scenario:?}"));
-        for (tag, action) in actions.iter().enumerate() {
-            self.oracle.log(&format!("{action:?} #{tag}#"));
-            self.act(scenario, *action, tag).await;
-            self.wait(BETWEEN_ACTIONS).await;
-        }
-        while let Some(deadline) = self.oracle.next_deadline() {
-            self.wait(deadline.since(self.now()) + BETWEEN_ACTIONS).await;
-        }
+    }
+
+    pub async fn end(&mut self) {
         self.system
             .store
             .erase_conversations(&[self.chat()], self.now(), &self.system.entry())
             .await
             .unwrap();
         self.system.chats.clear();
+    }
+
+    /// Returns the texts that arrive, instead of having the oracle judge them.
+    pub async fn collect_texts(&mut self, duration: Duration) -> Vec<Received> {
+        let until = self.now().plus(duration);
+        for _ in 0..JOBS_MAX {
+            if !self.timers.run_next(&mut self.system, until).await {
+                self.system.clock.set(until);
+                return std::mem::take(&mut self.system.received.lock().unwrap());
+            }
+        }
+        panic!("a timer never stops firing");
     }
 
     async fn act(&mut self, scenario: Scenario, action: Action, tag: usize) {
@@ -141,14 +163,27 @@ impl Business {
     }
 
     async fn write(&mut self, scenario: Scenario, words: Words, tag: usize) {
+        // In other chats, these may accept an ordinary emergency offer, which is no part of the promises.
+        if matches!(words, Words::CannotWait | Words::Yes) && !self.oracle.was_just_lowered() {
+            return;
+        }
+
         let text = words.text(tag);
-        self.oracle.customer_wrote(words, &text);
+        self.oracle.customer_wrote(words, &text, scenario.channel);
         let is_spoken = scenario.channel == Channel::Call && !matches!(words, Words::Okay | Words::Thanks);
         let body = if is_spoken { missed_call_message(&text) } else { text };
+        self.send(scenario, &body).await;
+    }
+
+    pub async fn send(&mut self, scenario: Scenario, body: &str) {
+        if scenario.channel == Channel::Sms {
+            return self.system.customer_text(customer(scenario), body).await;
+        }
+
         let (token, privacy) = credentials(scenario);
         match self.system.chat_of(customer(scenario)) {
-            Some(id) => self.system.append(id, token, privacy, &body).await,
-            None => self.system.start(customer(scenario), token, &body).await,
+            Some(id) => self.system.append(id, token, privacy, body).await,
+            None => self.system.start(customer(scenario), token, body).await,
         };
     }
 
@@ -213,16 +248,15 @@ impl Business {
     }
 
     async fn say_it_can_wait(&mut self, scenario: Scenario) {
-        let (token, privacy) = credentials(scenario);
+        let (_, privacy) = credentials(scenario);
         let System { store, settings, .. } = &self.system;
         let chat = store.conversation(self.chat()).await.unwrap().unwrap();
         let from = MessageChannel::decode(chat.last_seq + 1, privacy, "LATER");
         if store.may_customer_correct(&chat, from, settings, self.now()).await.unwrap() {
-            self.system.append(chat.id, token, privacy, "LATER").await;
+            self.send(scenario, "LATER").await;
             let message = self.system.messages(chat.id).await.pop().unwrap();
             self.system.store.correct_by_customer(&message, &self.system.settings, self.now()).await.unwrap();
-            self.oracle.customer_wrote(Words::Thanks, "LATER");
-            self.oracle.marked_not_urgent();
+            self.oracle.said_it_can_wait(scenario.channel);
         }
     }
 

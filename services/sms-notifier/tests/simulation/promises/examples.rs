@@ -1,10 +1,10 @@
 //! Sequences that are worth running every time.
 
 use super::Action::{
-    Assign, ClaimByText, ClaimInPanel, ItCanWait, MarkUrgent, NotUrgentByText, NotUrgentInPanel, Read,
-    ReplyByText, ReplyInPanel, WaitMinutes, Write,
+    Assign, ClaimByText, ClaimInPanel, ItCanWait, MarkUrgent, NoReplyNeeded, NotUrgentByText,
+    NotUrgentInPanel, Read, ReplyByText, ReplyInPanel, WaitMinutes, Write,
 };
-use super::Words::{Directions, Emergency, Question, Statement, Thanks};
+use super::Words::{CannotWait, Directions, Emergency, Question, Statement, Thanks, Yes};
 use super::{Action, Business, Channel, Scenario};
 
 const NIGHT: Scenario =
@@ -71,6 +71,52 @@ async fn false_alarm_is_quiet_until_a_new_urgent_message_or_mark() {
     for correction in [NotUrgentInPanel, NotUrgentByText(0), ItCanWait] {
         for restart in [Write(Emergency), MarkUrgent] {
             play(NIGHT, &[Write(Emergency), correction, Write(Question), WaitMinutes(20), restart]).await;
+        }
+    }
+}
+
+#[tokio::test]
+async fn customer_who_keeps_writing_reaches_a_second_person() {
+    let ignored = [
+        Write(Emergency),
+        ReplyByText(0),
+        WaitMinutes(40),
+        Write(Statement),
+        WaitMinutes(8),
+        Write(Statement),
+    ];
+    play(NIGHT, &ignored).await;
+}
+
+#[tokio::test]
+async fn voicemail_after_a_reply_reaches_a_second_person() {
+    play(
+        Scenario { channel: Channel::Call, ..NIGHT },
+        &[Write(Emergency), ReplyByText(0), WaitMinutes(40), Write(Statement)],
+    )
+    .await;
+}
+
+#[tokio::test]
+async fn marking_a_quiet_emergency_reaches_a_second_person() {
+    for quieted in [ReplyByText(1), ClaimByText(1), NoReplyNeeded] {
+        play(NIGHT, &[Write(Emergency), quieted, WaitMinutes(8), MarkUrgent]).await;
+    }
+}
+
+#[tokio::test]
+async fn lowered_chat_can_be_raised_again() {
+    for channel in [Channel::Sms, Channel::Widget] {
+        for correction in [ItCanWait, NotUrgentInPanel] {
+            let actions = [
+                Write(Emergency),
+                correction,
+                Write(Statement),
+                Write(Yes),
+                WaitMinutes(8),
+                Write(CannotWait),
+            ];
+            play(Scenario { channel, ..NIGHT }, &actions).await;
         }
     }
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use deskbell_domain::Timestamp;
 
-use super::Words;
+use super::{Channel, Words};
 use crate::reply_routing::STAFF;
 use crate::reply_routing::recording_providers::Received;
 
@@ -35,6 +35,16 @@ enum Promise {
     Remind,
 }
 
+/// The text that tells a customer how to undo "not urgent".
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+enum UndoOffer {
+    #[default]
+    NotOwed,
+    OnNextRequest,
+    DueBy(Timestamp),
+    Sent,
+}
+
 #[derive(Default)]
 pub struct Oracle {
     pub is_waiting: bool,
@@ -53,6 +63,13 @@ pub struct Oracle {
     replied_at: Option<Timestamp>,
     /// Cleared when anything but time could restart the escalation.
     claimed_at: Option<Timestamp>,
+    /// When the handler's repeat about a late statement is due.
+    statement_repeat_at: Option<Timestamp>,
+    late_statements: u32,
+    /// Whether the last reply crossed a message that no one had seen, which may be escalating by itself.
+    has_crossed_message: bool,
+    lowered_at: Option<Timestamp>,
+    undo_offer: UndoOffer,
     last_texts: HashMap<String, String>,
     now: Timestamp,
     log: Vec<String>,
@@ -70,6 +87,8 @@ impl Oracle {
 
     pub fn advance_to(&mut self, now: Timestamp) {
         self.now = now;
+        let is_offer_late = matches!(self.undo_offer, UndoOffer::DueBy(by) if by < now);
+        self.require(!is_offer_late, "the customer wasn't told how to make the chat urgent again");
         if let Some(missed) = self.expected.iter().find(|text| text.by < now) {
             self.require(false, &format!("nothing arrived by {}: {missed:?}", missed.by));
         }
@@ -90,6 +109,11 @@ impl Oracle {
 
     pub fn was_woken(&self, staff: usize) -> bool {
         self.is_emergency_at(self.now) && self.woken.contains(&staff)
+    }
+
+    /// Ordinary emergency offers may resume later, once the business closes.
+    pub fn was_just_lowered(&self) -> bool {
+        self.lowered_at.is_some_and(|at| self.now.since(at) < Duration::from_mins(15))
     }
 
     pub fn phone_showed(&mut self, Received { to, text, .. }: Received) {
@@ -127,10 +151,16 @@ impl Oracle {
                 self.expect_repeat();
             }
         }
+        if staff.is_none() && text.contains("Reply URGENT") {
+            let is_repeated = self.undo_offer == UndoOffer::Sent && self.was_just_lowered();
+            self.require(!is_repeated, "the offer to undo was repeated");
+            self.undo_offer = UndoOffer::Sent;
+        }
         self.last_texts.insert(to, text);
     }
 
-    pub fn customer_wrote(&mut self, words: Words, text: &str) {
+    pub fn customer_wrote(&mut self, words: Words, text: &str, channel: Channel) {
+        let words = if words == Words::CannotWait { Words::Emergency } else { words };
         let is_request = !matches!(words, Words::Okay | Words::Thanks);
         self.is_waiting |= is_request;
         self.claimed_at = None;
@@ -142,11 +172,23 @@ impl Oracle {
         if words == Words::Emergency && !is_repeated {
             self.start_emergency();
         }
+        let is_lowered =
+            self.emergency_at.is_none() && self.lowered_at.is_some_and(|at| self.now.since(at) < HALF_DAY);
+        if is_request && is_lowered && self.undo_offer == UndoOffer::OnNextRequest {
+            self.expect_undo_offer(channel);
+        }
+
         let is_late = self.owned_at.is_none_or(|at| self.now.since(at) > Duration::from_mins(15));
-        let is_pressing = matches!(words, Words::Emergency | Words::Question)
-            || (is_request && is_late && !self.was_reached);
+        let was_ignored = self.statement_repeat_at.is_some_and(|at| at <= self.now);
+        let keeps_asking = was_ignored
+            || self.late_statements >= 2
+            || channel == Channel::Call
+            || (is_late && !self.was_reached);
+        let is_pressing = matches!(words, Words::Emergency | Words::Question) || (is_request && keeps_asking);
         if is_request && is_late && self.was_reached && self.escalates_from.is_none() {
             self.expect_step(None, self.now.plus(Duration::from_mins(2)));
+            self.late_statements += 1;
+            self.statement_repeat_at.get_or_insert(self.now.plus(Duration::from_mins(3)));
         }
         if is_pressing && self.escalates_from.is_none_or(|from| from > self.now) {
             self.escalate_from(self.now);
@@ -170,10 +212,35 @@ impl Oracle {
             self.owned_at = self.is_owned().then_some(self.now);
             self.start_emergency();
             self.expect_urgent(Promise::Wake, None, self.now);
+        } else if self.escalates_from.is_none_or(|from| from > self.now) {
+            self.is_waiting = true;
+            self.claimed_at = None;
+            self.escalate_from(self.now);
+            // A running escalation keeps its pace.
+            if !self.has_crossed_message {
+                self.expect_urgent(Promise::Wake, None, self.now);
+            }
+        }
+    }
+
+    pub fn said_it_can_wait(&mut self, channel: Channel) {
+        self.customer_wrote(Words::Thanks, "LATER", channel);
+        self.marked_not_urgent();
+        self.expect_undo_offer(channel);
+    }
+
+    /// The widget has a button, and a caller has the emergency key.
+    fn expect_undo_offer(&mut self, channel: Channel) {
+        if channel == Channel::Sms {
+            self.undo_offer = UndoOffer::DueBy(self.now.plus(SLACK));
         }
     }
 
     pub fn marked_not_urgent(&mut self) {
+        if self.is_emergency_at(self.now) {
+            self.lowered_at = Some(self.now);
+            self.undo_offer = UndoOffer::OnNextRequest;
+        }
         self.emergency_at = None;
         self.stop_escalating();
         let batch = Duration::from_secs(30 << self.unread);
@@ -208,6 +275,7 @@ impl Oracle {
     pub fn replied(&mut self, staff: usize) {
         self.is_closed = false;
         self.replied_at = Some(self.now);
+        self.has_crossed_message = self.expected.iter().any(|text| text.promise == Promise::Announce);
         self.claimed_at = None;
         self.reached_customer(staff);
     }
@@ -283,6 +351,8 @@ impl Oracle {
 
     fn stop_escalating(&mut self) {
         self.escalates_from = None;
+        self.statement_repeat_at = None;
+        self.late_statements = 0;
         self.woken.clear();
         self.expected.retain(|text| text.promise == Promise::Announce);
     }

@@ -10,7 +10,7 @@ use crate::routing_preview::send_due;
 const NEXT_TIMER: &str = "SELECT * FROM ( \
     SELECT 'wait' AS job, unassigned_due_at AS at FROM conversations \
     UNION ALL SELECT 'wait', added_due_at FROM conversations \
-    UNION ALL SELECT 'reply', iif(is_untold, 0, look_at) FROM customer_reach \
+    UNION ALL SELECT 'reply', iif(is_untold OR has_new_text, 0, look_at) FROM customer_reach \
     UNION ALL SELECT 'text', next_at FROM deliveries WHERE state = 'ready' \
     UNION ALL SELECT 'failure', 0 FROM deliveries \
         WHERE kind = 'customer_answer' AND state = 'suppressed' AND acknowledged_at IS NULL \

@@ -9,6 +9,8 @@ use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_n
 use deskbell_domain::phone::{Country, PhoneNumber};
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::urgency::can_wait::says_it_can_wait;
+use deskbell_domain::urgency::detect::{PhoneMessage, Urgency, detect_urgency};
+use deskbell_domain::urgency::offer::says_it_cannot_wait;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, MessageId};
 use deskbell_events::v1::{ChatEvent, Envelope, Event};
 use deskbell_store::model::conversation::{Assignee, Message, NewReply};
@@ -43,7 +45,18 @@ impl System {
         self.text(CUSTOMERS[customer].1.unwrap(), body).await;
         let text = self.store.inbound_texts(self.clock.now(), 1).await.unwrap().remove(0);
         let id = match self.store.find_chat_for_text(&text, Country::US).await.unwrap() {
-            Some(chat) => self.append(chat.id, chat.token_hash, Some(chat.privacy), body).await,
+            Some(chat) => {
+                let message = PhoneMessage {
+                    body,
+                    received_at: text.received_at,
+                    emergency_key: None,
+                    follows_offer: chat.has_urgent_offer,
+                    was_lowered: chat.was_lowered,
+                    replied_at: chat.replied_at,
+                };
+                let urgency = message.urgency(&self.settings, self.clock.now());
+                self.append_with_urgency(chat.id, chat.token_hash, Some(chat.privacy), body, urgency).await
+            }
             None => self.start(customer, TokenHash::NONE, body).await,
         };
         let message = self.messages(id).await.pop().unwrap();
@@ -137,7 +150,21 @@ impl System {
         privacy: Option<TextPrivacy>,
         body: &str,
     ) -> ConversationId {
-        let urgent_event = if self.is_urgent(body) { Some(self.urgent_event(id, body).await) } else { None };
+        let raises_again = says_it_cannot_wait(body)
+            && self.store.recently_lowered_at(id, self.clock.now()).await.unwrap().is_some();
+        let urgency = detect_urgency(body, raises_again, &self.settings);
+        self.append_with_urgency(id, token_hash, privacy, body, urgency).await
+    }
+
+    async fn append_with_urgency(
+        &mut self,
+        id: ConversationId,
+        token_hash: TokenHash,
+        privacy: Option<TextPrivacy>,
+        body: &str,
+        urgency: Option<Urgency>,
+    ) -> ConversationId {
+        let urgent_event = if urgency.is_some() { Some(self.urgent_event(id, body).await) } else { None };
         let urgent_bytes = urgent_event.as_ref().map(|event| (event.encode)(0));
         let correction = says_it_can_wait(body).then_some(MessageUrgency::Withdrawn);
         let message = AppendMessage {
@@ -152,7 +179,7 @@ impl System {
             needs_reply: !needs_no_reply(body) && correction.is_none(),
             is_acknowledgment: is_acknowledgment(body),
             raises_priority: false,
-            urgency: urgent_event.as_ref().map(|_| MessageUrgency::Guessed).or(correction),
+            urgency: urgency.map(Into::into).or(correction),
             urgent_event,
         };
         self.store.append_message(message).await.unwrap();

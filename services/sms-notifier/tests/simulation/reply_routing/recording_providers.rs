@@ -1,14 +1,17 @@
-//! Providers that always deliver, and record what arrives.
+//! Providers that deliver everything but spam, and record what arrives.
 
 use std::sync::{Arc, Mutex};
 
 use async_trait::async_trait;
-use deskbell_domain::delivery::{PUSH, ProviderStatus, SendOutcome};
+use deskbell_domain::delivery::{PUSH, ProviderStatus, SendOutcome, StatusReport};
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::team::push_device::Device;
 use deskbell_domain::{AttemptId, Timestamp};
 use deskbell_push::{Message, PushOutcome};
 use deskbell_sms_notifier::providers::{Provider, PushService, SendRequest, SendResult, SmsProvider};
+
+/// The carrier filters any text with this word.
+pub const SPAM_WORD: &str = "Bitcoin";
 
 #[derive(Clone, Debug)]
 pub struct Received {
@@ -32,6 +35,12 @@ impl Provider for Phones {
     }
 
     async fn send(&self, sent: &SendRequest<'_>) -> SendResult {
+        if sent.body.contains(SPAM_WORD) {
+            let report = StatusReport { code: Some(30_007), ..ProviderStatus::Undelivered.into() };
+            let outcome = SendOutcome::Accepted { sid: sent.attempt_id.to_string(), report };
+            return SendResult { outcome, status: None, code: None };
+        }
+
         let words: Vec<_> = sent.body.split_whitespace().filter(|word| !word.contains("://")).collect();
         let to = sent.to.to_owned();
         let attempt = Some(sent.attempt_id);
