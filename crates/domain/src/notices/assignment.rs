@@ -59,3 +59,8 @@ impl AssignmentNotice<'_> {
         }
     }
 }
+
+/// An assignment's preview without its quote of the customer.
+pub(super) fn without_topic(preview: &str) -> &str {
+    preview.find(". \"").map_or(preview, |period| &preview[..=period])
+}

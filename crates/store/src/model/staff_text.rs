@@ -92,7 +92,8 @@ pub enum StaffTextOutcome {
     /// Asks whether the emergency is a false alarm, quoting the message that made it urgent.
     UrgencyQuestion {
         customer: TextedCustomer,
-        words: String,
+        /// `None` if a carrier filtered them.
+        words: Option<String>,
     },
     MarkedNotUrgent {
         customer: TextedCustomer,

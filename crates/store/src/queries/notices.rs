@@ -9,7 +9,7 @@ pub(crate) mod deliveries;
 pub(crate) mod dispatch_context;
 pub(crate) mod email_deliveries;
 pub(crate) mod enqueue;
-mod filtered_texts;
+pub(crate) mod filtered_texts;
 pub(crate) mod last_restore;
 pub(crate) mod linked_chats;
 pub(crate) mod lock_due;

@@ -41,6 +41,7 @@ mod dead_letters;
 mod deferred_notices;
 mod delivery_claims;
 mod erase;
+mod filtered_texts;
 mod fixtures;
 mod heartbeat;
 mod inbound_sms;

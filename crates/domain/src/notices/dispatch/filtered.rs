@@ -1,6 +1,7 @@
 //! A carrier that took a customer's words for spam will do so again, so later texts leave them out.
 
 use crate::delivery::Delivery;
+use crate::notices::assignment::without_topic;
 use crate::notices::excerpt::SEPARATOR;
 use crate::notices::kind::NoticeKind;
 use crate::phone::{Country, PhoneNumber};
@@ -28,6 +29,9 @@ impl FilteredChat {
                     facts.preview.split(SEPARATOR).filter(|message| !self.quoted(message)).collect();
                 facts.preview = new.join(SEPARATOR);
             }
+            NoticeKind::Assigned | NoticeKind::FollowUp => {
+                facts.preview = without_topic(&facts.preview).to_owned();
+            }
             NoticeKind::ChatClaimed | NoticeKind::NewLink | NoticeKind::ReplyUndelivered => {}
             _ => return,
         }
@@ -37,7 +41,8 @@ impl FilteredChat {
         facts.opening = None;
     }
 
-    fn quoted(&self, message: &str) -> bool {
+    /// Whether a filtered text quoted this message.
+    pub fn quoted(&self, message: &str) -> bool {
         let mut filtered = self.previews.iter().flat_map(|preview| preview.split(SEPARATOR));
         filtered.any(|other| other.chars().take(COMPARED_CHARS).eq(message.chars().take(COMPARED_CHARS)))
     }

@@ -36,6 +36,22 @@ pub(super) async fn filtered_chats(
         return Ok(HashMap::new());
     }
 
+    among(conn, ids, now).await
+}
+
+pub(crate) async fn filtered_chat(
+    conn: &mut Conn,
+    id: ConversationId,
+    now: Timestamp,
+) -> QueryResult<Option<FilteredChat>> {
+    Ok(among(conn, vec![id], now).await?.remove(&id))
+}
+
+async fn among(
+    conn: &mut Conn,
+    ids: Vec<ConversationId>,
+    now: Timestamp,
+) -> QueryResult<HashMap<ConversationId, FilteredChat>> {
     // A bundled notice shares the fate of the text that carried it.
     let was_filtered = format!(
         "(SELECT sent.code FROM deliveries sent WHERE sent.id = coalesce(deliveries.told_with, deliveries.id)) = {FILTERED}"
@@ -71,5 +87,6 @@ fn may_repeat_words(text: &Delivery, now: Timestamp) -> bool {
     let facts = &text.facts;
     let quotes_earlier_words =
         !facts.recap.is_empty() || facts.opening.is_some() || facts.preview.contains(SEPARATOR);
-    quotes_earlier_words || !is_fresh(text, now)
+    let quotes_topic = matches!(text.kind, NoticeKind::Assigned | NoticeKind::FollowUp);
+    quotes_earlier_words || quotes_topic || !is_fresh(text, now)
 }

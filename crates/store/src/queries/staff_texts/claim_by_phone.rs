@@ -11,6 +11,7 @@ use diesel::QueryResult;
 
 use super::chat_actions::staff_changes;
 use super::conversations::{conversation, lifecycle, read_marks, unanswered};
+use super::notices::filtered_texts;
 use super::{Conn, notified_chats};
 use crate::model::conversation::{ChangeOutcome, Conversation, ConversationChange};
 use crate::model::staff_text::StaffTextOutcome;
@@ -100,12 +101,16 @@ pub(super) async fn ask_urgency(
     known: &[NotifiedChat],
     id: ConversationId,
     sender: RecipientId,
+    now: Timestamp,
 ) -> QueryResult<StaffTextOutcome> {
     let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
         return Ok(StaffTextOutcome::Declined(Reason::NoChat));
     };
+
     let message = conversation::topic_message(conn, &customer.conversation).await?;
-    let words = message.map_or_else(String::new, |message| message.body_with_file_labels());
+    let filtered = filtered_texts::filtered_chat(conn, id, now).await?;
+    let was_filtered = |words: &str| filtered.as_ref().is_some_and(|chat| chat.quoted(words));
+    let words = message.map(|message| message.body_with_file_labels()).filter(|words| !was_filtered(words));
     Ok(StaffTextOutcome::UrgencyQuestion { customer, words })
 }
 

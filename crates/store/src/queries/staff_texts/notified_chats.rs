@@ -6,7 +6,9 @@ use std::collections::HashMap;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::opening::is_nameless;
 use deskbell_domain::delivery::DeliveryState;
+use deskbell_domain::notices::dispatch::FilteredChat;
 use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::offline_replies::sms_sender_name;
 use deskbell_domain::staff_texts::{Activity, ActivityKind, NotifiedChat, may_address};
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
@@ -14,8 +16,8 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::conversations::conversation;
-use super::notices::chat_numbers;
 use super::notices::linked_chats::{self, Notified, TEXTS_MAX, UNDELIVERED_STATES};
+use super::notices::{chat_numbers, filtered_texts};
 use super::reply_targets::describe;
 use super::team::recipients;
 use super::{Conn, files, other_chats};
@@ -171,7 +173,26 @@ pub(crate) async fn customer(
         }
         None => true,
     };
-    Ok(Some(TextedCustomer { needs_excerpt, introduction, last_message, conversation, may_open: true }))
+
+    let mut customer =
+        TextedCustomer { needs_excerpt, introduction, last_message, conversation, may_open: true };
+    if let Some(filtered) = filtered_texts::filtered_chat(conn, id, notified_at).await? {
+        omit_filtered_words(&mut customer, &filtered);
+    }
+    Ok(Some(customer))
+}
+
+/// The carrier would filter a question that quotes them too, and the sender wouldn't know that their reply is held.
+fn omit_filtered_words(customer: &mut TextedCustomer, filtered: &FilteredChat) {
+    customer.introduction.retain(|message| !filtered.quoted(message));
+    customer.last_message.take_if(|(message, _)| filtered.quoted(message));
+
+    // The repeats showed a number in place of those words.
+    let chat = &mut customer.conversation;
+    if let (None, Some(phone)) = (&chat.name, &chat.phone) {
+        let digits: String = phone.chars().filter(char::is_ascii_digit).collect();
+        chat.name = Some(sms_sender_name(&digits));
+    }
 }
 
 /// Most customers give their name only after their first message.

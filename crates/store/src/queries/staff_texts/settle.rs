@@ -180,7 +180,7 @@ async fn apply(
             claim_unless_closed(conn, chats, chat, sender, options.clock.now()).await?
         }
         ReplyAction::Dismiss(chat) => dismiss(conn, chats, chat, options.clock.now()).await?,
-        ReplyAction::AskUrgency(chat) => ask_urgency(conn, chats, chat, sender).await?,
+        ReplyAction::AskUrgency(chat) => ask_urgency(conn, chats, chat, sender, options.clock.now()).await?,
         ReplyAction::MarkNotUrgent(chat) => {
             mark_not_urgent(conn, chats, chat, sender, options.clock.now()).await?
         }

@@ -54,9 +54,13 @@ pub(super) fn format(
     }
 }
 
-pub(super) fn format_urgency(customer: &TextedCustomer, words: &str) -> String {
+pub(super) fn format_urgency(customer: &TextedCustomer, words: Option<&str>) -> String {
     let name = customer.conversation.name.as_deref().unwrap_or("the customer");
-    format!("{name} wrote {}. Not urgent? 2 yes, 1 claim it", quote(words, ALL_QUOTES_CHARS))
+    let subject = match words {
+        Some(words) => format!("{name} wrote {}", quote(words, ALL_QUOTES_CHARS)),
+        None => format!("the chat with {name}"),
+    };
+    format!("{subject}. Not urgent? 2 yes, 1 claim it")
 }
 
 /// Follows the question, so it's the first thing to be cut.

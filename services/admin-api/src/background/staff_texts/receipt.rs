@@ -66,7 +66,7 @@ fn format_outcome<'a>(
             (first.or(question.latest.as_ref()), question::format(question, clock) + &assignee)
         }
         StaffTextOutcome::UrgencyQuestion { customer, words } => {
-            (Some(customer), question::format_urgency(customer, words))
+            (Some(customer), question::format_urgency(customer, words.as_deref()))
         }
         StaffTextOutcome::MarkedNotUrgent { customer, .. } => {
             (Some(customer), format!("the chat with {} is marked not urgent", full_label(customer)))
