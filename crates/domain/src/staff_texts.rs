@@ -1,24 +1,14 @@
-//! Decides which customer, if any, a staff text is for.
-//!
-//! 1. A plain text is forwarded only as a prompt response to the last announced message, or to continue a text
-//!    that was just forwarded. A late one gets a receipt, or a question if it's a short response.
-//! 2. Any other topic forces a question, and so do auto-replies, other people's names, and a call from us.
-//!    A new emergency outweighs topics that are over 15 minutes old.
-//! 3. `Name:`, `Name,`, `Hi Name`, or `number:` goes to its one open match, or gets a question, as a guessed name always does.
-//! 4. In a question, 1 is the likeliest customer. If that person has no chat, there is no 1.
-//! 5. A thread has one question, and its numbers never change their meaning. More texts join it, unless they
-//!    may be for someone else: then they replace it, under new numbers. After a mere reminder, the new text is
-//!    asked about first, and the held ones after it.
-//! 6. Held texts expire, and every text that isn't sent is reported.
-//!
-//! A plain text for someone else while rule 1 holds can't be detected.
+//! Decides which customer, if any, a staff text is for. The rules are in `router.rs`.
 
+mod doubt;
 mod introductions;
 mod name_matching;
 mod parse_choice;
 mod phone_auto_replies;
+mod question;
 mod reactions;
 mod router;
+mod sms_thread;
 mod thread_state;
 
 use crate::conversations::opening::is_nameless;
@@ -27,14 +17,17 @@ use crate::ids::ConversationId;
 use crate::text::labels;
 use crate::time::Timestamp;
 
+pub use doubt::{Doubt, TypedName};
 pub use introductions::possible_names;
 pub use name_matching::{is_placeholder_name, is_same_number, may_address, short_name, without_addressee};
 pub use parse_choice::{is_same_text, is_yes};
 pub use phone_auto_replies::{
     is_approving_reaction, is_automatic, is_definite_auto_reply, own_words, should_ignore,
 };
-pub use router::ReplyRouter;
-pub use thread_state::{NameOffer, Question, ThreadState};
+pub use question::{ClaimOffer, NameOffer, Question, QuestionKind};
+pub use router::{route, tick};
+pub use sms_thread::SmsThread;
+pub use thread_state::ThreadState;
 
 /// A chat that a phone was notified of, or that its text names.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,6 +75,10 @@ impl NotifiedChat {
         self.is_newly_urgent && !self.is_claimed_by_sender && !self.is_claimed_by_teammate
     }
 
+    fn is_emergency(&self) -> bool {
+        self.wait == WaitKind::Emergency
+    }
+
     fn is_waiting(&self) -> bool {
         self.wait >= WaitKind::Handler
     }
@@ -108,6 +105,17 @@ pub struct Activity {
     pub is_urgent: bool,
 }
 
+impl Activity {
+    /// Anything but our own responses can change who the sender has in mind.
+    fn is_news(&self) -> bool {
+        self.kind != ActivityKind::Receipt
+    }
+
+    fn is_about(&self, chat: &NotifiedChat) -> bool {
+        self.chat == Some(chat.id)
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ActivityKind {
     /// A text in this thread about one customer, who may need a response.
@@ -122,6 +130,8 @@ pub enum ActivityKind {
     Reply,
     /// A call that was forwarded to them.
     Call,
+    /// The database was restored, so their phone may show a customer who isn't in the backup.
+    Restore,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -154,21 +164,9 @@ pub enum ReplyAction<'a> {
     /// Sends the question in the next state, and holds `text` for it.
     Ask {
         text: Option<&'a str>,
-        note: Option<Note>,
+        doubt: Doubt,
     },
     Decline(Reason),
-}
-
-/// Why a question is asked or repeated.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Note {
-    NoMatch(String),
-    /// The typed name is a guess, isn't unique, or belongs to a chat that the sender may not know.
-    UncertainName,
-    /// The answer may have been meant to claim an urgent chat.
-    UrgentAlert,
-    /// The answer was written before the question arrived, or may be about something that came after it.
-    Crossed,
 }
 
 /// Why nothing is sent.

@@ -64,17 +64,21 @@ pub(super) fn name_before_comma(text: &str) -> Option<&str> {
 }
 
 /// The name in `Hi Ben we can come at 3`. It must be capitalized, unlike "Hey bill is attached".
-pub(super) fn name_after_greeting(text: &str) -> Option<String> {
-    let mut words = without_summaries(text).split_whitespace();
-    words.next().filter(|first| GREETINGS.contains(&&*first.to_lowercase()))?;
-    let mut name = Vec::new();
-    for word in words.take_while(|word| is_capitalized(word) && !word.contains(['\'', '’'])) {
-        name.push(word);
+pub(super) fn name_after_greeting(text: &str) -> Option<&str> {
+    let (greeting, rest) = without_summaries(text).trim_start().split_once(char::is_whitespace)?;
+    if !GREETINGS.contains(&&*greeting.to_lowercase()) {
+        return None;
+    }
+
+    let mut end = 0;
+    for word in rest.split_whitespace().take_while(|word| is_capitalized(word) && !word.contains(['\'', '’']))
+    {
+        end += rest[end..].find(word)? + word.len();
         if !word.ends_with(char::is_alphabetic) {
             break;
         }
     }
-    (!name.is_empty()).then(|| name.join(" "))
+    (end > 0).then(|| rest[..end].trim_start())
 }
 
 /// False for "I" and "ASAP".

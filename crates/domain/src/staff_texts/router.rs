@@ -1,236 +1,208 @@
-//! The state machine: a thread's state and a staff text give an action and the next state.
+//! The rules that decide what happens to a staff text.
+//!
+//! A phone shows every customer in one SMS thread, so a text doesn't say who it's for. We forward it only if there
+//! is no [`Doubt`] about that. Otherwise we hold it and ask. Every text that isn't sent is reported to its sender.
+//!
+//! [`route`] works in three steps:
+//!
+//! 1. [`Situation`] sums up what the phone has shown.
+//! 2. [`Input`] says what kind of text this is.
+//! 3. One match decides. A message is checked by [`check_address`] if it starts with `Dana:`, `Dana,`, or
+//!    `Hi Dana`, and otherwise by [`check_plain_text`]. A bare first word isn't an address: "Bill is 200".
+//!
+//! No rule can detect a plain text for someone else while just one customer is expecting a reply.
 
-mod addressed;
-mod not_urgent;
-mod open_question;
-mod plain_text;
-mod topics;
+mod answers;
+mod commands;
+mod decisions;
+mod input;
+mod mentions;
+mod options;
+mod situation;
 
 use std::time::Duration;
 
-use super::ThreadState::{Asking, AskingUrgency, DeadEnd, Idle, Talking};
-use super::name_matching::{self, split_prefix};
-use super::parse_choice::{parse_lone_digit, parse_yes_no};
-use super::thread_state::{PROMPTS_MAX, RECENT};
-use super::{
-    Activity, ActivityKind, Decision, Note, NotifiedChat, Question, Reason, ReplyAction, ThreadState,
-    WaitKind,
-};
-use crate::ids::ConversationId;
-use crate::time::Timestamp;
+use self::input::{Address, Input};
+use self::options::Options;
+use self::situation::Situation;
+use super::name_matching::opens_with_chat;
+use super::parse_choice::parse_lone_digit;
+use super::phone_auto_replies::is_likely_unintended;
+use super::{Decision, Doubt, NotifiedChat, Question, Reason, SmsThread, ThreadState, TypedName};
+use crate::conversations::vcard::without_summaries;
 
-/// A text this soon after another continues it.
-const CONTINUATION: Duration = Duration::from_secs(2 * 60);
 /// A text that arrives this soon after ours was written without reading ours.
 const CROSSING: Duration = Duration::from_secs(5);
-const OPTIONS_MAX: usize = 3;
+/// After a longer pause, a continuation gets a receipt.
+const PAUSE: Duration = Duration::from_mins(1);
+/// A text this soon after another continues it.
+const CONTINUATION: Duration = Duration::from_mins(2);
+/// How long a question stays open, and how long anyone that the phone showed stays on the sender's mind.
+pub(super) const RECENT: Duration = Duration::from_mins(15);
+/// How long a customer who is waiting, or a caller, stays on the sender's mind.
+const STILL_WAITING: Duration = Duration::from_hours(2);
+/// A text this short, such as "Omw", could be for anyone.
+const SHORT_TEXT_WORDS: usize = 3;
 
-/// An SMS thread at the moment a staff text arrives in it.
-#[derive(Clone, Copy, Debug)]
-pub struct ReplyRouter<'a> {
-    pub state: &'a ThreadState,
-    /// The texts that wait for an answer, oldest first.
-    pub held: &'a [&'a str],
-    /// The chats that can be reached from this thread.
-    pub chats: &'a [NotifiedChat],
-    pub history: &'a [Activity],
-    /// Whether the thread is a per-chat number's.
-    pub is_dedicated: bool,
-    /// Whether the text may have been sent to decline our call: "Can I call you later?"
-    pub is_being_called: bool,
-    pub sender_name: &'a str,
-    pub teammates: &'a [String],
-    /// The names of customers that the sender may know, but can't reach from this thread.
-    pub other_customers: &'a [String],
-    /// When the text arrived.
-    pub now: Timestamp,
-    /// Later than `now` after an outage.
-    pub processed_at: Timestamp,
+enum Verdict<'a> {
+    Forward(&'a NotifiedChat),
+    Ask(Doubt),
 }
 
-impl ReplyRouter<'_> {
-    pub fn route<'t>(&self, text: &'t str, has_files: bool) -> Decision<'t> {
-        if !has_files && self.is_repeat(text) {
-            return self.keep(ReplyAction::Ignore);
-        }
-        let caption = (has_files && !self.addressed_as(text).is_empty()).then_some((text, ""));
-        if let Some((name, rest)) = split_prefix(text, self.chats).or(caption) {
-            return self.route_addressed(name, (has_files || !rest.is_empty()).then_some(rest), text);
-        }
-        let command = match self.question() {
-            _ if has_files || name_matching::is_greeting(text) => None,
-            Some(question) => self.answer(question, text),
-            None => self.answer_urgency(text).or_else(|| self.command(text)),
-        };
-        command
-            .or_else(|| self.route_by_salutation(text))
-            .or_else(|| self.join(text))
-            .unwrap_or_else(|| self.route_plain(text))
-    }
+/// Decides about a text that has just arrived. Reactions and definite auto-replies never get here.
+pub fn route<'t>(thread: &SmsThread<'_>, text: &'t str, has_files: bool) -> Decision<'t> {
+    let situation = &Situation::of(thread);
 
-    /// What happens to held texts when no text arrives.
-    pub fn tick(&self) -> Decision<'static> {
-        match self.state {
-            Asking(_) if self.question().is_some() => self.keep(ReplyAction::Ignore),
-            Asking(_) => self.dead_end(Reason::Expired),
-            _ if self.chats.is_empty() => self.dead_end(Reason::NoChat),
-            // They were postponed, or an earlier release asked with numbers that mean nothing now.
-            _ => Decision { drops_held: false, ..self.ask(&[], None, None) },
-        }
-    }
+    match (situation.question, Input::parse(situation, text, has_files)) {
+        (_, Input::Repeat) => situation.ignore(),
 
-    /// With no open question, `1` claims a chat, `0` dismisses one, and a late answer sends nothing.
-    fn command(&self, text: &str) -> Option<Decision<'static>> {
-        let digit = parse_lone_digit(text).or_else(|| self.worded_command(text));
-        let ended_at = match self.state {
-            Asking(question) => Some(question.asked_at.plus(RECENT)),
-            DeadEnd { at, .. } => Some(*at),
-            _ if digit.is_some() && !self.held.is_empty() => return Some(self.tick()),
-            Idle | Talking { .. } | AskingUrgency { .. } => None,
-        };
-        let is_answer = digit.is_some() || parse_yes_no(text).is_some() || !self.named(text).is_empty();
-        let is_choice = digit > Some(1) || (digit == Some(1) && self.claim().is_none());
-        let is_late = |at| !self.has_news_since(at) || (is_choice && self.now.since(at) < RECENT);
-        match digit {
-            _ if is_answer && !self.chats.is_empty() && ended_at.is_some_and(is_late) => {
-                let state =
-                    if let DeadEnd { .. } = self.state { self.state.clone() } else { self.tick().state };
-                Some(decide(ReplyAction::Decline(Reason::TooLate), state))
+        (_, Input::Answer(question, answer)) => answers::respond(situation, question, answer),
+        (_, Input::LateAnswer) => situation.decline_late_answer(),
+        (_, Input::AnswerToLostQuestion) => situation.ask_about_held_texts(),
+        (_, Input::AnswerOrMessage) => {
+            situation.ask_who(Doubt::MayBeAnswer, Some(text), &Options::likeliest(situation, text))
+        }
+
+        (_, Input::Claim(chat)) => commands::claim(situation, chat),
+        (_, Input::ClaimByName(chat)) => situation.claim(chat.id),
+        (_, Input::Dismiss(chats)) => commands::dismiss(situation, chats),
+
+        (_, Input::Addressed(address)) => match check_address(situation, &address) {
+            Verdict::Forward(chat) => situation.forward_addressed(chat, address.body.unwrap_or_default()),
+            Verdict::Ask(doubt) => {
+                let options = Options::for_address(situation, &address, &doubt);
+                situation.ask_who(doubt, address.text_to_hold(), &options)
             }
-            Some(0) => Some(self.ask_to_dismiss()),
-            Some(1) => self.claim(),
-            _ => None,
-        }
-    }
+        },
 
-    /// Offers the waiting chats in the last notification. An emergency must first be marked not urgent.
-    fn ask_to_dismiss(&self) -> Decision<'static> {
-        let shown = || self.history.iter().filter(|activity| activity.kind != ActivityKind::Receipt);
-        let latest_at = shown().map(|activity| activity.at).max();
-        let is_latest = |chat: &&NotifiedChat| {
-            shown().any(|activity| activity.chat == Some(chat.id) && Some(activity.at) == latest_at)
-        };
-        let waiting: Vec<_> =
-            self.chats.iter().filter(|chat| chat.wait != WaitKind::None).filter(is_latest).collect();
-        if waiting.is_empty() {
-            return decide(ReplyAction::Decline(Reason::Discarded), Idle);
-        } else if let Some(emergency) = waiting.iter().find(|chat| chat.wait == WaitKind::Emergency) {
-            return self.ask_urgency(emergency);
-        }
-        let mut decision = self.ask(&waiting, None, None);
-        if let Asking(question) = &mut decision.state {
-            question.is_dismissal = true;
-        }
-        decision
-    }
-
-    /// `None` if the sender has nothing to claim, so `1` may answer "How many?"
-    fn claim(&self) -> Option<Decision<'static>> {
-        let mut likeliest = self.likeliest("");
-        likeliest.sort_by_key(|chat| !chat.needs_claim());
-        let chat = likeliest.first()?;
-        let is_talking = chat.replied_at.is_some() && (chat.is_unanswered || self.is_dedicated);
-        if is_talking && chat.is_claimed_by_sender && chat.wait != WaitKind::Emergency {
-            return None;
-        }
-        let latest = self.latest(|activity| activity.kind != ActivityKind::Receipt);
-        let is_only_emergency = chat.wait == WaitKind::Emergency
-            && !self.has_other_emergency(chat)
-            && latest.is_some_and(|latest| latest.chat == Some(chat.id));
-        let is_ambiguous = !is_only_emergency && self.topics().flatten().any(|topic| topic != chat.id);
-        Some(if is_ambiguous { self.ask(&likeliest, None, None) } else { self.select(chat.id) })
-    }
-
-    fn select(&self, chat: ConversationId) -> Decision<'static> {
-        let state = Talking { chat, at: self.now };
-        if self.held.is_empty() || self.question().is_none() {
-            if self.chat(chat).is_some_and(|chat| chat.is_unannounced) {
-                return self.dead_end(Reason::NoChat);
+        (Some(question), Input::Plain) if joins(situation, question, text) => situation.join(question, text),
+        (_, Input::Plain) => match check_plain_text(situation, without_summaries(text)) {
+            Verdict::Forward(chat) => situation.forward_plain(chat, text),
+            Verdict::Ask(doubt) => {
+                let options = Options::for_plain_text(situation, without_summaries(text), &doubt);
+                situation.ask_who(doubt, Some(text), &options)
             }
-            return decide(ReplyAction::Claim(chat), state);
-        }
-        Decision { action: ReplyAction::Select(chat), state, drops_held: false }
-    }
-
-    fn forward<'t>(&self, chat: ConversationId, text: &'t str) -> Decision<'t> {
-        if self.is_being_called && parse_lone_digit(text) != Some(1) {
-            return self.ask(self.chat(chat).as_slice(), Some(text), None);
-        }
-        let action = ReplyAction::Forward { chat, text, needs_receipt: self.needs_receipt(chat) };
-        decide(action, Talking { chat, at: self.now })
-    }
-
-    /// Opens a question that offers `chats`. With none, it requires a name, and offers only nameless customers.
-    fn ask<'t>(&self, chats: &[&NotifiedChat], text: Option<&'t str>, note: Option<Note>) -> Decision<'t> {
-        if self.prompts() > PROMPTS_MAX {
-            return self.keep(ReplyAction::Ignore);
-        } else if self.chats.is_empty() {
-            return self.dead_end(Reason::NoChat);
-        } else if self.prompts() == PROMPTS_MAX {
-            return self.dead_end(Reason::TooManyHeld);
-        }
-        let nameless: Vec<_> = self.likeliest("").into_iter().filter(|chat| chat.is_nameless()).collect();
-        let used = self.question().map_or(usize::from(chats.is_empty()), |replaced| replaced.options.len());
-        let question =
-            self.restarted(vec![None; used]).offering(&ids(if chats.is_empty() { &nameless } else { chats }));
-        decide(ReplyAction::Ask { text, note }, Asking(question))
-    }
-
-    fn restarted(&self, options: Vec<Option<ConversationId>>) -> Question {
-        let written_at = self.now;
-        let asked_at = self.processed_at;
-        let is_revised = matches!(self.state, Asking(_) | DeadEnd { .. });
-        Question {
-            options,
-            written_at,
-            asked_at,
-            is_revised,
-            repeated_at: None,
-            prompts: self.prompts() + 1,
-            postponed: 0,
-            is_dismissal: false,
-            name_offer: None,
-        }
-    }
-
-    fn dead_end(&self, reason: Reason) -> Decision<'static> {
-        decide(ReplyAction::Decline(reason), DeadEnd { at: self.now, prompts: self.prompts() + 1 })
-    }
-
-    fn prompts(&self) -> u8 {
-        match self.state {
-            Asking(question) if !self.has_news_since(question.written_at) => question.prompts,
-            DeadEnd { at, prompts } if self.continues(*at) && !self.has_news_since(*at) => *prompts,
-            _ => 0,
-        }
-    }
-
-    fn keep<'t>(&self, action: ReplyAction<'t>) -> Decision<'t> {
-        Decision { action, state: self.state.clone(), drops_held: false }
-    }
-
-    fn question(&self) -> Option<&Question> {
-        let Asking(question) = self.state else { return None };
-        (!question.has_expired(self.now.max(question.asked_at).min(self.processed_at))).then_some(question)
-    }
-
-    fn continues(&self, at: Timestamp) -> bool {
-        (at..=at.plus(CONTINUATION)).contains(&self.now)
-    }
-
-    fn addressed_as(&self, name: &str) -> Vec<&NotifiedChat> {
-        name_matching::find(self.chats, |chat| name_matching::is_addressed_as(name, chat))
-    }
-
-    fn named(&self, name: &str) -> Vec<&NotifiedChat> {
-        name_matching::find(self.chats, |chat| name_matching::is_named(name, chat))
+        },
     }
 }
 
-const fn decide(action: ReplyAction<'_>, state: ThreadState) -> Decision<'_> {
-    Decision { action, state, drops_held: true }
+/// Decides about held texts when no text arrives.
+pub fn tick(thread: &SmsThread<'_>) -> Decision<'static> {
+    let situation = Situation::of(thread);
+    if situation.question.is_some() {
+        return situation.ignore();
+    }
+
+    match thread.state {
+        ThreadState::Asking(question) if !question.is_about_urgency() => situation.dead_end(Reason::Expired),
+        _ => situation.ask_about_held_texts(),
+    }
 }
 
-fn ids(chats: &[&NotifiedChat]) -> Vec<ConversationId> {
-    chats.iter().take(OPTIONS_MAX).map(|chat| chat.id).collect()
+/// A text with no address goes to the customer who is expecting it. The first doubt that applies is the one logged.
+fn check_plain_text<'a>(situation: &Situation<'a>, text: &str) -> Verdict<'a> {
+    // The expected customer is the one that the sender texted or claimed within `CONTINUATION`. Failing that, it's
+    // the last one whose message we announced, unless someone has replied since or a teammate has claimed the chat.
+    // An announcement lasts for `RECENT`, or for `STILL_WAITING` if the whole team is being reminded (a new chat, a
+    // question, or an emergency). A reminder isn't an announcement.
+    // Example: "Running late", an hour after replying to Dana.
+    let Some(chat) = situation.expected else { return Verdict::Ask(Doubt::NoOneExpected) };
+
+    // Example: "I'm driving".
+    if is_likely_unintended(text) {
+        return Verdict::Ask(Doubt::LooksAutomatic);
+    }
+
+    // Example: any text two seconds after the phone first showed Dana.
+    if situation.has_just_appeared(chat) {
+        return Verdict::Ask(Doubt::CrossedOurText);
+    }
+
+    // Another customer's name counts anywhere in the text, and a teammate's only as the first word.
+    // Example: "Sorry Ben, I'm late", while Dana is expected.
+    if mentions::names_someone_else(situation.thread, text, chat) {
+        return Verdict::Ask(Doubt::NamesSomeoneElse);
+    }
+
+    // The next two rules are waived for the only new emergency, if the phone has shown nothing else within `RECENT`.
+    // "Get out now" mustn't be held because Ben asked for a quote an hour ago.
+    if !situation.is_current_emergency(chat) {
+        // A notification, reminder, call, or reply involved someone else, within `RECENT` or since our last
+        // notification. A call that the sender took counts until their next reply, for up to `STILL_WAITING`.
+        // Example: Ben wrote ten minutes before Dana did.
+        if situation.has_recent_topic_besides(chat) {
+            return Verdict::Ask(Doubt::OtherRecentTopic);
+        }
+
+        // Someone else still needs a reply, and the phone showed them within `STILL_WAITING`.
+        // Example: Ben wrote an hour before Dana did, and no one has replied to him.
+        if situation.has_waiting_customer_besides(chat) {
+            return Verdict::Ask(Doubt::OtherCustomerWaiting);
+        }
+    }
+
+    // A reply is late after `RECENT`. A longer text is forwarded with a receipt.
+    // Example: "Omw", 40 minutes after Dana wrote.
+    let is_short = text.split_whitespace().count() <= SHORT_TEXT_WORDS && !opens_with_chat(text, chat);
+    if situation.is_late_for(chat) && is_short {
+        return Verdict::Ask(Doubt::LateAndShort);
+    }
+
+    check_call(situation, chat, text)
+}
+
+/// An addressed text goes to its one open match, whoever else is waiting.
+fn check_address<'a>(situation: &Situation<'a>, address: &Address<'a, '_>) -> Verdict<'a> {
+    // Example: `Hank: Running late`, after a nameless customer wrote "This is Hank" or "Hank sent me".
+    if !address.guesses.is_empty() {
+        return Verdict::Ask(Doubt::GuessedName);
+    }
+
+    let chat = match address.matches[..] {
+        [chat] => chat,
+        // Example: `Price: 80`.
+        [] => return Verdict::Ask(Doubt::NoMatch(TypedName::new(address.name))),
+        // Example: `Maria: At ten`, with two Marias.
+        _ => return Verdict::Ask(Doubt::SharedName),
+    };
+
+    // Example: `Greg: Hi`, for a new Greg, while last week's Greg is the only one with a chat.
+    if chat.is_closed {
+        return Verdict::Ask(Doubt::ClosedChat);
+    }
+
+    // Example: `Dana: Hi`, from a phone that has never shown or texted this Dana.
+    let is_known = !chat.is_unannounced || situation.thread.last_seen(chat).is_some();
+    let Some(body) = address.body.filter(|_| is_known) else { return Verdict::Ask(Doubt::UnannouncedChat) };
+
+    // Example: `Dana: As discussed`, within `RECENT` of a nameless caller or customer, who may also be a Dana.
+    let has_met_stranger = situation.strangers.iter().any(|stranger| *stranger != Some(chat));
+    if has_met_stranger && !address.is_number() {
+        return Verdict::Ask(Doubt::RecentStranger);
+    }
+
+    check_call(situation, chat, body)
+}
+
+/// A phone sends a canned text when its owner declines a call, and forwarding that would end the escalation.
+fn check_call<'a>(situation: &Situation<'a>, chat: &'a NotifiedChat, text: &str) -> Verdict<'a> {
+    // Example: "Can I call you later?", while we're calling about an emergency.
+    if situation.thread.is_being_called && parse_lone_digit(text) != Some(1) {
+        return Verdict::Ask(Doubt::DuringOurCall);
+    }
+
+    Verdict::Forward(chat)
+}
+
+/// Whether a plain text seems to be for the same person as the held ones, like a caption after its photo. If so, one
+/// answer sends them all. If not, the held texts are reported as not sent.
+fn joins(situation: &Situation<'_>, question: &Question, text: &str) -> bool {
+    let thread = situation.thread;
+
+    // A notification that crossed the held text was read after it.
+    let has_seen_news = !thread.has_only_reminders_since(question.written_at.minus(CROSSING));
+    let follows_auto_reply = thread.holds_only_auto_replies() && !is_likely_unintended(text);
+    let is_new_subject = has_seen_news || follows_auto_reply || mentions::starts_with_name(thread, text);
+
+    !is_new_subject && !question.is_full() && !thread.chats.is_empty()
 }

@@ -92,7 +92,7 @@ impl Phone {
     #[track_caller]
     fn expect(&mut self, steps: &[(&str, &str)]) {
         for (text, expected) in steps {
-            let router = ReplyRouter {
+            let thread = SmsThread {
                 state: &self.state,
                 held: &self.held.iter().map(String::as_str).collect::<Vec<_>>(),
                 chats: &self.chats,
@@ -105,7 +105,7 @@ impl Phone {
                 now: self.clock.now(),
                 processed_at: self.clock.now(),
             };
-            let decision = if text.is_empty() { router.tick() } else { router.route(text, false) };
+            let decision = if text.is_empty() { tick(&thread) } else { route(&thread, text, false) };
             assert_eq!(self.apply(decision), *expected, "after {text:?}");
         }
     }

@@ -3,7 +3,7 @@
 use deskbell_domain::conversations::files::{Attachments, MmsPart};
 use deskbell_domain::offline_replies::ReplyForecast;
 use deskbell_domain::phone::Country;
-use deskbell_domain::staff_texts::{NameOffer, Note, Reason, StaffTextState};
+use deskbell_domain::staff_texts::{Doubt, NameOffer, Reason, StaffTextState};
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
@@ -112,7 +112,7 @@ pub struct SmsQuestion {
     pub options: Vec<(usize, TextedCustomer)>,
     /// The texts that an answer sends. If there are none, it claims the chat.
     pub held: Vec<String>,
-    pub note: Option<Note>,
+    pub doubt: Doubt,
     pub name_offer: Option<NameOffer>,
     /// Whether an answer marks the chat as needing no reply instead.
     pub is_dismissal: bool,

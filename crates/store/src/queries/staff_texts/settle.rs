@@ -4,8 +4,8 @@ use std::slice::from_ref;
 use std::time::Duration;
 
 use deskbell_domain::staff_texts::{
-    Decision, NameOffer, Note, Reason, ReplyAction, StaffTextState, ThreadState, is_same_text, may_address,
-    should_ignore, without_addressee,
+    Decision, Doubt, NameOffer, QuestionKind, Reason, ReplyAction, StaffTextState, ThreadState, is_same_text,
+    may_address, should_ignore, without_addressee,
 };
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
@@ -193,20 +193,22 @@ async fn apply(
         ReplyAction::SelectAndName(chat) => {
             send_held(conn, thread, chat, thread.state.name_offer(), &mut reply, options).await?
         }
-        ReplyAction::Ask { text, note } => {
+        ReplyAction::Ask { text, doubt } => {
+            tracing::info!(recipient.id = %sender, sms.sid = %sms.sid, ?doubt, "asking about a staff text");
+
             let mut quoted: Vec<_> = held.iter().map(StaffTextRow::label).collect();
             if let Some(text) = text {
                 let hold = (staff_texts::state.eq(StaffTextState::Held), staff_texts::body.eq(text));
                 diesel::update(staff_texts::table.find(&sms.sid)).set(hold).execute(conn).await?;
                 quoted.push(sms.files.with_localized_label("en", text));
             }
-            let mut question = describe_question(conn, thread, sender, &state, quoted, note).await?;
+            let mut question = describe_question(conn, thread, sender, &state, quoted, doubt).await?;
             let is_addressed =
                 chats.iter().any(|chat| may_address(&sms.body, chat.name.as_deref(), chat.phone.as_deref()));
             let can_teach = text.is_some()
                 && !is_addressed
                 && question.name_offer.is_none()
-                && question.note.is_none()
+                && !matches!(question.doubt, Doubt::NoMatch(_))
                 && sms.chat_number.is_none();
             question.has_tip = can_teach && take_daily_tip(conn, sms, options.clock.now()).await?;
             StaffTextOutcome::Question(question)
@@ -237,7 +239,7 @@ async fn send_held(
         *first = without_addressee(first);
         reply.named_chat = conversation::name_if_nameless(conn, chat, &offer.name).await?.then_some(chat);
     }
-    let was_offered = state.question().is_some_and(|question| question.options.contains(&Some(chat)));
+    let was_offered = state.question().is_some_and(|question| question.offers(chat));
     reply.leaves_emergency_unclaimed =
         chats.iter().any(|other| other.id != chat && other.was_shown && other.is_unclaimed_emergency);
     let needs_receipt = !was_offered || reply.leaves_emergency_unclaimed;
@@ -250,7 +252,7 @@ async fn describe_question(
     sender: RecipientId,
     state: &ThreadState,
     mut held: Vec<String>,
-    note: Option<Note>,
+    doubt: Doubt,
 ) -> QueryResult<SmsQuestion> {
     let offered = if let ThreadState::Asking(question) = state { &question.options[..] } else { &[] };
     let mut options = Vec::new();
@@ -269,8 +271,8 @@ async fn describe_question(
         name_offer,
         options,
         held,
-        note,
-        is_dismissal: state.question().is_some_and(|question| question.is_dismissal),
+        doubt,
+        is_dismissal: state.question().is_some_and(|question| question.kind == QuestionKind::Dismissal),
         has_tip: false,
         latest: notified_chats::latest(conn, chats, sender).await?,
     })

@@ -2,7 +2,7 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::staff_texts::{
-    Activity, ActivityKind, Decision, NotifiedChat, ReplyRouter, StaffTextState, ThreadState,
+    Activity, ActivityKind, Decision, NotifiedChat, SmsThread, StaffTextState, ThreadState, route, tick,
 };
 use deskbell_domain::team::recipient::Recipient;
 use diesel::QueryResult;
@@ -50,9 +50,8 @@ impl Thread {
         let mut chats = notified_chats::for_recipient(conn, sender, number, &history, now).await?;
         history.extend(reply_topics::until(conn, sender.id, &chats, now).await?);
         let restored_at = last_restore::restored_at(conn, processed_at).await?;
-        // The sender may be responding to a customer who isn't in the backup, much as to an unknown caller.
         history.extend(restored_at.filter(|at| now.since(*at) < LOOK_BACK).map(|at| Activity {
-            kind: ActivityKind::Call,
+            kind: ActivityKind::Restore,
             chat: None,
             at,
             until: at,
@@ -66,7 +65,8 @@ impl Thread {
         }
         let state = state(conn, sms, restored_at).await?;
         if number.is_none() {
-            let offered = state.question().map_or(&[][..], |question| &question.options);
+            let question = state.question().filter(|question| !question.is_about_urgency());
+            let offered = question.map_or(&[][..], |question| &question.options);
             chats
                 .extend(notified_chats::unannounced(conn, sender.id, &chats, &sms.body, offered, now).await?);
         }
@@ -89,7 +89,7 @@ impl Thread {
 
     /// `arrived` is a new text, and whether it has files.
     pub(super) fn decide<'t>(&self, arrived: Option<(&'t str, bool)>) -> Decision<'t> {
-        let router = ReplyRouter {
+        let thread = SmsThread {
             state: &self.state,
             held: &self.held.iter().map(|sms| &*sms.body).collect::<Vec<_>>(),
             chats: &self.chats,
@@ -102,7 +102,7 @@ impl Thread {
             now: self.now,
             processed_at: self.processed_at,
         };
-        arrived.map_or_else(|| router.tick(), |(text, has_files)| router.route(text, has_files))
+        arrived.map_or_else(|| tick(&thread), |(text, has_files)| route(&thread, text, has_files))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Words the question that asks a teammate who their text is for.
 
 use deskbell_domain::business::local_time::BusinessClock;
-use deskbell_domain::staff_texts::{NameOffer, Note, short_name};
+use deskbell_domain::staff_texts::{Doubt, NameOffer, short_name};
 use deskbell_domain::text::labels::quote;
 use deskbell_store::model::staff_text::{SmsQuestion, TextedCustomer};
 
@@ -12,15 +12,15 @@ const QUOTE_CHARS: usize = 30;
 const ALL_QUOTES_CHARS: usize = 90;
 
 pub(super) fn format(
-    SmsQuestion { options, held, note, latest, is_dismissal, name_offer, .. }: &SmsQuestion,
+    SmsQuestion { options, held, doubt, latest, is_dismissal, name_offer, .. }: &SmsQuestion,
     clock: &BusinessClock,
 ) -> String {
-    let has_typed_name = *note == Some(Note::UncertainName);
-    let note = match note {
-        None => String::new(),
-        Some(Note::NoMatch(name)) => format!("no match for {}; ", quote(name, QUOTE_CHARS)),
-        Some(Note::UrgentAlert) => "urgent chat not claimed yet. First, ".to_owned(),
-        Some(Note::Crossed | Note::UncertainName) => "just to be sure, ".to_owned(),
+    let has_typed_name = *doubt == Doubt::UncertainAnswer;
+    let note = match doubt {
+        Doubt::NoMatch(name) => format!("no match for {}; ", quote(name.as_str(), QUOTE_CHARS)),
+        Doubt::AnswerMayBeClaim => "urgent chat not claimed yet. First, ".to_owned(),
+        Doubt::CrossedAnswer | Doubt::UncertainAnswer => "just to be sure, ".to_owned(),
+        _ => String::new(),
     };
     let list = |options: &[(usize, String)]| {
         let numbered = options.iter().map(|(number, customer)| format!("{number} {customer}"));
@@ -65,7 +65,7 @@ pub(super) fn format_urgency(customer: &TextedCustomer, words: Option<&str>) -> 
 
 /// Follows the question, so it's the first thing to be cut.
 pub(super) fn advice(question: &SmsQuestion) -> String {
-    if matches!(&question.note, Some(Note::NoMatch(typed)) if typed.chars().count() > 1) {
+    if matches!(&question.doubt, Doubt::NoMatch(typed) if typed.as_str().chars().count() > 1) {
         return ". For someone new, use New text in Live Chat".to_owned();
     } else if !question.has_tip {
         return String::new();

@@ -1,0 +1,132 @@
+//! Everything that the router knows about an SMS thread, and ways to look it up. It holds no rules.
+
+use std::time::Duration;
+
+use super::ActivityKind::{Call, Receipt, Reminder, Reply};
+use super::name_matching::{find, is_addressed_as, is_introduced_as, is_named};
+use super::parse_choice::is_same_text;
+use super::phone_auto_replies::is_likely_unintended;
+use super::{Activity, NotifiedChat, ThreadState};
+use crate::ids::ConversationId;
+use crate::time::Timestamp;
+
+/// An SMS thread at the moment a staff text arrives in it.
+#[derive(Clone, Copy, Debug)]
+pub struct SmsThread<'a> {
+    pub state: &'a ThreadState,
+    /// The texts that wait for an answer, oldest first.
+    pub held: &'a [&'a str],
+    /// The chats that can be reached from this thread.
+    pub chats: &'a [NotifiedChat],
+    pub history: &'a [Activity],
+    /// Whether the thread is a per-chat number's.
+    pub is_dedicated: bool,
+    /// Whether the text may have been sent to decline our call: "Can I call you later?"
+    pub is_being_called: bool,
+    pub sender_name: &'a str,
+    pub teammates: &'a [String],
+    /// The names of customers that the sender may know, but can't reach from this thread.
+    pub other_customers: &'a [String],
+    /// When the text arrived.
+    pub now: Timestamp,
+    /// Later than `now` after an outage.
+    pub processed_at: Timestamp,
+}
+
+/// Chats
+impl SmsThread<'_> {
+    pub(super) fn chat(&self, id: ConversationId) -> Option<&NotifiedChat> {
+        self.chats.iter().find(|chat| chat.id == id)
+    }
+
+    pub(super) fn chat_of(&self, activity: &Activity) -> Option<&NotifiedChat> {
+        self.chat(activity.chat?)
+    }
+
+    /// The customers with this first name or number.
+    pub(super) fn addressed_as(&self, name: &str) -> Vec<&NotifiedChat> {
+        find(self.chats, |chat| is_addressed_as(name, chat))
+    }
+
+    /// The customers with this first name, surname, or number.
+    pub(super) fn named(&self, name: &str) -> Vec<&NotifiedChat> {
+        find(self.chats, |chat| is_named(name, chat))
+    }
+
+    /// The nameless customers who wrote this name.
+    pub(super) fn guesses(&self, name: &str) -> Vec<&NotifiedChat> {
+        if name.contains(char::is_numeric) {
+            return Vec::new();
+        }
+
+        find(self.chats, |chat| !chat.is_closed && is_introduced_as(name, chat))
+    }
+
+    pub(super) fn has_emergency_besides(&self, chat: &NotifiedChat) -> bool {
+        self.chats.iter().any(|other| other.id != chat.id && other.is_newly_urgent)
+    }
+}
+
+/// History
+impl SmsThread<'_> {
+    pub(super) fn age(&self, activity: &Activity) -> Duration {
+        self.now.since(activity.until)
+    }
+
+    pub(super) fn latest(&self, is_wanted: impl Fn(&Activity) -> bool) -> Option<&Activity> {
+        self.history
+            .iter()
+            .filter(|activity| is_wanted(activity))
+            .max_by_key(|activity| (activity.until, activity.is_urgent, activity.chat))
+    }
+
+    pub(super) fn last_seen(&self, chat: &NotifiedChat) -> Option<Timestamp> {
+        self.latest(|activity| activity.is_news() && activity.is_about(chat)).map(|latest| latest.until)
+    }
+
+    pub(super) fn was_seen_within(&self, chat: &NotifiedChat, window: Duration) -> bool {
+        self.last_seen(chat).is_some_and(|at| self.now.since(at) < window)
+    }
+
+    pub(super) fn last_replied_chat(&self) -> Option<ConversationId> {
+        self.latest(|activity| activity.kind == Reply)?.chat
+    }
+
+    pub(super) fn news_since(&self, at: Timestamp) -> impl Iterator<Item = &Activity> {
+        let began_at = |activity: &Activity| if activity.kind == Call { activity.at } else { activity.until };
+        self.history.iter().filter(move |activity| activity.is_news() && began_at(activity) > at)
+    }
+
+    pub(super) fn has_news_since(&self, at: Timestamp) -> bool {
+        self.news_since(at).next().is_some()
+    }
+
+    pub(super) fn has_only_reminders_since(&self, at: Timestamp) -> bool {
+        self.news_since(at).all(|news| news.kind == Reminder)
+    }
+
+    pub(super) fn has_only_news_of(&self, chat: ConversationId, since: Timestamp) -> bool {
+        self.news_since(since).all(|news| news.chat == Some(chat))
+    }
+
+    pub(super) fn has_urgent_alert_since(&self, at: Timestamp) -> bool {
+        self.history.iter().any(|activity| activity.is_urgent && activity.until > at)
+    }
+
+    /// Whether one of our questions or receipts went out in this period.
+    pub(super) fn has_receipt_between(&self, start: Timestamp, end: Timestamp) -> bool {
+        self.history.iter().any(|activity| activity.kind == Receipt && (start..=end).contains(&activity.at))
+    }
+}
+
+/// Held texts
+impl SmsThread<'_> {
+    pub(super) fn is_held(&self, text: &str) -> bool {
+        self.held.iter().any(|held| is_same_text(held, text))
+    }
+
+    /// Also true if nothing is held.
+    pub(super) fn holds_only_auto_replies(&self) -> bool {
+        self.held.iter().all(|held| is_likely_unintended(held))
+    }
+}
