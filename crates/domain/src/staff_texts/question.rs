@@ -31,9 +31,6 @@ pub struct Question {
     pub(super) repeated_at: Option<Timestamp>,
     /// The unanswered prompts in a row, including this one.
     pub(super) prompts: u8,
-    /// How many of the oldest held texts are left for the next question.
-    #[serde(default)]
-    pub(super) postponed: usize,
 }
 
 /// What choosing a chat does.

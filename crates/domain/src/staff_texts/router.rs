@@ -33,10 +33,8 @@ use crate::conversations::vcard::without_summaries;
 
 /// A text that arrives this soon after ours was written without reading ours.
 const CROSSING: Duration = Duration::from_secs(5);
-/// After a longer pause, a continuation gets a receipt.
-const PAUSE: Duration = Duration::from_mins(1);
 /// A text this soon after another continues it.
-const CONTINUATION: Duration = Duration::from_mins(2);
+const CONTINUATION: Duration = Duration::from_mins(1);
 /// How long a question stays open, and how long anyone that the phone showed stays on the sender's mind.
 pub(super) const RECENT: Duration = Duration::from_mins(15);
 /// How long a customer who is waiting, or a caller, stays on the sender's mind.
@@ -95,12 +93,19 @@ pub fn tick(thread: &SmsThread<'_>) -> Decision<'static> {
 
     match thread.state {
         ThreadState::Asking(question) if !question.is_about_urgency() => situation.dead_end(Reason::Expired),
+        ThreadState::DeadEnd { .. } => situation.dead_end(Reason::Expired),
         _ => situation.ask_about_held_texts(),
     }
 }
 
 /// A text with no address goes to the customer who is expecting it. The first doubt that applies is the one logged.
 fn check_plain_text<'a>(situation: &Situation<'a>, text: &str) -> Verdict<'a> {
+    // Forwarding it would look like the answer to our question. A held auto-reply doesn't count.
+    // Example: "Bring cash", while we're still asking who gets "At ten".
+    if situation.question.is_some() && !situation.thread.holds_only_auto_replies() {
+        return Verdict::Ask(Doubt::TextIsHeld);
+    }
+
     // The expected customer is the one that the sender texted or claimed within `CONTINUATION`. Failing that, it's
     // the last one whose message we announced, unless someone has replied since or a teammate has claimed the chat.
     // An announcement lasts for `RECENT`, or for `STILL_WAITING` if the whole team is being reminded (a new chat, a
@@ -199,8 +204,8 @@ fn check_call<'a>(situation: &Situation<'a>, chat: &'a NotifiedChat, text: &str)
 fn joins(situation: &Situation<'_>, question: &Question, text: &str) -> bool {
     let thread = situation.thread;
 
-    // A notification that crossed the held text was read after it.
-    let has_seen_news = !thread.has_only_reminders_since(question.written_at.minus(CROSSING));
+    // A notification or reminder that crossed the held text was read after it.
+    let has_seen_news = thread.has_news_since(question.written_at.minus(CROSSING));
     let follows_auto_reply = thread.holds_only_auto_replies() && !is_likely_unintended(text);
     let is_new_subject = has_seen_news || follows_auto_reply || mentions::starts_with_name(thread, text);
 

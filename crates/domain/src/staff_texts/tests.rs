@@ -120,7 +120,7 @@ impl Phone {
                 (format!("{} < {text}", name(chat)), Reply, index(chat))
             }
             (ReplyAction::Select(chat), _) => (
-                format!("{} < {}", name(chat), self.held.split_off(self.state.postponed()).join(" + ")),
+                format!("{} < {}", name(chat), std::mem::take(&mut self.held).join(" + ")),
                 Reply,
                 index(chat),
             ),

@@ -41,11 +41,6 @@ impl ThreadState {
         }
     }
 
-    /// How many of the oldest held texts the open question isn't about.
-    pub fn postponed(&self) -> usize {
-        self.question().map_or(0, |question| question.postponed)
-    }
-
     /// Whether the sender must be warned that their next text may get no response.
     pub const fn is_last_dead_end(&self) -> bool {
         matches!(self, Self::DeadEnd { prompts, .. } if *prompts > PROMPTS_MAX)
@@ -66,6 +61,9 @@ enum StoredState {
         question: Question,
         #[serde(default)]
         is_dismissal: bool,
+        /// Up to version 1.3, how many of the held texts the question left out.
+        #[serde(default, skip_serializing)]
+        postponed: usize,
     },
     AskingUrgency {
         chat: ConversationId,
@@ -83,7 +81,11 @@ impl From<StoredState> for ThreadState {
             StoredState::Idle => Self::Idle,
             StoredState::Talking { chat, at } => Self::Talking { chat, at },
             StoredState::DeadEnd { at, prompts } => Self::DeadEnd { at, prompts },
-            StoredState::Asking { question, is_dismissal } => {
+            // Its texts may be for different customers, so they expire instead of sharing one answer.
+            StoredState::Asking { question, postponed: 1.., .. } => {
+                Self::DeadEnd { at: question.asked_at, prompts: 0 }
+            }
+            StoredState::Asking { question, is_dismissal, .. } => {
                 let kind = if is_dismissal { QuestionKind::Dismissal } else { QuestionKind::Who };
                 Self::Asking(Question { kind, ..question })
             }
@@ -102,7 +104,9 @@ impl From<ThreadState> for StoredState {
                 (QuestionKind::Urgency, Some(offer)) => {
                     Self::AskingUrgency { chat: offer.chat, at: question.asked_at }
                 }
-                (kind, _) => Self::Asking { question, is_dismissal: kind == QuestionKind::Dismissal },
+                (kind, _) => {
+                    Self::Asking { question, is_dismissal: kind == QuestionKind::Dismissal, postponed: 0 }
+                }
             },
         }
     }

@@ -181,6 +181,8 @@ async fn reply_to_teammates_chat_needs_confirmation(db: Db) {
     let (person, chat) = notified_recipient(&db).await;
     notify(&db, &person, &chat, NoticeKind::ChatClaimed).await;
     assert!(offers_yes(&send(&db, &person, "Thanks!").await).is_some(), "the text may be for the teammate");
+    send(&db, &person, "0").await;
+
     db.advance_s(60);
     notify(&db, &person, &chat, NEW_CHAT).await;
     assert!(matches!(send(&db, &person, "On my way").await, StaffTextOutcome::Sent { .. }));

@@ -1,8 +1,8 @@
 //! Builds each kind of decision whole: its action, the thread's next state, and what becomes of the held texts.
 
-use super::options::{Options, first_ids};
-use super::situation::{Situation, continues};
-use super::{CROSSING, PAUSE, STILL_WAITING};
+use super::options::Options;
+use super::situation::Situation;
+use super::{RECENT, STILL_WAITING};
 use crate::ids::ConversationId;
 use crate::staff_texts::ThreadState::{Asking, DeadEnd, Idle, Talking};
 use crate::staff_texts::question::PROMPTS_MAX;
@@ -29,9 +29,8 @@ impl<'t> Decision<'t> {
 impl Situation<'_> {
     pub(super) fn forward_plain<'t>(&self, chat: &NotifiedChat, text: &'t str) -> Decision<'t> {
         let is_only_topic = !self.has_recent_topic_besides(chat) && !self.has_waiting_customer_besides(chat);
-        let texted_at = self.continued.and(self.thread.state.changed_at());
         let is_obvious = self.thread.is_dedicated
-            || texted_at.is_some_and(|at| self.thread.now.since(at) <= PAUSE)
+            || self.continued.is_some()
             || (self.was_just_announced(chat) && is_only_topic);
 
         let needs_receipt = !is_obvious || self.changes_customer(chat);
@@ -129,26 +128,11 @@ impl Situation<'_> {
 
     /// Adds `text` to the held ones. The numbers stay the same.
     pub(super) fn join<'t>(&self, question: &Question, text: &'t str) -> Decision<'t> {
-        let mut joined = Question {
+        let joined = Question {
             options: question.options.clone(),
             name_offer: question.name_offer.clone(),
-            postponed: question.postponed,
             ..self.blank_question()
         };
-
-        // The text may answer a reminder instead, so it gets its own answer.
-        let reminders = self.thread.news_since(question.written_at.minus(CROSSING));
-        let mut offered = first_ids(reminders.filter_map(|reminder| self.thread.chat_of(reminder)));
-        if !offered.is_empty() {
-            offered.extend(question.options.iter().flatten());
-            offered.sort_unstable();
-            joined = Question {
-                postponed: self.thread.held.len(),
-                name_offer: None,
-                prompts: question.prompts + 1,
-                ..joined.offering(&offered)
-            };
-        }
 
         Decision::keeping_held(
             ReplyAction::Ask { text: Some(text), doubt: Doubt::TextIsHeld },
@@ -223,7 +207,9 @@ impl Situation<'_> {
         let thread = self.thread;
         match thread.state {
             Asking(question) if !thread.has_news_since(question.written_at) => question.prompts,
-            DeadEnd { at, prompts } if continues(thread, *at) && !thread.has_news_since(*at) => *prompts,
+            DeadEnd { at, prompts } if thread.now.since(*at) < RECENT && !thread.has_news_since(*at) => {
+                *prompts
+            }
             _ => 0,
         }
     }

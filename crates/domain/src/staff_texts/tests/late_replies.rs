@@ -18,13 +18,12 @@ fn late_response_gets_a_question_if_short_and_otherwise_a_receipt() {
 }
 
 #[test]
-fn continuation_after_a_minute_gets_a_receipt() {
+fn continuation_lasts_a_minute() {
     let mut phone = Phone::notified_of(&["Ada"]);
     phone.expect(&[("At ten", "Ada < At ten"), ("Or so", "Ada < Or so")]);
     assert!(!phone.got_receipt);
     phone.wait_minutes(1);
-    phone.expect(&[("Done", "Ada < Done")]);
-    assert!(phone.got_receipt);
+    phone.expect(&[("Done", "ask 1 Ada")]);
 }
 
 /// Ben has been waiting for this long when Ada's emergency is announced.

@@ -33,15 +33,34 @@ fn reminder_restarts_the_two_hours_only_for_a_team_wait() {
 #[test]
 fn reminder_keeps_the_numbers_and_the_held_text() {
     let question = "ask 1 Ben 2 Ada";
-    for steps in [
-        &[("1", "Ben < At ten")][..],
-        &[("Yes", question), ("Yes", "Ben < At ten")],
-        &[("Code 4471", question), ("2", "Ada < Code 4471"), ("", "ask"), ("Ben", "Ben < At ten")],
-    ] {
+    for steps in [&[("1", "Ben < At ten")][..], &[("Yes", question), ("Yes", "Ben < At ten")]] {
         let mut phone = Phone::notified_of(&["Ada", "Ben"]);
         phone.expect(&[("At ten", question)]);
         phone.record(Reminder, Some(0));
         phone.expect(steps);
+    }
+}
+
+#[test]
+fn text_after_a_reminder_replaces_the_held_one() {
+    let mut phone = Phone::notified_of(&["Ada"]);
+    phone.wait_minutes(15);
+    phone.expect(&[("At ten", "ask 1 Ada")]);
+
+    phone.record(Reminder, Some(0));
+    phone.expect(&[("The code is 4471", "ask 2 Ada, drop At ten"), ("2", "Ada < The code is 4471")]);
+}
+
+#[test]
+fn question_that_was_stored_with_postponed_texts_sends_none() {
+    for (text, reason) in [("", "Expired"), ("1", "TooLate")] {
+        let mut phone = Phone::notified_of(&["Ada", "Ben"]);
+        phone.expect(&[("At ten", "ask 1 Ben 2 Ada"), ("Code 4471", "ask 1 Ben 2 Ada")]);
+
+        let mut stored = serde_json::to_value(&phone.state).unwrap();
+        stored["postponed"] = 1.into();
+        phone.state = serde_json::from_value(stored).unwrap();
+        phone.expect(&[(text, &format!("Decline({reason}), drop At ten + Code 4471"))]);
     }
 }
 

@@ -164,13 +164,7 @@ async fn apply(
 ) -> QueryResult<StaffText> {
     let chats = &thread.chats;
     let sender = sms.recipient_id;
-    // A question, and its answer, leave postponed texts alone.
-    let postponed = match action {
-        ReplyAction::Decline(Reason::Discarded) => thread.state.postponed(),
-        _ => state.postponed(),
-    };
-    let affected = thread.held.get(postponed..).unwrap_or_default();
-    let (dropped, held) = affected.split_at(if drops_held { affected.len() } else { 0 });
+    let (dropped, held) = thread.held.split_at(if drops_held { thread.held.len() } else { 0 });
     save_state(conn, sms, &state).await?;
     mark_settled(conn, dropped).await?;
     reply.unsent = dropped.iter().map(StaffTextRow::label).collect();
@@ -232,7 +226,6 @@ async fn send_held(
     reply: &mut StaffText,
     options: &SettleStaffText<'_>,
 ) -> QueryResult<StaffTextOutcome> {
-    let held = held.get(state.postponed()..).unwrap_or_default();
     mark_settled(conn, held).await?;
     let mut texts: Vec<_> = held.iter().map(|held| (&*held.body, &held.files)).collect();
     if let (Some(offer), Some((first, _))) = (accepted, texts.first_mut()) {

@@ -20,7 +20,7 @@ pub(super) fn build<'a>(
     clock: &BusinessClock,
 ) -> Option<(Option<&'a Conversation>, String)> {
     const RATE_LIMIT_WARNING: &str =
-        "too many texts. Any more may be dropped without notice. Use the chat links for 10 minutes";
+        "too many texts. Any more may be dropped without notice. Use the chat links for 15 minutes";
     match (format_outcome(reply, names, clock), reply.is_rate_limit_reached) {
         (receipt, false) => receipt,
         (Some((chat, receipt)), true) => Some((chat, format!("{RATE_LIMIT_WARNING}. This one: {receipt}"))),
