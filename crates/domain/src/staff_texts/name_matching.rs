@@ -21,6 +21,7 @@ const SMS_CUSTOMER_PREFIX: &str = "phone";
 const COMMON_WORDS: [&str; 5] = ["the", "and", "will", "may", "mark"];
 /// Words that may come before a name.
 const LEAD_INS: [&str; 7] = [SMS_CUSTOMER_PREFIX, "to", "for", "mr", "mrs", "ms", "dr"];
+pub(super) const APOSTROPHES: [char; 6] = ['\'', '’', '‘', 'ʼ', '`', '´'];
 const COLONS: [char; 2] = [':', '：'];
 const COMMAS: [char; 3] = [',', '،', '，'];
 const GREETINGS: [&str; 4] = ["hi", "hey", "hello", "hola"];
@@ -207,7 +208,7 @@ pub(super) fn is_question_to(text: &str, name: &str) -> bool {
 
 /// Whether the text contains a part of `name` that `own_name` doesn't share.
 pub(super) fn mentions(text: &str, name: &str, own_name: Option<&str>) -> bool {
-    let text = simplify(text);
+    let text = fold(text);
     let own = spellings(own_name.unwrap_or_default()).concat();
     spellings(name).concat().iter().any(|part| {
         let is_distinctive = part.chars().count() >= MIN_NAME_LETTERS && !COMMON_WORDS.contains(&&**part);
@@ -222,7 +223,12 @@ fn spellings(name: &str) -> [Vec<String>; 2] {
 
 fn words(text: &str) -> Vec<String> {
     let is_lead_in = |word: &&str| LEAD_INS.contains(word) || GREETINGS.contains(word);
-    simplify(text).split_whitespace().skip_while(is_lead_in).map(str::to_owned).collect()
+    fold(text).split_whitespace().skip_while(is_lead_in).map(str::to_owned).collect()
+}
+
+/// An apostrophe ends a word, so that "Don's" names Don, except in a negation such as "don't".
+fn fold(text: &str) -> String {
+    simplify(&text.to_lowercase().replace(APOSTROPHES, "'").replace("n't", "nt"))
 }
 
 /// Without the trunk prefix. `None` unless the text is only a phone number.

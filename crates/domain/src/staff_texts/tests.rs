@@ -92,22 +92,26 @@ impl Phone {
     #[track_caller]
     fn expect(&mut self, steps: &[(&str, &str)]) {
         for (text, expected) in steps {
-            let thread = SmsThread {
-                state: &self.state,
-                held: &self.held.iter().map(String::as_str).collect::<Vec<_>>(),
-                chats: &self.chats,
-                history: &self.history,
-                is_dedicated: false,
-                is_being_called: self.is_being_called,
-                sender_name: "Sam",
-                teammates: &["Leo Brown".to_owned()],
-                other_customers: &["Zoe".to_owned()],
-                now: self.clock.now(),
-                processed_at: self.clock.now(),
-            };
-            let decision = if text.is_empty() { tick(&thread) } else { route(&thread, text, false) };
-            assert_eq!(self.apply(decision), *expected, "after {text:?}");
+            assert_eq!(self.send(text), *expected, "after {text:?}");
         }
+    }
+
+    fn send(&mut self, text: &str) -> String {
+        let thread = SmsThread {
+            state: &self.state,
+            held: &self.held.iter().map(String::as_str).collect::<Vec<_>>(),
+            chats: &self.chats,
+            history: &self.history,
+            is_dedicated: false,
+            is_being_called: self.is_being_called,
+            sender_name: "Sam",
+            teammates: &["Leo Brown".to_owned()],
+            other_customers: &["Zoe".to_owned()],
+            now: self.clock.now(),
+            processed_at: self.clock.now(),
+        };
+        let decision = if text.is_empty() { tick(&thread) } else { route(&thread, text, false) };
+        self.apply(decision)
     }
 
     fn apply(&mut self, Decision { action, state, drops_held }: Decision<'_>) -> String {

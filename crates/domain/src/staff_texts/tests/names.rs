@@ -174,3 +174,22 @@ fn name_that_may_be_a_nameless_customers_gets_a_question() {
     phone.wait_minutes(4);
     phone.expect(&[("Hi Wendy good talking", "ask 1 Wendy 2 Phone 0100")]);
 }
+
+#[test]
+fn negation_is_not_a_name() {
+    for (name, text, is_held) in [
+        ("Don", "I don't have that part", false),
+        ("Don", "DON’T touch it", false),
+        ("Ji Won", "It won`t take long", false),
+        ("Haven", "Havenʼt left yet", false),
+        ("Don", "I'm at Don's", true),
+        ("Don", "Don T is next", true),
+    ] {
+        let mut phone = Phone::notified_of(&[name]);
+        phone.wait_minutes(180);
+        phone.new_chat("Ada");
+
+        let decision = phone.send(text);
+        assert_eq!(decision.starts_with("ask"), is_held, "{text}: {decision}");
+    }
+}
