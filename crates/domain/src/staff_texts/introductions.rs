@@ -1,8 +1,13 @@
 //! Finds the words that may be a nameless customer's name. They only ever suggest a customer.
 
-use super::name_matching::{is_capitalized, is_part_of};
+use super::NotifiedChat;
+use super::name_matching::{APOSTROPHES, is_capitalized, is_greeting, is_part_of, opens_with};
+use crate::text::simplify::simplify;
 
 const WEEKDAYS: [&str; 7] = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
+/// What people write before their own name, simplified. Missing a form costs only the offer to save the name.
+const BEFORE_OWN_NAME: [&str; 9] =
+    [" this is ", " it s ", " its ", " i m ", " im ", " i am ", " my name is ", " soy ", " me llamo "];
 const NAME_CHARS_MAX: usize = 20;
 
 /// The words that are capitalized in mid-sentence, except weekdays and parts of `our_names`.
@@ -10,14 +15,52 @@ pub fn possible_names(introduction: &str, our_names: &[String]) -> Vec<String> {
     introduction
         .split(['.', '!', '?', '\n'])
         .flat_map(|sentence| {
-            let words =
-                sentence.split_whitespace().map(|word| word.trim_matches(|c: char| !c.is_alphanumeric()));
+            let words = sentence.split_whitespace().map(without_punctuation);
             words.filter(|word| !word.is_empty()).skip(1)
         })
         .filter(|word| looks_like_name(word) && !is_weekday(word))
         .filter(|word| !our_names.iter().any(|name| is_part_of(word, name)))
         .map(str::to_owned)
         .collect()
+}
+
+/// The possible names that the customer gave as their own: "This is Omar", but not "My landlord Omar".
+pub(super) fn own_names(chat: &NotifiedChat) -> Vec<String> {
+    let introduction = chat.introduction.as_deref().unwrap_or_default();
+    let introduced: Vec<_> =
+        introduction.split(['.', '!', '?', ',', '\n']).flat_map(introduced_words).collect();
+
+    chat.possible_names.iter().filter(|name| introduced.contains(&name.as_str())).cloned().collect()
+}
+
+pub(super) fn opens_with_own_name(text: &str, chat: &NotifiedChat) -> bool {
+    own_names(chat).iter().chain(&chat.name).any(|name| opens_with(text, name))
+}
+
+/// The name that a clause introduces its writer by, if any.
+fn introduced_words(clause: &str) -> Vec<&str> {
+    const LEAD_IN_WORDS_MAX: usize = 3;
+    let words: Vec<_> =
+        clause.split_whitespace().skip_while(|word| is_greeting(word)).map(without_punctuation).collect();
+
+    for start in 0..words.len() {
+        let name: Vec<_> = words[start..].iter().copied().take_while(|word| looks_like_name(word)).collect();
+        let before = simplify(&words[start.saturating_sub(LEAD_IN_WORDS_MAX)..start].join(" "));
+        let after = words.get(start + name.len()).copied().unwrap_or_default();
+
+        let is_introduced =
+            BEFORE_OWN_NAME.iter().any(|phrase| before.ends_with(phrase)) || (start == 0 && after == "here");
+        // "This is Omar Diaz's tenant"
+        let is_possessive = is_capitalized(after) && after.replace(APOSTROPHES, "'").ends_with("'s");
+        if is_introduced && !is_possessive && !name.is_empty() {
+            return name;
+        }
+    }
+    Vec::new()
+}
+
+fn without_punctuation(word: &str) -> &str {
+    word.trim_matches(|c: char| !c.is_alphanumeric())
 }
 
 /// True for "O'Brien" and "Mary-Ann", but not "I'm" or "Ada's".

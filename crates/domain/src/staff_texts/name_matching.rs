@@ -49,11 +49,11 @@ pub fn without_addressee(text: &str) -> &str {
     text.split_once(COLONS).map_or(text, |(_, message)| message.trim())
 }
 
-/// The typed name as this nameless customer spelled it, if every word of it may be their name.
-pub(super) fn name_to_save(typed: &str, chat: &NotifiedChat) -> Option<String> {
-    let as_written = |word: Vec<String>| chat.possible_names.iter().find(|name| words(name) == word).cloned();
+/// The typed name as it's spelled in `written`, if every word of it is there.
+pub(super) fn as_written(typed: &str, written: &[String]) -> Option<String> {
+    let spelling = |word: Vec<String>| written.iter().find(|name| words(name) == word).cloned();
     let typed = typed.split_whitespace().map(words).filter(|word| !word.is_empty());
-    let name: Vec<_> = typed.map(as_written).collect::<Option<_>>()?;
+    let name: Vec<_> = typed.map(spelling).collect::<Option<_>>()?;
     (!name.is_empty()).then(|| name.join(" "))
 }
 

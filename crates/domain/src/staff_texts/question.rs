@@ -50,7 +50,7 @@ pub enum QuestionKind {
 pub struct NameOffer {
     pub chat: ConversationId,
     pub name: String,
-    /// The number that sends them the whole text and saves nothing, since "Moen:" may be a faucet.
+    /// The number that sends them the whole text and saves nothing, since "It's Moen" may be about a faucet.
     pub as_typed: usize,
 }
 

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use super::ActivityKind::{Call, Receipt, Reminder, Reply};
+use super::introductions::opens_with_own_name;
 use super::name_matching::{find, is_addressed_as, is_introduced_as, is_named};
 use super::parse_choice::is_same_text;
 use super::phone_auto_replies::is_likely_unintended;
@@ -53,13 +54,15 @@ impl SmsThread<'_> {
         find(self.chats, |chat| is_named(name, chat))
     }
 
-    /// The nameless customers who wrote this name.
+    /// The nameless customers who wrote this name. Those who gave it as their own come first.
     pub(super) fn guesses(&self, name: &str) -> Vec<&NotifiedChat> {
         if name.contains(char::is_numeric) {
             return Vec::new();
         }
 
-        find(self.chats, |chat| !chat.is_closed && is_introduced_as(name, chat))
+        let mut writers = find(self.chats, |chat| !chat.is_closed && is_introduced_as(name, chat));
+        writers.sort_by_cached_key(|chat| !opens_with_own_name(name, chat));
+        writers
     }
 
     pub(super) fn has_emergency_besides(&self, chat: &NotifiedChat) -> bool {

@@ -10,7 +10,7 @@ const HANK: usize = 0;
 const MIA: &str = STAFF[1].1;
 const LABEL: &str = r#"3450 "Hi Mia this is Hank, my toilet runs""#;
 
-async fn rename(system: &System, customer: usize, name: &str) {
+pub async fn rename(system: &System, customer: usize, name: &str) {
     let change = ContactChange { name: Some(Some(name.to_owned())), ..ContactChange::default() };
     system
         .store
@@ -29,7 +29,7 @@ async fn hank_has_texted() -> System {
 }
 
 /// Returns the receipt or question.
-async fn respond_to(system: &mut System, phone: &str, text: &str) -> String {
+pub async fn respond_to(system: &mut System, phone: &str, text: &str) -> String {
     system.text(phone, text).await;
     let response = texts_after(system, 1).await.concat();
     system.run_after(10).await;
@@ -108,4 +108,21 @@ async fn vague_or_shared_opening_gets_more_words() {
         let question = respond_to(&mut system, MIA, "At ten").await;
         assert!(question.contains(expected), "{question}");
     }
+}
+
+#[tokio::test]
+async fn only_the_customer_who_introduced_themselves_is_offered_the_name() {
+    let mut system = hank_has_texted().await;
+    system.customer_text(1, "My landlord Hank and Omar said to text you").await;
+    rename(&system, 1, "Phone 3451").await;
+    system.run_after(0).await;
+    system.run_after(20).await;
+
+    let question = respond_to(&mut system, MIA, "Omar: Late").await;
+    assert!(question.contains("to 3451") && !question.contains("save"), "{question}");
+    respond_to(&mut system, MIA, "0").await;
+
+    let question = respond_to(&mut system, MIA, "Hank: Late").await;
+    let choices = format!("to {LABEL} and save the name Hank? 1 yes, 2 send without saving, 3 3451");
+    assert!(question.contains(&choices), "{question}");
 }

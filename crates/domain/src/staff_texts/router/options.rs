@@ -7,6 +7,7 @@ use super::input::Address;
 use super::mentions::{mentions_customer, possible_addressee, starts_with_name};
 use super::situation::{Situation, continues};
 use crate::ids::ConversationId;
+use crate::staff_texts::introductions::opens_with_own_name;
 use crate::staff_texts::name_matching::opens_with_chat;
 use crate::staff_texts::{ActivityKind, Doubt, NotifiedChat, ThreadState};
 
@@ -74,6 +75,8 @@ pub(super) fn first_ids<'a>(chats: impl IntoIterator<Item = &'a NotifiedChat>) -
 /// Signs that a text is for a chat, strongest first.
 #[derive(PartialEq, Eq, PartialOrd, Ord, Default)]
 struct Signs {
+    starts_with_own_name: bool,
+    /// Includes a name that a nameless customer only mentioned.
     starts_with_name: bool,
     is_current: bool,
     is_mentioned: bool,
@@ -84,6 +87,7 @@ pub(super) fn rank<'a>(situation: &Situation<'a>, text: &str) -> Vec<&'a Notifie
     let thread = situation.thread;
     let current = current_chat(situation);
     let signs = |chat: &NotifiedChat| Signs {
+        starts_with_own_name: opens_with_own_name(text, chat),
         starts_with_name: opens_with_chat(text, chat),
         is_current: current == Some(chat.id),
         is_mentioned: mentions_customer(text, chat),

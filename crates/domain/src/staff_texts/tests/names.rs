@@ -144,9 +144,10 @@ fn confirming_a_name_that_the_customer_gave_saves_it() {
     for (text, answer, expected) in [
         ("hank: Late", "1", "Phone 0100 is Hank"),
         ("Hank Boyd: Late", "yes", "Phone 0100 is Hank Boyd"),
-        ("Moen: $80", "2 send without saving", "Phone 0100 < Moen: $80"),
-        ("Moen: $80", "Send without saving", "Phone 0100 < Moen: $80"),
-        ("Moen: $80", "0100", "Phone 0100 < Moen: $80"),
+        ("Hank: $80", "2 send without saving", "Phone 0100 < Hank: $80"),
+        ("Hank: $80", "Send without saving", "Phone 0100 < Hank: $80"),
+        ("Hank: $80", "0100", "Phone 0100 < Hank: $80"),
+        ("Moen: $80", "1", "Phone 0100 < Moen: $80"),
         ("Hank: Late", "Wendy", "Wendy < Hank: Late"),
         ("Hank total: $80", "1", "Phone 0100 < Hank total: $80"),
         ("Price: $80", "1", "Phone 0100 < Price: $80"),
@@ -191,5 +192,22 @@ fn negation_is_not_a_name() {
 
         let decision = phone.send(text);
         assert_eq!(decision.starts_with("ask"), is_held, "{text}: {decision}");
+    }
+}
+
+#[test]
+fn only_a_self_introduction_gives_a_name_to_save() {
+    for (introduction, is_saved) in [
+        ("Hi, it’s Omar. My sink drips", true),
+        ("hey Sam its Omar my sink drips", true),
+        ("Hi Omar here", true),
+        ("My name is Omar Diaz", true),
+        ("My landlord Omar said to text you", false),
+        ("This is Ada, Omar sent me", false),
+        ("This is Omar Diaz's tenant", false),
+        ("I have Omar here with me", false),
+    ] {
+        let expected = if is_saved { "Phone 0100 is Omar" } else { "Phone 0100 < Omar: Late" };
+        introduced_with(introduction).expect(&[("Omar: Late", "ask 1 Phone 0100"), ("1", expected)]);
     }
 }

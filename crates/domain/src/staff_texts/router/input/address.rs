@@ -1,7 +1,8 @@
 //! Reads the name or number at the start of a text.
 
+use crate::staff_texts::introductions::own_names;
 use crate::staff_texts::name_matching::{
-    is_part_of, name_after_greeting, name_before_comma, name_to_save, opens_with, split_prefix,
+    as_written, is_part_of, name_after_greeting, name_before_comma, opens_with, split_prefix,
 };
 use crate::staff_texts::phone_auto_replies::is_likely_unintended;
 use crate::staff_texts::router::RECENT;
@@ -61,23 +62,24 @@ impl<'a, 't> Address<'a, 't> {
         self.name.contains(char::is_numeric)
     }
 
-    /// The start of the text is left out only if it's surely a name, unlike `Price: 80`.
+    /// The start of the text is left out only if it's surely a name, unlike `Price: 80`. If we offer to save it, the
+    /// answer decides.
     pub fn text_to_hold(&self) -> Option<&'t str> {
-        let is_name_of_several = self.guesses.len() > 1 && self.given_names().len() == self.guesses.len();
+        let is_name_of_several = self.body.is_some() && self.given_names().len() > 1;
         if !self.matches.is_empty() || is_name_of_several { self.body } else { Some(self.whole_text) }
     }
 
-    /// `None` if several customers gave this name, because it wouldn't tell them apart.
+    /// A name for the first guess. `None` if several customers gave it, because it wouldn't tell them apart.
     pub fn name_to_save(&self) -> Option<String> {
-        if self.guesses.len() == 1 { self.given_names().pop() } else { None }
-    }
-
-    /// The name as each guessed customer spelled it, if it may be their own.
-    fn given_names(&self) -> Vec<String> {
-        if self.body.is_none() {
-            return Vec::new();
+        if self.body.is_none() || self.given_names().len() > 1 {
+            return None;
         }
 
-        self.guesses.iter().filter_map(|chat| name_to_save(self.name, chat)).collect()
+        as_written(self.name, &own_names(self.guesses.first()?))
+    }
+
+    /// The name as spelled by each customer who introduced themselves with it.
+    fn given_names(&self) -> Vec<String> {
+        self.guesses.iter().filter_map(|chat| as_written(self.name, &own_names(chat))).collect()
     }
 }
