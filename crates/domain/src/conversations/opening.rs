@@ -5,7 +5,7 @@ use crate::conversations::channel::{
     ANSWERED_CALL, FORM_PREFIX, MISSED_CALL_PREFIX, OPTED_OUT_PREFIX, WORDLESS_EMERGENCY,
 };
 use crate::staff_texts::is_placeholder_name;
-use crate::text::labels::quote;
+use crate::text::labels::{escape_quotes, quote};
 
 /// Enough to get past a greeting, while three choices fit into two segments.
 pub const OPENING_CHARS: usize = 36;
@@ -50,8 +50,7 @@ pub fn nameless_label(name: Option<&str>, opening: &str, chars_max: usize) -> Op
 
 /// `None` if the message has no words.
 pub fn quote_opening(opening: &str, chars_max: usize) -> Option<String> {
-    // An inch mark would seem to end the quote.
-    let words = without_markers(opening).replace(['"', '“', '”', '″'], "''");
+    let words = escape_quotes(without_markers(opening));
     (!words.is_empty()).then(|| quote(&words, chars_max))
 }
 

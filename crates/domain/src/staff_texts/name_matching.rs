@@ -102,7 +102,8 @@ pub fn is_placeholder_name(name: &str) -> bool {
 
 /// The shortest way to address a customer.
 pub fn short_name(name: &str) -> Option<&str> {
-    name.split_whitespace().find(|word| !words(word).is_empty())
+    let first = name.split_whitespace().find(|word| !words(word).is_empty())?;
+    Some(first.trim_end_matches(COMMAS))
 }
 
 /// Whether a nameless customer wrote the text's first word, as in "this is Priya".

@@ -9,6 +9,8 @@ const NAME_CHARS: usize = 14;
 const SHORT_EXCERPT_CHARS: usize = 10;
 /// Maximum excerpt length when only one customer is listed.
 const LONG_EXCERPT_CHARS: usize = 40;
+/// A text shows all of these as `"`.
+const QUOTE_MARKS: [char; 10] = ['"', '“', '”', '„', '‟', '″', '‶', '«', '»', '＂'];
 
 /// The customer's name, or an excerpt of their last message if they have none. Both if `is_ambiguous`.
 /// Only stored questions from earlier releases have these excerpts, and erasure must still find them.
@@ -23,6 +25,25 @@ pub fn label(name: Option<&str>, last_message: Option<&str>, is_ambiguous: bool)
         (Some(name), _) => first(name, NAME_CHARS),
         (None, excerpt) => excerpt.unwrap_or_else(|| "the customer".to_owned()),
     }
+}
+
+/// Customers type their own names, so the part that could pass for one of our choices is quoted: `Kim "2 Oak St"`.
+pub fn escape_name(name: &str) -> String {
+    let is_syntax = |&(at, c): &(usize, char)| {
+        let stands_alone = !name[..at].ends_with(char::is_alphanumeric)
+            && !name[at + c.len_utf8()..].starts_with(char::is_alphanumeric);
+        (c.is_numeric() && stands_alone) || matches!(c, '?' | '？' | '؟') || QUOTE_MARKS.contains(&c)
+    };
+    let Some((at, _)) = name.char_indices().find(is_syntax) else { return name.to_owned() };
+
+    let start = name[..at].trim_end_matches([' ', ',']);
+    let rest = escape_quotes(&name[at..]);
+    format!("{start} \"{rest}\"").trim_start().to_owned()
+}
+
+/// An inch mark would seem to end our quote, and make the words after it look like ours.
+pub fn escape_quotes(words: &str) -> String {
+    words.replace(QUOTE_MARKS, "''")
 }
 
 /// Tells apart customers in a question.
@@ -71,6 +92,20 @@ mod tests {
             (None, "  tap\n\ndrips a lot", false, "\"tap drips\""),
         ] {
             assert_eq!(label(name, Some(text), is_ambiguous), expected);
+        }
+    }
+
+    #[test]
+    fn name_cannot_look_like_a_choice() {
+        for (name, expected) in [
+            ("Kim, 2 Oak St", r#"Kim "2 Oak St""#),
+            ("Al? Yes", r#"Al "? Yes""#),
+            ("２ Ben", r#""２ Ben""#),
+            ("Al», 2 Ben", r#"Al "'', 2 Ben""#),
+            ("Phone 0199", "Phone 0199"),
+            ("A1 Roofing, Inc.", "A1 Roofing, Inc."),
+        ] {
+            assert_eq!(escape_name(name), expected);
         }
     }
 

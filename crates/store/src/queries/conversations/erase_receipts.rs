@@ -9,7 +9,7 @@ use deskbell_domain::conversations::opening::{
 };
 use deskbell_domain::delivery::{Delivery, DeliveryState};
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::text::labels::{label, quote_briefly, quote_excerpt};
+use deskbell_domain::text::labels::{escape_name, escape_quotes, label, quote_briefly, quote_excerpt};
 use deskbell_domain::{ConversationId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -45,6 +45,8 @@ pub(super) async fn labels(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryR
         [
             quote_briefly(text),
             quote_briefly(without_markers(text)),
+            quote_briefly(&escape_quotes(without_markers(text))),
+            escape_name(&unique),
             unique,
             shared,
             format!("\"{legacy_excerpt}\""),
@@ -54,6 +56,7 @@ pub(super) async fn labels(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryR
         .chain(nameless_label(name.as_deref(), text, OPENING_CHARS))
         // They may have been named since.
         .chain(quote_opening(text, OPENING_CHARS))
+        .chain(name.as_deref().map(escape_name))
         .chain(name)
     });
     let mut labels: Vec<_> = labels.collect::<HashSet<_>>().into_iter().collect();

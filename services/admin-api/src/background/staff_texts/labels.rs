@@ -5,7 +5,9 @@ use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::opening::{
     OPENING_CHARS, choose_detail, choose_opening, nameless_label, quote_opening, without_markers,
 };
-use deskbell_domain::text::labels::{self, common_prefix_len, quote_briefly, quote_excerpt};
+use deskbell_domain::text::labels::{
+    self, common_prefix_len, escape_name, escape_quotes, quote_briefly, quote_excerpt,
+};
 use deskbell_store::model::staff_text::TextedCustomer;
 
 /// Labels the offered customers. Duplicate labels are disambiguated by message text, then by message time.
@@ -24,7 +26,7 @@ pub(super) fn choice_labels(
             match &customer.last_message {
                 Some((words, _)) if messages.len() > 1 => {
                     let distinct_part = &words[common_prefix_len(&messages)..];
-                    format!("{} ({})", short_label(customer), quote_briefly(distinct_part))
+                    with_detail(customer, distinct_part)
                 }
                 _ => own.clone(),
             }
@@ -57,10 +59,15 @@ fn label_among(customer: &TextedCustomer, offered: &[(usize, TextedCustomer)]) -
     } else {
         choose_detail(&customer.introduction)
     };
-    detail.map_or_else(
-        || label(customer),
-        |detail| format!("{} ({})", short_label(customer), quote_briefly(detail)),
-    )
+    detail.map_or_else(|| label(customer), |detail| with_detail(customer, detail))
+}
+
+fn with_detail(customer: &TextedCustomer, detail: &str) -> String {
+    format!("{} ({})", short_label(customer), quote_briefly(&escape_quotes(detail)))
+}
+
+pub(super) fn full_name(customer: &TextedCustomer) -> Option<String> {
+    customer.conversation.name.as_deref().map(escape_name)
 }
 
 pub(super) fn label(customer: &TextedCustomer) -> String {
@@ -69,12 +76,13 @@ pub(super) fn label(customer: &TextedCustomer) -> String {
 
 /// The label for a single customer, where the full name fits.
 pub(super) fn full_label(customer: &TextedCustomer) -> String {
-    let name = by_opening(customer).or_else(|| customer.conversation.name.clone());
+    let name = by_opening(customer).or_else(|| full_name(customer));
     with_excerpt(name.unwrap_or_else(|| short_label(customer)), customer, quote_excerpt)
 }
 
 fn short_label(customer: &TextedCustomer) -> String {
-    by_opening(customer).unwrap_or_else(|| labels::label(customer.conversation.name.as_deref(), None, false))
+    by_opening(customer)
+        .unwrap_or_else(|| escape_name(&labels::label(customer.conversation.name.as_deref(), None, false)))
 }
 
 fn by_opening(customer: &TextedCustomer) -> Option<String> {
@@ -88,5 +96,9 @@ fn by_opening(customer: &TextedCustomer) -> Option<String> {
 fn with_excerpt(label: String, customer: &TextedCustomer, quote: fn(&str) -> String) -> String {
     let words = customer.last_message.as_ref().map_or("", |(message, _)| without_markers(message));
     let adds_something = !words.is_empty() && choose_opening(&customer.introduction) != Some(words);
-    if customer.needs_excerpt && adds_something { format!("{label} ({})", quote(words)) } else { label }
+    if customer.needs_excerpt && adds_something {
+        format!("{label} ({})", quote(&escape_quotes(words)))
+    } else {
+        label
+    }
 }

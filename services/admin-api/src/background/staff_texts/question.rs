@@ -2,10 +2,10 @@
 
 use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_domain::staff_texts::{Doubt, NameOffer, short_name};
-use deskbell_domain::text::labels::quote;
+use deskbell_domain::text::labels::{escape_quotes, quote};
 use deskbell_store::model::staff_text::{SmsQuestion, TextedCustomer};
 
-use super::labels::{choice_labels, label};
+use super::labels::{choice_labels, full_name, label};
 
 const QUOTE_CHARS: usize = 30;
 /// Shared among all the quotes in a list, so that the options always fit.
@@ -55,9 +55,9 @@ pub(super) fn format(
 }
 
 pub(super) fn format_urgency(customer: &TextedCustomer, words: Option<&str>) -> String {
-    let name = customer.conversation.name.as_deref().unwrap_or("the customer");
+    let name = full_name(customer).unwrap_or_else(|| "the customer".to_owned());
     let subject = match words {
-        Some(words) => format!("{name} wrote {}", quote(words, ALL_QUOTES_CHARS)),
+        Some(words) => format!("{name} wrote {}", quote(&escape_quotes(words), ALL_QUOTES_CHARS)),
         None => format!("the chat with {name}"),
     };
     format!("{subject}. Not urgent? 2 yes, 1 claim it")
@@ -72,7 +72,7 @@ pub(super) fn advice(question: &SmsQuestion) -> String {
     }
     let example = question.options.first().map(|(_, customer)| customer).or(question.latest.as_ref());
     let name = example.and_then(|customer| short_name(customer.conversation.name.as_deref()?));
-    format!(". Next time, start with the name: \"{}: On my way\"", name.unwrap_or("Dana"))
+    format!(". Next time, start with the name: \"{}: On my way\"", escape_quotes(name.unwrap_or("Dana")))
 }
 
 pub(super) fn quote_all(texts: &[String]) -> String {

@@ -9,7 +9,7 @@ use deskbell_domain::text::labels::quote_excerpt;
 use deskbell_store::model::conversation::{Assignee, Conversation, Message};
 use deskbell_store::model::staff_text::{StaffText, StaffTextOutcome, TextedCustomer};
 
-use super::labels::{full_label, label};
+use super::labels::{full_label, full_name, label};
 use super::question::{self, quote_all};
 use crate::view::user::Names;
 
@@ -157,7 +157,7 @@ fn link_label(settled: &StaffTextOutcome) -> Option<String> {
 fn assignee_note(customer: &TextedCustomer, reply: &StaffText, names: &Names) -> String {
     match customer.conversation.assignee() {
         Some(Assignee::Recipient(id)) if id != reply.sender.id => {
-            let name = customer.conversation.name.clone().filter(|_| !customer.introduction.is_empty());
+            let name = full_name(customer).filter(|_| !customer.introduction.is_empty());
             format!(". {} is assigned to {}", name.unwrap_or_else(|| label(customer)), names.recipient(id))
         }
         _ => String::new(),
