@@ -24,9 +24,9 @@ pub use parse_choice::{is_same_text, is_yes};
 pub use phone_auto_replies::{
     is_approving_reaction, is_automatic, is_definite_auto_reply, own_words, should_ignore,
 };
-pub use question::{ClaimOffer, NameOffer, Question, QuestionKind};
+pub use question::{ClaimOffer, ClosedQuestion, NameOffer, Question, QuestionKind};
 pub use router::{route, tick};
-pub use sms_thread::SmsThread;
+pub use sms_thread::{OurCall, SmsThread};
 pub use thread_state::ThreadState;
 
 /// A chat that a phone was notified of, or that its text names.
@@ -103,9 +103,16 @@ pub struct Activity {
     /// When a call ended or a delayed text arrived. Otherwise the same as `at`.
     pub until: Timestamp,
     pub is_urgent: bool,
+    /// Whether it's a text in this thread about this chat alone.
+    pub is_single_text: bool,
 }
 
 impl Activity {
+    /// Something other than a notification.
+    pub const fn new(kind: ActivityKind, chat: Option<ConversationId>, at: Timestamp) -> Self {
+        Self { kind, chat, at, until: at, is_urgent: false, is_single_text: false }
+    }
+
     /// Anything but our own responses can change who the sender has in mind.
     fn is_news(&self) -> bool {
         self.kind != ActivityKind::Receipt
@@ -159,7 +166,7 @@ pub enum ReplyAction<'a> {
     /// Marks the chat as needing no reply.
     Dismiss(ConversationId),
     /// Asks whether this emergency is a false alarm.
-    AskUrgency(ConversationId),
+    AskUrgency(ClaimOffer),
     MarkNotUrgent(ConversationId),
     /// Sends the question in the next state, and holds `text` for it.
     Ask {

@@ -53,13 +53,13 @@ pub async fn wait_for_replies(chat: &Chat, replies: &[&str]) {
 async fn staff_text_reaches_customer_once(deskbell: &mut Deployment) {
     let chat = deskbell.website.start_chat(FirstMessage::new("Hello").with_name("Ada")).await;
     deskbell.first_text(OWNER).await;
-    deliver_sms(deskbell, NewInbound { times: Some(2), ..sms(OWNER, " On my way, 20 min\n") }).await;
+    deliver_sms(deskbell, NewInbound { times: Some(2), ..sms(OWNER, "Yes") }).await;
     let prompt = deskbell.wait_for_texts(OWNER, 2).await.remove(1);
     assert!(prompt.body.contains("to Ada? 1 yes"), "an immediate reply needs confirmation: {}", prompt.body);
     deliver_sms(deskbell, sms(OWNER, "1")).await;
-    wait_for_replies(&chat, &["On my way, 20 min"]).await;
-    deliver_sms(deskbell, sms(OWNER, "Yes")).await;
-    wait_for_replies(&chat, &["On my way, 20 min", "Yes"]).await;
+    wait_for_replies(&chat, &["Yes"]).await;
+    deliver_sms(deskbell, sms(OWNER, " On my way, 20 min\n")).await;
+    wait_for_replies(&chat, &["Yes", "On my way, 20 min"]).await;
     let admin = deskbell.admin().await;
     let path = format!("/api/v1/conversations/{}", chat.id);
     let details = admin.get(&path).await;

@@ -16,7 +16,7 @@ pub enum Doubt {
     OtherCustomerWaiting,
     LateAndShort,
     DuringOurCall,
-    /// It may be meant for us and not for a customer: "2 it's spam".
+    /// It may be meant for us and not for a customer: "2 it's spam", or the same `2` again.
     MayBeAnswer,
     /// An upgrade or a restore left texts held without a question.
     LostQuestion,

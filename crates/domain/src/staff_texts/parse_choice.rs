@@ -13,14 +13,20 @@ const CONFIRMATIONS: [&str; 4] = ["ok", "okay", "sure", "send"];
 const NO: &[&str] = &[
     "no", "nope", "non", "nein", "nao", "لا", "كلا",
     "discard", "nobody", "no one", "noone", "none", "neither", "none of them", "never mind", "nevermind", "forget it",
+    "keep it waiting",
     "nadie", "ninguno", "ninguna", "personne", "aucun", "niemand", "keiner", "keinem", "ninguem", "nenhum", "لا احد",
 ];
 
 pub(super) const DISMISS: usize = 0;
 pub(super) const CLAIM: usize = 1;
 /// People copy our own words, which aren't for the customer. Each is listed with the command that it stands for.
-const LABELS: [(&str, usize); 4] =
-    [("not urgent", DISMISS), ("claim", CLAIM), ("claim it", CLAIM), ("to claim", CLAIM)];
+const LABELS: [(&str, usize); 5] = [
+    ("not urgent", DISMISS),
+    ("claim", CLAIM),
+    ("claim it", CLAIM),
+    ("only claim it", CLAIM),
+    ("to claim", CLAIM),
+];
 
 /// The parts of a text that could make it an answer or a command.
 #[derive(Clone, Copy)]
@@ -61,9 +67,9 @@ impl<'t> Shorthand<'t> {
         !self.words.is_empty() && self.words_yes_no.is_none() && self.label.is_none()
     }
 
-    /// "0 spam" is a command, but "1 hour" isn't.
+    /// "0 spam" is a command, but "1 hour" isn't, and "0 discard" is an answer.
     pub(super) fn worded_command(&self) -> Option<usize> {
-        if self.digit == Some(DISMISS) { self.digit } else { self.label }
+        if self.digit == Some(DISMISS) && self.has_own_words() { self.digit } else { self.label }
     }
 }
 

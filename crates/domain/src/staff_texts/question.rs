@@ -31,6 +31,9 @@ pub struct Question {
     pub(super) repeated_at: Option<Timestamp>,
     /// The unanswered prompts in a row, including this one.
     pub(super) prompts: u8,
+    /// When the sender took the claim offer, and was told that the held texts are unsent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) claimed_at: Option<Timestamp>,
 }
 
 /// What choosing a chat does.
@@ -58,34 +61,57 @@ impl NameOffer {
     pub const AS_TYPED: &str = "send without saving";
 }
 
-/// Around an emergency, the first number claims it, as its alert said. The next number means yes.
+/// Around an emergency, one number only claims it, so that the `1` that its alert asks for never means yes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClaimOffer {
     pub chat: ConversationId,
     pub number: usize,
+    pub yes_number: usize,
 }
 
 impl ClaimOffer {
-    pub const fn yes_number(self) -> usize {
-        self.number + 1
+    /// Takes two numbers after the `used` ones, if any are left. The claim's is odd, so a habitual `2` never claims.
+    pub(super) fn after(used: usize, chat: ConversationId) -> Option<Self> {
+        let used = used.next_multiple_of(2);
+        (used + 2 <= NUMBERS_MAX).then_some(Self { chat, number: used + 1, yes_number: used + 2 })
     }
+}
+
+/// What's left of a question that's over. The phone still shows its numbers, and people send them again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClosedQuestion {
+    pub(super) used_numbers: usize,
+    pub(super) at: Timestamp,
 }
 
 impl Question {
     /// "Not urgent? 2 yes, 1 claim it"
-    pub(super) fn about_urgency(chat: ConversationId, at: Timestamp) -> Self {
+    pub(super) fn about_urgency(offer: ClaimOffer, at: Timestamp, is_repeat: bool) -> Self {
+        let mut options = vec![None; offer.number];
+        options.push(Some(offer.chat));
+
         Self {
             kind: QuestionKind::Urgency,
-            options: vec![None, Some(chat)],
-            claim_offer: Some(ClaimOffer { chat, number: 1 }),
+            options,
+            claim_offer: Some(offer),
             written_at: at,
             asked_at: at,
+            repeated_at: is_repeat.then_some(at),
             ..Self::default()
         }
     }
 
     pub fn is_about_urgency(&self) -> bool {
         self.kind == QuestionKind::Urgency
+    }
+
+    /// Whether the sender knows that the held texts weren't sent. A digit can still send them.
+    pub const fn is_reported(&self) -> bool {
+        self.claimed_at.is_some()
+    }
+
+    pub(super) fn needs_choice(&self) -> bool {
+        !self.is_about_urgency() && !self.is_reported()
     }
 
     /// Also true for a question dated in the future by a wrong clock.
@@ -99,15 +125,15 @@ impl Question {
 
     /// Anything later may be below the question on the phone.
     pub(super) fn shown_at(&self) -> Timestamp {
-        self.repeated_at.unwrap_or(self.written_at)
+        self.claimed_at.or(self.repeated_at).unwrap_or(self.written_at)
     }
 
     pub(super) const fn is_full(&self) -> bool {
         self.prompts >= PROMPTS_MAX
     }
 
-    pub(super) fn yes_number(&self) -> usize {
-        self.claim_offer.map_or(1, ClaimOffer::yes_number)
+    pub fn yes_number(&self) -> usize {
+        self.claim_offer.map_or(1, |offer| offer.yes_number)
     }
 
     pub(super) fn number_for(&self, is_yes: bool) -> usize {
@@ -140,6 +166,7 @@ impl Question {
             option.take_if(|id| !chats.contains(id));
         }
         self.name_offer.take_if(|offer| !chats.contains(&offer.chat));
+        self.claim_offer.take_if(|offer| !chats.contains(&offer.chat));
 
         for chat in chats {
             if self.options.len() < NUMBERS_MAX && !self.offers(*chat) {

@@ -10,6 +10,12 @@
 //! 3. One match decides. A message is checked by [`check_address`] if it starts with `Dana:`, `Dana,`, or
 //!    `Hi Dana`, and otherwise by [`check_plain_text`]. A bare first word isn't an address: "Bill is 200".
 //!
+//! An *announcement* is a text with one customer's new message. Reminders and digests don't announce anyone, except
+//! for the first text that a phone gets about its only emergency. An *emergency* is an urgent chat that needs a
+//! reply, and an *alert* is a notification about one.
+//!
+//! A question lists the likeliest customers first ([`Options`]), even if no one is expected.
+//!
 //! No rule can detect a plain text for someone else while just one customer is expecting a reply.
 
 mod answers;
@@ -28,7 +34,7 @@ use self::situation::Situation;
 use super::name_matching::opens_with_chat;
 use super::parse_choice::parse_lone_digit;
 use super::phone_auto_replies::is_likely_unintended;
-use super::{Decision, Doubt, NotifiedChat, Question, Reason, SmsThread, ThreadState, TypedName};
+use super::{Decision, Doubt, NotifiedChat, Question, SmsThread, ThreadState, TypedName};
 use crate::conversations::vcard::without_summaries;
 
 /// A text that arrives this soon after ours was written without reading ours.
@@ -57,10 +63,13 @@ pub fn route<'t>(thread: &SmsThread<'_>, text: &'t str, has_files: bool) -> Deci
         (_, Input::Answer(question, answer)) => answers::respond(situation, question, answer),
         (_, Input::LateAnswer) => situation.decline_late_answer(),
         (_, Input::AnswerToLostQuestion) => situation.ask_about_held_texts(),
+        // Example: `2` again, within `RECENT` of answering a question with it.
         (_, Input::AnswerOrMessage) => {
             situation.ask_who(Doubt::MayBeAnswer, Some(text), &Options::likeliest(situation, text))
         }
 
+        // `1` asks which chat if another customer is recent or waiting, unless it follows the only emergency's alert.
+        // `0` is always confirmed. An open question takes both as its answer, except for a `0` after a newer alert.
         (_, Input::Claim(chat)) => commands::claim(situation, chat),
         (_, Input::ClaimByName(chat)) => situation.claim(chat.id),
         (_, Input::Dismiss(chats)) => commands::dismiss(situation, chats),
@@ -87,14 +96,11 @@ pub fn route<'t>(thread: &SmsThread<'_>, text: &'t str, has_files: bool) -> Deci
 /// Decides about held texts when no text arrives.
 pub fn tick(thread: &SmsThread<'_>) -> Decision<'static> {
     let situation = Situation::of(thread);
-    if situation.question.is_some() {
-        return situation.ignore();
-    }
 
     match thread.state {
-        ThreadState::Asking(question) if !question.is_about_urgency() => situation.dead_end(Reason::Expired),
-        ThreadState::DeadEnd { .. } => situation.dead_end(Reason::Expired),
-        _ => situation.ask_about_held_texts(),
+        ThreadState::Asking(_) if situation.last_question.is_some() => situation.ignore(),
+        ThreadState::Asking(_) | ThreadState::DeadEnd { .. } => situation.expire(),
+        ThreadState::Idle | ThreadState::Talking { .. } => situation.ask_about_held_texts(),
     }
 }
 
@@ -106,10 +112,13 @@ fn check_plain_text<'a>(situation: &Situation<'a>, text: &str) -> Verdict<'a> {
         return Verdict::Ask(Doubt::TextIsHeld);
     }
 
-    // The expected customer is the one that the sender texted or claimed within `CONTINUATION`. Failing that, it's
-    // the last one whose message we announced, unless someone has replied since or a teammate has claimed the chat.
-    // An announcement lasts for `RECENT`, or for `STILL_WAITING` if the whole team is being reminded (a new chat, a
-    // question, or an emergency). A reminder isn't an announcement.
+    // The expected customer is the first of these:
+    //
+    // 1. The one that the sender claimed, or sent a text to, within `CONTINUATION`.
+    // 2. The one in our last announcement, unless anyone has since replied or spoken to that customer, or a teammate
+    //    has claimed the chat. It lasts for `STILL_WAITING` if the chat is new or urgent, or the customer asked
+    //    something, and otherwise for `RECENT`. A reply to someone else doesn't end it.
+    //
     // Example: "Running late", an hour after replying to Dana.
     let Some(chat) = situation.expected else { return Verdict::Ask(Doubt::NoOneExpected) };
 
@@ -123,17 +132,20 @@ fn check_plain_text<'a>(situation: &Situation<'a>, text: &str) -> Verdict<'a> {
         return Verdict::Ask(Doubt::CrossedOurText);
     }
 
-    // Another customer's name counts anywhere in the text, and a teammate's only as the first word.
+    // The name of any other customer that this phone can reach counts anywhere in the text. A teammate's counts only as
+    // the first word.
     // Example: "Sorry Ben, I'm late", while Dana is expected.
     if mentions::names_someone_else(situation.thread, text, chat) {
         return Verdict::Ask(Doubt::NamesSomeoneElse);
     }
 
-    // The next two rules are waived for the only new emergency, if the phone has shown nothing else within `RECENT`.
+    // The next two rules are waived for the only emergency with no reply, if its original alert came within `RECENT`
+    // and the phone has shown no one else in that time.
     // "Get out now" mustn't be held because Ben asked for a quote an hour ago.
     if !situation.is_current_emergency(chat) {
-        // A notification, reminder, call, or reply involved someone else, within `RECENT` or since our last
-        // notification. A call that the sender took counts until their next reply, for up to `STILL_WAITING`.
+        // The phone showed someone else in a notification, call, or reply. That counts for `RECENT`, and after that
+        // until we send another announcement or reminder. A customer's call that the sender took also counts until
+        // their next reply, for up to `STILL_WAITING`.
         // Example: Ben wrote ten minutes before Dana did.
         if situation.has_recent_topic_besides(chat) {
             return Verdict::Ask(Doubt::OtherRecentTopic);
@@ -146,7 +158,8 @@ fn check_plain_text<'a>(situation: &Situation<'a>, text: &str) -> Verdict<'a> {
         }
     }
 
-    // A reply is late after `RECENT`. A longer text is forwarded with a receipt.
+    // A reply is late once the announcement is older than `RECENT`. A longer text, or one that starts with this
+    // customer's name, is forwarded with a receipt.
     // Example: "Omw", 40 minutes after Dana wrote.
     let is_short = text.split_whitespace().count() <= SHORT_TEXT_WORDS && !opens_with_chat(text, chat);
     if situation.is_late_for(chat) && is_short {
@@ -191,8 +204,8 @@ fn check_address<'a>(situation: &Situation<'a>, address: &Address<'a, '_>) -> Ve
 
 /// A phone sends a canned text when its owner declines a call, and forwarding that would end the escalation.
 fn check_call<'a>(situation: &Situation<'a>, chat: &'a NotifiedChat, text: &str) -> Verdict<'a> {
-    // Example: "Can I call you later?", while we're calling about an emergency.
-    if situation.thread.is_being_called && parse_lone_digit(text) != Some(1) {
+    // Example: "Can I call you later?", while we're calling about an emergency, or just after.
+    if situation.declinable_call().is_some() && parse_lone_digit(text) != Some(1) {
         return Verdict::Ask(Doubt::DuringOurCall);
     }
 

@@ -7,7 +7,7 @@ use super::introductions::opens_with_own_name;
 use super::name_matching::{find, is_addressed_as, is_introduced_as, is_named};
 use super::parse_choice::is_same_text;
 use super::phone_auto_replies::is_likely_unintended;
-use super::{Activity, NotifiedChat, ThreadState};
+use super::{Activity, ClosedQuestion, NotifiedChat, ThreadState};
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
@@ -15,6 +15,8 @@ use crate::time::Timestamp;
 #[derive(Clone, Copy, Debug)]
 pub struct SmsThread<'a> {
     pub state: &'a ThreadState,
+    /// The last question that was answered or abandoned.
+    pub closed_question: Option<ClosedQuestion>,
     /// The texts that wait for an answer, oldest first.
     pub held: &'a [&'a str],
     /// The chats that can be reached from this thread.
@@ -22,8 +24,7 @@ pub struct SmsThread<'a> {
     pub history: &'a [Activity],
     /// Whether the thread is a per-chat number's.
     pub is_dedicated: bool,
-    /// Whether the text may have been sent to decline our call: "Can I call you later?"
-    pub is_being_called: bool,
+    pub our_call: Option<OurCall>,
     pub sender_name: &'a str,
     pub teammates: &'a [String],
     /// The names of customers that the sender may know, but can't reach from this thread.
@@ -32,6 +33,13 @@ pub struct SmsThread<'a> {
     pub now: Timestamp,
     /// Later than `now` after an outage.
     pub processed_at: Timestamp,
+}
+
+/// A call of ours that the text may have been sent to decline: "Can I call you later?"
+#[derive(Clone, Copy, Debug)]
+pub struct OurCall {
+    /// `None` for a test call.
+    pub chat: Option<ConversationId>,
 }
 
 /// Chats

@@ -17,7 +17,8 @@ struct Phone {
     history: Vec<Activity>,
     state: ThreadState,
     held: Vec<String>,
-    is_being_called: bool,
+    closed_question: Option<ClosedQuestion>,
+    our_call: Option<OurCall>,
     /// Whether the last text was forwarded with a receipt.
     got_receipt: bool,
 }
@@ -32,7 +33,8 @@ impl Phone {
             history: vec![],
             state: ThreadState::Idle,
             held: vec![],
-            is_being_called: false,
+            closed_question: None,
+            our_call: None,
             got_receipt: false,
         };
         for name in names {
@@ -80,7 +82,7 @@ impl Phone {
             }
             _ => {}
         }
-        self.history.push(Activity { kind, chat: chat.map(|chat| chat.id), at, until: at, is_urgent: false });
+        self.history.push(Activity::new(kind, chat.map(|chat| chat.id), at));
         self.clock.advance(Duration::from_secs(20));
     }
 
@@ -103,7 +105,8 @@ impl Phone {
             chats: &self.chats,
             history: &self.history,
             is_dedicated: false,
-            is_being_called: self.is_being_called,
+            closed_question: self.closed_question,
+            our_call: self.our_call,
             sender_name: "Sam",
             teammates: &["Leo Brown".to_owned()],
             other_customers: &["Zoe".to_owned()],
@@ -141,14 +144,16 @@ impl Phone {
                 (format!("ask{}", options.collect::<String>()), Receipt, question.option(1).and_then(index))
             }
             (ReplyAction::Dismiss(chat), _) => (format!("dismiss {}", name(chat)), Receipt, None),
-            (ReplyAction::AskUrgency(chat), _) => {
+            (ReplyAction::AskUrgency(ClaimOffer { chat, .. }), _) => {
                 (format!("not urgent {}?", name(chat)), Receipt, index(chat))
             }
             (ReplyAction::MarkNotUrgent(chat), _) => (format!("lower {}", name(chat)), Receipt, index(chat)),
             (ReplyAction::Ignore, _) => return "Ignore".to_owned(),
             (other, _) => (format!("{other:?}"), Receipt, None),
         };
-        self.state = state;
+        self.closed_question = self.state.closed_by(&state, self.clock.now()).or(self.closed_question);
+        // The state is stored between texts.
+        self.state = serde_json::from_value(serde_json::to_value(state).unwrap()).unwrap();
         self.record(kind, chat);
         if dropped.is_empty() { result } else { format!("{result}, drop {}", dropped.join(" + ")) }
     }
@@ -294,7 +299,7 @@ fn held_texts_expire_and_late_answers_send_nothing() {
         phone.wait_minutes(180);
         phone.expect(&["1", "2", "Yes", "Ben"].map(|answer| (answer, "Decline(TooLate)")));
         phone.new_chat("Cyd");
-        phone.expect(&[("1", "claim Cyd")]);
+        phone.expect(&[("2", "Decline(TooLate)"), ("1", "claim Cyd")]);
     }
 }
 
@@ -385,4 +390,13 @@ fn reminder_does_not_make_us_forget_a_caller() {
     phone.wait_minutes(16);
     phone.record(Notification, Some(0));
     phone.expect(&[("As discussed", "ask 1 Ada"), ("1", "Ada < As discussed"), ("Bye", "Ada < Bye")]);
+}
+
+#[test]
+fn repeated_answer_is_not_forwarded() {
+    for answer in ["1 yes", "Yes", "1 Ada"] {
+        let mut phone = Phone::notified_of(&["Ada"]);
+        phone.wait_minutes(15);
+        phone.expect(&[("Omw", "ask 1 Ada"), (answer, "Ada < Omw"), (answer, "ask 2 Ada")]);
+    }
 }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::question::{NameOffer, PROMPTS_MAX, Question, QuestionKind};
+use super::question::{ClaimOffer, ClosedQuestion, NameOffer, PROMPTS_MAX, Question, QuestionKind};
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
@@ -41,6 +41,21 @@ impl ThreadState {
         }
     }
 
+    /// The chat that the last text went to or claimed, and when.
+    pub(super) fn last_chat(&self) -> Option<(ConversationId, Timestamp)> {
+        match self {
+            Self::Talking { chat, at } => Some((*chat, *at)),
+            Self::Asking(question) => Some((question.claim_offer?.chat, question.claimed_at?)),
+            Self::Idle | Self::DeadEnd { .. } => None,
+        }
+    }
+
+    /// The question that ends if the thread moves on to `next`.
+    pub fn closed_by(&self, next: &Self, now: Timestamp) -> Option<ClosedQuestion> {
+        let question = self.question()?;
+        next.question().is_none().then_some(ClosedQuestion { used_numbers: question.options.len(), at: now })
+    }
+
     /// Whether the sender must be warned that their next text may get no response.
     pub const fn is_last_dead_end(&self) -> bool {
         matches!(self, Self::DeadEnd { prompts, .. } if *prompts > PROMPTS_MAX)
@@ -68,6 +83,11 @@ enum StoredState {
     AskingUrgency {
         chat: ConversationId,
         at: Timestamp,
+        /// The next number claims the chat, and the one after that means yes.
+        #[serde(default)]
+        used: usize,
+        #[serde(default)]
+        is_repeat: bool,
     },
     DeadEnd {
         at: Timestamp,
@@ -89,7 +109,8 @@ impl From<StoredState> for ThreadState {
                 let kind = if is_dismissal { QuestionKind::Dismissal } else { QuestionKind::Who };
                 Self::Asking(Question { kind, ..question })
             }
-            StoredState::AskingUrgency { chat, at } => Self::Asking(Question::about_urgency(chat, at)),
+            StoredState::AskingUrgency { chat, at, used, is_repeat } => ClaimOffer::after(used, chat)
+                .map_or(Self::Idle, |offer| Self::Asking(Question::about_urgency(offer, at, is_repeat))),
         }
     }
 }
@@ -101,9 +122,12 @@ impl From<ThreadState> for StoredState {
             ThreadState::Talking { chat, at } => Self::Talking { chat, at },
             ThreadState::DeadEnd { at, prompts } => Self::DeadEnd { at, prompts },
             ThreadState::Asking(question) => match (question.kind, question.claim_offer) {
-                (QuestionKind::Urgency, Some(offer)) => {
-                    Self::AskingUrgency { chat: offer.chat, at: question.asked_at }
-                }
+                (QuestionKind::Urgency, Some(offer)) => Self::AskingUrgency {
+                    chat: offer.chat,
+                    at: question.asked_at,
+                    used: offer.number - 1,
+                    is_repeat: question.repeated_at.is_some(),
+                },
                 (kind, _) => {
                     Self::Asking { question, is_dismissal: kind == QuestionKind::Dismissal, postponed: 0 }
                 }

@@ -3,7 +3,7 @@
 use deskbell_domain::conversations::files::{Attachments, MmsPart};
 use deskbell_domain::offline_replies::ReplyForecast;
 use deskbell_domain::phone::Country;
-use deskbell_domain::staff_texts::{Doubt, NameOffer, Reason, StaffTextState};
+use deskbell_domain::staff_texts::{ClaimOffer, Doubt, NameOffer, Reason, StaffTextState};
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
@@ -94,6 +94,7 @@ pub enum StaffTextOutcome {
         customer: TextedCustomer,
         /// `None` if a carrier filtered them.
         words: Option<String>,
+        offer: ClaimOffer,
     },
     MarkedNotUrgent {
         customer: TextedCustomer,
@@ -114,6 +115,7 @@ pub struct SmsQuestion {
     pub held: Vec<String>,
     pub doubt: Doubt,
     pub name_offer: Option<NameOffer>,
+    pub claim_offer: Option<ClaimOffer>,
     /// Whether an answer marks the chat as needing no reply instead.
     pub is_dismissal: bool,
     /// Whether to explain how to address a customer.
@@ -140,8 +142,10 @@ pub struct TextedCustomer {
 pub struct StaffText {
     pub sender: Recipient,
     pub outcome: StaffTextOutcome,
-    /// The texts that were discarded.
+    /// The texts to report as not sent.
     pub unsent: Vec<String>,
+    /// The digit that can still send them. If there's none, they were discarded.
+    pub number_to_send: Option<usize>,
     /// The chat whose customer was given a name.
     pub named_chat: Option<ConversationId>,
     /// Whether the SMS was sent to a per-chat number.

@@ -101,7 +101,8 @@ impl ScriptRunner {
     fn choose(&self, question: &str, customer: &str) -> Option<String> {
         let digits = self.last_digits(customer);
         let labels = [customer.to_owned(), format!("{digits} \""), format!("Phone {digits}")];
-        let prefix = |number| if number == 1 { "\" to".to_owned() } else { format!(" {number}") };
+        let is_yes = |number| question.contains(&format!("? {number} yes"));
+        let prefix = |number| if is_yes(number) { "\" to".to_owned() } else { format!(" {number}") };
         let is_offered = |number: &u8| {
             labels.iter().any(|label| question.contains(&format!("{} {label}", prefix(*number))))
         };

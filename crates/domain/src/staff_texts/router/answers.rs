@@ -7,7 +7,6 @@ use super::{CROSSING, RECENT};
 use crate::staff_texts::parse_choice::{CLAIM, Shorthand};
 use crate::staff_texts::{
     Decision, Doubt, NotifiedChat, Question, QuestionKind, ReplyAction, SmsThread, ThreadState, TypedName,
-    WaitKind,
 };
 
 pub(super) fn respond<'t>(
@@ -21,6 +20,7 @@ pub(super) fn respond<'t>(
         Answer::UnknownName(name) => {
             situation.keep(ReplyAction::Ask { text: None, doubt: Doubt::NoMatch(TypedName::new(name)) })
         }
+        Answer::Claim(offer) => situation.only_claim(question, offer),
         Answer::Urgency(typed) => about_urgency(situation, question, &typed),
     }
 }
@@ -48,8 +48,9 @@ fn by_number(
     }
 
     // An alert says "Text 1 to claim". Taking this as a claim could stop the alerts of an emergency that no one read.
-    if number == CLAIM && thread.has_urgent_alert_since(question.shown_at()) {
-        let is_unclaimed = thread.chats.iter().any(|chat| chat.is_unclaimed_emergency);
+    let is_unclaimed = thread.chats.iter().any(|chat| chat.is_unclaimed_emergency);
+    let can_only_be_claim = is_unclaimed && typed.digit.is_some() && question.option(CLAIM).is_none();
+    if number == CLAIM && (follows_alert(thread, question) || can_only_be_claim) {
         return repeat(if is_unclaimed { Doubt::AnswerMayBeClaim } else { Doubt::CrossedAnswer });
     }
 
@@ -67,6 +68,13 @@ fn by_number(
         QuestionKind::Dismissal => Decision::new(ReplyAction::Dismiss(chat.id), ThreadState::Idle),
         _ => situation.select(chat.id, question.saves_name(number)),
     }
+}
+
+/// A `0` skips an alert that crossed it, so that alert is newer than its question too.
+fn follows_alert(thread: &SmsThread<'_>, question: &Question) -> bool {
+    let may_have_skipped = question.kind == QuestionKind::Dismissal && question.repeated_at.is_none();
+    let since = if may_have_skipped { question.written_at.minus(CROSSING) } else { question.shown_at() };
+    thread.has_urgent_alert_since(since)
 }
 
 fn by_name(situation: &Situation<'_>, question: &Question, name: &str) -> Decision<'static> {
@@ -106,22 +114,16 @@ fn about_urgency<'t>(situation: &Situation<'_>, question: &Question, typed: &Sho
     };
     let Some(chat) = question.claim_offer.and_then(|offer| thread.chat(offer.chat)) else { return ask_who() };
 
-    if typed.digit == Some(CLAIM) {
-        return situation.claim(chat.id);
-    }
-
     let is_timely_yes =
         typed.digit == Some(question.yes_number()) && thread.now.since(question.asked_at) < RECENT;
     let is_unmistakable = has_arrived(thread, question, false)
         && thread.has_only_reminders_since(question.asked_at)
         && typed.words_yes_no != Some(false);
-    let is_already_ordinary = !matches!(chat.wait, WaitKind::None | WaitKind::Emergency);
-    if is_timely_yes && (is_unmistakable || is_already_ordinary) {
-        // The state stays, so that a second `2` doesn't go to the customer.
-        return situation.keep(ReplyAction::MarkNotUrgent(chat.id));
+    if is_timely_yes && is_unmistakable {
+        return Decision::new(ReplyAction::MarkNotUrgent(chat.id), ThreadState::Idle);
     }
 
-    if chat.is_emergency() { situation.ask_urgency(chat) } else { ask_who() }
+    if chat.is_emergency() { situation.ask_urgency(chat, 0) } else { ask_who() }
 }
 
 /// Whether we had sent the question when the answer came, with time to read it if it `needs_reading`.

@@ -1,8 +1,12 @@
 //! `1` claims a chat, and `0` dismisses one or marks it not urgent. Neither says which chat it means.
 
+use super::CROSSING;
 use super::options::{Options, rank};
 use super::situation::Situation;
-use crate::staff_texts::{Decision, Doubt, NotifiedChat, WaitKind};
+use crate::staff_texts::{Decision, Doubt, NotifiedChat, Question, WaitKind};
+
+/// "Not urgent? 2 yes, 1 claim it"
+const USUAL_YES: usize = 2;
 
 /// The likeliest chat for a `1`. `None` if the sender has nothing to claim, so that `1` may answer "How many?"
 pub(super) fn chat_to_claim<'a>(situation: &Situation<'a>) -> Option<&'a NotifiedChat> {
@@ -16,7 +20,7 @@ pub(super) fn chat_to_claim<'a>(situation: &Situation<'a>) -> Option<&'a Notifie
 pub(super) fn claim(situation: &Situation<'_>, likeliest: &NotifiedChat) -> Decision<'static> {
     let follows_only_emergency = likeliest.is_emergency()
         && !situation.thread.has_emergency_besides(likeliest)
-        && situation.latest_news.is_some_and(|news| news.is_about(likeliest));
+        && situation.read_news.is_some_and(|news| news.is_about(likeliest));
     if follows_only_emergency || !situation.has_customer_besides(likeliest) {
         return situation.claim(likeliest.id);
     }
@@ -30,14 +34,31 @@ fn claimable<'a>(situation: &Situation<'a>) -> Vec<&'a NotifiedChat> {
     chats
 }
 
-/// The waiting chats in the last notification, which may be a summary.
+/// The waiting chats in the last notification that the sender read, latest first. It may be a summary, or several
+/// texts that went out together and arrived in any order.
 pub(super) fn chats_to_dismiss<'a>(situation: &Situation<'a>) -> Vec<&'a NotifiedChat> {
     let thread = situation.thread;
-    let news = || thread.history.iter().filter(|activity| activity.is_news());
-    let sent_at = news().map(|news| news.at).max();
+    let Some(last) = situation.read_news else { return Vec::new() };
+
+    let together = last.until.minus(CROSSING)..=last.until;
+    let news =
+        || thread.history.iter().filter(|activity| activity.is_news() && together.contains(&activity.until));
 
     let waiting = thread.chats.iter().filter(|chat| chat.wait != WaitKind::None);
-    waiting.filter(|chat| news().any(|news| news.is_about(chat) && Some(news.at) == sent_at)).collect()
+    let mut chats: Vec<_> = waiting.filter(|chat| news().any(|news| news.is_about(chat))).collect();
+    chats.sort_by_key(|chat| !last.is_about(chat));
+    chats
+}
+
+/// An emergency whose alert the sender read after this question. Each alert says "0 if not urgent".
+pub(super) fn emergency_after<'a>(
+    situation: &Situation<'a>,
+    question: &Question,
+) -> Option<&'a NotifiedChat> {
+    let thread = situation.thread;
+    let alert = thread.latest(|activity| activity.is_urgent && thread.age(activity) >= CROSSING)?;
+
+    thread.chat_of(alert).filter(|chat| chat.is_emergency() && alert.until > question.shown_at())
 }
 
 pub(super) fn dismiss(situation: &Situation<'_>, chats: Vec<&NotifiedChat>) -> Decision<'static> {
@@ -46,8 +67,12 @@ pub(super) fn dismiss(situation: &Situation<'_>, chats: Vec<&NotifiedChat>) -> D
     }
 
     // An emergency must first be marked not urgent.
-    match chats.iter().find(|chat| chat.is_emergency()) {
-        Some(emergency) => situation.ask_urgency(emergency),
-        None => situation.ask_to_dismiss(&Options::new(situation, chats)),
-    }
+    let Some(emergency) = chats.iter().find(|chat| chat.is_emergency()) else {
+        return situation.ask_to_dismiss(&Options::new(situation, chats));
+    };
+
+    // If we had to guess the chat, the sender must read the question, so it avoids the numbers that come from habit.
+    let used =
+        if chats.len() > 1 { situation.recent_numbers().max(USUAL_YES) } else { situation.open_numbers() };
+    situation.ask_urgency(emergency, used)
 }

@@ -5,9 +5,10 @@ use super::situation::Situation;
 use super::{RECENT, STILL_WAITING};
 use crate::ids::ConversationId;
 use crate::staff_texts::ThreadState::{Asking, DeadEnd, Idle, Talking};
+use crate::staff_texts::parse_choice::CLAIM;
 use crate::staff_texts::question::PROMPTS_MAX;
 use crate::staff_texts::{
-    Decision, Doubt, NotifiedChat, Question, QuestionKind, Reason, ReplyAction, ThreadState,
+    ClaimOffer, Decision, Doubt, NotifiedChat, Question, QuestionKind, Reason, ReplyAction, ThreadState,
 };
 
 impl<'t> Decision<'t> {
@@ -41,8 +42,7 @@ impl Situation<'_> {
     pub(super) fn forward_addressed<'t>(&self, chat: &NotifiedChat, text: &'t str) -> Decision<'t> {
         let action = ReplyAction::Forward { chat: chat.id, text, needs_receipt: self.changes_customer(chat) };
 
-        let keeps_question =
-            self.question.is_some() && !self.thread.is_held(text) && !self.thread.is_being_called;
+        let keeps_question = self.question.is_some() && !self.thread.is_held(text);
         if keeps_question { self.keep(action) } else { Decision::new(action, self.talking_to(chat.id)) }
     }
 
@@ -64,6 +64,18 @@ impl Situation<'_> {
         Decision::new(ReplyAction::Claim(chat), self.talking_to(chat))
     }
 
+    /// Reports the held texts as unsent. If they were offered to this customer, the number for yes still sends them.
+    pub(super) fn only_claim(&self, question: &Question, offer: ClaimOffer) -> Decision<'static> {
+        let can_still_send =
+            !self.thread.held.is_empty() && question.option(offer.yes_number) == Some(offer.chat);
+        if !can_still_send {
+            return self.claim(offer.chat);
+        }
+
+        let reported = Question { claimed_at: Some(self.thread.now), ..question.clone() };
+        Decision::keeping_held(ReplyAction::Claim(offer.chat), Asking(reported))
+    }
+
     const fn talking_to(&self, chat: ConversationId) -> ThreadState {
         Talking { chat, at: self.thread.now }
     }
@@ -82,17 +94,38 @@ impl Situation<'_> {
 impl Situation<'_> {
     /// Holds `text` for a new question, which replaces any open one.
     pub(super) fn ask_who<'t>(&self, doubt: Doubt, text: Option<&'t str>, options: &Options) -> Decision<'t> {
-        self.refuse_to_ask().unwrap_or_else(|| {
-            Decision::new(
-                ReplyAction::Ask { text, doubt },
-                Asking(self.new_question(QuestionKind::Who, options)),
-            )
-        })
+        // Sending the same digit once more mustn't choose a customer for it.
+        let used = if doubt == Doubt::MayBeAnswer { self.recent_numbers() } else { self.open_numbers() };
+
+        // Whoever declines our call with a text may follow it with `1`, so that never sends the text.
+        let called_about = self.declinable_call().and_then(|call| self.thread.chat(call.chat?));
+        let question = match called_about.filter(|chat| text.is_some() && chat.is_emergency()) {
+            Some(chat) if options.chats.first() == Some(&chat.id) => {
+                self.new_question(options, used, self.claim_offer(chat, used))
+            }
+            Some(_) => self.new_question(options, used.max(CLAIM), None),
+            None => self.new_question(options, used, None),
+        };
+
+        self.refuse_to_ask()
+            .unwrap_or_else(|| Decision::new(ReplyAction::Ask { text, doubt }, Asking(question)))
+    }
+
+    fn claim_offer(&self, chat: &NotifiedChat, used: usize) -> Option<ClaimOffer> {
+        let offer = ClaimOffer::after(used, chat.id)?;
+
+        // After a second call, the same number still claims the same chat.
+        let earlier = self.last_question.and_then(|question| question.claim_offer);
+        let number = earlier.filter(|earlier| earlier.chat == chat.id).unwrap_or(offer).number;
+        Some(ClaimOffer { number, ..offer })
     }
 
     pub(super) fn ask_to_dismiss(&self, options: &Options) -> Decision<'static> {
         self.refuse_to_ask().unwrap_or_else(|| {
-            let question = self.new_question(QuestionKind::Dismissal, options);
+            let question = Question {
+                kind: QuestionKind::Dismissal,
+                ..self.new_question(options, self.open_numbers(), None)
+            };
             Decision::new(
                 ReplyAction::Ask { text: None, doubt: Doubt::UnconfirmedDismissal },
                 Asking(question),
@@ -103,7 +136,7 @@ impl Situation<'_> {
     /// The phone may show numbers that mean nothing now, so this question requires a name.
     pub(super) fn ask_about_held_texts(&self) -> Decision<'static> {
         self.refuse_to_ask().unwrap_or_else(|| {
-            let question = self.new_question(QuestionKind::Who, &Options::new(self, Vec::new()));
+            let question = self.new_question(&Options::new(self, Vec::new()), 0, None);
             Decision::keeping_held(
                 ReplyAction::Ask { text: None, doubt: Doubt::LostQuestion },
                 Asking(question),
@@ -111,18 +144,26 @@ impl Situation<'_> {
         })
     }
 
-    pub(super) fn ask_urgency(&self, chat: &NotifiedChat) -> Decision<'static> {
+    /// It skips the `used` numbers, unless we just asked about the same chat.
+    pub(super) fn ask_urgency(&self, chat: &NotifiedChat, used: usize) -> Decision<'static> {
         // The question quotes the customer.
         if chat.is_unannounced {
             return self.dead_end(Reason::NoChat);
         }
 
-        let question = Question::about_urgency(chat.id, self.thread.processed_at);
-        Decision::new(ReplyAction::AskUrgency(chat.id), Asking(question))
+        let asked_before = self.thread.state.question().filter(|question| question.is_about_urgency());
+        let same_offer =
+            asked_before.and_then(|question| question.claim_offer).filter(|offer| offer.chat == chat.id);
+        let Some(offer) = same_offer.or_else(|| ClaimOffer::after(used, chat.id)) else {
+            return Decision::discard();
+        };
+
+        let question = Question::about_urgency(offer, self.thread.processed_at, same_offer.is_some());
+        Decision::new(ReplyAction::AskUrgency(offer), Asking(question))
     }
 
     pub(super) fn repeat(&self, question: Question, doubt: Doubt) -> Decision<'static> {
-        let repeated = Question { repeated_at: Some(self.thread.processed_at), ..question };
+        let repeated = Question { repeated_at: Some(self.thread.processed_at), claimed_at: None, ..question };
         Decision::keeping_held(ReplyAction::Ask { text: None, doubt }, Asking(repeated))
     }
 
@@ -131,6 +172,7 @@ impl Situation<'_> {
         let joined = Question {
             options: question.options.clone(),
             name_offer: question.name_offer.clone(),
+            claim_offer: question.claim_offer,
             ..self.blank_question()
         };
 
@@ -140,11 +182,12 @@ impl Situation<'_> {
         )
     }
 
-    /// It skips the numbers of the question that it replaces, because an answer to that one may be on its way.
-    fn new_question(&self, kind: QuestionKind, options: &Options) -> Question {
-        let skipped =
-            self.question.map_or(usize::from(options.is_for_outsider), |replaced| replaced.options.len());
-        let mut question = Question { kind, options: vec![None; skipped], ..self.blank_question() };
+    /// It skips the `used` numbers of the question before, because an answer to that one may be on its way.
+    fn new_question(&self, options: &Options, used: usize, claim_offer: Option<ClaimOffer>) -> Question {
+        let mut question = Question { claim_offer, ..self.blank_question() };
+
+        let first_number = question.yes_number() + usize::from(options.is_for_outsider);
+        question.options = vec![None; used.max(first_number - 1)];
 
         if let (Some(first), Some(name)) = (options.chats.first(), &options.name_to_save) {
             question.offer_name(*first, name.clone());
@@ -181,6 +224,15 @@ impl Situation<'_> {
     pub(super) fn dead_end(&self, reason: Reason) -> Decision<'static> {
         let state = DeadEnd { at: self.thread.now, prompts: self.unanswered_prompts() + 1 };
         Decision::new(ReplyAction::Decline(reason), state)
+    }
+
+    /// The held texts are reported, unless they were already.
+    pub(super) fn expire(&self) -> Decision<'static> {
+        if self.thread.state.question().is_some_and(Question::is_reported) {
+            return Decision::new(ReplyAction::Ignore, Idle);
+        }
+
+        self.dead_end(Reason::Expired)
     }
 
     pub(super) fn decline_late_answer(&self) -> Decision<'static> {

@@ -5,13 +5,13 @@ mod answer;
 
 pub(super) use self::address::Address;
 pub(super) use self::answer::Answer;
-use super::RECENT;
-use super::commands::{chat_to_claim, chats_to_dismiss};
+use super::commands::{chat_to_claim, chats_to_dismiss, emergency_after};
 use super::situation::Situation;
+use super::{CROSSING, RECENT};
 use crate::staff_texts::name_matching::is_greeting;
-use crate::staff_texts::parse_choice::{CLAIM, DISMISS, Shorthand, parse_lone_digit};
+use crate::staff_texts::parse_choice::{CLAIM, DISMISS, Shorthand};
 use crate::staff_texts::phone_auto_replies::is_likely_unintended;
-use crate::staff_texts::{NotifiedChat, Question, ThreadState};
+use crate::staff_texts::{ActivityKind, NotifiedChat, Question, ThreadState, WaitKind};
 
 pub(super) enum Input<'a, 't> {
     /// A held text, sent again.
@@ -21,11 +21,11 @@ pub(super) enum Input<'a, 't> {
     LateAnswer,
     /// A digit, while texts are held for a question that an upgrade or a restore has lost.
     AnswerToLostQuestion,
-    /// "2 it's spam" and "2 hours away" look alike.
+    /// A digit from a question that's over, or "2 it's spam", which looks like "2 hours away".
     AnswerOrMessage,
     /// `1`, with the likeliest chat.
     Claim(&'a NotifiedChat),
-    /// `Dana:`, with no message.
+    /// `Dana:` with no message, or `Dana: 1` for her emergency.
     ClaimByName(&'a NotifiedChat),
     /// `0` or `Dana: 0`, with the chats that it may mean.
     Dismiss(Vec<&'a NotifiedChat>),
@@ -42,7 +42,7 @@ impl<'a, 't> Input<'a, 't> {
         }
 
         if let Some(address) = Address::before_colon(situation.thread, text, has_files) {
-            return Self::addressed(situation, address);
+            return if has_files { Self::Addressed(address) } else { Self::addressed(situation, address) };
         }
 
         // "Hi Cyd" is a message for Cyd, even where "Cyd" would be an answer.
@@ -60,22 +60,85 @@ impl<'a, 't> Input<'a, 't> {
         }
 
         let [chat] = address.matches[..] else { return Self::Addressed(address) };
-        match address.body {
-            None if !chat.is_closed && !chat.is_unannounced => Self::ClaimByName(chat),
-            Some(body) if parse_lone_digit(body) == Some(DISMISS) && chat.is_emergency() => {
-                Self::Dismiss(vec![chat])
-            }
+        let can_claim = !chat.is_closed && !chat.is_unannounced;
+        let Some(body) = address.body.map(Shorthand::parse) else {
+            return if can_claim { Self::ClaimByName(chat) } else { Self::Addressed(address) };
+        };
+
+        let can_dismiss = chat.is_emergency() || (chat.wait != WaitKind::None && !chat.is_unannounced);
+        let worded = body.worded_command().filter(|_| chat.is_emergency());
+        match body.lone_digit.or(worded) {
+            Some(DISMISS) if can_dismiss => Self::Dismiss(vec![chat]),
+            Some(CLAIM) if can_claim && chat.needs_claim() => Self::ClaimByName(chat),
             _ => Self::Addressed(address),
         }
     }
 
     fn answer_or_command(situation: &Situation<'a>, typed: &Shorthand<'t>) -> Option<Self> {
+        if let Some(claim) = Self::offered_claim(situation, typed) {
+            return Some(claim);
+        }
         if let Some(question) = situation.question {
-            return Answer::parse(situation.thread, question, typed)
-                .map(|answer| Self::Answer(question, answer));
+            return Self::during_question(situation, question, typed);
         }
 
-        Self::answer_about_urgency(situation, typed).or_else(|| Self::command(situation, typed))
+        Self::answer_after_claim(situation, typed)
+            .or_else(|| Self::answer_about_urgency(situation, typed))
+            .or_else(|| Self::command_or_late_answer(situation, typed))
+            .or_else(|| may_repeat_answer(situation, typed).then_some(Self::AnswerOrMessage))
+    }
+
+    /// `None` unless the question offers to claim an emergency, and the text asks to claim one.
+    fn offered_claim(situation: &Situation<'a>, typed: &Shorthand<'t>) -> Option<Self> {
+        let thread = situation.thread;
+        let question = situation.last_question?;
+        let offer = question.claim_offer.filter(|offer| thread.chat(offer.chat).is_some())?;
+
+        let number = typed.digit.or(typed.label).filter(|_| !typed.has_own_words())?;
+        if number != CLAIM && number != offer.number {
+            return None;
+        }
+
+        // Every alert asks for a `1`, so it may be for a newer one.
+        if number == CLAIM && !thread.has_only_news_of(offer.chat, question.asked_at.minus(CROSSING)) {
+            return chat_to_claim(situation).map(Self::Claim);
+        }
+
+        // If we offered another number, a first `1` may be a late answer to the question before.
+        let is_meant = number == offer.number
+            || typed.label == Some(CLAIM)
+            || question.repeated_at.is_some()
+            || thread.has_urgent_alert_since(question.asked_at);
+        is_meant.then_some(Self::Answer(question, Answer::Claim(offer)))
+    }
+
+    /// A digit answers the open question, except for a `0` after a newer urgent alert.
+    fn during_question(
+        situation: &Situation<'a>,
+        question: &'a Question,
+        typed: &Shorthand<'t>,
+    ) -> Option<Self> {
+        let is_zero = typed.lone_digit.or_else(|| typed.worded_command()) == Some(DISMISS);
+        if is_zero && let Some(emergency) = emergency_after(situation, question) {
+            return Some(Self::Dismiss(vec![emergency]));
+        }
+
+        Self::command(situation, worded_command(situation, typed)).or_else(|| {
+            Answer::parse(situation.thread, question, typed).map(|answer| Self::Answer(question, answer))
+        })
+    }
+
+    /// After "Text 2 to send it", only the question's own digits answer it. "OK" mustn't send what declined our call.
+    fn answer_after_claim(situation: &Situation<'a>, typed: &Shorthand<'t>) -> Option<Self> {
+        let question = situation.last_question.filter(|question| question.is_reported())?;
+
+        // Once the customer has written, `2` may be for them.
+        let is_offered = question.option(typed.digit?).is_some();
+        if !is_offered || !situation.thread.has_only_reminders_since(question.shown_at()) {
+            return None;
+        }
+
+        Answer::parse(situation.thread, question, typed).map(|answer| Self::Answer(question, answer))
     }
 
     /// `None` unless "Not urgent?" was asked last, and the text may answer it. That question holds no text, so it
@@ -85,40 +148,41 @@ impl<'a, 't> Input<'a, 't> {
         let question = thread.state.question().filter(|question| question.is_about_urgency())?;
         let offer = question.claim_offer?;
 
-        let is_recent = thread.now.since(question.asked_at) < RECENT;
+        let is_recent = situation.last_question.is_some();
         let is_only_topic = thread.has_only_news_of(offer.chat, question.asked_at);
         let is_last_word = thread.has_only_reminders_since(question.asked_at) && (is_recent || is_only_topic);
-        let has_yes_digit = typed.digit == Some(question.yes_number());
+        let has_yes_digit = typed.digit == Some(offer.yes_number);
         let may_answer = is_last_word || (is_recent && has_yes_digit);
-        if !may_answer || typed.digit == Some(DISMISS) {
+
+        let number = typed.digit.or(typed.label);
+        let is_command = number == Some(DISMISS) || (number == Some(CLAIM) && !is_recent);
+        if !may_answer || is_command {
             return None;
         }
 
         if typed.has_own_words() || thread.chat(offer.chat).is_none() {
             return has_yes_digit.then_some(Self::AnswerOrMessage);
         }
-        if typed.digit == Some(CLAIM) && !is_only_topic {
-            return chat_to_claim(situation).map(Self::Claim);
-        }
         Some(Self::Answer(question, Answer::Urgency(*typed)))
     }
 
-    fn command(situation: &Situation<'a>, typed: &Shorthand<'t>) -> Option<Self> {
-        let thread = situation.thread;
-
-        // People add words to a command only in response to an urgent text: "0 spam", "Not urgent", or "1 claim".
-        let latest_chat = situation.latest_news.and_then(|news| thread.chat_of(news));
-        let worded =
-            if latest_chat.is_some_and(NotifiedChat::is_emergency) { typed.worded_command() } else { None };
-        let digit = typed.lone_digit.or(worded);
-        let command = match digit {
-            Some(DISMISS) => Some(Self::Dismiss(chats_to_dismiss(situation))),
-            Some(CLAIM) => chat_to_claim(situation).map(Self::Claim),
+    fn command(situation: &Situation<'a>, digit: Option<usize>) -> Option<Self> {
+        match digit? {
+            DISMISS => Some(Self::Dismiss(chats_to_dismiss(situation))),
+            CLAIM => chat_to_claim(situation).map(Self::Claim),
             _ => None,
-        };
+        }
+    }
+
+    fn command_or_late_answer(situation: &Situation<'a>, typed: &Shorthand<'t>) -> Option<Self> {
+        let thread = situation.thread;
+        let zero = typed.digit.filter(|digit| *digit == DISMISS && !typed.has_own_words());
+        let digit = typed.lone_digit.or(zero).or_else(|| worded_command(situation, typed));
+        let command = Self::command(situation, digit);
 
         let expired_at = match thread.state {
-            ThreadState::Asking(question) if !question.is_about_urgency() => question.asked_at.plus(RECENT),
+            ThreadState::Asking(question) if question.needs_choice() => question.asked_at.plus(RECENT),
+            ThreadState::Asking(_) => return command,
             ThreadState::DeadEnd { at, .. } => *at,
             _ if digit.is_some() && !thread.held.is_empty() => return Some(Self::AnswerToLostQuestion),
             _ => return command,
@@ -127,10 +191,31 @@ impl<'a, 't> Input<'a, 't> {
         // After newer news, "Yes" or `1` is about that. A digit that isn't a command can only be a choice.
         let may_be_answer = digit.is_some() || typed.yes_no.is_some() || !thread.named(typed.text).is_empty();
         let is_choice = digit.is_some() && command.is_none();
-        let is_late_answer = (may_be_answer && !thread.has_news_since(expired_at))
-            || (is_choice && thread.now.since(expired_at) < RECENT);
+        let is_late_answer = is_choice || (may_be_answer && !thread.has_news_since(expired_at));
         if is_late_answer && !thread.chats.is_empty() { Some(Self::LateAnswer) } else { command }
     }
+}
+
+/// People add words to a command only in response to an urgent text: "0 spam", "Not urgent", or "1 claim".
+fn worded_command(situation: &Situation<'_>, typed: &Shorthand<'_>) -> Option<usize> {
+    let news = situation.read_news.into_iter().chain(situation.latest_news);
+    let follows_emergency =
+        news.filter_map(|news| situation.thread.chat_of(news)).any(NotifiedChat::is_emergency);
+
+    typed.worded_command().filter(|_| follows_emergency)
+}
+
+/// Whether it looks like the answer to a recent question. A good answer gets no receipt, so people send it again.
+fn may_repeat_answer(situation: &Situation<'_>, typed: &Shorthand<'_>) -> bool {
+    let numbers = 1..=situation.recent_numbers();
+    if typed.yes_no == Some(true) {
+        let follows_own_reply = situation.latest_news.is_some_and(|news| news.kind == ActivityKind::Reply);
+        return follows_own_reply && !numbers.is_empty();
+    }
+
+    // "2", "1 yes", or "2 Ada". A lone `1` is a claim, unless it replies to the customer.
+    let is_choice = !typed.has_own_words() || !situation.thread.named(typed.words).is_empty();
+    is_choice && typed.lone_digit != Some(CLAIM) && typed.digit.is_some_and(|digit| numbers.contains(&digit))
 }
 
 /// Auto-responders repeat themselves, and asking again would start a loop.

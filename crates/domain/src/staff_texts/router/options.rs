@@ -9,14 +9,14 @@ use super::situation::{Situation, continues};
 use crate::ids::ConversationId;
 use crate::staff_texts::introductions::opens_with_own_name;
 use crate::staff_texts::name_matching::opens_with_chat;
-use crate::staff_texts::{ActivityKind, Doubt, NotifiedChat, ThreadState};
+use crate::staff_texts::{ActivityKind, Doubt, NotifiedChat};
 
 const OPTIONS_MAX: usize = 3;
 
 #[derive(Default)]
 pub(super) struct Options {
     pub(super) chats: Vec<ConversationId>,
-    /// The likeliest person has no chat here, so no one gets the number 1.
+    /// The likeliest person has no chat here, so no one gets the number for yes.
     pub(super) is_for_outsider: bool,
     /// Choosing the first chat may give its customer this name.
     pub(super) name_to_save: Option<String>,
@@ -109,7 +109,7 @@ pub(super) fn rank<'a>(situation: &Situation<'a>, text: &str) -> Vec<&'a Notifie
 /// The chat at the bottom of the thread, unless the sender has replied to it and moved on.
 fn current_chat(situation: &Situation<'_>) -> Option<ConversationId> {
     let thread = situation.thread;
-    if let ThreadState::Talking { chat, at } = *thread.state
+    if let Some((chat, at)) = thread.state.last_chat()
         && continues(thread, at)
         && !thread.has_news_since(at)
     {

@@ -3,14 +3,18 @@
 use super::{CONTINUATION, CROSSING, RECENT, STILL_WAITING};
 use crate::ids::ConversationId;
 use crate::staff_texts::ActivityKind::{Call, Notification, Other, Receipt, Reminder, Reply, Restore};
-use crate::staff_texts::{Activity, NotifiedChat, Question, SmsThread, ThreadState, WaitKind};
+use crate::staff_texts::{Activity, NotifiedChat, OurCall, Question, SmsThread, WaitKind};
 use crate::time::Timestamp;
 
 pub(super) struct Situation<'a> {
     pub(super) thread: &'a SmsThread<'a>,
-    /// The unexpired question that asks the sender to choose a chat.
+    /// The unexpired question, of any kind.
+    pub(super) last_question: Option<&'a Question>,
+    /// The same question, if it's waiting for the sender to choose a chat.
     pub(super) question: Option<&'a Question>,
     pub(super) latest_news: Option<&'a Activity>,
+    /// What a command responds to: the latest news, unless that crossed it and there's something earlier.
+    pub(super) read_news: Option<&'a Activity>,
     /// The chat that the sender has just texted or claimed.
     pub(super) continued: Option<&'a NotifiedChat>,
     /// The chat of the last announced message, while a reply to it is likely.
@@ -27,16 +31,24 @@ pub(super) struct Situation<'a> {
 
 impl<'a> Situation<'a> {
     pub(super) fn of(thread: &'a SmsThread<'a>) -> Self {
-        let announcement = thread.latest(|activity| activity.kind == Notification);
+        let announcement = thread.latest(|activity| is_announcement(thread, activity));
         let announced = announcement.and_then(|announcement| announced_chat(thread, announcement));
         let continued = continued_chat(thread);
         let dedicated = if thread.is_dedicated { thread.chats.first() } else { None };
         let expected = dedicated.or(continued).or(announced).filter(|chat| !chat.is_closed);
 
+        let last_question = open_question(thread);
+        let latest_news = thread.latest(Activity::is_news);
+        let read_news = thread.latest(|activity| {
+            activity.is_news() && (CROSSING..STILL_WAITING).contains(&thread.age(activity))
+        });
+
         Self {
             thread,
-            question: open_question(thread).filter(|question| !question.is_about_urgency()),
-            latest_news: thread.latest(Activity::is_news),
+            last_question,
+            question: last_question.filter(|question| question.needs_choice()),
+            latest_news,
+            read_news: read_news.or(latest_news),
             continued,
             announced,
             expected,
@@ -45,6 +57,24 @@ impl<'a> Situation<'a> {
             recent_topics: recent_topics(thread, continued.is_some()),
             waiting_customers: waiting_customers(thread),
         }
+    }
+
+    /// The highest number of the unexpired question, or 0.
+    pub(super) fn open_numbers(&self) -> usize {
+        self.last_question.map_or(0, |question| question.options.len())
+    }
+
+    /// Also counts a question that ended recently, or that the sender never answered.
+    pub(super) fn recent_numbers(&self) -> usize {
+        let closed = self.thread.closed_question.filter(|closed| self.thread.now.since(closed.at) < RECENT);
+        let unanswered = self.thread.state.question().map_or(0, |question| question.options.len());
+        closed.map_or(0, |closed| closed.used_numbers).max(unanswered)
+    }
+
+    /// A call that the sender has just declined and claimed can't be declined again.
+    pub(super) fn declinable_call(&self) -> Option<OurCall> {
+        let claimed = self.continued.filter(|_| self.last_question.is_some_and(Question::is_reported));
+        self.thread.our_call.filter(|call| claimed.is_none_or(|chat| call.chat != Some(chat.id)))
     }
 
     pub(super) fn is_topic(&self, chat: &NotifiedChat) -> bool {
@@ -111,10 +141,21 @@ fn open_question<'a>(thread: &SmsThread<'a>) -> Option<&'a Question> {
 }
 
 fn continued_chat<'a>(thread: &'a SmsThread<'_>) -> Option<&'a NotifiedChat> {
-    match *thread.state {
-        ThreadState::Talking { chat, at } if continues(thread, at) => thread.chat(chat),
-        _ => None,
+    let (chat, at) = thread.state.last_chat()?;
+    thread.chat(chat).filter(|_| continues(thread, at))
+}
+
+/// Someone further along the escalation first hears of an emergency from its repeat.
+fn is_announcement(thread: &SmsThread<'_>, activity: &Activity) -> bool {
+    let is_alert = |activity: &Activity| activity.is_urgent && activity.is_single_text;
+    if activity.kind != Reminder || !is_alert(activity) {
+        return activity.kind == Notification;
     }
+    let Some(chat) = thread.chat_of(activity) else { return false };
+
+    let mut earlier = thread.history.iter().filter(|other| other.at < activity.at && other.is_about(chat));
+    let is_first_alert = !earlier.any(is_alert);
+    is_first_alert && chat.is_newly_urgent && !thread.has_emergency_besides(chat)
 }
 
 fn announced_chat<'a>(thread: &'a SmsThread<'_>, announcement: &Activity) -> Option<&'a NotifiedChat> {

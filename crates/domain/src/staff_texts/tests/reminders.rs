@@ -68,6 +68,7 @@ fn question_that_was_stored_with_postponed_texts_sends_none() {
 fn zero_dismisses_the_last_chat_but_never_an_emergency() {
     let mut phone = Phone::notified_of(&["Ada", "Robo"]);
     phone.expect(&[("0", "ask 1 Robo"), ("1", "dismiss Robo")]);
+    phone.expect(&[("Ada: 0", "ask 1 Ada"), ("1", "dismiss Ada")]);
     phone.chats[0].wait = WaitKind::Emergency;
     phone.record(Reminder, Some(0));
     phone.expect(&[("0", "not urgent Ada?")]);

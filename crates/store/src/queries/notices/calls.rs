@@ -6,6 +6,7 @@ use std::time::Duration;
 use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery, DeliveryReason, DeliveryState};
 use deskbell_domain::notices::call_limits::{CALL_LIMIT_WINDOW, CallCapability, RecentCalls, UrgentCall};
 use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::staff_texts::OurCall;
 use deskbell_domain::staff_texts::StaffTextState;
 use deskbell_domain::{AttemptId, DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;
@@ -53,13 +54,13 @@ pub(crate) async fn calls_over_limit(conn: &mut Conn, now: Timestamp) -> QueryRe
         .await
 }
 
-/// Whether our call to this person was in progress, or had just ended without a keypress. Declining a call often
-/// sends it to voicemail, so that counts too.
-pub(crate) async fn is_being_called(
+/// Our call to this person that was in progress, or had just ended without a keypress. Declining a call often sends
+/// it to voicemail, so that counts too.
+pub(crate) async fn current_call(
     conn: &mut Conn,
     person: RecipientId,
     at: Timestamp,
-) -> QueryResult<bool> {
+) -> QueryResult<Option<OurCall>> {
     use DeliveryState::{Accepted, Ambiguous, Sending, Sent, Undelivered};
     let just_ended =
         deliveries::state.eq(Undelivered).and(deliveries::updated_at.ge(at.minus(DECLINING_TEXT_DELAY)));
@@ -68,7 +69,9 @@ pub(crate) async fn is_being_called(
         .filter(attempts::started_at.between(at.minus(CALL_DURATION_MAX), at))
         .filter(unindexed(deliveries::recipient_id.eq(person)).and(deliveries::provider.eq(CALL)))
         .filter(unindexed(deliveries::state.eq_any([Sending, Ambiguous, Accepted, Sent]).or(just_ended)));
-    Ok(calls.count().get_result::<i64>(conn).await? > 0)
+
+    let latest = calls.order(attempts::started_at.desc()).select(deliveries::conversation_id);
+    Ok(latest.first(conn).await.optional()?.map(|chat| OurCall { chat }))
 }
 
 pub(crate) async fn call(conn: &mut Conn, id: AttemptId) -> QueryResult<Option<(Delivery, String)>> {

@@ -47,7 +47,7 @@ impl SentNotice {
     ) -> Activity {
         let is_uncertain = self.state.is_unsettled() || self.state == DeliveryState::Unknown;
         let is_text = Channel::of(&self.provider) == Channel::Sms;
-        let is_in_main_thread = is_text && !is_uncertain && self.chat_number.is_none();
+        let is_single_text = is_text && !is_uncertain && self.chat_number.is_none() && !is_summary;
         let notice = self.kind.parse::<NoticeKind>().ok();
         let is_repeat =
             Occasion::deserialize(&facts.0["occasion"]).is_ok_and(|occasion| occasion != Occasion::Message);
@@ -57,9 +57,7 @@ impl SentNotice {
             Some(NoticeKind::Assigned) if facts.0["is_in_conversation"] == true => ActivityKind::Other,
             _ if is_repeat => ActivityKind::Reminder,
             Some(NoticeKind::ReplyReceipt) => ActivityKind::Receipt,
-            Some(kind) if kind.rules().opens_thread && is_in_main_thread && !is_summary => {
-                ActivityKind::Notification
-            }
+            Some(kind) if kind.rules().opens_thread && is_single_text => ActivityKind::Notification,
             _ => ActivityKind::Other,
         };
         let was_late =
@@ -67,7 +65,14 @@ impl SentNotice {
         let until = if was_late { self.updated_at.min(now) } else { self.at };
         // "Leo claimed it" invites a text to Leo.
         let chat = chat.filter(|_| notice != Some(NoticeKind::ChatClaimed));
-        Activity { kind, chat, at: self.at, until, is_urgent: notice.is_some_and(NoticeKind::is_urgent) }
+        Activity {
+            kind,
+            chat,
+            at: self.at,
+            until,
+            is_urgent: notice.is_some_and(NoticeKind::is_urgent),
+            is_single_text,
+        }
     }
 }
 
@@ -136,14 +141,5 @@ pub(crate) async fn replies(
         .select((messages::conversation_id, messages::created_at))
         .load(conn)
         .await?;
-    Ok(replies
-        .into_iter()
-        .map(|(chat, at)| Activity {
-            kind: ActivityKind::Reply,
-            chat: Some(chat),
-            at,
-            until: at,
-            is_urgent: false,
-        })
-        .collect())
+    Ok(replies.into_iter().map(|(chat, at)| Activity::new(ActivityKind::Reply, Some(chat), at)).collect())
 }

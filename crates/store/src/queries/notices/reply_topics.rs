@@ -76,7 +76,7 @@ pub(crate) async fn until(
         let chat = chats.max_by_key(|chat| chat.notified_at).map(|chat| chat.id);
         // No one owes a follow-up text for a call that they never took.
         let kind = if only_rang { ActivityKind::Other } else { ActivityKind::Call };
-        Activity { kind, chat, at, until: end.min(now), is_urgent: false }
+        Activity { until: end.min(now), ..Activity::new(kind, chat, at) }
     });
     Ok(topics.collect())
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::{Author, ConversationStatus};
-use deskbell_domain::staff_texts::{NotifiedChat, Reason};
+use deskbell_domain::staff_texts::{ClaimOffer, NotifiedChat, Reason};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 
@@ -99,19 +99,19 @@ pub(super) async fn dismiss(
 pub(super) async fn ask_urgency(
     conn: &mut Conn,
     known: &[NotifiedChat],
-    id: ConversationId,
+    offer: ClaimOffer,
     sender: RecipientId,
     now: Timestamp,
 ) -> QueryResult<StaffTextOutcome> {
-    let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
+    let Some(customer) = notified_chats::customer(conn, known, offer.chat, sender).await? else {
         return Ok(StaffTextOutcome::Declined(Reason::NoChat));
     };
 
     let message = conversation::topic_message(conn, &customer.conversation).await?;
-    let filtered = filtered_texts::filtered_chat(conn, id, now).await?;
+    let filtered = filtered_texts::filtered_chat(conn, offer.chat, now).await?;
     let was_filtered = |words: &str| filtered.as_ref().is_some_and(|chat| chat.quoted(words));
     let words = message.map(|message| message.body_with_file_labels()).filter(|words| !was_filtered(words));
-    Ok(StaffTextOutcome::UrgencyQuestion { customer, words })
+    Ok(StaffTextOutcome::UrgencyQuestion { customer, words, offer })
 }
 
 pub(super) async fn mark_not_urgent(

@@ -4,8 +4,8 @@ use std::slice::from_ref;
 use std::time::Duration;
 
 use deskbell_domain::staff_texts::{
-    Decision, Doubt, NameOffer, QuestionKind, Reason, ReplyAction, StaffTextState, ThreadState, is_same_text,
-    may_address, should_ignore, without_addressee,
+    Decision, Doubt, NameOffer, Question, QuestionKind, Reason, ReplyAction, StaffTextState, ThreadState,
+    is_same_text, may_address, should_ignore, without_addressee,
 };
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
@@ -118,6 +118,7 @@ async fn process(
         sender,
         outcome: StaffTextOutcome::Quiet,
         unsent: Vec::new(),
+        number_to_send: None,
         named_chat: None,
         is_rate_limit_reached: false,
         leaves_emergency_unclaimed: false,
@@ -165,22 +166,31 @@ async fn apply(
     let chats = &thread.chats;
     let sender = sms.recipient_id;
     let (dropped, held) = thread.held.split_at(if drops_held { thread.held.len() } else { 0 });
-    save_state(conn, sms, &state).await?;
+    save_state(conn, thread, sms, &state).await?;
     mark_settled(conn, dropped).await?;
-    reply.unsent = dropped.iter().map(StaffTextRow::label).collect();
+
+    let was_reported = thread.state.question().is_some_and(Question::is_reported);
+    if !was_reported {
+        reply.unsent = dropped.iter().map(StaffTextRow::label).collect();
+    }
+
     reply.outcome = match action {
         ReplyAction::Ignore => StaffTextOutcome::Quiet,
         ReplyAction::Claim(chat) => {
+            reply.unsent.extend(held.iter().map(StaffTextRow::label));
+            reply.number_to_send = state.question().map(Question::yes_number);
             claim_unless_closed(conn, chats, chat, sender, options.clock.now()).await?
         }
         ReplyAction::Dismiss(chat) => dismiss(conn, chats, chat, options.clock.now()).await?,
-        ReplyAction::AskUrgency(chat) => ask_urgency(conn, chats, chat, sender, options.clock.now()).await?,
+        ReplyAction::AskUrgency(offer) => {
+            ask_urgency(conn, chats, offer, sender, options.clock.now()).await?
+        }
         ReplyAction::MarkNotUrgent(chat) => {
             mark_not_urgent(conn, chats, chat, sender, options.clock.now()).await?
         }
         ReplyAction::Forward { chat, text, needs_receipt } => {
             reply.unsent.retain(|unsent| !is_same_text(unsent, text));
-            let needs_receipt = needs_receipt || !thread.held.is_empty();
+            let needs_receipt = needs_receipt || (!thread.held.is_empty() && !was_reported);
             forward(conn, chats, chat, sender, &[(text, &sms.files)], options, needs_receipt).await?
         }
         ReplyAction::Select(chat) => send_held(conn, thread, chat, None, &mut reply, options).await?,
@@ -202,6 +212,7 @@ async fn apply(
             let can_teach = text.is_some()
                 && !is_addressed
                 && question.name_offer.is_none()
+                && question.claim_offer.is_none()
                 && !matches!(question.doubt, Doubt::NoMatch(_))
                 && sms.chat_number.is_none();
             question.has_tip = can_teach && take_daily_tip(conn, sms, options.clock.now()).await?;
@@ -262,6 +273,7 @@ async fn describe_question(
     }
     Ok(SmsQuestion {
         name_offer,
+        claim_offer: state.question().and_then(|question| question.claim_offer),
         options,
         held,
         doubt,

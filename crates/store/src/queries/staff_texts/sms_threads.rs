@@ -2,11 +2,13 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::staff_texts::{
-    Activity, ActivityKind, Decision, NotifiedChat, SmsThread, StaffTextState, ThreadState, route, tick,
+    Activity, ActivityKind, ClosedQuestion, Decision, NotifiedChat, OurCall, SmsThread, StaffTextState,
+    ThreadState, route, tick,
 };
 use deskbell_domain::team::recipient::Recipient;
 use diesel::QueryResult;
 use diesel::prelude::*;
+use serde::{Deserialize, Serialize};
 
 use super::business::settings;
 use super::notices::recipient_activity::{self, LOOK_BACK};
@@ -18,14 +20,24 @@ use crate::run_query::RunQueryDsl;
 use crate::schema::{sms_threads, staff_texts};
 use crate::sql::SqlJson;
 
+/// The JSON in `sms_threads.state`.
+#[derive(Default, Serialize, Deserialize)]
+struct StoredThread {
+    #[serde(flatten)]
+    state: ThreadState,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    closed_question: Option<ClosedQuestion>,
+}
+
 pub(super) struct Thread {
     pub(super) chats: Vec<NotifiedChat>,
     /// Oldest first.
     pub(super) held: Vec<StaffTextRow>,
     pub(super) state: ThreadState,
+    closed_question: Option<ClosedQuestion>,
     history: Vec<Activity>,
     is_dedicated: bool,
-    is_being_called: bool,
+    our_call: Option<OurCall>,
     sender_name: String,
     teammates: Vec<String>,
     other_customers: Vec<String>,
@@ -50,20 +62,15 @@ impl Thread {
         let mut chats = notified_chats::for_recipient(conn, sender, number, &history, now).await?;
         history.extend(reply_topics::until(conn, sender.id, &chats, now).await?);
         let restored_at = last_restore::restored_at(conn, processed_at).await?;
-        history.extend(restored_at.filter(|at| now.since(*at) < LOOK_BACK).map(|at| Activity {
-            kind: ActivityKind::Restore,
-            chat: None,
-            at,
-            until: at,
-            is_urgent: false,
-        }));
+        let recent_restore = restored_at.filter(|at| now.since(*at) < LOOK_BACK);
+        history.extend(recent_restore.map(|at| Activity::new(ActivityKind::Restore, None, at)));
         if number.is_some() {
             // The number may have gone to another chat since the backup.
             chats.retain(|chat| Some(chat.notified_at) >= restored_at);
             let is_own = |activity: &Activity| chats.iter().any(|chat| activity.chat == Some(chat.id));
             history.retain(|activity| activity.kind == ActivityKind::Receipt || is_own(activity));
         }
-        let state = state(conn, sms, restored_at).await?;
+        let StoredThread { state, closed_question } = stored_thread(conn, sms, restored_at).await?;
         if number.is_none() {
             let question = state.question().filter(|question| !question.is_about_urgency());
             let offered = question.map_or(&[][..], |question| &question.options);
@@ -75,11 +82,12 @@ impl Thread {
         Ok(Self {
             held: held(conn).await?.into_iter().filter(|held| held.thread() == sms.thread()).collect(),
             state,
+            closed_question,
             sender_name: sender.name.clone(),
             teammates: teammates.map(|person| person.name).collect(),
             other_customers: other_chats::names(conn, &chats, now.minus(LOOK_BACK)).await?,
             is_dedicated: number.is_some(),
-            is_being_called: calls::is_being_called(conn, sender.id, now).await?,
+            our_call: calls::current_call(conn, sender.id, now).await?,
             chats,
             history,
             now,
@@ -91,11 +99,12 @@ impl Thread {
     pub(super) fn decide<'t>(&self, arrived: Option<(&'t str, bool)>) -> Decision<'t> {
         let thread = SmsThread {
             state: &self.state,
+            closed_question: self.closed_question,
             held: &self.held.iter().map(|sms| &*sms.body).collect::<Vec<_>>(),
             chats: &self.chats,
             history: &self.history,
             is_dedicated: self.is_dedicated,
-            is_being_called: self.is_being_called,
+            our_call: self.our_call,
             sender_name: &self.sender_name,
             teammates: &self.teammates,
             other_customers: &self.other_customers,
@@ -114,8 +123,8 @@ pub(crate) async fn overdue_staff_texts(conn: &mut Conn, now: Timestamp) -> Quer
     held.dedup_by(|one, other| one.thread() == other.thread());
     for sms in held {
         let restored_at = last_restore::restored_at(conn, now).await?;
-        if !matches!(state(conn, &sms, restored_at).await?, ThreadState::Asking(question) if !question.has_expired(now))
-        {
+        let state = stored_thread(conn, &sms, restored_at).await?.state;
+        if state.question().is_none_or(|question| question.has_expired(now)) {
             overdue.push(sms.sid);
         }
     }
@@ -134,25 +143,32 @@ async fn held(conn: &mut Conn) -> QueryResult<Vec<StaffTextRow>> {
 
 /// A state that only a later release understands counts as idle, so its held texts are asked about again.
 /// So does one from a backup, because the phone may show a later question.
-async fn state(
+async fn stored_thread(
     conn: &mut Conn,
     sms: &StaffTextRow,
     restored_at: Option<Timestamp>,
-) -> QueryResult<ThreadState> {
+) -> QueryResult<StoredThread> {
     let stored: Option<SqlJson> =
         sms_threads::table.find(sms.thread()).select(sms_threads::state).first(conn).await.optional()?;
-    let state: Option<ThreadState> = stored.and_then(|state| serde_json::from_value(state.0).ok());
-    Ok(state.filter(|state| state.changed_at() >= restored_at).unwrap_or_default())
+    let thread: Option<StoredThread> = stored.and_then(|json| serde_json::from_value(json.0).ok());
+
+    let is_current =
+        |thread: &StoredThread| thread.state.changed_at().is_none_or(|at| Some(at) >= restored_at);
+    Ok(thread.filter(is_current).unwrap_or_default())
 }
 
 pub(super) async fn save_state(
     conn: &mut Conn,
+    thread: &Thread,
     sms: &StaffTextRow,
-    state: &ThreadState,
+    next: &ThreadState,
 ) -> QueryResult<usize> {
+    let closed_question = thread.state.closed_by(next, thread.processed_at).or(thread.closed_question);
+    let stored = StoredThread { state: next.clone(), closed_question };
+
     let (recipient, number) = sms.thread();
     let state =
-        sms_threads::state.eq(SqlJson(serde_json::to_value(state).expect("the state serializes to JSON")));
+        sms_threads::state.eq(SqlJson(serde_json::to_value(stored).expect("the state serializes to JSON")));
     diesel::insert_into(sms_threads::table)
         .values((sms_threads::recipient_id.eq(recipient), sms_threads::chat_number.eq(number), state.clone()))
         .on_conflict((sms_threads::recipient_id, sms_threads::chat_number))

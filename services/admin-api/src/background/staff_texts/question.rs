@@ -1,7 +1,7 @@
 //! Words the question that asks a teammate who their text is for.
 
 use deskbell_domain::business::local_time::BusinessClock;
-use deskbell_domain::staff_texts::{Doubt, NameOffer, short_name};
+use deskbell_domain::staff_texts::{ClaimOffer, Doubt, NameOffer, short_name};
 use deskbell_domain::text::labels::{escape_quotes, quote};
 use deskbell_store::model::staff_text::{SmsQuestion, TextedCustomer};
 
@@ -11,11 +11,11 @@ const QUOTE_CHARS: usize = 30;
 /// Shared among all the quotes in a list, so that the options always fit.
 const ALL_QUOTES_CHARS: usize = 90;
 
-pub(super) fn format(
-    SmsQuestion { options, held, doubt, latest, is_dismissal, name_offer, .. }: &SmsQuestion,
-    clock: &BusinessClock,
-) -> String {
+pub(super) fn format(question: &SmsQuestion, clock: &BusinessClock) -> String {
+    let SmsQuestion { held, doubt, latest, is_dismissal, claim_offer, .. } = question;
     let has_typed_name = *doubt == Doubt::UncertainAnswer;
+    let yes = claim_offer.map_or(1, |offer| offer.yes_number);
+
     let note = match doubt {
         Doubt::NoMatch(name) => format!("no match for {}; ", quote(name.as_str(), QUOTE_CHARS)),
         Doubt::AnswerMayBeClaim => "urgent chat not claimed yet. First, ".to_owned(),
@@ -28,12 +28,8 @@ pub(super) fn format(
         numbered.chain([none.to_owned()]).collect::<Vec<_>>().join(", ")
     };
     let texts = quote_all(held);
-    let mut choices = choice_labels(options, clock);
-    if let (Some(offer), Some((_, customer))) = (name_offer, choices.first_mut()) {
-        *customer += &format!(" and save the name {}", offer.name);
-        choices.insert(1, (offer.as_typed, NameOffer::AS_TYPED.to_owned()));
-    }
-    match (&choices[..], latest) {
+
+    match (&choices(question, clock)[..], latest) {
         ([(1, only)], _) if *is_dismissal => {
             format!("{note}no reply needed for {only}? 1 yes, 0 keep it waiting")
         }
@@ -42,7 +38,9 @@ pub(super) fn format(
             format!("{note}claim the chat with {first}? 1 yes, {}", list(others))
         }
         (all, _) if held.is_empty() => format!("{note}claim the chat with which customer? {}", list(all)),
-        ([(1, first), others @ ..], _) => format!("{note}send {texts} to {first}? 1 yes, {}", list(others)),
+        ([(number, first), others @ ..], _) if *number == yes => {
+            format!("{note}send {texts} to {first}? {yes} yes, {}", list(others))
+        }
         (all @ [_, ..], _) if has_typed_name => format!("{note}who gets {texts}? {}", list(all)),
         ([], Some(latest)) => {
             format!(
@@ -54,13 +52,28 @@ pub(super) fn format(
     }
 }
 
-pub(super) fn format_urgency(customer: &TextedCustomer, words: Option<&str>) -> String {
+/// Each number and its label. The offers follow the first customer.
+fn choices(question: &SmsQuestion, clock: &BusinessClock) -> Vec<(usize, String)> {
+    let mut choices = choice_labels(&question.options, clock);
+
+    if let (Some(offer), Some((_, customer))) = (&question.name_offer, choices.first_mut()) {
+        *customer += &format!(" and save the name {}", offer.name);
+        choices.insert(1, (offer.as_typed, NameOffer::AS_TYPED.to_owned()));
+    }
+
+    if let Some(offer) = question.claim_offer {
+        choices.insert(choices.len().min(1), (offer.number, "only claim it".to_owned()));
+    }
+    choices
+}
+
+pub(super) fn format_urgency(customer: &TextedCustomer, words: Option<&str>, offer: ClaimOffer) -> String {
     let name = full_name(customer).unwrap_or_else(|| "the customer".to_owned());
     let subject = match words {
         Some(words) => format!("{name} wrote {}", quote(&escape_quotes(words), ALL_QUOTES_CHARS)),
         None => format!("the chat with {name}"),
     };
-    format!("{subject}. Not urgent? 2 yes, 1 claim it")
+    format!("{subject}. Not urgent? {} yes, {} claim it", offer.yes_number, offer.number)
 }
 
 /// Follows the question, so it's the first thing to be cut.

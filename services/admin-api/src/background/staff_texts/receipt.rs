@@ -65,8 +65,8 @@ fn format_outcome<'a>(
             let assignee = first.map(|first| assignee_note(first, reply, names)).unwrap_or_default();
             (first.or(question.latest.as_ref()), question::format(question, clock) + &assignee)
         }
-        StaffTextOutcome::UrgencyQuestion { customer, words } => {
-            (Some(customer), question::format_urgency(customer, words.as_deref()))
+        StaffTextOutcome::UrgencyQuestion { customer, words, offer } => {
+            (Some(customer), question::format_urgency(customer, words.as_deref(), *offer))
         }
         StaffTextOutcome::MarkedNotUrgent { customer, .. } => {
             (Some(customer), format!("the chat with {} is marked not urgent", full_label(customer)))
@@ -81,6 +81,10 @@ fn format_outcome<'a>(
     }
     if !reply.unsent.is_empty() {
         receipt += &list_unsent(reply);
+    }
+    if let Some(number) = reply.number_to_send {
+        let texts = if reply.unsent.len() > 1 { "them" } else { "it" };
+        receipt += &format!(". Text {number} to send {texts}");
     }
     if let StaffTextOutcome::Question(question) = &reply.outcome {
         receipt += &question::advice(question);

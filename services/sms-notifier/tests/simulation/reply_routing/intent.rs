@@ -1,4 +1,5 @@
-//! Every staff text reaches the person it was meant for, once, or its sender is told that it wasn't sent.
+//! Every staff text reaches the person it was meant for, once, or its sender is told that it wasn't sent. A digit
+//! that's meant for us reaches no customer, and silences only the emergency that it was meant for.
 //!
 //! The oracle knows only the [`Owner`]'s intent. The one thing he never does is change the subject without a
 //! sign: a plain text for someone new while a customer awaits his response, or right after another text. It
@@ -6,8 +7,9 @@
 
 use std::time::Duration;
 
+use deskbell_domain::Clock as _;
 use deskbell_domain::conversations::Author;
-use deskbell_domain::delivery::TWILIO;
+use deskbell_domain::delivery::{CALL, TWILIO};
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom as _;
 use rand::{RngExt as _, SeedableRng as _};
@@ -20,6 +22,7 @@ use super::{CUSTOMERS, EMERGENCY, MOBILES, SEEDS_PER_DATABASE, STAFF, seeds_for}
 
 const STEPS: usize = 24;
 const TYPING_S: u64 = 20;
+const RINGING_S: u64 = 30;
 /// How long a notification or call stays on his mind.
 const MEMORY_S: u64 = 600;
 /// How long he may add to a text: for as long as it can be held, and another minute.
@@ -49,6 +52,14 @@ enum Step {
     /// He answers the question and writes another text, which arrives first.
     AnswerOvertakenBy(Person),
     Claim,
+    /// He texts 0 about the alert that he's reading.
+    FalseAlarm,
+    /// The same, but this customer's alert goes out while he types.
+    FalseAlarmCrossedBy(usize),
+    /// His phone declines our call with a text that's meant for no one, and he then texts 1.
+    DeclineAndClaim,
+    /// Unsure that it went through, he sends his last digit again.
+    RepeatDigit,
 }
 
 struct Day<'a> {
@@ -65,6 +76,11 @@ struct Day<'a> {
     /// The tags that reached a chat.
     delivered: Vec<usize>,
     is_anyone_unanswered: bool,
+    called_at_s: Option<u64>,
+    /// His last text, if it was a choice other than 0 or 1, which are also commands.
+    last_digit: Option<String>,
+    /// How many false alarms he marked not urgent.
+    lowered: usize,
     log: Vec<String>,
 }
 
@@ -82,6 +98,9 @@ impl<'a> Day<'a> {
             composed_at_s: 0,
             delivered: Vec::new(),
             is_anyone_unanswered: false,
+            called_at_s: None,
+            last_digit: None,
+            lowered: 0,
             log: vec![name],
         }
     }
@@ -105,7 +124,7 @@ impl<'a> Day<'a> {
             (7..9, _, Some(last)) if may_continue && self.is_settled() && !last.is_reported => {
                 Plain(last.intended_for)
             }
-            (9..11, ..) if !self.is_anyone_unanswered && idle_s > 120 && self.is_settled() => Plain(anyone),
+            (9..11, ..) if !self.is_anyone_unanswered && idle_s > 60 && self.is_settled() => Plain(anyone),
             (11, ..) => ByName(anyone),
             (12, ..) => ByNumber(anyone),
             (13..15, ..) if self.owner.sees_urgent_alert() => Claim,
@@ -118,6 +137,25 @@ impl<'a> Day<'a> {
             (21..25, ..) => Wait(*[200, 400, 1_000, 1_000, 8_000, 260_000].choose(rng).unwrap()),
             (25..27, ..) => TextFirst(customer % MOBILES),
             _ => CustomerWrites(customer),
+        }
+    }
+
+    /// A night of overlapping emergencies, in which most of his texts are digits.
+    fn random_urgent_step(&self, rng: &mut StdRng) -> Step {
+        let customer = rng.random_range(0..CUSTOMERS.len());
+        let is_ringing = self.called_at_s.is_some_and(|at_s| self.now_s - at_s < RINGING_S);
+        // We can't know that he's reading an older alert while a newer one is in transit.
+        let is_reading_alert = self.owner.alerted_customer().is_some() && self.in_transit.is_empty();
+
+        match rng.random_range(0..12) {
+            0..6 if is_ringing => DeclineAndClaim,
+            0..3 if is_reading_alert => FalseAlarm,
+            3 if is_reading_alert => FalseAlarmCrossedBy(customer),
+            0..7 if self.owner.has_question() => Answer { from_habit: rng.random() },
+            0..4 if self.last_digit.is_some() && self.now_s - self.wrote_at_s < MEMORY_S => RepeatDigit,
+            0 | 7 => Emergency(customer),
+            8 => Wait(160),
+            _ => self.random_step(rng),
         }
     }
 
@@ -155,10 +193,23 @@ impl<'a> Day<'a> {
                 typed.insert(0, self.owner.write(who, ""));
             }
             Claim => typed.push("1".to_owned()),
+            FalseAlarm => typed.extend(self.owner.report_false_alarm()),
+            FalseAlarmCrossedBy(who) => {
+                typed.extend(self.owner.report_false_alarm());
+                self.system.write(who, EMERGENCY).await;
+                self.wait(1).await;
+            }
+            DeclineAndClaim => typed.extend([self.owner.write(None, ""), "1".to_owned()]),
+            RepeatDigit => typed.extend(self.last_digit.take()),
         }
+
         for text in typed {
             self.log.push(format!("    > {text}"));
+            let urgent_before = self.urgent_customers().await;
             self.system.text(STAFF[self.staff].1, &text).await;
+            self.check_urgency(&urgent_before).await;
+
+            self.last_digit = is_choice(&text).then(|| text.clone());
             self.wrote_at_s = self.now_s;
             if tags(&text).next().is_some() {
                 self.composed_at_s = self.now_s;
@@ -184,12 +235,39 @@ impl<'a> Day<'a> {
             for (_, message) in self.in_transit.extract_if(.., |(at_s, _)| *at_s <= next_s) {
                 self.log.push(format!("    {next_s}s {}: {}", message.channel, message.text));
                 self.system.confirm_delivery(&message).await;
+                if message.channel == CALL {
+                    self.called_at_s = Some(next_s);
+                }
                 self.owner.read(&message.text, next_s);
             }
         }
     }
 
-    /// The oracle.
+    async fn urgent_customers(&self) -> Vec<usize> {
+        let mut urgent = Vec::new();
+        for &(customer, id) in &self.system.chats {
+            let chat = self.system.store.conversation(id).await.unwrap().unwrap();
+            urgent.extend(chat.is_urgent(self.system.clock.now()).then_some(customer));
+        }
+        urgent
+    }
+
+    /// The oracle for emergencies.
+    async fn check_urgency(&mut self, urgent_before: &[usize]) {
+        let urgent = self.urgent_customers().await;
+
+        for customer in urgent_before.iter().filter(|customer| !urgent.contains(customer)) {
+            let name = CUSTOMERS[*customer].0;
+            assert!(
+                self.owner.false_alarms.contains(customer),
+                "{name} was silenced\n{}",
+                self.log.join("\n")
+            );
+            self.lowered += 1;
+        }
+    }
+
+    /// The oracle for texts.
     async fn check_chats(&mut self) {
         self.delivered = Vec::new();
         self.is_anyone_unanswered = false;
@@ -198,6 +276,9 @@ impl<'a> Day<'a> {
             let messages = self.system.messages(id).await;
             self.is_anyone_unanswered |= chat.unwrap().unwrap().needs_reply_since().is_some();
             let replies = messages.iter().filter(|message| message.author == Author::Agent);
+            let has_stray_digit = replies.clone().any(|reply| reply.body == "0" || is_choice(&reply.body));
+            assert!(!has_stray_digit, "{} got a digit\n{}", CUSTOMERS[customer].0, self.log.join("\n"));
+
             for tag in replies.flat_map(|reply| tags(&reply.body)) {
                 let text = &self.owner.texts[tag];
                 let is_right = text.intended_for == Some(customer) && !text.is_reported;
@@ -228,10 +309,16 @@ impl<'a> Day<'a> {
     }
 }
 
+fn is_choice(text: &str) -> bool {
+    matches!(text.parse::<u8>(), Ok(2..=9))
+}
+
+/// Returns how many texts were delivered, and how many false alarms were marked not urgent.
 #[tokio::main(flavor = "current_thread")]
-async fn run_shard(shard: u64) {
-    let seeds = seeds_for(shard);
+async fn run_seeds(seeds: &[u64], next_step: fn(&Day<'_>, &mut StdRng) -> Step) -> (usize, usize) {
     let mut delivered = 0;
+    let mut lowered = 0;
+
     for seeds in seeds.chunks(SEEDS_PER_DATABASE) {
         let mut system = System::new().await;
         for seed in seeds {
@@ -239,16 +326,34 @@ async fn run_shard(shard: u64) {
             let staff = rng.random_range(0..2);
             let has_rotation = rng.random_ratio(1, 4);
             let mut day = Day::start(&mut system, staff, has_rotation, format!("seed {seed}")).await;
+
             for _ in 0..STEPS {
-                day.step(day.random_step(&mut rng)).await;
+                day.step(next_step(&day, &mut rng)).await;
             }
+            lowered += day.lowered;
             delivered += day.finish().await.0;
         }
     }
+    (delivered, lowered)
+}
+
+fn run_shard(shard: u64) {
+    let seeds = seeds_for(shard);
+    let (delivered, _) = run_seeds(&seeds, |day, rng| day.random_step(rng));
     assert!(delivered >= seeds.len() / 2, "only {delivered} texts were delivered");
 }
 
 shards!(run_shard);
+
+mod urgent {
+    fn run_shard(shard: u64) {
+        let seeds = super::seeds_for(shard);
+        let (_, lowered) = super::run_seeds(&seeds, |day, rng| day.random_urgent_step(rng));
+        assert!(lowered >= seeds.len() / 4, "only {lowered} false alarms were marked not urgent");
+    }
+
+    shards!(run_shard);
+}
 
 async fn run_script(parts: &[&[Step]]) -> (usize, usize) {
     let mut system = System::new().await;

@@ -3,7 +3,7 @@
 use crate::staff_texts::name_matching::{self, is_part_of};
 use crate::staff_texts::parse_choice::{Shorthand, is_same_text};
 use crate::staff_texts::router::mentions::mentions_customer;
-use crate::staff_texts::{NameOffer, Question, SmsThread};
+use crate::staff_texts::{ClaimOffer, NameOffer, Question, SmsThread};
 
 #[derive(Clone, Copy)]
 pub(in crate::staff_texts::router) enum Answer<'t> {
@@ -13,7 +13,9 @@ pub(in crate::staff_texts::router) enum Answer<'t> {
     Name(&'t str),
     /// An address with no message and no match.
     UnknownName(&'t str),
-    /// Any digit, yes, or no after "Not urgent?"
+    /// Claims the emergency, and nothing more.
+    Claim(ClaimOffer),
+    /// Any other digit, yes, or no after "Not urgent?"
     Urgency(Shorthand<'t>),
 }
 
