@@ -79,7 +79,7 @@ impl Database {
                + (SELECT count(*) FROM ({QUESTION_EXPIRIES}) WHERE at <= {now}) \
              + (SELECT count(*) FROM recipients WHERE disabled_reason IS NOT NULL AND NOT unreachable_told) \
              + (SELECT count(*) FROM customer_texts WHERE coalesce(due_at, 0) <= {now}) \
-             + (SELECT count(*) FROM customer_reach WHERE has_new_text) \
+             + (SELECT count(*) FROM customer_reach WHERE has_new_text OR is_untold) \
              + (SELECT count(*) FROM chat_handling WHERE all_clear_due_at IS NOT NULL) \
              + (SELECT count(*) FROM {UNREAD_CHATS} AND look_at <= {now}) \
              + (SELECT count(*) FROM deliveries WHERE kind = 'customer_answer' AND state = 'suppressed' \

@@ -16,6 +16,7 @@ mod reach_forecast;
 mod send_checks;
 mod timing;
 mod undelivered_notice;
+mod wrong_number;
 
 pub use channel_choice::Destination;
 pub use consent::TextConsent;
@@ -29,6 +30,7 @@ pub use timing::{
     CustomerPresence, GRACE_MAX, REPLY_WINDOW, SEND_DEADLINE, TEXT_VALIDITY, UnseenReplies, asleep_until,
 };
 pub use undelivered_notice::{UndeliveredReply, explain_undelivered};
+pub use wrong_number::says_wrong_number;
 
 #[cfg(test)]
 mod tests;

@@ -16,7 +16,7 @@ use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::notices::templates::{ComposeInput, EmailText, PushText, SmsText};
-use deskbell_domain::offline_replies::{is_opt_out_request, message_from_sms};
+use deskbell_domain::offline_replies::{is_opt_out_request, message_from_sms, says_wrong_number};
 use deskbell_domain::phone::Country;
 use deskbell_domain::staff_texts;
 use deskbell_domain::urgency::detect::detect_urgency;
@@ -39,6 +39,7 @@ fn read(input: &[u8]) {
     black_box(staff_texts::own_words(&text, &SETTINGS.business_name));
     black_box(staff_texts::should_ignore(&text, &SETTINGS.business_name));
     black_box(is_opt_out_request(&text));
+    black_box(says_wrong_number(&text));
     black_box(message_from_sms("+14155550134", &text, &Attachments::default(), false));
     black_box(missed_call_message(&add_speech(&add_speech("", 0, &start, true), 0, &text, true)));
     black_box(linkify::linkify(&text, Country::US));

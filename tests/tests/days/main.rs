@@ -65,6 +65,11 @@ async fn customers_who_change_their_minds_or_keep_asking_are_heard() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn stranger_who_says_wrong_number_leaves_the_chat() {
+    assert_script(include_str!("wrong_numbers.txt"), Setup::standard()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn robocalls_wake_no_one_and_do_not_silence_a_gas_leak() {
     assert_script(include_str!("robocalls.txt"), Setup::standard()).await;
 }

@@ -10,6 +10,8 @@ use crate::team::bearer_token::TokenHash;
 pub const MISSED_CALL_PREFIX: &str = "(Missed call)";
 pub const FORM_PREFIX: &str = "(Form)";
 pub const OPTED_OUT_PREFIX: &str = "(Opted out of texts)";
+/// Marks the text in which a stranger said "Wrong number".
+pub const NUMBER_REMOVED_PREFIX: &str = "(Number removed from this chat)";
 /// The only message in a chat that was created to hold an answered call.
 pub const ANSWERED_CALL: &str = "(Answered call)";
 /// The message of a caller who pressed the emergency key and said nothing.

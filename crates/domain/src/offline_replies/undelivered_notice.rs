@@ -41,7 +41,7 @@ pub struct UndeliveredReply<'a> {
 
 impl UndeliveredReply<'_> {
     /// Returns the notice's facts, recipients, and send times. It goes to the recipient who replied by phone,
-    /// or else to everyone subscribed to customer replies, provided they can call or email the customer.
+    /// or else to everyone subscribed to customer replies, provided they can do something about it.
     pub fn notices<'a>(
         &self,
         texting: &OfflineReplyPolicy<'a>,
@@ -101,7 +101,11 @@ impl UndeliveredReply<'_> {
     fn remedy(&self, texting: &OfflineReplyPolicy<'_>) -> Option<String> {
         let country = texting.country();
         let Some(number) = self.phone.and_then(|typed| extract_number(typed, country)) else {
-            return self.has_email.then(|| "Email them.".to_owned());
+            return match self.reason {
+                _ if self.has_email => Some("Email them.".to_owned()),
+                Some(DeliveryReason::WrongNumber) => Some("Add the right one and reply again.".to_owned()),
+                _ => None,
+            };
         };
         let formatted =
             PhoneNumber::from_e164_stored(&number).map_or(number, |number| number.format_for(country));

@@ -24,6 +24,13 @@ methods! {
     /// Records that a text was added to a chat.
     pub change settle_text(text: &InboundText, message: &Message, now: Timestamp) -> () => customer_texts;
 
+    /// Whether a "Wrong number" in this text would be about its sender's phone, which the chat texted first.
+    pub read may_be_stranger(id: ConversationId, text: &InboundText) -> bool => wrong_numbers;
+    /// Like `settle_text`, but opts the sender out and removes their number from the chat.
+    pub change settle_wrong_number(id: ConversationId, text: &InboundText, now: Timestamp) -> () => wrong_numbers;
+    /// Whether the number's owner has said that a chat wasn't theirs.
+    pub read is_wrong_number(phone: &str) -> bool => wrong_numbers;
+
     /// `phone` is the chat's number in E.164 form. Returns false if it has changed.
     pub change record_staff_consent(chat: &Conversation, phone: &str, entry: &AuditEntry) -> bool => consent;
 

@@ -1,5 +1,7 @@
 use deskbell_domain::auto_replies::AutoReplyKind;
-use deskbell_domain::conversations::channel::{MessageChannel, OPTED_OUT_PREFIX, is_wordless_call};
+use deskbell_domain::conversations::channel::{
+    MessageChannel, NUMBER_REMOVED_PREFIX, OPTED_OUT_PREFIX, is_wordless_call,
+};
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, is_closing_remark, needs_no_reply};
 use deskbell_domain::conversations::opening::without_markers;
@@ -59,7 +61,9 @@ impl Message {
         let body = &*self.body;
         // The first message, an urgent one, and a file always start a wait.
         let may_be_courtesy = self.seq > 1 && self.files.is_empty() && !self.is_urgent();
-        if self.urgency == Some(MessageUrgency::Withdrawn) {
+        let is_from_stranger = self.channel().is_phone() && body.starts_with(NUMBER_REMOVED_PREFIX);
+
+        if self.urgency == Some(MessageUrgency::Withdrawn) || (is_from_stranger && !self.is_urgent()) {
             None
         } else if self.urgency == Some(MessageUrgency::CanWait) {
             Some(Intent::Acknowledgment)

@@ -13,3 +13,4 @@ pub(crate) mod send_checks;
 pub(crate) mod suppressions;
 pub(crate) mod undelivered;
 pub(crate) mod unseen_replies;
+pub(crate) mod wrong_numbers;

@@ -6,12 +6,12 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
-use deskbell_domain::conversations::channel::{WORDLESS_EMERGENCY, is_wordless_call};
+use deskbell_domain::conversations::channel::{NUMBER_REMOVED_PREFIX, WORDLESS_EMERGENCY, is_wordless_call};
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::no_reply_needed::needs_no_reply;
 use deskbell_domain::conversations::recovery::{Staleness, with_delay_note};
 use deskbell_domain::incoming_calls::EmergencyKey;
-use deskbell_domain::offline_replies::TextConsent;
+use deskbell_domain::offline_replies::{TextConsent, says_wrong_number};
 use deskbell_domain::staff_texts::{is_approving_reaction, is_automatic, should_ignore};
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::urgency::detect::{PhoneMessage, Urgency};
@@ -73,6 +73,10 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
         }
         return Ok(());
     }
+    if handle_wrong_number(state, text, found).await? {
+        return Ok(());
+    }
+
     let is_blocked = run_query(state.store.is_number_blocked(&text.phone)).await?;
     let now = state.clock.now();
     let restored_at = run_query(state.store.restored_at(now)).await?;
@@ -89,11 +93,42 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
     Ok(())
 }
 
+/// Treats a stranger's "Wrong number" like **This isn't my chat**. Returns false for any other text.
+async fn handle_wrong_number(
+    state: &AppState,
+    text: &InboundText,
+    chat: Option<TextedChat>,
+) -> Result<bool, Problem> {
+    let is_only_words = !text.is_call() && text.files.is_empty();
+    if !is_only_words || !says_wrong_number(&text.body) || urgency(state, text, chat).is_some() {
+        return Ok(false);
+    }
+
+    match chat {
+        Some(chat) if run_query(state.store.may_be_stranger(chat.id, text)).await? => {
+            // The team is told that their reply wasn't delivered, so the text itself notifies no one.
+            let is_muted = true;
+            let body = MessageBody::parse(&format!("{NUMBER_REMOVED_PREFIX} {}", text.body))
+                .map_err(Problem::internal)?;
+            add_to_chat(state, text, chat, is_muted, body).await?;
+
+            run_query(state.store.settle_wrong_number(chat.id, text, state.clock.now())).await?;
+            hint::publish_activity(&state.bus, chat.id, ConversationActivity::Changed);
+        }
+        // Saying it again doesn't start a chat.
+        None if run_query(state.store.is_wrong_number(&text.phone)).await? => {
+            run_query(state.store.discard_text(text)).await?;
+        }
+        _ => return Ok(false),
+    }
+    Ok(true)
+}
+
 async fn add_to_chat(
     state: &AppState,
     text: &InboundText,
     chat: TextedChat,
-    is_blocked: bool,
+    is_muted: bool,
     body: MessageBody,
 ) -> Result<StoredMessage, Problem> {
     let settings = state.settings.current();
@@ -111,8 +146,8 @@ async fn add_to_chat(
         urgency: urgency(state, text, Some(chat)),
         callback: callback(text, was_textable),
         privacy: Some(chat.privacy),
-        is_reaction: !is_blocked && is_approving_reaction(&text.body, &settings),
-        is_silent: is_blocked
+        is_reaction: !is_muted && is_approving_reaction(&text.body, &settings),
+        is_silent: is_muted
             || (text.files.is_empty()
                 && !text.is_call()
                 && is_automatic(&text.body, &settings, since_last_text)),

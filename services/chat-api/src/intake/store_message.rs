@@ -91,7 +91,7 @@ pub(crate) struct IncomingMessage {
     /// Set for a missed call.
     pub(crate) callback: Option<Callback>,
     pub(crate) privacy: Option<TextPrivacy>,
-    /// The text is never urgent and starts no wait: a phone generated it, or its sender is blocked.
+    /// The text is never urgent and starts no wait: a phone generated it, or its sender is blocked or a stranger.
     pub(crate) is_silent: bool,
     /// A Like or similar, which counts as an "OK".
     pub(crate) is_reaction: bool,

@@ -1,7 +1,7 @@
 //! Updates a customer's name, phone number, and email address during a chat.
 
-use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::message_input::normalize_email;
+use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::offline_replies::consent_rules::ConsentEvent;
 use deskbell_domain::phone::extract_number;
@@ -37,13 +37,15 @@ pub(crate) async fn update_contact_as_visitor(
         };
         let corrections =
             row.corrections + i32::from(replaces_email(&chat, change) || replaces_phone(&chat, change));
+        // Replies must keep going to the person who texted, who may not be the one using the widget.
         if corrections > CORRECTIONS_MAX
-            || (replaces_phone(&chat, change) && has_texted(conn, id, Calls::Included).await?)
+            || (replaces_phone(&chat, change)
+                && first_texted_at(conn, &row, Calls::Included).await?.is_some())
         {
             return Ok(ContactChangeOutcome::LimitReached);
         }
         if let (Some(Some(phone)), Some(choice)) = (&change.phone, author.consent) {
-            let has_texted = has_texted(conn, id, Calls::Excluded).await?;
+            let has_texted = first_texted_at(conn, &row, Calls::Excluded).await?.is_some();
             let event = ConsentEvent::NumberEntered { choice, has_texted };
             consent::apply(conn, &row, event, phone, author.now).await?;
         }
@@ -73,18 +75,25 @@ pub(crate) async fn update_contact_as_staff(
 }
 
 #[derive(PartialEq)]
-enum Calls {
+pub(super) enum Calls {
     Included,
     Excluded,
 }
 
-/// Replies must keep going to the person who texted, who may not be the one using the widget.
-async fn has_texted(conn: &mut Conn, id: ConversationId, calls: Calls) -> QueryResult<bool> {
+/// When the chat's current number first texted it.
+pub(super) async fn first_texted_at(
+    conn: &mut Conn,
+    row: &OfflineReplyRow,
+    calls: Calls,
+) -> QueryResult<Option<Timestamp>> {
     let is_text = not(sql::<Bool>(&reports::is_call_sql()));
-    let texts = messages::table
-        .filter(messages::conversation_id.eq(id).and(is_by_phone()))
-        .filter(is_text.or::<_, Bool>(calls == Calls::Included));
-    diesel::select(diesel::dsl::exists(texts)).get_result(conn).await
+    messages::table
+        .filter(messages::conversation_id.eq(row.conversation_id).and(messages::seq.gt(row.phone_since_seq)))
+        .filter(messages::author.eq(Author::Visitor).and(is_by_phone()))
+        .filter(is_text.or::<_, Bool>(calls == Calls::Included))
+        .select(diesel::dsl::min(messages::created_at))
+        .first(conn)
+        .await
 }
 
 /// Reformatting the same number doesn't count as replacing it.
@@ -170,21 +179,30 @@ pub(crate) async fn decline_customer_link(
         };
         suppressions::set(conn, &phone, Some(opt_out), now, now).await?;
         if opt_out == OptOutReason::WrongPerson {
-            let (removal, reason) = if row.email == Some(phone) {
-                (
-                    ContactChange { email: Some(None), ..ContactChange::default() },
-                    DeliveryReason::WrongAddress,
-                )
-            } else {
-                (ContactChange { phone: Some(None), ..ContactChange::default() }, DeliveryReason::WrongNumber)
-            };
-            apply_change(conn, &chat, &row, &removal, None, now).await?;
-            // The wrong person may have read the reply, so mark it unseen.
-            let unseen = conversations::seen_by_visitor.eq(chat.seen_by_visitor.min(row.planned_seq - 1));
-            diesel::update(conversations::table.find(chat.id)).set(unseen).execute(conn).await?;
-            undelivered::mark(conn, &chat, row.planned_seq, reason, now).await?;
+            remove_wrong_address(conn, &chat, &row, &phone, now).await?;
         }
         Ok(Some(chat.id))
     })
     .await
+}
+
+/// Removes a number or email address whose owner says that the chat isn't theirs. The chat must be locked.
+pub(super) async fn remove_wrong_address(
+    conn: &mut Conn,
+    chat: &Conversation,
+    row: &OfflineReplyRow,
+    address: &str,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let (removal, reason) = if row.email.as_deref() == Some(address) {
+        (ContactChange { email: Some(None), ..ContactChange::default() }, DeliveryReason::WrongAddress)
+    } else {
+        (ContactChange { phone: Some(None), ..ContactChange::default() }, DeliveryReason::WrongNumber)
+    };
+    apply_change(conn, chat, row, &removal, None, now).await?;
+
+    // The wrong person may have read the reply, so mark it unseen.
+    let unseen = conversations::seen_by_visitor.eq(chat.seen_by_visitor.min(row.planned_seq - 1));
+    diesel::update(conversations::table.find(chat.id)).set(unseen).execute(conn).await?;
+    undelivered::mark(conn, chat, row.planned_seq, reason, now).await
 }

@@ -138,7 +138,8 @@ impl PendingReplies {
     ) -> QueryResult<Option<Self>> {
         let VisitorLocation { presence, last_seq: asked_seq, wrote_at: customer_wrote_at } =
             visitor_location(conn, chat.id, now).await?;
-        let is_reply_to_text = presence == CustomerPresence::Texting;
+        let is_from_former_number = (1..=row.phone_since_seq).contains(&asked_seq);
+        let is_reply_to_text = presence == CustomerPresence::Texting && !is_from_former_number;
         let seen = if is_reply_to_text { chat.seen_by_visitor.min(asked_seq) } else { chat.seen_by_visitor };
         let replies = replies_after(conn, chat.id, row.planned_seq.max(seen)).await?;
         let ([first, ..], [.., last], false) = (&replies[..], &replies[..], chat.is_blocked) else {

@@ -1,0 +1,73 @@
+//! Takes a stranger out of a chat when they text "Wrong number".
+
+use deskbell_domain::conversations::Author;
+use deskbell_domain::{ConversationId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+
+use super::contacts::{self, Calls};
+use super::{Conn, customer_texts, reachability, suppressions};
+use crate::model::conversation::Message;
+use crate::model::offline_reply::{InboundText, OptOutReason};
+use crate::run_query::RunQueryDsl;
+use crate::schema::{messages, opt_outs, visitor_keys};
+
+pub(crate) async fn may_be_stranger(
+    conn: &mut Conn,
+    id: ConversationId,
+    text: &InboundText,
+) -> QueryResult<bool> {
+    let row = reachability::rows(conn, vec![id]).await?.pop();
+    let Some(row) = row.filter(|row| row.delivery_id.is_some()) else { return Ok(false) };
+
+    // Each text has a link, which is created when it's sent.
+    let links = visitor_keys::table
+        .filter(visitor_keys::conversation_id.eq(id).and(visitor_keys::phone.eq(&text.phone)));
+    let ours: Option<Timestamp> =
+        links.select(diesel::dsl::min(visitor_keys::created_at)).first(conn).await?;
+    let theirs = contacts::first_texted_at(conn, &row, Calls::Excluded).await?;
+    let was_texted_first = ours.is_some_and(|ours| theirs.is_none_or(|theirs| ours < theirs));
+
+    Ok(was_texted_first && !follows_own_number(conn, id, text).await?)
+}
+
+/// After "It's 12 Oak St", "Sorry, wrong number" corrects the address.
+async fn follows_own_number(conn: &mut Conn, id: ConversationId, text: &InboundText) -> QueryResult<bool> {
+    let previous: Option<Message> = messages::table
+        .filter(messages::conversation_id.eq(id).and(messages::client_message_id.ne(text.id)))
+        .filter(messages::auto.is_null())
+        .order(messages::seq.desc())
+        .select(Message::as_select())
+        .first(conn)
+        .await
+        .optional()?;
+
+    let own_text =
+        previous.filter(|message| message.author == Author::Visitor && message.channel().is_phone());
+    Ok(own_text.is_some_and(|message| message.body.contains(char::is_numeric)))
+}
+
+pub(crate) async fn settle_wrong_number(
+    conn: &mut Conn,
+    id: ConversationId,
+    text: &InboundText,
+    now: Timestamp,
+) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        let locked = reachability::lock(conn, id).await?;
+        suppressions::set(conn, &text.phone, Some(OptOutReason::WrongPerson), text.received_at, now).await?;
+
+        // The number may have just been corrected.
+        if let Some((chat, row)) = locked.filter(|(_, row)| row.phone.as_ref() == Some(&text.phone)) {
+            contacts::remove_wrong_address(conn, &chat, &row, &text.phone, now).await?;
+        }
+        customer_texts::discard_text(conn, text).await
+    })
+    .await
+}
+
+pub(crate) async fn is_wrong_number(conn: &mut Conn, phone: &str) -> QueryResult<bool> {
+    let reported =
+        opt_outs::table.find(phone).filter(opt_outs::reason.eq(OptOutReason::WrongPerson.as_str()));
+    diesel::select(diesel::dsl::exists(reported)).get_result(conn).await
+}
