@@ -1,7 +1,7 @@
 //! Replies reach a customer who has left the website, and no one else.
 
 use deskbell_e2e::{
-    Admin, ChatLink, Deployment, FirstMessage, OWNER, SOON, Service, Setup, e2e_tests, eventually,
+    Admin, ChatLink, Deployment, FirstMessage, OWNER, SOON, Service, Setup, client, e2e_tests, eventually,
 };
 use deskbell_twilio_sim::{FaultKind, FaultSpec, NewInbound};
 use reqwest::Method;
@@ -18,6 +18,8 @@ e2e_tests! {
     text_contains_reply_and_link_opens_chat,
     entering_number_does_not_expose_its_texts,
     staff_opt_out_lasts_until_start,
+    number_that_staff_save_needs_its_own_consent,
+    stranger_who_texts_wrong_number_loses_the_chat,
     blocked_numbers_accept_common_formats,
     contact_form_sends_no_text_and_untextable_numbers_show_reason,
     widget_does_not_offer_texts_when_sms_is_disabled with with_sms_disabled(),
@@ -76,6 +78,58 @@ async fn staff_opt_out_lasts_until_start(deskbell: &mut Deployment) {
     admin.reply_now(chat.id, "At ten").await;
     wait_for_reply_state(&admin, chat.id, "not_reached").await;
     assert!(deskbell.texts_to(BORIS).is_empty());
+}
+
+async fn number_that_staff_save_needs_its_own_consent(deskbell: &mut Deployment) {
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    admin.change_settings(|settings| settings["types"] = json!(["new_chat"])).await;
+    let chat = deskbell.website.start_chat(FirstMessage::new("Call 415-555-0101. No texts please")).await;
+    let path = format!("/api/v1/conversations/{}", chat.id);
+    let is_textable_as = async |phone: &str| {
+        let saved =
+            admin.send(Method::PUT, &format!("{path}/contact"), Some(&json!({ "phone": phone }))).await;
+        saved.json()["reach"]["can_text"] == true
+    };
+
+    assert!(!is_textable_as(BORIS).await);
+    admin.reply_now(chat.id, "At ten").await;
+    wait_for_reply_state(&admin, chat.id, "not_reached").await;
+    assert!(deskbell.texts_to(BORIS).is_empty());
+
+    admin.post(&format!("{path}/consent"), &json!({})).await;
+    assert!(is_textable_as("(415) 555-0101").await, "it's the same number");
+    assert!(!is_textable_as("415 555 0102").await, "the consent was for another number");
+
+    deskbell.twilio.receive(sms("+14155550103", "My tap drips")).await.expect("simulator accepts the text");
+    deskbell.first_text("+14155550103").await;
+    assert!(is_textable_as("415 555 0103").await, "it texted first");
+
+    let token = admin.post("/api/v1/tokens", &json!({ "name": "CRM", "role": "agent", "days": 30 })).await;
+    let request = client()
+        .put(format!("{}{path}/contact", deskbell.url(Service::AdminApi)))
+        .bearer_auth(token["token"].as_str().expect("response has a token"))
+        .json(&json!({ "phone": "415 555 0104" }));
+    assert_eq!(request.send().await.expect("admin-api responds").status(), 200);
+    assert_eq!(admin.get(&path).await["reach"]["can_text"], true);
+}
+
+async fn stranger_who_texts_wrong_number_loses_the_chat(deskbell: &mut Deployment) {
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    admin.change_settings(|settings| settings["types"] = json!(["new_chat"])).await;
+    let chat = deskbell.website.start_chat(FirstMessage::new("The gate code is 4471")).await;
+    chat.set_phone(BORIS).await;
+    admin.reply_now(chat.id, "At ten").await;
+    let text = deskbell.first_text(BORIS).await.body;
+
+    deskbell.twilio.receive(sms(BORIS, "Wrong number")).await.expect("simulator accepts the text");
+    wait_for_reply_state(&admin, chat.id, "not_reached").await;
+    assert!(deskbell.website.open_link(link_token(&text)).await.is_err());
+
+    // The stranger's text is no consent for the corrected number, and doesn't hide later replies.
+    let corrected = chat.set_contact(&json!({ "phone": "415 555 0102", "sms_consent": false })).await;
+    assert_eq!(corrected["sms_declined"], true);
+    admin.reply_now(chat.id, "Still at ten").await;
+    assert!(chat.read().await.iter().any(|(_, body)| body == "Still at ten"));
 }
 
 async fn text_contains_reply_and_link_opens_chat(deskbell: &mut Deployment) {

@@ -93,3 +93,27 @@ test("replying to a lead warns that their newer form didn't agree to texts", asy
   await page.getByRole("link", { name: "Open that chat" }).click();
   await expect(page.getByRole("log")).toContainText("Call me instead");
 });
+
+test("saving a customer's number asks whether they agreed to texts", async ({
+  page,
+  freshHarness: harness,
+}) => {
+  await logIn(page, harness);
+  await turnOnTexts(page, harness);
+  const { admin } = harness.config;
+  const created = await page.request.post(`${admin}/api/v1/contact-forms`, { headers: { Origin: admin } });
+  const form = { email: "ada@example.com", message: "Call me at 646-555-0121 about the drain" };
+  await page.request.post((await created.json()).url, { form });
+
+  await page.goto(`${admin}/inbox`);
+  await page.getByText("(Form) Call me").click();
+  await page.getByRole("button", { name: /as their number/ }).click();
+  const dialog = page.getByRole("dialog");
+  await expect(dialog.getByLabel("Phone number")).toHaveValue("646-555-0121");
+  await expect(dialog.getByRole("checkbox")).not.toBeChecked();
+  await expectMobileFriendly(page);
+
+  await dialog.getByRole("checkbox").check();
+  await dialog.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByText("recorded that the customer agreed to texts")).toBeVisible();
+});

@@ -20,6 +20,8 @@ pub enum TextConsent {
     CallDeclined,
     /// Told a teammate, who recorded it.
     Staff,
+    /// A teammate saved the number without recording consent.
+    NotAsked,
     /// Checked the box in a contact form.
     Form,
 }
@@ -32,11 +34,13 @@ crate::stable_names!(TextConsent {
     CallKey = "call-1",
     CallDeclined = "call-declined",
     Staff = "staff-1",
+    NotAsked = "not-asked",
     Form = "form-1",
 });
 
 impl TextConsent {
-    pub const DECLINED: [Self; 2] = [Self::CheckboxDeclined, Self::CallDeclined];
+    /// The records that forbid texts.
+    pub const DECLINED: [Self; 3] = [Self::CheckboxDeclined, Self::CallDeclined, Self::NotAsked];
     pub const BY_CALL: [Self; 2] = [Self::CallKey, Self::CallDeclined];
 
     pub const fn from_checkbox(is_checked: bool) -> Self {
@@ -44,7 +48,7 @@ impl TextConsent {
     }
 
     pub const fn is_declined(self) -> bool {
-        matches!(self, Self::CheckboxDeclined | Self::CallDeclined)
+        matches!(self, Self::CheckboxDeclined | Self::CallDeclined | Self::NotAsked)
     }
 }
 

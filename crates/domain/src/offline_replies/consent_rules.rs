@@ -28,6 +28,10 @@ pub enum ConsentEvent {
     },
     /// A teammate says that the customer agreed.
     ToldStaff,
+    /// A teammate saved a number other than the one that the record is about.
+    SavedByStaff {
+        needs_consent: bool,
+    },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,8 +48,9 @@ pub enum ConsentChange {
 impl ConsentRecord<'_> {
     pub fn apply(self, event: ConsentEvent, phone: &str, at: Timestamp) -> ConsentChange {
         use ConsentChange::{ClearUpTo, Keep, Record};
-        use ConsentEvent::{Called, ChatStarted, NumberEntered, Texted, ToldStaff};
+        use ConsentEvent::{Called, ChatStarted, NumberEntered, SavedByStaff, Texted, ToldStaff};
 
+        let is_unasked = self.choice == Some(TextConsent::NotAsked);
         match event {
             // A retried first message mustn't undo a later choice.
             ChatStarted(_) if self.choice.is_some() || self.is_confirmed => Keep,
@@ -59,7 +64,12 @@ impl ConsentRecord<'_> {
             ToldStaff => Record { choice: TextConsent::Staff, at },
             Called { agreed_at: Some(at), .. } => Record { choice: TextConsent::CallKey, at },
             Called { is_first_message: true, .. } => Record { choice: TextConsent::CallDeclined, at },
-            Called { .. } | Texted => Keep,
+            // A customer's refusal covers the whole chat, but their consent covers only one number.
+            SavedByStaff { needs_consent: true } if is_unasked || !self.is_declined() => {
+                Record { choice: TextConsent::NotAsked, at }
+            }
+            SavedByStaff { needs_consent: false } if is_unasked => ClearUpTo(at),
+            Called { .. } | Texted | SavedByStaff { .. } => Keep,
         }
     }
 

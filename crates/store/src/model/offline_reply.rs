@@ -155,6 +155,8 @@ pub struct ContactChange {
     pub email: Option<Option<String>>,
     /// For numbers without a country code.
     pub country: Country,
+    /// Whether a new number from staff can't be texted until its consent is recorded.
+    pub needs_consent: bool,
 }
 
 /// A customer changing their own details.

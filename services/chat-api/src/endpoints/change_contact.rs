@@ -75,6 +75,7 @@ pub(crate) async fn handle(
         phone: body.phone.as_deref().and_then(ContactPhone::new).map(|phone| Some(phone.into_string())),
         email: body.email.as_deref().and_then(ContactEmail::new).map(|email| Some(email.into_string())),
         country: texting.country(),
+        ..ContactChange::default()
     };
     // Only a number that the customer entered can have their consent.
     let consent = if is_phone_typed {

@@ -69,6 +69,17 @@ pub(crate) async fn update_contact_as_staff(
     in_transaction!(conn, async |conn| {
         let Some((chat, row)) = reachability::lock(conn, id).await? else { return Ok(None) };
         audit::write_audit(conn, entry).await?;
+
+        let number = |typed: Option<&str>| extract_number(typed?, change.country);
+        let known = [chat.phone.as_deref(), row.consent_record().phone].map(number);
+        if let Some(Some(typed)) = &change.phone
+            && let Some(saved) = number(Some(typed))
+            && !known.iter().flatten().any(|known| *known == saved)
+        {
+            let event = ConsentEvent::SavedByStaff { needs_consent: change.needs_consent };
+            consent::apply(conn, &row, event, &saved, entry.at).await?;
+        }
+
         apply_change(conn, &chat, &row, change, None, entry.at).await.map(Some)
     })
     .await

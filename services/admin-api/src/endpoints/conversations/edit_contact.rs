@@ -1,6 +1,8 @@
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::message_input::{ContactEmail, ContactPhone, CustomerName};
+use deskbell_domain::phone::extract_number;
+use deskbell_domain::settings::CustomerTexts;
 use deskbell_http::{JsonBody, Problem};
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
@@ -33,6 +35,9 @@ pub(crate) struct EditContact {
 ///
 /// If you change the customer's phone number, future replies go to the new number and links sent to the old
 /// number stop working. Earlier replies aren't resent.
+///
+/// A number saved with an API token can be texted unless the customer declined. Where the consent checkbox is
+/// required, one saved by a logged-in user also needs recorded consent, unless it has texted you.
 #[utoipa::path(put, path = "/api/v1/conversations/{id}/contact", operation_id = "edit_contact", tag = "conversations",
     params(("id" = Uuid, Path)),
     request_body = EditContact,
@@ -45,6 +50,7 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<EditContact>,
 ) -> Result<Json<ConversationView>, Problem> {
     let change = ContactChange {
+        needs_consent: !user.is_api_token() && needs_consent(&state, body.phone.as_deref()).await?,
         name: body.name.map(|input| CustomerName::new(&input).map(CustomerName::into_string)),
         phone: body.phone.map(|input| ContactPhone::new(&input).map(ContactPhone::into_string)),
         email: body.email.map(|input| ContactEmail::new(&input).map(ContactEmail::into_string)),
@@ -61,4 +67,17 @@ pub(crate) async fn handle(
     let conversation = changed.ok_or_else(no_such_conversation)?;
     hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
     load_view(&state, conversation).await.map(Json)
+}
+
+/// Applies even while texts are off, because turning them on mustn't count as consent.
+async fn needs_consent(state: &AppState, typed: Option<&str>) -> Result<bool, Problem> {
+    let settings = state.store.settings().await?.settings;
+    let country = settings.country.unwrap_or(state.site.default_country);
+    if !settings.require_text_consent || !CustomerTexts::requires_terms_in(country) {
+        return Ok(false);
+    }
+
+    // A number that New text may use without asking has texted us, or its consent is recorded.
+    let Some(number) = typed.and_then(|typed| extract_number(typed, country)) else { return Ok(true) };
+    Ok(state.store.preview_new_text(&number, country, state.now()).await?.needs_consent)
 }

@@ -107,6 +107,7 @@ function Chat({ conversation }: { conversation: Conversation }) {
           kind={kind}
           onKind={focusComposer}
           onConsent={() => openDialog("consent")}
+          onSaveNumber={() => openDialog("saveNumber")}
         />
       </section>
       {isWide && (

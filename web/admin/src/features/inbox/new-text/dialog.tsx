@@ -10,13 +10,12 @@ import { api, unwrap } from "../../../api/client.ts";
 import { quickRepliesQuery } from "../../../conversations/queries.ts";
 import { newId } from "../../../live/browser-ports.ts";
 import { Button } from "../../../ui/button.tsx";
-import { Checkbox } from "../../../ui/checkbox.tsx";
 import { Dialog, FormActions } from "../../../ui/dialog.tsx";
 import { TextArea, TextField } from "../../../ui/field.tsx";
 import { useForm, validateRequired } from "../../../ui/form.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { settingsQuery } from "../../notifications/queries.ts";
-import { ConsentScript } from "../consent-script.tsx";
+import { ConsentCheckbox } from "../consent-checkbox.tsx";
 import styles from "./dialog.module.css";
 import { PolicyLinksStep } from "./policy-links-step.tsx";
 import { useTextPreview } from "./use-text-preview.ts";
@@ -106,12 +105,7 @@ function TextForm({ onClose }: { onClose: () => void }) {
       />
       {errorOf("sms_consent") && <Notice kind="bad">Confirm that the customer agreed to get texts.</Notice>}
       {(preview?.needs_consent !== false || errorOf("sms_consent")) && (
-        <Checkbox
-          label="This customer agreed to get texts about their service"
-          hint={<ConsentScript />}
-          checked={text.sms_consent}
-          onChange={(sms_consent) => edit({ sms_consent })}
-        />
+        <ConsentCheckbox checked={text.sms_consent} onChange={(sms_consent) => edit({ sms_consent })} />
       )}
       {formError && formError !== refusal && <Notice kind="bad">{formError}</Notice>}
       <FormActions submitLabel={isPending ? "Sending…" : "Send"} busy={isPending} onCancel={onClose} />

@@ -45,7 +45,7 @@ export function OfflineReplies(props: SettingsSectionProps) {
           <div>
             <Switch
               label="Ask for consent with a checkbox"
-              hint="Customers who enter a number are texted only if they choose “Text me about this request” or text you first. A number that your team saves can be texted unless the customer declined. Carriers expect this when you register your number."
+              hint="Customers who enter a number are texted only if they choose “Text me about this request” or text you first. A number that your team saves needs their consent too. Carriers expect this when you register your number."
               checked={value.require_text_consent ?? false}
               disabled={readOnly}
               onChange={(require_text_consent) => set({ require_text_consent })}

@@ -7,6 +7,7 @@ import { useMutation, useQueries } from "@tanstack/react-query";
 import { useMemo } from "react";
 import { useLive } from "../../../../live/provider.tsx";
 import { toastError } from "../../../../ui/toast.tsx";
+import { useRequiresConsent } from "../../consent-checkbox.tsx";
 import { textPreviewQuery } from "../../new-text/use-text-preview.ts";
 import { useChatActions } from "../../use-chat-actions.ts";
 import { OnlineOnlyButton } from "../online-only-button.tsx";
@@ -16,7 +17,7 @@ const MESSAGES_MAX = 30;
 const CANDIDATES_MAX = 3;
 
 /** Asks the server, which knows each country's numbering plan. */
-function useLastValidNumber(conversationId: string): string | undefined {
+export function useLastValidNumber(conversationId: string): string | undefined {
   const messages = useLive((state) => state.threads[conversationId]?.messages);
   const candidates = useMemo(() => {
     const recent = messages?.slice(-MESSAGES_MAX) ?? [];
@@ -30,7 +31,14 @@ function useLastValidNumber(conversationId: string): string | undefined {
   return previews[index]?.data && candidates[index];
 }
 
-export function SaveNumberPrompt({ conversation }: { conversation: Conversation }) {
+interface Props {
+  conversation: Conversation;
+  /** Opens the dialog that also asks about consent. */
+  onReview: () => void;
+}
+
+export function SaveNumberPrompt({ conversation, onReview }: Props) {
+  const requiresConsent = useRequiresConsent();
   const number = useLastValidNumber(conversation.id);
   const { editContact } = useChatActions();
   const save = useMutation({
@@ -43,7 +51,7 @@ export function SaveNumberPrompt({ conversation }: { conversation: Conversation 
       <OnlineOnlyButton
         variant="quiet"
         busy={save.isPending}
-        onClick={() => save.mutate(number)}
+        onClick={requiresConsent ? onReview : () => save.mutate(number)}
       >{`Save ${formatPhone(number)} as their number`}</OnlineOnlyButton>
     </div>
   );

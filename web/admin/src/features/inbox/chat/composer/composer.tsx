@@ -38,9 +38,10 @@ interface Props {
   kind: DraftKind;
   onKind: (kind: DraftKind) => void;
   onConsent: () => void;
+  onSaveNumber: () => void;
 }
 
-export function Composer({ conversation, kind, onKind, onConsent }: Props) {
+export function Composer({ conversation, kind, onKind, onConsent, onSaveNumber }: Props) {
   const { id } = conversation;
   const engine = useEngine();
   const { draft, write: setText } = useDraft(id, kind);
@@ -120,7 +121,7 @@ export function Composer({ conversation, kind, onKind, onConsent }: Props) {
   return (
     <footer className={styles.composer} data-kind={kind}>
       <StatusBanners conversation={conversation} onConsent={onConsent} />
-      {!conversation.phone_uri && <SaveNumberPrompt conversation={conversation} />}
+      {!conversation.phone_uri && <SaveNumberPrompt conversation={conversation} onReview={onSaveNumber} />}
       {isReply && <DeclinedWarning conversation={conversation} hasDraft={text !== ""} />}
       {isReply && <ReachabilityWarning conversation={conversation} text={text} onConsent={onConsent} />}
       {isReply &&

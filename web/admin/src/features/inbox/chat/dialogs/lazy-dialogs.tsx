@@ -7,7 +7,7 @@ import { AssignDialog } from "./assign-dialog.tsx";
 import { BlockDialog } from "./block-dialog.tsx";
 import { CloseDialog } from "./close-dialog.tsx";
 import { ConsentDialog } from "./consent-dialog.tsx";
-import { ContactDialog } from "./contact-dialog.tsx";
+import { ContactDialog, SaveNumberDialog } from "./contact-dialog.tsx";
 import { DeleteDialog } from "./delete-dialog.tsx";
 import { ReminderDialog } from "./reminder-dialog.tsx";
 import { StopTextingDialog } from "./stop-texting-dialog.tsx";
@@ -22,6 +22,7 @@ const DIALOGS = {
   give: AssignDialog,
   mail: TranscriptDialog,
   reminder: ReminderDialog,
+  saveNumber: SaveNumberDialog,
   stopTexting: StopTextingDialog,
 };
 
