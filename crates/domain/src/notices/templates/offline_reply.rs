@@ -69,14 +69,20 @@ impl CustomerText<'_> {
         let Some((limit, _)) = self.replies.char_indices().nth(REPLY_CHARS_MAX) else {
             return SmsText::new(text(&normalize_keeping_symbols(self.replies), lead));
         };
-        // Half a price or an address would mislead, so the cut falls between words.
-        let bounds = self.replies.split_word_bound_indices().map(|(at, _)| at);
-        let end = bounds.take_while(|at| *at <= limit).last().filter(|at| *at > limit / 2).unwrap_or(limit);
-        SmsText::new(text(
-            &(normalize_keeping_symbols(self.replies[..end].trim_end()) + ELLIPSIS),
-            strings.read_more,
-        ))
+        SmsText::new(text(&shorten(self.replies, limit), strings.read_more))
     }
+}
+
+/// Half a price or link would mislead, so the cut falls at whitespace if there's any within `limit` bytes.
+fn shorten(replies: &str, limit: usize) -> String {
+    let bounds = || replies.grapheme_indices(true).skip(1).take_while(|(at, _)| *at <= limit);
+    let last_space = bounds().filter(|(_, next)| next.starts_with(char::is_whitespace)).last();
+    let end = last_space.or_else(|| bounds().last()).map_or(limit, |(at, _)| at);
+    let start = normalize_keeping_symbols(replies[..end].trim_end());
+
+    // A phone could take the dots for part of a link.
+    let ends_with_link = start.split_whitespace().next_back().is_some_and(|word| word.contains('/'));
+    if ends_with_link { format!("{start} {ELLIPSIS}") } else { start + ELLIPSIS }
 }
 
 pub fn fits_in_text(replies: &str) -> bool {
@@ -305,6 +311,22 @@ mod tests {
             let replies = &format!("👍{} $90", letter.repeat(315));
             assert!(CustomerText { replies, ..FIRST }.compose().body().contains(replies), "{letter}");
         }
+    }
+
+    #[test]
+    fn shortening_never_splits_a_price_or_link() {
+        let long_link = format!("https://pay.example/{}", "a-".repeat(200));
+        for (words, last) in [(79, "$900-$1,400"), (76, "https://pay.example/invoice/7"), (2, &long_link)] {
+            let replies = &format!("{}{last}", "word ".repeat(words));
+            let text = CustomerText { replies, ..FIRST }.compose();
+            assert!(text.body().contains("word...\n"), "{}", text.body());
+        }
+    }
+
+    #[test]
+    fn ellipsis_is_not_part_of_a_link() {
+        let replies = &format!("Pay at https://pay.example/7 {}", "a".repeat(400));
+        assert!(CustomerText { replies, ..FIRST }.compose().body().contains("/7 ...\n"));
     }
 
     proptest! {
