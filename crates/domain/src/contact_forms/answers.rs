@@ -48,8 +48,12 @@ pub(super) struct Place<'a> {
 }
 
 impl Answers {
+    pub(super) const fn is_full(&self) -> bool {
+        self.0.len() >= ANSWERS_MAX
+    }
+
     pub(super) fn push(&mut self, answer: Answer) {
-        if !answer.value.is_empty() && self.0.len() < ANSWERS_MAX {
+        if !answer.value.is_empty() && !self.is_full() {
             self.0.push(answer);
         }
     }
@@ -62,7 +66,7 @@ impl Answers {
     }
 
     pub(super) fn add(&mut self, place: Place<'_>, key: &str, node: &Payload) {
-        if self.0.len() == ANSWERS_MAX {
+        if self.is_full() {
             return;
         }
         let name = key.to_ascii_lowercase();

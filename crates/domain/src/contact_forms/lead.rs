@@ -59,7 +59,8 @@ impl Lead {
         let mut others: Vec<_> = entries.iter().filter(|entry| is_listed(entry, [phone, email])).collect();
         // A link would push answers out of the notification.
         others.sort_by_key(|entry| entry.field.is_link());
-        Self {
+
+        let mut lead = Self {
             name: CustomerName::new(&full_name(&entries)).map(CustomerName::into_string),
             phone: phone.and_then(ContactPhone::new).map(ContactPhone::into_string),
             email: email.and_then(ContactEmail::new).map(ContactEmail::into_string),
@@ -69,16 +70,25 @@ impl Lead {
             consent_label: consent_label(&entries),
             urgency: urgency::detect(&entries, &settings.urgent_words),
             roles: entries.iter().map(|entry| entry.role).collect(),
+        };
+
+        if submission.is_at_limit {
+            lead.add_note("This form was very long, so some fields may be missing");
         }
+        lead
     }
 
     /// Tells staff to ask for the files that were refused.
     pub fn note_refused_files(&mut self, count: usize) {
-        let note = match count {
-            0 => return,
-            1 => "\n(1 file couldn't be saved)".to_owned(),
-            _ => format!("\n({count} files couldn't be saved)"),
-        };
+        match count {
+            0 => {}
+            1 => self.add_note("1 file couldn't be saved"),
+            _ => self.add_note(&format!("{count} files couldn't be saved")),
+        }
+    }
+
+    fn add_note(&mut self, note: &str) {
+        let note = format!("\n({note})");
         self.body = shorten(&self.body, BODY_MAX_CHARS - note.len()) + &note;
     }
 

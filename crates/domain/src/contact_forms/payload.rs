@@ -95,6 +95,19 @@ impl Payload {
         vec![file]
     }
 
+    /// Whether it's large enough that values may have been skipped.
+    pub(super) fn is_at_limit(&self) -> bool {
+        self.has_full_group() || self.node_count() >= NODES_MAX
+    }
+
+    fn has_full_group(&self) -> bool {
+        self.entries().count() >= LIST_ITEMS_MAX || self.entries().any(|(_, node)| node.has_full_group())
+    }
+
+    fn node_count(&self) -> usize {
+        1 + self.entries().map(|(_, node)| node.node_count()).sum::<usize>()
+    }
+
     /// Follows a path such as `data/fields`.
     pub(super) fn get(&self, path: &str) -> Option<&Self> {
         path.split('/').try_fold(self, |node, key| match node {

@@ -31,6 +31,9 @@ pub struct Submission {
     pub fields: Vec<Field>,
     #[serde(skip)]
     pub(super) page_url: Option<String>,
+    /// Whether it had so many fields that some may have been skipped.
+    #[serde(skip)]
+    pub(super) is_at_limit: bool,
     /// Recognizes a retry, however late, if the sender identifies its submissions.
     #[serde(skip)]
     pub retry_id: Option<ClientMessageId>,
@@ -40,6 +43,7 @@ impl Submission {
     /// `form_key` is removed wherever the sender echoes it.
     pub fn read(payload: &Payload, form_key: &str) -> Self {
         let senders::Contents { answers, envelope, submission_id } = senders::read(payload);
+        let is_at_limit = answers.is_full() || payload.is_at_limit();
         let about = |paths| envelope.text(paths).map(|text| clean(short_key(text), form_key));
         let form_name = about("form_name formName formTitle form_response/definition/title");
         let form_id =
@@ -67,6 +71,7 @@ impl Submission {
         let submission_id = submission_id.filter(|_| envelope.text("is_test") != Some("Yes"));
         Self {
             form_name,
+            is_at_limit,
             page_url: page_url.and_then(|url| PageUrl::parse(&url).ok()).map(PageUrl::into_string),
             retry_id: submission_id.map(|id| hash_id(&json!([form_key, id, fields]))),
             fields,

@@ -326,3 +326,17 @@ proptest! {
         prop_assert!(MessageBody::parse(&lead.body).is_ok());
     }
 }
+
+#[test]
+fn form_with_too_many_fields_says_so() {
+    let layouts: [fn(usize) -> String; 3] =
+        [|n| format!("q{n}=a&"), |n| format!("page{}[q{n}]=a&", n / 100), |_| "rooms[]=a&".to_owned()];
+
+    for layout in layouts {
+        for (count, is_noted) in [(490, false), (501, true)] {
+            let lead = parse(&(0..count).map(layout).collect::<Vec<_>>().concat());
+            assert_eq!(lead.body.ends_with("may be missing)"), is_noted, "{count} of {}", layout(0));
+            assert!(MessageBody::parse(&lead.body).is_ok());
+        }
+    }
+}
