@@ -13,7 +13,9 @@ interface Matcher {
   toHref(text: string): string | null;
 }
 
-const WEB_URL = /(?:https?:\/\/|(?<![\w@.])www\.)[^\s<>"]*[^\s<>".,;:!?)\]}']/giu;
+/** Punctuation at the end belongs to the sentence, except for a parenthesis that the URL opened. */
+const WEB_URL =
+  /(?:https?:\/\/|(?<![\w@.])www\.)[^\s<>"“”«»]*(?:[^\s<>"“”«».,;:!?)\]}'‘’…]|\)(?<=\((?!www\.)[^\s():/]{0,99}\)))/giu;
 const EMAIL = /(?<![\w.+-])[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+/gu;
 
 const STREET_SUFFIXES =

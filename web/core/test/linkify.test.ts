@@ -20,6 +20,14 @@ test.each([
   ["Www.oak.example/book", "Www.oak.example/book", "https://www.oak.example/book"],
   ["write to ada+home@example.co.uk!", "ada+home@example.co.uk", "mailto:ada+home@example.co.uk"],
   ["see www.example.com/a_b.", "www.example.com/a_b", "https://www.example.com/a_b"],
+  ["(www.a.example)", "www.a.example", "https://www.a.example"],
+  ["Open “https://a.example/pay”.", "https://a.example/pay", "https://a.example/pay"],
+  ["‘https://a.example/pay’…", "https://a.example/pay", "https://a.example/pay"],
+  [
+    "(see https://a.example/Trap_(plumbing))",
+    "https://a.example/Trap_(plumbing)",
+    "https://a.example/Trap_(plumbing)",
+  ],
   ["(https://example.com/07700900121)", "https://example.com/07700900121", "https://example.com/07700900121"],
 ])("%s", (text, label, href) => {
   expect(linked(text)).toEqual([{ text: label, href }]);

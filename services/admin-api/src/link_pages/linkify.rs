@@ -1,4 +1,4 @@
-//! Turns phone numbers, email addresses, and street addresses in a message into links.
+//! Turns URLs, phone numbers, email addresses, and street addresses in a message into links.
 
 use std::ops::RangeInclusive;
 
@@ -24,7 +24,7 @@ pub(super) fn linkify(text: &str, country: Country) -> Markup {
     let mut before = ' ';
     let mut checks_left = NUMBERS_CHECKED_MAX;
     for (at, ch) in text.char_indices() {
-        let begins_word = before.is_whitespace() || "(<:,".contains(before);
+        let begins_word = before.is_whitespace() || "(<:,\"“‘«".contains(before);
         before = ch;
         if !begins_word || at < consumed || links.len() == LINKS_MAX {
             continue;
@@ -35,7 +35,9 @@ pub(super) fn linkify(text: &str, country: Country) -> Markup {
             checks_left = checks_left.checked_sub(1)?;
             Some((matched, valid_tel_uri(matched, country)?))
         };
-        if let Some((matched, uri)) = match_email(rest).or_else(number).or_else(|| match_street(rest)) {
+        if let Some((matched, uri)) =
+            match_url(rest).or_else(|| match_email(rest)).or_else(number).or_else(|| match_street(rest))
+        {
             links.push((&text[consumed..at], matched, uri));
             consumed = at + matched.len();
         }
@@ -83,6 +85,25 @@ fn match_street(text: &str) -> Option<(&str, String)> {
             .ok()?
             .into(),
     ))
+}
+
+/// Returns the leading web address and its URL.
+fn match_url(text: &str) -> Option<(&str, String)> {
+    let starts_with =
+        |prefix: &str| text.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix));
+    let has_scheme = starts_with("https://") || starts_with("http://");
+    if !has_scheme && !starts_with("www.") {
+        return None;
+    }
+
+    // Punctuation at the end belongs to the sentence, except for a parenthesis that the URL opened.
+    let word = text.split(|ch: char| ch.is_whitespace() || "<>\"“”«»".contains(ch)).next()?;
+    let bare = word.trim_end_matches(|ch| ".,;:!?)]}'‘’…".contains(ch));
+    let closes_own_parenthesis = bare.rfind('(') > bare.rfind(')') && word[bare.len()..].starts_with(')');
+    let matched = &word[..bare.len() + usize::from(closes_own_parenthesis)];
+
+    let url = if has_scheme { Url::parse(matched) } else { Url::parse(&format!("https://{matched}")) };
+    matched.contains('.').then_some((matched, url.ok()?.into()))
 }
 
 /// Returns the leading email address and its `mailto:` URI.
@@ -133,6 +154,19 @@ mod tests {
             ("", None),
         ] {
             assert_eq!(match_street(text).map(|(matched, _)| matched), found, "{text}");
+        }
+    }
+
+    #[test]
+    fn url_is_linked_without_the_punctuation_around_it() {
+        for (text, expected) in [
+            ("Open “https://a.example/pay”.", Some("https://a.example/pay")),
+            ("(see https://a.example/Trap_(plumbing))", Some("https://a.example/Trap_(plumbing)")),
+            ("(Www.a.example)", Some("https://www.a.example/")),
+            ("javascript:alert(1) www. https://", None),
+        ] {
+            let html = linkify(text, Country::US).into_string();
+            assert_eq!(html.split('"').nth(1), expected, "{html}");
         }
     }
 
