@@ -3,14 +3,20 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use deskbell_domain::{Clock as _, SystemClock};
-use deskbell_e2e::{Admin, Chat, Deployment, FirstMessage, OWNER, SOON, Setup, e2e_tests, eventually};
+use deskbell_e2e::{
+    ADMIN_EMAIL, Admin, Chat, Deployment, FirstMessage, OWNER, SOON, Setup, e2e_tests, eventually,
+};
 use deskbell_testkit::{SmtpFault, WebhookReceiver};
 use hmac::{Hmac, KeyInit as _, Mac as _};
 use reqwest::Method;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
+use crate::offline_replies::enable_offline_replies;
+use crate::staff_texts::sms;
+
 e2e_tests! {
+    transcript_includes_texts_only_for_a_teammate with Setup::standard().with_email(),
     plus_addresses_do_not_bypass_limits_or_opt_outs with Setup::standard().with_email(),
     rating_is_requested_once_and_triggers_webhook,
     transcript_is_available_only_after_reply with Setup::standard().with_email(),
@@ -221,5 +227,25 @@ async fn plus_addresses_do_not_bypass_limits_or_opt_outs(deskbell: &mut Deployme
         reply(&admin, &chat).await;
         let request = json!({ "address": format!("{name}@example.com") });
         assert_eq!(chat.call(Method::POST, "/transcript", &request).await.status, status, "{name}");
+    }
+}
+
+async fn transcript_includes_texts_only_for_a_teammate(deskbell: &mut Deployment) {
+    let admin = enable_offline_replies(deskbell, json!(["text", "mail"])).await;
+    let chat = deskbell.website.start_chat(FirstMessage::new("How much?")).await;
+    chat.set_phone("415 555 0101").await;
+    deskbell.twilio.receive(sms("+14155550101", "$900 is fine")).await.expect("simulator accepts the text");
+    eventually("the text joins the chat", SOON, async || {
+        (admin.get(&format!("/api/v1/conversations/{}", chat.id)).await["last_seq"] == 2).then_some(())
+    })
+    .await;
+
+    for (address, has_text) in [(ADMIN_EMAIL, true), ("ada@example.com", false)] {
+        post_action(&admin, &chat, "/transcript", json!({ "address": address.to_uppercase() })).await;
+        let email = eventually("the email arrives", SOON, async || {
+            deskbell.smtp.emails().into_iter().find(|email| email.to == address)
+        })
+        .await;
+        assert_eq!(email.body.contains("$900"), has_text, "{}", email.body);
     }
 }

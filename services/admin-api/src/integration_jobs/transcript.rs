@@ -26,7 +26,7 @@ pub(super) async fn send(state: &AppState, job: &OutboundJob) -> StoreResult<Att
         (None, Some(mut chat)) => {
             // Redact private texts: the email may go to the widget's user, who may not be the person who
             // texted.
-            if job.event != RequestedBy::Setting.as_str() {
+            if !is_for_team(state, job).await? {
                 for withheld in
                     chat.messages.iter_mut().filter(|message| message.privacy == Some(TextPrivacy::Withheld))
                 {
@@ -58,6 +58,16 @@ pub(super) async fn send(state: &AppState, job: &OutboundJob) -> StoreResult<Att
             "Couldn't send the email. Run `deskbell doctor` to test the email server. Error: {error}"
         )),
     })
+}
+
+/// Whether the email goes to the business's own address, or to a teammate who can read the chat anyway.
+async fn is_for_team(state: &AppState, job: &OutboundJob) -> StoreResult<bool> {
+    if job.event != RequestedBy::Agent.as_str() {
+        return Ok(job.event == RequestedBy::Setting.as_str());
+    }
+
+    let user = state.store.user_by_email(job.address.as_deref().unwrap_or_default()).await?;
+    Ok(user.is_some_and(|user| user.disabled_at.is_none()))
 }
 
 /// Ends at the last staff reply, so a visitor can't email unreviewed text to a stranger.
