@@ -179,6 +179,7 @@ on_each_database! {
     csv_has_one_row_per_record_and_escapes_formulas,
     import_is_complete_idempotent_and_sends_no_notices,
     export_spans_multiple_pages,
+    imported_messages_are_put_in_order,
     opt_outs_consent_and_schedules_survive_a_round_trip,
     old_export_does_not_undo_later_opt_out,
 }
@@ -187,6 +188,26 @@ pub(crate) fn build_export_file(lines: &[Value]) -> String {
     let ends =
         [json!({ "type": "deskbell", "format": 1 }), json!({ "type": "end", "lines": lines.len() + 2 })];
     [&ends[..1], lines, &ends[1..]].concat().iter().map(|line| line.to_string() + "\n").collect()
+}
+
+async fn imported_messages_are_put_in_order(app: TestApp) {
+    let chat = |messages: [(u8, &str); 3]| {
+        let messages = messages.map(|(minute, text)| {
+            json!({ "at": format!("2026-05-01T10:0{minute}:00Z"), "author": "visitor", "text": text })
+        });
+        json!({ "type": "chat", "id": Uuid::new_v4(), "status": "closed", "messages": messages })
+    };
+    let lines = [
+        json!({ "type": "deskbell", "format": 1 }),
+        chat([(2, "c"), (1, "b"), (1, "a")]),
+        chat([(1, "a"), (3, "c"), (2, "b")]),
+        json!({ "type": "end", "lines": 4 }),
+    ];
+    run_import(&app, &lines.map(|line| line.to_string()).join("\n"), WITH_SETTINGS).await.unwrap();
+
+    let chats = exported_lines(&app, &json!("chat")).await;
+    let messages = chats.iter().flat_map(|chat| chat["messages"].as_array().unwrap());
+    assert_eq!(messages.map(|message| message["text"].as_str().unwrap()).collect::<String>(), "abcabc");
 }
 
 async fn exported_lines(app: &TestApp, kind: &Value) -> Vec<Value> {

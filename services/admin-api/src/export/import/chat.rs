@@ -32,7 +32,7 @@ pub(super) fn to_rows(
     validate(&chat, now)?;
     let id = chat.id;
     let is_closed = chat.status == ConversationStatus::Closed;
-    let messages = (1..).zip(chat.messages).map(|(seq, line)| message(id, seq, line, importer));
+    let messages = (1..).zip(oldest_first(chat.messages)).map(|(seq, line)| message(id, seq, line, importer));
     let messages: Vec<Message> = messages.collect::<anyhow::Result<_>>()?;
     let (first, last) =
         messages.first().zip(messages.last()).context("a chat must have at least one message")?;
@@ -93,6 +93,18 @@ pub(super) fn to_rows(
         step: FunnelStep::Written,
         segments: 0,
     })
+}
+
+/// Many tools list the newest message first. Reversing before sorting keeps messages with the same time in order.
+fn oldest_first(mut messages: Vec<ChatMessage>) -> Vec<ChatMessage> {
+    let is_newest_first =
+        messages.first().zip(messages.last()).is_some_and(|(first, last)| first.at > last.at);
+    if is_newest_first {
+        messages.reverse();
+    }
+
+    messages.sort_by_key(|message| message.at);
+    messages
 }
 
 /// Catches values the database would reject, before anything is written.
