@@ -75,7 +75,10 @@ export function sendAnyway(step: ReducerStep, clientId: string): void {
     wasClosed: true,
     lateAt,
   } as const;
-  updateChatReplies(step, clientId, replyChange, (seenSeq) => ({ seenSeq: Math.max(seenSeq, upTo) }));
+  updateChatReplies(step, clientId, replyChange, (seenSeq) => ({
+    seenSeq: Math.max(seenSeq, upTo),
+    confirmedAt: step.now,
+  }));
   sendNext(step);
 }
 

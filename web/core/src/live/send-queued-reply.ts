@@ -7,6 +7,9 @@ import { isLate, type ReplyConflict, SEND_TIMEOUT_MS, type StoredReply } from ".
 type Fetch = (path: string, init: RequestInit) => Promise<Response>;
 type JsonRequest = <T>(path: string, body?: object) => Promise<T>;
 
+/** "On my way" mustn't go out the next morning. */
+const OLD_AFTER_MS = 60 * 60_000;
+
 /** Returns the stored message, or a conflict for the author to resolve. Otherwise throws a `Problem`. */
 export async function sendQueuedReply(
   reply: StoredReply,
@@ -16,6 +19,17 @@ export async function sendQueuedReply(
   const request = jsonRequests(send);
   const { conversationId, clientId, body, files, claim, seenSeq } = reply;
   if ((await request<Me>("me")).id !== userId) throw new Problem(401, { code: "other_user" });
+
+  const isOld = Date.now() - (reply.confirmedAt ?? reply.writtenAt) > OLD_AFTER_MS;
+  if (isOld && seenSeq !== undefined) {
+    // The server may have stored it just as the connection dropped.
+    const newer = await fetchMessagesAfter(request, `conversations/${conversationId}`, seenSeq);
+    const stored = newer.find((message) => message.client_message_id === clientId);
+    return (
+      stored ?? (await findConflict(request, reply, userId)) ?? { by: null, said: null, isOld, upTo: seenSeq }
+    );
+  }
+
   const post = (last_seen_seq?: number) =>
     request<Message>(`conversations/${conversationId}/messages`, {
       client_message_id: clientId,

@@ -13,6 +13,8 @@ export interface ReplyConflict {
   /** The latest teammate reply, or else the latest customer message. Null if the chat was only closed. */
   said: string | null;
   isCustomer?: true;
+  /** Nothing has happened, but the reply has waited so long that it may no longer be true. */
+  isOld?: true;
   /** The `seq` of the last message this conflict covers. */
   upTo: number;
 }
@@ -36,6 +38,8 @@ export interface StoredReply {
   wasClosed?: boolean;
   /** After this time, the reply is only sent if nothing has happened since `seenSeq`. */
   lateAt?: number;
+  /** When the author last chose to send it anyway. */
+  confirmedAt?: number;
   /** Why sending failed, shared with other tabs: the server's reason, or empty when offline. */
   heldBy?: string | undefined;
   /** A conflict the author must resolve. */

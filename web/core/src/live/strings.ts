@@ -2,7 +2,11 @@
 import { blockedReplies } from "./outbox.ts";
 import type { LiveState, ReplyConflict } from "./state.ts";
 
-export function describeReplyConflict({ by, said, isCustomer }: ReplyConflict, to = "a customer"): string {
+export function describeReplyConflict(
+  { by, said, isCustomer, isOld }: ReplyConflict,
+  to = "a customer",
+): string {
+  if (isOld) return `Your reply to ${to} has waited over an hour.`;
   if (isCustomer) return `${by ?? "A customer"} sent a new message.`;
   if (said !== null) return `${by ?? "Someone"} already replied to ${to}.`;
   return by ? `${by} closed the chat with ${to}.` : `The chat with ${to} was closed.`;

@@ -73,22 +73,14 @@ function SendFailure({ pending }: { pending: PendingReply }) {
 }
 
 function ConflictPrompt({ pending, meanwhile }: { pending: PendingReply; meanwhile: ReplyConflict }) {
-  const { by, said: newMessage, isCustomer } = meanwhile;
+  const { isCustomer, isOld } = meanwhile;
   const { sendAnyway, edit, remove } = usePendingActions(pending);
   return (
     <div className={styles.question} role="alert">
-      {newMessage === null ? (
-        <p>{by ? `${by} closed this chat in the meantime.` : "This chat was closed in the meantime."}</p>
-      ) : (
-        <p>
-          <bdi>{by ?? "Someone"}</bdi> {isCustomer ? "sent a new message" : "already replied"}
-          {newMessage ? ": " : "."}
-          <i dir="auto">{newMessage}</i>
-        </p>
-      )}
+      <ConflictReason {...meanwhile} />
       <div>
         <Button variant="quiet" onClick={sendAnyway}>
-          {isCustomer ? "Send anyway" : "Send mine too"}
+          {isCustomer || isOld ? "Send anyway" : "Send mine too"}
         </Button>
         <Button variant="quiet" onClick={edit}>
           Edit reply
@@ -98,6 +90,23 @@ function ConflictPrompt({ pending, meanwhile }: { pending: PendingReply; meanwhi
         </Button>
       </div>
     </div>
+  );
+}
+
+function ConflictReason({ by, said: newMessage, isCustomer, isOld }: ReplyConflict) {
+  if (isOld) {
+    return <p>Not sent. You wrote this over an hour ago.</p>;
+  }
+  if (newMessage === null) {
+    return <p>{by ? `${by} closed this chat in the meantime.` : "This chat was closed in the meantime."}</p>;
+  }
+
+  return (
+    <p>
+      <bdi>{by ?? "Someone"}</bdi> {isCustomer ? "sent a new message" : "already replied"}
+      {newMessage ? ": " : "."}
+      <i dir="auto">{newMessage}</i>
+    </p>
   );
 }
 
