@@ -309,13 +309,19 @@ impl<'a> Day<'a> {
     }
 }
 
+#[derive(Clone, Copy)]
+enum Mix {
+    Ordinary,
+    Urgent,
+}
+
 fn is_choice(text: &str) -> bool {
     matches!(text.parse::<u8>(), Ok(2..=9))
 }
 
 /// Returns how many texts were delivered, and how many false alarms were marked not urgent.
 #[tokio::main(flavor = "current_thread")]
-async fn run_seeds(seeds: &[u64], next_step: fn(&Day<'_>, &mut StdRng) -> Step) -> (usize, usize) {
+async fn run_seeds(seeds: &[u64], mix: Mix) -> (usize, usize) {
     let mut delivered = 0;
     let mut lowered = 0;
 
@@ -328,7 +334,11 @@ async fn run_seeds(seeds: &[u64], next_step: fn(&Day<'_>, &mut StdRng) -> Step) 
             let mut day = Day::start(&mut system, staff, has_rotation, format!("seed {seed}")).await;
 
             for _ in 0..STEPS {
-                day.step(next_step(&day, &mut rng)).await;
+                let step = match mix {
+                    Mix::Ordinary => day.random_step(&mut rng),
+                    Mix::Urgent => day.random_urgent_step(&mut rng),
+                };
+                day.step(step).await;
             }
             lowered += day.lowered;
             delivered += day.finish().await.0;
@@ -339,7 +349,7 @@ async fn run_seeds(seeds: &[u64], next_step: fn(&Day<'_>, &mut StdRng) -> Step) 
 
 fn run_shard(shard: u64) {
     let seeds = seeds_for(shard);
-    let (delivered, _) = run_seeds(&seeds, |day, rng| day.random_step(rng));
+    let (delivered, _) = run_seeds(&seeds, Mix::Ordinary);
     assert!(delivered >= seeds.len() / 2, "only {delivered} texts were delivered");
 }
 
@@ -348,7 +358,7 @@ shards!(run_shard);
 mod urgent {
     fn run_shard(shard: u64) {
         let seeds = super::seeds_for(shard);
-        let (_, lowered) = super::run_seeds(&seeds, |day, rng| day.random_urgent_step(rng));
+        let (_, lowered) = super::run_seeds(&seeds, super::Mix::Urgent);
         assert!(lowered >= seeds.len() / 4, "only {lowered} false alarms were marked not urgent");
     }
 
