@@ -61,9 +61,11 @@ async fn only_phone_owner_sees_replies_to_texts(deskbell: &mut Deployment) {
     assert_eq!(wait_for_reply_state(&admin, eve.id, "not_reached").await["next"]["reason"], "silenced");
     assert!(deskbell.smtp.emails().is_empty());
 
-    let path = format!("/api/v1/conversations/{}/contact", eve.id);
+    let path = format!("/api/v1/conversations/{}", eve.id);
     let other = "+14155550102";
-    admin.send(reqwest::Method::PUT, &path, Some(&json!({ "phone": other }))).await.assert_success();
+    let contact = json!({ "phone": other });
+    admin.send(reqwest::Method::PUT, &format!("{path}/contact"), Some(&contact)).await.assert_success();
+    admin.post(&format!("{path}/consent"), &json!({})).await;
     admin.reply_now(eve.id, "Hello Eve").await;
     let link = wait_for_text(deskbell, other, "Hello Eve").await;
     let verified = deskbell.website.open_link(link_token(&link)).await.expect("link opens");
