@@ -36,6 +36,8 @@ pub struct NotifiedChat {
     pub name: Option<String>,
     /// As the customer typed it.
     pub phone: Option<String>,
+    /// The number that has texted or called in this chat, or that staff texted first. Anyone can type a number.
+    pub used_number: Option<String>,
     /// The time of the latest notification.
     pub notified_at: Timestamp,
     /// Whether any notification showed the customer's messages. The sender may only have written to them.
@@ -85,6 +87,12 @@ impl NotifiedChat {
 
     fn is_nameless(&self) -> bool {
         is_nameless(self.name.as_deref())
+    }
+
+    /// Whether the same customer has a chat that replaces this one: an open one, or else a later one.
+    fn is_replaced_by(&self, other: &Self) -> bool {
+        let is_same_customer = self.used_number.is_some() && self.used_number == other.used_number;
+        is_same_customer && (!other.is_closed, other.id) > (!self.is_closed, self.id)
     }
 
     /// Whether the customer's name would look the same as `name` in a text.

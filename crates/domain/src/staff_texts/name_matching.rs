@@ -134,13 +134,13 @@ pub(super) fn is_part_of(typed: &str, name: &str) -> bool {
         && spellings(name).iter().any(|name| typed.iter().all(|word| name.contains(word)))
 }
 
-/// The matching chats, open and recent ones first. A repeat customer's closed chats don't compete with their latest.
+/// The matching chats, open and recent ones first. A repeat customer counts once, with their latest chat.
 pub(super) fn find(chats: &[NotifiedChat], is_match: impl Fn(&NotifiedChat) -> bool) -> Vec<&NotifiedChat> {
-    let mut matches: Vec<_> = chats.iter().filter(|chat| is_match(chat)).collect();
+    let all: Vec<_> = chats.iter().filter(|chat| is_match(chat)).collect();
+
+    let mut matches = all.clone();
+    matches.retain(|chat| !all.iter().any(|other| chat.is_replaced_by(other)));
     matches.sort_by_key(|chat| (chat.is_closed, Reverse((chat.notified_at, chat.id))));
-    matches.dedup_by(|chat, before| {
-        chat.is_closed && chat.phone.iter().any(|phone| is_same_number(phone, before))
-    });
     matches
 }
 

@@ -48,6 +48,7 @@ impl Phone {
             id: ConversationId::mint(&self.clock),
             name: (!name.is_empty()).then(|| name.to_owned()),
             phone: Some(format!("(415) 555-010{}", self.chats.len())),
+            used_number: None,
             notified_at: self.clock.now(),
             replied_at: None,
             is_unanswered: true,
@@ -220,7 +221,7 @@ fn unmatched_prefix_requires_name_and_is_sent_whole() {
 }
 
 #[test]
-fn namesakes_get_a_question_unless_they_share_a_number() {
+fn namesakes_get_a_question() {
     let mut phone = Phone::notified_of(&["Maria Ruiz", "Maria Lee", "Ada", "Ben"]);
     phone.expect(&[
         ("At ten", "ask 1 Ben 2 Ada 3 Maria Lee"),
@@ -229,8 +230,30 @@ fn namesakes_get_a_question_unless_they_share_a_number() {
     ]);
     phone.chats[0].is_closed = true;
     phone.expect(&[("Maria: Yes", "ask 1 Maria Lee 2 Maria Ruiz"), ("Lee", "Maria Lee < Yes")]);
-    phone.chats[0].phone = Some("+14155550101".to_owned());
-    phone.expect(&[("Maria: No", "Maria Lee < No")]);
+}
+
+#[test]
+fn name_means_the_latest_chat_only_if_one_number_has_used_them_all() {
+    const NUMBER: Option<&str> = Some("+14155550101");
+    const QUESTION: &str = "ask 1 Dana New 2 Dana Old";
+
+    for (old, new, expected) in [
+        (NUMBER, NUMBER, "Dana New < At ten"),
+        (NUMBER, Some("+14155550102"), QUESTION),
+        (NUMBER, None, QUESTION),
+        (None, None, QUESTION),
+    ] {
+        for is_old_closed in [false, true] {
+            let mut phone = Phone::notified_of(&["Dana Old", "Dana New"]);
+            phone.chats[0].is_closed = is_old_closed;
+            for (chat, used_number) in phone.chats.iter_mut().zip([old, new]) {
+                chat.phone = NUMBER.map(str::to_owned);
+                chat.used_number = used_number.map(str::to_owned);
+            }
+
+            phone.expect(&[("Dana: At ten", expected)]);
+        }
+    }
 }
 
 #[test]

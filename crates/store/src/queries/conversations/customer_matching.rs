@@ -1,5 +1,7 @@
 //! Groups chats by customer, matching on email address, phone number, or verified customer ID.
 
+use std::collections::HashMap;
+
 use crate::sql::{Bool, Nullable};
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Author;
@@ -14,6 +16,18 @@ use crate::model::message::is_by_phone;
 use crate::run_query::RunQueryDsl;
 use crate::schema::conversations::{self, dsl};
 use crate::schema::{conversation_extras, customer_contacts, messages};
+
+/// Whether a chat's current number has texted or called in it, or was texted first by staff.
+macro_rules! has_used_number {
+    () => {
+        diesel::dsl::exists(
+            messages::table
+                .filter(messages::conversation_id.eq(customer_contacts::conversation_id))
+                .filter(messages::seq.gt(customer_contacts::phone_since_seq))
+                .filter(is_by_phone().or(messages::seq.eq(1).and(messages::author.eq(Author::Agent)))),
+        )
+    };
+}
 
 /// The latest other conversations with the same address, number or ID.
 ///
@@ -61,18 +75,27 @@ pub(crate) async fn related_conversations(
 /// placeholder. A chat where it was only typed doesn't count, since that may have been anyone.
 pub(crate) async fn name_for_number(conn: &mut Conn, phone: &str) -> QueryResult<String> {
     let placeholder = sms_sender_name(phone);
-    let by_phone = messages::table
-        .filter(
-            messages::conversation_id.eq(dsl::id).and(messages::seq.gt(customer_contacts::phone_since_seq)),
-        )
-        .filter(is_by_phone().or(messages::seq.eq(1).and(messages::author.eq(Author::Agent))));
     let name = customer_contacts::table
         .inner_join(conversations::table.on(dsl::id.eq(customer_contacts::conversation_id)))
-        .filter(customer_contacts::phone.eq(phone).and(diesel::dsl::exists(by_phone)))
+        .filter(customer_contacts::phone.eq(phone).and(has_used_number!()))
         .filter(dsl::is_blocked.eq(false).and(dsl::name.ne(placeholder.clone())))
         .order(dsl::last_message_at.desc())
         .select(dsl::name.assume_not_null());
     Ok(name.first(conn).await.optional()?.unwrap_or(placeholder))
+}
+
+/// The E.164 number of each of these chats, if it was used and not only typed.
+pub(crate) async fn used_numbers(
+    conn: &mut Conn,
+    ids: &[ConversationId],
+) -> QueryResult<HashMap<ConversationId, String>> {
+    let rows: Vec<(ConversationId, String)> = customer_contacts::table
+        .filter(customer_contacts::conversation_id.eq_any(ids.to_vec()))
+        .filter(customer_contacts::phone.is_not_null().and(has_used_number!()))
+        .select((customer_contacts::conversation_id, customer_contacts::phone.assume_not_null()))
+        .load(conn)
+        .await?;
+    Ok(rows.into_iter().collect())
 }
 
 /// Repeats the conditions of the two partial indexes.

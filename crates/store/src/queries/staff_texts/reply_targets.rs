@@ -15,7 +15,7 @@ use diesel::prelude::*;
 
 use super::Conn;
 use super::business::settings;
-use super::conversations::{handling, list};
+use super::conversations::{customer_matching, handling, list};
 use super::team::recipients;
 use super::wait_reminders::LoadedWait;
 use crate::model::conversation::Conversation;
@@ -37,6 +37,7 @@ pub(super) async fn describe(
     let ids: Vec<_> = notified.keys().copied().collect();
     let replied = last_written(conn, &ids, Author::Agent).await?;
     let written = last_written(conn, &ids, Author::Visitor).await?;
+    let mut used_numbers = customer_matching::used_numbers(conn, &ids).await?;
     let people = recipients::recipients(conn).await?;
     let settings = settings::settings(conn).await?.settings;
     let mut rows = list::conversations_by_ids(conn, &ids).await?;
@@ -82,6 +83,7 @@ pub(super) async fn describe(
             is_claimed_by_teammate: handler.is_some_and(|handler| handler.id != phone),
             name: chat.name,
             phone: chat.phone,
+            used_number: used_numbers.remove(&chat.id),
         });
     }
     Ok(chats)
