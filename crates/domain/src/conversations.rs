@@ -1,6 +1,7 @@
 //! Conversation states, message content, and message classification.
 
 pub mod channel;
+pub mod expiry;
 pub mod files;
 pub mod lifecycle;
 pub mod message_input;

@@ -7,6 +7,7 @@ pub(crate) mod opt_out;
 pub(crate) mod rate_conversation;
 pub(crate) mod redeem_link;
 pub(crate) mod request_transcript;
+mod rollover_query;
 pub(crate) mod send_message;
 pub(crate) mod serve_file;
 pub(crate) mod show_contact;

@@ -79,6 +79,17 @@ impl IntoResponses for MessageProblems {
     }
 }
 
+pub(crate) struct SendProblems;
+
+impl IntoResponses for SendProblems {
+    fn responses() -> BTreeMap<String, RefOr<Response>> {
+        with_conflict(
+            "`client_message_id_conflict`: The ID was already used for a different message or customer. \
+             `conversation_expired`: You set `rollover`, and the message belongs in a new chat.",
+        )
+    }
+}
+
 pub(crate) struct FormProblems;
 
 impl IntoResponses for FormProblems {

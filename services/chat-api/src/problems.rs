@@ -11,6 +11,8 @@ use tokio::time::timeout;
 /// with the same `client_message_id`.
 pub(crate) const STORAGE_TIMEOUT: Duration = Duration::from_secs(4);
 
+pub(crate) const CONVERSATION_EXPIRED: &str = "conversation_expired";
+
 const RETRY_AFTER: Duration = Duration::from_secs(2);
 
 /// The same 404 for an unknown conversation and for a wrong token.
@@ -32,6 +34,10 @@ pub(crate) fn ingest_problem(error: IngestError) -> Problem {
             "client_message_id_conflict",
             "this client_message_id was already used for a different message or visitor token; to retry \
              safely, generate your own visitor_token and send it with every attempt",
+        ),
+        IngestError::Expired => Problem::conflict(
+            CONVERSATION_EXPIRED,
+            "this chat has expired; start a new chat with the same message",
         ),
         IngestError::Overloaded => Problem::new(StatusCode::SERVICE_UNAVAILABLE, "overloaded", "Server busy")
             .with_detail("resend the same message in a moment")

@@ -70,6 +70,11 @@ async fn stranger_who_says_wrong_number_leaves_the_chat() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn returning_customer_starts_a_new_chat() {
+    assert_script(include_str!("returning_customers.txt"), Setup::standard()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn robocalls_wake_no_one_and_do_not_silence_a_gas_leak() {
     assert_script(include_str!("robocalls.txt"), Setup::standard()).await;
 }

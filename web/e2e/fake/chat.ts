@@ -13,7 +13,7 @@ import type {
 import type { WebSocket } from "ws";
 
 export class FakeChat {
-  readonly conversationId = randomUUID();
+  conversationId = randomUUID();
   info: WidgetInfo = {
     business_name: "Harbor Plumbing",
     open: true,
@@ -54,6 +54,8 @@ export class FakeChat {
   copies: number[] = [];
   /** Closes WebSockets immediately, like a proxy that doesn't support them. */
   blockSockets = false;
+  /** Whether a message is turned away, so that the widget starts a new chat. */
+  isExpired = false;
   #sockets = new Set<WebSocket>();
 
   #beforeHello = new Set<WebSocket>();
@@ -67,6 +69,7 @@ export class FakeChat {
 
   start(request: Record<string, unknown>): Message | "conflict" {
     const token = request.visitor_token as string;
+    if (this.isExpired) this.#forget();
     if (this.token !== null && this.token !== token) return "conflict";
     this.token = token;
     if (!this.started) this.#applyContact(request);
@@ -76,6 +79,18 @@ export class FakeChat {
       request.body as string,
       request.files as AnnouncedFile[],
     );
+  }
+
+  /** Makes room for the next conversation. */
+  #forget(): void {
+    this.isExpired = false;
+    this.conversationId = randomUUID();
+    this.token = null;
+    this.started = null;
+    this.log = [];
+    this.contact = { name: null, phone: null, email: null, answers_to: null, mails_to: null };
+    this.#seen = { agent: 0, visitor: 0 };
+    this.#sockets.clear();
   }
 
   store(clientId: string, body: string, announced?: AnnouncedFile[]): Message {
@@ -204,6 +219,8 @@ export class FakeChat {
       }
       case "send": {
         const { client_message_id } = frame;
+        if (this.isExpired)
+          return respond({ type: "error", code: "conversation_expired", client_message_id, detail: "" });
         const { id, seq, created_at } = this.store(client_message_id, frame.body, frame.files);
         return respond({ type: "ack", client_message_id, id, seq, created_at });
       }

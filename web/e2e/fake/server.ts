@@ -227,6 +227,7 @@ export class FakeServer {
     }
     if (request.headers.authorization !== `Bearer ${this.chat.token}`)
       return json(404, { code: "conversation_not_found" });
+    if (this.chat.isExpired) return json(409, { code: "conversation_expired" });
     json(201, store());
   }
 }

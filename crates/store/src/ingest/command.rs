@@ -102,6 +102,8 @@ pub struct AppendMessage {
     pub urgent_event: Option<PendingEvent>,
     /// Raises the event regardless, because an emergency has become a safety hazard.
     pub raises_priority: bool,
+    /// Whether the sender will start a new chat if this is a request and the chat has expired.
+    pub can_roll_over: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -120,6 +122,9 @@ pub enum IngestError {
     /// No such conversation, or the token does not match.
     #[error("no such conversation for this token")]
     NotFound,
+    /// Only for a message that [can roll over](AppendMessage::can_roll_over).
+    #[error("the conversation has expired")]
+    Expired,
     #[error("too many messages are waiting to be stored")]
     Overloaded,
     /// The database didn't respond. The message may or may not be stored; retrying is safe.

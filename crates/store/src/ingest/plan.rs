@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use deskbell_domain::conversations::channel::MessageChannel;
+use deskbell_domain::conversations::expiry::LastActivity;
 use deskbell_domain::conversations::lifecycle::{self, Change, Chat, Effects, Event, NewMessage};
 use deskbell_domain::conversations::owner::Handling;
 use deskbell_domain::conversations::{Author, ConversationStatus};
@@ -35,6 +36,11 @@ pub(crate) struct ConversationState {
 }
 
 impl ConversationState {
+    fn has_expired(&self, now: Timestamp) -> bool {
+        let Self { last_message_at, closed_at, is_blocked, .. } = *self;
+        LastActivity { last_message_at, closed_at, is_blocked }.has_expired(now)
+    }
+
     /// A message depends only on these columns, so ingest reads no others. The lifecycle's tests check that.
     fn receive(&mut self, command: &AppendMessage) -> Result<Effects, IngestError> {
         let chat = Chat {
@@ -134,7 +140,20 @@ fn plan_append(
             Err(IngestError::Conflict)
         };
     }
+
+    let has_expired = command.can_roll_over && state.has_expired(command.now);
+    if has_expired && command.needs_reply {
+        return Err(IngestError::Expired);
+    }
+
+    let silent_since = state.last_message_at;
     let effects = state.receive(&command)?;
+
+    // A late thanks is about the old job, but the request that follows it isn't. So the chat stays expired.
+    if has_expired && !command.is_acknowledgment {
+        state.last_message_at = silent_since;
+    }
+
     let message = Message {
         conversation_id: command.conversation_id,
         seq: state.last_seq,

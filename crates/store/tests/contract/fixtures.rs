@@ -68,6 +68,7 @@ pub fn append(db: &Db, to: &StartConversation, body: &str) -> AppendMessage {
         needs_reply: true,
         is_acknowledgment: false,
         raises_priority: false,
+        can_roll_over: false,
         urgency: None,
         privacy: None,
         urgent_event: None,

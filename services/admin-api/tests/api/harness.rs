@@ -205,6 +205,7 @@ impl TestApp {
             needs_reply: true,
             is_acknowledgment: false,
             raises_priority: false,
+            can_roll_over: false,
             urgency: None,
             privacy: None,
             urgent_event: None,

@@ -5,6 +5,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::ConversationId;
 use deskbell_http::{ClientIp, Problem, RequestTrace};
 
+use super::rollover_query::RolloverQuery;
 use crate::live::{SessionContext, serve_connection};
 use crate::openapi::{HandshakeProblems, OriginProblem};
 use crate::state::AppState;
@@ -34,7 +35,7 @@ use crate::state::AppState;
     path = "/api/v1/conversations/{conversation_id}/live",
     operation_id = "follow_conversation",
     tag = "conversations",
-    params(("conversation_id" = String, Path, format = Uuid, description = "The chat ID")),
+    params(("conversation_id" = String, Path, format = Uuid, description = "The chat ID"), RolloverQuery),
     responses(
         (status = 101, description = "The connection was upgraded to WebSocket"),
         HandshakeProblems,
@@ -54,6 +55,7 @@ pub(crate) async fn handle(
         conversation_id: conversation_id.into_inner(),
         network: client.network(),
         trace,
+        can_roll_over: RolloverQuery::is_set(&request),
     };
     deskbell_live::accept(&request, move |stream, received| serve_connection(context, stream, received))
 }

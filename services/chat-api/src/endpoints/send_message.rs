@@ -1,7 +1,7 @@
 //! `POST /api/v1/conversations/{id}/messages`
 
-use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::conversations::files::Attachment;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_http::{ClientIp, JsonBody, Problem, RequestTrace};
@@ -10,8 +10,9 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use super::message_view::MessageView;
+use super::rollover_query::RolloverQuery;
 use crate::intake::store_message::{Draft, Sender, StoredMessage, send};
-use crate::openapi::{MessageProblems, OriginProblem, VisitorProblems};
+use crate::openapi::{OriginProblem, SendProblems, VisitorProblems};
 use crate::state::AppState;
 use crate::widget::visitor_auth::VisitorAuth;
 
@@ -43,13 +44,13 @@ pub(crate) struct SendMessageRequest {
     path = "/api/v1/conversations/{conversation_id}/messages",
     operation_id = "send_message",
     tag = "conversations",
-    params(("conversation_id" = String, Path, format = Uuid, description = "The chat ID")),
+    params(("conversation_id" = String, Path, format = Uuid, description = "The chat ID"), RolloverQuery),
     request_body = SendMessageRequest,
     responses(
         (status = 201, description = "The message was created", body = MessageView),
         (status = 200, description = "Duplicate request; nothing changed", body = MessageView),
         VisitorProblems,
-        MessageProblems,
+        SendProblems,
         OriginProblem,
     ),
     security(("visitor_token" = [])),
@@ -60,6 +61,7 @@ pub(crate) async fn handle(
     conversation_id: Path<ConversationId>,
     client: ClientIp,
     trace: RequestTrace,
+    http_request: HttpRequest,
     JsonBody(request): JsonBody<SendMessageRequest>,
 ) -> Result<HttpResponse, Problem> {
     let SendMessageRequest { client_message_id, body, files, urgent } = request;
@@ -68,6 +70,7 @@ pub(crate) async fn handle(
         token_hash,
         network: client.network(),
         trace,
+        can_roll_over: RolloverQuery::is_set(&http_request),
     };
     let draft = Draft { client_message_id, body: &body, files, urgent };
     let StoredMessage { message, status } = send(&state, sender, draft).await?;

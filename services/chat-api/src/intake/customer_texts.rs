@@ -9,6 +9,7 @@ use std::time::Duration;
 use deskbell_domain::conversations::channel::{NUMBER_REMOVED_PREFIX, WORDLESS_EMERGENCY, is_wordless_call};
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::no_reply_needed::needs_no_reply;
+use deskbell_domain::conversations::opening::is_nameless;
 use deskbell_domain::conversations::recovery::{Staleness, with_delay_note};
 use deskbell_domain::incoming_calls::EmergencyKey;
 use deskbell_domain::offline_replies::{TextConsent, says_wrong_number};
@@ -19,12 +20,13 @@ use deskbell_events::v1::Callback;
 use deskbell_http::{Problem, RequestTrace};
 use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_store::Visitor;
+use deskbell_store::model::conversation::Conversation;
 use deskbell_store::model::offline_reply::{InboundText, TextedChat};
 
 use crate::intake::first_message::{FirstMessage, create_conversation};
 use crate::intake::store_message::{IncomingMessage, StoredMessage, append};
 use crate::intake::urgent_chat_limits::Source;
-use crate::problems::run_query;
+use crate::problems::{CONVERSATION_EXPIRED, run_query};
 use crate::state::AppState;
 
 /// The queue is reread after each batch, so this is the most that a new text waits behind.
@@ -82,9 +84,15 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
     let restored_at = run_query(state.store.restored_at(now)).await?;
     let is_stale = Staleness::of(text.received_at, restored_at, now).is_some();
     let stored = match found {
-        Some(chat) => add_to_chat(state, text, chat, is_blocked, body(state, text, is_stale)?).await?,
+        Some(chat) => match add_to_chat(state, text, chat, is_blocked, body(state, text, is_stale)?).await {
+            Err(problem) if problem.code() == CONVERSATION_EXPIRED => {
+                let expired = run_query(state.store.conversation(chat.id)).await?;
+                start_chat(state, text, is_stale, expired).await?
+            }
+            outcome => outcome?,
+        },
         None if is_blocked => return run_query(state.store.discard_text(text)).await,
-        None => start_chat(state, text, is_stale).await?,
+        None => start_chat(state, text, is_stale, None).await?,
     };
     run_query(state.store.settle_text(text, &stored.message, state.clock.now())).await?;
     if !text.files.is_empty() {
@@ -151,15 +159,28 @@ async fn add_to_chat(
             || (text.files.is_empty()
                 && !text.is_call()
                 && is_automatic(&text.body, &settings, since_last_text)),
+        can_roll_over: true,
     };
     append(state, source(text), RequestTrace::generate(), message).await
 }
 
-async fn start_chat(state: &AppState, text: &InboundText, is_stale: bool) -> Result<StoredMessage, Problem> {
+/// The customer keeps their name and language from the `expired` chat that the text would have joined.
+async fn start_chat(
+    state: &AppState,
+    text: &InboundText,
+    is_stale: bool,
+    expired: Option<Conversation>,
+) -> Result<StoredMessage, Problem> {
+    let name = match expired.as_ref().and_then(|chat| chat.name.clone()) {
+        Some(name) if !is_nameless(Some(&name)) => name,
+        _ => run_query(state.store.name_for_number(&text.phone)).await?,
+    };
+    let locale = expired.and_then(|chat| chat.locale);
+
     let visitor = Visitor {
-        name: Some(run_query(state.store.name_for_number(&text.phone)).await?),
+        name: Some(name),
         phone: text.number().map(str::to_owned),
-        locale: state.settings.site().widget.locale.clone(),
+        locale: locale.or_else(|| state.settings.site().widget.locale.clone()),
         consent: (text.is_call() && text.consent_at.is_none()).then_some(TextConsent::CallDeclined),
         ..Visitor::default()
     };

@@ -34,6 +34,8 @@ pub(crate) struct Sender {
     pub(crate) token_hash: TokenHash,
     pub(crate) network: NetworkKey,
     pub(crate) trace: RequestTrace,
+    /// Whether the client starts a new chat when this one has expired.
+    pub(crate) can_roll_over: bool,
 }
 
 pub(crate) struct Draft<'a> {
@@ -57,7 +59,7 @@ pub(crate) async fn send(
     state
         .limits
         .count_stored(sender.network, [body.as_str()].into_iter().chain(files.to_json().as_deref()))?;
-    let Sender { conversation_id, token_hash, network, trace } = sender;
+    let Sender { conversation_id, token_hash, network, trace, can_roll_over } = sender;
     let Draft { client_message_id, urgent, .. } = draft;
     let raises_again = says_it_cannot_wait(body.as_str())
         && run_query(state.store.recently_lowered_at(conversation_id, state.clock.now())).await?.is_some();
@@ -73,6 +75,7 @@ pub(crate) async fn send(
         privacy: None,
         is_silent: false,
         is_reaction: false,
+        can_roll_over,
     };
     let stored = append(state, Source::Network(network), trace, message).await;
     if stored.as_ref().is_err_and(|problem| problem.status_code().is_server_error()) {
@@ -95,6 +98,8 @@ pub(crate) struct IncomingMessage {
     pub(crate) is_silent: bool,
     /// A Like or similar, which counts as an "OK".
     pub(crate) is_reaction: bool,
+    /// Whether a request fails with `conversation_expired` instead of joining an expired chat.
+    pub(crate) can_roll_over: bool,
 }
 
 pub(crate) async fn append(
@@ -133,6 +138,7 @@ pub(crate) async fn append(
         urgency: urgency.map(Into::into).or(correction),
         urgent_event,
         raises_priority,
+        can_roll_over: message.can_roll_over,
     };
     let emergency = command.urgent_event.is_some().then_some(message_id);
     let stored = finish_write(state, emergency, write(state, command)).await?;

@@ -31,6 +31,7 @@ pub(crate) struct SessionContext {
     pub(crate) conversation_id: ConversationId,
     pub(crate) network: NetworkKey,
     pub(crate) trace: RequestTrace,
+    pub(crate) can_roll_over: bool,
 }
 
 /// A connection that has completed `hello`.
@@ -159,6 +160,7 @@ impl Session {
             token_hash: self.token_hash,
             network: self.context.network,
             trace: self.context.trace,
+            can_roll_over: self.context.can_roll_over,
         };
         match send(&self.context.state, sender, draft).await {
             Ok(StoredMessage { message, .. }) => self.connection.send(Frame::json(&ServerFrame::Ack {

@@ -32,6 +32,7 @@ mod list_messages;
 mod live;
 mod rate_limits;
 mod reminders;
+mod rollover;
 mod shutdown;
 mod start_conversation;
 mod static_files;

@@ -2,7 +2,7 @@
 import type { ServerFrame } from "@deskbell/api-client";
 import { CLOSE, reconnectDelayMs } from "./backoff.ts";
 import { NO_CONTACT } from "./contact.ts";
-import { toMessage } from "./frames.ts";
+import { EXPIRED_CODE, toMessage } from "./frames.ts";
 import {
   findPending,
   handleRejection,
@@ -12,7 +12,8 @@ import {
   settle,
   updatePending,
 } from "./outbox.ts";
-import type { Step } from "./state.ts";
+import { returningVisitor } from "./returning-visitor.ts";
+import type { Identity, Step } from "./state.ts";
 import { EMPTY_TIMELINE, hasGap } from "./timeline.ts";
 
 const WELCOME_TIMEOUT_MS = 10_000;
@@ -93,14 +94,31 @@ export function poll(step: Step): void {
 
 /** The conversation is permanently inaccessible. Keeps unsent messages for the next one. */
 export function abandonConversation(step: Step): void {
-  disconnect(step);
   const visitor = step.state.identity?.visitor ?? {};
-  step.state.identity = { token: step.token(), conversationId: null, visitor };
+  switchConversation(step, { token: step.token(), conversationId: null, visitor });
   step.state.gone = true;
-  Object.assign(step.state, NO_CONTACT);
-  step.state.failures = 0;
-  resetTimeline(step, null);
   updatePending(step, () => true, { phase: "unsent", foreign: false });
+}
+
+/** The conversation has expired, so the message that the server turned away starts a new one. */
+export function rollOver(step: Step): void {
+  const replaces = step.state.identity?.conversationId;
+  // Both the socket and an HTTP retry may report it.
+  if (!replaces) return;
+
+  const visitor = returningVisitor(step.state);
+  switchConversation(step, { token: step.token(), conversationId: null, visitor, replaces });
+  sendNext(step);
+}
+
+/** Forgets the current conversation, and queues its unsent messages for the next one. */
+export function switchConversation(step: Step, next: Identity): void {
+  disconnect(step);
+  step.state.identity = next;
+  step.state.failures = 0;
+  Object.assign(step.state, NO_CONTACT);
+  resetTimeline(step, null);
+  updatePending(step, ({ phase }) => phase !== "refused", { phase: "queued", attempts: 0 });
 }
 
 export function handleFrame(step: Step, frame: ServerFrame): void {
@@ -170,7 +188,8 @@ function handleAck(step: Step, frame: Extract<ServerFrame, { type: "ack" }>): vo
 function handleError(step: Step, frame: Extract<ServerFrame, { type: "error" }>): void {
   const clientId = frame.client_message_id;
   if (!clientId) return;
-  if (RETRYABLE_CODES.some((code) => code === frame.code)) scheduleRetry(step, clientId);
+  if (frame.code === EXPIRED_CODE) rollOver(step);
+  else if (RETRYABLE_CODES.some((code) => code === frame.code)) scheduleRetry(step, clientId);
   else handleRejection(step, clientId, { kind: "refused", fields: [] });
 }
 

@@ -2,6 +2,9 @@
 import type { Message as ApiMessage, ServerFrame } from "@deskbell/api-client";
 import type { Message } from "./timeline.ts";
 
+/** The error code for a message that belongs in a new conversation. */
+export const EXPIRED_CODE = "conversation_expired";
+
 type Fields = Record<string, unknown>;
 
 const isString = (value: unknown) => typeof value === "string";

@@ -13,7 +13,9 @@ import {
   handleOpen,
   poll,
   reconnect,
+  rollOver,
   sendSeen,
+  switchConversation,
   watchGap,
 } from "./connection.ts";
 import {
@@ -158,6 +160,10 @@ function handleRestore(current: Step, event: Extract<ChatEvent, { type: "restore
   const { state } = current;
   const foreign = event.type === "shared";
   const { identity } = event;
+
+  const hasRolledOverElsewhere = identity?.replaces && identity.replaces === state.identity?.conversationId;
+  if (hasRolledOverElsewhere) switchConversation(current, identity);
+
   const hasChanged = identity?.conversationId || identity?.token !== state.identity?.token;
   if (identity && hasChanged && !state.identity?.conversationId) {
     // Don't carry messages from a cleared chat into this one.
@@ -222,6 +228,7 @@ function handleStored(current: Step, event: Extract<ChatEvent, { type: "stored" 
 function handleSendFailure(current: Step, clientId: string, failure: RequestFailure): void {
   if (failure.kind === "unreachable") scheduleRetry(current, clientId, failure.retryAfterMs);
   else if (failure.kind === "refused") handleRejection(current, clientId, failure);
+  else if (failure.kind === "expired") rollOver(current);
   else abandonConversation(current);
 }
 

@@ -31,6 +31,8 @@ export interface Identity {
   given?: ContactInput | undefined;
   /** The visitor has answered or dismissed the contact prompt. */
   asked?: boolean;
+  /** The ID of the expired conversation that this one replaced. */
+  replaces?: string;
 }
 
 /** A message the server hasn't confirmed yet. */
@@ -98,7 +100,9 @@ export type TimerName =
 export type RequestFailure =
   | { kind: "unreachable"; retryAfterMs?: number }
   | { kind: "refused"; fields: readonly string[] }
-  | { kind: "gone" };
+  | { kind: "gone" }
+  /** The message belongs in a new conversation. */
+  | { kind: "expired" };
 
 export type ContactOutcome = { kind: "stored"; contact: Contact } | RequestFailure;
 

@@ -32,6 +32,11 @@ function saveConversation(opened: LinkOpened): ConversationKey {
   const key = { conversationId: opened.conversation_id, token: opened.visitor_token };
   const storage = createBrowserStorage(() => undefined);
   const { identity } = storage.load();
+
+  // An old link leads to the chat that the customer has since started from it.
+  if (identity?.conversationId && identity.replaces === key.conversationId)
+    return { conversationId: identity.conversationId, token: identity.token };
+
   const existing = identity?.conversationId === key.conversationId ? identity : null;
   if (!existing) storage.clear();
   storage.saveIdentity({ visitor: {}, asked: true, ...existing, ...key });

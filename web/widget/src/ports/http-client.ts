@@ -11,7 +11,7 @@ import type {
   WidgetInfo,
 } from "@deskbell/api-client";
 import type { SendOutcome, Server } from "../chat/engine.ts";
-import { toMessage } from "../chat/frames.ts";
+import { EXPIRED_CODE, toMessage } from "../chat/frames.ts";
 import { toSendMessage } from "../chat/outbox.ts";
 import type { PendingMessage, RequestFailure } from "../chat/state.ts";
 
@@ -67,7 +67,8 @@ export function createHttpClient(api: URL, locale: () => string, login: Login): 
       return toStoredOutcome(started.message, pending, { conversationId: started.conversation_id });
     },
     async append(conversationId, token, pending) {
-      const response = await call(`conversations/${conversationId}/messages`, token, toSendMessage(pending));
+      const path = `conversations/${conversationId}/messages?rollover=true`;
+      const response = await call(path, token, toSendMessage(pending));
       if (isSuccess(response)) return toStoredOutcome(response.body as ApiMessage, pending);
       return response?.status === 401 || response?.status === 404 ? { kind: "gone" } : toFailure(response);
     },
@@ -126,6 +127,7 @@ export function toFailure(response: HttpResponse | null): RequestFailure {
   if (!response || response.status >= 500 || response.status === 429 || response.status === 408) {
     return { kind: "unreachable", retryAfterMs: response?.retryAfterMs ?? 0 };
   }
-  const { errors = [] } = response.body as Partial<Problem>;
+  const { code, errors = [] } = response.body as Partial<Problem>;
+  if (code === EXPIRED_CODE) return { kind: "expired" };
   return { kind: "refused", fields: errors.map(({ pointer }) => pointer.slice(1)) };
 }

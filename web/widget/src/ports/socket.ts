@@ -2,7 +2,7 @@
 import type { Socket, SocketEvents } from "../chat/engine.ts";
 
 export function openSocket(api: URL, conversationId: string, events: SocketEvents): Socket {
-  const url = new URL(`conversations/${conversationId}/live`, api);
+  const url = new URL(`conversations/${conversationId}/live?rollover=true`, api);
   url.protocol = url.protocol.replace("http", "ws");
   let socket: WebSocket;
   try {

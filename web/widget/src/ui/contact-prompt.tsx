@@ -18,8 +18,9 @@ function getContactAddress({ contact, identity }: ChatState) {
 /** Waits until the first message is stored, or the prompt would push "Not sent" out of view. */
 export function shouldAskForContact(state: ChatState): boolean {
   const isActive = state.timeline.upTo > 0 && !state.presence?.closed;
-  // The number came from the host page, or was entered before the checkbox could load.
-  const lacksConsent = state.info?.sms_consent_required && !!state.identity?.visitor.phone;
+  // The number came from the host page or an earlier chat, or was entered before the checkbox could load.
+  const needsConsent = state.info?.sms_consent_required || state.identity?.replaces;
+  const lacksConsent = needsConsent && !!state.identity?.visitor.phone;
   const isIncomplete = !getContactAddress(state) || !!lacksConsent;
   return canUpdateContact(state) && isActive && !state.identity?.asked && isIncomplete;
 }

@@ -179,6 +179,7 @@ impl System {
             needs_reply: !needs_no_reply(body) && correction.is_none(),
             is_acknowledgment: is_acknowledgment(body),
             raises_priority: false,
+            can_roll_over: false,
             urgency: urgency.map(Into::into).or(correction),
             urgent_event,
         };

@@ -77,6 +77,7 @@ impl World {
             needs_reply: true,
             is_acknowledgment: false,
             raises_priority: false,
+            can_roll_over: false,
             urgency: None,
             privacy: None,
             urgent_event: None,

@@ -1,0 +1,24 @@
+//! The query parameter that both ways of sending a message share.
+
+use actix_web::HttpRequest;
+use actix_web::web::Query;
+use serde::Deserialize;
+use utoipa::IntoParams;
+
+/// It's in the URL, because an older server would reject an unknown field in the message.
+#[derive(Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct RolloverQuery {
+    /// If true, a request to an expired chat fails with `conversation_expired`, so that you can start a new chat
+    /// with it. A chat expires once it has been closed and silent for 7 days, or silent for 30.
+    #[serde(default)]
+    #[param(default = false)]
+    rollover: bool,
+}
+
+impl RolloverQuery {
+    /// These routes have always ignored their query, so a malformed one isn't an error.
+    pub(crate) fn is_set(request: &HttpRequest) -> bool {
+        Query::<Self>::from_query(request.query_string()).is_ok_and(|query| query.rollover)
+    }
+}
