@@ -14,11 +14,14 @@ import { Text } from "../ui/text.tsx";
 import { type ChatEvent, eventsQuery, withEvents } from "./events.ts";
 import { MessageRow } from "./message.tsx";
 import { PendingReplyRow } from "./pending-reply.tsx";
+import { useScrollToMatch } from "./use-scroll-to-match.ts";
 
 /** How far from the latest message still counts as viewing it. */
 const END_MARGIN = 80;
 
 type Row = Message | ChatEvent | PendingReply;
+
+const rowId = (row: Row) => ("clientId" in row ? row.clientId : row.id);
 
 interface Props {
   chat: Conversation;
@@ -31,7 +34,7 @@ export function Messages({ chat, isVisible, onCall }: Props) {
   const { id } = chat;
   const thread = useLive(({ threads }) => threads[id]) ?? newThread(chat.last_seq);
   const pending = useLive(({ outbox }) => outbox).filter(({ conversationId }) => conversationId === id);
-  const { data: events = [] } = useQuery(eventsQuery(server.api, queries, id));
+  const { data: events = [], isPending } = useQuery(eventsQuery(server.api, queries, id));
   const list = useRef<FlatList<Row>>(null);
   const [isAtEnd, setAtEnd] = useState(true);
   const scrollToEnd = () => list.current?.scrollToOffset({ offset: 0 });
@@ -42,6 +45,14 @@ export function Messages({ chat, isVisible, onCall }: Props) {
   useMarkSeen(id, isVisible && isAtEnd && thread.isCached === false ? thread.upTo : 0);
 
   const rows = [...withEvents(visibleMessages(thread), events), ...pending].reverse();
+  const loadOlder = () => engine.dispatch({ type: "older_wanted", conversationId: id });
+  const onScrollToIndexFailed = useScrollToMatch({
+    list,
+    ids: rows.map(rowId),
+    isReady: thread.phase === "ready" && !thread.isCached && !isPending,
+    loadOlder,
+  });
+
   const typing = thread.isVisitorTyping ? customerName(chat) : thread.typingAgent?.name;
   const isBehind = thread.isCached && thread.upTo < chat.last_seq;
   return (
@@ -51,7 +62,8 @@ export function Messages({ chat, isVisible, onCall }: Props) {
         inverted
         data={rows}
         extraData={chat}
-        keyExtractor={(row) => ("clientId" in row ? row.clientId : row.id)}
+        keyExtractor={rowId}
+        onScrollToIndexFailed={onScrollToIndexFailed}
         style={styles.list}
         contentContainerStyle={styles.content}
         keyboardShouldPersistTaps="handled"
@@ -81,7 +93,7 @@ export function Messages({ chat, isVisible, onCall }: Props) {
               variant="quiet"
               label="Show earlier messages"
               busy={thread.loadingOlder}
-              onPress={() => engine.dispatch({ type: "older_wanted", conversationId: id })}
+              onPress={loadOlder}
             />
           ) : undefined
         }

@@ -31,7 +31,7 @@ export function ChatRow({ chat, now, hasNamesake }: Props) {
     queries.setQueryData(inbox.conversationQuery(id).queryKey, (saved) =>
       saved && saved.last_seq > chat.last_seq ? saved : chat,
     );
-    router.navigate(`/chat/${id}`);
+    router.navigate(hit?.id ? `/chat/${id}?match=${hit.id}` : `/chat/${id}`);
   };
   return (
     <Pressable

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { fireEvent, screen } from "@testing-library/react-native";
+import { FlatList } from "react-native";
 import { disk } from "../fakes/disk.ts";
 import { network } from "../network.ts";
 import {
@@ -113,6 +114,23 @@ describe("chat", () => {
     await type("Search chats", "heater ");
     await see("Results");
     expect(screen.getAllByText("Maria")).toHaveLength(1);
+  });
+
+  test("opens a search result at its match", async () => {
+    const scrollToIndex = jest.spyOn(FlatList.prototype, "scrollToIndex").mockImplementation(() => {});
+    await chatWith("Ada");
+    const gus = await deskbell.startChat("Gus", "The gate code is 4471");
+    for (const body of ["Hello?", "Are you there?"]) await gus.write(body);
+    await press("Back to inbox");
+
+    await press("Search");
+    await type("Search chats", "gate code");
+    await see("Results");
+    await openChat("Gus");
+
+    // The list is inverted, so two later messages come first.
+    await eventually(() => scrollToIndex.mock.calls.map(([{ index }]) => index >= 2), [true]);
+    scrollToIndex.mockRestore();
   });
 
   test("erases a deleted chat from the phone", async () => {

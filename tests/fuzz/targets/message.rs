@@ -10,7 +10,7 @@ use std::time::Duration;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::BODY_MAX_CHARS;
 use deskbell_domain::conversations::no_reply_needed;
-use deskbell_domain::conversations::search::{SearchDocument, SearchQuery};
+use deskbell_domain::conversations::search::{SearchDocument, SearchQuery, SearchedText};
 use deskbell_domain::incoming_calls::{add_speech, missed_call_message};
 use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
@@ -22,6 +22,7 @@ use deskbell_domain::staff_texts;
 use deskbell_domain::urgency::detect::detect_urgency;
 use deskbell_domain::urgency::{self, offer};
 use deskbell_fuzz::{SETTINGS, stretch_text};
+use uuid::Uuid;
 
 libfuzzer_sys::fuzz_target!(|input: &[u8]| read(input));
 
@@ -45,8 +46,10 @@ fn read(input: &[u8]) {
     black_box(linkify::linkify(&text, Country::US));
     black_box(SearchDocument::new(&text));
 
+    let searched = SearchedText { id: Uuid::nil(), body: text.clone() };
+    black_box(SearchQuery::new(&start).best_match(&[searched], &[]));
+
     let messages = [text];
-    black_box(SearchQuery::new(&start).best_match(&messages, &[]));
     let preview = Quotes::new(&messages).longest().to_owned();
     let facts = NoticeFacts { customer_name: Some(start), preview, ..NoticeFacts::default() };
     let kind = NoticeKind::Chat(NoticeType::NewChat);

@@ -47,6 +47,24 @@ test("searching or switching views keeps the chat open", async ({ page, server, 
   await expect(open).toBeVisible();
 });
 
+test("search result opens at its match, however old", async ({ page, server, db }) => {
+  const { id } = db.startChat("Maria", "message 1", { minutesAgo: 1_000 });
+  for (let i = 2; i <= 600; i += 1)
+    db.addVisitorMessage(id, i === 40 ? "The gate code is 4471" : `message ${i}`, ago(1_000 - i));
+  await page.goto(server.url);
+
+  await search(page, "gate code");
+  await page.locator(rows, { hasText: "gate code" }).click();
+
+  const log = page.getByRole("log");
+  await expect(log.locator("[data-match]")).toContainText("The gate code is 4471");
+  await expect(log.locator("[data-match]")).toBeInViewport({ ratio: 1 });
+  await page.getByRole("button", { name: "Latest" }).click();
+  await expect(log.getByText("message 600")).toBeInViewport();
+  await page.locator(rows, { hasText: "gate code" }).click();
+  await expect(log.locator("[data-match]")).toBeInViewport();
+});
+
 test("views and search filter the list and persist in the URL", async ({ page, server, db }) => {
   seedChats(db);
   await page.goto(server.url);

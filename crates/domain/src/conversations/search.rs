@@ -8,6 +8,7 @@ use std::ops::RangeInclusive;
 use serde::Serialize;
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::decompose_canonical;
+use uuid::Uuid;
 
 pub use self::words::{DIGITS_MIN, SIGNIFICANT_DIGITS, Term, TermGroup};
 use crate::text::clean_input::normalize_digits;
@@ -45,11 +46,21 @@ pub struct SearchQuery {
     terms: Vec<TermGroup>,
 }
 
+/// A message or note to search in.
+#[derive(Clone, Debug)]
+pub struct SearchedText {
+    pub id: Uuid,
+    pub body: String,
+}
+
 /// A search match with its surrounding text. Render it as plain text, never as HTML.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[cfg_attr(feature = "openapi", schema(as = Hit))]
 pub struct SearchMatch {
+    /// The ID of the message or note.
+    #[cfg_attr(feature = "openapi", schema(value_type = String, format = Uuid, required = false))]
+    pub id: Uuid,
     /// Whether the match is in a note instead of a message.
     pub in_note: bool,
     /// A few words before the match.
@@ -89,7 +100,7 @@ impl SearchQuery {
     }
 
     /// The first text that has the whole phrase, or else the one with the most terms, highlighting its longest.
-    pub fn best_match(&self, messages: &[String], notes: &[String]) -> Option<SearchMatch> {
+    pub fn best_match(&self, messages: &[SearchedText], notes: &[SearchedText]) -> Option<SearchMatch> {
         let texts = || {
             within_budget(messages)
                 .map(|text| (text, false))
@@ -108,7 +119,7 @@ impl SearchQuery {
                 .collect()
         };
         let (terms, text, in_note) = texts()
-            .map(|(text, in_note)| (terms_in(text), text, in_note))
+            .map(|(text, in_note)| (terms_in(&text.body), text, in_note))
             .min_by_key(|(terms, ..)| Reverse(terms.len()))?;
         let longest = terms.into_iter().max_by_key(|term| term.len())?;
         // A phone number may be written in groups.
@@ -116,7 +127,8 @@ impl SearchQuery {
     }
 
     /// The first match in a message or note.
-    fn find_match(&self, text: &str, in_note: bool) -> Option<SearchMatch> {
+    fn find_match(&self, source: &SearchedText, in_note: bool) -> Option<SearchMatch> {
+        let text = &source.body;
         let (offsets, written): (Vec<usize>, Vec<char>) = folded_chars(text).unzip();
         let first = written.windows(self.letters.len().max(1)).position(|part| part == self.letters)?;
         let from = offsets[first];
@@ -130,14 +142,14 @@ impl SearchQuery {
             None => text[..from].to_owned(),
         };
         let after = text[to..].chars().take(SNIPPET_CONTEXT.1).collect();
-        Some(SearchMatch { in_note, before, found: text[from..to].to_owned(), after })
+        Some(SearchMatch { id: source.id, in_note, before, found: text[from..to].to_owned(), after })
     }
 }
 
-fn within_budget(texts: &[String]) -> impl Iterator<Item = &String> {
+fn within_budget(texts: &[SearchedText]) -> impl Iterator<Item = &SearchedText> {
     let mut bytes = 0;
     texts.iter().take_while(move |text| {
-        bytes += text.len();
+        bytes += text.body.len();
         bytes <= SNIPPET_SOURCE_BYTES_MAX
     })
 }
@@ -185,8 +197,12 @@ fn fold_char(written: char) -> char {
 mod tests {
     use super::*;
 
+    fn message(body: &str) -> SearchedText {
+        SearchedText { id: Uuid::nil(), body: body.to_owned() }
+    }
+
     fn highlight(search: &str, text: &str) -> Option<String> {
-        let hit = SearchQuery::new(search).best_match(&[text.to_owned()], &[])?;
+        let hit = SearchQuery::new(search).best_match(&[message(text)], &[])?;
         Some(format!("{}[{}]{}", hit.before, hit.found, hit.after))
     }
 
@@ -225,8 +241,8 @@ mod tests {
     fn ligatures_and_long_chats_do_not_multiply_the_work() {
         let text = "\u{fdfa}".repeat(4_000);
         assert!(SearchDocument::new(&text).content.len() <= text.len());
-        let mut messages = vec![text; 4];
-        messages.push("Kitchen leak".to_owned());
+        let mut messages = vec![message(&text); 4];
+        messages.push(message("Kitchen leak"));
         assert_eq!(SearchQuery::new("leak").best_match(&messages, &[]), None);
     }
 }

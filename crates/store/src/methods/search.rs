@@ -1,7 +1,7 @@
 //! Searching chats.
 
 use deskbell_domain::ConversationId;
-use deskbell_domain::conversations::search::{SearchMatch, SearchQuery};
+use deskbell_domain::conversations::search::{SearchMatch, SearchQuery, SearchedText};
 
 use crate::backend::{Store, methods};
 use crate::error::{StoreError, StoreResult};
@@ -9,7 +9,7 @@ use crate::error::{StoreError, StoreResult};
 methods! {
     in search:
 
-    read snippet_sources(id: ConversationId) -> (Vec<String>, Vec<String>);
+    read snippet_sources(id: ConversationId) -> (Vec<SearchedText>, Vec<SearchedText>);
 }
 
 impl Store {

@@ -1,7 +1,7 @@
 //! Search conditions and snippets.
 
-use deskbell_domain::ConversationId;
-use deskbell_domain::conversations::search::{DIGITS_MIN, SIGNIFICANT_DIGITS, SearchQuery};
+use deskbell_domain::conversations::search::{DIGITS_MIN, SIGNIFICANT_DIGITS, SearchQuery, SearchedText};
+use deskbell_domain::{ConversationId, MessageId, NoteId};
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
@@ -152,16 +152,21 @@ pub(crate) fn delivery_condition(text: &str) -> Condition<deliveries::table> {
 pub(crate) async fn snippet_sources(
     conn: &mut Conn,
     id: ConversationId,
-) -> QueryResult<(Vec<String>, Vec<String>)> {
+) -> QueryResult<(Vec<SearchedText>, Vec<SearchedText>)> {
     let messages = messages::table
         .filter(messages::conversation_id.eq(id).and(messages::auto.is_null()))
         .order(messages::seq.desc())
         .limit(SNIPPET_MESSAGES_MAX)
-        .select(messages::body);
+        .select((messages::id, messages::body));
     let notes = notes::table
         .filter(notes::conversation_id.eq(id))
         .order(notes::id.desc())
         .limit(NOTES_MAX)
-        .select(notes::body);
-    run_all!(conn, messages.load(conn), notes.load(conn))
+        .select((notes::id, notes::body));
+    let (messages, notes) =
+        run_all!(conn, messages.load::<(MessageId, String)>(conn), notes.load::<(NoteId, String)>(conn))?;
+
+    let messages = messages.into_iter().map(|(id, body)| SearchedText { id: id.as_uuid(), body });
+    let notes = notes.into_iter().map(|(id, body)| SearchedText { id: id.as_uuid(), body });
+    Ok((messages.collect(), notes.collect()))
 }

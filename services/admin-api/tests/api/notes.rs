@@ -39,16 +39,17 @@ async fn search_matches_notes_and_returns_snippets(app: TestApp) {
     let ada = app.agent("Ada").await;
     let noted = app.chat("Maria", "Hello").await;
     app.clock.advance(std::time::Duration::from_secs(1));
-    app.chat("Tom", "My Boiler hums").await;
+    let written = app.chat("Tom", "My Boiler hums").await;
+    let message_id = app.store.messages(written.id, 0, 1).await.unwrap().messages[0].id;
     let note = json!({ "client_note_id": Uuid::new_v4(), "body": "Old bóiler, bring parts" });
-    ada.post(&noted.path("/notes"), note).await.ok(201);
+    let note = ada.post(&noted.path("/notes"), note).await.ok(201);
     let found = ada.get("/api/v1/conversations?q=boiler").await.ok(200);
     let hits: Vec<_> = found["conversations"].as_array().unwrap().iter().map(|chat| &chat["hit"]).collect();
     assert_eq!(
         json!(hits),
         json!([
-            { "in_note": false, "before": "My ", "found": "Boiler", "after": " hums" },
-            { "in_note": true, "before": "Old ", "found": "bóiler", "after": ", bring parts" },
+            { "id": message_id, "in_note": false, "before": "My ", "found": "Boiler", "after": " hums" },
+            { "id": note["id"], "in_note": true, "before": "Old ", "found": "bóiler", "after": ", bring parts" },
         ])
     );
 }

@@ -240,14 +240,14 @@ function filterConversations({ db, query }: FakeRequest): StoredConversation[] {
         (!text || matchesSearch(db, item, text)),
     )
     .map((item) => {
-      const body =
-        text && db.messagesOf(item.id).find((message) => message.body.toLowerCase().includes(text))?.body;
-      if (!text || !body) return item;
+      const match = text && db.messagesOf(item.id).find(({ body }) => body.toLowerCase().includes(text));
+      if (!text || !match) return item;
+      const { id, body } = match;
       const at = body.toLowerCase().indexOf(text);
       const before = body.slice(0, at);
       const found = body.slice(at, at + text.length);
       const after = body.slice(at + text.length);
-      return { ...item, hit: { before, found, after, in_note: false } };
+      return { ...item, hit: { id, before, found, after, in_note: false } };
     });
   if (query.get("order") === "waiting")
     return rows.sort((a, b) => ((a.waiting_since ?? "") < (b.waiting_since ?? "") ? -1 : 1));

@@ -10,6 +10,7 @@ import type { NavigateOptions } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
 import { usersQuery } from "../../conversations/queries.ts";
+import { matchHash } from "../../features/inbox/match-link.ts";
 import type { InboxSearch } from "../../features/inbox/search-params.ts";
 import { recipientsQuery } from "../../features/notifications/queries.ts";
 import type { IconName } from "../../ui/icon.tsx";
@@ -116,7 +117,7 @@ function chatResult(chat: Conversation, group: string): SearchResult {
     hint: waiting_since
       ? `${urgent_since ? "Urgent," : "Waiting"} ${formatWaitTime(waiting_since, now)}`
       : formatRelativeTime(last_message_at, now),
-    link: { to: "/inbox/$id", params: { id } },
+    link: { to: "/inbox/$id", params: { id }, ...(snippet && matchHash(chat)) },
   };
 }
 

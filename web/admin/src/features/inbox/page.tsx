@@ -15,6 +15,7 @@ import { isFocusLost } from "./is-focus-lost.ts";
 import { ChatList } from "./list/chat-list.tsx";
 import { ListHeader } from "./list/list-header.tsx";
 import { useInbox } from "./list/use-inbox.ts";
+import { matchHash } from "./match-link.ts";
 import styles from "./page.module.css";
 
 const ShortcutHelp = lazy(
@@ -32,7 +33,7 @@ export function InboxPage() {
     const { conversations } = inbox;
     const index = conversations.findIndex((conversation) => conversation.id === id);
     const next = conversations[index < 0 ? 0 : index + offset];
-    if (next) void navigate({ to: "/inbox/$id", params: { id: next.id }, search: true });
+    if (next) void navigate({ to: "/inbox/$id", params: { id: next.id }, search: true, ...matchHash(next) });
   };
   useShortcuts({
     j: () => openAdjacent(1),

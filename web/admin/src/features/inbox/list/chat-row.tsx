@@ -22,6 +22,7 @@ import { settingsQuery } from "../../notifications/queries.ts";
 import { ChatOfferBadge } from "../../on-call/chat-offer-badge.tsx";
 import { useHasDraft } from "../drafts.ts";
 import { useHasDraftAttachments } from "../files/use-file-store.ts";
+import { matchHash } from "../match-link.ts";
 import { useFollowUp } from "../use-follow-up.ts";
 import styles from "./chat-row.module.css";
 import { rowElementId } from "./use-restore-focus.ts";
@@ -42,6 +43,7 @@ export const ChatRow = memo(function ChatRow({ conversation, open }: Props) {
       to="/inbox/$id"
       params={{ id }}
       search={true}
+      {...matchHash(conversation)}
       className={styles.row}
       aria-current={open ? "true" : undefined}
       data-waits={waiting_since || isNewlyAssigned ? "" : undefined}

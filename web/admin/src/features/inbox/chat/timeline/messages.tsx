@@ -17,6 +17,7 @@ import styles from "./messages.module.css";
 import { buildTimelineItems, type TimelineItem } from "./timeline-items.ts";
 import { type Timeline, timelineQuery } from "./timeline-query.ts";
 import { TimelineRow } from "./timeline-row.tsx";
+import { useScrollToMatch } from "./use-scroll-to-match.ts";
 import { useStickToBottom } from "./use-stick-to-bottom.ts";
 
 const EMPTY_TIMELINE: Timeline = { entries: [], transcripts: [] };
@@ -49,7 +50,7 @@ function MessageList({ conversation, thread }: { conversation: Conversation; thr
   const { id, rating } = conversation;
   const engine = useEngine();
   const outbox = useLive((state) => state.outbox);
-  const { data: timeline = EMPTY_TIMELINE } = useQuery(timelineQuery(id));
+  const { data: timeline = EMPTY_TIMELINE, isPending } = useQuery(timelineQuery(id));
   const messages = useMemo(() => visibleMessages(thread), [thread]);
   const hasOlder = seqBeforeFirst(thread) > 0;
   const isOffline = useLive((state) => state.asOf !== null);
@@ -72,10 +73,19 @@ function MessageList({ conversation, thread }: { conversation: Conversation; thr
     // Leaves room for the typing indicator.
     paddingEnd: 12,
   });
-  useStickToBottom(scroller, {
+  const unpin = useStickToBottom(scroller, {
     rowCount: items.length,
     thresholdPx: NEAR_END_PX,
     scrollToEnd: () => virtualizer.scrollToEnd(),
+  });
+  const matchIndex = useScrollToMatch({
+    items,
+    isReady: !isPending && !isOffline,
+    loadOlder: () => engine.dispatch({ type: "older_wanted", conversationId: id }),
+    scrollTo: (index) => {
+      unpin();
+      virtualizer.scrollToIndex(index, { align: "center" });
+    },
   });
 
   const rows = virtualizer.getVirtualItems();
@@ -107,6 +117,7 @@ function MessageList({ conversation, thread }: { conversation: Conversation; thr
               key={key}
               ref={virtualizer.measureElement}
               data-index={index}
+              data-match={index === matchIndex ? "" : undefined}
               className={styles.line}
               style={{ transform: `translateY(${start}px)` }}
             >

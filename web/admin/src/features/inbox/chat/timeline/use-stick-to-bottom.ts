@@ -8,11 +8,14 @@ interface Options {
   scrollToEnd: () => void;
 }
 
-/** Keeps a list pinned to the bottom when its rows or height change, such as when the keyboard opens. */
+/**
+ * Keeps a list pinned to the bottom when its rows or height change, such as when the keyboard opens. Returns a function
+ * that unpins it, to call before scrolling elsewhere.
+ */
 export function useStickToBottom(
   scroller: RefObject<HTMLElement | null>,
   { rowCount, thresholdPx, scrollToEnd }: Options,
-): void {
+): () => void {
   const scrollToEndRef = useRef(scrollToEnd);
   // Updated only on scroll, because a shrinking viewport would look like the user had scrolled up.
   const atEnd = useRef(true);
@@ -41,4 +44,10 @@ export function useStickToBottom(
       observer.disconnect();
     };
   }, [scroller, thresholdPx]);
+
+  return () => {
+    const element = scroller.current;
+    // A list that can't scroll would never be pinned again.
+    if (element && element.scrollHeight > element.clientHeight) atEnd.current = false;
+  };
 }
