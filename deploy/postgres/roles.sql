@@ -158,7 +158,8 @@ GRANT SELECT (conversation_id, phone, created_at, link_expires_at), DELETE ON vi
 GRANT SELECT, UPDATE (conversation_id, spent_at, revoked_at), DELETE ON links TO admin_api;
 GRANT SELECT, DELETE ON link_chats TO admin_api;
 GRANT SELECT, DELETE ON inbound_sms TO admin_api;
-GRANT SELECT, UPDATE (state, body), DELETE ON sms_answers TO admin_api;
+GRANT SELECT, UPDATE (state, body, held_for), DELETE ON sms_answers TO admin_api;
+GRANT SELECT, INSERT, DELETE ON receipt_chats TO admin_api;
 GRANT SELECT, INSERT, UPDATE (offered, chosen, at) ON sms_choices TO admin_api;
 GRANT SELECT, INSERT, UPDATE (state, tip_shown_at) ON sms_threads TO admin_api;
 GRANT SELECT, INSERT, UPDATE (caller), DELETE ON reply_topics TO admin_api;

@@ -19,7 +19,9 @@ use crate::time::Timestamp;
 
 pub use doubt::{Doubt, TypedName};
 pub use introductions::possible_names;
-pub use name_matching::{is_placeholder_name, is_same_number, may_address, short_name, without_addressee};
+pub use name_matching::{
+    is_placeholder_name, is_same_number, may_address, names_customer, short_name, without_addressee,
+};
 pub use parse_choice::{is_same_text, is_yes};
 pub use phone_auto_replies::{
     is_approving_reaction, is_automatic, is_definite_auto_reply, own_words, should_ignore,

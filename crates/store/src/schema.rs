@@ -233,7 +233,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::sql::{Bool, Id, Instant, Nullable, Text};
+    use crate::sql::{Bool, Id, Instant, Json, Nullable, Text};
     #[sql_name = "sms_answers"]
     staff_texts (sid) {
         sid -> Text,
@@ -245,6 +245,19 @@ diesel::table! {
         chat_number -> Nullable<Text>,
         files -> Nullable<Text>,
         conversation_id -> Nullable<Id>,
+        /// The IDs of the chats that a held text may be for. It's erased with any of them.
+        held_for -> Nullable<Json>,
+    }
+}
+
+diesel::table! {
+    use crate::sql::{Id, Instant};
+    /// The chats that each question or receipt mentions. Those from version 1.3 or earlier have no rows.
+    receipt_chats (event_id, conversation_id) {
+        event_id -> Id,
+        /// Nil if it mentions none.
+        conversation_id -> Id,
+        created_at -> Instant,
     }
 }
 
@@ -306,6 +319,9 @@ diesel::allow_tables_to_appear_in_same_query! {
 diesel::allow_tables_to_appear_in_same_query!(recipients, push_devices);
 diesel::allow_tables_to_appear_in_same_query!(deliveries, push_devices);
 diesel::allow_tables_to_appear_in_same_query!(sessions, push_devices);
+diesel::allow_tables_to_appear_in_same_query!(deliveries, receipt_chats);
+diesel::allow_tables_to_appear_in_same_query!(outbox, receipt_chats);
+diesel::allow_tables_to_appear_in_same_query!(dead_letters, receipt_chats);
 diesel::allow_tables_to_appear_in_same_query!(recipients, time_off);
 diesel::allow_tables_to_appear_in_same_query!(conversations, conversation_extras);
 diesel::allow_tables_to_appear_in_same_query!(conversations, chat_calls);

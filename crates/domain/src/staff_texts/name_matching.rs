@@ -95,6 +95,11 @@ pub fn may_address(text: &str, name: Option<&str>, phone: Option<&str>) -> bool 
         || name.is_some_and(|name| opens_with(text, name) || is_part_of(start, name))
 }
 
+/// Whether the text starts with this customer's number, or has their name anywhere.
+pub fn names_customer(text: &str, name: Option<&str>, phone: Option<&str>) -> bool {
+    may_address(text, name, phone) || name.is_some_and(|name| mentions(text, name, None))
+}
+
 /// Whether it's "Phone 0199" or "Hidden number".
 pub fn is_placeholder_name(name: &str) -> bool {
     name == sms_sender_name(name.trim_start_matches(|c: char| !c.is_ascii_digit()))

@@ -13,6 +13,9 @@ use super::event::OutboxEvent;
 use super::settings_and_audit::AuditEntry;
 use crate::schema::staff_texts;
 
+/// Stands for words that were erased along with a chat.
+pub const ERASED: &str = "(deleted)";
+
 #[derive(Clone, Debug)]
 pub struct InboundSms<'a> {
     /// The provider's id, used for deduplication.
@@ -51,6 +54,10 @@ pub(crate) struct StaffTextRow {
 impl StaffTextRow {
     pub(crate) fn is_held(&self) -> bool {
         self.state == StaffTextState::Held
+    }
+
+    pub(crate) fn is_erased(&self) -> bool {
+        self.body == ERASED
     }
 
     /// The key in `sms_threads`.
@@ -106,6 +113,29 @@ pub enum StaffTextOutcome {
     UnsupportedAttachment(Option<TextedCustomer>),
 }
 
+impl StaffTextOutcome {
+    /// The customers that the response may name or quote.
+    pub(crate) fn chats(&self) -> Vec<ConversationId> {
+        match self {
+            Self::Quiet | Self::Declined(_) | Self::UnsupportedAttachment(None) => Vec::new(),
+            Self::Dismissed(chat) => vec![chat.id],
+            Self::Sent { customer, .. }
+            | Self::Claimed { customer, .. }
+            | Self::Closed(customer)
+            | Self::UrgencyQuestion { customer, .. }
+            | Self::MarkedNotUrgent { customer, .. }
+            | Self::UnsupportedAttachment(Some(customer)) => vec![customer.conversation.id],
+            // The latest customer is shown only if there are no choices.
+            Self::Question(question) if question.options.is_empty() => {
+                question.latest.iter().map(|customer| customer.conversation.id).collect()
+            }
+            Self::Question(question) => {
+                question.options.iter().map(|(_, customer)| customer.conversation.id).collect()
+            }
+        }
+    }
+}
+
 /// Asks the sender which customer is meant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SmsQuestion {
@@ -144,6 +174,8 @@ pub struct StaffText {
     pub outcome: StaffTextOutcome,
     /// The texts to report as not sent.
     pub unsent: Vec<String>,
+    /// The chats that the previous question offered, which the unsent texts may be for.
+    pub offered_before: Vec<ConversationId>,
     /// The digit that can still send them. If there's none, they were discarded.
     pub number_to_send: Option<usize>,
     /// The chat whose customer was given a name.

@@ -1,15 +1,17 @@
 use deskbell_domain::delivery::DeliveryState;
-use deskbell_domain::{AuditId, ConversationId, DeadLetterId, DeliveryId, Timestamp};
+use deskbell_domain::{AuditId, ConversationId, DeadLetterId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
 
 use super::Conn;
+use super::conversations::erase::erase_traces;
+use super::conversations::erase_older_receipts::OlderReceipts;
 use super::search_index::BATCH_BYTES_MAX;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{
-    audit, conversations, dead_letters, deliveries, follow_ups, link_chats, links, opened_chats,
-    outbound_jobs, visitor_keys, visitor_presence,
+    audit, conversations, dead_letters, deliveries, follow_ups, links, opened_chats, receipt_chats,
+    visitor_keys,
 };
 use crate::sql::BigInt;
 
@@ -18,7 +20,11 @@ const CONVERSATIONS_MAX: i64 = 200;
 const INDEXED_LENGTH: &str = "(SELECT coalesce(sum(length(content)), 0) FROM search_documents WHERE conversation_id = conversations.id)";
 
 /// Deletes up to `CONVERSATIONS_MAX` conversations with no message or reminder since `before`, and their dependent rows.
-pub(crate) async fn purge_conversations(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn purge_conversations(
+    conn: &mut Conn,
+    before: Timestamp,
+    now: Timestamp,
+) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
         let with_reminder =
             follow_ups::table.filter(follow_ups::due_at.ge(before)).select(follow_ups::conversation_id);
@@ -30,6 +36,10 @@ pub(crate) async fn purge_conversations(conn: &mut Conn, before: Timestamp) -> Q
             .select((conversations::id, sql::<BigInt>(INDEXED_LENGTH)))
             .load(conn)
             .await?;
+        if candidates.is_empty() {
+            return Ok(0);
+        }
+
         // Removing words from the search index takes as long as adding them.
         let mut old = Vec::new();
         let mut length = 0;
@@ -40,6 +50,8 @@ pub(crate) async fn purge_conversations(conn: &mut Conn, before: Timestamp) -> Q
                 break;
             }
         }
+        let older_receipts = OlderReceipts::find(conn, &old).await?;
+
         // Check again: a message may have arrived since.
         let old: Vec<ConversationId> =
             diesel::delete(conversations::table.filter(conversations::id.eq_any(old)))
@@ -47,35 +59,19 @@ pub(crate) async fn purge_conversations(conn: &mut Conn, before: Timestamp) -> Q
                 .returning(conversations::id)
                 .get_results(conn)
                 .await?;
-        let purged = old.len();
-        purge_dependent_rows(conn, old).await?;
-        Ok(purged)
+        erase_traces(conn, &old, older_receipts, now).await?;
+        Ok(old.len())
     })
     .await
-}
-
-/// Messages and notes are not listed here: they are deleted by cascade.
-pub(crate) async fn purge_dependent_rows(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<()> {
-    let notices = deliveries::table.filter(deliveries::conversation_id.eq_any(ids.clone()));
-    diesel::delete(notices).execute(conn).await?;
-    let jobs = outbound_jobs::table.filter(outbound_jobs::conversation_id.eq_any(ids.clone()));
-    diesel::delete(jobs).execute(conn).await?;
-    let opened = links::table.filter(links::conversation_id.eq_any(ids.clone()));
-    diesel::delete(opened).execute(conn).await?;
-    let shared = link_chats::table.filter(link_chats::conversation_id.eq_any(ids.clone()));
-    diesel::delete(shared).execute(conn).await?;
-    let open = opened_chats::table.filter(opened_chats::conversation_id.eq_any(ids.clone()));
-    diesel::delete(open).execute(conn).await?;
-    let keys = visitor_keys::table.filter(visitor_keys::conversation_id.eq_any(ids.clone()));
-    diesel::delete(keys).execute(conn).await?;
-    let present = visitor_presence::table.filter(visitor_presence::conversation_id.eq_any(ids));
-    diesel::delete(present).execute(conn).await?;
-    Ok(())
 }
 
 pub(crate) async fn purge_deliveries(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     let is_settled = deliveries::state.ne_all(DeliveryState::UNSETTLED);
     purge_batch!(conn, deliveries::id as DeliveryId, deliveries::created_at.lt(before).and(is_settled))
+}
+
+pub(crate) async fn purge_receipt_chats(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+    purge_batch!(conn, receipt_chats::event_id as EventId, receipt_chats::created_at.lt(before))
 }
 
 pub(crate) async fn purge_audit_log(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {

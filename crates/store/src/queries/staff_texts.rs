@@ -4,6 +4,7 @@ use super::*;
 
 mod claim_by_phone;
 mod forward_reply;
+mod mentions;
 pub(crate) mod notified_chats;
 mod other_chats;
 mod reply_targets;

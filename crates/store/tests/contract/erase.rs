@@ -14,7 +14,8 @@ use deskbell_store::{ClaimedAttempt, StartConversation};
 use crate::delivery_claims::{SENDER, claim_due, link_hash, stored_delivery};
 use crate::delivery_transitions::{accepted, send_result};
 use crate::fixtures::{
-    NEW_CHAT, create_chat, delivery, event, expect_created, plan_deliveries, random_hash, recipient, start,
+    NEW_CHAT, append, create_chat, delivery, event, expect_created, plan_deliveries, random_hash, recipient,
+    start,
 };
 use crate::test_database::Db;
 
@@ -23,6 +24,7 @@ on_both_databases![
     dead_letters_are_erased_by_chat_id_email_and_phone,
     bundle_retry_covers_remaining_customer,
     sent_bundle_is_reassigned_and_its_body_cleared,
+    retention_clears_a_bundle_like_a_deletion,
     prompts_naming_customer_are_deleted,
     queued_question_is_sent_without_the_customer,
     queued_question_loses_quotes_of_any_length,
@@ -155,6 +157,23 @@ async fn sent_bundle_is_reassigned_and_its_body_cleared(db: Db) {
         let opened = db.store.opened_chats(browser, db.now()).await.unwrap();
         let opened: Vec<_> = opened.iter().map(|chat| chat.conversation_id).collect();
         assert_eq!(opened, [remaining.conversation_id], "link opens the remaining chat");
+        erase(&db, &[remaining]).await;
+        db.advance_s(7_200);
+    }
+}
+
+async fn retention_clears_a_bundle_like_a_deletion(db: Db) {
+    let owner = recipient(&db, Owner, 1);
+    for is_first_expired in [true, false] {
+        let (text, first, other) = claim_bundle(&db, &owner).await;
+        db.store.apply_delivery_changes(SENDER, &[accepted(&db, text.attempt_id)]).await.unwrap();
+        let remaining = if is_first_expired { &other } else { &first };
+        expect_created(db.store.append_message(append(&db, remaining, "Still here")).await);
+
+        assert_eq!(db.store.purge_conversations(db.now(), db.now()).await.unwrap(), 1);
+
+        let (attempt, delivery) = db.store.attempt(text.attempt_id).await.unwrap().unwrap();
+        assert_eq!((&*attempt.body, delivery.conversation_id), ("", Some(remaining.conversation_id)));
         erase(&db, &[remaining]).await;
         db.advance_s(7_200);
     }

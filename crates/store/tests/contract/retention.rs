@@ -33,7 +33,7 @@ async fn purging_conversation_deletes_dependents(db: Db) {
     assert_eq!(claim_due(&db).await.len(), 1);
     db.advance_s(10);
     let recent = create_chat(&db, "Hello").await;
-    assert_eq!(db.store.purge_conversations(db.now()).await.unwrap(), 1);
+    assert_eq!(db.store.purge_conversations(db.now(), db.now()).await.unwrap(), 1);
     assert!(db.store.conversation(recent.conversation_id).await.unwrap().is_some());
     assert_eq!((db.count("conversations").await, db.count("messages").await), (1, 1));
     for table in ["deliveries", "attempts", "links"] {
@@ -47,8 +47,8 @@ async fn chat_is_kept_for_its_reminder(db: Db) {
     let conversation_id = create_chat(&db, "See you next year").await.conversation_id;
     let user_id = ann.id;
     db.store.set_follow_up(FollowUp { conversation_id, user_id, due_at: db.in_s(20) }).await.unwrap();
-    assert_eq!(db.store.purge_conversations(db.in_s(10)).await.unwrap(), 0);
-    assert_eq!(db.store.purge_conversations(db.in_s(30)).await.unwrap(), 1);
+    assert_eq!(db.store.purge_conversations(db.in_s(10), db.now()).await.unwrap(), 0);
+    assert_eq!(db.store.purge_conversations(db.in_s(30), db.now()).await.unwrap(), 1);
 }
 
 /// A new message races with the deletion. It was acknowledged, so the conversation stays.
@@ -58,7 +58,7 @@ async fn concurrently_updated_conversation_is_kept(db: Db) {
     let lock = db.lock_for_writing().await;
     let store = db.store.clone();
     let before = db.now();
-    let purge = tokio::spawn(async move { store.purge_conversations(before).await });
+    let purge = tokio::spawn(async move { store.purge_conversations(before, before).await });
     if db.is_postgres() {
         let blocked = "pg_locks WHERE NOT granted AND database = (SELECT oid FROM pg_database \
                        WHERE datname = current_database())";

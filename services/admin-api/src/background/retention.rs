@@ -49,7 +49,7 @@ pub(super) async fn sweep(Sweeper { state, retention }: &Sweeper) -> StoreResult
     let mut purged = 0;
     let conversations = cutoff(now, retention.conversations_days);
     if let Some(before) = conversations {
-        purged += store.purge_conversations(before).await?;
+        purged += store.purge_conversations(before, now).await?;
     }
     // Dead letters hold customers' messages, so they are kept no longer than chats. Old ones are never replayed.
     let too_old = now.minus(DEAD_LETTER_RETENTION);
@@ -57,6 +57,7 @@ pub(super) async fn sweep(Sweeper { state, retention }: &Sweeper) -> StoreResult
     purged += store.purge_dead_letters(dead_letters).await?;
     if let Some(before) = cutoff(now, retention.deliveries_days) {
         purged += store.purge_deliveries(before).await?;
+        store.purge_receipt_chats(before).await?;
     }
     if let Some(before) = cutoff(now, retention.audit_days) {
         purged += store.purge_audit_log(before).await?;

@@ -15,7 +15,7 @@ pub const EXCLUDED: [(&str, &str); 8] = [
     ("Photos, PDFs, and voice messages.", "files"),
     (
         "The delivery, webhook, and audit logs, and failed events.",
-        "deliveries attempts outgoing audit dead_letters",
+        "deliveries attempts receipt_chats outgoing audit dead_letters",
     ),
     (
         "Texts and notifications that were still being processed.",

@@ -25,6 +25,7 @@ macro_rules! shards {
     )+};
 }
 
+mod deleted_customers;
 mod digits;
 mod fault_counts;
 mod flaky_broker;

@@ -84,7 +84,7 @@ async fn deleted_customers_words_are_not_sent_even_after_a_rename() {
     let entry = system.entry();
     system.store.erase_conversations(&[system.chat_of(HANK).unwrap()], entry.at, &entry).await.unwrap();
     let question = texts_after(&mut system, 1).await.concat();
-    assert!(question.contains("(deleted)") && !question.contains("toilet"), "{question}");
+    assert!(question.contains("a chat was just deleted") && !question.contains("toilet"), "{question}");
 }
 
 #[tokio::test]

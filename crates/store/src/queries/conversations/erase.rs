@@ -2,20 +2,23 @@
 
 use std::collections::BTreeMap;
 
-use deskbell_domain::delivery::Delivery;
 use deskbell_domain::{ConversationId, DeadLetterId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
 use diesel::sql_types::{Binary, Bool};
 
+use super::erase_older_receipts::OlderReceipts;
 use super::notices::lock_due::lock_deliveries;
 use super::notices::reply_topics;
-use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, erase_receipts, events, retention};
+use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, erase_staff_texts, events};
 use crate::model::delivery_claim::NOTIFIER;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{attempts, conversations, dead_letters, deliveries, link_chats, links, outbox};
+use crate::schema::{
+    attempts, conversations, dead_letters, deliveries, link_chats, links, opened_chats, outbound_jobs,
+    outbox, visitor_keys, visitor_presence,
+};
 use crate::sql::SqlJson;
 
 /// Shorter numbers would match many payloads by chance.
@@ -38,10 +41,9 @@ pub(crate) async fn erase_once(
     entry: &AuditEntry,
 ) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
-        let keys = ids.to_vec();
-        let labels = erase_receipts::labels(conn, keys.clone()).await?;
+        let older_receipts = OlderReceipts::find(conn, ids).await?;
         let contacts: Vec<Contact> =
-            diesel::delete(conversations::table.filter(conversations::id.eq_any(keys.clone())))
+            diesel::delete(conversations::table.filter(conversations::id.eq_any(ids.to_vec())))
                 .returning((conversations::email, conversations::phone))
                 .get_results(conn)
                 .await?;
@@ -49,25 +51,41 @@ pub(crate) async fn erase_once(
         if erased == 0 {
             return Ok(0);
         }
-        let id_strings: Vec<String> = ids.iter().map(ToString::to_string).collect();
+
         // Events first: this waits for one being recorded concurrently, so its notices are visible below.
+        let id_strings: Vec<String> = ids.iter().map(ToString::to_string).collect();
         erase_events(conn, id_strings.clone(), now).await?;
-        erase_receipts::erase_events(conn, &labels, now).await?;
         erase_dead_letters(conn, id_strings, contacts).await?;
+
         // Locking also waits for concurrent sends, so the steps below see everything.
-        let chat_deliveries = deliveries::table.filter(deliveries::conversation_id.eq_any(keys.clone()));
+        let chat_deliveries = deliveries::table.filter(deliveries::conversation_id.eq_any(ids.to_vec()));
         let chat_deliveries: Vec<DeliveryId> = chat_deliveries.select(deliveries::id).load(conn).await?;
         let texts = lock_deliveries(conn, chat_deliveries).await?;
         reply_topics::anonymize(conn, &texts, now).await?;
-        erase_receipts::erase_deliveries(conn, ids, &labels).await?;
-        erase_text_bodies(conn, keys.clone()).await?;
-        reassign_bundles(conn, texts, keys.clone()).await?;
-        reassign_links(conn, keys.clone()).await?;
-        retention::purge_dependent_rows(conn, keys).await?;
+
+        erase_traces(conn, ids, older_receipts, now).await?;
         audit::write_audit(conn, entry).await?;
         Ok(erased)
     })
     .await
+}
+
+/// Removes what other rows say about chats that were just deleted, whether by a person or by retention.
+pub(crate) async fn erase_traces(
+    conn: &mut Conn,
+    deleted: &[ConversationId],
+    older_receipts: OlderReceipts,
+    now: Timestamp,
+) -> QueryResult<()> {
+    erase_staff_texts::erase_held_texts(conn, deleted).await?;
+    erase_staff_texts::erase_receipts(conn, deleted, now).await?;
+    older_receipts.erase(conn, deleted, now).await?;
+
+    erase_text_bodies(conn, deleted.to_vec()).await?;
+    reassign_bundles(conn, deleted.to_vec()).await?;
+    reassign_links(conn, deleted.to_vec()).await?;
+
+    purge_dependent_rows(conn, deleted.to_vec()).await
 }
 
 /// Deletes pending events and marks them as recorded, since the broker may still deliver them.
@@ -139,14 +157,19 @@ async fn erase_text_bodies(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryR
 }
 
 /// Moves each bundle that also covers other customers to one of them, so that its status and retries survive.
-async fn reassign_bundles(
-    conn: &mut Conn,
-    texts: Vec<Delivery>,
-    keys: Vec<ConversationId>,
-) -> QueryResult<()> {
-    for text in texts {
+async fn reassign_bundles(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<()> {
+    let member = diesel::alias!(deliveries as member);
+    let members = member.filter(member.field(deliveries::bundled_with).eq(deliveries::id.nullable()));
+    let bundles: Vec<DeliveryId> = deliveries::table
+        .filter(deliveries::conversation_id.eq_any(keys.clone()))
+        .filter(diesel::dsl::exists(members.select(member.field(deliveries::id))))
+        .select(deliveries::id)
+        .load(conn)
+        .await?;
+
+    for text in bundles {
         let bundled: Vec<DeliveryId> = deliveries::table
-            .filter(deliveries::bundled_with.eq(text.id))
+            .filter(deliveries::bundled_with.eq(text))
             .filter(deliveries::conversation_id.ne_all(keys.clone()))
             .select(deliveries::id)
             .load(conn)
@@ -155,7 +178,7 @@ async fn reassign_bundles(
         let successor =
             lock_deliveries(conn, bundled).await?.into_iter().min_by_key(|successor| successor.attempts);
         if let Some(successor) = successor {
-            reassign_delivery(conn, text.id, successor.id).await?;
+            reassign_delivery(conn, text, successor.id).await?;
         }
     }
     Ok(())
@@ -207,5 +230,24 @@ async fn reassign_links(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResu
         diesel::update(links::table.find(&token)).set(links::conversation_id.eq(chat)).execute(conn).await?;
         diesel::delete(link_chats::table.find((&token, chat))).execute(conn).await?;
     }
+    Ok(())
+}
+
+/// Messages and notes are not listed here: they are deleted by cascade.
+async fn purge_dependent_rows(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<()> {
+    let notices = deliveries::table.filter(deliveries::conversation_id.eq_any(ids.clone()));
+    diesel::delete(notices).execute(conn).await?;
+    let jobs = outbound_jobs::table.filter(outbound_jobs::conversation_id.eq_any(ids.clone()));
+    diesel::delete(jobs).execute(conn).await?;
+    let opened = links::table.filter(links::conversation_id.eq_any(ids.clone()));
+    diesel::delete(opened).execute(conn).await?;
+    let shared = link_chats::table.filter(link_chats::conversation_id.eq_any(ids.clone()));
+    diesel::delete(shared).execute(conn).await?;
+    let open = opened_chats::table.filter(opened_chats::conversation_id.eq_any(ids.clone()));
+    diesel::delete(open).execute(conn).await?;
+    let keys = visitor_keys::table.filter(visitor_keys::conversation_id.eq_any(ids.clone()));
+    diesel::delete(keys).execute(conn).await?;
+    let present = visitor_presence::table.filter(visitor_presence::conversation_id.eq_any(ids));
+    diesel::delete(present).execute(conn).await?;
     Ok(())
 }

@@ -30,15 +30,15 @@ pub(super) async fn open(conn: &mut Conn, known: &[NotifiedChat]) -> QueryResult
     Ok(latest(chats))
 }
 
-/// The names in the chats that are open or were active after `since`.
-pub(super) async fn names(
+/// The chats that are open or were active after `since`.
+pub(super) async fn recent(
     conn: &mut Conn,
     known: &[NotifiedChat],
     since: Timestamp,
-) -> QueryResult<Vec<String>> {
+) -> QueryResult<Vec<OtherChat>> {
     let mut chats = open(conn, known).await?;
     chats.extend(with_status(conn, known, ConversationStatus::Closed, since).await?);
-    Ok(latest(chats).into_iter().filter_map(|chat| chat.name).collect())
+    Ok(latest(chats))
 }
 
 /// One status at a time, because only then does an index have the chats in order.

@@ -19,7 +19,7 @@ use super::forward_reply::forward;
 use super::notices::recipient_activity;
 use super::sms_threads::{Thread, save_state, take_daily_tip};
 use super::team::recipients;
-use super::{Conn, audit, events, notified_chats, stale_replies};
+use super::{Conn, audit, events, mentions, notified_chats, stale_replies};
 use crate::model::event::OutboxEvent;
 use crate::model::staff_text::{SettleStaffText, SmsQuestion, StaffText, StaffTextOutcome, StaffTextRow};
 use crate::run_query::RunQueryDsl;
@@ -74,6 +74,8 @@ pub(crate) async fn settle_staff_text(
         reply.is_rate_limit_reached |= recent == RECEIPTS_MAX;
         let (event, entry) = (options.describe)(&reply);
         let event = event.filter(|_| recent <= RECEIPTS_MAX);
+        mentions::record(conn, &sms, &reply, event.as_ref().map(|event| event.id), options.clock.now())
+            .await?;
         if let Some(event) = &event {
             events::insert_outbox(conn, event, options.clock.now(), options.lease_until).await?;
         }
@@ -118,6 +120,7 @@ async fn process(
         sender,
         outcome: StaffTextOutcome::Quiet,
         unsent: Vec::new(),
+        offered_before: Vec::new(),
         number_to_send: None,
         named_chat: None,
         is_rate_limit_reached: false,
@@ -168,6 +171,10 @@ async fn apply(
     let (dropped, held) = thread.held.split_at(if drops_held { thread.held.len() } else { 0 });
     save_state(conn, thread, sms, &state).await?;
     mark_settled(conn, dropped).await?;
+
+    if let Some(question) = thread.state.question() {
+        reply.offered_before = question.options.iter().flatten().copied().collect();
+    }
 
     let was_reported = thread.state.question().is_some_and(Question::is_reported);
     if !was_reported {

@@ -70,7 +70,13 @@ impl Thread {
             let is_own = |activity: &Activity| chats.iter().any(|chat| activity.chat == Some(chat.id));
             history.retain(|activity| activity.kind == ActivityKind::Receipt || is_own(activity));
         }
-        let StoredThread { state, closed_question } = stored_thread(conn, sms, restored_at).await?;
+        let mut held = held(conn).await?;
+        held.retain(|held| held.thread() == sms.thread());
+        let StoredThread { mut state, closed_question } = stored_thread(conn, sms, restored_at).await?;
+        // An erased text can't be sent, so its question is over.
+        if held.iter().any(StaffTextRow::is_erased) {
+            state = ThreadState::DeadEnd { at: state.changed_at().unwrap_or(now), prompts: 0 };
+        }
         if number.is_none() {
             let question = state.question().filter(|question| !question.is_about_urgency());
             let offered = question.map_or(&[][..], |question| &question.options);
@@ -79,13 +85,14 @@ impl Thread {
         }
         let teammates =
             recipients::recipients(conn).await?.into_iter().filter(|person| person.id != sender.id);
+        let other_chats = other_chats::recent(conn, &chats, now.minus(LOOK_BACK)).await?;
         Ok(Self {
-            held: held(conn).await?.into_iter().filter(|held| held.thread() == sms.thread()).collect(),
+            held,
             state,
             closed_question,
             sender_name: sender.name.clone(),
             teammates: teammates.map(|person| person.name).collect(),
-            other_customers: other_chats::names(conn, &chats, now.minus(LOOK_BACK)).await?,
+            other_customers: other_chats.into_iter().filter_map(|chat| chat.name).collect(),
             is_dedicated: number.is_some(),
             our_call: calls::current_call(conn, sender.id, now).await?,
             chats,
@@ -119,12 +126,13 @@ impl Thread {
 pub(crate) async fn overdue_staff_texts(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<String>> {
     let mut held = held(conn).await?;
     let mut overdue = Vec::new();
-    held.sort_by(|one, other| one.thread().cmp(&other.thread()));
+    // An erased text goes first, so that it stands for its thread.
+    held.sort_by(|one, other| (one.thread(), !one.is_erased()).cmp(&(other.thread(), !other.is_erased())));
     held.dedup_by(|one, other| one.thread() == other.thread());
     for sms in held {
         let restored_at = last_restore::restored_at(conn, now).await?;
         let state = stored_thread(conn, &sms, restored_at).await?.state;
-        if state.question().is_none_or(|question| question.has_expired(now)) {
+        if sms.is_erased() || state.question().is_none_or(|question| question.has_expired(now)) {
             overdue.push(sms.sid);
         }
     }

@@ -7,7 +7,7 @@ use deskbell_domain::offline_replies::ReplyForecast;
 use deskbell_domain::staff_texts::Reason;
 use deskbell_domain::text::labels::quote_excerpt;
 use deskbell_store::model::conversation::{Assignee, Conversation, Message};
-use deskbell_store::model::staff_text::{StaffText, StaffTextOutcome, TextedCustomer};
+use deskbell_store::model::staff_text::{ERASED, StaffText, StaffTextOutcome, TextedCustomer};
 
 use super::labels::{full_label, full_name, label};
 use super::question::{self, quote_all};
@@ -106,7 +106,11 @@ fn list_unsent(reply: &StaffText) -> String {
     format!(". {status}: {}{rest}", quote_all(&reply.unsent[earlier..]))
 }
 
-const fn explain(reason: Reason, reply: &StaffText) -> &'static str {
+fn explain(reason: Reason, reply: &StaffText) -> &'static str {
+    if reply.unsent.iter().any(|text| text.contains(ERASED)) {
+        return "a chat that it may have been for was deleted";
+    }
+
     match reason {
         Reason::Discarded if reply.unsent.is_empty() => "nothing to discard. Sent replies can't be recalled",
         Reason::Discarded => "discarded",

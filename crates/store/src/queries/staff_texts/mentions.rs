@@ -1,0 +1,97 @@
+//! Records which chats a held text or a receipt mentions, so that deleting a chat can find them by ID.
+
+use deskbell_domain::offline_replies::chat_matching::THREAD_TIMEOUT;
+use deskbell_domain::staff_texts::names_customer;
+use deskbell_domain::{ConversationId, EventId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use serde_json::json;
+use uuid::Uuid;
+
+use super::{Conn, other_chats};
+use crate::model::staff_text::{StaffText, StaffTextOutcome, StaffTextRow};
+use crate::run_query::RunQueryDsl;
+use crate::schema::{receipt_chats, staff_texts};
+use crate::sql::SqlJson;
+
+/// Records what `sms` may be for if it was just held, and what its `receipt` mentions.
+pub(super) async fn record(
+    conn: &mut Conn,
+    sms: &StaffTextRow,
+    reply: &StaffText,
+    receipt: Option<EventId>,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let shown = reply.outcome.chats();
+    let mut mentioned = shown.clone();
+
+    let held =
+        if let StaffTextOutcome::Question(question) = &reply.outcome { &question.held[..] } else { &[] };
+    if !held.is_empty() || !reply.unsent.is_empty() {
+        let recent = other_chats::recent(conn, &[], now.minus(THREAD_TIMEOUT)).await?;
+        let named_in = |text: &str| -> Vec<ConversationId> {
+            let named = recent
+                .iter()
+                .filter(|chat| names_customer(text, chat.name.as_deref(), chat.phone.as_deref()));
+            named.map(|chat| chat.id).collect()
+        };
+
+        mentioned.extend(&reply.offered_before);
+        mentioned.extend(held.iter().chain(&reply.unsent).flat_map(|text| named_in(text)));
+
+        // The original text still has its `Ada:`.
+        let named = named_in(&sms.body);
+        mentioned.extend(&named);
+        if !held.is_empty() && !sms.is_held() {
+            record_held(conn, sms, likeliest(named, shown)).await?;
+        }
+    }
+
+    match receipt {
+        Some(event) => record_receipt(conn, event, mentioned, now).await,
+        None => Ok(()),
+    }
+}
+
+/// The chats that a held text may be for.
+fn likeliest(named: Vec<ConversationId>, offered: Vec<ConversationId>) -> Vec<ConversationId> {
+    let both: Vec<_> = named.iter().copied().filter(|chat| offered.contains(chat)).collect();
+    if !both.is_empty() {
+        return both;
+    }
+
+    if named.is_empty() { offered } else { named }
+}
+
+async fn record_held(conn: &mut Conn, sms: &StaffTextRow, chats: Vec<ConversationId>) -> QueryResult<()> {
+    diesel::update(staff_texts::table.find(&sms.sid))
+        .set(staff_texts::held_for.eq(SqlJson(json!(chats))))
+        .execute(conn)
+        .await
+        .map(drop)
+}
+
+async fn record_receipt(
+    conn: &mut Conn,
+    event: EventId,
+    mut chats: Vec<ConversationId>,
+    now: Timestamp,
+) -> QueryResult<()> {
+    chats.sort_unstable();
+    chats.dedup();
+
+    // A receipt with no row would be taken for one from an earlier release.
+    if chats.is_empty() {
+        chats.push(ConversationId::from_uuid(Uuid::nil()));
+    }
+
+    for chat in chats {
+        let row = (
+            receipt_chats::event_id.eq(event),
+            receipt_chats::conversation_id.eq(chat),
+            receipt_chats::created_at.eq(now),
+        );
+        diesel::insert_into(receipt_chats::table).values(row).execute(conn).await?;
+    }
+    Ok(())
+}
