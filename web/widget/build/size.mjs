@@ -23,7 +23,7 @@ const chunkSize = (name) =>
 const loader = await readFile(new URL("widget/dist/widget.js", web), "utf8");
 const served = { colour: "#0b5c8a", src: "https://chat.example.com/widget.js" };
 const sizes = [
-  ["loader", gzipSize(loader.replace("__SERVED__", JSON.stringify(served))), 4_000],
+  ["loader", gzipSize(loader.replace("__SERVED__", JSON.stringify(served))), 4_500],
   ["widget (largest locale)", Math.max(...(await Promise.all(widgetSizes))), 32_000],
   ["attachments", await chunkSize("files"), 14_500],
   ["ratings and transcripts", await chunkSize("after"), 5_000],

@@ -16,6 +16,7 @@ import {
   type Subscription,
   type WidgetModule,
 } from "../contract.ts";
+import { avoidControls } from "./avoid-controls.ts";
 import { append, createButton, setAria } from "./button.ts";
 import { applyAccent, setCssVariable } from "./color.ts";
 import { keepMounted } from "./mount.ts";
@@ -229,6 +230,7 @@ function load(serverSettings: ServerSettings): Api {
   button.onpointerenter = button.onfocus = preload;
   update(serverSettings);
   update(dataset as Settings);
+  avoidControls(host, button);
   keepMounted(host, () => location.hash === "#chat" && extra("#chat"));
   // Preload only for visitors with a conversation, so they see new replies.
   const resumeChat = () => {
