@@ -182,3 +182,26 @@ test("a customer can say that a guessed emergency can wait", async ({ page, serv
   server.chat.setStatus({ alerted: false, agent: null });
   await expect(button).toBeHidden();
 });
+
+test("after hours, Save is the only filled button, with one way to say it's urgent", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  Object.assign(server.chat.info, { open: false, contact_first: false, answers_by: ["text"] });
+  server.chat.setStatus({ open: false, agent: null });
+  server.chat.contact.offer_urgent_in_s = 0;
+  await page.goto(`${server.url}/demo`);
+  await visitor.open();
+  await visitor.sendFirstMessage("How much is a new water heater?");
+
+  await expect(page.getByRole("button", { name: "This is an emergency" })).toBeVisible();
+  await expect(page.getByLabel("This is urgent")).toBeHidden();
+  await expect(visitor.contactForm.locator("input,button").last()).toHaveText("Save");
+  await page.mouse.move(0, 0);
+  const filled = await visitor.panel.getByRole("button").evaluateAll((buttons) => {
+    const isFilled = (button: Element) => getComputedStyle(button).backgroundColor !== "rgba(0, 0, 0, 0)";
+    return buttons.filter(isFilled).map((button) => button.textContent);
+  });
+  expect(filled).toEqual(["Save"]);
+});

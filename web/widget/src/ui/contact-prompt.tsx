@@ -49,15 +49,14 @@ export function ContactPrompt(
   return (
     <form {...form} class="question" aria-label={strings.contactPrompt}>
       <h3>{strings.contactPrompt}</h3>
-      {contact(
-        <button type="submit" class="primary">
-          {strings.save}
-        </button>,
-      )}
-      <div class="row">
+      {contact()}
+      <div class="row actions">
         {switchChannel}
         <button type="button" class="link" onClick={() => submit()}>
           {getContactAddress(state) ? strings.cancel : strings.waitHere}
+        </button>
+        <button type="submit" class="primary">
+          {strings.save}
         </button>
       </div>
     </form>

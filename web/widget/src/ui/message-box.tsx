@@ -4,6 +4,7 @@ import type { ComponentChildren, TargetedEvent } from "preact";
 import { canRecord } from "../../../files/record.js";
 import { Icon } from "./icons.tsx";
 import { EmergencyLink } from "./status-notices.tsx";
+import { offersEmergency } from "./urgent-offer.tsx";
 import type { ViewProps } from "./view-props.ts";
 import { urgentStatus } from "./view-props.ts";
 
@@ -29,7 +30,10 @@ interface Props extends ViewProps {
   children: ComponentChildren;
 }
 
-export function MessageBox({ state: { info }, strings, files, urgent, setUrgent, idle, children }: Props) {
+export function MessageBox({ state, strings, files, urgent, setUrgent, idle, children }: Props) {
+  const { info } = state;
+  // The emergency button takes the checkbox's place, unless the customer has already checked it.
+  const showsCheckbox = info?.urgent_allowed && (urgent || !offersEmergency(state));
   const toggleUrgent = ({ currentTarget }: TargetedEvent<HTMLInputElement>) => {
     setUrgent(!urgent);
     // After a tap, refocus the field so the phone's keyboard stays open.
@@ -57,7 +61,7 @@ export function MessageBox({ state: { info }, strings, files, urgent, setUrgent,
             )}
           </>
         )}
-        {info?.urgent_allowed && (
+        {showsCheckbox && (
           <label>
             <input type="checkbox" name="urgent" checked={urgent} onChange={toggleUrgent} />
             {strings.urgent}

@@ -1,11 +1,22 @@
 /** Lets a waiting customer correct our guess about urgency with one tap. */
 import { useLayoutEffect } from "preact/hooks";
-import type { ViewProps } from "./view-props.ts";
+import type { ChatState } from "../chat/state.ts";
+import { getConnectionError, type ViewProps } from "./view-props.ts";
+
+/** Seconds until the emergency button appears. Undefined if the customer isn't waiting. */
+function offerDelayS({ contact, presence }: ChatState): number | undefined {
+  const mayBeWaiting = !presence?.alerted && !presence?.closed;
+  return mayBeWaiting ? contact?.offer_urgent_in_s : undefined;
+}
+
+export function offersEmergency(state: ChatState): boolean {
+  const isAlreadySending = state.outbox.some(({ urgent }) => urgent);
+  return offerDelayS(state) === 0 && !isAlreadySending && !getConnectionError(state);
+}
 
 export function UrgentOffer({ state, strings, act }: ViewProps) {
   const { contact, presence, timeline, outbox } = state;
-  const mayBeWaiting = !presence?.alerted && !presence?.closed;
-  const delayS = mayBeWaiting ? contact?.offer_urgent_in_s : undefined;
+  const delayS = offerDelayS(state);
   // Servers without `answers_by` have no contact endpoint.
   const isSupported = state.info?.urgent_allowed && !!state.info.answers_by;
 
@@ -27,11 +38,11 @@ export function UrgentOffer({ state, strings, act }: ViewProps) {
         </button>
       </p>
     );
-  if (delayS !== 0 || outbox.some(({ urgent }) => urgent)) return null;
+  if (!offersEmergency(state)) return null;
   return (
     <p class="notice offer">
       {strings.cantWait}
-      <button type="button" class="primary" onClick={() => act.sendPreset(strings.emergency, true)}>
+      <button type="button" class="link emergency" onClick={() => act.sendPreset(strings.emergency, true)}>
         {strings.emergency}
       </button>
     </p>

@@ -1,5 +1,4 @@
 /** Contact fields and validation, shared by the pre-chat form and the contact prompt. */
-import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { ContactInput } from "../chat/state.ts";
 import { interpolate } from "./format.ts";
@@ -122,7 +121,7 @@ export function useContactFields(
       defaultValue={known.name}
     />
   );
-  const contact = (button?: ComponentChildren) => (
+  const contact = () => (
     <>
       {nameInput(strings.name)}
       {problem("name")}
@@ -138,14 +137,11 @@ export function useContactFields(
           defaultValue={known[contactField]}
           dir="ltr"
         />
-        {!asksForConsent && button}
       </div>
       {problem(contactField)}
       {asksForConsent && (
-        // The button follows the checkbox, so that no one submits before reaching it.
         <div class="row">
           <SmsCheckbox strings={strings} hasAgreed={!!smsNumber && !!state.identity?.visitor.sms_consent} />
-          {button}
         </div>
       )}
       {receivesReplies && (
