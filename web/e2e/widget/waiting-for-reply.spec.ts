@@ -205,3 +205,22 @@ test("after hours, Save is the only filled button, with one way to say it's urge
   });
   expect(filled).toEqual(["Save"]);
 });
+
+test("header follows closing time, and promises nothing if no one can be notified", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  const header = page.locator(".who");
+  await page.clock.install();
+  await page.goto(`${server.url}/demo`);
+  await visitor.open();
+  await expect(header).toContainText("Usually replies");
+
+  server.chat.info.can_notify = false;
+  await visitor.waitFor(header.getByText("Leave us a message"));
+  await expect(header.locator(".dot.on")).toHaveCount(0);
+
+  server.chat.info.open = false;
+  await visitor.waitFor(header.getByText("We're away right now"));
+});

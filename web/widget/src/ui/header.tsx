@@ -6,9 +6,7 @@ import { getConnectionError, type ViewProps } from "./view-props.ts";
 export const TITLE_ID = "title";
 
 export function Header({ state, options, strings, sound, act }: ViewProps) {
-  const { info, presence } = state;
-  const name = info?.business_name ?? strings.team;
-  const open = presence?.alerted || (presence ?? info)?.open;
+  const name = state.info?.business_name ?? strings.team;
   return (
     <div class="head">
       <span class="avatar" aria-hidden="true">
@@ -18,7 +16,7 @@ export function Header({ state, options, strings, sound, act }: ViewProps) {
         <h2 id={TITLE_ID}>
           <bdi>{name}</bdi>
         </h2>
-        <p>{statusLine({ state, options, strings }, open)}</p>
+        <p>{statusLine({ state, options, strings })}</p>
       </div>
       <button
         type="button"
@@ -37,26 +35,30 @@ export function Header({ state, options, strings, sound, act }: ViewProps) {
   );
 }
 
-function statusLine(
-  { state, options, strings }: Pick<ViewProps, "state" | "options" | "strings">,
-  open?: boolean,
-) {
+type StatusProps = Pick<ViewProps, "state" | "options" | "strings">;
+
+function statusLine({ state, options, strings }: StatusProps) {
   const { info, presence } = state;
-  if (open === undefined || getConnectionError(state)) return strings.connecting;
+  const availability = presence ?? info;
+  if (!availability || getConnectionError(state)) return strings.connecting;
   if (presence?.alerted && !presence.agent) return strings.markedUrgent;
-  const reopensAt = (presence ?? info)?.open_again_at;
+
+  if (!availability.open && !presence?.alerted) {
+    const reopensAt = availability.open_again_at;
+    return withDot(reopensAt ? formatBackAt(reopensAt, strings, options.locale) : strings.away, false);
+  }
+  if (presence?.agent) return withDot(presence.agent, true);
+  if (availability.can_notify === false) return withDot(strings.leaveMessage, false);
+
   const replyTimeS = info?.answers_within_s;
-  const text = open
-    ? (presence?.agent ??
-      (replyTimeS
-        ? interpolate(strings.answers, formatDuration(replyTimeS, options.locale))
-        : strings.online))
-    : reopensAt
-      ? formatBackAt(reopensAt, strings, options.locale)
-      : strings.away;
+  if (!replyTimeS) return withDot(strings.open, true);
+  return withDot(interpolate(strings.answers, formatDuration(replyTimeS, options.locale)), true);
+}
+
+function withDot(text: string, isAvailable: boolean) {
   return (
     <>
-      <i class={open ? "dot on" : "dot"} />
+      <i class={isAvailable ? "dot on" : "dot"} />
       <span dir="auto">{text}</span>
     </>
   );

@@ -212,6 +212,11 @@ export function start(launcher: Launcher): ChatWidget {
     void engine.loadInfo();
   }
 
+  /** A live connection reports closing time by itself. Without one, the widget has to ask. */
+  function refreshAvailability(): void {
+    if (open && !document.hidden && engine.state.connection !== "live") refreshInfo();
+  }
+
   function close(byVisitor = false): void {
     if (open) emit(launcher, "closed");
     open = false;
@@ -317,6 +322,8 @@ export function start(launcher: Launcher): ChatWidget {
   }
 
   document.addEventListener("visibilitychange", scheduleRender);
+  document.addEventListener("visibilitychange", refreshAvailability);
+  setInterval(refreshAvailability, INFO_TTL_MS / 4);
   // Handle a reset in another tab.
   window.addEventListener("storage", ({ key, newValue }) => {
     if (key === IDENTITY_KEY && !engine.state.identity) syncFromStorage();

@@ -2,7 +2,8 @@ import type { Strings } from "../strings.ts";
 
 export const words: Strings = {
   close: "تصغير الدردشة",
-  online: "متاحون الآن",
+  open: "يسعدنا مساعدتك",
+  leaveMessage: "اترك لنا رسالة",
   away: "لسنا متاحين الآن",
   connecting: "جارٍ الاتصال…",
   offline: "لا يوجد اتصال. جارٍ إعادة الاتصال…",

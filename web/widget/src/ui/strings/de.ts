@@ -2,7 +2,8 @@ import type { Strings } from "../strings.ts";
 
 export const words: Strings = {
   close: "Chat minimieren",
-  online: "Wir sind online",
+  open: "Wir helfen gern",
+  leaveMessage: "Hinterlassen Sie uns eine Nachricht",
   away: "Wir sind gerade nicht erreichbar",
   connecting: "Wird verbunden…",
   offline: "Keine Verbindung. Neuer Versuch…",

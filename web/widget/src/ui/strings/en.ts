@@ -1,6 +1,7 @@
 export const words = {
   close: "Minimize chat",
-  online: "We're online",
+  open: "Ask us anything",
+  leaveMessage: "Leave us a message",
   away: "We're away right now",
   connecting: "Connecting…",
   offline: "No connection. Reconnecting…",

@@ -2,7 +2,8 @@ import type { Strings } from "../strings.ts";
 
 export const words: Strings = {
   close: "Minimizar el chat",
-  online: "Estamos en línea",
+  open: "Pregúntanos lo que quieras",
+  leaveMessage: "Déjanos un mensaje",
   away: "No estamos disponibles ahora",
   connecting: "Conectando…",
   offline: "Sin conexión. Reconectando…",

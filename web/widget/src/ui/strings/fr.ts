@@ -2,7 +2,8 @@ import type { Strings } from "../strings.ts";
 
 export const words: Strings = {
   close: "Réduire le chat",
-  online: "Nous sommes en ligne",
+  open: "Posez-nous vos questions",
+  leaveMessage: "Laissez-nous un message",
   away: "Nous sommes absents pour le moment",
   connecting: "Connexion…",
   offline: "Pas de connexion. Reconnexion…",

@@ -2,7 +2,8 @@ import type { Strings } from "../strings.ts";
 
 export const words: Strings = {
   close: "Minimizar o chat",
-  online: "Estamos online",
+  open: "Tire suas dúvidas",
+  leaveMessage: "Deixe sua mensagem",
   away: "Estamos ausentes no momento",
   connecting: "Conectando…",
   offline: "Sem conexão. Reconectando…",
