@@ -59,6 +59,8 @@ pub struct NotifiedChat {
     pub is_newly_urgent: bool,
     pub is_unclaimed_emergency: bool,
     pub is_closed: bool,
+    /// Whether the customer's next request would start a new chat.
+    pub has_expired: bool,
     pub is_claimed_by_sender: bool,
     pub is_claimed_by_teammate: bool,
 }
@@ -91,10 +93,15 @@ impl NotifiedChat {
         is_nameless(self.name.as_deref())
     }
 
-    /// Whether the same customer has a chat that replaces this one: an open one, or else a later one.
+    /// Whether the same customer has a chat that replaces this one: an emergency, or else a later one.
     fn is_replaced_by(&self, other: &Self) -> bool {
-        let is_same_customer = self.used_number.is_some() && self.used_number == other.used_number;
-        is_same_customer && (!other.is_closed, other.id) > (!self.is_closed, self.id)
+        let has_used_both = self.used_number.is_some() && self.used_number == other.used_number;
+
+        // A typed number proves nothing, but it's enough to set aside a job that ended long ago.
+        let has_rolled_over = self.has_expired && self.phone.iter().any(|phone| is_same_number(phone, other));
+
+        (has_used_both || has_rolled_over)
+            && (other.is_emergency(), other.id) > (self.is_emergency(), self.id)
     }
 
     /// Whether the customer's name would look the same as `name` in a text.

@@ -60,6 +60,7 @@ impl Phone {
             is_newly_urgent: false,
             is_unclaimed_emergency: false,
             is_closed: false,
+            has_expired: false,
             is_claimed_by_sender: false,
             is_claimed_by_teammate: false,
         });
@@ -253,6 +254,19 @@ fn name_means_the_latest_chat_only_if_one_number_has_used_them_all() {
 
             phone.expect(&[("Dana: At ten", expected)]);
         }
+    }
+}
+
+#[test]
+fn expired_chat_does_not_compete_with_a_new_one_that_has_its_number() {
+    for (number, expected) in
+        [("+14155550101", "Gus New < At ten"), ("+14155550177", "ask 1 Gus New 2 Gus Old")]
+    {
+        let mut phone = Phone::notified_of(&["Gus Old", "Gus New"]);
+        phone.chats[0].has_expired = true;
+        phone.chats[0].phone = Some(number.to_owned());
+
+        phone.expect(&[("Gus: At ten", expected)]);
     }
 }
 

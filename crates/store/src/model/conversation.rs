@@ -1,3 +1,4 @@
+use deskbell_domain::conversations::expiry::LastActivity;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::lifecycle::Chat;
 use deskbell_domain::conversations::{Author, ConversationStatus, ReplySource};
@@ -72,6 +73,11 @@ impl Conversation {
             seen_by_visitor: self.seen_by_visitor,
             seen_by_agent: self.seen_by_agent,
         }
+    }
+
+    pub(crate) fn has_expired(&self, now: Timestamp) -> bool {
+        let Self { last_message_at, closed_at, is_blocked, .. } = *self;
+        LastActivity { last_message_at, closed_at, is_blocked }.has_expired(now)
     }
 
     /// Whether someone has to contact the customer through another channel.

@@ -79,6 +79,7 @@ pub(super) async fn describe(
             is_unclaimed_emergency: needs_claim && !owner.is_claimed(),
             // A customer's own thread outlives their chat.
             is_closed: if is_dedicated { chat.is_blocked } else { chat.status == ConversationStatus::Closed },
+            has_expired: chat.has_expired(now),
             is_claimed_by_sender: handler.is_some_and(|handler| handler.id == phone),
             is_claimed_by_teammate: handler.is_some_and(|handler| handler.id != phone),
             name: chat.name,
