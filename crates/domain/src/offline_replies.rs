@@ -30,7 +30,7 @@ pub use timing::{
     CustomerPresence, GRACE_MAX, REPLY_WINDOW, SEND_DEADLINE, TEXT_VALIDITY, UnseenReplies, asleep_until,
 };
 pub use undelivered_notice::{UndeliveredReply, explain_undelivered};
-pub use wrong_number::says_wrong_number;
+pub use wrong_number::{may_be_from_stranger, says_wrong_number};
 
 #[cfg(test)]
 mod tests;

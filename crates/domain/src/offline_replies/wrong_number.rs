@@ -1,6 +1,6 @@
 //! Recognizes a stranger's response to a text that was meant for someone else.
 //!
-//! A mistake cuts off a real customer, so the text must say nothing about a job. Staff read any other wording as an
+//! A mistake cuts off a real customer, so the sender must have said nothing about a job. Staff read any other wording as an
 //! ordinary message, and can remove the number themselves.
 
 use super::is_opt_out_request;
@@ -11,11 +11,11 @@ use crate::text::simplify::simplify;
 const PHRASES: [&str; 5] =
     [" wrong number ", " wrong phone number ", " wrong num ", " wrong person ", " numero equivocado "];
 const FILLER: &str = "sorry sry apologies oops hi hey hello um uh oh ok lol haha thanks thank please pls but so and \
-    buddy bud bro dude man pal sir i m im am think believe afraid pretty sure you u ve youve re youre your guys \
+    buddy bud bro dude man pal sir ma maam stop i m im am think believe afraid pretty sure you u ve youve re youre your guys \
     have has got reached texted texting sent to are must may might probably definitely still again looks like \
     who whos this dis is it its s the a lo siento disculpe perdon creo que tiene tienes el";
 /// These may begin what else a stranger says: "No Tom here", "I didn't call a plumber".
-const DENIALS: &str = "no not nobody never isn isnt don dont didn didnt stop";
+const DENIALS: &str = "no not nobody never isn isnt don dont didn didnt";
 /// "I have the wrong number" is the sender's own mistake.
 const OWN_MISTAKES: [&str; 5] = [" i have ", " i got ", " i ve ", " i texted ", " i sent "];
 
@@ -26,22 +26,28 @@ pub fn says_wrong_number(text: &str) -> bool {
         return false;
     }
 
-    let mut has_phrase = false;
+    // Later clauses don't matter: "Wrong number, this is Linda. Have a nice day".
     for clause in text.split(['.', '!', '?', ',', ';', '\n']).map(simplify) {
-        let around_phrase = PHRASES.iter().find_map(|phrase| clause.split_once(phrase));
-        let (before, rest) = around_phrase.unwrap_or(("", &clause));
-
-        let is_own_mistake = OWN_MISTAKES.iter().any(|words| format!("{before} ").contains(words));
-        let only_denies = first_meaningful_word(rest).is_none_or(|word| is_listed(DENIALS, word));
-        if is_own_mistake
-            || first_meaningful_word(before).is_some()
-            || !(only_denies || is_opt_out_request(rest))
-        {
+        if let Some((before, rest)) = PHRASES.iter().find_map(|phrase| clause.split_once(phrase)) {
+            let is_own_mistake = OWN_MISTAKES.iter().any(|words| format!("{before} ").contains(words));
+            return !is_own_mistake && first_meaningful_word(before).is_none() && only_objects(rest);
+        }
+        if !only_objects(&clause) {
             return false;
         }
-        has_phrase |= around_phrase.is_some();
     }
-    has_phrase
+    false
+}
+
+/// Whether a stranger might have texted this before "Wrong number". Anyone else has shown that they're the customer.
+pub fn may_be_from_stranger(earlier_text: &str) -> bool {
+    let text = without_markers(earlier_text);
+    text.contains('?') || only_objects(&simplify(text))
+}
+
+/// Whether the words are only filler, a denial, or a request to stop texting.
+fn only_objects(words: &str) -> bool {
+    first_meaningful_word(words).is_none_or(|word| is_listed(DENIALS, word)) || is_opt_out_request(words)
 }
 
 fn first_meaningful_word(words: &str) -> Option<&str> {
@@ -65,9 +71,22 @@ mod tests {
             "This isn't Tom. Wrong number",
             "wrong number i didnt call a plumber",
             "(Opted out of texts) Wrong number please stop texting",
+            "Ma'am you have the wrong number. Have a nice day",
+            "STOP wrong number",
+            "Wrong number, this is Linda",
             "Lo siento, número equivocado",
         ] {
             assert!(says_wrong_number(text), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_statement_about_the_job_shows_a_customer() {
+        for text in ["Who is coming at 3?", "who is this", "Sorry", "I didn't call a plumber"] {
+            assert!(may_be_from_stranger(text), "{text}");
+        }
+        for text in ["12 Oak St", "The heater is in the garage", "Yes"] {
+            assert!(!may_be_from_stranger(text), "{text}");
         }
     }
 

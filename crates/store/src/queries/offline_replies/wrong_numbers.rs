@@ -1,16 +1,19 @@
 //! Takes a stranger out of a chat when they text "Wrong number".
 
 use deskbell_domain::conversations::Author;
+use deskbell_domain::offline_replies::may_be_from_stranger;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::contacts::{self, Calls};
 use super::{Conn, customer_texts, reachability, suppressions};
-use crate::model::conversation::Message;
+use crate::model::message::is_by_phone;
 use crate::model::offline_reply::{InboundText, OptOutReason};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{messages, opt_outs, visitor_keys};
+
+const EARLIER_TEXTS_MAX: i64 = 50;
 
 pub(crate) async fn may_be_stranger(
     conn: &mut Conn,
@@ -28,23 +31,21 @@ pub(crate) async fn may_be_stranger(
     let theirs = contacts::first_texted_at(conn, &row, Calls::Excluded).await?;
     let was_texted_first = ours.is_some_and(|ours| theirs.is_none_or(|theirs| ours < theirs));
 
-    Ok(was_texted_first && !follows_own_number(conn, id, text).await?)
-}
+    if !was_texted_first {
+        return Ok(false);
+    }
 
-/// After "It's 12 Oak St", "Sorry, wrong number" corrects the address.
-async fn follows_own_number(conn: &mut Conn, id: ConversationId, text: &InboundText) -> QueryResult<bool> {
-    let previous: Option<Message> = messages::table
-        .filter(messages::conversation_id.eq(id).and(messages::client_message_id.ne(text.id)))
-        .filter(messages::auto.is_null())
+    // After "It's 12 Oak St", "Sorry, wrong number" corrects the address.
+    let earlier: Vec<String> = messages::table
+        .filter(messages::conversation_id.eq(id).and(messages::seq.gt(row.phone_since_seq)))
+        .filter(messages::author.eq(Author::Visitor).and(is_by_phone()))
+        .filter(messages::client_message_id.ne(text.id))
         .order(messages::seq.desc())
-        .select(Message::as_select())
-        .first(conn)
-        .await
-        .optional()?;
-
-    let own_text =
-        previous.filter(|message| message.author == Author::Visitor && message.channel().is_phone());
-    Ok(own_text.is_some_and(|message| message.body.contains(char::is_numeric)))
+        .limit(EARLIER_TEXTS_MAX)
+        .select(messages::body)
+        .load(conn)
+        .await?;
+    Ok(earlier.iter().all(|text| may_be_from_stranger(text)))
 }
 
 pub(crate) async fn settle_wrong_number(
