@@ -32,7 +32,8 @@ pub fn escape_name(name: &str) -> String {
     let is_syntax = |&(at, c): &(usize, char)| {
         let stands_alone = !name[..at].ends_with(char::is_alphanumeric)
             && !name[at + c.len_utf8()..].starts_with(char::is_alphanumeric);
-        (c.is_numeric() && stands_alone) || matches!(c, '?' | '？' | '؟') || QUOTE_MARKS.contains(&c)
+        let may_be_choice = c.is_numeric() && (stands_alone || name[..at].ends_with(", "));
+        may_be_choice || matches!(c, '?' | '？' | '؟') || QUOTE_MARKS.contains(&c)
     };
     let Some((at, _)) = name.char_indices().find(is_syntax) else { return name.to_owned() };
 
@@ -99,6 +100,7 @@ mod tests {
     fn name_cannot_look_like_a_choice() {
         for (name, expected) in [
             ("Kim, 2 Oak St", r#"Kim "2 Oak St""#),
+            ("Lee, 2B Elm", r#"Lee "2B Elm""#),
             ("Al? Yes", r#"Al "? Yes""#),
             ("２ Ben", r#""２ Ben""#),
             ("Al», 2 Ben", r#"Al "'', 2 Ben""#),
