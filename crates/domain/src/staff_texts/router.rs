@@ -12,9 +12,14 @@
 //!
 //! An *announcement* is a text with one customer's new message. Reminders and digests don't announce anyone, except
 //! for the first text that a phone gets about its only emergency. An *emergency* is an urgent chat that needs a
-//! reply, and an *alert* is a notification about one.
+//! reply, and an *alert* is a notification about one. A customer *needs a reply* from their first message, or a later
+//! one that's more than a thanks or an OK, until someone replies to them. Claiming their chat doesn't count.
 //!
-//! A question lists the likeliest customers first ([`Options`]), even if no one is expected.
+//! A phone has *shown* a customer if a notification or call was about them, or the sender replied to them. Our own
+//! questions and receipts don't count.
+//!
+//! A question lists the customers that the text names first, then the one at the bottom of the thread ([`Options`]).
+//! So its first choice isn't always expecting a reply.
 //!
 //! No rule can detect a plain text for someone else while just one customer is expecting a reply.
 
@@ -41,9 +46,9 @@ use crate::conversations::vcard::without_summaries;
 const CROSSING: Duration = Duration::from_secs(5);
 /// A text this soon after another continues it.
 const CONTINUATION: Duration = Duration::from_mins(1);
-/// How long a question stays open, and how long anyone that the phone showed stays on the sender's mind.
+/// A text may be about anything that the phone showed this recently. It's also how long a question stays open.
 pub(super) const RECENT: Duration = Duration::from_mins(15);
-/// How long a customer who is waiting, or a caller, stays on the sender's mind.
+/// A text may be for a caller, or a customer who needs a reply, for this long after the phone showed them.
 const STILL_WAITING: Duration = Duration::from_hours(2);
 /// A text this short, such as "Omw", could be for anyone.
 const SHORT_TEXT_WORDS: usize = 3;
@@ -114,7 +119,8 @@ fn check_plain_text<'a>(situation: &Situation<'a>, text: &str) -> Verdict<'a> {
 
     // The expected customer is the first of these:
     //
-    // 1. The one that the sender claimed, or sent a text to, within `CONTINUATION`.
+    // 1. The one that the sender claimed, or that got their last text, within `CONTINUATION`. For a held text, that
+    //    counts from the answer that sent it.
     // 2. The one in our last announcement, unless anyone has since replied or spoken to that customer, or a teammate
     //    has claimed the chat. It lasts for `STILL_WAITING` if the chat is new or urgent, or the customer asked
     //    something, and otherwise for `RECENT`. A reply to someone else doesn't end it.
@@ -143,8 +149,8 @@ fn check_plain_text<'a>(situation: &Situation<'a>, text: &str) -> Verdict<'a> {
     // and the phone has shown no one else in that time.
     // "Get out now" mustn't be held because Ben asked for a quote an hour ago.
     if !situation.is_current_emergency(chat) {
-        // The phone showed someone else in a notification, call, or reply. That counts for `RECENT`, and after that
-        // until we send another announcement or reminder. A customer's call that the sender took also counts until
+        // The phone showed someone else in a notification, call, or reply. That counts for `RECENT`, or for longer if
+        // we've sent no announcement or reminder since. A customer's call that the sender took also counts until
         // their next reply, for up to `STILL_WAITING`.
         // Example: Ben wrote ten minutes before Dana did.
         if situation.has_recent_topic_besides(chat) {
