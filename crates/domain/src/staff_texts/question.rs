@@ -81,6 +81,8 @@ impl ClaimOffer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClosedQuestion {
     pub(super) used_numbers: usize,
+    #[serde(default)]
+    pub(super) was_about_urgency: bool,
     pub(super) at: Timestamp,
 }
 

@@ -169,7 +169,8 @@ fn only_responses_and_continuations_are_forwarded() {
     phone.expect(&[("Running late", "ask 1 Ada"), ("1", "Ada < Running late"), ("Sorry", "Ada < Sorry")]);
     phone.record(Notification, Some(0));
     phone.wait_minutes(10);
-    phone.expect(&[("1", "Ada < 1"), ("0", "Decline(Discarded)")]);
+    // That may still be the answer to the question.
+    phone.expect(&[("1", "ask 2 Ada"), ("2", "Ada < 1"), ("0", "Decline(Discarded)")]);
 }
 
 #[test]

@@ -53,7 +53,11 @@ impl ThreadState {
     /// The question that ends if the thread moves on to `next`.
     pub fn closed_by(&self, next: &Self, now: Timestamp) -> Option<ClosedQuestion> {
         let question = self.question()?;
-        next.question().is_none().then_some(ClosedQuestion { used_numbers: question.options.len(), at: now })
+        next.question().is_none().then_some(ClosedQuestion {
+            used_numbers: question.options.len(),
+            was_about_urgency: question.is_about_urgency(),
+            at: now,
+        })
     }
 
     /// Whether the sender must be warned that their next text may get no response.

@@ -71,8 +71,16 @@ pub(super) fn dismiss(situation: &Situation<'_>, chats: Vec<&NotifiedChat>) -> D
         return situation.ask_to_dismiss(&Options::new(situation, chats));
     };
 
-    // If we had to guess the chat, the sender must read the question, so it avoids the numbers that come from habit.
-    let used =
-        if chats.len() > 1 { situation.recent_numbers().max(USUAL_YES) } else { situation.open_numbers() };
+    // The sender must read the question if we had to guess the chat, or if they may be repeating `0` and `2` for the
+    // last one. So it avoids the numbers that come from habit.
+    let may_repeat_answer =
+        situation.recently_closed_question().is_some_and(|closed| closed.was_about_urgency);
+    let used = if chats.len() > 1 {
+        situation.recent_numbers().max(USUAL_YES)
+    } else if may_repeat_answer {
+        situation.open_numbers().max(USUAL_YES)
+    } else {
+        situation.open_numbers()
+    };
     situation.ask_urgency(emergency, used)
 }

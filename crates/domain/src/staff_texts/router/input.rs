@@ -94,13 +94,23 @@ impl<'a, 't> Input<'a, 't> {
         let question = situation.last_question?;
         let offer = question.claim_offer.filter(|offer| thread.chat(offer.chat).is_some())?;
 
+        // Once the sender has claimed, the offer lasts only until a customer writes.
+        if question.is_reported() && !thread.has_only_reminders_since(question.shown_at()) {
+            return None;
+        }
+
         let number = typed.digit.or(typed.label).filter(|_| !typed.has_own_words())?;
         if number != CLAIM && number != offer.number {
             return None;
         }
 
         // Every alert asks for a `1`, so it may be for a newer one.
-        if number == CLAIM && !thread.has_only_news_of(offer.chat, question.asked_at.minus(CROSSING)) {
+        let last_alerted =
+            thread.latest(|activity| activity.is_urgent).and_then(|alert| thread.chat_of(alert));
+        let follows_other_alert =
+            last_alerted.is_some_and(|chat| chat.id != offer.chat && chat.needs_claim());
+        let follows_other_news = !thread.has_only_news_of(offer.chat, question.asked_at.minus(CROSSING));
+        if number == CLAIM && (follows_other_alert || follows_other_news) {
             return chat_to_claim(situation).map(Self::Claim);
         }
 
@@ -213,9 +223,9 @@ fn may_repeat_answer(situation: &Situation<'_>, typed: &Shorthand<'_>) -> bool {
         return follows_own_reply && !numbers.is_empty();
     }
 
-    // "2", "1 yes", or "2 Ada". A lone `1` is a claim, unless it replies to the customer.
+    // "2", "1 yes", or "2 Ada".
     let is_choice = !typed.has_own_words() || !situation.thread.named(typed.words).is_empty();
-    is_choice && typed.lone_digit != Some(CLAIM) && typed.digit.is_some_and(|digit| numbers.contains(&digit))
+    is_choice && typed.digit.is_some_and(|digit| numbers.contains(&digit))
 }
 
 /// Auto-responders repeat themselves, and asking again would start a loop.

@@ -78,6 +78,8 @@ struct Signs {
     starts_with_own_name: bool,
     /// Includes a name that a nameless customer only mentioned.
     starts_with_name: bool,
+    /// We're calling about this chat, so the text may only decline that call.
+    is_called_about: bool,
     is_current: bool,
     is_mentioned: bool,
 }
@@ -86,9 +88,11 @@ struct Signs {
 pub(super) fn rank<'a>(situation: &Situation<'a>, text: &str) -> Vec<&'a NotifiedChat> {
     let thread = situation.thread;
     let current = current_chat(situation);
+    let called_about = situation.declinable_call().and_then(|call| call.chat);
     let signs = |chat: &NotifiedChat| Signs {
         starts_with_own_name: opens_with_own_name(text, chat),
         starts_with_name: opens_with_chat(text, chat),
+        is_called_about: called_about == Some(chat.id),
         is_current: current == Some(chat.id),
         is_mentioned: mentions_customer(text, chat),
     };

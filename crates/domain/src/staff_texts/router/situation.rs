@@ -3,7 +3,7 @@
 use super::{CONTINUATION, CROSSING, RECENT, STILL_WAITING};
 use crate::ids::ConversationId;
 use crate::staff_texts::ActivityKind::{Call, Notification, Other, Receipt, Reminder, Reply, Restore};
-use crate::staff_texts::{Activity, NotifiedChat, OurCall, Question, SmsThread, WaitKind};
+use crate::staff_texts::{Activity, ClosedQuestion, NotifiedChat, OurCall, Question, SmsThread, WaitKind};
 use crate::time::Timestamp;
 
 pub(super) struct Situation<'a> {
@@ -66,9 +66,12 @@ impl<'a> Situation<'a> {
 
     /// Also counts a question that ended recently, or that the sender never answered.
     pub(super) fn recent_numbers(&self) -> usize {
-        let closed = self.thread.closed_question.filter(|closed| self.thread.now.since(closed.at) < RECENT);
         let unanswered = self.thread.state.question().map_or(0, |question| question.options.len());
-        closed.map_or(0, |closed| closed.used_numbers).max(unanswered)
+        self.recently_closed_question().map_or(0, |closed| closed.used_numbers).max(unanswered)
+    }
+
+    pub(super) fn recently_closed_question(&self) -> Option<ClosedQuestion> {
+        self.thread.closed_question.filter(|closed| self.thread.now.since(closed.at) < RECENT)
     }
 
     /// A call that the sender has just declined and claimed can't be declined again.

@@ -252,3 +252,54 @@ fn repeat_does_not_outweigh_a_waiting_customer() {
     phone.history[1].kind = ActivityKind::Reminder;
     phone.expect(&[("Friday is fine", "ask 1 Ada 2 Ben")]);
 }
+
+#[test]
+fn name_means_the_emergency_among_a_customers_chats() {
+    for step in [("Dana: 1", "claim Dana Old"), ("Dana: 0", "not urgent Dana Old?")] {
+        let mut phone = woken_by("Dana Old");
+        phone.new_chat("Dana New");
+        for chat in &mut phone.chats {
+            chat.used_number = Some("+14155550101".to_owned());
+        }
+        phone.expect(&[step]);
+    }
+}
+
+#[test]
+fn claiming_again_does_not_revive_the_text_that_declined_our_call() {
+    let mut phone = woken_by("Ada");
+    phone.decline_call(0, "ask 2 Ada");
+    phone.expect(&[("1", "claim Ada")]);
+    phone.record(Notification, Some(0));
+    phone.chats[0].wait = WaitKind::Emergency;
+
+    phone.expect(&[("1", &format!("claim Ada, drop {DECLINE}")), ("2", "ask 3 Ada")]);
+}
+
+#[test]
+fn one_does_not_claim_a_false_alarm_after_a_newer_emergency() {
+    let mut phone = woken_by("Spam");
+    phone.expect(&[("0", "not urgent Spam?")]);
+    phone.new_emergency("Gas");
+
+    phone.expect(&[("2", "not urgent Spam?"), ("1", "ask 3 Gas 4 Spam")]);
+}
+
+#[test]
+fn repeating_zero_and_two_does_not_lower_the_next_emergency() {
+    let mut phone = woken_by("Spam");
+    phone.new_emergency("Gas");
+    phone.history[1].until = phone.clock.now();
+
+    phone.expect(&[("0", "not urgent Spam?"), ("2", "lower Spam")]);
+    phone.expect(&[("0", "not urgent Gas?"), ("2", "not urgent Gas?"), ("4", "lower Gas")]);
+}
+
+#[test]
+fn one_claims_the_emergency_even_if_another_chat_came_during_our_call() {
+    let mut phone = woken_by("Ada");
+    phone.new_chat("Ben");
+    phone.our_call = Some(OurCall { chat: Some(phone.chats[0].id) });
+
+    phone.expect(&[(DECLINE, "ask 2 Ada 3 Ben"), ("1", "claim Ada")]);
+}

@@ -176,8 +176,9 @@ async fn apply(
         reply.offered_before = question.options.iter().flatten().copied().collect();
     }
 
+    // A text that follows "Text 2 to send it" may be "Send it", so its sender hears that it didn't.
     let was_reported = thread.state.question().is_some_and(Question::is_reported);
-    if !was_reported {
+    if !was_reported || matches!(action, ReplyAction::Forward { .. }) {
         reply.unsent = dropped.iter().map(StaffTextRow::label).collect();
     }
 
@@ -197,7 +198,7 @@ async fn apply(
         }
         ReplyAction::Forward { chat, text, needs_receipt } => {
             reply.unsent.retain(|unsent| !is_same_text(unsent, text));
-            let needs_receipt = needs_receipt || (!thread.held.is_empty() && !was_reported);
+            let needs_receipt = needs_receipt || !thread.held.is_empty();
             forward(conn, chats, chat, sender, &[(text, &sms.files)], options, needs_receipt).await?
         }
         ReplyAction::Select(chat) => send_held(conn, thread, chat, None, &mut reply, options).await?,
