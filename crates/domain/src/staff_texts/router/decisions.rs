@@ -98,13 +98,14 @@ impl Situation<'_> {
         let used = if doubt == Doubt::MayBeAnswer { self.recent_numbers() } else { self.open_numbers() };
 
         // Whoever declines our call with a text may follow it with `1`, so that never sends the text.
-        let called_about = self.declinable_call().and_then(|call| self.thread.chat(call.chat?));
-        let question = match called_about.filter(|chat| text.is_some() && chat.is_emergency()) {
-            Some(chat) if options.chats.first() == Some(&chat.id) => {
+        let called_about = self.declinable_call().and_then(|call| call.chat).filter(|_| text.is_some());
+        let first_choice = options.chats.first().and_then(|id| self.thread.chat(*id));
+        let question = match first_choice {
+            Some(chat) if called_about == Some(chat.id) && chat.is_emergency() => {
                 self.new_question(options, used, self.claim_offer(chat, used))
             }
-            Some(_) => self.new_question(options, used.max(CLAIM), None),
-            None => self.new_question(options, used, None),
+            _ if called_about.is_some() => self.new_question(options, used.max(CLAIM), None),
+            _ => self.new_question(options, used, None),
         };
 
         self.refuse_to_ask()

@@ -92,7 +92,7 @@ pub(super) fn rank<'a>(situation: &Situation<'a>, text: &str) -> Vec<&'a Notifie
     let signs = |chat: &NotifiedChat| Signs {
         starts_with_own_name: opens_with_own_name(text, chat),
         starts_with_name: opens_with_chat(text, chat),
-        is_called_about: called_about == Some(chat.id),
+        is_called_about: called_about == Some(chat.id) && chat.is_emergency(),
         is_current: current == Some(chat.id),
         is_mentioned: mentions_customer(text, chat),
     };

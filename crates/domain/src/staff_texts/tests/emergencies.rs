@@ -303,3 +303,11 @@ fn one_claims_the_emergency_even_if_another_chat_came_during_our_call() {
 
     phone.expect(&[(DECLINE, "ask 2 Ada 3 Ben"), ("1", "claim Ada")]);
 }
+
+#[test]
+fn one_does_not_send_the_text_that_declined_a_call_about_a_former_emergency() {
+    let mut phone = Phone::notified_of(&["Ada"]);
+    phone.our_call = Some(OurCall { chat: Some(phone.chats[0].id) });
+
+    phone.expect(&[(DECLINE, "ask 2 Ada"), ("1", "ask 2 Ada")]);
+}
