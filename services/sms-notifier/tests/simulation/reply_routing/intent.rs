@@ -281,7 +281,8 @@ impl<'a> Day<'a> {
 
             for tag in replies.flat_map(|reply| tags(&reply.body)) {
                 let text = &self.owner.texts[tag];
-                let is_right = text.intended_for == Some(customer) && !text.is_reported;
+                let was_discarded = text.is_reported && !text.is_still_offered;
+                let is_right = text.intended_for == Some(customer) && !was_discarded;
                 let name = CUSTOMERS[customer].0;
                 let log = &self.log;
                 assert!(is_right && !self.delivered.contains(&tag), "{name} got #{tag}#\n{}", log.join("\n"));

@@ -11,6 +11,8 @@ pub struct Text {
     pub intended_for: Person,
     /// Whether his phone said that it wasn't sent.
     pub is_reported: bool,
+    /// Whether that report also offered to send it.
+    pub is_still_offered: bool,
 }
 
 #[derive(Default)]
@@ -47,7 +49,11 @@ impl Owner {
             return self.on_his_mind.push((first_named(shown), now_s));
         };
         let (outcome, unsent) = receipt.split_once("Not sent: ").unwrap_or((receipt, ""));
-        tags(unsent).for_each(|tag| self.texts[tag].is_reported = true);
+        for tag in tags(unsent) {
+            self.texts[tag].is_reported = true;
+            self.texts[tag].is_still_offered = unsent.contains(" to send ");
+        }
+
         if outcome.contains('?') && !outcome.contains("claim the chat") && !outcome.contains("no reply") {
             self.question = Some(outcome.to_owned());
             self.questions_seen += 1;
@@ -55,7 +61,7 @@ impl Owner {
     }
 
     pub fn write(&mut self, intended_for: Person, prefix: &str) -> String {
-        self.texts.push(Text { intended_for, is_reported: false });
+        self.texts.push(Text { intended_for, is_reported: false, is_still_offered: false });
         self.on_his_mind.clear();
         self.question = None;
         format!("{prefix}see you #{}#", self.texts.len() - 1)
