@@ -7,9 +7,11 @@ use crate::metrics::{Metric, Target};
 use crate::scenario::Sample;
 use crate::stack::Stack;
 
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub struct Report {
     rows: Vec<Row>,
+    /// The relative targets apply only to the Node.js baseline.
+    has_relative_targets: bool,
 }
 
 #[derive(Debug)]
@@ -20,11 +22,15 @@ struct Row {
 }
 
 impl Report {
+    pub const fn new(has_relative_targets: bool) -> Self {
+        Self { rows: Vec::new(), has_relative_targets }
+    }
+
     /// Returns a one-line summary of the samples.
     pub fn add(&mut self, stack: &Stack, samples: &[Sample]) -> String {
         for (metric, value) in samples {
             let row = self.row(metric);
-            if stack.is_deskbell() { row.ours.push(*value) } else { row.baseline.push(*value) }
+            if stack.is_baseline() { row.baseline.push(*value) } else { row.ours.push(*value) }
         }
         let summaries = samples
             .iter()
@@ -51,8 +57,8 @@ impl Row {
     }
 
     /// The formatted target and whether it was met; `None` for a relative target with no baseline.
-    fn verdict(&self) -> (String, Option<bool>) {
-        let ratio = self.ratio();
+    fn verdict(&self, has_relative_targets: bool) -> (String, Option<bool>) {
+        let ratio = self.ratio().filter(|_| has_relative_targets);
         match self.metric.target {
             Target::None => (String::new(), None),
             Target::RatioAtLeast(target) => (format!("ratio ≥ {target}"), ratio.map(|ratio| ratio >= target)),
@@ -68,7 +74,7 @@ impl fmt::Display for Report {
         writeln!(f, "| Measurement | Unit | Deskbell | Baseline | Ratio | Target | |")?;
         writeln!(f, "|---|---|---:|---:|---:|---|---|")?;
         for row in &self.rows {
-            let (target, met) = row.verdict();
+            let (target, met) = row.verdict(self.has_relative_targets);
             let mark = met.map_or("", |met| if met { "✓" } else { "✗" });
             let baseline =
                 if row.baseline.is_empty() { String::new() } else { format_value(median(&row.baseline)) };

@@ -46,6 +46,9 @@ pub struct Options {
     /// Skips the Node.js baseline.
     #[arg(long)]
     pub no_baseline: bool,
+    /// Compares with another build of Deskbell instead of the Node.js baseline. Names the directory of its binaries.
+    #[arg(long, value_name = "DIRECTORY")]
+    pub against: Option<PathBuf>,
     /// Directory containing the baseline, with its dependencies installed.
     #[arg(long, alias = "seed-peer", default_value = "bench/baseline")]
     pub baseline: PathBuf,
@@ -59,14 +62,16 @@ pub async fn run(options: Options) -> Result<()> {
         return connection_holder::run_child().await;
     }
     let mut stacks = vec![Stack::Deskbell(Deskbell::locate())];
-    if !options.no_baseline {
+    if let Some(folder) = &options.against {
+        stacks.push(Stack::Deskbell(Deskbell::other_build(folder)?));
+    } else if !options.no_baseline {
         stacks.push(Stack::Baseline(BaselineStack::new(options.baseline.clone())));
     }
     let scenarios = if options.only.is_empty() { Scenario::value_variants() } else { &options.only }.to_vec();
 
     eprintln!("starting PostgreSQL and RabbitMQ");
     let bench = Bench { servers: Servers::start(NO_CHECKPOINTS)?, options };
-    let mut report = Report::default();
+    let mut report = Report::new(bench.options.against.is_none());
     for scenario in scenarios {
         for round in 1..=scenario.runs(&bench) {
             for stack in stacks.iter().filter(|stack| scenario.applies_to(stack)) {

@@ -83,8 +83,12 @@ impl Scenario {
 
     pub const fn applies_to(self, stack: &Stack) -> bool {
         use Scenario::{Browser, Notifiers, Pages, Photos, Reports, Soak, Sockets, Sqlite};
-        stack.is_deskbell()
-            || !matches!(self, Browser | Sockets | Photos | Sqlite | Notifiers | Pages | Reports | Soak)
+        match self {
+            // This one runs its own echo server.
+            Sockets => !stack.is_baseline(),
+            Browser | Photos | Sqlite | Notifiers | Pages | Reports | Soak => stack.is_deskbell(),
+            _ => true,
+        }
     }
 
     pub async fn run(self, bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
@@ -103,8 +107,8 @@ impl Scenario {
             Self::Photos => uploads::run(bench, stack).await,
             Self::Sqlite => one_process::run(bench, stack).await,
             Self::Notifiers => queue_drain::run_scaled_out(bench, stack).await,
-            Self::Pages => pagination::run(bench).await,
-            Self::Reports => reports::run(bench).await,
+            Self::Pages => pagination::run(bench, stack).await,
+            Self::Reports => reports::run(bench, stack).await,
             Self::Soak => soak::run(bench, stack).await,
         }
     }

@@ -37,9 +37,14 @@ pub enum Stack {
 
 impl Stack {
     pub const fn name(&self) -> &'static str {
+        if self.is_baseline() { "baseline" } else { "Deskbell" }
+    }
+
+    /// Whether the results are compared with this stack's.
+    pub const fn is_baseline(&self) -> bool {
         match self {
-            Self::Deskbell(_) => "Deskbell",
-            Self::Baseline(_) => "baseline",
+            Self::Deskbell(build) => build.is_baseline,
+            Self::Baseline(_) => true,
         }
     }
 

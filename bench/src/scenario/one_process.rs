@@ -20,7 +20,7 @@ const IDLE_AFTER: Duration = Duration::from_secs(35);
 const IDLE_TIME: Duration = Duration::from_secs(20);
 
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
-    let installation = Installation::create(&bench.servers, Deployment::Sqlite).await?;
+    let installation = Installation::create(&bench.servers, stack, Deployment::Sqlite).await?;
     // Only the first start hashes a password, which takes more memory than everything else.
     installation.start().await?.stop();
     let mut running = installation.start().await?;

@@ -32,7 +32,7 @@ struct Timing {
 }
 
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
-    let mut installation = Installation::create(&bench.servers, Deployment::Sqlite).await?;
+    let mut installation = Installation::create(&bench.servers, stack, Deployment::Sqlite).await?;
     let chat_proxy = free_address();
     let admin_proxy = free_address();
     installation.admin_proxy = Some(admin_proxy);

@@ -8,7 +8,7 @@ use anyhow::{Context as _, Result};
 use super::{Bench, Sample};
 use crate::latency_stats::median;
 use crate::metrics;
-use crate::stack::{Deployment, Installation};
+use crate::stack::{Deployment, Installation, Stack};
 use reader::{Page, PageReader};
 
 /// Each round reads a page [`READS`] times from each database in turn.
@@ -41,13 +41,13 @@ const SEARCHES: [&str; 8] = [
     "q=212-555-0151",
 ];
 
-pub(super) async fn run(bench: &Bench) -> Result<Vec<Sample>> {
+pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let sizes = &bench.options.sizes;
     let (small, large) = sizes.first().zip(sizes.last()).context("--sizes takes two numbers")?;
     let mut samples = Vec::new();
     for (index, deployment) in Deployment::ALL.into_iter().enumerate() {
-        let small = seeded(bench, deployment, *small).await?;
-        let large = seeded(bench, deployment, *large).await?;
+        let small = seeded(bench, stack, deployment, *small).await?;
+        let large = seeded(bench, stack, deployment, *large).await?;
         let mut readers = [PageReader::start(&small).await?, PageReader::start(&large).await?];
         for (metrics, pages) in [
             (&metrics::HISTORY_GROWTH, HISTORY),
@@ -67,9 +67,9 @@ pub(super) async fn run(bench: &Bench) -> Result<Vec<Sample>> {
     Ok(samples)
 }
 
-async fn seeded(bench: &Bench, deployment: Deployment, messages: u64) -> Result<Installation> {
+async fn seeded(bench: &Bench, stack: &Stack, deployment: Deployment, messages: u64) -> Result<Installation> {
     eprintln!("filling a {deployment:?} database with {messages} messages");
-    let installation = Installation::create(&bench.servers, deployment).await?;
+    let installation = Installation::create(&bench.servers, stack, deployment).await?;
     // Creates the account that chats are assigned to.
     installation.start().await?.stop();
     installation.seed(&seed::statements(deployment, messages)?).await?;

@@ -11,7 +11,7 @@ use super::{Bench, Sample};
 use crate::latency_stats::median;
 use crate::metrics;
 use crate::sql_dialect::with_numbers;
-use crate::stack::{Deployment, Installation};
+use crate::stack::{Deployment, Installation, Stack};
 use crate::staff_client::StaffClient;
 
 const READS: usize = 7;
@@ -20,12 +20,12 @@ const SPAN_SECONDS: u64 = 363 * 86_400;
 /// The first self-check runs after a minute, and reads the whole SQLite file. After that, it does so once a day.
 const FIRST_SELF_CHECK: Duration = Duration::from_mins(1);
 
-pub(super) async fn run(bench: &Bench) -> Result<Vec<Sample>> {
+pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let chats = bench.options.sizes.last().context("--sizes takes two numbers")? / 4;
     let mut samples = Vec::new();
     for (index, deployment) in Deployment::ALL.into_iter().enumerate() {
         eprintln!("filling a {deployment:?} database with {chats} chats");
-        let installation = Installation::create(&bench.servers, deployment).await?;
+        let installation = Installation::create(&bench.servers, stack, deployment).await?;
         installation.seed(&seed_statements(deployment, chats)).await?;
         let running = installation.start().await?;
         let mut staff = StaffClient::log_in(running.admin).await?;

@@ -48,7 +48,7 @@ async fn soak(
     deployment: Deployment,
     duration: Duration,
 ) -> Result<Vec<Reading>> {
-    let installation = Installation::create(servers, deployment).await?;
+    let installation = Installation::create(servers, stack, deployment).await?;
     let mut running = installation.start().await?;
     let pids: Vec<u32> = running.pids().collect();
     let (wal, database) = match deployment {

@@ -1,11 +1,11 @@
 //! Deskbell with default settings, except for the limits that a single client would hit.
 
 use std::net::SocketAddr;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::rc::Rc;
 
-use anyhow::Result;
+use anyhow::{Context as _, Result};
 use deskbell_domain::auto_replies::AutoReplySettings;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::settings::{DAILY_CAP_SEGMENTS_MAX, NotificationSettings};
@@ -34,16 +34,25 @@ const MAX_CONNECTIONS: &str = "20000";
 /// The Twilio stub has no rate limit.
 const SEGMENTS_PER_SECOND: &str = "1000000";
 
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Deskbell {
     folder: PathBuf,
+    /// Whether this is the other build that `--against` names.
+    pub(super) is_baseline: bool,
 }
 
 impl Deskbell {
     /// Uses the binaries next to the running program; panics if they have not been built.
     pub fn locate() -> Self {
         let binaries = ["chat-api", "sms-notifier", "admin-api"].map(workspace_binary);
-        Self { folder: binaries[0].parent().expect("a binary has a parent directory").to_owned() }
+        let folder = binaries[0].parent().expect("a binary has a parent directory").to_owned();
+        Self { folder, is_baseline: false }
+    }
+
+    /// Uses another build's binaries as the baseline.
+    pub fn other_build(folder: &Path) -> Result<Self> {
+        let folder = folder.canonicalize().with_context(|| format!("cannot open {}", folder.display()))?;
+        Ok(Self { folder, is_baseline: true })
     }
 
     pub(super) fn chat(&self, sandbox: &Sandbox) -> ServiceSpec {

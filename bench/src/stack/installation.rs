@@ -3,12 +3,13 @@
 use std::net::SocketAddr;
 use std::path::PathBuf;
 
-use anyhow::Result;
+use anyhow::{Result, bail};
 use deskbell_store::{Store, StoreOptions};
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, SqliteConnection};
 use tempfile::TempDir;
 
+use super::Stack;
 use super::deskbell::{ADMIN_EMAIL, ADMIN_PASSWORD, Deskbell, prepare, use_twilio_stub};
 use super::service::{Service, free_address};
 use crate::servers::{Sandbox, Servers};
@@ -30,6 +31,7 @@ pub struct Installation {
     pub deployment: Deployment,
     /// The address that browsers use for the admin panel, if it's behind a proxy.
     pub admin_proxy: Option<SocketAddr>,
+    build: Deskbell,
     sandbox: Sandbox,
     folder: TempDir,
 }
@@ -45,10 +47,11 @@ pub struct Running {
 
 impl Installation {
     /// Creates the schema and one owner who gets every notice.
-    pub async fn create(servers: &Servers, deployment: Deployment) -> Result<Self> {
+    pub async fn create(servers: &Servers, stack: &Stack, deployment: Deployment) -> Result<Self> {
+        let Stack::Deskbell(build) = stack else { bail!("only Deskbell has a complete installation") };
         let sandbox = servers.sandbox()?;
         let folder = tempfile::tempdir()?;
-        let installation = Self { deployment, admin_proxy: None, sandbox, folder };
+        let installation = Self { deployment, admin_proxy: None, build: build.clone(), sandbox, folder };
         prepare(&installation.database_url()).await?;
         Ok(installation)
     }
@@ -83,7 +86,6 @@ impl Installation {
 
     /// The first start also creates the admin account.
     pub async fn start(&self) -> Result<Running> {
-        let deskbell = Deskbell::locate();
         let twilio = SmsSink::listen().await?;
         let chat = free_address();
         let notifier = free_address();
@@ -94,7 +96,7 @@ impl Installation {
         };
         let mut services = Vec::new();
         for &(name, address) in programs {
-            let mut launch = deskbell.launch(&self.sandbox, name, "CHAT_API_BIND");
+            let mut launch = self.build.launch(&self.sandbox, name, "CHAT_API_BIND");
             launch.address = address;
             use_twilio_stub(&mut launch.command, twilio.address);
             launch
