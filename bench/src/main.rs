@@ -16,6 +16,7 @@ mod stack;
 mod staff_client;
 mod start_chats;
 mod twilio_stub;
+mod twilio_webhook;
 mod websocket;
 mod widget_client;
 

@@ -47,6 +47,24 @@ macro_rules! page_load {
     };
 }
 
+#[derive(Debug)]
+pub struct TextLatency {
+    pub p50: Metric,
+    pub p99: Metric,
+    /// The p50 relative to [`WEB_CHAT_P50`].
+    pub ratio: Metric,
+}
+
+macro_rules! text_latency {
+    ($name:literal) => {
+        TextLatency {
+            p50: metric(concat!($name, ", p50"), "ms", Target::None),
+            p99: metric(concat!($name, ", p99"), "ms", Target::None),
+            ratio: metric(concat!($name, " vs. POST to SMS, p50"), "×", Target::AtMost(3.0)),
+        }
+    };
+}
+
 pub static WIDGET_LOAD: PageLoad = page_load!("Chat button to a usable field", 600.0);
 pub static SMS_LINK_LOAD: PageLoad = page_load!("SMS link to the customer's message", 400.0);
 pub static PANEL_FIRST_LOAD: PageLoad = page_load!("Admin panel to the chat list, first visit", 1_500.0);
@@ -75,6 +93,13 @@ pub static WIDGET_MEMORY: Metric = metric("Memory per idle widget, 10,000 open",
 pub static WIDGET_CONNECT_RATE: Metric =
     metric("Widget connections opened, 64 at a time", "1/s", Target::None);
 pub static COLD_START: Metric = metric("Cold start to first response", "ms", Target::AtMost(80.0));
+
+pub static WEB_CHAT_P50: Metric = metric("POST to SMS, one at a time, p50", "ms", Target::None);
+pub static WEB_CHAT_P99: Metric = metric("POST to SMS, one at a time, p99", "ms", Target::None);
+pub static STAFF_TEXT_TO_WIDGET: TextLatency = text_latency!("Staff text to the widget");
+pub static CUSTOMER_TEXT_TO_SMS: TextLatency = text_latency!("Customer's first text to SMS");
+pub static STAFF_TEXT_TO_QUESTION: TextLatency = text_latency!("Staff text to its question");
+pub static IDLE_STATEMENTS: Metric = metric("Idle PostgreSQL statements", "1/min", Target::AtMost(2_500.0));
 
 pub static SOCKET_MEMORY: Metric = metric("Memory per idle WebSocket, 10,000 open", "KiB", Target::None);
 pub static SOCKET_MEMORY_RATIO: Metric = metric("WebSocket memory vs. actix-ws", "×", Target::AtMost(0.333));

@@ -28,6 +28,9 @@ pub struct Options {
     /// Messages per second when measuring POST-to-SMS latency.
     #[arg(long, default_value_t = 50)]
     pub rate: u64,
+    /// Number of messages per row when measuring incoming texts.
+    #[arg(long, default_value_t = 100)]
+    pub texts: usize,
     /// Number of texts queued when the notifier starts.
     #[arg(long, default_value_t = 10_000)]
     pub drain: u64,

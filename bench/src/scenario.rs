@@ -2,7 +2,9 @@ mod ack_latency;
 mod broadcast;
 mod cold_start;
 mod idle_memory;
+mod idle_statements;
 mod idle_widgets;
+mod incoming_texts;
 mod ingest;
 mod message_latency;
 mod one_process;
@@ -42,6 +44,8 @@ pub enum Scenario {
     Acknowledge,
     /// Latency from the customer's POST to the SMS.
     Sms,
+    /// Latency of texts from staff and customers.
+    Texts,
     /// Throughput when sending a backlog of texts.
     Drain,
     /// Latency from one widget to another.
@@ -50,6 +54,8 @@ pub enum Scenario {
     Broadcast,
     /// Idle memory use.
     Idle,
+    /// Database statements in an idle minute.
+    Polling,
     /// Memory use and connection rate with many idle widgets.
     Windows,
     /// Time from cold start to first response.
@@ -76,17 +82,19 @@ impl Scenario {
     pub const fn runs(self, bench: &Bench) -> usize {
         match self {
             // These take minutes, and either repeat their measurements themselves or hardly vary.
-            Self::Notifiers | Self::Pages | Self::Reports | Self::Soak => 1,
+            Self::Polling | Self::Notifiers | Self::Pages | Self::Reports | Self::Soak => 1,
             _ => bench.options.runs,
         }
     }
 
     pub const fn applies_to(self, stack: &Stack) -> bool {
-        use Scenario::{Browser, Notifiers, Pages, Photos, Reports, Soak, Sockets, Sqlite};
+        use Scenario::{Browser, Notifiers, Pages, Photos, Polling, Reports, Soak, Sockets, Sqlite, Texts};
         match self {
             // This one runs its own echo server.
             Sockets => !stack.is_baseline(),
-            Browser | Photos | Sqlite | Notifiers | Pages | Reports | Soak => stack.is_deskbell(),
+            Browser | Texts | Polling | Photos | Sqlite | Notifiers | Pages | Reports | Soak => {
+                stack.is_deskbell()
+            }
             _ => true,
         }
     }
@@ -97,10 +105,12 @@ impl Scenario {
             Self::Ingest => ingest::run(bench, stack).await,
             Self::Acknowledge => ack_latency::run(bench, stack).await,
             Self::Sms => sms_latency::run(bench, stack).await,
+            Self::Texts => incoming_texts::run(bench, stack).await,
             Self::Drain => queue_drain::run(bench, stack).await,
             Self::Across => message_latency::run(bench, stack).await,
             Self::Broadcast => broadcast::run(bench, stack).await,
             Self::Idle => idle_memory::run(bench, stack).await,
+            Self::Polling => idle_statements::run(stack).await,
             Self::Windows => idle_widgets::run(bench, stack).await,
             Self::Start => cold_start::run(bench, stack).await,
             Self::Sockets => websockets::run(bench).await,

@@ -10,7 +10,9 @@ use std::net::SocketAddr;
 use anyhow::Result;
 
 pub use baseline::BaselineStack;
-pub use deskbell::{ADMIN_EMAIL, ADMIN_PASSWORD, Deskbell, uuid};
+pub use deskbell::{
+    ADMIN_EMAIL, ADMIN_PASSWORD, Deskbell, OWNER_PHONE, TWILIO_AUTH_TOKEN, TWILIO_NUMBER, uuid,
+};
 pub use installation::{Deployment, Installation, Running};
 pub use service::{ReadinessProbe, Service, ServiceSpec, free_address};
 

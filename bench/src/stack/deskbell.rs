@@ -24,7 +24,9 @@ use crate::servers::Sandbox;
 use crate::start_chats::Chat;
 use crate::widget_client::Handshake;
 
-const OWNER_PHONE: &str = "+14155552671";
+pub const OWNER_PHONE: &str = "+14155552671";
+pub const TWILIO_NUMBER: &str = "+15005550006";
+pub const TWILIO_AUTH_TOKEN: &str = "token";
 pub const ADMIN_EMAIL: &str = "owner@example.com";
 pub const ADMIN_PASSWORD: &str = "bench only, bench only";
 /// All requests come from one address. Too high to be hit, but low enough for the limiters to count.
@@ -96,8 +98,8 @@ impl Deskbell {
 pub(super) fn use_twilio_stub(command: &mut Command, twilio: SocketAddr) {
     command
         .env("TWILIO_ACCOUNT_SID", "AC00000000000000000000000000000000")
-        .env("TWILIO_AUTH_TOKEN", "token")
-        .env("TWILIO_PHONE_NUMBER", "+15005550006")
+        .env("TWILIO_AUTH_TOKEN", TWILIO_AUTH_TOKEN)
+        .env("TWILIO_PHONE_NUMBER", TWILIO_NUMBER)
         .env("TWILIO_API_BASE_URL", format!("http://{twilio}"))
         .env("DESKBELL__NOTIFIER__SEGMENTS_PER_SECOND", SEGMENTS_PER_SECOND)
         .env("DESKBELL__NOTIFIER__CHAT_TEXTS_PER_10_MIN", "0");

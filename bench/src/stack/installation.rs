@@ -31,6 +31,8 @@ pub struct Installation {
     pub deployment: Deployment,
     /// The address that browsers use for the admin panel, if it's behind a proxy.
     pub admin_proxy: Option<SocketAddr>,
+    /// Whether the notifier has a public URL, which it needs to accept Twilio's webhooks.
+    pub receives_webhooks: bool,
     build: Deskbell,
     sandbox: Sandbox,
     folder: TempDir,
@@ -41,6 +43,7 @@ pub struct Installation {
 pub struct Running {
     pub chat: SocketAddr,
     pub admin: SocketAddr,
+    pub notifier: SocketAddr,
     pub twilio: SmsSink,
     services: Vec<Service>,
 }
@@ -51,7 +54,14 @@ impl Installation {
         let Stack::Deskbell(build) = stack else { bail!("only Deskbell has a complete installation") };
         let sandbox = servers.sandbox()?;
         let folder = tempfile::tempdir()?;
-        let installation = Self { deployment, admin_proxy: None, build: build.clone(), sandbox, folder };
+        let installation = Self {
+            deployment,
+            admin_proxy: None,
+            receives_webhooks: false,
+            build: build.clone(),
+            sandbox,
+            folder,
+        };
         prepare(&installation.database_url()).await?;
         Ok(installation)
     }
@@ -65,6 +75,14 @@ impl Installation {
             Deployment::Postgres => self.sandbox.database.url().to_owned(),
             Deployment::Sqlite => format!("sqlite://{}", self.sqlite_file().display()),
         }
+    }
+
+    /// Only for [`Deployment::Postgres`].
+    pub async fn connect_to_postgres(&self) -> Result<tokio_postgres::Client> {
+        let (client, connection) =
+            tokio_postgres::connect(self.sandbox.database.url(), tokio_postgres::NoTls).await?;
+        tokio::spawn(connection);
+        Ok(client)
     }
 
     /// Runs SQL that inserts test data, then leaves the database as its background maintenance would.
@@ -113,10 +131,13 @@ impl Installation {
             if self.deployment == Deployment::Sqlite {
                 launch.command.env("AMQP_URL", "memory:");
             }
+            if self.receives_webhooks {
+                launch.command.env("PUBLIC_NOTIFIER_URL", format!("http://{notifier}"));
+            }
             services.push(launch.start().await?);
         }
         Service::wait_until_ready("admin-api", admin).await;
-        Ok(Running { chat, admin, twilio, services })
+        Ok(Running { chat, admin, notifier, twilio, services })
     }
 }
 
