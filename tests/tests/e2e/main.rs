@@ -46,6 +46,7 @@ mod shutdown;
 mod staff_texts;
 mod startup;
 mod status_callbacks;
+mod text_order;
 mod twilio_errors;
 mod twilio_setup;
 mod unreachable_recipients;

@@ -9,6 +9,7 @@ mod first_urgent_chats;
 mod recap;
 mod recent_texts;
 mod recheck;
+mod send_order;
 
 pub use bundle::{Bundle, can_be_bundled};
 pub use filtered::FilteredChat;
@@ -16,10 +17,12 @@ pub use first_urgent_chats::FirstUrgentChats;
 pub use recap::SentText;
 pub use recent_texts::RecentTexts;
 pub use recheck::{LatestNotices, RecheckContext, is_fresh};
+pub use send_order::{ORDER_WAIT_MAX, keeps_order};
 
 use std::collections::HashSet;
 use std::time::Duration;
 
+use self::send_order::{ORDER_RECHECK_DELAY, must_wait_for};
 use super::budget::{Admission, CapWarning, EMAILS_PER_DAY, SenderBudget, SpendRules};
 use super::bundling::{BundleSummary, FloodRules};
 use super::call_limits::{RecentCalls, UrgentCall};
@@ -145,11 +148,15 @@ pub struct Dispatch<'a> {
     business: &'a BusinessSnapshot,
     /// Candidates that are not stored yet.
     unsaved: &'a HashSet<DeliveryId>,
+    /// Texts from earlier claims that are being sent or are about to be retried.
+    unfinished: &'a [Delivery],
     pub budget: SenderBudget,
     pub granted: Vec<(Bundle, NewAttempt)>,
     pub unsent: Vec<(Delivery, UnsentOutcome)>,
     /// When sending can resume, if the budget delayed a notice.
-    pub wait_until: Option<Timestamp>,
+    wait_until: Option<Timestamp>,
+    /// Whether a text is waiting for an earlier one to the same number.
+    is_keeping_order: bool,
     is_cap_reached: bool,
     has_neared_customer_cap: bool,
 }
@@ -160,15 +167,18 @@ impl<'a> Dispatch<'a> {
         business: &'a BusinessSnapshot,
         budget: SenderBudget,
         unsaved: &'a HashSet<DeliveryId>,
+        unfinished: &'a [Delivery],
     ) -> Self {
         Self {
             request,
             business,
             unsaved,
+            unfinished,
             budget,
             granted: Vec::new(),
             unsent: Vec::new(),
             wait_until: None,
+            is_keeping_order: false,
             is_cap_reached: false,
             has_neared_customer_cap: false,
         }
@@ -197,6 +207,9 @@ impl<'a> Dispatch<'a> {
             let is_full = self.granted.len() >= self.request.limit;
             if let Some(until) = self.wait_until.or(is_full.then_some(now)) {
                 self.leave_for_next_claim(text, until);
+            } else if self.is_behind_another_text(&text.delivery) {
+                self.is_keeping_order = true;
+                self.leave_for_next_claim(text, now);
             } else if let Some(until) = recent.held_until(&text, now) {
                 for delivery in text.into_deliveries() {
                     self.record_unsent(
@@ -231,6 +244,8 @@ impl<'a> Dispatch<'a> {
                     &postpone(now.plus(OPT_OUT_REPLAY_WAIT)),
                     UnsentOutcome::HeldBack,
                 );
+            } else if self.is_behind_another_text(&delivery) {
+                self.is_keeping_order = true;
             } else if let Admission::Wait(until) = self.budget.admit_uncapped(attempt.segments, &rules, now) {
                 self.wait_until = Some(until);
             } else {
@@ -254,6 +269,12 @@ impl<'a> Dispatch<'a> {
             .filter(|_| Channel::of(self.request.sender) == Channel::Sms)
     }
 
+    /// When to claim again, if a due notice was left waiting.
+    pub fn resume_at(&self) -> Option<Timestamp> {
+        let recheck_at = self.is_keeping_order.then(|| self.request.now.plus(ORDER_RECHECK_DELAY));
+        self.wait_until.or(recheck_at)
+    }
+
     /// Every delivery that has to be written.
     pub fn decided(&self) -> impl Iterator<Item = &Delivery> {
         let sending = self.granted.iter().flat_map(|(text, _)| text.deliveries());
@@ -262,6 +283,12 @@ impl<'a> Dispatch<'a> {
 
     pub fn count(&self, outcome: UnsentOutcome) -> usize {
         self.unsent.iter().filter(|(_, actual)| *actual == outcome).count()
+    }
+
+    fn is_behind_another_text(&self, text: &Delivery) -> bool {
+        let starting_now = self.granted.iter().map(|(bundle, _)| &bundle.delivery);
+        keeps_order(text)
+            && self.unfinished.iter().chain(starting_now).any(|other| must_wait_for(text, other))
     }
 
     /// Returns the transition that delays or cancels a notice regardless of budget; `None` if it can be sent.

@@ -40,7 +40,7 @@ pub struct ClaimedAttempt {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Claim {
     pub attempts: Vec<ClaimedAttempt>,
-    /// When the budget allows more, if it held something back.
+    /// When to claim again, if a notice is waiting for the budget or for an earlier text to its number.
     pub wait_until: Option<Timestamp>,
     /// Deliveries that were too old, or too long for the cap.
     pub abandoned: usize,
@@ -88,7 +88,7 @@ impl Claim {
         Self {
             abandoned: dispatch.count(UnsentOutcome::Dropped),
             deferred: dispatch.count(UnsentOutcome::HeldBack),
-            wait_until: dispatch.wait_until,
+            wait_until: dispatch.resume_at(),
             attempts: dispatch.granted.into_iter().map(claimed).collect(),
         }
     }

@@ -85,13 +85,14 @@ async fn grant(
         insert_deliveries(conn, &later).await?;
         return Ok(Claim::default());
     }
+    let unfinished = dispatch_context::unfinished_texts(conn, &due, request).await?;
     let (customer_replies, mut staff_notices): (Vec<_>, Vec<_>) =
         due.into_iter().partition(Delivery::is_to_customer);
     dispatch_context::add_bundle_members(conn, &mut staff_notices, request).await?;
     let conversations =
         dispatch_context::conversation_states(conn, &staff_notices, &planned, request).await?;
     let recent = dispatch_context::recent_texts(conn, &staff_notices, request).await?;
-    let mut dispatch = Dispatch::new(request, &business, budget, &new);
+    let mut dispatch = Dispatch::new(request, &business, budget, &new, &unfinished);
     dispatch.dispatch_to_staff(staff_notices, &conversations, recent);
     for (text, attempt) in &mut dispatch.granted {
         attempt.chat_number = chat_numbers::assign(conn, text, request).await?;

@@ -16,6 +16,7 @@ struct Fixture {
     business: BusinessSnapshot,
     due: Vec<Delivery>,
     earlier_urgent: Vec<Delivery>,
+    unfinished: Vec<Delivery>,
     conversations: RecheckContext,
     budget: SenderBudget,
     limit: usize,
@@ -49,6 +50,7 @@ impl Fixture {
             business,
             due,
             earlier_urgent: Vec::new(),
+            unfinished: Vec::new(),
             conversations: RecheckContext::default(),
             budget: SenderBudget::unused(),
             limit: 10,
@@ -92,7 +94,7 @@ impl Fixture {
         let count = self.due.len();
         let later = merge_due(&mut Vec::new(), self.due.clone(), &request);
         assert_eq!(later.len(), count.saturating_sub(self.limit), "selection respects the limit");
-        let mut dispatch = Dispatch::new(&request, &self.business, self.budget, &new);
+        let mut dispatch = Dispatch::new(&request, &self.business, self.budget, &new, &self.unfinished);
         dispatch.dispatch_to_staff(self.due, &self.conversations, RecentTexts::new(flood, &[], &[]));
         assert_eq!(dispatch.decided().count(), count, "every new notice must be saved");
         assert!(dispatch.granted.iter().all(|(text, _)| text.delivery.state == DeliveryState::Sending));
@@ -145,6 +147,31 @@ fn every_notice_is_sent_or_has_unsent_outcome() {
     ] {
         assert_eq!(fixture.dispatch(), (texts, outcomes), "{name}");
     }
+}
+
+#[test]
+fn receipt_waits_only_for_an_earlier_receipt_to_its_phone() {
+    use DeliveryState::{Ready, Sending};
+    const RECEIPT: NoticeKind = NoticeKind::ReplyReceipt;
+    let waits_behind = |kind, other_kind, change: fn(&mut Delivery)| {
+        let mut other = Fixture::new(&[(other_kind, Duration::from_secs(1), Duration::ZERO)]).due.remove(0);
+        other.state = Sending;
+        change(&mut other);
+        let (texts, _) = Fixture { unfinished: vec![other], ..Fixture::fresh(&[kind]) }.dispatch();
+        texts.is_empty()
+    };
+
+    assert!(waits_behind(RECEIPT, RECEIPT, |_| {}));
+    assert!(waits_behind(RECEIPT, RECEIPT, |retry| retry.state = Ready));
+    assert!(
+        !waits_behind(RECEIPT, RECEIPT, |later| (later.state, later.created_at) = (Ready, NOW.plus(HOUR)))
+    );
+    assert!(!waits_behind(RECEIPT, RECEIPT, |other| other.phone = "+14155552672".to_owned()));
+    assert!(!waits_behind(RECEIPT, NEW, |_| {}));
+    assert!(!waits_behind(URGENT, RECEIPT, |_| {}));
+
+    let in_one_claim = Fixture::fresh(&[RECEIPT, RECEIPT, NEW]).dispatch();
+    assert_eq!(in_one_claim, (vec![1, 1], vec![(UnsentOutcome::StillDue, None)]));
 }
 
 #[test]

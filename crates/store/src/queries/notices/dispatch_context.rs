@@ -8,7 +8,8 @@ use deskbell_domain::delivery::{AttemptOutcome, Channel, Delivery, DeliveryReaso
 use deskbell_domain::notices::bundling::{LOOK_BACK_MAX, WINDOW};
 use deskbell_domain::notices::call_limits::{CALL_LIMIT_WINDOW, RecentCalls};
 use deskbell_domain::notices::dispatch::{
-    ClaimRequest, FirstUrgentChats, LatestNotices, RecentTexts, RecheckContext, can_be_bundled, is_fresh,
+    ClaimRequest, FirstUrgentChats, LatestNotices, ORDER_WAIT_MAX, RecentTexts, RecheckContext,
+    can_be_bundled, is_fresh, keeps_order,
 };
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::{ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
@@ -354,4 +355,29 @@ async fn record_notified_chats(conn: &mut Conn, recent: &mut RecentTexts) -> Que
         }
     }
     Ok(())
+}
+
+/// The recently started deliveries that the `due` ones may have to wait for.
+pub(crate) async fn unfinished_texts(
+    conn: &mut Conn,
+    due: &[Delivery],
+    request: &ClaimRequest<'_>,
+) -> QueryResult<Vec<Delivery>> {
+    let phones: Vec<_> = due.iter().filter(|text| keeps_order(text)).map(|text| text.phone.clone()).collect();
+    if phones.is_empty() {
+        return Ok(Vec::new());
+    }
+
+    // Another server's clock may be ahead of this one.
+    let is_recent =
+        attempts::started_at.between(request.now.minus(ORDER_WAIT_MAX), request.now.plus(ORDER_WAIT_MAX));
+    attempts::table
+        .inner_join(deliveries::table)
+        .filter(is_recent)
+        .filter(deliveries::phone.eq_any(phones))
+        .filter(deliveries::state.eq_any([DeliveryState::Sending, DeliveryState::Ready]))
+        .filter(has_known_kind())
+        .select(delivery_columns())
+        .load(conn)
+        .await
 }
