@@ -13,9 +13,11 @@ pub mod startup_retry;
 mod tasks;
 pub mod telemetry;
 pub mod tls;
+mod wakeup;
 
 pub use periodic::{Job, Schedule, poll_delay};
 pub use process::{main, reject_arguments};
 pub use settings::{Settings, SettingsError};
 pub use tasks::Tasks;
 pub use tokio_util::sync::CancellationToken;
+pub use wakeup::{Wakeup, WakeupSender};

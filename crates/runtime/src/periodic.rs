@@ -8,7 +8,7 @@ use tokio::sync::watch;
 use tokio::time::{Instant, sleep, timeout};
 use tracing::Instrument as _;
 
-use crate::Tasks;
+use crate::{Tasks, Wakeup};
 
 /// Long enough for the short timers that a change starts, such as an auto-reply's.
 const IDLE_AFTER: Duration = Duration::from_secs(30);
@@ -38,8 +38,9 @@ pub struct Schedule {
 }
 
 impl Schedule {
-    /// For work that another process leaves in the database. Fast enough that a waiting person doesn't notice.
-    pub const POLL: Self = Self::every(Duration::from_millis(500)).retry_after(Duration::from_secs(5));
+    /// For timers, and for work that another process leaves in the database. If a person is waiting for that work,
+    /// also give the job a [`Wakeup`].
+    pub const POLL: Self = Self::every(Duration::from_secs(1)).retry_after(Duration::from_secs(5));
     /// At startup, until the job succeeds.
     pub const ONCE: Self = Self::every(Duration::MAX).retry_after(Duration::from_secs(1)).starting_now();
 
@@ -83,18 +84,40 @@ impl Tasks {
         context: &Arc<Context>,
         job: impl for<'a> Job<'a, Context, Result<T, E>> + Send + Sync + 'static,
     ) {
+        self.every_or_when(name, schedule, Wakeup::never(), context, job);
+    }
+
+    /// Like [`every`](Self::every), but `wakeup` starts the next run early. That includes the retry after a
+    /// failure, so that one item that keeps failing doesn't delay new ones.
+    pub fn every_or_when<Context: Send + Sync + 'static, T, E: Into<anyhow::Error>>(
+        &mut self,
+        name: &str,
+        schedule: Schedule,
+        mut wakeup: Wakeup,
+        context: &Arc<Context>,
+        job: impl for<'a> Job<'a, Context, Result<T, E>> + Send + Sync + 'static,
+    ) {
         let task = name.to_owned();
         let context = Arc::clone(context);
         let stop = self.shutdown.clone();
         let last_change = self.last_change.clone();
+
         let repeat = async move {
             let mut delay = schedule.first_delay;
             let mut is_failing = false;
-            while stop.run_until_cancelled(poll_delay(delay, last_change.clone())).await.is_some() {
+            loop {
+                tokio::select! {
+                    biased;
+                    () = stop.cancelled() => return,
+                    () = wakeup.wait() => {}
+                    () = poll_delay(delay, last_change.clone()) => {}
+                }
+
                 let result = tokio::select! {
                     result = async { job(&context).await.map(drop).map_err(Into::into) } => result,
                     () = stop.cancelled(), if schedule.is_interruptible => return,
                 };
+
                 report(&task, &result, is_failing);
                 is_failing = result.is_err();
                 delay = if is_failing { schedule.retry_delay } else { schedule.interval };
@@ -121,7 +144,7 @@ mod tests {
     use tokio::sync::{Notify, mpsc};
 
     use super::*;
-    use crate::CancellationToken;
+    use crate::{CancellationToken, WakeupSender};
 
     const SECOND: Duration = Duration::from_secs(1);
 
@@ -137,6 +160,32 @@ mod tests {
         let mut tasks = Tasks::new(CancellationToken::new());
         tasks.every("test", schedule, &Arc::new((Instant::now(), sender)), fail_at_ten);
         for expected in [0, 10, 13, 23] {
+            assert_eq!(runs.recv().await, Some(expected));
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn wakeups_during_a_run_cause_one_more_and_polling_continues() {
+        type Context = (Instant, mpsc::Sender<u64>, Notify);
+        async fn run_until_told((start, runs, may_finish): &Context) -> anyhow::Result<()> {
+            runs.send(start.elapsed().as_secs()).await?;
+            may_finish.notified().await;
+            Ok(())
+        }
+        let (sender, mut runs) = mpsc::channel(4);
+        let work = WakeupSender::default();
+        let mut tasks = Tasks::new(CancellationToken::new());
+        let context = Arc::new((Instant::now(), sender, Notify::new()));
+        tasks.every_or_when("test", Schedule::every(SECOND * 10), work.subscribe(), &context, run_until_told);
+
+        work.wake();
+        assert_eq!(runs.recv().await, Some(0));
+
+        for _ in 0..100 {
+            work.wake();
+        }
+        for expected in [0, 10, 20] {
+            context.2.notify_one();
             assert_eq!(runs.recv().await, Some(expected));
         }
     }
