@@ -11,6 +11,7 @@ const SETTINGS: &str = "settings";
 const NOTICE: &str = "notice";
 const TEAM: &str = "people";
 const PRESENCE: &str = "presence";
+const WORK: &str = "work";
 
 /// Maximum users in one presence hint, which keeps it within the hint size limit.
 pub const PRESENT_MAX: usize = 120;
@@ -76,6 +77,18 @@ pub struct PresentUser {
     pub looking_at: Option<ConversationId>,
 }
 
+/// What a commit has left in the database for a background job. See [`WorkHints`](crate::WorkHints).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Work {
+    /// A text, call, or keypress from a customer or a teammate.
+    IncomingText,
+    /// A reply or an automatic text that a customer may need by text or email.
+    OfflineReply,
+    /// A delivery that was queued without an event.
+    Delivery,
+}
+
 /// Like all hints, this reaches this process too and never blocks.
 pub fn publish_activity(bus: &Bus, conversation_id: ConversationId, activity: ConversationActivity) {
     send(bus, CONVERSATION, &ConversationHint { conversation_id, what: activity });
@@ -98,6 +111,10 @@ pub fn publish_settings_changed(bus: &Bus) {
     bus.send_hint(Hint { topic: SETTINGS.to_owned(), body: r#"{"section":"notifications"}"#.into() });
 }
 
+pub(crate) fn publish_work(bus: &Bus, work: Work) {
+    send(bus, WORK, &work);
+}
+
 /// `None` if the hint has another topic or a format from a later release.
 pub fn parse_conversation(hint: &Hint) -> Option<ConversationHint> {
     parse(hint, CONVERSATION)
@@ -109,6 +126,10 @@ pub fn parse_notice(hint: &Hint) -> Option<NoticeHint> {
 
 pub fn parse_presence(hint: &Hint) -> Option<PresenceHint> {
     parse(hint, PRESENCE)
+}
+
+pub(crate) fn parse_work(hint: &Hint) -> Option<Work> {
+    parse(hint, WORK)
 }
 
 pub fn is_team_changed(hint: &Hint) -> bool {

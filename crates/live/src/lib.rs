@@ -12,6 +12,7 @@ mod mailbox;
 mod message_cursor;
 mod registry;
 mod rooms;
+mod work_hints;
 
 pub use connection::{Connection, Disconnect, Event, reject_connection};
 pub use frame::{CloseCode, Frame};
@@ -20,3 +21,4 @@ pub use mailbox::{MAILBOX_CAPACITY, Mailbox, QueuedFrame};
 pub use message_cursor::{Interrupted, MessageCursor};
 pub use registry::{ConnectionGuard, ConnectionLimits, ConnectionRegistry};
 pub use rooms::{ConversationState, FrameEncoder, RoomEvent, RoomUpdater, Rooms, RoomsOptions, Subscription};
+pub use work_hints::WorkHints;

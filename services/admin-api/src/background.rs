@@ -19,6 +19,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_files::Files;
+use deskbell_live::hint::Work;
 use deskbell_relay::start_heartbeat;
 use deskbell_runtime::{CancellationToken, Schedule, Settings, Tasks};
 use tokio::sync::Mutex;
@@ -29,8 +30,13 @@ use crate::state::AppState;
 
 pub(crate) fn start(tasks: &mut Tasks, state: &Arc<AppState>, settings: &Settings, stop: &CancellationToken) {
     start_heartbeat(tasks, &state.store, &state.clock, "admin-api");
-    tasks.every("SMS replies", Schedule::POLL, state, staff_texts::settle_all);
-    tasks.every("offline replies", Schedule::POLL, state, offline_replies::process_due);
+
+    state.work.listen(tasks, stop);
+    let text_arrives = state.work.wakeup_for(Work::IncomingText);
+    tasks.every_or_when("SMS replies", Schedule::POLL, text_arrives, state, staff_texts::settle_all);
+    let reply_is_due = state.work.wakeup_for(Work::OfflineReply);
+    tasks.every_or_when("offline replies", Schedule::POLL, reply_is_due, state, offline_replies::process_due);
+
     tasks.every("auto-replies", Schedule::POLL, state, auto_replies::send_due);
     tasks.every("all-clear notifications", Schedule::POLL, state, urgency::send_all_clears);
     tasks.every("abandoned claims", Schedule::POLL, state, urgency::release_abandoned_claims);

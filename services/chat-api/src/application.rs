@@ -6,6 +6,7 @@ use deskbell_bus::Bus;
 use deskbell_domain::Clock;
 use deskbell_files::Files;
 use deskbell_http::{BoundServer, Listener, Origins, Probes, StrictTransport, bind};
+use deskbell_live::WorkHints;
 use deskbell_runtime::{CancellationToken, Settings};
 use deskbell_store::Store;
 
@@ -78,6 +79,7 @@ impl Application {
             store,
             ingest,
             files,
+            work: WorkHints::new(bus.clone()),
             bus,
             default_country: settings.notifications.default_country(),
             settings: watch,
@@ -88,7 +90,7 @@ impl Application {
             installations,
             reply_time,
         });
-        background.spawn_customer_texts(&state.clone().into_inner());
+        background.spawn_customer_texts(&state.clone().into_inner(), &shutdown);
         let routes = Routes {
             state,
             probes: probes.clone(),

@@ -10,6 +10,7 @@ use std::time::Duration;
 use deskbell_bus::Bus;
 use deskbell_domain::Clock;
 use deskbell_live::RoomUpdater;
+use deskbell_live::hint::Work;
 use deskbell_relay::{Relay, RelaySettings, start_heartbeat};
 use deskbell_runtime::shutdown::drain;
 use deskbell_runtime::{CancellationToken, Schedule, Settings, Tasks};
@@ -80,8 +81,16 @@ impl Background {
         self.tasks.spawn("recording widget installations", recorder.run(stop.clone()));
     }
 
-    pub(crate) fn spawn_customer_texts(&mut self, state: &Arc<AppState>) {
-        self.tasks.every("customer texts", Schedule::POLL, state, customer_texts::process_batch);
+    pub(crate) fn spawn_customer_texts(&mut self, state: &Arc<AppState>, stop: &CancellationToken) {
+        state.work.listen(&mut self.tasks, stop);
+        let text_arrives = state.work.wakeup_for(Work::IncomingText);
+        self.tasks.every_or_when(
+            "customer texts",
+            Schedule::POLL,
+            text_arrives,
+            state,
+            customer_texts::process_batch,
+        );
     }
 
     pub(crate) fn spawn_live_tasks(

@@ -8,6 +8,8 @@ use deskbell_domain::Clock;
 use deskbell_domain::delivery::Channel;
 use deskbell_files::Files;
 use deskbell_http::{BoundServer, Dependency, Listener, Probes, bind};
+use deskbell_live::WorkHints;
+use deskbell_live::hint::Work;
 use deskbell_mail::Mailer;
 use deskbell_relay::start_heartbeat;
 use deskbell_runtime::{Settings, Tasks, shutdown};
@@ -34,6 +36,7 @@ pub struct Application {
     mms: Option<MmsFetcher>,
     native_push: Option<Arc<NativePush>>,
     bus: Bus,
+    work: WorkHints,
     clock: Arc<dyn Clock>,
     claim_poll: Duration,
     oldest_due_alarm: Duration,
@@ -59,8 +62,9 @@ impl Application {
         let options = EngineOptions::from(settings);
         let email_timeout = options.clone().for_channel(Channel::Email).policy.request_timeout;
         let native_push = native_push(settings, &store, &clock)?;
+        let work = WorkHints::new(bus.clone());
         let engine = Engine::new(store, Arc::clone(&clock), provider, options, faults, rand::random())
-            .with_hints(bus.clone());
+            .with_hints(bus.clone(), work.clone());
         let mut engines =
             vec![engine.clone(), engine.for_pushes(push_service(settings)?, native_push.clone())];
         engines.extend(calls.map(|calls| engine.with_provider(calls)));
@@ -110,6 +114,7 @@ impl Application {
             mms,
             native_push,
             bus,
+            work,
             clock,
             claim_poll: settings.notifier.claim_poll(),
             oldest_due_alarm,
@@ -130,11 +135,12 @@ impl Application {
     pub async fn run_until_stopped(self) -> anyhow::Result<()> {
         let last_change = self.engines[0].store().last_change();
         let mut tasks = Tasks::new(self.shutdown.clone()).slower_while_idle(last_change);
+        self.work.listen(&mut tasks, &self.shutdown);
         let wake = Arc::new(Notify::new());
         for engine in &self.engines {
             self.start_engine(&mut tasks, engine, &wake);
         }
-        background::start_provider_jobs(&mut tasks, self.mms, self.native_push);
+        background::start_provider_jobs(&mut tasks, &self.work, self.mms, self.native_push);
         let served = self.bound.run_until_stopped().await;
         self.shutdown.cancel();
         let mut finished = Ok(());
@@ -149,6 +155,7 @@ impl Application {
             Channel::Sms | Channel::Email => Arc::clone(event_consumed),
             Channel::Push | Channel::Voice => Arc::clone(&engine.push_or_call_planned),
         };
+        let queued = || self.work.wakeup_for(Work::Delivery);
         let ([lane, urgent_lane], recorder) = dispatcher::open_lanes(engine, self.claim_poll);
         if channel == Channel::Sms {
             let sms = || engine.clone();
@@ -158,8 +165,8 @@ impl Application {
             tasks.spawn("inbound SMS poller", Arc::clone(&self.inbound_sms).run_poller(sms(), stop()));
             start_heartbeat(tasks, engine.store(), &self.clock, "sms-notifier");
         }
-        tasks.spawn(&format!("{channel} sender"), lane.run(wake(), stop()));
-        tasks.spawn(&format!("urgent {channel} sender"), urgent_lane.run(wake(), stop()));
+        tasks.spawn(&format!("{channel} sender"), lane.run(wake(), queued(), stop()));
+        tasks.spawn(&format!("urgent {channel} sender"), urgent_lane.run(wake(), queued(), stop()));
         tasks.spawn(&format!("{channel} result recorder"), recorder);
         background::start(tasks, engine, self.oldest_due_alarm);
     }

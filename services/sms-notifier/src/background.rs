@@ -4,13 +4,18 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_domain::delivery::Channel;
+use deskbell_live::WorkHints;
+use deskbell_live::hint::Work;
 use deskbell_runtime::{Schedule, Tasks};
 
 use crate::engine::{Engine, StepError};
 use crate::mms::MmsFetcher;
 use crate::providers::NativePush;
 
-const EVERY_SECOND: Schedule = Schedule::every(Duration::from_secs(1));
+/// Includes passing a failed emergency text to the next person.
+const RESCHEDULING: Schedule = Schedule::every(Duration::from_secs(1));
+/// For following up on requests that went wrong or have no final status, which is rare and already takes a while.
+const FOLLOW_UP: Schedule = Schedule::every(Duration::from_secs(2));
 
 /// About as often as Prometheus scrapes.
 const METRICS: Schedule = Schedule::every(Duration::from_secs(15)).starting_now();
@@ -18,9 +23,9 @@ const METRICS: Schedule = Schedule::every(Duration::from_secs(15)).starting_now(
 pub(crate) fn start(tasks: &mut Tasks, engine: &Engine, oldest_due_alarm: Duration) {
     let channel = engine.channel();
     let engine = &Arc::new(engine.clone());
-    tasks.every(&format!("{channel} reconciliation"), EVERY_SECOND, engine, Engine::reconcile);
+    tasks.every(&format!("{channel} reconciliation"), FOLLOW_UP, engine, Engine::reconcile);
     if channel.has_status_lookup() {
-        tasks.every(&format!("{channel} status polling"), EVERY_SECOND, engine, Engine::poll_statuses);
+        tasks.every(&format!("{channel} status polling"), FOLLOW_UP, engine, Engine::poll_statuses);
     }
     if channel == Channel::Voice {
         tasks.every("call registration", Schedule::ONCE, engine, Engine::register_call_capability);
@@ -32,9 +37,9 @@ pub(crate) fn start(tasks: &mut Tasks, engine: &Engine, oldest_due_alarm: Durati
         tasks.every("sender registration", Schedule::ONCE, engine, Engine::register_sender);
         tasks.every("email registration", renewal, engine, Engine::register_email_sender);
         tasks.every("credential registration", renewal.starting_now(), engine, Engine::register_credentials);
-        tasks.every("rescheduling", EVERY_SECOND, engine, Engine::reschedule);
-        tasks.every("lease expiry", EVERY_SECOND, engine, Engine::expire_leases);
-        tasks.every("unreachable recipients", EVERY_SECOND, engine, Engine::warn_about_unreachable);
+        tasks.every("rescheduling", RESCHEDULING, engine, Engine::reschedule);
+        tasks.every("lease expiry", FOLLOW_UP, engine, Engine::expire_leases);
+        tasks.every("unreachable recipients", FOLLOW_UP, engine, Engine::warn_about_unreachable);
         let with_alarm = Arc::new(QueueMonitor { engine: Arc::clone(engine), oldest_due_alarm });
         tasks.every("notification metrics", METRICS, &with_alarm, record_metrics);
     }
@@ -43,11 +48,14 @@ pub(crate) fn start(tasks: &mut Tasks, engine: &Engine, oldest_due_alarm: Durati
 /// The jobs that belong to no engine.
 pub(crate) fn start_provider_jobs(
     tasks: &mut Tasks,
+    work: &WorkHints,
     mms: Option<MmsFetcher>,
     native_push: Option<Arc<NativePush>>,
 ) {
     if let Some(mms) = mms {
-        tasks.every("MMS downloads", Schedule::POLL.interruptible(), &Arc::new(mms), MmsFetcher::fetch_due);
+        let schedule = Schedule::POLL.interruptible();
+        let text_arrives = work.wakeup_for(Work::IncomingText);
+        tasks.every_or_when("MMS downloads", schedule, text_arrives, &Arc::new(mms), MmsFetcher::fetch_due);
     }
     if let Some(push) = native_push {
         let schedule = Schedule::every(Duration::from_secs(5)).retry_after(Duration::from_secs(60));

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
-use deskbell_runtime::poll_delay;
+use deskbell_runtime::{Wakeup, poll_delay};
 use deskbell_store::{Claim, ClaimedAttempt};
 use tokio::sync::{Notify, OwnedSemaphorePermit, mpsc};
 use tokio_util::sync::CancellationToken;
@@ -58,7 +58,14 @@ pub(crate) fn open_lanes(
 }
 
 impl Lane {
-    pub(crate) async fn run(self: Arc<Self>, wake: Arc<Notify>, shutdown: CancellationToken) {
+    /// `wake` is for notices that this process planned from an event. `queued` is for any others, which may be for
+    /// another lane or due later.
+    pub(crate) async fn run(
+        self: Arc<Self>,
+        wake: Arc<Notify>,
+        mut queued: Wakeup,
+        shutdown: CancellationToken,
+    ) {
         // Always claim once: it registers the sender, so notifiers without an account leave notices to it.
         let mut expects_work = true;
         while let Some(slots) = shutdown.run_until_cancelled(self.slots.claim()).await {
@@ -70,6 +77,7 @@ impl Lane {
             };
             tokio::select! {
                 () = woken => expects_work = true,
+                () = queued.wait() => expects_work = false,
                 () = tokio::time::sleep(pause) => expects_work = false,
                 () = poll_delay(self.options.poll, self.engine.store().last_change()) => expects_work = false,
                 () = shutdown.cancelled() => return,

@@ -13,6 +13,7 @@ use deskbell_domain::incoming_calls::{
     SCREENING_PROMPT, Voicemail, caller_number, is_valid_caller_id, person_to_ring,
 };
 use deskbell_domain::phone::{Country, PhoneNumber};
+use deskbell_live::hint::Work;
 use deskbell_runtime::Settings;
 use deskbell_store::model::incoming_call::{Call, CallContext, CallEvent};
 use deskbell_twilio::callback::IncomingCall;
@@ -214,7 +215,9 @@ impl IncomingCalls {
         let number = self.caller(call);
         let stored =
             Call { sid: &call.call_sid, from: number.as_ref().map_or("", PhoneNumber::as_e164), voicemail };
-        Ok(self.engine.store().record_call_event(stored, event, self.engine.clock().now()).await?)
+        self.engine.store().record_call_event(stored, event, self.engine.clock().now()).await?;
+        self.engine.announce(Work::IncomingText);
+        Ok(())
     }
 
     fn url(&self, step: CallStep) -> Url {

@@ -52,3 +52,4 @@ mod twilio_setup;
 mod unreachable_recipients;
 mod uptime_status;
 mod websocket_floods;
+mod work_hints;

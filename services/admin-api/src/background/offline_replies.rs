@@ -3,7 +3,7 @@
 
 use deskbell_domain::offline_replies::GRACE_MAX;
 use deskbell_live::hint;
-use deskbell_live::hint::ConversationActivity;
+use deskbell_live::hint::{ConversationActivity, Work};
 use deskbell_store::StoreResult;
 
 use crate::state::AppState;
@@ -23,9 +23,11 @@ pub(super) async fn process_due(state: &AppState) -> StoreResult<()> {
             Ok(_) => publish_change(id),
             Err(error) => result = Err(error),
         }
+        state.work.announce(Work::Delivery);
     }
     for text in store.undelivered_replies(BATCH).await? {
         result = store.follow_up_undelivered(&text, clock, country).await.and(result);
+        state.work.announce(Work::Delivery);
         text.conversation_id.into_iter().for_each(publish_change);
     }
     result

@@ -2,6 +2,7 @@
 
 use deskbell_domain::UserId;
 use deskbell_domain::team::recipient::Recipient;
+use deskbell_live::hint::Work;
 use deskbell_store::StoreResult;
 
 use crate::state::AppState;
@@ -18,14 +19,18 @@ pub(crate) async fn notify_time_off_change(state: &AppState, before: &[Recipient
     check_now(state).await;
     let result =
         state.store.notify_substitutes(before, author, &*state.clock, state.site.default_country).await;
-    if let Err(error) = result {
-        tracing::warn!(error = %error, "failed to notify covering recipient; deferring to shift start");
+    match result {
+        Ok(()) => state.work.announce(Work::Delivery),
+        Err(error) => {
+            tracing::warn!(error = %error, "failed to notify covering recipient; deferring to shift start");
+        }
     }
 }
 
 pub(super) async fn check_shift_change(state: &AppState) -> StoreResult<()> {
     if state.store.has_on_call_changed(state.now()).await? {
         state.store.notify_on_call(&*state.clock, state.site.default_country).await?;
+        state.work.announce(Work::Delivery);
     }
     Ok(())
 }

@@ -5,7 +5,7 @@ use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
 use deskbell_http::Problem;
-use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_live::hint::{self, ConversationActivity, Work};
 use deskbell_store::StoreResult;
 use deskbell_store::model::conversation::{Assignee, Message, NewReply, ReplyOutcome};
 use serde_json::json;
@@ -68,6 +68,7 @@ pub(crate) async fn broadcast(state: &AppState, id: ConversationId, replies: &[M
     follow_up::settle(state, id, by).await;
 }
 
+/// Shows a committed reply in open chats, and starts the check of whether it must also be texted or emailed.
 pub(crate) fn publish(state: &AppState, message: &Message) {
     state.live.rooms.publish(message);
     hint::publish_activity(
@@ -75,12 +76,14 @@ pub(crate) fn publish(state: &AppState, message: &Message) {
         message.conversation_id,
         ConversationActivity::Message { seq: message.seq },
     );
+    state.work.announce(Work::OfflineReply);
 }
 
 /// Sends a chat's unseen replies immediately, skipping the grace period and any overnight hold.
 pub(crate) async fn send_now(state: &AppState, actor: &Actor, id: ConversationId) -> StoreResult<()> {
     let entry = state.audit_entry(actor, "conversation.send_now", audit::conversation_target(id), json!({}));
     state.store.check_unseen_replies(id, &*state.clock, state.site.default_country, Some(&entry)).await?;
+    state.work.announce(Work::Delivery);
     hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
     Ok(())
 }

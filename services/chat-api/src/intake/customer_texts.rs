@@ -18,7 +18,7 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::urgency::detect::{PhoneMessage, Urgency};
 use deskbell_events::v1::Callback;
 use deskbell_http::{Problem, RequestTrace};
-use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_live::hint::{self, ConversationActivity, Work};
 use deskbell_store::Visitor;
 use deskbell_store::model::conversation::Conversation;
 use deskbell_store::model::offline_reply::{InboundText, TextedChat};
@@ -95,6 +95,8 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
         None => start_chat(state, text, is_stale, None).await?,
     };
     run_query(state.store.settle_text(text, &stored.message, state.clock.now())).await?;
+    // The customer may need a receipt or safety advice.
+    state.work.announce(Work::OfflineReply);
     if !text.files.is_empty() {
         state.files.publish_update(stored.message.conversation_id, stored.message.seq);
     }

@@ -4,7 +4,7 @@ use deskbell_domain::EventId;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::files::MmsPart;
 use deskbell_domain::phone::{Country, PhoneNumber};
-use deskbell_live::hint::NoticeHint;
+use deskbell_live::hint::{NoticeHint, Work};
 use deskbell_store::model::inbound_sms::InboundSmsOutcome;
 use deskbell_store::model::staff_text::InboundSms;
 
@@ -32,9 +32,10 @@ impl Engine {
         {
             return Ok(InboundSmsOutcome::Ignored);
         }
+
         let inspected = self.inspect(sms.clone()).await?;
         let inbound = self.to_inbound(&inspected);
-        Ok(match sms.keyword {
+        let outcome = match sms.keyword {
             Some(keyword) => {
                 let outcome = self.store.apply_sms_keyword(&inbound, keyword).await?;
                 self.refresh_chats(inbound.from).await;
@@ -42,7 +43,15 @@ impl Engine {
             }
             None if self.store.store_inbound_sms(&inbound).await? => InboundSmsOutcome::Stored,
             None => InboundSmsOutcome::Ignored,
-        })
+        };
+
+        match outcome {
+            InboundSmsOutcome::Stored => self.announce(Work::IncomingText),
+            // START queues the notifications that the teammate missed.
+            InboundSmsOutcome::KeywordApplied => self.announce(Work::Delivery),
+            InboundSmsOutcome::Ignored => {}
+        }
+        Ok(outcome)
     }
 
     /// STOP and START add no message, so nothing else would update an open chat.

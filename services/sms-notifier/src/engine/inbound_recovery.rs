@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::incoming_calls::Voicemail;
+use deskbell_live::hint::Work;
 use deskbell_store::model::inbound_sms::Recovered;
 use deskbell_store::model::incoming_call::Call;
 use deskbell_store::model::marker::Marker;
@@ -59,6 +60,7 @@ impl Engine {
         for batch in recovered.chunks(BATCH_SIZE) {
             self.store_recovered(batch).await?;
             tracing::warn!(found = batch.len(), "recovered missed texts and calls from the provider's lists");
+            self.announce(Work::IncomingText);
         }
         if calls.is_some() {
             self.store.finish_poll(now.minus(LIST_DELAY_MAX), now).await?;

@@ -2,6 +2,7 @@
 
 use deskbell_domain::AttemptId;
 use deskbell_domain::delivery::{AttemptEvent, Delivery, ProviderStatus, StatusReport};
+use deskbell_live::hint::Work;
 use deskbell_store::AttemptEnd;
 
 use super::{Engine, StepError};
@@ -33,6 +34,8 @@ impl Engine {
         call: &Delivery,
     ) -> Result<(), StepError> {
         self.store.record_keypress(attempt_id, call, self.clock().now()).await?;
+        self.announce(Work::IncomingText);
+
         let report = ProviderStatus::Delivered.into();
         self.apply_report(AttemptReport { attempt_id, sid, status_text: "pressed 1".to_owned(), report })
             .await

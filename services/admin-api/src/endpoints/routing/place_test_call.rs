@@ -5,6 +5,7 @@ use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::{EventId, RecipientId};
 use deskbell_http::Problem;
+use deskbell_live::hint::Work;
 use serde_json::json;
 
 use crate::audit;
@@ -50,5 +51,6 @@ pub(crate) async fn handle(
         audit::entry(clock, &admin.actor(), "notifications.test_call", format!("event:{event_id}"), detail);
     store.write_audit(&entry).await?;
     store.plan_test_delivery(&Delivery::planned(call, now)).await?;
+    state.work.announce(Work::Delivery);
     Ok(HttpResponse::Accepted().json(TestSent { event_id }))
 }
