@@ -10,7 +10,7 @@ use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
 
-use super::{Conn, Db, chat_extras};
+use super::{Conn, Db, PipelinedConn, chat_extras};
 use crate::model::conversation::{Contact, Conversation};
 use crate::model::message::is_by_phone;
 use crate::run_query::RunQueryDsl;
@@ -86,7 +86,7 @@ pub(crate) async fn name_for_number(conn: &mut Conn, phone: &str) -> QueryResult
 
 /// The E.164 number of each of these chats, if it was used and not only typed.
 pub(crate) async fn used_numbers(
-    conn: &mut Conn,
+    conn: &mut impl PipelinedConn,
     ids: &[ConversationId],
 ) -> QueryResult<HashMap<ConversationId, String>> {
     let rows: Vec<(ConversationId, String)> = customer_contacts::table

@@ -13,7 +13,7 @@ use diesel::sql_types::{BigInt, Bool};
 use super::files::{self, MessageContent};
 use super::search::SearchScope;
 use super::team::recipients;
-use super::{Conn, reports, uuid_sql};
+use super::{Conn, PipelinedConn, reports, uuid_sql};
 use crate::model::conversation::{
     Conversation, ConversationCounts, ConversationFilter, ConversationOrder, Preview,
 };
@@ -217,7 +217,7 @@ pub(crate) async fn waiting_count(conn: &mut Conn, limit: u16) -> QueryResult<i6
 }
 
 pub(crate) async fn conversations_by_ids(
-    conn: &mut Conn,
+    conn: &mut impl PipelinedConn,
     ids: &[ConversationId],
 ) -> QueryResult<Vec<Conversation>> {
     conversations::table

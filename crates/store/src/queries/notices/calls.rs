@@ -12,7 +12,7 @@ use deskbell_domain::{AttemptId, DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::{Conn, budgets};
+use super::{Conn, PipelinedConn, budgets};
 use crate::model::delivery::delivery_columns;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries, recipients, sender_budgets, staff_texts};
@@ -57,7 +57,7 @@ pub(crate) async fn calls_over_limit(conn: &mut Conn, now: Timestamp) -> QueryRe
 /// Our call to this person that was in progress, or had just ended without a keypress. Declining a call often sends
 /// it to voicemail, so that counts too.
 pub(crate) async fn current_call(
-    conn: &mut Conn,
+    conn: &mut impl PipelinedConn,
     person: RecipientId,
     at: Timestamp,
 ) -> QueryResult<Option<OurCall>> {

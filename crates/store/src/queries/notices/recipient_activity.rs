@@ -13,7 +13,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use serde::Deserialize as _;
 
-use super::Conn;
+use super::PipelinedConn;
 use crate::model::message::is_written_by_person;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, conversations, deliveries, messages};
@@ -77,7 +77,7 @@ impl SentNotice {
 }
 
 pub(crate) async fn notices_until(
-    conn: &mut Conn,
+    conn: &mut impl PipelinedConn,
     person: &Recipient,
     at: Timestamp,
 ) -> QueryResult<Vec<Activity>> {
@@ -125,7 +125,7 @@ pub(crate) async fn notices_until(
 }
 
 pub(crate) async fn replies(
-    conn: &mut Conn,
+    conn: &mut impl PipelinedConn,
     person: &Recipient,
     at: Timestamp,
     within: Duration,

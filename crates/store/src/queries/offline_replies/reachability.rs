@@ -23,6 +23,7 @@ use crate::model::offline_reply::{
 };
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, customer_contacts, deliveries};
+use crate::statement_cache::Prepared;
 
 pub(crate) fn row(id: ConversationId) -> diesel::dsl::Find<customer_contacts::table, ConversationId> {
     customer_contacts::table.find(id)
@@ -67,7 +68,7 @@ pub(crate) async fn schedule_check(
     now: Timestamp,
 ) -> QueryResult<()> {
     let when = (customer_contacts::check_at.eq(at), customer_contacts::check_scheduled_at.eq(Some(now)));
-    diesel::update(row(id)).set(when).execute(conn).await.map(drop)
+    Prepared(diesel::update(row(id)).set(when)).execute(conn).await.map(drop)
 }
 
 /// Routes future texts from the number to this chat.

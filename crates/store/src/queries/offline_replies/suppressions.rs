@@ -50,6 +50,10 @@ pub(crate) async fn find_suppressed(
     conn: &mut Conn,
     addresses: Vec<String>,
 ) -> QueryResult<Vec<(String, DeliveryReason)>> {
+    if addresses.is_empty() {
+        return Ok(Vec::new());
+    }
+
     let blocked = blocked_numbers::table.filter(blocked_numbers::phone.eq_any(addresses.clone()));
     let blocked: Vec<String> = blocked.select(blocked_numbers::phone).load(conn).await?;
     let mut query = opt_outs::table.filter(opt_outs::address.eq_any(addresses.clone())).into_boxed();

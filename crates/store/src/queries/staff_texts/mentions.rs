@@ -13,6 +13,7 @@ use crate::model::staff_text::{StaffText, StaffTextOutcome, StaffTextRow};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{receipt_chats, staff_texts};
 use crate::sql::SqlJson;
+use crate::statement_cache::Prepared;
 
 /// Records what `sms` may be for if it was just held, and what its `receipt` mentions.
 pub(super) async fn record(
@@ -64,11 +65,8 @@ fn likeliest(named: Vec<ConversationId>, offered: Vec<ConversationId>) -> Vec<Co
 }
 
 async fn record_held(conn: &mut Conn, sms: &StaffTextRow, chats: Vec<ConversationId>) -> QueryResult<()> {
-    diesel::update(staff_texts::table.find(&sms.sid))
-        .set(staff_texts::held_for.eq(SqlJson(json!(chats))))
-        .execute(conn)
-        .await
-        .map(drop)
+    let held_for = staff_texts::held_for.eq(SqlJson(json!(chats)));
+    Prepared(diesel::update(staff_texts::table.find(&sms.sid)).set(held_for)).execute(conn).await.map(drop)
 }
 
 async fn record_receipt(

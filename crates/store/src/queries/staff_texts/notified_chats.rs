@@ -113,20 +113,20 @@ async fn without_revoked(
     phone: RecipientId,
     mut notified: Notified,
 ) -> QueryResult<Notified> {
-    let revoked: Vec<ConversationId> = links::table
-        .filter(links::conversation_id.eq_any(notified.keys().copied()).and(links::recipient_id.eq(phone)))
+    let chats: Vec<_> = notified.keys().copied().collect();
+    let revoked = links::table
+        .filter(links::conversation_id.eq_any(&chats).and(links::recipient_id.eq(phone)))
         .filter(links::revoked_at.is_not_null())
-        .select(links::conversation_id)
-        .load(conn)
-        .await?;
+        .select(links::conversation_id);
     // A chat that was only in a summary has no link of its own to mark as revoked.
     let target = |id: &ConversationId| format!("conversation:{id}");
-    let revocations: Vec<(String, Timestamp)> = audit::table
-        .filter(audit::target.eq_any(notified.keys().map(target).collect::<Vec<_>>()))
+    let revocations = audit::table
+        .filter(audit::target.eq_any(chats.iter().map(target).collect::<Vec<_>>()))
         .filter(audit::action.eq("conversation.revoke_links"))
-        .select((audit::target, audit::at))
-        .load(conn)
-        .await?;
+        .select((audit::target, audit::at));
+    let (revoked, revocations) =
+        run_all!(conn, revoked.load::<ConversationId>(conn), revocations.load::<(String, Timestamp)>(conn))?;
+
     notified.retain(|id, notified_at| {
         !revoked.contains(id)
             && !revocations.iter().any(|(chat, at)| *chat == target(id) && at >= notified_at)
@@ -248,6 +248,10 @@ pub(crate) async fn latest(
     known: &[NotifiedChat],
     phone: RecipientId,
 ) -> QueryResult<Option<TextedCustomer>> {
-    let Some(latest) = known.iter().max_by_key(|chat| chat.notified_at) else { return Ok(None) };
-    customer(conn, known, latest.id, phone).await
+    let Some(latest) = latest_id(known) else { return Ok(None) };
+    customer(conn, known, latest, phone).await
+}
+
+pub(super) fn latest_id(known: &[NotifiedChat]) -> Option<ConversationId> {
+    known.iter().max_by_key(|chat| chat.notified_at).map(|chat| chat.id)
 }

@@ -8,7 +8,7 @@ use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::Conn;
+use super::{Conn, PipelinedConn};
 use crate::run_query::RunQueryDsl;
 use crate::schema::conversations::dsl::{conversations, id, last_message_at, name, phone, status};
 
@@ -23,11 +23,12 @@ pub(super) struct OtherChat {
 }
 
 pub(super) async fn open(conn: &mut Conn, known: &[NotifiedChat]) -> QueryResult<Vec<OtherChat>> {
-    let mut chats = Vec::new();
-    for wanted in ConversationStatus::NOT_CLOSED {
-        chats.extend(with_status(conn, known, wanted, Timestamp::default()).await?);
-    }
-    Ok(latest(chats))
+    let (waiting, open) = run_all!(
+        conn,
+        with_status(conn, known, ConversationStatus::Waiting, Timestamp::default()),
+        with_status(conn, known, ConversationStatus::Open, Timestamp::default()),
+    )?;
+    Ok(latest(waiting.into_iter().chain(open).collect()))
 }
 
 /// The chats that are open or were active after `since`.
@@ -36,14 +37,18 @@ pub(super) async fn recent(
     known: &[NotifiedChat],
     since: Timestamp,
 ) -> QueryResult<Vec<OtherChat>> {
-    let mut chats = open(conn, known).await?;
-    chats.extend(with_status(conn, known, ConversationStatus::Closed, since).await?);
-    Ok(latest(chats))
+    let (waiting, open, closed) = run_all!(
+        conn,
+        with_status(conn, known, ConversationStatus::Waiting, Timestamp::default()),
+        with_status(conn, known, ConversationStatus::Open, Timestamp::default()),
+        with_status(conn, known, ConversationStatus::Closed, since),
+    )?;
+    Ok(latest(waiting.into_iter().chain(open).chain(closed).collect()))
 }
 
 /// One status at a time, because only then does an index have the chats in order.
 async fn with_status(
-    conn: &mut Conn,
+    conn: &mut impl PipelinedConn,
     known: &[NotifiedChat],
     wanted: ConversationStatus,
     since: Timestamp,

@@ -13,11 +13,11 @@ use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::Conn;
 use super::business::settings;
 use super::conversations::{customer_matching, handling, list};
 use super::team::recipients;
 use super::wait_reminders::LoadedWait;
+use super::{Conn, PipelinedConn};
 use crate::model::conversation::Conversation;
 use crate::model::message::is_written_by_person;
 use crate::run_query::RunQueryDsl;
@@ -35,12 +35,17 @@ pub(super) async fn describe(
     now: Timestamp,
 ) -> QueryResult<Vec<NotifiedChat>> {
     let ids: Vec<_> = notified.keys().copied().collect();
-    let replied = last_written(conn, &ids, Author::Agent).await?;
-    let written = last_written(conn, &ids, Author::Visitor).await?;
-    let mut used_numbers = customer_matching::used_numbers(conn, &ids).await?;
-    let people = recipients::recipients(conn).await?;
-    let settings = settings::settings(conn).await?.settings;
-    let mut rows = list::conversations_by_ids(conn, &ids).await?;
+    let (replied, written, mut used_numbers, people, stored, mut rows) = run_all!(
+        conn,
+        last_written(conn, &ids, Author::Agent),
+        last_written(conn, &ids, Author::Visitor),
+        customer_matching::used_numbers(conn, &ids),
+        recipients::recipients(conn),
+        settings::settings(conn),
+        list::conversations_by_ids(conn, &ids),
+    )?;
+    let settings = stored.settings;
+
     rows.sort_by_key(|chat| std::cmp::Reverse((notified[&chat.id], chat.id)));
     let mut introductions = introductions(conn, &rows).await?;
     let our_names = our_names(conn, &people, &settings).await?;
@@ -143,7 +148,7 @@ async fn introductions(
 }
 
 async fn last_written(
-    conn: &mut Conn,
+    conn: &mut impl PipelinedConn,
     chats: &[ConversationId],
     author: Author,
 ) -> QueryResult<HashMap<ConversationId, Timestamp>> {

@@ -24,6 +24,7 @@ use crate::model::event::OutboxEvent;
 use crate::model::staff_text::{SettleStaffText, SmsQuestion, StaffText, StaffTextOutcome, StaffTextRow};
 use crate::run_query::RunQueryDsl;
 use crate::schema::staff_texts;
+use crate::statement_cache::Prepared;
 
 /// Minimum time between receipts saying that attachments weren't delivered.
 const ATTACHMENT_RECEIPT_COOLDOWN: Duration = Duration::from_secs(15 * 60);
@@ -211,7 +212,7 @@ async fn apply(
             let mut quoted: Vec<_> = held.iter().map(StaffTextRow::label).collect();
             if let Some(text) = text {
                 let hold = (staff_texts::state.eq(StaffTextState::Held), staff_texts::body.eq(text));
-                diesel::update(staff_texts::table.find(&sms.sid)).set(hold).execute(conn).await?;
+                Prepared(diesel::update(staff_texts::table.find(&sms.sid)).set(hold)).execute(conn).await?;
                 quoted.push(sms.files.with_localized_label("en", text));
             }
             let mut question = describe_question(conn, thread, sender, &state, quoted, doubt).await?;
@@ -275,6 +276,13 @@ async fn describe_question(
             );
         }
     }
+
+    let latest_id = notified_chats::latest_id(chats);
+    let latest = match options.iter().find(|(_, customer)| Some(customer.conversation.id) == latest_id) {
+        Some((_, already_loaded)) => Some(already_loaded.clone()),
+        None => notified_chats::latest(conn, chats, sender).await?,
+    };
+
     let name_offer = state.name_offer().filter(|_| !options.is_empty()).cloned();
     if let Some(first) = held.first_mut().filter(|_| name_offer.is_some()) {
         *first = without_addressee(first).to_owned();
@@ -287,17 +295,17 @@ async fn describe_question(
         doubt,
         is_dismissal: state.question().is_some_and(|question| question.kind == QuestionKind::Dismissal),
         has_tip: false,
-        latest: notified_chats::latest(conn, chats, sender).await?,
+        latest,
     })
 }
 
 /// Clears the body: the text is either in the chat now or should not be kept.
-async fn mark_settled(conn: &mut Conn, rows: &[StaffTextRow]) -> QueryResult<usize> {
-    diesel::update(staff_texts::table)
-        .filter(staff_texts::sid.eq_any(rows.iter().map(|sms| &sms.sid)))
-        .set((staff_texts::state.eq(StaffTextState::Settled), staff_texts::body.eq("")))
-        .execute(conn)
-        .await
+async fn mark_settled(conn: &mut Conn, rows: &[StaffTextRow]) -> QueryResult<()> {
+    for sms in rows {
+        let settled = (staff_texts::state.eq(StaffTextState::Settled), staff_texts::body.eq(""));
+        Prepared(diesel::update(staff_texts::table.find(&sms.sid)).set(settled)).execute(conn).await?;
+    }
+    Ok(())
 }
 
 /// Consecutive attachments get one reply, which also stops an auto-responder that sends them.

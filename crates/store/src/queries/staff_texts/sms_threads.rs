@@ -14,11 +14,12 @@ use super::business::settings;
 use super::notices::recipient_activity::{self, LOOK_BACK};
 use super::notices::{calls, last_restore, reply_topics};
 use super::team::recipients;
-use super::{Conn, notified_chats, other_chats};
+use super::{Conn, PipelinedConn, notified_chats, other_chats};
 use crate::model::staff_text::StaffTextRow;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{sms_threads, staff_texts};
 use crate::sql::SqlJson;
+use crate::statement_cache::Prepared;
 
 /// The JSON in `sms_threads.state`.
 #[derive(Default, Serialize, Deserialize)]
@@ -55,13 +56,21 @@ impl Thread {
         processed_at: Timestamp,
     ) -> QueryResult<Self> {
         let number = sms.chat_number.as_deref();
-        let mut history = recipient_activity::notices_until(conn, sender, now).await?;
+        let (mut history, replies, restored_at, mut held, people, our_call) = run_all!(
+            conn,
+            recipient_activity::notices_until(conn, sender, now),
+            recipient_activity::replies(conn, sender, processed_at, LOOK_BACK),
+            last_restore::restored_at(conn, processed_at),
+            held(conn),
+            recipients::recipients(conn),
+            calls::current_call(conn, sender.id, now),
+        )?;
+
         // After an outage, an earlier text may have been forwarded later than this one arrived.
-        let replies = recipient_activity::replies(conn, sender, processed_at, LOOK_BACK).await?;
         history.extend(replies.into_iter().map(|reply| Activity { until: reply.at.min(now), ..reply }));
         let mut chats = notified_chats::for_recipient(conn, sender, number, &history, now).await?;
         history.extend(reply_topics::until(conn, sender.id, &chats, now).await?);
-        let restored_at = last_restore::restored_at(conn, processed_at).await?;
+
         let recent_restore = restored_at.filter(|at| now.since(*at) < LOOK_BACK);
         history.extend(recent_restore.map(|at| Activity::new(ActivityKind::Restore, None, at)));
         if number.is_some() {
@@ -70,7 +79,7 @@ impl Thread {
             let is_own = |activity: &Activity| chats.iter().any(|chat| activity.chat == Some(chat.id));
             history.retain(|activity| activity.kind == ActivityKind::Receipt || is_own(activity));
         }
-        let mut held = held(conn).await?;
+
         held.retain(|held| held.thread() == sms.thread());
         let StoredThread { mut state, closed_question } = stored_thread(conn, sms, restored_at).await?;
         // An erased text can't be sent, so its question is over.
@@ -83,8 +92,8 @@ impl Thread {
             chats
                 .extend(notified_chats::unannounced(conn, sender.id, &chats, &sms.body, offered, now).await?);
         }
-        let teammates =
-            recipients::recipients(conn).await?.into_iter().filter(|person| person.id != sender.id);
+
+        let teammates = people.into_iter().filter(|person| person.id != sender.id);
         let other_chats = other_chats::recent(conn, &chats, now.minus(LOOK_BACK)).await?;
         Ok(Self {
             held,
@@ -94,7 +103,7 @@ impl Thread {
             teammates: teammates.map(|person| person.name).collect(),
             other_customers: other_chats.into_iter().filter_map(|chat| chat.name).collect(),
             is_dedicated: number.is_some(),
-            our_call: calls::current_call(conn, sender.id, now).await?,
+            our_call,
             chats,
             history,
             now,
@@ -140,7 +149,7 @@ pub(crate) async fn overdue_staff_texts(conn: &mut Conn, now: Timestamp) -> Quer
 }
 
 /// The router limits how many texts each thread holds.
-async fn held(conn: &mut Conn) -> QueryResult<Vec<StaffTextRow>> {
+async fn held(conn: &mut impl PipelinedConn) -> QueryResult<Vec<StaffTextRow>> {
     staff_texts::table
         .filter(staff_texts::state.eq(StaffTextState::Held))
         .order((staff_texts::received_at, staff_texts::sid))
@@ -177,13 +186,12 @@ pub(super) async fn save_state(
     let (recipient, number) = sms.thread();
     let state =
         sms_threads::state.eq(SqlJson(serde_json::to_value(stored).expect("the state serializes to JSON")));
-    diesel::insert_into(sms_threads::table)
+    let upsert = diesel::insert_into(sms_threads::table)
         .values((sms_threads::recipient_id.eq(recipient), sms_threads::chat_number.eq(number), state.clone()))
         .on_conflict((sms_threads::recipient_id, sms_threads::chat_number))
         .do_update()
-        .set(state)
-        .execute(conn)
-        .await
+        .set(state);
+    Prepared(upsert).execute(conn).await
 }
 
 /// Returns true once a day, for the question that explains how to address a customer.

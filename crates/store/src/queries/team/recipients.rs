@@ -11,6 +11,7 @@ use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
 use crate::schema::recipients::dsl;
 use crate::sql::SqlJson;
+use crate::statement_cache::Prepared;
 
 pub(crate) async fn recipients(conn: &mut impl PipelinedConn) -> QueryResult<Vec<Recipient>> {
     let rows: Vec<RecipientRow> = dsl::recipients
@@ -33,12 +34,11 @@ fn from_row(row: RecipientRow) -> QueryResult<Recipient> {
 }
 
 pub(crate) async fn lock(conn: &mut Conn, id: RecipientId) -> QueryResult<Option<Recipient>> {
-    let row: Option<RecipientRow> = diesel::update(dsl::recipients.filter(dsl::id.eq(id)))
+    // A no-op update takes the lock on both databases.
+    let update = diesel::update(dsl::recipients.filter(dsl::id.eq(id)))
         .set(dsl::position.eq(dsl::position))
-        .returning(RecipientRow::as_returning())
-        .get_result(conn)
-        .await
-        .optional()?;
+        .returning(RecipientRow::as_returning());
+    let row: Option<RecipientRow> = Prepared(update).get_result(conn).await.optional()?;
     row.map(from_row).transpose()
 }
 
