@@ -46,8 +46,9 @@ test("both platforms compile to Hermes bytecode, from this app's packages and wi
 
 test("the generated projects ask only for the permissions that the app uses", (context) => {
   const folder = temporaryFolder(context);
-  for (const path of ["app.json", "package.json", "assets"])
+  for (const path of ["app.json", "package.json", "assets"]) {
     cpSync(path, join(folder, path), { recursive: true });
+  }
   symlinkSync(resolve("node_modules"), join(folder, "node_modules"));
   expo("prebuild", folder, "--no-install");
   const read = (path: string) => readFileSync(join(folder, path), "utf8");

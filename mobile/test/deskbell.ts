@@ -31,7 +31,9 @@ export async function startDeskbell(send = fetch) {
       const init = { method, headers: { "Content-Type": "application/json", ...headers } };
       const response = await send(base + path, { ...init, ...(body && { body: JSON.stringify(body) }) });
       const text = await response.text();
-      if (!response.ok) throw new Error(`${method} ${path} returned ${response.status} ${text}`);
+      if (!response.ok) {
+        throw new Error(`${method} ${path} returned ${response.status} ${text}`);
+      }
       return text && JSON.parse(text);
     };
   const logIn = async (email: string) => {

@@ -16,9 +16,12 @@ export const network = {
 
 async function appFetch(input: Request | string, init?: RequestInit): Promise<Response> {
   const request = new node.Request(input, init);
-  if (request.url.startsWith("data:")) return node.fetch(request);
-  if (!network.isUp || new URL(request.url).hostname !== "127.0.0.1")
+  if (request.url.startsWith("data:")) {
+    return node.fetch(request);
+  }
+  if (!network.isUp || new URL(request.url).hostname !== "127.0.0.1") {
     throw new TypeError("Network request failed");
+  }
   const response = await node.fetch(request);
   return network.intercept?.(request, response) ?? response;
 }
@@ -29,7 +32,9 @@ class AppWebSocket extends node.WebSocket {
     network.sockets.add(this);
     this.on("close", () => network.sockets.delete(this));
     this.on("error", () => {});
-    if (!network.isUp) this.terminate();
+    if (!network.isUp) {
+      this.terminate();
+    }
   }
 }
 

@@ -29,8 +29,9 @@ beforeEach(async () => {
   Object.assign(network, { isUp: true, intercept: null });
   Object.assign(hardware, { isAllowed: true, photo: PHOTO, played: [], whilePicking: null });
   Object.assign(AppState, { currentState: "active" });
-  for (const map of [notificationCenter.channels, notificationCenter.scheduled, notificationCenter.shown])
+  for (const map of [notificationCenter.channels, notificationCenter.scheduled, notificationCenter.shown]) {
     map.clear();
+  }
   notificationCenter.willAllow = true;
   openedUrls.length = 0;
   email = await deskbell.addAgent("Sam");
@@ -88,7 +89,9 @@ export async function logIn(): Promise<void> {
 export async function openChat(name: string): Promise<void> {
   // A row is replaced when it moves to another section.
   await waitFor(async () => {
-    if (!screen.queryByLabelText("Reply")) await fireEvent.press(screen.getByText(name));
+    if (!screen.queryByLabelText("Reply")) {
+      await fireEvent.press(screen.getByText(name));
+    }
     screen.getByLabelText("Reply");
   });
 }
@@ -100,8 +103,11 @@ export async function chatWith(name: string, details?: object): Promise<Customer
     "GET",
     "conversations",
   );
-  for (const { id, status } of conversations)
-    if (status !== "closed") await deskbell.asAdmin("POST", `conversations/${id}/close`);
+  for (const { id, status } of conversations) {
+    if (status !== "closed") {
+      await deskbell.asAdmin("POST", `conversations/${id}/close`);
+    }
+  }
   const customer = await deskbell.startChat(name, `${name}'s sink drips`, details);
   await logIn();
   await openChat(name);
@@ -117,12 +123,20 @@ export async function reply(text: string): Promise<void> {
 export const setOnline = (isConnected: boolean) =>
   act(() => {
     network.isUp = isConnected;
-    if (!isConnected) for (const socket of network.sockets) socket.terminate();
-    for (const listener of hardware.networkListeners) listener({ isConnected });
+    if (!isConnected) {
+      for (const socket of network.sockets) {
+        socket.terminate();
+      }
+    }
+    for (const listener of hardware.networkListeners) {
+      listener({ isConnected });
+    }
   });
 
 export const setAppState = (currentState: AppStateStatus) =>
   act(() => {
     Object.assign(AppState, { currentState });
-    for (const listener of appStateListeners) listener(currentState);
+    for (const listener of appStateListeners) {
+      listener(currentState);
+    }
   });

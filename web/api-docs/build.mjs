@@ -18,5 +18,7 @@ mkdirSync(dist, { recursive: true });
 for (const [name, contents] of Object.entries(files)) {
   const file = new URL(name, dist);
   // Touching an unchanged file would make Cargo rebuild every service.
-  if (!existsSync(file) || !contents.equals(readFileSync(file))) writeFileSync(file, contents);
+  if (!existsSync(file) || !contents.equals(readFileSync(file))) {
+    writeFileSync(file, contents);
+  }
 }

@@ -60,7 +60,9 @@ export class SlowNetwork {
     let count = 0;
     let chainEnd = from;
     for (const { start, end } of finished.sort((one, other) => one.end - other.end)) {
-      if (start >= chainEnd) [count, chainEnd] = [count + 1, end];
+      if (start >= chainEnd) {
+        [count, chainEnd] = [count + 1, end];
+      }
     }
     return count;
   }
@@ -68,12 +70,16 @@ export class SlowNetwork {
   #relay(browser: Socket, server: Socket): void {
     let exchange: Exchange | undefined;
     const onRequest = () => {
-      if (exchange && !exchange.end) return;
+      if (exchange && !exchange.end) {
+        return;
+      }
       exchange = { start: now() };
       this.#exchanges.push(exchange);
     };
     const onResponse = (at: number) => {
-      if (exchange) exchange.end = at;
+      if (exchange) {
+        exchange.end = at;
+      }
     };
     const close = () => {
       browser.destroy();
@@ -90,5 +96,7 @@ const now = () => performance.timeOrigin + performance.now();
 
 async function until(time: number): Promise<void> {
   const delay = time - now();
-  if (delay >= 1) await new Promise((resolve) => setTimeout(resolve, delay));
+  if (delay >= 1) {
+    await new Promise((resolve) => setTimeout(resolve, delay));
+  }
 }

@@ -14,11 +14,16 @@ export const COLOR_RULES = ["color-contrast", "link-in-text-block"];
 
 /** Injects axe only once per document, because loading it is slower than the scan. */
 export async function expectAccessible(page: Page, rules = tags): Promise<void> {
-  if (await page.evaluate(() => !window.axe)) await page.evaluate(axe.source);
+  if (await page.evaluate(() => !window.axe)) {
+    await page.evaluate(axe.source);
+  }
   const violations = await page.evaluate(async (runOnly) => {
     // Finish animations first: an element that is fading in fails the contrast check.
-    for (const animation of document.getAnimations())
-      if (animation.effect?.getComputedTiming().endTime !== Number.POSITIVE_INFINITY) animation.finish();
+    for (const animation of document.getAnimations()) {
+      if (animation.effect?.getComputedTiming().endTime !== Number.POSITIVE_INFINITY) {
+        animation.finish();
+      }
+    }
     const results = await window.axe?.run({ runOnly, resultTypes: ["violations"] });
     return results?.violations.map(
       ({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(" ")).join(", ")}`,

@@ -22,7 +22,9 @@ export async function stubPushManager(
 ): Promise<void> {
   await context.grantPermissions(["notifications"]);
   await context.addInitScript(({ endpoint, keys }) => {
-    if (!("PushManager" in window)) return;
+    if (!("PushManager" in window)) {
+      return;
+    }
     const currentSubscription = () => {
       const stored = JSON.parse(localStorage.getItem("stand-in:subscription") ?? "null");
       return (
@@ -38,9 +40,12 @@ export async function stubPushManager(
     PushManager.prototype.subscribe = async (options) => {
       const key = [...((options?.applicationServerKey ?? []) as Uint8Array)];
       const old = currentSubscription();
-      if (old && new Uint8Array(old.options.applicationServerKey).join() !== key.join())
+      if (old && new Uint8Array(old.options.applicationServerKey).join() !== key.join()) {
         throw new DOMException("there is a subscription with another key", "InvalidStateError");
-      if (old) return old;
+      }
+      if (old) {
+        return old;
+      }
       const count = Number(localStorage.getItem("stand-in:count")) + 1;
       localStorage.setItem("stand-in:count", String(count));
       localStorage.setItem(
@@ -64,7 +69,9 @@ export async function deliverPush(page: Page, data: string): Promise<void> {
   const registered = new Promise<string>((resolve) =>
     devtools.on("ServiceWorker.workerRegistrationUpdated", ({ registrations }) => {
       const own = registrations.find(({ scopeURL, isDeleted }) => scopeURL === `${origin}/` && !isDeleted);
-      if (own) resolve(own.registrationId);
+      if (own) {
+        resolve(own.registrationId);
+      }
     }),
   );
   await devtools.send("ServiceWorker.enable");

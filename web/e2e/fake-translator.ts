@@ -14,7 +14,9 @@ function runTranslator(): void {
   const wrapTextNodes = () => {
     for (const element of document.body.querySelectorAll("*:not(font, textarea, option, script, noscript)")) {
       for (const text of [...element.childNodes]) {
-        if (!(text instanceof Text) || !text.parentNode || !text.data.trim()) continue;
+        if (!(text instanceof Text) || !text.parentNode || !text.data.trim()) {
+          continue;
+        }
         const font = document.createElement("font");
         const inner = font.appendChild(document.createElement("font"));
         inner.textContent = "»";

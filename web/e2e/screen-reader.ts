@@ -9,7 +9,9 @@ export async function recordAnnouncements(page: Page): Promise<() => Promise<str
     Object.assign(window, { ask });
 
     const textOf = (node: Node): string => {
-      if (node instanceof Element && (node.ariaHidden === "true" || !node.checkVisibility())) return "";
+      if (node instanceof Element && (node.ariaHidden === "true" || !node.checkVisibility())) {
+        return "";
+      }
       return node instanceof Text ? node.data : Array.from(node.childNodes, textOf).join(" ");
     };
     const record = (node: Node, kind: "additions" | "text") => {
@@ -19,16 +21,24 @@ export async function recordAnnouncements(page: Page): Promise<() => Promise<str
         region.ariaLive === "off" ||
         !node.parentElement?.checkVisibility() ||
         node.parentElement.closest("[aria-hidden=true]")
-      )
+      ) {
         return;
+      }
       const relevant = region.getAttribute("aria-relevant") ?? "additions text";
       const text = textOf(node).replace(/\s+/g, " ").trim();
-      if (text && relevant.includes(kind)) announcements.push(text);
+      if (text && relevant.includes(kind)) {
+        announcements.push(text);
+      }
     };
     const observer = new MutationObserver((mutations) => {
       for (const { type, target, addedNodes } of mutations) {
-        if (type === "characterData") record(target, "text");
-        else for (const node of addedNodes) record(node, "additions");
+        if (type === "characterData") {
+          record(target, "text");
+        } else {
+          for (const node of addedNodes) {
+            record(node, "additions");
+          }
+        }
       }
     });
     const attach = Element.prototype.attachShadow;

@@ -66,7 +66,9 @@ export async function expectPhotoRendered(picture: Locator): Promise<void> {
 /** Counts the files in IndexedDB. */
 export const countStoredFiles = (page: Page) =>
   page.evaluate(async () => {
-    if (!(await indexedDB.databases()).some(({ name }) => name === "deskbell:")) return 0;
+    if (!(await indexedDB.databases()).some(({ name }) => name === "deskbell:")) {
+      return 0;
+    }
     const toPromise = <T>(request: IDBRequest<T>) =>
       new Promise<T>((resolve) => request.addEventListener("success", () => resolve(request.result)));
     const database = await toPromise(indexedDB.open("deskbell:"));

@@ -46,7 +46,9 @@ export class Visitor {
     await this.page.locator("#name").fill(name);
     await this.page.locator("#phone").fill("(415) 555-2671");
     await this.page.locator("#body").fill(body);
-    if (urgent) await this.page.getByLabel("This is urgent").check();
+    if (urgent) {
+      await this.page.getByLabel("This is urgent").check();
+    }
     await this.page.locator("button.primary").click();
     await expect(this.composer).toBeVisible();
   }

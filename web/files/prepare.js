@@ -46,7 +46,9 @@ export const announce = ({ blob: _, ...announced }) => announced;
 export async function prepare(file) {
   /** @type {(kind: Kind, bytesMax?: number, more?: { name?: string }) => Promise<Draft | Refusal>} */
   const useOriginal = async (kind, bytesMax = BYTES_MAX, more = { name: file.name }) => {
-    if (file.size > bytesMax) return "too_large";
+    if (file.size > bytesMax) {
+      return "too_large";
+    }
     // Copy the bytes, since the file could be moved or edited before the upload.
     const blob = file.size > BYTES_MAX ? file : new Blob([await file.arrayBuffer()]);
     return { id: newId(), kind, blob, ...more };
@@ -58,7 +60,9 @@ export async function prepare(file) {
     .catch(() => []);
   const head = String.fromCharCode(...new Uint8Array(bytes));
   const isOtherImage = OTHER_IMAGE.test(head);
-  if (AUDIO.test(head)) return useOriginal("audio", MEDIA_BYTES_MAX);
+  if (AUDIO.test(head)) {
+    return useOriginal("audio", MEDIA_BYTES_MAX);
+  }
   if (VIDEO_OR_AUDIO.test(head) && !isOtherImage) {
     const isAudio = head.startsWith("OggS") ? !head.includes("theora") : file.type.startsWith("audio");
     return useOriginal(isAudio ? "audio" : "video", MEDIA_BYTES_MAX);
@@ -68,7 +72,9 @@ export async function prepare(file) {
     const blob = await shrink(bitmap).finally(() => bitmap.close());
     return blob ? { id: newId(), kind: "photo", blob } : useOriginal("photo", BYTES_MAX, {});
   }
-  if (isOtherImage) return useOriginal("photo");
+  if (isOtherImage) {
+    return useOriginal("photo");
+  }
   return head.includes("%PDF-") ? useOriginal("document") : "not_a_file";
 }
 
@@ -79,7 +85,9 @@ export async function prepare(file) {
 async function shrink(bitmap) {
   const canvas = document.createElement("canvas");
   const context = canvas.getContext("2d");
-  if (!context) return;
+  if (!context) {
+    return;
+  }
   for (const [side, quality] of RESIZE_STEPS) {
     const scale = Math.min(1, side / Math.max(bitmap.width, bitmap.height));
     canvas.width = Math.ceil(bitmap.width * scale);
@@ -87,11 +95,15 @@ async function shrink(bitmap) {
     context.fillStyle = "#fff";
     context.fillRect(0, 0, canvas.width, canvas.height);
     // Some browsers return a striped pattern instead of the real pixels to prevent fingerprinting.
-    if (context.getImageData(0, 0, 1, 1).data.some((value) => value < 250)) return;
+    if (context.getImageData(0, 0, 1, 1).data.some((value) => value < 250)) {
+      return;
+    }
     context.imageSmoothingQuality = "high";
     context.drawImage(bitmap, 0, 0, canvas.width, canvas.height);
     /** @type {Blob | null} */
     const blob = await new Promise((resolve) => canvas.toBlob(resolve, "image/jpeg", quality));
-    if (blob && blob.size <= PHOTO_BYTES_MAX) return blob;
+    if (blob && blob.size <= PHOTO_BYTES_MAX) {
+      return blob;
+    }
   }
 }

@@ -45,8 +45,12 @@ export async function record(onTick, onEnd, onProgress) {
   let endReason = "interrupted";
   /** @type {(reason: typeof endReason) => void} */
   const end = (reason) => {
-    if (reason === "cancelled") endReason = reason;
-    if (recorder.state === "inactive") return;
+    if (reason === "cancelled") {
+      endReason = reason;
+    }
+    if (recorder.state === "inactive") {
+      return;
+    }
     endReason = reason;
     recorder.stop();
   };
@@ -64,18 +68,26 @@ export async function record(onTick, onEnd, onProgress) {
   recorder.ondataavailable = ({ data }) => {
     chunks.push(data);
     const part = recorder.state === "recording" && draft();
-    if (part) onProgress?.(part);
+    if (part) {
+      onProgress?.(part);
+    }
   };
   recorder.onstop = () => {
     clearInterval(timer);
     document.removeEventListener("visibilitychange", interrupt);
-    for (const track of microphone.getTracks()) track.stop();
+    for (const track of microphone.getTracks()) {
+      track.stop();
+    }
     void wakeLock?.then((lock) => lock?.release());
-    if (endReason !== "cancelled") onEnd(draft(), endReason);
+    if (endReason !== "cancelled") {
+      onEnd(draft(), endReason);
+    }
   };
   document.addEventListener("visibilitychange", interrupt);
   // A phone call mutes the microphone.
-  for (const track of microphone.getTracks()) track.onmute = interrupt;
+  for (const track of microphone.getTracks()) {
+    track.onmute = interrupt;
+  }
   recorder.start(onProgress && 1_000);
   return { stop: () => end("stopped"), cancel: () => end("cancelled") };
 }

@@ -59,8 +59,12 @@ export class Uploads {
   async keep(drafts) {
     /** @type {Upload[]} */
     const uploads = drafts.map((draft) => ({ draft, at: Date.now(), state: "waiting" }));
-    for (const upload of uploads) this.all.set(upload.draft.id, upload);
-    for (const upload of uploads) await this.#store(upload);
+    for (const upload of uploads) {
+      this.all.set(upload.draft.id, upload);
+    }
+    for (const upload of uploads) {
+      await this.#store(upload);
+    }
   }
 
   /**
@@ -69,7 +73,9 @@ export class Uploads {
    */
   release(id, chat) {
     const upload = this.all.get(id);
-    if (!upload || upload.chat) return;
+    if (!upload || upload.chat) {
+      return;
+    }
     upload.chat = chat;
     void this.#store(upload);
     void this.#send();
@@ -78,13 +84,17 @@ export class Uploads {
   /** @param {string} id */
   retry(id) {
     const upload = this.all.get(id);
-    if (upload?.state === "failed") Object.assign(upload, { state: "waiting", failures: 0 });
+    if (upload?.state === "failed") {
+      Object.assign(upload, { state: "waiting", failures: 0 });
+    }
     void this.#send();
   }
 
   /** @param {string} id */
   remove(id) {
-    if (this.all.get(id)?.state === "sending") this.#request?.abort();
+    if (this.all.get(id)?.state === "sending") {
+      this.#request?.abort();
+    }
     this.all.delete(id);
     void this.#use((files) => files.delete(id));
     this.#changed();
@@ -94,16 +104,20 @@ export class Uploads {
   cancel(id) {
     const { chat, state } = this.all.get(id) ?? {};
     this.remove(id);
-    if (chat && state !== "sent") void put(this.#getTarget(chat, id), new Blob());
+    if (chat && state !== "sent") {
+      void put(this.#getTarget(chat, id), new Blob());
+    }
   }
 
   async #load() {
     const rows = (await this.#use((files) => files.getAll())) ?? [];
     for (const { draft, bytes, type, at, chat } of rows.sort((a, b) => a.at - b.at)) {
       const blob = new Blob([bytes], { type });
-      if (Date.now() - at > RETENTION_MS) void this.#use((files) => files.delete(draft.id));
-      else if (!this.all.has(draft.id))
+      if (Date.now() - at > RETENTION_MS) {
+        void this.#use((files) => files.delete(draft.id));
+      } else if (!this.all.has(draft.id)) {
         this.all.set(draft.id, { draft: { ...draft, blob }, at, chat, state: "waiting" });
+      }
     }
     this.#changed();
     void this.#send();
@@ -111,7 +125,9 @@ export class Uploads {
 
   async #send() {
     const upload = [...this.all.values()].filter(({ chat, state }) => chat && state === "waiting")[0];
-    if (this.#request || !upload?.chat) return;
+    if (this.#request || !upload?.chat) {
+      return;
+    }
     clearTimeout(this.#timer);
     const request = new AbortController();
     this.#request = request;
@@ -122,17 +138,23 @@ export class Uploads {
     const { id, blob } = upload.draft;
     const target = this.#getTarget(upload.chat, id);
     const result = await put(target, blob, request.signal, (percent) => {
-      if (percent === upload.percent) return;
+      if (percent === upload.percent) {
+        return;
+      }
       upload.percent = percent;
       this.#changed();
     });
-    if (target && !result.status && navigator.onLine) upload.failures = (upload.failures ?? 0) + 1;
+    if (target && !result.status && navigator.onLine) {
+      upload.failures = (upload.failures ?? 0) + 1;
+    }
     const isHopeless = !result.status && blob.size > BYTES_MAX && (upload.failures ?? 0) >= FAILURES_MAX;
     const outcome = isHopeless ? { state: "failed", code: "interrupted" } : classify(result);
     Object.assign(upload, outcome, { percent: 0 });
     clearTimeout(this.#timer);
     this.#request = undefined;
-    if (outcome.state === "sent") void this.#use((files) => files.delete(id));
+    if (outcome.state === "sent") {
+      void this.#use((files) => files.delete(id));
+    }
     const isSettled = outcome.state !== "waiting" || !this.all.has(id);
     this.#timer = setTimeout(() => void this.#send(), isSettled ? 0 : result.retryAfterMs || this.#retryMs);
     this.#retryMs = isSettled ? RETRY_MIN_MS : Math.min(this.#retryMs * 2, RETRY_MAX_MS);
@@ -144,8 +166,9 @@ export class Uploads {
     const { blob, ...draft } = upload.draft;
     const bytes = blob.size > BYTES_MAX ? blob : await blob.arrayBuffer();
     const row = { draft, bytes, type: blob.type, at: upload.at, chat: upload.chat };
-    if (this.all.get(draft.id) === upload && upload.state !== "sent")
+    if (this.all.get(draft.id) === upload && upload.state !== "sent") {
       await this.#use((files) => files.put(row, draft.id));
+    }
   }
 
   /**
@@ -174,12 +197,16 @@ export class Uploads {
  */
 function put(target, body, signal, onProgress) {
   return new Promise((resolve) => {
-    if (!target) return resolve({ status: 0 });
+    if (!target) {
+      return resolve({ status: 0 });
+    }
     const request = new XMLHttpRequest();
     request.open("PUT", target.url);
     request.responseType = "json";
     request.setRequestHeader("Content-Type", "application/octet-stream");
-    if (target.token) request.setRequestHeader("Authorization", `Bearer ${target.token}`);
+    if (target.token) {
+      request.setRequestHeader("Authorization", `Bearer ${target.token}`);
+    }
     request.upload.onprogress = ({ loaded }) => onProgress?.(Math.floor((100 * loaded) / body.size));
     request.onloadend = () => {
       const retryAfterMs = Number(request.status >= 400 && request.getResponseHeader("Retry-After")) * 1000;
@@ -192,7 +219,9 @@ function put(target, body, signal, onProgress) {
 
 /** After a 401, the upload resumes at the next login. @type {(result: Result) => Pick<Upload, "state" | "code">} */
 function classify({ status, code = status === 413 ? "body_too_large" : "" }) {
-  if (status >= 200 && status < 300) return { state: "sent" };
+  if (status >= 200 && status < 300) {
+    return { state: "sent" };
+  }
   const isRetryable =
     (status >= 500 && !/^files_(full|off)$/.test(code)) ||
     [0, 401, 408, 429].includes(status) ||

@@ -12,14 +12,18 @@ const UNAUTHORIZED = 401;
 let serverHtml = document.querySelector("main")?.outerHTML;
 
 function refresh() {
-  if (document.hidden) return;
+  if (document.hidden) {
+    return;
+  }
   const request = new XMLHttpRequest();
   request.open("GET", "/r/chat?unwatched=true");
   request.responseType = "document";
   request.timeout = POLL_MS;
   request.onload = () => {
     // Keep the current list on any other status.
-    if ([OK, UNAUTHORIZED].includes(request.status) && request.response) render(request.response);
+    if ([OK, UNAUTHORIZED].includes(request.status) && request.response) {
+      render(request.response);
+    }
   };
   request.send();
 }
@@ -28,12 +32,16 @@ function refresh() {
 function render(page) {
   const current = document.querySelector("main");
   const fresh = page.querySelector("main");
-  if (!current || !fresh || fresh.outerHTML === serverHtml) return;
+  if (!current || !fresh || fresh.outerHTML === serverHtml) {
+    return;
+  }
   serverHtml = fresh.outerHTML;
   const focusedHref = document.activeElement?.getAttribute("href");
   current.replaceWith(fresh);
   document.title = page.title;
-  if (focusedHref) [...document.links].find((link) => link.getAttribute("href") === focusedHref)?.focus();
+  if (focusedHref) {
+    [...document.links].find((link) => link.getAttribute("href") === focusedHref)?.focus();
+  }
 }
 
 document.addEventListener("visibilitychange", refresh);

@@ -76,7 +76,9 @@ export class Files {
     for (const placeholder of document.querySelectorAll("p[data-coming]")) {
       const id = placeholder.getAttribute("data-coming") ?? "";
       const upload = this.#uploads.all.get(id);
-      if (!upload) continue;
+      if (!upload) {
+        continue;
+      }
       this.#uploads.release(id, this.#page.chat);
       this.#deselect(upload.draft);
       const kindLabel = KIND_LABELS[upload.draft.kind];
@@ -114,19 +116,28 @@ export class Files {
     this.#preparing = this.#preparing.then(async () => {
       say("");
       for (const file of files) {
-        if (this.#selected.size === FILES_MAX) return say("You can attach up to 10 files at a time.", true);
+        if (this.#selected.size === FILES_MAX) {
+          return say("You can attach up to 10 files at a time.", true);
+        }
         const draft = await prepare(file).catch(() => "not_a_file");
-        if (typeof draft === "string") say(ERROR_MESSAGES[draft] ?? "", true);
-        else await this.#attach(draft).then(changed);
+        if (typeof draft === "string") {
+          say(ERROR_MESSAGES[draft] ?? "", true);
+        } else {
+          await this.#attach(draft).then(changed);
+        }
       }
     });
   }
 
   async #record() {
     const { say, changed } = this.#page;
-    if (this.#selected.size === FILES_MAX) return say("You can attach up to 10 files at a time.", true);
+    if (this.#selected.size === FILES_MAX) {
+      return say("You can attach up to 10 files at a time.", true);
+    }
     const form = this.#tray.closest("form");
-    if (form?.querySelector(".recording")) return;
+    if (form?.querySelector(".recording")) {
+      return;
+    }
     const time = createElement("span", { role: "timer" }, "● 0:00 of 2:00");
     const bar = createElement("div", { className: "recording" }, time);
     const end = () => {
@@ -144,8 +155,12 @@ export class Files {
     try {
       const recording = await record(tick, (draft, reason) => {
         end();
-        if (!draft) return say("Nothing was recorded. Try again or type your reply.", true);
-        if (reason !== "stopped") say(`Recording ended at ${minutes(draft.duration_ms ?? 0)}. Send it?`);
+        if (!draft) {
+          return say("Nothing was recorded. Try again or type your reply.", true);
+        }
+        if (reason !== "stopped") {
+          say(`Recording ended at ${minutes(draft.duration_ms ?? 0)}. Send it?`);
+        }
         void this.#attach(draft).then(changed);
       });
       const cancel = () => {
@@ -171,7 +186,9 @@ export class Files {
   /** @param {Draft} draft */
   #add(draft) {
     const preview = () => {
-      if (draft.name !== undefined) return createElement("bdi", {}, draft.name);
+      if (draft.name !== undefined) {
+        return createElement("bdi", {}, draft.name);
+      }
       const src = URL.createObjectURL(draft.blob);
       return draft.kind === "voice"
         ? createElement("audio", { src, controls: true })
@@ -196,7 +213,9 @@ export class Files {
   /** @param {Draft} draft */
   #deselect(draft) {
     const item = this.#selected.get(draft);
-    if (!item) return;
+    if (!item) {
+      return;
+    }
     URL.revokeObjectURL(item.querySelector("[src]")?.getAttribute("src") ?? "");
     item.remove();
     this.#selected.delete(draft);
@@ -207,8 +226,11 @@ export class Files {
   #saveSelection() {
     const ids = [...this.#selected.keys()].map(({ id }) => id).join();
     try {
-      if (ids) localStorage.setItem(`files ${this.#page.chat}`, ids);
-      else localStorage.removeItem(`files ${this.#page.chat}`);
+      if (ids) {
+        localStorage.setItem(`files ${this.#page.chat}`, ids);
+      } else {
+        localStorage.removeItem(`files ${this.#page.chat}`);
+      }
     } catch {}
   }
 
@@ -216,7 +238,9 @@ export class Files {
     try {
       for (const id of localStorage.getItem(`files ${this.#page.chat}`)?.split(",") ?? []) {
         const upload = this.#uploads.all.get(id);
-        if (upload && !upload.chat) this.#add(upload.draft);
+        if (upload && !upload.chat) {
+          this.#add(upload.draft);
+        }
       }
     } catch {}
   }

@@ -22,7 +22,9 @@ const EDITED_NOTICE = "Not sent yet. Tap Send when you're ready.";
 /** @type {<E extends Element>(selector: string, kind: new () => E) => E} */
 function find(selector, kind) {
   const found = document.querySelector(selector);
-  if (found instanceof kind) return found;
+  if (found instanceof kind) {
+    return found;
+  }
   throw new Error(`element not found: ${selector}`);
 }
 
@@ -92,18 +94,27 @@ function render(page) {
   );
   for (const [id, before] of serverHtml) {
     const fresh = page.getElementById(id);
-    if (!fresh || fresh.outerHTML === before) continue;
+    if (!fresh || fresh.outerHTML === before) {
+      continue;
+    }
     serverHtml.set(id, fresh.outerHTML);
     // Chromium fails to load audio in an inert document and doesn't retry when it is moved, so insert a copy.
     document.getElementById(id)?.replaceWith(document.importNode(fresh, true));
   }
-  for (const { id } of openDetails) document.getElementById(id)?.setAttribute("open", "");
+  for (const { id } of openDetails) {
+    document.getElementById(id)?.setAttribute("open", "");
+  }
   // Preserve playback.
-  for (const player of startedPlayers)
-    if (!player.isConnected) document.getElementById(player.id)?.replaceWith(player);
+  for (const player of startedPlayers) {
+    if (!player.isConnected) {
+      document.getElementById(player.id)?.replaceWith(player);
+    }
+  }
   files?.syncUploads();
   // `scrollTop` is measured from the bottom. Keep the position if the user has scrolled up.
-  if (thread.scrollTop < 0) thread.scrollTop -= thread.scrollHeight - height;
+  if (thread.scrollTop < 0) {
+    thread.scrollTop -= thread.scrollHeight - height;
+  }
   return true;
 }
 
@@ -117,8 +128,12 @@ function showNotice(text, isError = false) {
 async function refresh() {
   // Fetching marks messages as seen, so wait until the page is visible.
   isStale = document.hidden || isSending;
-  if (document.hidden && !document.title.startsWith("• ")) document.title = `• ${document.title}`;
-  if (isStale) return;
+  if (document.hidden && !document.title.startsWith("• ")) {
+    document.title = `• ${document.title}`;
+  }
+  if (isStale) {
+    return;
+  }
   await fetchPage("GET", isActive() ? chat : `${chat}?unwatched=true`).then(render, () => undefined);
 }
 
@@ -130,7 +145,9 @@ function isActive() {
 function recordActivity() {
   const wasActive = isActive();
   lastActiveAt = Date.now();
-  if (!wasActive) void refresh();
+  if (!wasActive) {
+    void refresh();
+  }
 }
 
 function connect() {
@@ -139,22 +156,32 @@ function connect() {
   socket = new WebSocket(url);
   socket.onopen = () => {
     reconnectMs = RECONNECT_MIN_MS;
-    if (unsent) void send();
-    else void refresh();
+    if (unsent) {
+      void send();
+    } else {
+      void refresh();
+    }
   };
   socket.onmessage = ({ data }) => {
     const { type, author } = JSON.parse(data);
-    if (type !== "typing") void refresh();
-    if (notice.classList.contains("wrong") || isSending) return;
-    if (type === "message") showNotice("");
-    else if (type === "typing" && author === "visitor") {
+    if (type !== "typing") {
+      void refresh();
+    }
+    if (notice.classList.contains("wrong") || isSending) {
+      return;
+    }
+    if (type === "message") {
+      showNotice("");
+    } else if (type === "typing" && author === "visitor") {
       showNotice(`${thread.dataset.customer} is typing…`);
       typingTimer = setTimeout(() => showNotice(""), TYPING_TIMEOUT_MS);
     }
   };
   socket.onclose = ({ code }) => {
     // Reconnecting won't help. Refresh to show the reason.
-    if (code === CLOSE_UNAUTHORIZED) return void refresh();
+    if (code === CLOSE_UNAUTHORIZED) {
+      return void refresh();
+    }
     setTimeout(connect, reconnectMs * (0.5 + Math.random()));
     reconnectMs = Math.min(reconnectMs * 2, RECONNECT_MAX_MS);
   };
@@ -162,24 +189,38 @@ function connect() {
 
 async function send() {
   // A reply restored after a reload may have attachments.
-  if (unsent) await filesLoaded;
+  if (unsent) {
+    await filesLoaded;
+  }
   const attachments = (await files?.getMetadata()) ?? [];
-  if (isSending || !(field.value.trim() || attachments.length)) return;
+  if (isSending || !(field.value.trim() || attachments.length)) {
+    return;
+  }
   isSending = true;
   const text = field.value;
-  if (!unsent) showNotice("Sending…");
+  if (!unsent) {
+    showNotice("Sending…");
+  }
   unsent = false;
   form.ariaBusy = "true";
   try {
     const params = new URLSearchParams({ client_message_id: messageId.value, body: text });
-    if (attachments.length) params.set("files", JSON.stringify(attachments));
+    if (attachments.length) {
+      params.set("files", JSON.stringify(attachments));
+    }
     const page = await fetchPage("POST", `${chat}/reply`, params);
-    if (!render(page)) return;
+    if (!render(page)) {
+      return;
+    }
     const error = page.querySelector("#notice")?.textContent ?? "";
     showNotice(error, error !== "");
     messageId.value = page.querySelector("#answer [name=client_message_id]")?.getAttribute("value") ?? "";
-    if (error) return;
-    if (field.value === text) field.value = "";
+    if (error) {
+      return;
+    }
+    if (field.value === text) {
+      field.value = "";
+    }
     thread.scrollTop = 0;
   } catch {
     // Retry with the same ID, so the reply isn't duplicated if it did arrive.
@@ -189,13 +230,17 @@ async function send() {
     isSending = false;
     form.ariaBusy = "false";
     saveDraft();
-    if (isStale) void refresh();
+    if (isStale) {
+      void refresh();
+    }
   }
 }
 
 async function loadFiles() {
   const chooser = document.querySelector("#chooser");
-  if (!(chooser instanceof HTMLInputElement)) return;
+  if (!(chooser instanceof HTMLInputElement)) {
+    return;
+  }
   /** @type {typeof import("./files.js")} */
   const { Files } = await import(new URL("/assets/link-pages/files.js", location.href).href);
   files = new Files({ chat: chat.split("/").at(-1) ?? "", chooser, say: showNotice, changed: onDraftChange });
@@ -204,10 +249,16 @@ async function loadFiles() {
 function saveDraft() {
   // Storage may be blocked.
   try {
-    if (field.value) localStorage.setItem(draftKey, field.value);
-    else localStorage.removeItem(draftKey);
-    if (unsent) localStorage.setItem(unsentKey, messageId.value);
-    else localStorage.removeItem(unsentKey);
+    if (field.value) {
+      localStorage.setItem(draftKey, field.value);
+    } else {
+      localStorage.removeItem(draftKey);
+    }
+    if (unsent) {
+      localStorage.setItem(unsentKey, messageId.value);
+    } else {
+      localStorage.removeItem(unsentKey);
+    }
   } catch {}
 }
 
@@ -217,23 +268,31 @@ function restoreDraft() {
     field.value ||= localStorage.getItem(draftKey) ?? "";
     const id = localStorage.getItem(unsentKey);
     unsent = id !== null;
-    if (id) messageId.value = id;
+    if (id) {
+      messageId.value = id;
+    }
   } catch {}
 }
 
 function onDraftChange() {
-  if (unsent) showNotice(EDITED_NOTICE, true);
+  if (unsent) {
+    showNotice(EDITED_NOTICE, true);
+  }
   unsent = false;
   saveDraft();
 }
 
 function retryUnsent() {
-  if (unsent) void send();
+  if (unsent) {
+    void send();
+  }
 }
 
 form.addEventListener("submit", (event) => {
   // files.js hasn't loaded, so let the browser submit the files natively.
-  if (new FormData(form).getAll("file").some((file) => file instanceof File && file.size)) return;
+  if (new FormData(form).getAll("file").some((file) => file instanceof File && file.size)) {
+    return;
+  }
   event.preventDefault();
   // Keep focus in the field so the phone's keyboard stays open.
   field.focus();
@@ -241,35 +300,46 @@ form.addEventListener("submit", (event) => {
   if (button instanceof HTMLButtonElement && button.name === "quick_reply") {
     field.value = [field.value.trimEnd(), button.value].filter(Boolean).join(" ");
     onDraftChange();
-  } else void send();
+  } else {
+    void send();
+  }
 });
 
 field.addEventListener("input", () => {
   onDraftChange();
-  if (Date.now() - typedAt < TYPING_THROTTLE_MS || socket?.readyState !== WebSocket.OPEN) return;
+  if (Date.now() - typedAt < TYPING_THROTTLE_MS || socket?.readyState !== WebSocket.OPEN) {
+    return;
+  }
   typedAt = Date.now();
   socket.send("typing");
 });
 
 // Prefill `sms:` links with the draft.
 document.addEventListener("click", ({ target }) => {
-  if (!(target instanceof HTMLAnchorElement) || target.protocol !== "sms:") return;
+  if (!(target instanceof HTMLAnchorElement) || target.protocol !== "sms:") {
+    return;
+  }
   target.search = field.value && `?body=${encodeURIComponent(field.value)}`;
 });
 
 // Ask how a call went, for when the user comes back from the dialer.
 document.addEventListener("click", ({ target }) => {
-  if (target instanceof Element && target.closest("a[href^='tel:']"))
+  if (target instanceof Element && target.closest("a[href^='tel:']")) {
     find("#called", HTMLDetailsElement).open = true;
+  }
 });
 
 // The menu covers the chat, so close it on an outside click.
 document.addEventListener("click", ({ target }) => {
-  if (target instanceof Element && !target.closest("#more")) find("#more", HTMLDetailsElement).open = false;
+  if (target instanceof Element && !target.closest("#more")) {
+    find("#more", HTMLDetailsElement).open = false;
+  }
 });
 
 document.addEventListener("visibilitychange", () => {
-  if (document.hidden) return;
+  if (document.hidden) {
+    return;
+  }
   lastActiveAt = Date.now();
   void refresh();
 });

@@ -82,7 +82,9 @@ export function findLinks(text: string): readonly TextSegment[] {
   let segments: TextSegment[] = [{ text }];
   for (const matcher of MATCHERS) {
     const next: TextSegment[] = [];
-    for (const segment of segments) next.push(...(segment.href ? [segment] : split(segment.text, matcher)));
+    for (const segment of segments) {
+      next.push(...(segment.href ? [segment] : split(segment.text, matcher)));
+    }
     segments = next;
   }
   return segments.filter((segment) => segment.text !== "");
@@ -93,7 +95,9 @@ function split(text: string, { pattern, toHref }: Matcher): TextSegment[] {
   let end = 0;
   for (const { 0: match, index } of text.matchAll(pattern)) {
     const href = toHref(match);
-    if (!href) continue;
+    if (!href) {
+      continue;
+    }
     segments.push({ text: text.slice(end, index) }, { text: match, href });
     end = index + match.length;
   }

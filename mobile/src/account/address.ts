@@ -9,9 +9,11 @@ export function parseAddress(text: string): string {
   const address = text.trim();
   const absolute = address.includes("://") ? address : `https://${address}`;
   const url = /\s/.test(address) ? null : parseUrl(absolute);
-  if (!url || url.username || !/^https?:$/.test(url.protocol))
+  if (!url || url.username || !/^https?:$/.test(url.protocol)) {
     throw new UserError("Enter your admin panel's address, such as desk.example.com.");
-  if (url.protocol === "http:" && !LOCAL_HOSTS.includes(url.hostname))
+  }
+  if (url.protocol === "http:" && !LOCAL_HOSTS.includes(url.hostname)) {
     throw new UserError("The address must start with https:// to keep your password private.");
+  }
   return url.origin;
 }

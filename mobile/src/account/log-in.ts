@@ -27,7 +27,9 @@ const COOKIE = /(?<=^|, ?)(?:__Host-)?deskbell(?:-known-\w+)?=[^;]+/g;
 export async function logIn({ address, email, password, code }: Credentials): Promise<Account> {
   const origin = parseAddress(address);
   await checkAddress(origin);
-  if (!email.trim() || !password) throw new UserError("Enter your email and password.");
+  if (!email.trim() || !password) {
+    throw new UserError("Enter your email and password.");
+  }
   const { response } = await new Server(origin, loadCookies(origin)).api.POST("/api/v1/session", {
     body: { email: email.trim(), password, ...(code.trim() && { code: code.trim() }) },
   });
@@ -46,10 +48,15 @@ export async function logIn({ address, email, password, code }: Credentials): Pr
 async function checkAddress(origin: string): Promise<void> {
   const error = await new Server(origin, "").api.GET("/api/v1/me").catch((error: unknown) => error);
   const { host } = new URL(origin);
-  if (Problem.is(error, "unauthorized")) return;
-  if (Problem.is(error, "unreachable"))
+  if (Problem.is(error, "unauthorized")) {
+    return;
+  }
+  if (Problem.is(error, "unreachable")) {
     throw new UserError(`Couldn't reach ${host}. Check the address and your connection.`);
-  if (Problem.is(error) && error.isTransient) throw error;
+  }
+  if (Problem.is(error) && error.isTransient) {
+    throw error;
+  }
   throw new UserError(
     `${host} isn't a Deskbell admin panel. Enter the address where you log in on a computer.`,
   );
@@ -59,7 +66,9 @@ async function supportsApp({ api }: Server): Promise<boolean> {
   try {
     return (await unwrap(api.GET("/api/v1/me/push"))).features?.includes("native_app") ?? false;
   } catch (error) {
-    if (Problem.is(error) && error.status === 404) return false;
+    if (Problem.is(error) && error.status === 404) {
+      return false;
+    }
     throw error;
   }
 }

@@ -19,6 +19,8 @@ export function LoginProvider({ children }: { children: ReactNode }) {
 
 export function useLogin() {
   const context = use(Context);
-  if (!context) throw new Error("useLogin must be used within LoginProvider");
+  if (!context) {
+    throw new Error("useLogin must be used within LoginProvider");
+  }
   return context;
 }

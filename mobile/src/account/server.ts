@@ -26,7 +26,9 @@ export class Server {
       fetch: async (request) => {
         const signal = AbortSignal.any([request.signal, AbortSignal.timeout(SEND_TIMEOUT_MS)]);
         const response = await this.#send(request, { signal });
-        if (!response.ok) throw await parseProblem(response);
+        if (!response.ok) {
+          throw await parseProblem(response);
+        }
         return response;
       },
     });
@@ -49,7 +51,9 @@ export class Server {
     const response = await fetch(target, { ...init, credentials, redirect: "manual" }).catch(() => {
       throw Problem.unreachable();
     });
-    if (response.status === 401) this.onUnauthorized();
+    if (response.status === 401) {
+      this.onUnauthorized();
+    }
     return response;
   }
 }

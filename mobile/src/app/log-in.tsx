@@ -24,17 +24,24 @@ export default function LogInScreen() {
   const [isScanning, setScanning] = useState(false);
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState<unknown>();
-  if (login?.status === "active") return <Redirect href="/" />;
+  if (login?.status === "active") {
+    return <Redirect href="/" />;
+  }
 
   const submit = async () => {
-    if (isBusy) return;
+    if (isBusy) {
+      return;
+    }
     setBusy(true);
     setError(undefined);
     try {
       setLogin({ account: await logIn(form), status: "active" });
     } catch (error) {
-      if (Problem.is(error, "code_required") && !needsCode) setNeedsCode(true);
-      else setError(error);
+      if (Problem.is(error, "code_required") && !needsCode) {
+        setNeedsCode(true);
+      } else {
+        setError(error);
+      }
     } finally {
       setBusy(false);
     }

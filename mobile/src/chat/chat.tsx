@@ -76,11 +76,14 @@ function useFollow(chat: Conversation, isVisible: boolean): void {
   useEffect(() => engine.open(chat), [engine, chat]);
   useEffect(() => {
     const messages = cache.messages(conversationId);
-    if (phase === "failed" || (phase === "loading" && messages.length > 0))
+    if (phase === "failed" || (phase === "loading" && messages.length > 0)) {
       engine.dispatch({ type: "recalled", conversationId, messages });
+    }
   }, [engine, cache, conversationId, phase]);
   useEffect(() => {
-    if (!isVisible) return;
+    if (!isVisible) {
+      return;
+    }
     engine.dispatch({ type: "looked", conversationId });
     return () => engine.dispatch({ type: "looked", conversationId: null });
   }, [engine, conversationId, isVisible]);
@@ -93,7 +96,9 @@ function useClaimOnView(chat: Conversation, isVisible: boolean, actions: ChatAct
   const isLoaded = useLive(({ threads }) => threads[chat.id]?.isCached === false);
   const claim = useEffectEvent(() => actions.run({ do: "claim" }));
   useEffect(() => {
-    if (assignment && isLoaded && isVisible) claim();
+    if (assignment && isLoaded && isVisible) {
+      claim();
+    }
   }, [assignment, isLoaded, isVisible]);
 }
 

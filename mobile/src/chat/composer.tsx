@@ -41,7 +41,9 @@ export function Composer({ chat, mode, setMode }: Props) {
   const isPicking = mode === "picking";
 
   const write = (next: string) => {
-    if (!next) return drafts.remove(id);
+    if (!next) {
+      return drafts.remove(id);
+    }
     drafts.set(id, next);
     engine.dispatch({ type: "typed", conversationId: id });
   };
@@ -50,14 +52,19 @@ export function Composer({ chat, mode, setMode }: Props) {
     setError(error);
   };
   const attach = (source: "camera" | "library" | "microphone") => {
-    if (files.length >= FILES_MAX) return finish(new UserError(TOO_MANY_FILES));
+    if (files.length >= FILES_MAX) {
+      return finish(new UserError(TOO_MANY_FILES));
+    }
     setError(undefined);
     setMode(source === "microphone" ? "recording" : "picking");
-    if (source !== "microphone") addPhotos(source).then(finish, finish);
+    if (source !== "microphone") {
+      addPhotos(source).then(finish, finish);
+    }
   };
   const addPhotos = async (source: "camera" | "library") => {
-    for (const uri of await pickPhotos(source, FILES_MAX - files.length))
+    for (const uri of await pickPhotos(source, FILES_MAX - files.length)) {
       await attachments.add(id, uri, { kind: "photo" });
+    }
   };
   const insert = (body: string) => {
     write([text.trimEnd(), interpolateName(body, chat.name)].filter(Boolean).join(" "));

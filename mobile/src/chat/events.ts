@@ -27,9 +27,12 @@ export const eventsQuery = (api: Api, queries: QueryClient, id: string) =>
       const names = new Map(users.map(({ email, name }) => [email, name]));
       return entries.flatMap((entry, index) => {
         const event = { id: `${entry.at} ${index}`, created_at: entry.at };
-        if (entry.type === "note")
+        if (entry.type === "note") {
           return { ...event, id: entry.note.id, text: entry.note.body, noteBy: entry.note.author.name };
-        if (entry.type !== "change") return [];
+        }
+        if (entry.type !== "change") {
+          return [];
+        }
         return { ...event, text: describeChange(entry.action, entry.actor, entry.detail, names) };
       });
     },

@@ -21,14 +21,17 @@ export function MessageFile({ file, sentAt }: { file: ChatFile; sentAt: string }
   const [brokenUrl, setBrokenUrl] = useState<string>();
   const { kind, url, small_url, width = 1, height = 1 } = file;
   const title = fileKindTitle(kind);
-  if (upload?.stage === "failed")
+  if (upload?.stage === "failed") {
     return (
       <Notice tone="error" text={`${title} not sent. ${upload.error}`}>
         <Button label="Retry" onPress={() => attachments.advance([file], "failed", "uploading")} />
         <Button label="Remove" onPress={() => attachments.advance([file], "failed", "canceled")} />
       </Notice>
     );
-  if (file.state === "removed") return <Notice text={`${title} deleted`} />;
+  }
+  if (file.state === "removed") {
+    return <Notice text={`${title} deleted`} />;
+  }
   if (!url) {
     const isComing = upload
       ? upload.stage !== "canceled"
@@ -50,6 +53,8 @@ export function MessageFile({ file, sentAt }: { file: ChatFile; sentAt: string }
     );
   }
   const isUnplayable = Platform.OS === "ios" && file.media_type?.includes("webm");
-  if (kind === "voice" && !isUnplayable) return <VoicePlayer uri={url} durationMs={file.duration_ms ?? 0} />;
+  if (kind === "voice" && !isUnplayable) {
+    return <VoicePlayer uri={url} durationMs={file.duration_ms ?? 0} />;
+  }
   return <Button icon="file" label={`Open ${file.name ?? FILE_NOUNS[kind]}`} onPress={open} />;
 }

@@ -21,12 +21,13 @@ export function MessageRow({ message, chat, thread, onCall }: Props) {
   const { userId } = useSession().account;
   const { body, files = [], seq, created_at } = message;
   const segments = useMemo(() => linkify(body), [body]);
-  if (message.automatic)
+  if (message.automatic) {
     return (
       <Text variant="small" style={styles.automatic}>
         Auto-reply: {body}
       </Text>
     );
+  }
   const isReply = message.author === "agent";
   const hasStatus = isReply && seq === thread.lastSeq && !files.some(({ state }) => state === "coming");
   // A new reply arrives before the chat updates, so the chat's status may still describe the previous reply.

@@ -40,7 +40,9 @@ export function Messages({ chat, isVisible, onCall }: Props) {
   const scrollToEnd = () => list.current?.scrollToOffset({ offset: 0 });
   const newestReply = pending.at(-1)?.clientId;
   useEffect(() => {
-    if (newestReply) list.current?.scrollToOffset({ offset: 0 });
+    if (newestReply) {
+      list.current?.scrollToOffset({ offset: 0 });
+    }
   }, [newestReply]);
   useMarkSeen(id, isVisible && isAtEnd && thread.isCached === false ? thread.upTo : 0);
 
@@ -69,13 +71,18 @@ export function Messages({ chat, isVisible, onCall }: Props) {
         keyboardShouldPersistTaps="handled"
         onScroll={({ nativeEvent }) => setAtEnd(nativeEvent.contentOffset.y < END_MARGIN)}
         renderItem={({ item }) => {
-          if ("clientId" in item) return <PendingReplyRow reply={item} />;
-          if ("seq" in item) return <MessageRow message={item} chat={chat} thread={thread} onCall={onCall} />;
+          if ("clientId" in item) {
+            return <PendingReplyRow reply={item} />;
+          }
+          if ("seq" in item) {
+            return <MessageRow message={item} chat={chat} thread={thread} onCall={onCall} />;
+          }
           const time = formatLogTime(item.created_at, Date.now());
-          if (item.noteBy)
+          if (item.noteBy) {
             return (
               <Notice tone="warning" text={`Internal note from ${item.noteBy}, ${time}\n${item.text}`} />
             );
+          }
           return <Text variant="small" style={styles.change}>{`${item.text} · ${time}`}</Text>;
         }}
         ListHeaderComponent={
@@ -110,7 +117,9 @@ function useMarkSeen(chat: string, seq: number): void {
   const { engine } = useSession();
   const isLive = useLive(({ connection }) => connection === "live");
   useEffect(() => {
-    if (seq === 0 || !isLive) return;
+    if (seq === 0 || !isLive) {
+      return;
+    }
     engine.markSeen(chat, seq);
     dismissChatNotifications(chat);
   }, [engine, chat, seq, isLive]);

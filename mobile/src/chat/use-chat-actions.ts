@@ -18,9 +18,12 @@ export function useChatActions({ id, last_seq }: Conversation) {
     onSuccess: (chat, command) => {
       cacheConversation(queries, chat, account.userId);
       invalidate(queries, ["timeline", id]);
-      if (command.do === "logCall") calls.remove(id);
-      if (command.do === "close" && chat.status !== "closed")
+      if (command.do === "logCall") {
+        calls.remove(id);
+      }
+      if (command.do === "close" && chat.status !== "closed") {
         setError("The chat is still open, because the customer sent a new message.");
+      }
     },
     onError: (error, command) => {
       invalidate(queries, ["conversation", id]);

@@ -29,19 +29,25 @@ export function useScrollToMatch<Row>({ list, ids, isReady, loadOlder }: Options
 
   const reveal = useEffectEvent((id: string) => {
     const index = ids.indexOf(id);
-    if (index < 0) return loadOlder();
+    if (index < 0) {
+      return loadOlder();
+    }
     shownId.current = id;
     retries.current = 0;
     scrollTo(index);
   });
   useEffect(() => {
-    if (match && match !== shownId.current && isReady && ids.length > 0) reveal(match);
+    if (match && match !== shownId.current && isReady && ids.length > 0) {
+      reveal(match);
+    }
   }, [match, isReady, ids.length]);
 
   // The list can only scroll to rows that it has measured, so it gets there in steps.
   return ({ index, averageItemLength }: { index: number; averageItemLength: number }) => {
     list.current?.scrollToOffset({ offset: index * averageItemLength, animated: false });
     retries.current += 1;
-    if (retries.current <= RETRIES_MAX) setTimeout(() => scrollTo(index), RETRY_MS);
+    if (retries.current <= RETRIES_MAX) {
+      setTimeout(() => scrollTo(index), RETRY_MS);
+    }
   };
 }

@@ -19,7 +19,9 @@ export function formatDuration(ms: number): string {
 export function VoicePlayer({ uri, durationMs }: { uri: string; durationMs: number }) {
   /** Fixed during playback, because refetching the message renews its URL. */
   const [playing, setPlaying] = useState<string | null>(null);
-  if (playing) return <Playback uri={playing} onEnd={() => setPlaying(null)} />;
+  if (playing) {
+    return <Playback uri={playing} onEnd={() => setPlaying(null)} />;
+  }
   return (
     <Button
       icon="play"
@@ -34,8 +36,12 @@ function Playback({ uri, onEnd }: { uri: string; onEnd: () => void }) {
   const { currentTime, didJustFinish, error } = useAudioPlayerStatus(player);
   useEffect(() => player.play(), [player]);
   useEffect(() => {
-    if (didJustFinish) onEnd();
+    if (didJustFinish) {
+      onEnd();
+    }
   }, [didJustFinish, onEnd]);
-  if (error) return <Button icon="alert" label="Couldn't play it. Try again." onPress={onEnd} />;
+  if (error) {
+    return <Button icon="alert" label="Couldn't play it. Try again." onPress={onEnd} />;
+  }
   return <Button icon="close" label={`Stop, ${formatDuration(currentTime * 1_000)}`} onPress={onEnd} />;
 }

@@ -25,11 +25,15 @@ export function VoiceRecorder({ chat, onEnd }: { chat: string; onEnd: (error?: u
   // The recorder's own duration resets when the system interrupts it.
   const { durationMillis } = useAudioRecorderState(recorder, 250);
   const [durationMs, setDurationMs] = useState(0);
-  if (durationMillis > durationMs) setDurationMs(durationMillis);
+  if (durationMillis > durationMs) {
+    setDurationMs(durationMillis);
+  }
   useKeepAwake(undefined, { suppressDeactivateWarnings: true });
 
   const stop = async (isKept: boolean) => {
-    if (!isRecording.current) return onEnd();
+    if (!isRecording.current) {
+      return onEnd();
+    }
     isRecording.current = false;
     try {
       // After unmounting, the recorder is released as soon as this function waits.
@@ -37,7 +41,9 @@ export function VoiceRecorder({ chat, onEnd }: { chat: string; onEnd: (error?: u
       await recorder.stop();
       const uri = earlyUri ?? recorder.uri;
       const duration_ms = Math.round(Math.min(durationMs, DURATION_MAX_MS));
-      if (isKept && uri && duration_ms > 0) await attachments.add(chat, uri, { kind: "voice", duration_ms });
+      if (isKept && uri && duration_ms > 0) {
+        await attachments.add(chat, uri, { kind: "voice", duration_ms });
+      }
       onEnd();
     } catch (error) {
       onEnd(error);
@@ -48,8 +54,12 @@ export function VoiceRecorder({ chat, onEnd }: { chat: string; onEnd: (error?: u
   useEffect(() => {
     let isMounted = true;
     const start = async () => {
-      if (!(await requestRecordingPermissionsAsync()).granted) throw new PermissionDenied("microphone");
-      if (!isMounted) return;
+      if (!(await requestRecordingPermissionsAsync()).granted) {
+        throw new PermissionDenied("microphone");
+      }
+      if (!isMounted) {
+        return;
+      }
       await setAudioModeAsync({ allowsRecording: true, playsInSilentMode: true });
       await recorder.prepareToRecordAsync();
       recorder.record();
@@ -65,7 +75,9 @@ export function VoiceRecorder({ chat, onEnd }: { chat: string; onEnd: (error?: u
 
   const mustStop = useAppState() === "background" || durationMs >= DURATION_MAX_MS;
   useEffect(() => {
-    if (mustStop) save();
+    if (mustStop) {
+      save();
+    }
   }, [mustStop]);
 
   return (

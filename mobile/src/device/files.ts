@@ -16,5 +16,7 @@ export const readFile = (file: SavedFile) => locate(file).bytes();
 export const fileUri = (file: SavedFile) => locate(file).uri;
 
 export function deleteFile(file: SavedFile): void {
-  if (locate(file).exists) locate(file).delete();
+  if (locate(file).exists) {
+    locate(file).delete();
+  }
 }

@@ -23,7 +23,9 @@ Notifications.setNotificationHandler({
 
 /** The server uses these IDs. Once a channel exists, only the user can change its sound. */
 async function createChannels(): Promise<void> {
-  if (Platform.OS !== "android") return;
+  if (Platform.OS !== "android") {
+    return;
+  }
   const { AndroidImportance, AndroidAudioUsage, setNotificationChannelAsync: create } = Notifications;
   await create("urgent", {
     name: "Urgent chats",
@@ -41,7 +43,9 @@ async function createChannels(): Promise<void> {
 export async function getPermission(): Promise<"granted" | "askable" | "denied"> {
   await createChannels();
   const { granted, canAskAgain } = await Notifications.getPermissionsAsync();
-  if (granted) return "granted";
+  if (granted) {
+    return "granted";
+  }
   return canAskAgain ? "askable" : "denied";
 }
 
@@ -60,13 +64,17 @@ export function getPushToken(): Promise<string | null> {
 
 /** Null on an iPhone, which doesn't report whether Time Sensitive notifications are allowed. */
 export async function overridesDoNotDisturb(): Promise<boolean | null> {
-  if (Platform.OS !== "android") return null;
+  if (Platform.OS !== "android") {
+    return null;
+  }
   const channel = await Notifications.getNotificationChannelAsync("urgent");
   return !!channel?.bypassDnd && channel.importance > Notifications.AndroidImportance.NONE;
 }
 
 export function openUrgentSettings(): Promise<void> {
-  if (Platform.OS !== "android") return Linking.openSettings();
+  if (Platform.OS !== "android") {
+    return Linking.openSettings();
+  }
   return Linking.sendIntent("android.settings.CHANNEL_NOTIFICATION_SETTINGS", [
     { key: "android.provider.extra.APP_PACKAGE", value: Constants.expoConfig?.android?.package ?? "" },
     { key: "android.provider.extra.CHANNEL_ID", value: "urgent" },
@@ -104,15 +112,19 @@ export function cancelReminder(identifier: string): void {
 export function dismissChatNotifications(chat: string): void {
   inOrder(async () => {
     // One that Android displayed in the background has no data, but its ID includes the tag.
-    for (const shown of await Notifications.getPresentedNotificationsAsync())
-      if (dataOf(shown).chat === chat || shown.request.identifier.includes(`chat-${chat}`))
+    for (const shown of await Notifications.getPresentedNotificationsAsync()) {
+      if (dataOf(shown).chat === chat || shown.request.identifier.includes(`chat-${chat}`)) {
         await Notifications.dismissNotificationAsync(shown.request.identifier);
+      }
+    }
   });
 }
 
 /** On Android, a count of 0 would dismiss every notification. */
 export function setBadge(count: number): void {
-  if (Platform.OS === "ios") inOrder(() => Notifications.setBadgeCountAsync(count));
+  if (Platform.OS === "ios") {
+    inOrder(() => Notifications.setBadgeCountAsync(count));
+  }
 }
 
 export function clearNotifications(): void {
@@ -131,7 +143,9 @@ function isNewTap(notification: Notifications.Notification): boolean {
     dataOf(notification).delivery ?? `${notification.request.identifier} ${notification.date}`,
   );
   const recent = table.get("recent") ?? [];
-  if (recent.includes(id)) return false;
+  if (recent.includes(id)) {
+    return false;
+  }
   table.set("recent", [id, ...recent].slice(0, TAPS_MAX));
   return true;
 }
@@ -145,15 +159,21 @@ export function watchNotifications(
 ): () => void {
   const onTap = ({ notification }: Notifications.NotificationResponse) => {
     Notifications.clearLastNotificationResponse();
-    if (isNewTap(notification)) listener(dataOf(notification), true);
+    if (isNewTap(notification)) {
+      listener(dataOf(notification), true);
+    }
   };
   const launchedBy = Notifications.getLastNotificationResponse();
-  if (launchedBy) onTap(launchedBy);
+  if (launchedBy) {
+    onTap(launchedBy);
+  }
   const subscriptions = [
     Notifications.addNotificationResponseReceivedListener(onTap),
     Notifications.addNotificationReceivedListener((notification) => listener(dataOf(notification), false)),
   ];
   return () => {
-    for (const subscription of subscriptions) subscription.remove();
+    for (const subscription of subscriptions) {
+      subscription.remove();
+    }
   };
 }

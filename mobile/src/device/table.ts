@@ -11,7 +11,9 @@ export class Table<T> {
   constructor(readonly prefix: string) {
     for (const key of Storage.getAllKeysSync()) {
       const json = key.startsWith(prefix) && Storage.getItemSync(key);
-      if (json) this.#rows.set(key.slice(prefix.length), JSON.parse(json));
+      if (json) {
+        this.#rows.set(key.slice(prefix.length), JSON.parse(json));
+      }
     }
   }
 
@@ -28,14 +30,18 @@ export class Table<T> {
   }
 
   remove(key: string): void {
-    if (!this.#rows.has(key)) return;
+    if (!this.#rows.has(key)) {
+      return;
+    }
     this.#rows = new Map(this.#rows);
     this.#rows.delete(key);
     this.#save(() => Storage.removeItemSync(this.prefix + key));
   }
 
   clear(): void {
-    for (const key of this.#rows.keys()) this.remove(key);
+    for (const key of this.#rows.keys()) {
+      this.remove(key);
+    }
   }
 
   /** Returns an unsubscribe function. */
@@ -51,7 +57,9 @@ export class Table<T> {
     } catch {
       this.isUnsaved = true;
     }
-    for (const listener of this.#listeners) listener();
+    for (const listener of this.#listeners) {
+      listener();
+    }
   }
 }
 

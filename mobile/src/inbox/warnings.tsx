@@ -48,7 +48,7 @@ function UnsentWarning({ chat }: { chat: string }) {
   const needsReview = replies.some(({ phase }) => phase === "refused" || phase === "overtaken");
   const hasFailedFile = files.some((file) => file.chat === chat && file.stage === "failed");
   const open = <Button label="Review" onPress={() => router.navigate(`/chat/${chat}`)} />;
-  if (needsReview || hasFailedFile)
+  if (needsReview || hasFailedFile) {
     return (
       <Notice
         tone="error"
@@ -57,7 +57,10 @@ function UnsentWarning({ chat }: { chat: string }) {
         {open}
       </Notice>
     );
-  if (replies.length === 0) return <Notice text="Sending an attachment. Keep the app open." />;
+  }
+  if (replies.length === 0) {
+    return <Notice text="Sending an attachment. Keep the app open." />;
+  }
   return (
     blockedReplies(state, chat).length > 0 && <Notice text={`Your reply to ${to} is waiting to send.`} />
   );
@@ -67,7 +70,9 @@ function UnsentWarning({ chat }: { chat: string }) {
 function ExpiryWarning({ endsAt }: { endsAt: string }) {
   const session = useSession();
   const renew = useMutation({ mutationFn: () => session.logOut(), onSuccess: () => session.end("expired") });
-  if (Date.parse(endsAt) - Date.now() > EXPIRY_NOTICE_MS) return null;
+  if (Date.parse(endsAt) - Date.now() > EXPIRY_NOTICE_MS) {
+    return null;
+  }
   return (
     <>
       <Notice

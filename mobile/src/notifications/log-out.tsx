@@ -20,7 +20,7 @@ export function LogOut() {
     reset();
     setConfirming(false);
   };
-  if (isError)
+  if (isError) {
     return (
       <Notice
         tone="error"
@@ -30,13 +30,15 @@ export function LogOut() {
         <Button label="Cancel" onPress={cancel} />
       </Notice>
     );
-  if (isConfirming)
+  }
+  if (isConfirming) {
     return (
       <Notice tone="warning" text="Logging out deletes your drafts and unsent replies.">
         <Button label="Delete and log out" busy={isPending} onPress={() => mutate()} />
         <Button label="Cancel" onPress={cancel} />
       </Notice>
     );
+  }
   return (
     <Button
       label="Log out"

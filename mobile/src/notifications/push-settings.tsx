@@ -15,7 +15,9 @@ const BACKUP_TEXT_DELAY_S = 60;
 export function PushSettings() {
   const { data: status, error, refetch } = useQuery({ ...pushStatusQuery(useSession()), staleTime: 0 });
   const retry = <Button label="Try again" onPress={() => refetch()} />;
-  if (!status) return error ? <ErrorNotice error={error}>{retry}</ErrorNotice> : <ActivityIndicator />;
+  if (!status) {
+    return error ? <ErrorNotice error={error}>{retry}</ErrorNotice> : <ActivityIndicator />;
+  }
   const turnOn = () => requestPermission().finally(() => refetch());
   return (
     <>

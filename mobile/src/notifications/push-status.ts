@@ -41,7 +41,9 @@ export async function syncPush(
 ): Promise<PushStatus> {
   const settings = await unwrap(api.GET("/api/v1/me/push"));
   const { recipient, native_off_because: offBecause, session_expires_at: sessionEndsAt = null } = settings;
-  if (sessionEndsAt) remindBeforeExpiry(Date.parse(sessionEndsAt));
+  if (sessionEndsAt) {
+    remindBeforeExpiry(Date.parse(sessionEndsAt));
+  }
   const permission = await getPermission();
   const isWanted = permission === "granted" && !offBecause;
   const token = isWanted && (await getPushToken());
@@ -50,12 +52,16 @@ export async function syncPush(
     const platform = Platform.OS === "ios" ? "ios" : "android";
     const body = { token, platform, previews: previews ?? preferences.get("previews") ?? false } as const;
     device = await unwrap(api.PUT("/api/v1/me/push/native-device", { body }));
-    if (previews !== undefined) preferences.set("previews", previews);
+    if (previews !== undefined) {
+      preferences.set("previews", previews);
+    }
   } else if (device && !isWanted) {
     // Otherwise, backup texts would keep waiting for notifications that never appear.
     await api.DELETE("/api/v1/me/push/devices/{id}", { params: { path: { id: device.id } } });
     device = undefined;
-  } else if (previews !== undefined) throw new UserError(NO_TOKEN);
+  } else if (previews !== undefined) {
+    throw new UserError(NO_TOKEN);
+  }
   const problems = [
     offBecause &&
       `This server doesn't send notifications to the app. Tell your server administrator: ${offBecause}`,

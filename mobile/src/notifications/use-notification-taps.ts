@@ -14,12 +14,20 @@ export function useNotificationTaps(): void {
   useEffect(
     () =>
       watchNotifications(({ chat, page, delivery, device }, wasTapped) => {
-        if (isId(delivery) && isId(device))
+        if (isId(delivery) && isId(device)) {
           server.api.POST("/api/v1/me/push/shown", { body: { delivery, device } }).catch(() => undefined);
-        if (!wasTapped) return;
-        if (router.canDismiss()) router.dismissAll();
-        if (isId(chat)) router.push(`/chat/${chat}`);
-        else if (typeof page === "string" && page.startsWith(`${server.origin}/`)) void Linking.openURL(page);
+        }
+        if (!wasTapped) {
+          return;
+        }
+        if (router.canDismiss()) {
+          router.dismissAll();
+        }
+        if (isId(chat)) {
+          router.push(`/chat/${chat}`);
+        } else if (typeof page === "string" && page.startsWith(`${server.origin}/`)) {
+          void Linking.openURL(page);
+        }
       }),
     [server, router],
   );

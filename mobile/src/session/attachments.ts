@@ -58,7 +58,9 @@ export class Attachments {
   advance(files: readonly { id: string }[], from: Stage, to: Stage): void {
     for (const { id } of files) {
       const entry = this.table.get(id);
-      if (entry?.stage === from) this.table.set(id, { ...entry, stage: to });
+      if (entry?.stage === from) {
+        this.table.set(id, { ...entry, stage: to });
+      }
     }
     void this.#uploadNext();
   }
@@ -66,7 +68,9 @@ export class Attachments {
   remove(id: string): void {
     const entry = this.table.get(id);
     this.table.remove(id);
-    if (entry) deleteFile(entry.file);
+    if (entry) {
+      deleteFile(entry.file);
+    }
   }
 
   start(): void {
@@ -87,12 +91,16 @@ export class Attachments {
 
   async #uploadNext(): Promise<void> {
     const [next] = this.#inStage("uploading", "canceled");
-    if (!next || !this.#isRunning || this.#isUploading) return;
+    if (!next || !this.#isRunning || this.#isUploading) {
+      return;
+    }
     clearTimeout(this.#timer);
     this.#isUploading = true;
     const waitMs = await this.#attempt(next);
     this.#isUploading = false;
-    if (this.#isRunning) this.#timer = setTimeout(() => this.#uploadNext(), waitMs);
+    if (this.#isRunning) {
+      this.#timer = setTimeout(() => this.#uploadNext(), waitMs);
+    }
   }
 
   /** Returns how long to wait before the next attempt. */
@@ -103,12 +111,20 @@ export class Attachments {
       this.remove(id);
     } catch (error) {
       const failure = classifyError(error);
-      if (failure === "expired") return RETRY_MS;
-      if (failure.kind === "passing") return Math.max(RETRY_MS, failure.retryAfterMs);
-      if (Problem.is(error, "broken_body")) return RETRY_MS;
-      if (entry.stage === "canceled" || Problem.is(error, "conversation_not_found")) this.remove(id);
-      else if (Problem.is(error) && this.table.get(id))
+      if (failure === "expired") {
+        return RETRY_MS;
+      }
+      if (failure.kind === "passing") {
+        return Math.max(RETRY_MS, failure.retryAfterMs);
+      }
+      if (Problem.is(error, "broken_body")) {
+        return RETRY_MS;
+      }
+      if (entry.stage === "canceled" || Problem.is(error, "conversation_not_found")) {
+        this.remove(id);
+      } else if (Problem.is(error) && this.table.get(id)) {
         this.table.set(id, { ...entry, stage: "failed", error: uploadErrorMessage(error.code) });
+      }
     }
     return 0;
   }
@@ -122,6 +138,8 @@ export class Attachments {
       body: stage === "canceled" ? empty : await readFile(file).catch(() => empty),
       signal: AbortSignal.timeout(UPLOAD_TIMEOUT_MS),
     });
-    if (!response.ok) throw await parseProblem(response);
+    if (!response.ok) {
+      throw await parseProblem(response);
+    }
   }
 }

@@ -43,15 +43,20 @@ export class ChatCache {
     this.#threads = new Table(`${prefix}thread:`);
     prune(this.#responses, RESPONSES_MAX);
     prune(this.#threads, CHATS_MAX);
-    for (const [hash, { data, at }] of this.#responses.all())
+    for (const [hash, { data, at }] of this.#responses.all()) {
       queries.setQueryData(JSON.parse(hash), data, { updatedAt: at });
+    }
     queries.getQueryCache().subscribe((event) => {
-      if (event.type === "updated" && event.action.type === "success") this.#saveResponse(event.query);
+      if (event.type === "updated" && event.action.type === "success") {
+        this.#saveResponse(event.query);
+      }
     });
     const seen = new WeakSet<readonly Message[]>();
     engine.subscribe(() => {
       for (const [chat, thread] of Object.entries(engine.state.threads)) {
-        if (thread.phase !== "ready" || thread.isCached || seen.has(thread.messages)) continue;
+        if (thread.phase !== "ready" || thread.isCached || seen.has(thread.messages)) {
+          continue;
+        }
         seen.add(thread.messages);
         this.#saveThread(chat, visibleMessages(thread));
       }
@@ -65,8 +70,11 @@ export class ChatCache {
   removeChat(chat: string): void {
     this.#deleted.add(chat);
     this.#threads.remove(chat);
-    for (const [hash, { data }] of this.#responses.all())
-      if ((hash + JSON.stringify(data)).includes(chat)) this.#responses.remove(hash);
+    for (const [hash, { data }] of this.#responses.all()) {
+      if ((hash + JSON.stringify(data)).includes(chat)) {
+        this.#responses.remove(hash);
+      }
+    }
   }
 
   /** Deletes everything, and ignores responses that are still on their way. */
@@ -78,29 +86,40 @@ export class ChatCache {
 
   #saveResponse({ queryKey, queryHash, state: { data } }: Query): void {
     const [kind, filter] = queryKey as [string, Filter | undefined];
-    if (this.#isClosed || !SAVED_QUERIES.includes(kind) || filter?.q) return;
-    if (this.#responses.get(queryHash)?.data !== data)
+    if (this.#isClosed || !SAVED_QUERIES.includes(kind) || filter?.q) {
+      return;
+    }
+    if (this.#responses.get(queryHash)?.data !== data) {
       this.#responses.set(queryHash, { data, at: Date.now() });
+    }
     prune(this.#responses, RESPONSES_MAX);
-    if (kind === "conversations" && !filter?.status)
-      for (const chat of flattenPages(data as ConversationPages).slice(0, PREFETCH_MAX))
+    if (kind === "conversations" && !filter?.status) {
+      for (const chat of flattenPages(data as ConversationPages).slice(0, PREFETCH_MAX)) {
         void this.#prefetch(chat);
+      }
+    }
   }
 
   #saveThread(chat: string, messages: readonly Message[]): void {
-    if (this.#isClosed || this.#deleted.has(chat)) return;
+    if (this.#isClosed || this.#deleted.has(chat)) {
+      return;
+    }
     this.#threads.set(chat, { data: messages.slice(-MESSAGES_MAX), at: Date.now() });
     prune(this.#threads, CHATS_MAX);
   }
 
   async #prefetch({ id, last_seq }: Conversation): Promise<void> {
     const savedSeq = () => this.messages(id).at(-1)?.seq ?? 0;
-    if (Math.max(savedSeq(), this.#prefetched.get(id) ?? 0) >= last_seq) return;
+    if (Math.max(savedSeq(), this.#prefetched.get(id) ?? 0) >= last_seq) {
+      return;
+    }
     this.#prefetched.set(id, last_seq);
     try {
       const afterSeq = Math.max(0, last_seq - MESSAGES_MAX);
       const { messages } = await this.engine.ports.fetchMessages(id, afterSeq, MESSAGES_MAX);
-      if (savedSeq() < last_seq) this.#saveThread(id, messages);
+      if (savedSeq() < last_seq) {
+        this.#saveThread(id, messages);
+      }
     } catch {
       this.#prefetched.delete(id);
     }
@@ -109,6 +128,9 @@ export class ChatCache {
 
 function prune<T>(table: Table<Saved<T>>, rowsMax: number): void {
   const newestFirst = [...table.all()].sort(([, a], [, b]) => b.at - a.at);
-  for (const [index, [key, { at }]] of newestFirst.entries())
-    if (index >= rowsMax || Date.now() - at > RETENTION_MS) table.remove(key);
+  for (const [index, [key, { at }]] of newestFirst.entries()) {
+    if (index >= rowsMax || Date.now() - at > RETENTION_MS) {
+      table.remove(key);
+    }
+  }
 }

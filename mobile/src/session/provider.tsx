@@ -52,7 +52,9 @@ export const useAppState = () => useSyncExternalStore(watchAppState, () => AppSt
 
 export function useSession(): Session {
   const session = use(Context);
-  if (!session) throw new Error("useSession must be used within SessionProvider");
+  if (!session) {
+    throw new Error("useSession must be used within SessionProvider");
+  }
   return session;
 }
 

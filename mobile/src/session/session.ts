@@ -77,7 +77,9 @@ export class Session {
   sendDraft(chat: Conversation): void {
     const body = this.drafts.get(chat.id)?.trim() ?? "";
     const files = this.attachments.inDraft(chat.id);
-    if (!body && files.length === 0) return;
+    if (!body && files.length === 0) {
+      return;
+    }
     this.engine.queueReply({
       conversationId: chat.id,
       body,
@@ -105,7 +107,9 @@ export class Session {
   }
 
   discardReply({ clientId, files = [] }: PendingReply): void {
-    for (const { id } of files) this.attachments.remove(id);
+    for (const { id } of files) {
+      this.attachments.remove(id);
+    }
     this.engine.dispatch({ type: "discarded", clientId });
   }
 
@@ -114,7 +118,9 @@ export class Session {
     this.cache.removeChat(chat);
     this.drafts.remove(chat);
     this.calls.remove(chat);
-    for (const { id } of this.attachments.inDraft(chat)) this.attachments.remove(id);
+    for (const { id } of this.attachments.inDraft(chat)) {
+      this.attachments.remove(id);
+    }
   }
 
   get hasUnsent(): boolean {
@@ -128,7 +134,9 @@ export class Session {
     try {
       await this.server.api.DELETE("/api/v1/session");
     } catch (error) {
-      if (!Problem.is(error, "unauthorized")) throw error;
+      if (!Problem.is(error, "unauthorized")) {
+        throw error;
+      }
     } finally {
       this.#isLoggingOut = false;
     }
@@ -136,7 +144,9 @@ export class Session {
 
   /** Keeps drafts and unsent replies for this account's next login. */
   end(status: "expired" | "ended"): void {
-    if (this.#hasEnded || this.#isLoggingOut) return;
+    if (this.#hasEnded || this.#isLoggingOut) {
+      return;
+    }
     this.#hasEnded = true;
     this.engine.stop();
     this.cache.close();
@@ -146,17 +156,24 @@ export class Session {
   /** Ends the session and deletes everything that it saved on the phone. */
   erase(): void {
     this.end("ended");
-    for (const reply of [...this.engine.state.outbox].reverse()) this.discardReply(reply);
-    for (const id of this.attachments.table.all().keys()) this.attachments.remove(id);
-    for (const table of [this.drafts, this.calls, this.preferences]) table.clear();
+    for (const reply of [...this.engine.state.outbox].reverse()) {
+      this.discardReply(reply);
+    }
+    for (const id of this.attachments.table.all().keys()) {
+      this.attachments.remove(id);
+    }
+    for (const table of [this.drafts, this.calls, this.preferences]) {
+      table.clear();
+    }
     clearNotifications();
   }
 
   #apply(update: LiveUpdate): void {
     switch (update.type) {
       case "reread":
-        for (const key of ["conversations", "counts", "conversation", "timeline"])
+        for (const key of ["conversations", "counts", "conversation", "timeline"]) {
           invalidate(this.queries, [key]);
+        }
         break;
       case "changed":
         cacheConversation(this.queries, update.conversation, this.account.userId);
@@ -164,7 +181,9 @@ export class Session {
         invalidate(this.queries, ["timeline", update.conversation.id]);
         break;
       case "delivered":
-        if (update.conversationId) invalidate(this.queries, ["conversation", update.conversationId]);
+        if (update.conversationId) {
+          invalidate(this.queries, ["conversation", update.conversationId]);
+        }
         break;
       case "noted":
         invalidate(this.queries, ["timeline", update.conversationId]);

@@ -23,18 +23,26 @@ export function remindAboutUnsent({ engine, attachments }: Session): () => void 
   let reminded = new Set<string>();
   const update = () => {
     const unsent = unsentChats(engine.state.outbox, attachments.table.all());
-    for (const chat of reminded) if (!unsent.has(chat)) cancelReminder(`unsent-${chat}`);
-    for (const chat of unsent)
-      if (!reminded.has(chat))
+    for (const chat of reminded) {
+      if (!unsent.has(chat)) {
+        cancelReminder(`unsent-${chat}`);
+      }
+    }
+    for (const chat of unsent) {
+      if (!reminded.has(chat)) {
         scheduleReminder(`unsent-${chat}`, Date.now() + REMINDER_DELAY_MS, {
           title: "Reply not sent",
           body: "Open Deskbell while you're online to send it.",
           data: { chat },
         });
+      }
+    }
     reminded = unsent;
   };
   const unsubscribes = [engine.subscribe(update), attachments.table.watch(update)];
   return () => {
-    for (const unsubscribe of unsubscribes) unsubscribe();
+    for (const unsubscribe of unsubscribes) {
+      unsubscribe();
+    }
   };
 }

@@ -15,7 +15,9 @@ interface Props {
 export function Notice({ text, tone = "plain", children }: Props) {
   useEffect(() => {
     // iOS has no live regions.
-    if (tone === "error" && Platform.OS === "ios") AccessibilityInfo.announceForAccessibility(text);
+    if (tone === "error" && Platform.OS === "ios") {
+      AccessibilityInfo.announceForAccessibility(text);
+    }
   }, [text, tone]);
   return (
     <View
@@ -36,7 +38,9 @@ export function Notice({ text, tone = "plain", children }: Props) {
 
 /** Renders nothing without an error. */
 export function ErrorNotice({ error, children }: { error: unknown; children?: ReactNode }) {
-  if (!error) return null;
+  if (!error) {
+    return null;
+  }
   return (
     <Notice tone="error" text={errorText(error)}>
       {error instanceof PermissionDenied && (

@@ -24,7 +24,9 @@ export const notificationCenter = {
       notification: { request: { identifier: "tapped", content }, date: Math.random() },
     };
     lastTap = response;
-    for (const listener of tapListeners) listener(response);
+    for (const listener of tapListeners) {
+      listener(response);
+    }
   },
 };
 Object.assign(globalThis, { notificationCenter });
@@ -43,7 +45,9 @@ export const requestPermissionsAsync = async () =>
   notificationCenter.setPermission(notificationCenter.willAllow ? "granted" : "denied");
 
 export async function getExpoPushTokenAsync() {
-  if (!notificationCenter.token) throw new Error("no push credentials");
+  if (!notificationCenter.token) {
+    throw new Error("no push credentials");
+  }
   return { data: notificationCenter.token };
 }
 export async function unregisterForNotificationsAsync() {

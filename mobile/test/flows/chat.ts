@@ -120,7 +120,9 @@ describe("chat", () => {
     const scrollToIndex = jest.spyOn(FlatList.prototype, "scrollToIndex").mockImplementation(() => {});
     await chatWith("Ada");
     const gus = await deskbell.startChat("Gus", "The gate code is 4471");
-    for (const body of ["Hello?", "Are you there?"]) await gus.write(body);
+    for (const body of ["Hello?", "Are you there?"]) {
+      await gus.write(body);
+    }
     await press("Back to inbox");
 
     await press("Search");

@@ -42,17 +42,21 @@ describe("login", () => {
       "desk.example.com",
       " Desk.Example.com/ \n",
       "HTTPS://desk.example.com:443/phone?a#b",
-    ])
+    ]) {
       expect(parseAddress(text)).toBe("https://desk.example.com");
-    for (const text of ["", "desk example", "sam@example.com", "ftp://example.com", "https://"])
+    }
+    for (const text of ["", "desk example", "sam@example.com", "ftp://example.com", "https://"]) {
       expect(() => parseAddress(text)).toThrow("such as desk.example.com");
+    }
     expect(() => parseAddress("http://desk.example.com")).toThrow("must start with https://");
   });
 
   test("explains a wrong address or password, and sends the password only to an admin panel", async () => {
     const posted: string[] = [];
     network.intercept = (request, response) => {
-      if (request.method === "POST") posted.push(request.url);
+      if (request.method === "POST") {
+        posted.push(request.url);
+      }
       return response;
     };
     await launch();

@@ -38,8 +38,9 @@ describe("notifications", () => {
     const urgency = Platform.OS === "ios" ? { interruptionLevel: "time-sensitive" } : { channelId: "urgent" };
     await eventually(pushes, [{ title: "URGENT chat", body: "Tap for details.", ...urgency }]);
     const [push = { data: {} }] = await pushes();
-    if (Platform.OS === "android")
+    if (Platform.OS === "android") {
       expect(notificationCenter.channels.get("urgent")).toMatchObject({ sound: "urgent.wav" });
+    }
 
     notificationCenter.shown.set("earlier", push);
     notificationCenter.shown.set(`foreign_notifications?tag=chat-${id}`, {});
@@ -129,8 +130,9 @@ describe("notifications", () => {
   test("a notification can open only its own server's pages", async () => {
     await logIn();
     const own = `${deskbell.admin}/notifications#limits`;
-    for (const page of ["https://other.example/", `${deskbell.admin}.example/`, own])
+    for (const page of ["https://other.example/", `${deskbell.admin}.example/`, own]) {
       await act(() => notificationCenter.tap({ data: { page, chat: "../notifications" } }));
+    }
     expect(openedUrls).toEqual([own]);
     await see("Inbox");
   });

@@ -22,14 +22,18 @@ describe("offline", () => {
     const customer = await chatWith("Olga");
     const reminder = () => notificationCenter.scheduled.get(`unsent-${customer.id}`)?.content.title;
     await setOnline(false);
-    for (const text of ["One", "Two", "Three"]) await reply(text);
+    for (const text of ["One", "Two", "Three"]) {
+      await reply(text);
+    }
     await eventually(reminder, "Reply not sent");
     await restart();
     await see("Not connected. Chats may be out of date.");
     await see("Your reply to Olga is waiting to send.");
 
     network.intercept = (request, response) => {
-      if (request.method !== "POST") return response;
+      if (request.method !== "POST") {
+        return response;
+      }
       network.intercept = null;
       throw new TypeError("The server stored the reply, but the response was lost");
     };

@@ -7,7 +7,9 @@ const dist = new URL("../dist/", import.meta.url);
 const quality = { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } };
 
 for (const name of await readdir(dist, { recursive: true })) {
-  if (!/\.(html|js|css|svg|json|webmanifest)$/.test(name)) continue;
+  if (!/\.(html|js|css|svg|json|webmanifest)$/.test(name)) {
+    continue;
+  }
   const file = new URL(name, dist);
   const contents = await readFile(file);
   await writeFile(new URL(`${name}.gz`, dist), await promisify(gzip)(contents, { level: 9 }));

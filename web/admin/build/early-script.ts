@@ -19,7 +19,9 @@ export function earlyScript(): Plugin {
         minify: true,
       });
       const source = built.outputFiles[0]?.text;
-      if (!source) throw new Error("esbuild produced no output");
+      if (!source) {
+        throw new Error("esbuild produced no output");
+      }
       fileName = this.getFileName(this.emitFile({ type: "asset", name: "early.js", source }));
     },
     transformIndexHtml: () => [{ tag: "script", attrs: { src: `/${fileName}` }, injectTo: "head-prepend" }],

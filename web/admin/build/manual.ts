@@ -9,7 +9,9 @@ const STYLES = ["../../tokens/tokens.css", "manual.css"].map((path) => new URL(p
 
 const markdown = new Marked(gfmHeadingId(), {
   walkTokens(token) {
-    if (token.type === "link") token.href = token.href.replace(/^([\w-]+)\.md/, "$1.html");
+    if (token.type === "link") {
+      token.href = token.href.replace(/^([\w-]+)\.md/, "$1.html");
+    }
   },
   renderer: {
     // The rest of the repository isn't served. `false` selects the default rendering.
@@ -42,12 +44,18 @@ export function manual(): Plugin {
         this.emitFile({ type: "asset", fileName: `manual/${name}`, source });
       const images = new Set<string>();
       for (const name of await readdir(DOCS)) {
-        if (!name.endsWith(".md")) continue;
+        if (!name.endsWith(".md")) {
+          continue;
+        }
         const page = renderGuide(await readFile(new URL(name, DOCS), "utf8"));
         emit(name.replace(/md$/, "html"), page);
-        for (const [path] of page.matchAll(/(?<=src=")images\/[^"]+/g)) images.add(path);
+        for (const [path] of page.matchAll(/(?<=src=")images\/[^"]+/g)) {
+          images.add(path);
+        }
       }
-      for (const path of images) emit(path, await readFile(new URL(path, DOCS)));
+      for (const path of images) {
+        emit(path, await readFile(new URL(path, DOCS)));
+      }
       emit("manual.css", Buffer.concat(await Promise.all(STYLES.map((file) => readFile(file)))));
     },
   };

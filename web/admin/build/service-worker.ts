@@ -18,7 +18,9 @@ export function serviceWorker(): Plugin {
     enforce: "post",
     async generateBundle(_, bundle) {
       const page = bundle[PAGE];
-      if (page?.type !== "asset") throw new Error("index.html is missing from the bundle");
+      if (page?.type !== "asset") {
+        throw new Error("index.html is missing from the bundle");
+      }
       const names = [...Object.keys(bundle), ...(await readdir(PUBLIC))].filter(
         (name) => !PRECACHE_EXCLUDE.test(name),
       );
@@ -36,7 +38,9 @@ export function serviceWorker(): Plugin {
         },
       });
       const source = built.outputFiles[0]?.text;
-      if (!source) throw new Error("esbuild produced no output");
+      if (!source) {
+        throw new Error("esbuild produced no output");
+      }
       this.emitFile({ type: "asset", fileName: "sw.js", source });
     },
   };

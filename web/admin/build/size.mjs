@@ -8,11 +8,19 @@ const chunks = JSON.parse(await readFile(new URL("assets/manifest.json", dist), 
 const files = new Set(["index.html"]);
 function visit(key) {
   const chunk = chunks[key];
-  if (!chunk) throw new Error(`${key} is not in the manifest`);
-  if (files.has(chunk.file)) return;
+  if (!chunk) {
+    throw new Error(`${key} is not in the manifest`);
+  }
+  if (files.has(chunk.file)) {
+    return;
+  }
   files.add(chunk.file);
-  for (const css of chunk.css ?? []) files.add(css);
-  for (const next of chunk.imports ?? []) visit(next);
+  for (const css of chunk.css ?? []) {
+    files.add(css);
+  }
+  for (const next of chunk.imports ?? []) {
+    visit(next);
+  }
 }
 visit("index.html");
 

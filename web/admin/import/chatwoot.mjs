@@ -67,12 +67,16 @@ async function get(path) {
       redirect: "manual",
       signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
     }).catch(() => fail(`Couldn't connect to ${base}. Check the URL and its certificate.`));
-    if (response.ok)
+    if (response.ok) {
       return response.json().catch(() => fail(`${path} returned invalid JSON. Check the URL.`));
+    }
     await response.body?.cancel();
-    if (response.status !== 429)
+    if (response.status !== 429) {
       fail(`Chatwoot returned ${response.status} for ${path}. ${suggestFix(response)}`);
-    if (retries === MAX_RETRIES) break;
+    }
+    if (retries === MAX_RETRIES) {
+      break;
+    }
     const retryAfter = Number.parseInt(response.headers.get("retry-after") ?? "", 10);
     const seconds = retryAfter >= 0 ? Math.min(retryAfter, MAX_RETRY_DELAY_S) : MAX_RETRY_DELAY_S;
     console.error(`Rate limited by Chatwoot. Retrying in ${seconds}s.`);
@@ -83,8 +87,12 @@ async function get(path) {
 
 /** @param {Response} response */
 function suggestFix({ status, headers }) {
-  if (status < 400) return `Use the URL it redirects to: ${headers.get("location")}`;
-  if (status === 401 || status === 403) return TOKEN_ADVICE;
+  if (status < 400) {
+    return `Use the URL it redirects to: ${headers.get("location")}`;
+  }
+  if (status === 401 || status === 403) {
+    return TOKEN_ADVICE;
+  }
   return status === 404
     ? "Check the URL. Leave off /app and anything after it."
     : "Check the Chatwoot logs for details.";
@@ -104,13 +112,18 @@ async function* fetchConversations() {
     /** @type {{ data: { meta: { all_count: number }, payload: Conversation[] } }} */
     const { data } = await get(`accounts/${account}/conversations?${query}`);
     const fresh = data.payload.filter(({ id }) => !seen.has(id));
-    if (fresh.length === 0) break;
+    if (fresh.length === 0) {
+      break;
+    }
     total = Math.max(total, data.meta.all_count);
-    for (const { id } of fresh) seen.add(id);
+    for (const { id } of fresh) {
+      seen.add(id);
+    }
     yield* fresh;
   }
-  if (seen.size < total)
+  if (seen.size < total) {
     fail(`Received only ${seen.size} of ${total} conversations. Don't delete any during the export.`);
+  }
 }
 
 /** Passing both bounds raises the page size from 20 to 1,000 and makes `after` inclusive. @param {number} id */
@@ -121,10 +134,13 @@ async function fetchMessages(id) {
     const query = `after=${after}&before=${MESSAGE_ID_MAX}`;
     /** @type {{ payload: Message[] }} */
     const { payload } = await get(`accounts/${account}/conversations/${id}/messages?${query}`);
-    if (payload.length === 0) return all.sort((a, b) => a.created_at - b.created_at || a.id - b.id);
+    if (payload.length === 0) {
+      return all.sort((a, b) => a.created_at - b.created_at || a.id - b.id);
+    }
     const ids = payload.map((message) => message.id);
-    if (Math.min(...ids) < after)
+    if (Math.min(...ids) < after) {
       fail("This version of Chatwoot is too old to export all messages. Upgrade it first.");
+    }
     all.push(...payload);
     after = Math.max(...ids) + 1;
   }
@@ -158,7 +174,9 @@ const sendingUser = ({ sender }) => (sender?.type === "user" ? sender : undefine
 
 /** @param {Attachment} file */
 function describeAttachment({ file_type, coordinates_lat, coordinates_long }) {
-  if (file_type === "location") return `(location ${coordinates_lat}, ${coordinates_long})`;
+  if (file_type === "location") {
+    return `(location ${coordinates_lat}, ${coordinates_long})`;
+  }
   return `(${ATTACHMENT_LABELS[file_type] ?? file_type})`;
 }
 
@@ -169,13 +187,17 @@ function messageText({ content, attachments = [] }) {
 
 /** @param {Message} message */
 function shouldExport(message) {
-  if (message.message_type === ACTIVITY || message.content_type === "input_csat") return false;
+  if (message.message_type === ACTIVITY || message.content_type === "input_csat") {
+    return false;
+  }
   return !message.content_attributes?.deleted && messageText(message) !== "";
 }
 
 /** @param {Message} message */
 function authorFields(message) {
-  if (message.message_type === INCOMING) return { author: "visitor" };
+  if (message.message_type === INCOMING) {
+    return { author: "visitor" };
+  }
   const person = sendingUser(message);
   const attributes = message.content_attributes;
   // An echo was sent from another app, such as WhatsApp, so it has no sender.
@@ -207,7 +229,9 @@ async function exportChat(conversation) {
   const kept = all.filter(shouldExport);
   const publicMessages = kept.filter((message) => !message.private);
   const privateNotes = kept.filter((message) => message.private);
-  if (publicMessages.length === 0) return undefined;
+  if (publicMessages.length === 0) {
+    return undefined;
+  }
   const assignee = (meta.assignee_type ?? "User") === "User" ? meta.assignee : undefined;
   const isClosed = conversation.status === "resolved";
   const line = {
@@ -247,15 +271,20 @@ async function exportChat(conversation) {
 }
 
 async function* exportRecords() {
-  if (!/^https?:\/\//.test(base) || !/^\d+$/.test(account) || !token) fail(USAGE);
+  if (!/^https?:\/\//.test(base) || !/^\d+$/.test(account) || !token) {
+    fail(USAGE);
+  }
   /** @type {{ accounts: { id: number, role: string }[] }} */
   const { accounts } = await get("profile");
   const role = accounts.find(({ id }) => id === Number(account))?.role;
-  if (!role)
+  if (!role) {
     fail(
       `This token can't access account ${account}. Use the number after /app/accounts/ in your Chatwoot URL.`,
     );
-  if (role !== "administrator") fail(`An agent's token can't access every inbox. ${TOKEN_ADVICE}`);
+  }
+  if (role !== "administrator") {
+    fail(`An agent's token can't access every inbox. ${TOKEN_ADVICE}`);
+  }
   /** @type {Person[]} */
   const agents = await get(`accounts/${account}/agents`);
   const known = new Set(agents.map(({ id }) => id));
@@ -270,7 +299,9 @@ async function* exportRecords() {
       continue;
     }
     for (const person of found.people) {
-      if (!person || known.has(person.id)) continue;
+      if (!person || known.has(person.id)) {
+        continue;
+      }
       known.add(person.id);
       yield toUserRecord(person);
     }

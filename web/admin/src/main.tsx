@@ -27,14 +27,20 @@ watchTheme();
 captureInstallPrompt();
 watchNetwork();
 watchSessionExpiry(router, queryClient);
-if (import.meta.env.PROD) watchForUpdates();
+if (import.meta.env.PROD) {
+  watchForUpdates();
+}
 
 const root = document.getElementById("root");
-if (!root) throw new Error("index.html is missing the #root element");
+if (!root) {
+  throw new Error("index.html is missing the #root element");
+}
 
 /** API and chunk load errors are shown on the page and aren't bugs, so don't log them. */
 const onCaughtError = (error: unknown) => {
-  if (!Problem.is(error) && !(error instanceof ChunkLoadError)) console.error(error);
+  if (!Problem.is(error) && !(error instanceof ChunkLoadError)) {
+    console.error(error);
+  }
 };
 
 createRoot(root, { onCaughtError }).render(

@@ -53,11 +53,19 @@ async function convert({ token = "right", role = "administrator", status = 200, 
   const server = createServer((request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? "", "http://127.0.0.1");
     const send = (body: unknown) => response.end(JSON.stringify(body));
-    if (request.headers["api-access-token"] !== "right") return response.writeHead(401).end();
-    if (pathname === "/api/v1/profile") return send({ accounts: [{ id: 7, role }] });
+    if (request.headers["api-access-token"] !== "right") {
+      return response.writeHead(401).end();
+    }
+    if (pathname === "/api/v1/profile") {
+      return send({ accounts: [{ id: 7, role }] });
+    }
     const [, resource, id] = /^\/api\/v1\/accounts\/7\/(\w+)(?:\/(\d+)\/messages)?$/.exec(pathname) ?? [];
-    if (resource === "agents") return send([{ ...SAM, email: "sam@example.com", role: "administrator" }]);
-    if (id === "3" && times-- > 0) return response.writeHead(status, { "retry-after": "0" }).end();
+    if (resource === "agents") {
+      return send([{ ...SAM, email: "sam@example.com", role: "administrator" }]);
+    }
+    if (id === "3" && times-- > 0) {
+      return response.writeHead(status, { "retry-after": "0" }).end();
+    }
     if (id) {
       const messages = CONVERSATIONS[Number(id) - 1]?.messages ?? [];
       const later = messages.filter((item) => item.id >= Number(searchParams.get("after")));

@@ -12,8 +12,9 @@ test("proxy error log redacts chat link tokens and form keys", async () => {
     "/api/v1/links/Zm9v",
     "/r/Zm9vYmFy-_1/messages",
     "/r/Zm9vYmFy-_1?from=sms",
-  ])
+  ]) {
     expect(redact(path)).not.toContain("Zm9v");
+  }
   expect(redact("/api/v1/widget")).toBe("/api/v1/widget");
   expect(caddyfile, "a page's address stands in Referer, too").toContain("request>headers delete");
 });

@@ -39,8 +39,12 @@ describe("dragged row", () => {
           const to = dropIndex(from, deltaY, rows(heights));
           expect(to).toBeGreaterThanOrEqual(0);
           expect(to).toBeLessThan(heights.length);
-          if (deltaY >= 0) expect(to).toBeGreaterThanOrEqual(from);
-          if (deltaY <= 0) expect(to).toBeLessThanOrEqual(from);
+          if (deltaY >= 0) {
+            expect(to).toBeGreaterThanOrEqual(from);
+          }
+          if (deltaY <= 0) {
+            expect(to).toBeLessThanOrEqual(from);
+          }
         },
       ),
     );

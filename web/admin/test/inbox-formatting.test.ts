@@ -21,8 +21,9 @@ test("only HTTP and HTTPS URLs become links", () => {
     "/relative",
     "",
     null,
-  ])
+  ]) {
     expect(safeHttpUrl(bad)).toBeNull();
+  }
   fc.assert(
     fc.property(fc.string(), (text) => {
       const href = safeHttpUrl(text);
@@ -93,8 +94,9 @@ test("malformed frames are dropped", () => {
     '{"type":"toString"}',
     '{"type":"message","conversation_id":"c"}',
     5,
-  ])
+  ]) {
     expect(parseFrame(bad)).toBeNull();
+  }
   fc.assert(fc.property(fc.json(), (text) => void parseFrame(text)));
   expect(parseFrame('{"type":"note","conversation_id":"c"}')).toEqual({ type: "note", conversation_id: "c" });
 });
@@ -103,6 +105,8 @@ test("away end time is described by calendar day, not hours remaining", () => {
   const at = (day: number, hour: number) => new Date(2026, 2, day, hour);
   const ends = (end: Date, now: Date) => formatUpcoming(end.toISOString(), now.getTime());
   expect(ends(at(5, 8), at(5, 7))).toBe(`at ${formatTime(at(5, 8).toISOString())}`);
-  for (const hour of [0, 7, 23]) expect(ends(at(5, 8), at(4, hour))).toBe("tomorrow");
+  for (const hour of [0, 7, 23]) {
+    expect(ends(at(5, 8), at(4, hour))).toBe("tomorrow");
+  }
   expect(ends(at(6, 8), at(4, 23))).toBe("on Friday");
 });

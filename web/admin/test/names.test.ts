@@ -9,8 +9,9 @@ afterEach(() => vi.unstubAllGlobals());
 
 test("quick replies insert a plain first name or omit it", () => {
   expect(interpolateName("Hello {name}, I come.", " Zoë-Ann O'Neil")).toBe("Hello Zoë-Ann, I come.");
-  for (const name of [null, "", "Mrs Jones", "Dr. Li", "evil.example", "07700 900121", "$&"])
+  for (const name of [null, "", "Mrs Jones", "Dr. Li", "evil.example", "07700 900121", "$&"]) {
     expect(interpolateName("Hello {name}, I come.", name)).toBe("Hello, I come.");
+  }
   expect(["ADA", "mary-jane", "McKay"].map((name) => interpolateName("{name}", name))).toEqual([
     "Ada",
     "Mary-Jane",

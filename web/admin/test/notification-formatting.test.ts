@@ -45,8 +45,9 @@ it("groups phone number digits without dropping any", () => {
 });
 
 it("omits the country code for domestic numbers only", () => {
-  for (const typed of ["4155552671", "1-415-555-2671", "+1 415 555 2671", "415.555.2671"])
+  for (const typed of ["4155552671", "1-415-555-2671", "+1 415 555 2671", "415.555.2671"]) {
     expect(formatPhone(typed, "US")).toBe("(415) 555-2671");
+  }
   expect(formatPhone("415-555-2671 x12", "US")).toBe("415-555-2671 x12");
   expect(formatPhone("+447700900133", "GB")).toBe("07700 900133");
   expect(formatPhone("+14155552671", "GB")).toBe("+1 415 555 2671");

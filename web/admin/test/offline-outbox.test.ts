@@ -31,10 +31,15 @@ function applyEvents(...events: LiveEvent[]) {
     const next = reduce(state, event, { now: NOW, random: () => 0.5 });
     state = next.state;
     for (const effect of next.effects) {
-      if (effect.type === "post") posts.push(effect.pending);
-      if (effect.type === "keep" || effect.type === "keep_again")
+      if (effect.type === "post") {
+        posts.push(effect.pending);
+      }
+      if (effect.type === "keep" || effect.type === "keep_again") {
         storage.set(effect.reply.clientId, JSON.parse(JSON.stringify(effect.reply)));
-      if (effect.type === "drop") storage.delete(effect.clientId);
+      }
+      if (effect.type === "drop") {
+        storage.delete(effect.clientId);
+      }
     }
   }
   return { state, posts, bodies: posts.map(({ body }) => body), kept: [...storage.values()] };

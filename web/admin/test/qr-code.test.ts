@@ -5,9 +5,11 @@ import { toSvgPath } from "../src/features/profile/qr-path.ts";
 /** Converts an SVG path back into a grid of QR modules. */
 function rasterize(path: string, size: number): boolean[][] {
   const rows = Array.from({ length: size }, () => Array.from({ length: size }, () => false));
-  for (const [, x, y, width] of path.matchAll(/M(\d+) (\d+)h(\d+)v1H\d+z/g))
-    for (let column = Number(x); column < Number(x) + Number(width); column += 1)
+  for (const [, x, y, width] of path.matchAll(/M(\d+) (\d+)h(\d+)v1H\d+z/g)) {
+    for (let column = Number(x); column < Number(x) + Number(width); column += 1) {
       (rows[Number(y)] as boolean[])[column] = true;
+    }
+  }
   return rows;
 }
 

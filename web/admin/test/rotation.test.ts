@@ -15,7 +15,9 @@ const group: Group = { ...newGroup("Plumbers", ["sam", "ana", "ben"]), turns };
 const SATURDAY = parseWallClock("2026-12-26", "12:00");
 
 function describeShift({ turns, members }: Group, now = SATURDAY) {
-  if (!turns) return null;
+  if (!turns) {
+    return null;
+  }
   const { index, until } = shiftAt(turns, members.length, now);
   return `${members[index]} until ${new Date(until).toISOString().slice(0, 16)}`;
 }

@@ -14,8 +14,12 @@ const NATIONAL_FORMATS: Record<string, readonly [RegExp, string]> = {
 export function formatPhone(text: string, country: string | null | undefined = businessCountry()): string {
   const national = NATIONAL_FORMATS[country ?? ""];
   let number = text.replace(/[\s().-]/g, "");
-  if (national === NORTH_AMERICAN) number = number.replace(/^1?([2-9]\d{9})$/, "+1$1");
-  if (national?.[0].test(number)) return number.replace(...national);
+  if (national === NORTH_AMERICAN) {
+    number = number.replace(/^1?([2-9]\d{9})$/, "+1$1");
+  }
+  if (national?.[0].test(number)) {
+    return number.replace(...national);
+  }
   const [northAmerican] = NORTH_AMERICAN;
   return northAmerican.test(number) ? number.replace(northAmerican, "+1 $1 $2 $3") : text;
 }

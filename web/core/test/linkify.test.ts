@@ -64,6 +64,7 @@ test("doesn't link dates, times, prices, or distances", () => {
     "1/2/27-1/15/27",
     "9 m from the road",
     "javascript:alert(1)",
-  ])
+  ]) {
     expect(linked(text), text).toEqual([]);
+  }
 });

@@ -118,9 +118,13 @@ describe("messages", () => {
     fc.assert(
       fc.property(seqs, (order) => {
         const harness = connectedHarness();
-        for (const seq of order) harness.dispatch(frame(message(seq)));
+        for (const seq of order) {
+          harness.dispatch(frame(message(seq)));
+        }
         let upTo = 0;
-        while (order.includes(upTo + 1)) upTo += 1;
+        while (order.includes(upTo + 1)) {
+          upTo += 1;
+        }
         expect(harness.bodies).toEqual(Array.from({ length: upTo }, (_, index) => String(index + 1)));
       }),
     );
@@ -150,8 +154,9 @@ describe("messages", () => {
 
   test("are followed in a bounded number of chats", () => {
     const harness = connectedHarness();
-    for (let i = 0; i < 30; i += 1)
+    for (let i = 0; i < 30; i += 1) {
       harness.dispatch({ type: "opened", conversation: { ...conversation(0), id: `chat${i}` } });
+    }
     expect(Object.keys(harness.state.threads)).toHaveLength(12);
   });
 });
@@ -186,8 +191,9 @@ describe("replies", () => {
       clientId: "a",
       failure: { kind: "passing", retryAfterMs: 0 },
     };
-    for (let i = 0; i < 4; i += 1)
+    for (let i = 0; i < 4; i += 1) {
       harness.dispatch(fail, ...(i < 3 ? [{ type: "timer", name: "resend" } as const] : []));
+    }
     expect(harness.state.outbox[0]?.phase).toBe("unsent");
     harness.dispatch({ type: "timer", name: "resend" });
     expect(harness.posts()).toHaveLength(5);
@@ -227,15 +233,20 @@ describe("replies", () => {
         harness.dispatch(...texts.map(written));
         const respond = (outcome: string) => {
           const pending = harness.state.outbox.find(({ phase }) => phase === "sending");
-          if (!pending) return harness.dispatch({ type: "timer", name: "resend" });
+          if (!pending) {
+            return harness.dispatch({ type: "timer", name: "resend" });
+          }
           const { clientId } = pending;
-          if (outcome !== "passing" && !stored.includes(clientId)) stored.push(clientId);
-          if (outcome !== "stored")
+          if (outcome !== "passing" && !stored.includes(clientId)) {
+            stored.push(clientId);
+          }
+          if (outcome !== "stored") {
             return harness.dispatch({
               type: "not_stored",
               clientId,
               failure: { kind: "passing", retryAfterMs: 0 },
             });
+          }
           const seq = stored.indexOf(clientId) + 1;
           return harness.dispatch({
             type: "stored",
@@ -243,8 +254,12 @@ describe("replies", () => {
             message: message(seq, { client_message_id: clientId }),
           });
         };
-        for (const outcome of sequence) respond(outcome);
-        for (let i = 0; i < 20; i += 1) respond("stored");
+        for (const outcome of sequence) {
+          respond(outcome);
+        }
+        for (let i = 0; i < 20; i += 1) {
+          respond("stored");
+        }
         expect(stored).toEqual(texts);
         expect(harness.state.outbox).toEqual([]);
       }),

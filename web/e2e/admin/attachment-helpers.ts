@@ -47,7 +47,9 @@ export function makeSilentWav(seconds: number): Buffer {
     32: 0x80001,
     40: wav.length - 44,
   };
-  for (const [offset, value] of Object.entries(headerFields)) wav.writeUInt32LE(value, Number(offset));
+  for (const [offset, value] of Object.entries(headerFields)) {
+    wav.writeUInt32LE(value, Number(offset));
+  }
   return wav;
 }
 

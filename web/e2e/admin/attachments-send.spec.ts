@@ -17,8 +17,8 @@ import { noteButton, replyBox } from "./live-chat-helpers.ts";
 const countStoredFiles = (page: Page) =>
   page.evaluate(async () => {
     let count = 0;
-    for (const { name = "" } of await indexedDB.databases())
-      if (name.startsWith("deskbell:files:"))
+    for (const { name = "" } of await indexedDB.databases()) {
+      if (name.startsWith("deskbell:files:")) {
         count += await new Promise<number>((resolve) => {
           const openRequest = indexedDB.open(name);
           // The database was deleted after it was listed.
@@ -33,6 +33,8 @@ const countStoredFiles = (page: Page) =>
             openRequest.result.close();
           };
         });
+      }
+    }
     return count;
   });
 

@@ -10,8 +10,9 @@ test("audit log shows the actor and changed values, with filters and pagination"
 }) => {
   const org = orgOf(db);
   org.addAuditEntry("settings.update", { daily_cap_segments: { from: 100, to: 200 } }, { minutesAgo: 1 });
-  for (let index = 0; index < 130; index += 1)
+  for (let index = 0; index < 130; index += 1) {
     org.addAuditEntry("conversation.claim", {}, { minutesAgo: 10 + index, actor: "luis@harbor.example" });
+  }
   org.addAuditEntry(
     "user.create",
     { name: "Luis Ortega", role: "agent" },

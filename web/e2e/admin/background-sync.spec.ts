@@ -43,7 +43,9 @@ async function queueRepliesAndClose(page: Page, server: FakeAdmin) {
   server.down = false;
   server.requests.length = 0;
   const [worker] = page.context().serviceWorkers();
-  if (!worker) throw new Error("no service worker is running");
+  if (!worker) {
+    throw new Error("no service worker is running");
+  }
   // The worker leaves sending to a visible page, and learns only later that this one is gone.
   const countPages = async () => {
     const { clients } = self as unknown as { clients: { matchAll(options: object): Promise<unknown[]> } };

@@ -107,14 +107,17 @@ test("chat shows presence and offers to text a customer who left", async ({ page
 test("deleting a chat is admin-only and updates every tab", async ({ page, context, server, db }) => {
   const { maria } = seedChats(db);
   const other = await context.newPage();
-  for (const tab of [page, other]) await tab.goto(`${server.url}/inbox/${maria}`);
+  for (const tab of [page, other]) {
+    await tab.goto(`${server.url}/inbox/${maria}`);
+  }
   await chooseChatAction(page, "Delete chat…");
   const dialog = page.getByRole("dialog", { name: "Delete the chat with Maria Keller?" });
   await expectAccessibleEverywhere(page);
   await dialog.getByRole("button", { name: "Delete permanently" }).click();
   await expect(page).toHaveURL(/\/inbox$/);
-  for (const tab of [page, other])
+  for (const tab of [page, other]) {
     await expect(tab.getByRole("link", { name: /^Maria Keller/ })).toHaveCount(0);
+  }
   await expect(other.getByText("Chat not found")).toBeVisible();
 
   db.me = { ...db.me, role: "agent" };

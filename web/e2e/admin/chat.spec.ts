@@ -124,7 +124,9 @@ test("two tabs preserve each other's queued replies and drafts", async ({ page, 
   const other = await context.newPage();
   await page.goto(`${server.url}/inbox/${maria}`);
   await other.goto(`${server.url}/inbox/${tom}`);
-  for (const item of [page, other]) await expect(bubbles(item)).toHaveCount(1);
+  for (const item of [page, other]) {
+    await expect(bubbles(item)).toHaveCount(1);
+  }
   server.crash();
   for (const item of [other, page]) {
     await replyBox(item).fill("On our way");
@@ -135,8 +137,9 @@ test("two tabs preserve each other's queued replies and drafts", async ({ page, 
   server.down = false;
   await page.goto(`${server.url}/inbox/${tom}`);
   await expect(replyBox(page)).toHaveValue("Begun");
-  for (const id of [maria, tom])
+  for (const id of [maria, tom]) {
     await expect.poll(() => db.messagesOf(id).map(({ body }) => body)).toContainEqual("On our way");
+  }
   await expect(page.getByText("Sending…")).toHaveCount(0);
   expect([maria, tom].map((id) => db.messagesOf(id).length)).toEqual([2, 2]);
 });
@@ -202,7 +205,9 @@ test("note is saved once despite a lost response and stays editable", async ({ p
   // Avoid `times`: it stops all interception just as the page requests the toast chunk.
   await page.route("**/notes", async (route) => {
     lost += 1;
-    if (lost > 2) return route.continue();
+    if (lost > 2) {
+      return route.continue();
+    }
     await route.fetch();
     await route.abort();
   });
@@ -226,7 +231,9 @@ test("note is saved once despite a lost response and stays editable", async ({ p
 
 test("10,000-message chat opens at the end and loads history on scroll", async ({ page, server, db }) => {
   const { id } = db.startChat("Maria", "message 1", { minutesAgo: 20_000 });
-  for (let i = 2; i <= 10_000; i += 1) db.addVisitorMessage(id, `message ${i}`, ago(20_000 - i));
+  for (let i = 2; i <= 10_000; i += 1) {
+    db.addVisitorMessage(id, `message ${i}`, ago(20_000 - i));
+  }
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(page.getByText("message 10000", { exact: true }).first()).toBeVisible();
   const log = page.getByRole("log");
@@ -314,7 +321,9 @@ test("reduced motion disables smooth scrolling and animations", async ({ page, s
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.setViewportSize({ width: 1100, height: 800 });
   const { id } = db.startChat("Maria", "message 1");
-  for (let i = 2; i <= 60; i += 1) db.addVisitorMessage(id, `message ${i}`);
+  for (let i = 2; i <= 60; i += 1) {
+    db.addVisitorMessage(id, `message ${i}`);
+  }
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
   await expect(log.getByText("message 60", { exact: true })).toBeInViewport();

@@ -51,10 +51,11 @@ test("palette finds closed chats, messages, teammates, and settings", async ({ p
 test("every setting in the palette exists on its page", async ({ page, server }) => {
   for (const { to, settings } of SETTINGS) {
     await page.goto(server.url + to);
-    for (const [anchor, label] of settings)
+    for (const [anchor, label] of settings) {
       await expect(
         page.locator(anchor ? `#${anchor}` : `nav a[aria-current=page][href="${to}"]`).first(),
         label,
       ).toBeAttached();
+    }
   }
 });

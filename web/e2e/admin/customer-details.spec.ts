@@ -33,7 +33,9 @@ test("agent sees previous chats and linked phone numbers and addresses", async (
 test("reminder shows under Later, notifies when due, and syncs", async ({ page, context, server, db }) => {
   const { id } = db.startChat("Wei", "Hello", { minutesAgo: 5 });
   const other = db.startChat("Tom", "Hello", { minutesAgo: 9 }).id;
-  for (const chat of [other, id]) db.addAgentReply(chat, "I will ask.", db.me, undefined, ago(4));
+  for (const chat of [other, id]) {
+    db.addAgentReply(chat, "I will ask.", db.me, undefined, ago(4));
+  }
   await spyOnNotifications(context, "granted");
   await page.clock.install();
   await page.goto(`${server.url}/inbox/${id}`);

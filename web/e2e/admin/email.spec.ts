@@ -77,7 +77,9 @@ test("chat shows which messages were emailed", async ({ page, server, db }) => {
     reason: "text_arrived",
   });
   notices.addEmailDelivery("unassigned_chat", sam);
-  for (const delivery of notices.deliveries) db.recordActivity(id, { type: "notice", delivery });
+  for (const delivery of notices.deliveries) {
+    db.recordActivity(id, { type: "notice", delivery });
+  }
   db.addAgentReply(id, "At four", db.me);
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");

@@ -277,12 +277,13 @@ const PAGES: PageCase[] = [
   {
     path: "/audit",
     seed: (org) => {
-      for (const text of XSS_PAYLOADS)
+      for (const text of XSS_PAYLOADS) {
         org.addAuditEntry(
           "recipient.update",
           { name: { from: text, to: text } },
           { actor: text, target: text },
         );
+      }
       org.addAuditEntry(SCRIPT, { [IMAGE]: SVG });
     },
     expectedTexts: { bdi: XSS_PAYLOADS },
@@ -307,7 +308,9 @@ const PAGES: PageCase[] = [
     path: "/phone",
     seed: (_, db) => {
       addRecipients(db);
-      for (const name of XSS_PAYLOADS) pushStateOf(db).addDevice(name, { failing_since: ago(3_000) });
+      for (const name of XSS_PAYLOADS) {
+        pushStateOf(db).addDevice(name, { failing_since: ago(3_000) });
+      }
     },
     expectedTexts: { "#devices bdi": XSS_PAYLOADS, "[aria-label='Unlinked numbers'] bdi": XSS_PAYLOADS },
     steps: [
@@ -342,11 +345,14 @@ for (const {
     seed(orgOf(db), db);
     await page.goto(`${server.url}${path}${fragment ? `#${fragment(orgOf(db))}` : ""}`);
     await expect(page.locator("h1").first()).toBeAttached();
-    for (const [selector, texts] of Object.entries(expectedTexts))
-      for (const text of texts)
+    for (const [selector, texts] of Object.entries(expectedTexts)) {
+      for (const text of texts) {
         await expect(page.locator(selector).filter({ hasText: text }).first()).toBeVisible();
-    for (const [label, value] of Object.entries(expectedValues))
+      }
+    }
+    for (const [label, value] of Object.entries(expectedValues)) {
       await expect(page.getByLabel(label, { exact: true })).toHaveValue(value);
+    }
     await expectAccessibleEverywhere(page);
     for (const { run, until } of steps) {
       await run(page);
@@ -356,7 +362,7 @@ for (const {
     await expectNoXss(page);
   });
 
-  if (agent)
+  if (agent) {
     test(`${path}: is read-only for agents`, async ({ page, server, db }) => {
       test.slow();
       noticesOf(db).seed();
@@ -365,19 +371,26 @@ for (const {
       page.on("response", (response) => response.status() === 403 && forbiddenUrls.push(response.url()));
       await page.goto(`${server.url}${path}`);
       const main = page.getByRole("main");
-      for (const text of agent.sees) await expect(main).toContainText(text);
-      for (const label of agent.locked ?? []) await expect(main.getByLabel(label).first()).not.toBeEditable();
+      for (const text of agent.sees) {
+        await expect(main).toContainText(text);
+      }
+      for (const label of agent.locked ?? []) {
+        await expect(main.getByLabel(label).first()).not.toBeEditable();
+      }
       await expect(main.getByRole("switch", { disabled: false })).toHaveCount(0);
-      if (agent.noButton) await expect(main.getByRole("button", { name: agent.noButton })).toHaveCount(0);
+      if (agent.noButton) {
+        await expect(main.getByRole("button", { name: agent.noButton })).toHaveCount(0);
+      }
       await expect(
         page.getByRole("link", { name: /^(Audit log|Integrations|Ratings and transcripts)$/ }),
       ).toHaveCount(0);
       await expectAccessibleEverywhere(page);
       expect(forbiddenUrls).toEqual([]);
     });
+  }
 
-  if (edit)
-    for (const how of ["further", "back to its saved value"])
+  if (edit) {
+    for (const how of ["further", "back to its saved value"]) {
       test(`${path}: keeps a field edited ${how} during a save`, async ({ page, server, db }) => {
         const stored = () => edit.stored(orgOf(db)) ?? "";
         const editedValue = how === "further" ? "Harbor & Sons" : stored();
@@ -394,4 +407,6 @@ for (const {
         await press(page, "Save");
         await expect.poll(stored).toBe(editedValue);
       });
+    }
+  }
 }

@@ -27,8 +27,9 @@ export const test = base.extend<Fixtures>({
       page.on("pageerror", (error) => consoleErrors.push(String(error)));
       page.on("console", (message) => {
         const text = message.text();
-        if (message.type() === "error" && !text.startsWith("Failed to load resource"))
+        if (message.type() === "error" && !text.startsWith("Failed to load resource")) {
           consoleErrors.push(text);
+        }
       });
       await use(consoleErrors);
       expect(consoleErrors.filter((text) => !text.includes("WebSocket connection to"))).toEqual([]);

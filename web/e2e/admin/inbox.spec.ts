@@ -49,8 +49,9 @@ test("searching or switching views keeps the chat open", async ({ page, server, 
 
 test("search result opens at its match, however old", async ({ page, server, db }) => {
   const { id } = db.startChat("Maria", "message 1", { minutesAgo: 1_000 });
-  for (let i = 2; i <= 600; i += 1)
+  for (let i = 2; i <= 600; i += 1) {
     db.addVisitorMessage(id, i === 40 ? "The gate code is 4471" : `message ${i}`, ago(1_000 - i));
+  }
   await page.goto(server.url);
 
   await search(page, "gate code");
@@ -243,7 +244,9 @@ test("empty inbox shows the snippet, and an empty search can be cleared", async 
 });
 
 test("list of 10,000 chats is virtualized", async ({ page, server, db }) => {
-  for (let i = 0; i < 10_000; i += 1) db.startChat(`Visitor ${i}`, "Hello", { minutesAgo: 20_000 - i });
+  for (let i = 0; i < 10_000; i += 1) {
+    db.startChat(`Visitor ${i}`, "Hello", { minutesAgo: 20_000 - i });
+  }
   await page.goto(server.url);
   const list = page.locator("nav[aria-label$=chats]");
   await expect(list.getByText("Visitor 0", { exact: true })).toBeVisible();
@@ -306,7 +309,9 @@ test("chat lists are requested without waiting for the session", async ({ page, 
 });
 
 test("more than 99 waiting chats are counted as 99+", async ({ page, server, db }) => {
-  for (let number = 0; number < 101; number++) db.startChat(`Customer ${number}`, "Hello?");
+  for (let number = 0; number < 101; number++) {
+    db.startChat(`Customer ${number}`, "Hello?");
+  }
   await page.goto(server.url);
   await expect(page.getByText("Needs reply (99+)")).toBeVisible();
   await expect(page).toHaveTitle(/^\(99\+\) /);

@@ -12,14 +12,17 @@ async function expectFocusVisible(page: Page): Promise<void> {
   const findFocusProblem = () =>
     page.evaluate(() => {
       const element = document.activeElement;
-      if (!(element instanceof HTMLElement) || element === document.body) return "nothing has the focus";
+      if (!(element instanceof HTMLElement) || element === document.body) {
+        return "nothing has the focus";
+      }
       const { left, top, width, height } = element.getBoundingClientRect();
       const x = left + width / 2;
       const y = top + height / 2;
       const topmost = document.elementFromPoint(x, y);
       const name = element.getAttribute("aria-label") ?? element.textContent ?? element.tagName;
-      if (!topmost || !(element.contains(topmost) || topmost.contains(element)))
+      if (!topmost || !(element.contains(topmost) || topmost.contains(element))) {
         return `${name} is not on the screen`;
+      }
       const isOutlined = (candidate: Element | null | undefined) => {
         const { outlineStyle, outlineWidth } = candidate
           ? getComputedStyle(candidate)
@@ -37,7 +40,9 @@ async function tabTo(page: Page, target: Locator, key: "Tab" | "Shift+Tab" = "Ta
   for (let tabs = 0; tabs < MAX_TABS; tabs += 1) {
     await page.keyboard.press(key);
     await expectFocusVisible(page);
-    if (await target.evaluate((element) => element === document.activeElement)) return;
+    if (await target.evaluate((element) => element === document.activeElement)) {
+      return;
+    }
   }
   throw new Error(`${key} doesn't reach ${target}`);
 }

@@ -34,35 +34,50 @@ function findOverlappingText(): string[] {
   const nodes = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   while (nodes.nextNode()) {
     const text = nodes.currentNode.parentElement;
-    if (!text?.checkVisibility({ visibilityProperty: true }) || text.closest(".skip, option, textarea"))
+    if (!text?.checkVisibility({ visibilityProperty: true }) || text.closest(".skip, option, textarea")) {
       continue;
+    }
     const range = document.createRange();
     range.selectNodeContents(nodes.currentNode);
     let block = text;
-    while (getComputedStyle(block).display === "inline" && block.parentElement) block = block.parentElement;
+    while (getComputedStyle(block).display === "inline" && block.parentElement) {
+      block = block.parentElement;
+    }
     const bounds = block.getBoundingClientRect();
     for (let { left, top, right, bottom } of range.getClientRects()) {
       if (
         getComputedStyle(block).overflowX === "visible" &&
         (right > bounds.right + 1 || left < bounds.left - 1)
-      )
+      ) {
         problems.add(`outside of its box: ${text.outerHTML}`);
+      }
       for (let pane: Element | null = block; pane; pane = pane.parentElement) {
-        if (getComputedStyle(pane).overflowX === "visible") continue;
+        if (getComputedStyle(pane).overflowX === "visible") {
+          continue;
+        }
         const edge = pane.getBoundingClientRect();
         [left, right] = [Math.max(left, edge.left), Math.min(right, edge.right)];
         [top, bottom] = [Math.max(top, edge.top), Math.min(bottom, edge.bottom)];
       }
-      if (right - left > 2 && bottom - top > 2) lines.push({ text, left, top, right, bottom });
+      if (right - left > 2 && bottom - top > 2) {
+        lines.push({ text, left, top, right, bottom });
+      }
     }
   }
   lines.sort((a, b) => a.top - b.top);
-  for (const [index, line] of lines.entries())
+  for (const [index, line] of lines.entries()) {
     for (const other of lines.slice(index + 1)) {
-      if (other.top > line.bottom - 0.4 * (other.bottom - other.top)) break;
-      if (other.text !== line.text && Math.min(line.right, other.right) - Math.max(line.left, other.left) > 2)
+      if (other.top > line.bottom - 0.4 * (other.bottom - other.top)) {
+        break;
+      }
+      if (
+        other.text !== line.text &&
+        Math.min(line.right, other.right) - Math.max(line.left, other.left) > 2
+      ) {
         problems.add(`on each other: ${line.text.outerHTML} ${other.text.outerHTML}`);
+      }
     }
+  }
   return [...problems];
 }
 
@@ -75,8 +90,9 @@ function findSmallTargets(targetPx: number): string[] {
       if (
         !element.checkVisibility({ visibilityProperty: true }) ||
         getComputedStyle(element).display === "inline"
-      )
+      ) {
         return false;
+      }
       element.scrollIntoView({ block: "center", inline: "center" });
       const { x, y, width, height } = element.getBoundingClientRect();
       return [0, 1 - targetPx / 2, targetPx / 2 - 1].some((offset) => {

@@ -14,7 +14,7 @@ for (const [name, device, instructions] of [
   ["another app", iphone("18_0", "Mobile/15E148"), "Open this page in Safari first."],
   ["an old iPhone", iphone("16_3"), "require iOS 16.4 or later"],
   ["Android without an install prompt", ANDROID, "Open the ⋮ menu"],
-] as const)
+] as const) {
   test.describe(() => {
     test.use(device);
     test(`${name}: install instructions remain after dismissing the card`, async ({ page, server }) => {
@@ -29,6 +29,7 @@ for (const [name, device, instructions] of [
       await expect(card(page)).toHaveCount(0);
     });
   });
+}
 
 test.describe("on Android", () => {
   test.use(ANDROID);
@@ -116,11 +117,12 @@ test("log and chat show the push above the text it suppressed", async ({ page, s
   for (const rest of [
     { state: "suppressed", step: "not_sent", reason: "seen", explanation, text_after_s: 60 },
     { provider: "push", shown_at: new Date().toISOString() },
-  ] as const)
+  ] as const) {
     db.recordActivity(id, {
       type: "notice",
       delivery: noticesOf(db).addDelivery("new_chat", dana, 0, { ...event, ...rest }),
     });
+  }
   await page.goto(`${server.url}/inbox/${id}`);
   await page.getByText("Push delivered to Dana").click();
   await expect(page.getByRole("log").getByRole("listitem")).toHaveText([

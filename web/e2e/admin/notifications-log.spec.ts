@@ -40,15 +40,18 @@ test("event row expands to show each recipient and attempt", { tag: "@quick" }, 
   await press(page, "Tom Becker");
   await expect(log).toContainText("Text not sent: This recipient's number was switched off");
   await press(page, "Salma Haddad");
-  for (const toggle of await log.getByText("Details").all()) await toggle.click();
+  for (const toggle of await log.getByText("Details").all()) {
+    await toggle.click();
+  }
   for (const expected of [
     "code 30034",
     "No delivery attempts",
     "it may arrive twice",
     "unclear response",
     "Attempt 2",
-  ])
+  ]) {
     await expect(log.getByText(expected)).toBeVisible();
+  }
   await expect(log.getByText("Water is coming through the ceiling").first()).toBeVisible();
   await expectAccessibleEverywhere(page);
 });
@@ -97,8 +100,9 @@ test.describe("date filter", () => {
       ["Ben", "2026-03-20T03:59:00Z"],
       ["Cem", "2026-03-14T12:00:00Z"],
       ["Dov", "2026-03-13T12:00:00Z"],
-    ] as const)
+    ] as const) {
       noticesOf(db).addDelivery("new_chat", dana, 0, { customer, created_at });
+    }
     await page.clock.setFixedTime("2026-03-20T15:00:00Z");
     await page.goto(`${server.url}/notifications/log`);
     const names = logRows(page).locator("bdi");
@@ -120,7 +124,9 @@ test.describe("date filter", () => {
 test("undelivered filter finds old entries", async ({ page, server, db }) => {
   const notices = noticesOf(db);
   const { dana } = notices.seed();
-  for (let minute = 0; minute < 1_050; minute += 1) notices.addDelivery("new_chat", dana, 2_000 + minute);
+  for (let minute = 0; minute < 1_050; minute += 1) {
+    notices.addDelivery("new_chat", dana, 2_000 + minute);
+  }
   notices.addDelivery("customer_answer", null, 9_000, {
     customer: "Marcus Bell",
     step: "not_sent",

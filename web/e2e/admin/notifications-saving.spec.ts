@@ -17,8 +17,9 @@ test("main switch saves immediately, while other changes use the save bar and ca
     "Let customers mark",
     "Pause texts",
     "Notifications on",
-  ])
+  ]) {
     await page.getByRole("switch", { name }).click();
+  }
   await expect(
     page.getByText("No texts are sent to your team or customers, even for urgent chats"),
   ).toBeVisible();

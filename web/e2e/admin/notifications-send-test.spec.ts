@@ -116,7 +116,9 @@ test.describe("test notification", () => {
   test("scrolls into view on mobile, respecting reduced motion", async ({ page, server, db }) => {
     const notices = noticesOf(db);
     // Results appear above the list, so the test starts from far down it.
-    for (let index = 1; index < 9; index += 1) notices.addRecipient(`Van ${index}`, `+1415555010${index}`);
+    for (let index = 1; index < 9; index += 1) {
+      notices.addRecipient(`Van ${index}`, `+1415555010${index}`);
+    }
     notices.seed();
     await page.setViewportSize({ width: 360, height: 740 });
     await page.emulateMedia({ reducedMotion: "reduce" });

@@ -112,7 +112,9 @@ test("quiet hours save only when valid", async ({ page, server, db }) => {
   const card = page.getByRole("region", { name: "Quiet hours" });
   await card.getByRole("switch").click();
   await card.getByLabel("From").fill("21:30");
-  for (const day of ["Saturday", "Sunday"]) await card.getByLabel(day).uncheck();
+  for (const day of ["Saturday", "Sunday"]) {
+    await card.getByLabel(day).uncheck();
+  }
   await card.getByLabel("Time zone").selectOption("Europe/Berlin");
   await card.getByLabel("Until").fill("21:30");
   await expect(card.getByText("Start and end times must be different.")).toBeVisible();
@@ -236,7 +238,9 @@ test("page works with only a keyboard", async ({ page, server, db }) => {
   const tabTo = async (name: string | RegExp, role: "button" | "switch" | "link" = "button") => {
     const target = page.getByRole(role, { name, exact: typeof name === "string" }).first();
     for (let presses = 0; presses < 120; presses += 1) {
-      if (await target.evaluate((element) => element === document.activeElement)) return;
+      if (await target.evaluate((element) => element === document.activeElement)) {
+        return;
+      }
       await page.keyboard.press("Tab");
     }
     throw new Error(`the keyboard does not reach ${name}`);
@@ -279,5 +283,7 @@ test("page retries after failing to load", async ({ page, server, db, consoleErr
   server.down = false;
   await expect(page.getByText("1 person is texted")).toBeVisible({ timeout: 20_000 });
   // React logs every render error to the console.
-  for (const error of consoleErrors.splice(0)) expect(error).toContain("Couldn't reach the server");
+  for (const error of consoleErrors.splice(0)) {
+    expect(error).toContain("Couldn't reach the server");
+  }
 });

@@ -31,7 +31,9 @@ async function primeCache(page: Page, server: FakeAdmin, lastMessage: string): P
 
 test("cached chats show their last update and accept replies offline", async ({ page, server, db }) => {
   const { id } = db.startChat("Ada", "Hello?");
-  for (let count = 2; count <= 40; count += 1) db.addVisitorMessage(id, `Line ${count}`);
+  for (let count = 2; count <= 40; count += 1) {
+    db.addVisitorMessage(id, `Line ${count}`);
+  }
   db.update(id, { visitor_online: true });
   await primeCache(page, server, "Line 40");
   server.crash();
@@ -91,13 +93,17 @@ test("server-only actions are disabled while offline", async ({ page, server, db
   const buttons = ["Close", "Claim chat", "Assign…", "Edit customer details"].map((name) =>
     button(page, name),
   );
-  for (const control of buttons) await expect(control).toBeDisabled();
+  for (const control of buttons) {
+    await expect(control).toBeDisabled();
+  }
   await button(page, "More").click();
   await expect(page.getByRole("menuitem", { name: "Assign… Offline" })).toBeDisabled();
   await expect(page.getByRole("menuitem", { disabled: false })).toHaveCount(0);
   await page.keyboard.press("Escape");
   await restoreNetwork(page, server);
-  for (const control of buttons) await expect(control).toBeEnabled();
+  for (const control of buttons) {
+    await expect(control).toBeEnabled();
+  }
 });
 
 test("stalled network shows cached chats and delays marking them seen", async ({ page, server, db }) => {
@@ -197,13 +203,14 @@ const PURGE_TRIGGERS: Record<string, (page: Page, server: FakeAdmin, id: string)
   },
 };
 
-for (const [when, trigger] of Object.entries(PURGE_TRIGGERS))
+for (const [when, trigger] of Object.entries(PURGE_TRIGGERS)) {
   test(`cache is purged ${when}`, async ({ page, server, db }) => {
     const { id } = db.startChat("Ada", "Hello?");
     await primeCache(page, server, "Hello?");
     await trigger(page, server, id);
     await expect.poll(() => dumpStorage(page)).not.toMatch(/Ada|Hello/);
   });
+}
 
 test("logout warns of unsent replies, fails offline, and clears storage", async ({ page, server, db }) => {
   const { id } = db.startChat("Ada", "Hello?");
@@ -220,8 +227,9 @@ test("logout warns of unsent replies, fails offline, and clears storage", async 
   await expect(page.getByRole("dialog", { name: "Log out without sending?" })).toContainText(
     "You can't log out while offline.",
   );
-  for (const text of ["Hello?", "Unsent", "Begun", "Quote.pdf"])
+  for (const text of ["Hello?", "Unsent", "Begun", "Quote.pdf"]) {
     expect(await dumpStorage(page)).toContain(text);
+  }
   server.down = false;
   await button(page, "Log out").click();
   await expect(page.getByRole("heading", { name: "Log in to Deskbell" })).toBeVisible();

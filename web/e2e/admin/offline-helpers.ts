@@ -64,8 +64,9 @@ export function dumpStorage(page: Page): Promise<string> {
     const all: unknown[] = [{ ...localStorage }, { ...sessionStorage }];
     for (const { name = "" } of await indexedDB.databases()) {
       const database = await result(indexedDB.open(name));
-      for (const store of Array.from(database.objectStoreNames))
+      for (const store of Array.from(database.objectStoreNames)) {
         all.push(...(await result(database.transaction(store).objectStore(store).getAll())));
+      }
       database.close();
     }
     return JSON.stringify(all);

@@ -85,7 +85,9 @@ test("lost response causes no duplicate message or conflict prompt", async ({ pa
   const statuses: number[] = [];
   await page.route("**/messages", async (route) => {
     const response = await route.fetch();
-    if (statuses.push(response.status()) > 1) return route.fulfill({ response });
+    if (statuses.push(response.status()) > 1) {
+      return route.fulfill({ response });
+    }
     db.addAgentReply(id, "We come at 3.", SAM);
     await route.abort();
   });
@@ -99,13 +101,17 @@ test("lost response causes no duplicate message or conflict prompt", async ({ pa
 test("reply queued in two tabs is sent once", async ({ page, server, db, context }) => {
   const { id } = db.startChat("Ada", "Hello?");
   const other = await context.newPage();
-  for (const tab of [other, page]) await openChat(tab, server, id);
+  for (const tab of [other, page]) {
+    await openChat(tab, server, id);
+  }
   server.crash();
   await sendReplies(page, "one");
   // Must appear before the other tab makes its own attempt.
   await expect(other.getByText("Waiting for connection")).toBeVisible({ timeout: 9_000 });
   await Promise.all([page, other].map((tab) => restoreNetwork(tab, server)));
-  for (const tab of [page, other]) await expect(tab.getByRole("log")).toContainText("Not seen");
+  for (const tab of [page, other]) {
+    await expect(tab.getByRole("log")).toContainText("Not seen");
+  }
   expect(messageBodies(db, id)).toEqual(["Hello?", "one"]);
 });
 
@@ -167,7 +173,7 @@ test("Edit reply restores text and files, and Discard reply deletes them", async
 for (const [actor, prompt] of [
   ["luis@harbor.example", "Luis Ortega closed this chat in the meantime."],
   ["system", "This chat was closed in the meantime."],
-] as const)
+] as const) {
   test(`prompts before sending: ${prompt}`, async ({ page, server, db }) => {
     const { id } = db.startChat("Ada", "Hello?");
     await openChat(page, server, id);
@@ -183,6 +189,7 @@ for (const [actor, prompt] of [
     await expect.poll(() => messageBodies(db, id)).toEqual(["Hello?", "one", "two"]);
     await expect.poll(() => fileStates(db, id)).toEqual(["document here"]);
   });
+}
 
 test("logout is blocked offline, and the login page mentions the unsent reply", async ({
   page,

@@ -98,12 +98,14 @@ test("returning customer's message replaces the undelivered flag", async ({ page
   await expect(row).toContainText(/Anybody there\?.*Not delivered/);
 });
 
-for (const width of [360, 1440])
+for (const width of [360, 1440]) {
   test(`editing customer details at ${width} px keeps untouched fields`, async ({ page, server, db }) => {
     const id = seedRepliedChat(db, { name: null });
     await page.setViewportSize({ width, height: 800 });
     await page.goto(`${server.url}/inbox/${id}`);
-    if (width === 360) await chooseChatAction(page, "Customer details");
+    if (width === 360) {
+      await chooseChatAction(page, "Customer details");
+    }
     await page.getByRole("button", { name: "Edit customer details" }).click();
     const dialog = page.getByRole("dialog", { name: "Edit customer details" });
     await dialog.getByLabel("Phone number").fill("(415) 555-0102");
@@ -114,11 +116,14 @@ for (const width of [360, 1440])
     await dialog.getByLabel("Email").clear();
     await dialog.getByRole("button", { name: "Save" }).click();
     await expect(dialog).toBeHidden();
-    if (width === 360) await chooseChatAction(page, "Customer details");
+    if (width === 360) {
+      await chooseChatAction(page, "Customer details");
+    }
     await expect(page.getByRole("link", { name: "(415) 555-0102", exact: true })).toBeVisible();
     await expect(page.getByText("updated the customer's details")).toBeAttached();
     expect(db.find(id)).toMatchObject({ name: "Boris B.", email: null });
   });
+}
 
 test("texts to customers are kept distinct from team notifications", async ({ page, server, db }) => {
   const id = seedRepliedChat(db);
@@ -142,8 +147,9 @@ test("texts to customers are kept distinct from team notifications", async ({ pa
     step: "unknown",
     reason: "never_found",
   });
-  for (const delivery of notices.deliveries)
+  for (const delivery of notices.deliveries) {
     db.recordActivity(id, { type: "notice", delivery }, delivery.created_at);
+  }
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
   await expect(log.getByText("Text to the customer")).toHaveCount(3);

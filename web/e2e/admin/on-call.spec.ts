@@ -86,8 +86,9 @@ test("cover can't outlast the shift, and the banner tracks schedule changes", as
   await page.clock.fastForward("22:00:00");
   await expect(banner).toContainText("Ben is on call until tomorrow at 8:00 AM");
   const span = { from: "2026-12-27T14:00:00Z", until: "2026-12-27T22:00:00Z" };
-  for (const recipient of [ben, dana, ana])
+  for (const recipient of [ben, dana, ana]) {
     onCallOf(db).absences.push({ id: randomUUID(), recipient, ...span });
+  }
   replaceShift(db, 1, shift(null, span.from, span.until, ben), shift(ben, span.until, monday(0)));
   await page.clock.fastForward("01:01");
   await expect(banner).toContainText(

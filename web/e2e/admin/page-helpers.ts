@@ -37,13 +37,17 @@ export async function expectAccessibleEverywhere(page: Page): Promise<void> {
     await page.setViewportSize(viewport);
     // Scroll to the bottom so the save bar doesn't cover anything.
     await page.locator("#content").evaluateAll((panes) => {
-      for (const pane of panes) pane.scrollTop = pane.scrollHeight;
+      for (const pane of panes) {
+        pane.scrollTop = pane.scrollHeight;
+      }
     });
     // Dark mode only changes colors, so skip the rules already checked in light mode.
     await expectAccessible(page, colorScheme === "dark" && !isQuickSuite ? COLOR_RULES : undefined);
     const overflow = await page.locator("main").evaluate((main) => {
       const panes: Element[] = [main];
-      for (let pane = main.parentElement; pane; pane = pane.parentElement) panes.push(pane);
+      for (let pane = main.parentElement; pane; pane = pane.parentElement) {
+        panes.push(pane);
+      }
       return Math.max(...panes.map((pane) => pane.scrollWidth - pane.clientWidth));
     });
     expect(overflow, `at ${viewport.width} px`).toBeLessThanOrEqual(0);

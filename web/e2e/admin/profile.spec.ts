@@ -129,12 +129,13 @@ for (const [how, prepare] of [
   [
     "without WebAuthn JSON methods",
     () => {
-      for (const name of ["parseCreationOptionsFromJSON", "parseRequestOptionsFromJSON"])
+      for (const name of ["parseCreationOptionsFromJSON", "parseRequestOptionsFromJSON"]) {
         Object.defineProperty(PublicKeyCredential, name, { value: undefined });
+      }
       Object.defineProperty(PublicKeyCredential.prototype, "toJSON", { value: undefined });
     },
   ],
-] as const)
+] as const) {
   test(`passkey can be added, used to log in, and removed ${how}`, async ({ page, server, db }) => {
     await page.addInitScript(prepare);
     await addVirtualAuthenticator(page);
@@ -166,6 +167,7 @@ for (const [how, prepare] of [
     await expect(page.getByText("Work laptop")).toHaveCount(0);
     expect(orgOf(db).passkeys).toEqual([]);
   });
+}
 
 test("declined or duplicate passkey isn't added", async ({ page, server, db }) => {
   await addVirtualAuthenticator(page);

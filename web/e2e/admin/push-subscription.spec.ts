@@ -72,7 +72,9 @@ test("re-registers after a lost subscription, key change, or new login", async (
   await expect.poll(registeredEndpoints).toBe("1,2,3");
   await page.evaluate(() => navigator.locks.request("deskbell:alerts", () => undefined));
   pushState.devices = [];
-  for (const session of orgOf(db).sessions) session.id = randomUUID();
+  for (const session of orgOf(db).sessions) {
+    session.id = randomUUID();
+  }
   await page.goto(server.url);
   await expect.poll(registeredEndpoints).toBe("1,2,3,3");
 });
@@ -96,7 +98,9 @@ test("device removed locally or remotely isn't re-registered", async ({ page, se
 test("another user on the same device isn't subscribed automatically", async ({ page, server, db }) => {
   await enablePush(page, server);
   pushStateOf(db).devices = [];
-  for (const session of orgOf(db).sessions) session.id = randomUUID();
+  for (const session of orgOf(db).sessions) {
+    session.id = randomUUID();
+  }
   db.me = { ...db.me, ...db.teammate };
   await page.reload();
   await syncSubscription(page);
@@ -133,13 +137,16 @@ test("devices show as inactive while business notifications are off", async ({ p
 for (const [name, userAgent] of [
   ["phone", ANDROID.userAgent],
   ["device", devices["Desktop Chrome"].userAgent],
-] as const)
+] as const) {
   test.describe(() => {
     test.use({ userAgent, isMobile: name === "phone", hasTouch: name === "phone" });
     test(`inbox warns when the push service rejects this ${name}`, async ({ page, server, db }) => {
       await enablePush(page, server);
-      for (const device of pushStateOf(db).devices) device.failing_since = new Date().toISOString();
+      for (const device of pushStateOf(db).devices) {
+        device.failing_since = new Date().toISOString();
+      }
       await page.goto(`${server.url}/inbox`);
       await expect(page.getByText(`Push notifications aren't reaching this ${name}`).first()).toBeVisible();
     });
   });
+}

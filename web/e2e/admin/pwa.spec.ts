@@ -146,8 +146,9 @@ test("new release is offered and applied on Reload", async ({ page, server }) =>
       await registration.update();
       // The browser's own update check may have started first and be at any stage.
       const installing = registration.installing;
-      if (installing?.state === "installing")
+      if (installing?.state === "installing") {
         await new Promise((resolve) => installing.addEventListener("statechange", resolve, { once: true }));
+      }
       return registration.waiting !== null;
     });
   expect(await checkForUpdate()).toBe(false);

@@ -153,7 +153,9 @@ test("recipients can be reordered by keyboard, menu, and drag", async ({ page, s
   await page.getByRole("button", { name: "Move Dana Whitfield" }).scrollIntoViewIfNeeded();
   const from = await page.getByRole("button", { name: "Move Dana Whitfield" }).boundingBox();
   const to = await page.getByRole("button", { name: "Move Luis Ortega" }).boundingBox();
-  if (!from || !to) throw new Error("the drag handles aren't visible");
+  if (!from || !to) {
+    throw new Error("the drag handles aren't visible");
+  }
   await page.mouse.move(from.x + 10, from.y + 10);
   await page.mouse.down();
   await page.mouse.move(from.x + 10, to.y - 10, { steps: 8 });
@@ -199,8 +201,9 @@ test("form needs only name, number, and consent, and links a teammate", async ({
   await dialog.getByLabel("Name").fill("luis ortega");
   await dialog.getByLabel("Mobile number").fill("(415) 555-2672");
   const add = dialog.getByRole("button", { name: "Add" });
-  for (const element of [dialog.getByText("This is their number"), add])
+  for (const element of [dialog.getByText("This is their number"), add]) {
     await expect(element).toBeInViewport({ ratio: 1 });
+  }
   await add.click();
   await expect(page.getByText("only get test texts until you confirm their number").first()).toBeVisible();
   expect(noticesOf(db).recipients).toMatchObject([{ user_id: db.teammate.id, verified: false }]);
@@ -209,7 +212,9 @@ test("form needs only name, number, and consent, and links a teammate", async ({
 test("new recipient scrolls into view on mobile", async ({ page, server, db }) => {
   const notices = noticesOf(db);
   notices.addRecipient("Owner", "+14155550100", { role: "owner" });
-  for (let index = 1; index < 9; index += 1) notices.addRecipient(`Van ${index}`, `+1415555010${index}`);
+  for (let index = 1; index < 9; index += 1) {
+    notices.addRecipient(`Van ${index}`, `+1415555010${index}`);
+  }
   await page.setViewportSize({ width: 390, height: 700 });
   await page.goto(`${server.url}/notifications`);
   const rows = page.getByRole("list", { name: "Recipients" }).getByRole("listitem");

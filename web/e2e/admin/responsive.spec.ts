@@ -104,7 +104,7 @@ const PAGES: {
   { path: "/profile", heading: "Profile" },
 ];
 
-for (const { path, heading, before, open } of PAGES)
+for (const { path, heading, before, open } of PAGES) {
   test(`${path} fits`, async ({ page, server, db }) => {
     seedLongContent(db);
     before?.(db);
@@ -113,11 +113,12 @@ for (const { path, heading, before, open } of PAGES)
     await open?.(page);
     await expectToFit(page);
   });
+}
 
 for (const [who, text] of [
   [LONG_NAME, LONG_WORD],
   [ARABIC_NAME, ARABIC],
-] as const)
+] as const) {
   test(`chat with ${who} fits`, async ({ page, server, db }) => {
     seedLongContent(db);
     const chat = [...db.conversations.values()].find(({ name }) => name === who);
@@ -125,6 +126,7 @@ for (const [who, text] of [
     await expect(page.getByRole("log").getByText(text).last()).toBeInViewport();
     await expectToFit(page);
   });
+}
 
 test("last message and composer stay visible above the mobile keyboard", async ({ page, server, db }) => {
   seedLongContent(db);

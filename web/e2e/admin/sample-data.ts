@@ -125,6 +125,7 @@ function seedDeliveries(
       },
     },
   );
-  for (const entry of [owner, manager])
+  for (const entry of [owner, manager]) {
     db.recordActivity(conversation_id, { type: "notice", delivery: entry }, ago(minutesAgo));
+  }
 }

@@ -41,8 +41,9 @@ test("setup completes the account, phone, Twilio, test, and website steps", { ta
   await expect(page.getByRole("heading", { name: "Welcome to Deskbell" })).toBeVisible();
   await expect(page.getByLabel("Setup code")).toHaveCount(0);
   await page.getByRole("button", { name: "Continue" }).click();
-  for (const message of ["Enter your business name.", "Enter your name.", "Enter a valid email address"])
+  for (const message of ["Enter your business name.", "Enter your name.", "Enter a valid email address"]) {
     await expect(page.getByText(message)).toBeVisible();
+  }
   await expect(page.getByLabel("Business name")).toBeFocused();
   await expectAccessibleEverywhere(page);
   await fillAccount(page, "password1");

@@ -116,7 +116,8 @@ test("last two messages stay visible above the keyboard despite banners", async 
   await page.goto(`${server.url}/inbox/${tom}`);
   await replyBox(page).tap();
   await page.setViewportSize({ width: 360, height: 360 });
-  for (const text of ["That is usually sediment", "Tomorrow works"])
+  for (const text of ["That is usually sediment", "Tomorrow works"]) {
     await expect(page.getByRole("log").getByText(text)).toBeInViewport({ ratio: 1 });
+  }
   await expect(page.getByRole("button", { name: "Send" })).toBeInViewport({ ratio: 1 });
 });

@@ -139,10 +139,15 @@ test("Enter and Escape are ignored during IME composition", async ({ page, serve
   const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   for (const field of [replyBox(page), page.getByRole("combobox", { name: "Go to" })]) {
-    if (await replyBox(page).inputValue()) await page.keyboard.press("Control+k");
+    if (await replyBox(page).inputValue()) {
+      await page.keyboard.press("Control+k");
+    }
     await field.fill("水漏れ");
-    for (const composing of [{ keyCode: 229 }, { isComposing: true }])
-      for (const key of ["Enter", "Escape"]) await field.dispatchEvent("keydown", { key, ...composing });
+    for (const composing of [{ keyCode: 229 }, { isComposing: true }]) {
+      for (const key of ["Enter", "Escape"]) {
+        await field.dispatchEvent("keydown", { key, ...composing });
+      }
+    }
     await expect(field).toHaveValue("水漏れ");
     await expect(field).toBeFocused();
   }

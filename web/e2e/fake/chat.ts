@@ -69,10 +69,16 @@ export class FakeChat {
 
   start(request: Record<string, unknown>): Message | "conflict" {
     const token = request.visitor_token as string;
-    if (this.isExpired) this.#forget();
-    if (this.token !== null && this.token !== token) return "conflict";
+    if (this.isExpired) {
+      this.#forget();
+    }
+    if (this.token !== null && this.token !== token) {
+      return "conflict";
+    }
     this.token = token;
-    if (!this.started) this.#applyContact(request);
+    if (!this.started) {
+      this.#applyContact(request);
+    }
     this.started ??= request;
     return this.store(
       request.client_message_id as string,
@@ -105,9 +111,13 @@ export class FakeChat {
   changeContact(change: ChangeContact): void {
     this.contactChanges.push(change);
     this.#applyContact(change);
-    if (!change.customer_token || this.tokenProblem) return;
+    if (!change.customer_token || this.tokenProblem) {
+      return;
+    }
     const claims = JSON.parse(Buffer.from(change.customer_token.split(".")[1] ?? "", "base64url").toString());
-    for (const field of ["name", "phone", "email"] as const) this.contact[field] ??= claims[field] ?? null;
+    for (const field of ["name", "phone", "email"] as const) {
+      this.contact[field] ??= claims[field] ?? null;
+    }
   }
 
   /** Returns the response fields that report an invalid customer token. */
@@ -116,13 +126,20 @@ export class FakeChat {
   }
 
   #applyContact(change: ChangeContact): void {
-    for (const field of ["name", "phone", "email"] as const)
+    for (const field of ["name", "phone", "email"] as const) {
       this.contact[field] = change[field] || this.contact[field];
+    }
     const { phone, email, agrees_to_texts, sms_consent } = change;
     const hasAgreed = sms_consent ?? agrees_to_texts;
-    if (phone) this.contact.answers_to = hasAgreed && !this.landlines.includes(phone) ? phone : null;
-    if (phone) this.contact.sms_declined = sms_consent === false && !!this.info.sms_consent_required;
-    if (email && this.info.answers_by.includes("mail")) this.contact.mails_to = email;
+    if (phone) {
+      this.contact.answers_to = hasAgreed && !this.landlines.includes(phone) ? phone : null;
+    }
+    if (phone) {
+      this.contact.sms_declined = sms_consent === false && !!this.info.sms_consent_required;
+    }
+    if (email && this.info.answers_by.includes("mail")) {
+      this.contact.mails_to = email;
+    }
   }
 
   /** An empty body represents a withheld message. */
@@ -164,32 +181,44 @@ export class FakeChat {
   release(): void {
     const held = this.#held ?? [];
     this.#held = null;
-    for (const send of held) send();
+    for (const send of held) {
+      send();
+    }
   }
 
   /** Drops all traffic on open sockets without closing them. */
   blackholeSockets(): void {
-    for (const socket of this.#sockets) this.#lost.add(socket);
+    for (const socket of this.#sockets) {
+      this.#lost.add(socket);
+    }
     this.#sockets.clear();
   }
 
   closeSockets(code: number): void {
-    for (const socket of [...this.#sockets, ...this.#beforeHello]) socket.close(code);
+    for (const socket of [...this.#sockets, ...this.#beforeHello]) {
+      socket.close(code);
+    }
     this.#sockets.clear();
   }
 
   terminateSockets(): void {
-    for (const socket of [...this.#sockets, ...this.#beforeHello]) socket.terminate();
+    for (const socket of [...this.#sockets, ...this.#beforeHello]) {
+      socket.terminate();
+    }
     this.#sockets.clear();
   }
 
   connect(socket: WebSocket): void {
-    if (this.blockSockets) return socket.terminate();
+    if (this.blockSockets) {
+      return socket.terminate();
+    }
 
     this.#beforeHello.add(socket);
     socket.on("close", () => this.#sockets.delete(socket));
     socket.on("message", (data) => {
-      if (this.#lost.has(socket)) return;
+      if (this.#lost.has(socket)) {
+        return;
+      }
       const frame = JSON.parse(String(data)) as ClientFrame;
       this.received.push(frame);
       this.#handle(socket, frame);
@@ -200,7 +229,9 @@ export class FakeChat {
     const respond = (response: ServerFrame) => this.#send(socket, response);
     switch (frame.type) {
       case "hello": {
-        if (frame.token !== this.token) return socket.close(4401);
+        if (frame.token !== this.token) {
+          return socket.close(4401);
+        }
         const { agent, visitor } = this.#seen;
         const last_seq = this.log.length;
         respond({
@@ -211,7 +242,9 @@ export class FakeChat {
           seen_by_visitor: visitor,
         });
         respond(this.status);
-        for (const message of this.log.slice(frame.after_seq)) respond({ type: "message", ...message });
+        for (const message of this.log.slice(frame.after_seq)) {
+          respond({ type: "message", ...message });
+        }
         this.#beforeHello.delete(socket);
 
         this.#sockets.add(socket);
@@ -219,8 +252,9 @@ export class FakeChat {
       }
       case "send": {
         const { client_message_id } = frame;
-        if (this.isExpired)
+        if (this.isExpired) {
           return respond({ type: "error", code: "conversation_expired", client_message_id, detail: "" });
+        }
         const { id, seq, created_at } = this.store(client_message_id, frame.body, frame.files);
         return respond({ type: "ack", client_message_id, id, seq, created_at });
       }
@@ -239,17 +273,24 @@ export class FakeChat {
     };
     this.log.push(message);
     const copies = this.copies.shift() ?? 1;
-    for (let i = 0; i < copies; i += 1) this.#broadcast({ type: "message", ...message });
+    for (let i = 0; i < copies; i += 1) {
+      this.#broadcast({ type: "message", ...message });
+    }
     return message;
   }
 
   #broadcast(frame: ServerFrame): void {
-    for (const socket of this.#sockets) this.#send(socket, frame);
+    for (const socket of this.#sockets) {
+      this.#send(socket, frame);
+    }
   }
 
   #send(socket: WebSocket, frame: ServerFrame): void {
     const send = () => socket.send(JSON.stringify(frame));
-    if (this.#held) this.#held.push(send);
-    else send();
+    if (this.#held) {
+      this.#held.push(send);
+    } else {
+      send();
+    }
   }
 }

@@ -27,7 +27,9 @@ export class FakeFiles {
   /** Creates a file for an agent's reply. Without bytes, it's still uploading. */
   create(kind: StoredFile["kind"], bytes?: Buffer, overrides: Partial<StoredFile> = {}): StoredFile {
     const file: StoredFile = { id: randomUUID(), kind, state: "coming", ...overrides };
-    if (bytes) this.completeUpload(file, bytes);
+    if (bytes) {
+      this.completeUpload(file, bytes);
+    }
     return file;
   }
 
@@ -36,7 +38,9 @@ export class FakeFiles {
     this.#bytes.set(file.id, bytes);
     file.state = "here";
     file.url = `${this.server.url}/files/${file.id}/${this.#hour}`;
-    if (file.kind === "photo") file.small_url = file.url;
+    if (file.kind === "photo") {
+      file.small_url = file.url;
+    }
   }
 
   /** Expires all URLs issued so far. */
@@ -44,7 +48,9 @@ export class FakeFiles {
     this.#hour += 1;
     for (const { file } of this.#all()) {
       const bytes = this.#bytes.get(file.id);
-      if (bytes) this.completeUpload(file, bytes);
+      if (bytes) {
+        this.completeUpload(file, bytes);
+      }
     }
   }
 
@@ -52,10 +58,14 @@ export class FakeFiles {
     const [id = "", hour] = path.split("/files/")[1]?.split("/") ?? [];
     const found = this.#all().find(({ file }) => file.id === id);
     const json = (status: number, body: object) => void response.writeHead(status).end(JSON.stringify(body));
-    if (!found) return json(404, { code: "file_not_found" });
+    if (!found) {
+      return json(404, { code: "file_not_found" });
+    }
     const { file, seq } = found;
     if (request.method === "GET") {
-      if (Number(hour) !== this.#hour) return json(410, {});
+      if (Number(hour) !== this.#hour) {
+        return json(410, {});
+      }
       return void response
         .writeHead(200, { "Content-Type": CONTENT_TYPES[file.kind] })
         .end(this.#bytes.get(id));
@@ -63,11 +73,16 @@ export class FakeFiles {
     const chunks: Buffer[] = [];
     request.on("data", (chunk) => chunks.push(chunk));
     await new Promise((resolve) => request.on("end", resolve));
-    if (chunks.length > 0) await this.gate;
-    if (request.headers.authorization !== `Bearer ${this.server.chat.token}`)
+    if (chunks.length > 0) {
+      await this.gate;
+    }
+    if (request.headers.authorization !== `Bearer ${this.server.chat.token}`) {
       return json(404, { code: "conversation_not_found" });
+    }
     const rejection = this.rejections.shift();
-    if (rejection) return json(rejection.status, rejection);
+    if (rejection) {
+      return json(rejection.status, rejection);
+    }
     const bytes = Buffer.concat(chunks);
     if (bytes.length === 0) {
       file.refused = true;

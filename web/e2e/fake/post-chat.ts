@@ -14,14 +14,24 @@ export class FakePostChat {
   respond(chat: FakeChat, action: string, text: string): [status: number, body: object] {
     const { asks, transcript } = this.#getState(chat);
     if (action === "rating") {
-      if (!asks) return [409, { code: "not_asked" }];
+      if (!asks) {
+        return [409, { code: "not_asked" }];
+      }
       this.ratings.push(JSON.parse(text));
     }
-    if (action !== "transcript") return [200, this.#getState(chat)];
+    if (action !== "transcript") {
+      return [200, this.#getState(chat)];
+    }
     const { address } = JSON.parse(text) as Transcript;
-    if (!/^\S+@\S+\.\S+$/.test(address)) return [422, { errors: [{ pointer: "/address" }] }];
-    if (!transcript) return [409, { code: "not_offered" }];
-    if (this.emailedTo.length > 0) return [409, { code: "too_many_transcripts" }];
+    if (!/^\S+@\S+\.\S+$/.test(address)) {
+      return [422, { errors: [{ pointer: "/address" }] }];
+    }
+    if (!transcript) {
+      return [409, { code: "not_offered" }];
+    }
+    if (this.emailedTo.length > 0) {
+      return [409, { code: "too_many_transcripts" }];
+    }
     this.emailedTo.push(address);
     return [202, { address }];
   }

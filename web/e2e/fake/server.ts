@@ -77,7 +77,9 @@ export class FakeServer {
       socket.on("close", () => this.#connections.delete(socket));
     });
     this.#server.on("upgrade", (request, socket, head) => {
-      if (this.down) return socket.destroy();
+      if (this.down) {
+        return socket.destroy();
+      }
       sockets.handleUpgrade(request, socket, head, (live) => this.chat.connect(live));
     });
   }
@@ -103,29 +105,43 @@ export class FakeServer {
   }
 
   async close(): Promise<void> {
-    for (const socket of this.#connections) socket.destroy();
+    for (const socket of this.#connections) {
+      socket.destroy();
+    }
     await new Promise((resolve) => this.#server.close(resolve));
   }
 
   async #respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { pathname } = new URL(request.url ?? "/", this.url);
     this.requests.push(`${request.method} ${pathname}`);
-    if (this.down) return void request.socket.destroy();
+    if (this.down) {
+      return void request.socket.destroy();
+    }
     response.setHeader("Access-Control-Allow-Origin", "*");
     response.setHeader("Access-Control-Allow-Headers", "authorization, content-type");
     response.setHeader("Access-Control-Allow-Methods", "GET, POST, PUT, DELETE");
     response.setHeader("Access-Control-Expose-Headers", "Retry-After");
-    if (request.method === "OPTIONS") return void response.writeHead(204).end();
-    if (pathname.includes("/files/")) return this.files.respond(request, response, pathname);
-    if (pathname.startsWith("/api/")) return this.#handleApi(request, response, pathname);
-    if (pathname === "/chat" || pathname.startsWith("/c/")) return this.#serveChatPage(response);
+    if (request.method === "OPTIONS") {
+      return void response.writeHead(204).end();
+    }
+    if (pathname.includes("/files/")) {
+      return this.files.respond(request, response, pathname);
+    }
+    if (pathname.startsWith("/api/")) {
+      return this.#handleApi(request, response, pathname);
+    }
+    if (pathname === "/chat" || pathname.startsWith("/c/")) {
+      return this.#serveChatPage(response);
+    }
     const page = this.#pages.get(pathname);
-    if (page)
+    if (page) {
       return void response
         .writeHead(200, { "Content-Type": CONTENT_TYPES[".html"], ...page.headers })
         .end(page.html);
-    if (pathname === "/widget.js")
+    }
+    if (pathname === "/widget.js") {
       return void response.writeHead(200, { "Content-Type": CONTENT_TYPES[".js"] }).end(await this.loader());
+    }
     await this.#serveFile(response, pathname === "/demo" ? "/demo/index.html" : pathname);
   }
 
@@ -155,27 +171,35 @@ export class FakeServer {
 
   #listMessages(request: IncomingMessage, json: SendJson): void {
     const query = new URL(request.url ?? "/", this.url).searchParams;
-    if (this.isOldRelease && query.has("seen_seq")) return json(400, { code: "invalid_query" });
+    if (this.isOldRelease && query.has("seen_seq")) {
+      return json(400, { code: "invalid_query" });
+    }
     this.polls.push(query.get("seen_seq"));
     json(200, { messages: this.chat.log.slice(Number(query.get("after_seq"))), has_more: false });
   }
 
   #handleContact(request: IncomingMessage, json: SendJson, change?: string): void {
-    if (this.isOldRelease || request.headers.authorization !== `Bearer ${this.chat.token}`)
+    if (this.isOldRelease || request.headers.authorization !== `Bearer ${this.chat.token}`) {
       return json(404, { code: "conversation_not_found" });
-    if (change) this.chat.changeContact(JSON.parse(change));
+    }
+    if (change) {
+      this.chat.changeContact(JSON.parse(change));
+    }
     json(200, { ...this.chat.contact, ...this.chat.tokenProblemFields(JSON.parse(change || "{}")) });
   }
 
   #handlePostChat(request: IncomingMessage, json: SendJson, action: string, text = ""): void {
-    if (this.isOldRelease || request.headers.authorization !== `Bearer ${this.chat.token}`)
+    if (this.isOldRelease || request.headers.authorization !== `Bearer ${this.chat.token}`) {
       return json(404, { code: "conversation_not_found" });
+    }
     json(...this.postChat.respond(this.chat, action, text));
   }
 
   #handleLink(request: IncomingMessage, json: SendJson): void {
     const { pathname, searchParams } = new URL(request.url ?? "/", this.url);
-    if (pathname !== `/api/v1/links/${this.linkToken}`) return json(404, { code: "link_not_found" });
+    if (pathname !== `/api/v1/links/${this.linkToken}`) {
+      return json(404, { code: "link_not_found" });
+    }
     if (request.method === "DELETE") {
       this.revocations.push(searchParams.get("reason"));
       return json(204, {});
@@ -191,22 +215,38 @@ export class FakeServer {
     await this.gate;
     const json = (status: number, body: object) =>
       void response.writeHead(status, { "Content-Type": "application/json" }).end(JSON.stringify(body));
-    if (path === "/api/v1/widget") return json(200, this.#info());
-    if (path.endsWith("/after-chat")) return this.#handlePostChat(request, json, "after-chat");
+    if (path === "/api/v1/widget") {
+      return json(200, this.#info());
+    }
+    if (path.endsWith("/after-chat")) {
+      return this.#handlePostChat(request, json, "after-chat");
+    }
     const isContact = path.endsWith("/contact");
-    if (request.method === "GET")
+    if (request.method === "GET") {
       return isContact ? this.#handleContact(request, json) : this.#listMessages(request, json);
+    }
     let text = "";
-    for await (const chunk of request) text += chunk;
+    for await (const chunk of request) {
+      text += chunk;
+    }
     const rejection = this.rejections.shift();
     if (rejection) {
-      if (rejection.retryAfterS) response.setHeader("Retry-After", rejection.retryAfterS);
+      if (rejection.retryAfterS) {
+        response.setHeader("Retry-After", rejection.retryAfterS);
+      }
       return json(rejection.status, rejection.body);
     }
-    if (isContact) return this.#handleContact(request, json, text);
-    for (const action of ["rating", "transcript"])
-      if (path.endsWith(`/${action}`)) return this.#handlePostChat(request, json, action, text);
-    if (path.startsWith("/api/v1/links/")) return this.#handleLink(request, json);
+    if (isContact) {
+      return this.#handleContact(request, json, text);
+    }
+    for (const action of ["rating", "transcript"]) {
+      if (path.endsWith(`/${action}`)) {
+        return this.#handlePostChat(request, json, action, text);
+      }
+    }
+    if (path.startsWith("/api/v1/links/")) {
+      return this.#handleLink(request, json);
+    }
     const body = JSON.parse(text) as Record<string, unknown>;
     const { client_message_id, body: messageBody, files } = body as SendMessage;
     const store = () => this.chat.store(client_message_id, messageBody, files);
@@ -217,7 +257,9 @@ export class FakeServer {
     }
     if (path === "/api/v1/conversations") {
       const message = this.chat.start(body);
-      if (message === "conflict") return json(409, { code: "client_message_id_conflict" });
+      if (message === "conflict") {
+        return json(409, { code: "client_message_id_conflict" });
+      }
       return json(201, {
         conversation_id: this.chat.conversationId,
         visitor_token: this.chat.token,
@@ -225,9 +267,12 @@ export class FakeServer {
         ...this.chat.tokenProblemFields(body),
       });
     }
-    if (request.headers.authorization !== `Bearer ${this.chat.token}`)
+    if (request.headers.authorization !== `Bearer ${this.chat.token}`) {
       return json(404, { code: "conversation_not_found" });
-    if (this.chat.isExpired) return json(409, { code: "conversation_expired" });
+    }
+    if (this.chat.isExpired) {
+      return json(409, { code: "conversation_expired" });
+    }
     json(201, store());
   }
 }

@@ -56,7 +56,9 @@ test("chat is found by its note, assigned, and answered from a translated page o
   await expect(phone.getByText("»See you at five")).toBeVisible();
   await expect(row.locator("mark"), "the search result survives chat updates").toBeVisible();
   expect(errors).toEqual([]);
-  for (const context of [visitorContext, phoneContext]) await context.close();
+  for (const context of [visitorContext, phoneContext]) {
+    await context.close();
+  }
 });
 
 test("landing page links to the demo and admin panel, and widget position changes reach the website", async ({

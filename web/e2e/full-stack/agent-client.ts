@@ -102,6 +102,8 @@ class LiveConnection {
 async function post(url: string, headers: Record<string, string>, body: object): Promise<Response> {
   const jsonHeaders = { "Content-Type": "application/json", ...headers };
   const response = await fetch(url, { method: "POST", headers: jsonHeaders, body: JSON.stringify(body) });
-  if (!response.ok) throw new Error(`${url}: ${response.status} ${await response.text()}`);
+  if (!response.ok) {
+    throw new Error(`${url}: ${response.status} ${await response.text()}`);
+  }
   return response;
 }

@@ -32,11 +32,15 @@ export class Harness {
 
   static async start(mode: string, network: NetworkProfile): Promise<Harness> {
     const program = process.env.DESKBELL_HARNESS;
-    if (!program) throw new Error("DESKBELL_HARNESS is not set: run these tests with `make test-web`");
+    if (!program) {
+      throw new Error("DESKBELL_HARNESS is not set: run these tests with `make test-web`");
+    }
     const child = spawn(program, [mode, network], { stdio: ["pipe", "pipe", "inherit"] });
     const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
     const { value, done } = await lines.next();
-    if (done) throw new Error("the servers didn't start; see the output above");
+    if (done) {
+      throw new Error("the servers didn't start; see the output above");
+    }
     return new Harness(child, lines, JSON.parse(value) as HarnessConfig);
   }
 
@@ -47,7 +51,9 @@ export class Harness {
   ): Promise<void> {
     this.child.stdin.write(`${verb} ${service}\n`);
     const { value } = await this.lines.next();
-    if (value !== "done") throw new Error(`${verb} ${service} returned ${value}`);
+    if (value !== "done") {
+      throw new Error(`${verb} ${service} returned ${value}`);
+    }
   }
 
   /** Shuts down all servers gracefully. */

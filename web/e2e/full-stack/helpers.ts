@@ -20,8 +20,9 @@ export function collectErrors(page: Page): string[] {
   page.on("pageerror", (error) => errors.push(String(error)));
   page.on("console", (message) => {
     // Ignore network errors, because some tests kill a server on purpose.
-    if (message.type() === "error" && !/Failed to load resource|WebSocket/.test(message.text()))
+    if (message.type() === "error" && !/Failed to load resource|WebSocket/.test(message.text())) {
       errors.push(message.text());
+    }
   });
   return errors;
 }

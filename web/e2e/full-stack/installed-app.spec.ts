@@ -98,5 +98,7 @@ test("tapping a push opens the chat and cancels the text, and an offline reply p
 
   expect(errors).toEqual([]);
   await callApi("DELETE", `notifications/recipients/${recipient.id}`);
-  for (const context of [visitorContext, phoneContext]) await context.close();
+  for (const context of [visitorContext, phoneContext]) {
+    await context.close();
+  }
 });

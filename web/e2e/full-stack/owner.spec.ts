@@ -63,8 +63,9 @@ test("owner adds a recipient, gets a test text, and replies from the SMS link", 
   // The space left above an on-screen keyboard.
   await phone.setViewportSize({ width: 360, height: 400 });
   await expect(phone.getByRole("group", { name: "Quick replies" })).toBeHidden();
-  for (const message of ["I am there in an hour.", "The side door is open."])
+  for (const message of ["I am there in an hour.", "The side door is open."]) {
     await expect(phone.getByText(message)).toBeInViewport({ ratio: 1 });
+  }
   await phone.setViewportSize(PHONE.viewport);
   await phone.getByLabel("More", { exact: true }).click();
   await phone.getByText("Spam?").click();
@@ -127,7 +128,9 @@ test("link page reply arrives once, even offline or without JavaScript", async (
   await noScriptPage.getByRole("button", { name: "Send", exact: true }).click();
   await expect(noScriptPage.getByText("We're on our way.")).toBeInViewport();
   await expect(visitor.page.locator(".bubble")).toHaveCount(3);
-  for (const context of [visitorContext, phoneContext, noScriptContext]) await context.close();
+  for (const context of [visitorContext, phoneContext, noScriptContext]) {
+    await context.close();
+  }
 });
 
 test("used link offers to text a new one", async ({ browser, harness }) => {
@@ -154,7 +157,9 @@ test("used link offers to text a new one", async ({ browser, harness }) => {
     await phone.reload();
     await expect(phone.getByText("on the website")).toBeVisible({ timeout: 1_000 });
   }).toPass({ timeout: RECONNECT_TIMEOUT_MS });
-  for (const context of [visitorContext, oldContext, newContext]) await context.close();
+  for (const context of [visitorContext, oldContext, newContext]) {
+    await context.close();
+  }
 });
 
 test("one phone can handle several customers' chats", async ({ browser, harness }) => {
@@ -207,7 +212,9 @@ test("link page keeps an unsendable reply and explains the error", async ({ brow
   await expect(phone.getByText("You don't have access to this chat")).toBeVisible({ timeout: 10_000 });
   await expect(field).toHaveValue("See you at five");
   await expect(phone.getByText("Are you there?")).toBeHidden();
-  for (const context of [visitorContext, phoneContext]) await context.close();
+  for (const context of [visitorContext, phoneContext]) {
+    await context.close();
+  }
 });
 
 test("two agents race to claim a chat, and a crash loses no messages", async ({ browser, harness }) => {
@@ -220,12 +227,16 @@ test("two agents race to claim a chat, and a crash loses no messages", async ({ 
   await logIn(second, harness, teammate.email);
   const markers = [uniqueMarker(), uniqueMarker(), uniqueMarker()];
   const visitors = [];
-  for (const prefix of markers) visitors.push(await startChat(browser, harness, `${prefix} Hello`));
+  for (const prefix of markers) {
+    visitors.push(await startChat(browser, harness, `${prefix} Hello`));
+  }
   const [marker = ""] = markers;
   const [[, visitor]] = visitors as [[BrowserContext, Visitor]];
 
   for (const agent of [first, second]) {
-    for (const prefix of markers) await expect(agent.getByText(prefix).first()).toBeVisible();
+    for (const prefix of markers) {
+      await expect(agent.getByText(prefix).first()).toBeVisible();
+    }
     await agent.getByText(marker).first().click();
     await expect(bubbles(agent)).toHaveText([`${marker} Hello`]);
   }
@@ -235,7 +246,9 @@ test("two agents race to claim a chat, and a crash loses no messages", async ({ 
   const buttons = await Promise.all([findClaimButton(first), findClaimButton(second)]);
   await Promise.all(buttons.map((button) => button?.dispatchEvent("click")));
   const assignee = (agent: Page) => assigneeSection(agent).locator("bdi");
-  for (const agent of [first, second]) await expect(assignee(agent)).not.toHaveText("No one");
+  for (const agent of [first, second]) {
+    await expect(assignee(agent)).not.toHaveText("No one");
+  }
   const firstWon = (await assignee(first).textContent()) === "You";
   await expect(assignee(first)).toHaveText(firstWon ? "You" : teammate.name);
   await expect(assignee(second)).toHaveText(firstWon ? /^(?!You$)/ : "You");
@@ -280,7 +293,9 @@ test("two agents race to claim a chat, and a crash loses no messages", async ({ 
     await expect(other.log).toContainText(`Hello ${prefix}`);
   }
   expect(errors.flat()).toEqual([]);
-  for (const [context] of visitors) await context.close();
+  for (const [context] of visitors) {
+    await context.close();
+  }
   await firstContext.close();
   await secondContext.close();
 });
@@ -360,6 +375,8 @@ test("calls are logged from the SMS link and the admin panel", async ({ page, br
   await logIn(page, harness);
   await page.goto(phone.url().replace("/r/chat/", "/inbox/"));
   await call(page, "I spoke to them");
-  for (const screen of [page, phone]) await expect(screen.getByText("spoke to the customer")).toBeVisible();
+  for (const screen of [page, phone]) {
+    await expect(screen.getByText("spoke to the customer")).toBeVisible();
+  }
   await Promise.all([visitorContext.close(), phoneContext.close()]);
 });

@@ -36,5 +36,7 @@ test("report counts real chats and links to them", async ({ page, browser, fresh
   await chats.click();
   await expect(bubbles(page)).toHaveText([answered, reply]);
   expect(errors).toEqual([]);
-  for (const context of [answeredContext, waitingContext]) await context.close();
+  for (const context of [answeredContext, waitingContext]) {
+    await context.close();
+  }
 });

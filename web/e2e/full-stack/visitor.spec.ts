@@ -114,7 +114,9 @@ test("markup in the name, message, and URL stays plain text", async ({ page, har
   await expect(page.locator(".meta").last()).toContainText("Sent");
   const agent = await harness.agent();
   const id = await conversationId(page);
-  for (const payload of others) await agent.reply(id, payload);
+  for (const payload of others) {
+    await agent.reply(id, payload);
+  }
   await visitor.send(XSS_PAYLOADS.join("\n"));
   const all = [...XSS_PAYLOADS, XSS_PAYLOADS.join("\n")];
   await expect(page.locator(".bubble")).toHaveCount(all.length);

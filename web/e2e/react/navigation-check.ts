@@ -17,7 +17,9 @@ export async function expectChatSurvivesNavigation(
 ): Promise<void> {
   const errors: string[] = [];
   page.on("console", (message) => {
-    if (["error", "warning"].includes(message.type())) errors.push(message.text());
+    if (["error", "warning"].includes(message.type())) {
+      errors.push(message.text());
+    }
   });
   page.on("pageerror", (error) => errors.push(error.message));
 

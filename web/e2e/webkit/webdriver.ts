@@ -54,7 +54,9 @@ export class WebKit {
   private withElement(selector: string, text: string, action: (url: string) => Promise<void>): Promise<void> {
     return expect(async () => {
       const element = await this.evaluate<Record<string, string> | null>(FIND, selector, text);
-      if (!element) throw new Error(`no ${selector} "${text}" in: ${await this.evaluate(VISIBLE_TEXT)}`);
+      if (!element) {
+        throw new Error(`no ${selector} "${text}" in: ${await this.evaluate(VISIBLE_TEXT)}`);
+      }
       await action(`${this.session}/element/${Object.values(element)[0]}`);
     }).toPass({ timeout: TIMEOUT_MS });
   }
@@ -78,7 +80,9 @@ export async function withWebKit(use: (browser: WebKit) => Promise<void>): Promi
     await post(`${url}/session/${sessionId}/window/rect`, { width: 450, height: 800 });
     await use(new WebKit(`${url}/session/${sessionId}`));
   } finally {
-    if (driver.pid && driver.exitCode === null) process.kill(-driver.pid);
+    if (driver.pid && driver.exitCode === null) {
+      process.kill(-driver.pid);
+    }
     await rm(home, { recursive: true, force: true, maxRetries: 5 });
   }
 }
@@ -87,7 +91,9 @@ async function post<T>(url: string, body: object): Promise<T> {
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   const response = await fetch(url, { method: "POST", body: JSON.stringify(body), signal });
   const { value } = (await response.json()) as { value: T };
-  if (!response.ok) throw new Error(`${url}: ${JSON.stringify(value)}`);
+  if (!response.ok) {
+    throw new Error(`${url}: ${JSON.stringify(value)}`);
+  }
   return value;
 }
 

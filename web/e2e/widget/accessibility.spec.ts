@@ -43,7 +43,9 @@ for (const variant of variants) {
     await page.keyboard.press("Escape");
 
     await visitor.startChatAndWaitForAgent();
-    for (let i = 0; i < 12; i += 1) server.chat.addAgentReply(`See https://harbor.example/${i}`);
+    for (let i = 0; i < 12; i += 1) {
+      server.chat.addAgentReply(`See https://harbor.example/${i}`);
+    }
     server.chat.sendAgentTyping();
     await expect(page.locator(".typing")).toBeVisible();
     await page.locator("[name=urgent]").click();

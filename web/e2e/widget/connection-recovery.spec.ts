@@ -27,7 +27,9 @@ test("server restart doesn't lose or duplicate messages", { tag: "@quick" }, asy
 test("widget catches up after an hour offline", async ({ server, page, context, visitor }) => {
   await context.setOffline(true);
   server.chat.terminateSockets();
-  for (let i = 0; i < 30; i += 1) server.chat.addAgentReply(`news ${i}`);
+  for (let i = 0; i < 30; i += 1) {
+    server.chat.addAgentReply(`news ${i}`);
+  }
   await page.clock.runFor("05:00");
   await page.clock.fastForward("55:00");
   await context.setOffline(false);
@@ -64,7 +66,9 @@ test("stalled connection doesn't lose or duplicate messages", async ({ server, p
   await visitor.send("third");
   server.chat.addAgentReply("are you there?");
   await expect.poll(() => server.chat.log.length).toBeGreaterThan(2);
-  for (let i = 0; i < 6; i += 1) await page.clock.runFor(20_000);
+  for (let i = 0; i < 6; i += 1) {
+    await page.clock.runFor(20_000);
+  }
   server.chat.release();
   await visitor.catchUpWith(server.chat);
   const messages = await visitor.bubbles();
@@ -124,7 +128,9 @@ test("two tabs share one conversation", async ({ server, visitor, page, context 
   await other.locator(".composer textarea").fill("from the second tab");
   await other.keyboard.press("Enter");
   server.chat.addAgentReply("to both");
-  for (const tab of [page, other]) await expect(tab.locator(".bubble")).toHaveCount(4);
+  for (const tab of [page, other]) {
+    await expect(tab.locator(".bubble")).toHaveCount(4);
+  }
   expect(await other.locator(".bubble").allTextContents()).toEqual(await visitor.bubbles());
   expect(new Set(server.chat.log.map(({ body }) => body)).size).toBe(4);
 });

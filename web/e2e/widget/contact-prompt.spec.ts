@@ -57,7 +57,7 @@ test("prompt survives reloads until skipped and can be reopened", async ({ page,
   await expect(visitor.replyChannelHint).toHaveText(TEXT_PROMISE);
 });
 
-for (const reloads of [false, true])
+for (const reloads of [false, true]) {
   test(`number is queued offline${reloads ? " across a reload" : ""}`, async ({ page, server, visitor }) => {
     await visitor.open();
     await visitor.sendFirstMessage();
@@ -68,10 +68,14 @@ for (const reloads of [false, true])
     await failed;
     await expect(visitor.replyChannelHint).toHaveText(`${NUMBER} · Sending…`);
     server.down = false;
-    if (reloads) await page.reload();
-    else await visitor.waitFor(page.getByText(TEXT_PROMISE));
+    if (reloads) {
+      await page.reload();
+    } else {
+      await visitor.waitFor(page.getByText(TEXT_PROMISE));
+    }
     await expect.poll(() => server.chat.contactChanges).toEqual([CONTACT_WITH_CONSENT]);
   });
+}
 
 test("number can be corrected up to the server's limit", async ({ page, server, visitor }) => {
   const change = page.getByRole("button", { name: "Change" });
@@ -125,8 +129,9 @@ test("prompt asks for email first when email is the only channel", async ({ page
   await page.locator("#email").fill(email);
   await page.keyboard.press("Enter");
   await expect(visitor.replyChannelHint).toHaveText(`If you leave, we'll email you at ${email}.`);
-  for (const selector of ["bdi", "button"])
+  for (const selector of ["bdi", "button"]) {
     await expect(page.locator(`.reach ${selector}`)).toBeInViewport({ ratio: 1 });
+  }
   expect(server.chat.contactChanges).toEqual([{ email }]);
 });
 
@@ -244,8 +249,9 @@ test.describe("on a phone with the keyboard up", () => {
   });
 
   async function expectPromptInView({ contactForm, page }: Visitor) {
-    for (const selector of ["h3", "#phone", "#terms", ".primary"])
+    for (const selector of ["h3", "#phone", "#terms", ".primary"]) {
       await expect(contactForm.locator(selector)).toBeInViewport({ ratio: 0.95 });
+    }
     const heading = await contactForm
       .locator("h3")
       .evaluate((element) => element.getBoundingClientRect().bottom);

@@ -155,13 +155,16 @@ test("rejected details return to the form with the message", async ({ server, vi
     ["#name", "Maria"],
     ["#phone", "415 555 0000"],
     ["#body", "Help"],
-  ] as const)
+  ] as const) {
     await expect(page.locator(field)).toHaveValue(typed);
+  }
 });
 
 test("new replies keep the scroll position and offer a jump button", async ({ server, visitor, page }) => {
   await visitor.startChat();
-  for (let i = 0; i < 20; i += 1) server.chat.addAgentReply(`Line ${i}`);
+  for (let i = 0; i < 20; i += 1) {
+    server.chat.addAgentReply(`Line ${i}`);
+  }
   await expect(page.locator(".bubble")).toHaveCount(21);
   const scroller = page.locator(".stage .scroll");
   await scroller.evaluate((element) => element.scrollTo(0, 0));

@@ -9,7 +9,9 @@ const GUIDE = readFileSync(new URL("../../../docs/chat-widget.md", import.meta.u
 function example(heading: string): string {
   const section = GUIDE.split(/^#+ /m).find((text) => text.startsWith(`${heading}\n`));
   const code = /```\w+\n(.*?)```/s.exec(section ?? "")?.[1];
-  if (!code) throw new Error(`docs/chat-widget.md has no example under "${heading}".`);
+  if (!code) {
+    throw new Error(`docs/chat-widget.md has no example under "${heading}".`);
+  }
   return code;
 }
 
@@ -29,8 +31,9 @@ test("every API method has an example", async ({ page, visit }) => {
   const methods = await page.evaluate<string[]>("Object.keys(deskbell)");
   expect(methods).toContain("open");
   // `enter` is only for the standalone chat page.
-  for (const method of methods.filter((name) => name !== "enter"))
+  for (const method of methods.filter((name) => name !== "enter")) {
     expect(example(`\`${method}\``)).toContain(method);
+  }
 });
 
 test("chat link opens the widget and close() closes it", async ({ page, visit, visitor }) => {

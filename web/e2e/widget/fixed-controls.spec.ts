@@ -26,12 +26,13 @@ for (const [name, html] of Object.entries({
   "a banner in a backdrop": `<div style="position:fixed;inset:0">${CALL_BAR.replace("fixed", "absolute")}</div>`,
   "stacked cookie buttons": `<div style="position:fixed;inset:auto 0 0;height:400px;display:grid;align-content:end">
     <button id="own" style="height:60px">Accept</button><button style="height:60px">Reject</button></div>`,
-}))
+})) {
   test(`button sits above ${name}`, async ({ page, server, site, visitor }) => {
     site.addPage("/", pageWithWidget(server, html));
     await page.goto(site.url);
     await expectClear(page, visitor);
   });
+}
 
 test("button moves when a bar appears, and returns when it's gone", async ({
   page,
@@ -62,10 +63,11 @@ for (const [name, html, expected] of [
     '<div style="position:fixed;inset:0;overflow:auto"><a href="/" style="display:block;margin-top:650px;height:300px">Gallery</a></div>',
     DEFAULT_OFFSET_PX,
   ],
-] as const)
+] as const) {
   test(`button stays put if ${name}`, async ({ page, server, site, visitor }) => {
     site.addPage("/", pageWithWidget(server, html));
     await page.goto(site.url);
     await expect(page.locator("deskbell-chat .at")).toHaveAttribute("style", /--deskbell-clearance/);
     expect(await offset(visitor)).toBe(expected);
   });
+}

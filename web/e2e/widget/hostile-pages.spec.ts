@@ -97,7 +97,9 @@ for (const [description, arrayPatch] of Object.entries(ARRAY_PATCHES)) {
 
     await page.locator("#own").click();
     await expect(page.locator("#own")).toHaveText("Bought");
-    if (description.startsWith("replaces")) await expect(page.locator("#own")).toHaveClass("mine tracked");
+    if (description.startsWith("replaces")) {
+      await expect(page.locator("#own")).toHaveClass("mine tracked");
+    }
     // The page reports its own state because Playwright's injected code needs array methods.
     await expect(page.locator("html")).toHaveAttribute("data-state", "0 faults, 0 sheets, styled: false");
   });
@@ -115,8 +117,9 @@ XSS_PAYLOADS.forEach((payload, i) => {
     expect(await visitor.bubbles()).toEqual([payload, payload]);
     expect(await page.locator(".who h2").textContent()).toBe(payload);
     expect(server.chat.started).toMatchObject({ name: payload, body: payload, page_url: page.url() });
-    for (const link of await page.locator(".panel a").all())
+    for (const link of await page.locator(".panel a").all()) {
       await expect(link).toHaveJSProperty("protocol", "https:");
+    }
 
     server.chat.closeSockets(4401);
     await expect(page.locator("#name")).toHaveValue(payload);

@@ -32,7 +32,9 @@ for (const [how, capture] of [
     await typeAndSend(page, visitor);
     await visitor.composer.hover();
     await page.mouse.wheel(0, 100);
-    for (const key of ["ArrowLeft", "Control+v", "Escape"]) await page.keyboard.press(key);
+    for (const key of ["ArrowLeft", "Control+v", "Escape"]) {
+      await page.keyboard.press(key);
+    }
     await expect(visitor.panel).toBeHidden();
     await page.keyboard.press("Space");
     await expect(visitor.panel).toBeVisible();
@@ -48,7 +50,9 @@ test("Enter sends the first message or focuses the missing field", async ({ page
   await page.goto(`${server.url}/demo`);
   await visitor.open();
   await expect(page.locator("#name")).toBeVisible();
-  for (const key of ["a", "Shift+Enter", "b", "Enter"]) await page.keyboard.press(key);
+  for (const key of ["a", "Shift+Enter", "b", "Enter"]) {
+    await page.keyboard.press(key);
+  }
   await expect(page.locator("#name")).toBeFocused();
   await page.locator("#name").fill("Maria");
   await page.locator("#phone").fill("(415) 555-2671");
@@ -129,7 +133,9 @@ for (const ending of ["close()", "remove()"]) {
     site.addPage("/", pageWithWidget(server, `<dialog id="offer">${MODAL_CONTENT}</dialog>`));
     await page.goto(site.url);
     await visitor.startChatAndWaitForAgent();
-    for (let line = 1; line <= 20; line += 1) server.chat.addAgentReply(`Line ${line}`);
+    for (let line = 1; line <= 20; line += 1) {
+      server.chat.addAgentReply(`Line ${line}`);
+    }
     const last = page.getByText("Line 20");
     await expect(last).toBeInViewport();
     await visitor.composer.fill("I am at");
@@ -151,9 +157,11 @@ test("Enter and Escape are ignored during IME composition", async ({ page, serve
   await visitor.startChat();
   await visitor.composer.fill("水漏れ");
   // Safari signals composition with keyCode 229, Chrome with isComposing.
-  for (const composing of [{ keyCode: 229 }, { isComposing: true }])
-    for (const key of ["Enter", "Escape"])
+  for (const composing of [{ keyCode: 229 }, { isComposing: true }]) {
+    for (const key of ["Enter", "Escape"]) {
       await visitor.composer.dispatchEvent("keydown", { key, ...composing });
+    }
+  }
   await visitor.composer.press("End");
   await page.keyboard.insertText("です");
   await page.keyboard.press("Enter");

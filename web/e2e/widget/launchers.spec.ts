@@ -198,7 +198,9 @@ test("hidden pages have no button but can open the widget", async ({ page, serve
   release();
   const label = page.getByText("Ask us");
   await expect(label).toBeAttached();
-  for (const part of [label, visitor.button]) await expect(part).toBeHidden();
+  for (const part of [label, visitor.button]) {
+    await expect(part).toBeHidden();
+  }
 
   await page.evaluate("history.pushState(null, '', '/shopping')");
   await expect(label).toBeVisible();

@@ -64,7 +64,9 @@ test.describe("on a phone", () => {
     await page.keyboard.press("Escape");
     await page.clock.install();
     await visitor.startChat();
-    for (let i = 0; i < 20; i += 1) server.chat.addAgentReply(`Line ${i}`);
+    for (let i = 0; i < 20; i += 1) {
+      server.chat.addAgentReply(`Line ${i}`);
+    }
     await expect(page.locator(".bubble")).toHaveCount(21);
     server.crash();
     await visitor.composer.fill("Hello?");
@@ -128,8 +130,11 @@ for (const [device, options] of Object.entries({ desktop: {}, phone: PHONE })) {
           Object.assign(window, { shifts });
           new PerformanceObserver((list) => {
             // Ignore shifts within 500 ms of user input, and those too small for tools to report.
-            for (const entry of list.getEntries() as unknown as LayoutShift[])
-              if (!entry.hadRecentInput && entry.value > 0.0005) shifts.push(JSON.stringify(entry));
+            for (const entry of list.getEntries() as unknown as LayoutShift[]) {
+              if (!entry.hadRecentInput && entry.value > 0.0005) {
+                shifts.push(JSON.stringify(entry));
+              }
+            }
           }).observe({ type: "layout-shift", buffered: true });
         });
         await page.goto(server.url);
@@ -142,7 +147,7 @@ for (const [device, options] of Object.entries({ desktop: {}, phone: PHONE })) {
   });
 }
 
-for (const width of [1280, 360])
+for (const width of [1280, 360]) {
   test(`slow response causes no layout shift at ${width} px`, async ({ page, server, visitor }) => {
     await page.setViewportSize({ width, height: 800 });
     let release = () => {};
@@ -174,6 +179,7 @@ for (const width of [1280, 360])
     await expect(page.locator("[name=urgent]")).toBeVisible();
     expect(await visitor.composer.boundingBox()).toEqual(field);
   });
+}
 
 test("each message uses its own text direction", async ({ page, server, visitor }) => {
   await page.goto(`${server.url}/demo`);
@@ -227,7 +233,9 @@ test("widget fits its content and grows upward to 680 px", async ({ page, server
   expect(Math.abs(height - 294)).toBeLessThan(10);
   await visitor.sendFirstMessage();
   await expect(page.locator(".who")).toContainText("Dana");
-  for (let i = 0; i < 20; i += 1) server.chat.addAgentReply(`Line ${i}`);
+  for (let i = 0; i < 20; i += 1) {
+    server.chat.addAgentReply(`Line ${i}`);
+  }
   await expect(page.getByText("Line 19")).toBeInViewport();
   expect(await bounds()).toMatchObject({ height: 680, bottom });
 });

@@ -26,7 +26,9 @@ test("widget makes no third-party requests", async ({ page, server, visitor }) =
   const { url } = server;
   const thirdPartyUrls: string[] = [];
   page.on("request", (request) => {
-    if (!request.url().startsWith(url)) thirdPartyUrls.push(request.url());
+    if (!request.url().startsWith(url)) {
+      thirdPartyUrls.push(request.url());
+    }
   });
   await page.goto(`${server.url}/demo`);
   await visitor.startChat();

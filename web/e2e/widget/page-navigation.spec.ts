@@ -133,7 +133,9 @@ test.describe("on a phone", () => {
     for (const reloads of [false, true]) {
       await visitor.open();
       await waitForHistoryEntry(page);
-      if (reloads) await page.reload();
+      if (reloads) {
+        await page.reload();
+      }
       await page.getByRole("button", { name: "Minimize chat" }).tap();
       await expect.poll(() => page.evaluate("history.state")).toBeNull();
     }

@@ -37,8 +37,9 @@ test("numbers read left to right in Arabic", async ({ page, server, site, visito
   await visitor.sendFirstMessage(sentence);
   expect(await digitsInVisualOrder(page.locator(".notice a"))).toBe("+14155550142");
   server.chat.addAgentReply(sentence);
-  for (const selector of [".hello", ".visitor .bubble", ".agent .bubble"])
+  for (const selector of [".hello", ".visitor .bubble", ".agent .bubble"]) {
     expect(await digitsInVisualOrder(page.locator(selector)), selector).toBe("+14155550142");
+  }
 });
 
 test("links in replies skip other numbers, and phone numbers don't wrap", async ({
@@ -58,7 +59,9 @@ test("links in replies skip other numbers, and phone numbers don't wrap", async 
     "Book at www.oak.example/book, ZIP 94601-1234",
     "On 2026-12-28 10:30 or 28.12.2026, for 1 250.00. Pay to DE89 3704 0044 0532 0130 00, quote INV-202612345 to ann4155550142@example.com",
   ];
-  for (const reply of replies) server.chat.addAgentReply(reply);
+  for (const reply of replies) {
+    server.chat.addAgentReply(reply);
+  }
   await expect(page.locator(".agent .bubble")).toHaveText(replies);
   await expect(page.locator(".bubble").last().locator("bdi")).toContainText([
     "DE89 3704",

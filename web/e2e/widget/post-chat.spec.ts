@@ -94,7 +94,9 @@ test("rating prompt scrolls into view on mobile in Arabic and omits a javascript
   await page.goto(site.url);
   await visitor.startChat();
   await expect.poll(() => server.chat.connections).toBe(1);
-  for (let i = 0; i < 12; i += 1) server.chat.addAgentReply("تم الإصلاح");
+  for (let i = 0; i < 12; i += 1) {
+    server.chat.addAgentReply("تم الإصلاح");
+  }
   await expect(page.locator(".bubble")).toHaveCount(13);
   server.chat.setStatus({ closed: true });
 

@@ -76,8 +76,12 @@ test("answered fires in only one of two tabs", async ({ page, context, server, s
   const other = await context.newPage();
   await other.goto(site.url);
   await expect.poll(() => server.chat.connections).toBe(2);
-  for (const body of ["a", "b", "c"]) server.chat.addAgentReply(body);
-  for (const tab of [page, other]) await expect.poll(() => receivedEvents(tab)).toContain("unread 3");
+  for (const body of ["a", "b", "c"]) {
+    server.chat.addAgentReply(body);
+  }
+  for (const tab of [page, other]) {
+    await expect.poll(() => receivedEvents(tab)).toContain("unread 3");
+  }
   const oneTimeEvents = async () =>
     [...(await receivedEvents(page)), ...(await receivedEvents(other))].filter((event) =>
       /started|answered/.test(event),

@@ -69,8 +69,11 @@ for (const [names, loads] of [
       "Content-Security-Policy": `require-trusted-types-for 'script'; trusted-types ${names}`,
     });
     await page.goto(site.url);
-    if (loads) await expect(visitor.button).toBeVisible();
-    else await expect.poll(() => errors.join()).toContain('add "deskbell" to `trusted-types`');
+    if (loads) {
+      await expect(visitor.button).toBeVisible();
+    } else {
+      await expect.poll(() => errors.join()).toContain('add "deskbell" to `trusted-types`');
+    }
     await page.getByRole("link", { name: "About" }).click();
     await expect(page.getByRole("heading", { level: 1 })).toHaveText("About");
   });

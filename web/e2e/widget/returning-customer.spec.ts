@@ -21,7 +21,7 @@ test.beforeEach(async ({ page, server, visitor }) => {
   server.chat.isExpired = true;
 });
 
-for (const blockSockets of [false, true])
+for (const blockSockets of [false, true]) {
   test(`request starts a new chat and asks for consent again, ${blockSockets ? "over HTTP" : "over a socket"}`, async ({
     page,
     server,
@@ -38,6 +38,7 @@ for (const blockSockets of [false, true])
     expect(await visitor.bubbles()).toEqual([REQUEST]);
     expect(server.chat.started).toMatchObject({ body: REQUEST, name: "Maria", sms_consent: false });
   });
+}
 
 test("another tab follows to the new chat", async ({ context, server, visitor }) => {
   const other = new Visitor(await context.newPage());

@@ -68,8 +68,9 @@ test("invalid settings and calls are ignored", async ({ page, server, visitor })
   await expect(page.locator(".meta").last()).toContainText("Sent");
   server.crash();
   await visitor.waitFor(page.locator(".notice", { hasText: "No connection" }));
-  for (const link of await page.locator("deskbell-chat a:visible").all())
+  for (const link of await page.locator("deskbell-chat a:visible").all()) {
     await expect(link).not.toHaveAttribute("href", /script/);
+  }
 });
 
 test("custom greeting renders as plain text", async ({ page, server, visitor }) => {

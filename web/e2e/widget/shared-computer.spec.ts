@@ -18,7 +18,9 @@ test("ending the chat clears all local data", { tag: "@quick" }, async ({ page, 
   await expect(visitor.composer).toBeVisible();
   await end.click();
   await confirmButton.click();
-  for (const field of ["#name", "#phone", "#body"]) await expect(page.locator(field)).toHaveValue("");
+  for (const field of ["#name", "#phone", "#body"]) {
+    await expect(page.locator(field)).toHaveValue("");
+  }
   expect(await storageKeys(page)).toEqual([]);
   await visitor.reload();
   await expect(page.locator("#body")).toHaveValue("");
@@ -87,7 +89,9 @@ test("guest is matched on any contact detail they typed", async ({ page, server,
   await page.locator("#body").fill("From Ann");
   await call(page, "identify({ name: 'Ben' })");
   await expect(page.locator("#name")).toHaveValue("Ben");
-  for (const field of ["#phone", "#body"]) await expect(page.locator(field)).toHaveValue("");
+  for (const field of ["#phone", "#body"]) {
+    await expect(page.locator(field)).toHaveValue("");
+  }
 });
 
 test("unsent messages go out before the next visitor's chat starts", async ({ page, server, visitor }) => {
@@ -110,7 +114,9 @@ test("unsent messages go out before the next visitor's chat starts", async ({ pa
   server.chat.store = (clientId, body) => {
     stored.push(body);
     // The next visitor gets a new conversation and token.
-    if (body === "From Ann") server.chat.token = null;
+    if (body === "From Ann") {
+      server.chat.token = null;
+    }
     return originalStore(clientId, body);
   };
   server.down = false;

@@ -128,7 +128,7 @@ test("number entered before the settings load has no consent", async ({ page, se
   await expect.poll(() => server.chat.started).toMatchObject({ phone: NUMBER, sms_consent: false });
 });
 
-for (const lang of ["en", "es", "fr", "de", "pt", "ar"])
+for (const lang of ["en", "es", "fr", "de", "pt", "ar"]) {
   test(`checkbox starts empty and fits above a phone's keyboard in ${lang}`, async ({
     page,
     server,
@@ -145,6 +145,8 @@ for (const lang of ["en", "es", "fr", "de", "pt", "ar"])
     await visitor.sendFirstMessage();
     await visitor.contactForm.locator("#phone").fill(NUMBER);
     await expect(page.locator("#consent")).not.toBeChecked();
-    for (const selector of ["#phone", ".consent", "#terms", ".primary"])
+    for (const selector of ["#phone", ".consent", "#terms", ".primary"]) {
       await expect(visitor.contactForm.locator(selector)).toBeInViewport({ ratio: 0.95 });
+    }
   });
+}

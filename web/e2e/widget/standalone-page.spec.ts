@@ -41,12 +41,13 @@ test("page shows an always-open widget and records the source URL", { tag: "@qui
   await expectAccessible(page);
 });
 
-for (const file of ["*.js", "widget.js", "window-*"])
+for (const file of ["*.js", "widget.js", "window-*"]) {
   test(`page shows a call link if ${file} fails to load`, async ({ page, server }) => {
     await page.route(`**/${file}`, (route) => route.abort());
     await page.goto(`${server.url}/chat`);
     await expect(page.getByRole("link")).toHaveAttribute("href", "tel:+14155550100");
   });
+}
 
 test("link ignores trailing punctuation and makes no API calls before the tap", async ({ page, server }) => {
   server.linkLocale = "de-AT";
@@ -111,7 +112,7 @@ test("failed link can be retried, and an invalid link offers a new chat", async 
   await expect(page).toHaveURL(`${server.url}/chat`);
 });
 
-for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat", stopped: "Stop texts" }))
+for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat", stopped: "Stop texts" })) {
   test(`"${label}" requires confirmation`, async ({ page, server }) => {
     await page.goto(createChatLink(server));
     await clickButton(page, label);
@@ -123,8 +124,9 @@ for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat",
     await expect(page.getByText(/You won't get any more texts from us\.$/)).toBeFocused();
     expect(server.revocations).toEqual([reason]);
   });
+}
 
-for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat", stopped: "Stop emails" }))
+for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat", stopped: "Stop emails" })) {
   test(`"${label}" uses email wording for an emailed link`, async ({ page, server }) => {
     await page.goto(`${createChatLink(server)}?by=mail).`);
     await clickButton(page, label);
@@ -133,11 +135,12 @@ for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat",
     await expect(page.getByText(/You won't get any more emails from us\.$/)).toBeFocused();
     expect(server.revocations).toEqual([reason]);
   });
+}
 
 for (const [locale, colorScheme] of [
   ["de", "light"],
   ["ar", "dark"],
-] as const)
+] as const) {
   test(`no axe violations in any state in ${locale}, ${colorScheme}`, async ({ page, server, visitor }) => {
     server.chatPage.locale = locale;
     server.chat.info.text_terms = { terms_url: `${server.url}/terms`, privacy_url: `${server.url}/privacy` };
@@ -152,6 +155,7 @@ for (const [locale, colorScheme] of [
     await expect(page.locator("#phone")).toBeInViewport();
     await expectAccessible(page);
   });
+}
 
 test("tab doesn't restore a chat another tab is clearing", async ({ page, context, server, visitor }) => {
   await context.route("**/conversations", (route) => route.abort());

@@ -18,7 +18,9 @@ test("old main bundle works with every chunk of the current build", async ({ pag
   await page.route("**/widget/*.js*", (route) => {
     const name = chunkName(new URL(route.request().url()).pathname);
     requested.add(name);
-    if (name === "window") return route.fulfill({ path: OLD_MAIN_BUNDLE });
+    if (name === "window") {
+      return route.fulfill({ path: OLD_MAIN_BUNDLE });
+    }
     const file = files.find((candidate) => chunkName(candidate) === name);
     return route.fulfill(file ? { path: fileURLToPath(new URL(file, CHUNKS)) } : { status: 404 });
   });

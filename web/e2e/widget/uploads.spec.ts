@@ -150,7 +150,11 @@ test("files can be dropped and pasted, and copied text pastes as text", async ({
     const dispatchTransfer = (type: string, isText = false) => {
       const data = new DataTransfer();
       data.items.add(new File(["%PDF-1.4"], `${type}.pdf`));
-      if (isText) for (const kind of ["text/html", "text/plain"]) data.setData(kind, "Words");
+      if (isText) {
+        for (const kind of ["text/html", "text/plain"]) {
+          data.setData(kind, "Words");
+        }
+      }
       const init = {
         bubbles: true,
         composed: true,

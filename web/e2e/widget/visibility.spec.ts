@@ -34,8 +34,9 @@ for (const colorScheme of ["light", "dark"] as const) {
     const foreground = await computedStyle(visitor.button, "color");
     expect(await computedStyle(visitor.button, "background-color")).not.toBe(foreground);
     await expect(visitor.button.locator("i")).toHaveCSS("border-bottom-color", foreground);
-    for (const element of [visitor.button, visitor.panel])
+    for (const element of [visitor.button, visitor.panel]) {
       await expect(element).toHaveCSS("border-top-style", "solid");
+    }
   });
 }
 
@@ -85,8 +86,9 @@ test("white brand color outlines Send and visitor bubbles", async ({ page, serve
   site.addPage("/", pageWithWidget(server));
   await page.goto(site.url);
   await visitor.startChat();
-  for (const selector of [".primary", ".visitor .bubble", ".avatar"])
+  for (const selector of [".primary", ".visitor .bubble", ".avatar"]) {
     await expect(page.locator(selector)).toHaveCSS("box-shadow", /1px inset/);
+  }
 });
 
 test("closed widget announces replies, and the button keeps its name", async ({ page, server, visitor }) => {

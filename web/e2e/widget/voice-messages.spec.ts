@@ -15,7 +15,9 @@ test.beforeEach(({ page }) =>
     const tracks: MediaStreamTrack[] = [];
     const getUserMedia = navigator.mediaDevices?.getUserMedia.bind(navigator.mediaDevices);
     Object.assign(window, { lights: () => tracks.map(({ readyState }) => readyState) });
-    if (!getUserMedia) return;
+    if (!getUserMedia) {
+      return;
+    }
     navigator.mediaDevices.getUserMedia = async (constraints) => {
       const stream = await getUserMedia(constraints);
       tracks.push(...stream.getTracks());

@@ -102,9 +102,13 @@ export function DeskbellChat({
   useEffect(() => call(["update", JSON.parse(appearanceJson)]), [appearanceJson]);
   useEffect(() => {
     const isIdentified = Boolean(name || email || phone || token);
-    if (isIdentified) call(["identify", { name, email, phone, token }]);
+    if (isIdentified) {
+      call(["identify", { name, email, phone, token }]);
+    }
     // Missing details alone don't mean a logout: the page may still be loading the user.
-    else if (wasIdentified || (loggedOut && hasStoredVisitor())) call(["reset"]);
+    else if (wasIdentified || (loggedOut && hasStoredVisitor())) {
+      call(["reset"]);
+    }
     wasIdentified = isIdentified;
   }, [name, email, phone, token, loggedOut]);
   return null;
@@ -113,7 +117,9 @@ export function DeskbellChat({
 function listen(latest: Handlers): void {
   handlers = latest;
   for (const event of EVENTS) {
-    if (!latest[`on${event}`] || subscribed.has(event)) continue;
+    if (!latest[`on${event}`] || subscribed.has(event)) {
+      continue;
+    }
     subscribed.add(event);
     call(["on", event.toLowerCase(), (count) => handlers[`on${event}`]?.(count)]);
   }
@@ -131,15 +137,22 @@ function hasStoredVisitor(): boolean {
 /** Calls the widget, or queues the call until it loads. */
 function call(command: Call): void {
   const page = window as HostWindow;
-  if (page.deskbell && "push" in page.deskbell) page.deskbell.push(command);
-  else page.deskbell = [command];
+  if (page.deskbell && "push" in page.deskbell) {
+    page.deskbell.push(command);
+  } else {
+    page.deskbell = [command];
+  }
 }
 
 function loadScript(src: string, nonce: string | undefined): void {
-  if (script) return;
+  if (script) {
+    return;
+  }
   const element = document.createElement("script");
   element.async = true;
-  if (nonce) element.nonce = nonce;
+  if (nonce) {
+    element.nonce = nonce;
+  }
   try {
     policy ??= (window as HostWindow).trustedTypes?.createPolicy("deskbell", {
       createScriptURL: (url) => url,

@@ -104,8 +104,9 @@ await emit("chat/page.js", await bundle("src/page/page.ts", { format: "iife", ..
 await emit("chat/icon.svg", await readFile(new URL("page/icon.svg", root)));
 
 const modules = new Map();
-for (const file of await readdir(new URL("src/ui/strings/", root)))
+for (const file of await readdir(new URL("src/ui/strings/", root))) {
   modules.set(file.replace(".ts", ""), await bundle(`src/ui/strings/${file}`, { format: "esm" }));
+}
 const stringsHash = contentHash([...modules.values()].join());
 
 /** Builds a lazy-loaded chunk and returns its hash. */
@@ -161,6 +162,9 @@ await rename(new URL(packed, dist), new URL("deskbell-react.tgz", dist));
 
 const demo = new URL("demo/", root);
 for (const name of await readdir(demo)) {
-  if (/\.(html|css|svg)$/.test(name)) await emit(`demo/${name}`, await readFile(new URL(name, demo)));
-  else await cp(path(new URL(name, demo)), path(new URL(`demo/${name}`, dist)));
+  if (/\.(html|css|svg)$/.test(name)) {
+    await emit(`demo/${name}`, await readFile(new URL(name, demo)));
+  } else {
+    await cp(path(new URL(name, demo)), path(new URL(`demo/${name}`, dist)));
+  }
 }

@@ -28,17 +28,22 @@ export function rewriteArrayCalls(code) {
   const edits = [];
   const textOf = ({ start, end }) => code.slice(start, end);
   visit(parse(code, { ecmaVersion: "latest", sourceType: "module" }), (node) => {
-    if (node.type !== "CallExpression") return;
+    if (node.type !== "CallExpression") {
+      return;
+    }
     const { callee, arguments: args } = node;
     const method = propertyName(callee);
-    if (FORBIDDEN.includes(method))
+    if (FORBIDDEN.includes(method)) {
       throw new Error(`unsupported array method in the widget: ${textOf(node)}`);
+    }
     const list = callee.object;
     const first = args[0];
     if (method === "apply" && propertyName(list) === "push") {
       edits.push({ from: node.start, to: first.start, text: "arrays.pushAll(" });
     } else if (REPLACED.includes(method)) {
-      if (hasOptionalChain(node)) throw new Error(`cannot be rewritten: ${textOf(node)}`);
+      if (hasOptionalChain(node)) {
+        throw new Error(`cannot be rewritten: ${textOf(node)}`);
+      }
       edits.push({ from: node.start, to: node.start, text: `arrays.${method}(` });
       edits.push({ from: list.end, to: first?.start ?? node.end, text: first ? ", " : ")" });
     }
@@ -60,7 +65,9 @@ function visit(node, callback) {
   callback(node);
   for (const part of Object.values(node)) {
     for (const child of Array.isArray(part) ? part : [part]) {
-      if (typeof child?.type === "string") visit(child, callback);
+      if (typeof child?.type === "string") {
+        visit(child, callback);
+      }
     }
   }
 }

@@ -1,16 +1,24 @@
 // Array helpers that avoid `Array.prototype`, which the host page may have patched.
 
 export function some(list, test) {
-  for (let i = 0; i < list.length; i += 1) if (test(list[i], i)) return true;
+  for (let i = 0; i < list.length; i += 1) {
+    if (test(list[i], i)) {
+      return true;
+    }
+  }
   return false;
 }
 
 export function forEach(list, action) {
-  for (let i = 0; i < list.length; i += 1) action(list[i], i);
+  for (let i = 0; i < list.length; i += 1) {
+    action(list[i], i);
+  }
 }
 
 export function pushAll(list, items) {
-  for (let i = 0; i < items.length; i += 1) list[list.length] = items[i];
+  for (let i = 0; i < items.length; i += 1) {
+    list[list.length] = items[i];
+  }
   return list.length;
 }
 
@@ -32,8 +40,12 @@ export function filter(list, test) {
 
 export function shift(list) {
   const first = list[0];
-  for (let i = 1; i < list.length; i += 1) list[i - 1] = list[i];
-  if (list.length) list.length -= 1;
+  for (let i = 1; i < list.length; i += 1) {
+    list[i - 1] = list[i];
+  }
+  if (list.length) {
+    list.length -= 1;
+  }
   return first;
 }
 
@@ -42,7 +54,9 @@ export function sort(list, compare) {
   for (let i = 1; i < list.length; i += 1) {
     const item = list[i];
     let index = i;
-    for (; index && compare(list[index - 1], item) > 0; index -= 1) list[index] = list[index - 1];
+    for (; index && compare(list[index - 1], item) > 0; index -= 1) {
+      list[index] = list[index - 1];
+    }
     list[index] = item;
   }
   return list;

@@ -32,5 +32,7 @@ const sizes = [
 ];
 for (const [label, size, limit] of sizes) {
   console.log(`${label.padEnd(32)} ${String(size).padStart(6)} of ${limit} bytes gzip`);
-  if (size > limit) process.exitCode = 1;
+  if (size > limit) {
+    process.exitCode = 1;
+  }
 }

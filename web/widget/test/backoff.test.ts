@@ -28,5 +28,7 @@ test("close code determines the reconnect delay", () => {
 });
 
 test("repeated restart or too-slow closes back off", () => {
-  for (const code of [CLOSE.restart, CLOSE.tooSlow]) expect(reconnectDelayMs(code, 8, () => 0)).toBe(15_000);
+  for (const code of [CLOSE.restart, CLOSE.tooSlow]) {
+    expect(reconnectDelayMs(code, 8, () => 0)).toBe(15_000);
+  }
 });

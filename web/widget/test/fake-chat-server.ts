@@ -39,28 +39,41 @@ export class FakeChatServer {
   }
 
   sendAgentMessage(body: string): void {
-    if (this.token) this.#append({ author: "agent", body });
+    if (this.token) {
+      this.#append({ author: "agent", body });
+    }
   }
 
   closeAll(code: number): void {
-    for (const connection of [...this.#openConnections]) connection.close(code);
+    for (const connection of [...this.#openConnections]) {
+      connection.close(code);
+    }
   }
 
   broadcast(frame: ServerFrame): void {
-    for (const connection of this.#openConnections) connection.deliver(frame);
+    for (const connection of this.#openConnections) {
+      connection.deliver(frame);
+    }
   }
 
   openSocket(events: SocketEvents): Socket {
     this.connections += 1;
     const { later, end } = this.#createPipe();
     let connection: Connection | null = null;
-    if (this.up && this.acceptsSockets) later(events.onOpen);
-    else later(() => events.onClose(1006));
+    if (this.up && this.acceptsSockets) {
+      later(events.onOpen);
+    } else {
+      later(() => events.onClose(1006));
+    }
     const open: Connection = {
       deliver: (frame) => {
-        if (this.#consumeFault("loseFrames")) return;
+        if (this.#consumeFault("loseFrames")) {
+          return;
+        }
         const copies = this.#consumeFault("repeatFrames") ? 2 : 1;
-        for (let i = 0; i < copies; i += 1) later(() => events.onFrame(JSON.stringify(frame)));
+        for (let i = 0; i < copies; i += 1) {
+          later(() => events.onFrame(JSON.stringify(frame)));
+        }
       },
       close: (code) => {
         this.#openConnections.delete(open);
@@ -70,13 +83,17 @@ export class FakeChatServer {
     };
     return {
       send: (text) => {
-        if (!this.up) return;
+        if (!this.up) {
+          return;
+        }
         later(() => {
           const frame = JSON.parse(text) as ClientFrame;
           if (frame.type === "hello") {
             connection = open;
             this.#handleHello(open, frame);
-          } else if (connection && this.#openConnections.has(connection)) this.#handle(connection, frame);
+          } else if (connection && this.#openConnections.has(connection)) {
+            this.#handle(connection, frame);
+          }
         });
       },
       close: () => {
@@ -87,8 +104,12 @@ export class FakeChatServer {
   }
 
   #handleHello(connection: Connection, hello: Extract<ClientFrame, { type: "hello" }>): void {
-    if (!this.up) return connection.close(1006);
-    if (hello.token !== this.token) return connection.close(4401);
+    if (!this.up) {
+      return connection.close(1006);
+    }
+    if (hello.token !== this.token) {
+      return connection.close(4401);
+    }
     const { visitor, agent } = this.#seen;
     const last_seq = this.log.length;
     connection.deliver({
@@ -106,7 +127,9 @@ export class FakeChatServer {
       agent: null,
       closed: false,
     });
-    for (const message of this.log.slice(hello.after_seq)) connection.deliver(toFrame(message));
+    for (const message of this.log.slice(hello.after_seq)) {
+      connection.deliver(toFrame(message));
+    }
     this.#openConnections.add(connection);
   }
 
@@ -133,17 +156,23 @@ export class FakeChatServer {
     start: (identity: Identity, pending: PendingMessage) =>
       this.#request(() => {
         this.token ??= identity.token;
-        if (this.token !== identity.token) return { kind: "refused", fields: [] };
+        if (this.token !== identity.token) {
+          return { kind: "refused", fields: [] };
+        }
         const message = this.#store(pending.clientId, pending.body);
         return { kind: "stored", message, conversationId: "conversation" };
       }),
     append: (_id: string, token: string, pending: PendingMessage) =>
       this.#request(() => {
-        if (token !== this.token) return { kind: "gone" };
+        if (token !== this.token) {
+          return { kind: "gone" };
+        }
         return { kind: "stored", message: this.#store(pending.clientId, pending.body) };
       }),
     poll: async (_id: string, _token: string, afterSeq: number): Promise<PollResult | null> => {
-      if (!this.up) return null;
+      if (!this.up) {
+        return null;
+      }
       const messages = this.log.slice(afterSeq, afterSeq + 2);
       return { messages, hasMore: afterSeq + 2 < this.log.length };
     },
@@ -155,12 +184,20 @@ export class FakeChatServer {
     const { up } = this;
     return new Promise((resolve) => {
       const lost = (ms: number) => this.#clock.after(ms, () => resolve({ kind: "unreachable" }));
-      if (!up) return lost(5);
-      if (this.#consumeFault("loseRequests")) return lost(10_000);
+      if (!up) {
+        return lost(5);
+      }
+      if (this.#consumeFault("loseRequests")) {
+        return lost(10_000);
+      }
       this.#clock.after(this.#latency(), () => {
-        if (this.#consumeFault("refuseRate")) return resolve({ kind: "unreachable", retryAfterMs: 3_000 });
+        if (this.#consumeFault("refuseRate")) {
+          return resolve({ kind: "unreachable", retryAfterMs: 3_000 });
+        }
         const outcome = respond();
-        if (this.#consumeFault("loseResponses")) return lost(10_000);
+        if (this.#consumeFault("loseResponses")) {
+          return lost(10_000);
+        }
         return this.#clock.after(this.#latency(), () => resolve(outcome));
       });
     });
@@ -181,7 +218,9 @@ export class FakeChatServer {
   }
 
   #consumeFault(fault: keyof Faults): boolean {
-    if (this.faults[fault] === 0) return false;
+    if (this.faults[fault] === 0) {
+      return false;
+    }
     this.faults[fault] -= 1;
     return true;
   }
@@ -197,7 +236,9 @@ export class FakeChatServer {
     const later = (callback: () => void) => {
       last = Math.max(last, this.#clock.now + this.#latency());
       this.#clock.after(last - this.#clock.now, () => {
-        if (!isClosed) callback();
+        if (!isClosed) {
+          callback();
+        }
       });
     };
     return {

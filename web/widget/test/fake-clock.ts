@@ -20,7 +20,9 @@ export class FakeClock {
       await flushPromises();
       this.#timers.sort((a, b) => a.at - b.at || a.order - b.order);
       const next = this.#timers[0];
-      if (!next || next.at > end) break;
+      if (!next || next.at > end) {
+        break;
+      }
       this.#timers.shift();
       this.now = Math.max(this.now, next.at);
       next.callback();
@@ -30,5 +32,7 @@ export class FakeClock {
 }
 
 async function flushPromises(): Promise<void> {
-  for (let i = 0; i < 6; i += 1) await Promise.resolve();
+  for (let i = 0; i < 6; i += 1) {
+    await Promise.resolve();
+  }
 }

@@ -21,7 +21,9 @@ test.each([
 });
 
 test("drops invalid JSON and non-string data", () => {
-  for (const data of ["", "{", "{}x", new ArrayBuffer(3), undefined]) expect(parseFrame(data)).toBeNull();
+  for (const data of ["", "{", "{}x", new ArrayBuffer(3), undefined]) {
+    expect(parseFrame(data)).toBeNull();
+  }
 });
 
 test("arbitrary frames never throw or break message order", () => {
@@ -58,9 +60,12 @@ test("arbitrary frames never throw or break message order", () => {
       let { state } = step(INITIAL_STATE, { type: "restored", identity, outbox: [] }, env);
       for (const value of frames) {
         const parsed = parseFrame(JSON.stringify(value));
-        if (parsed) ({ state } = step(state, { type: "frame", frame: parsed }, env));
-        if (state.connection !== "live")
+        if (parsed) {
+          ({ state } = step(state, { type: "frame", frame: parsed }, env));
+        }
+        if (state.connection !== "live") {
           ({ state } = step({ ...state, connection: "connecting" }, { type: "socket_opened" }, env));
+        }
         const seqs = state.timeline.messages.map(({ seq }) => seq);
         expect(seqs).toEqual([...new Set(seqs)].sort((a, b) => a - b));
       }

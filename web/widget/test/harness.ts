@@ -48,7 +48,9 @@ export class Harness {
   reload(tab: number): void {
     const index = tab % this.tabs.length;
     const old = this.tabs[index];
-    if (old) this.#kill.get(old)?.();
+    if (old) {
+      this.#kill.get(old)?.();
+    }
     this.openTab(index);
   }
 
@@ -75,7 +77,11 @@ export class Harness {
       notifyTabs: () => {
         const origin = self();
         this.clock.after(1, () => {
-          for (const tab of this.tabs) if (tab !== origin) tab.restore("shared");
+          for (const tab of this.tabs) {
+            if (tab !== origin) {
+              tab.restore("shared");
+            }
+          }
         });
       },
     };

@@ -58,7 +58,9 @@ test("messages arrive exactly once, in server order", async () => {
         const harness = new Harness(seed);
         harness.openTab();
         harness.openTab();
-        for (const run of actions) await run(harness);
+        for (const run of actions) {
+          await run(harness);
+        }
         await harness.heal();
 
         const { log } = harness.chat;
@@ -84,7 +86,9 @@ test("messages from one tab keep their order", async () => {
       async (seed, actions) => {
         const harness = new Harness(seed);
         harness.openTab();
-        for (const run of actions) await run(harness);
+        for (const run of actions) {
+          await run(harness);
+        }
         await harness.heal();
 
         const stored = harness.chat.log

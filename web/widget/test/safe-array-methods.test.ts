@@ -46,6 +46,7 @@ test("unsupported calls fail the build", () => {
 });
 
 test("optional chaining anywhere in the receiver fails the build", () => {
-  for (const code of ["a?.some(b)", "a?.b.some(c)", "a?.b().c.map(d)"])
+  for (const code of ["a?.some(b)", "a?.b.some(c)", "a?.b().c.map(d)"]) {
     expect(() => rewriteArrayCalls(code)).toThrow("cannot be rewritten");
+  }
 });

@@ -24,8 +24,9 @@ test.each(otherLocales)("%s has the same placeholders as English", async (locale
 test.each(otherLocales)("%s has the same placeholders as English in lazy-loaded chunks", (locale) => {
   const placeholderCounts = (words: object) =>
     Object.entries(words).map(([name, text]) => [name, text.split("%").length]);
-  for (const words of [STRINGS, POST_CHAT_STRINGS])
+  for (const words of [STRINGS, POST_CHAT_STRINGS]) {
     expect(placeholderCounts(words[locale])).toEqual(placeholderCounts(words.en));
+  }
 });
 
 test("language tags resolve to a locale, defaulting to English", () => {

@@ -17,7 +17,9 @@ test("timeline stays sorted and deduplicated for any arrival order", () => {
       const present = [...new Set(seqs)].sort((a, b) => a - b);
       expect(timeline.messages.map(({ seq }) => seq)).toEqual(present);
       let upTo = 0;
-      while (present.includes(upTo + 1)) upTo += 1;
+      while (present.includes(upTo + 1)) {
+        upTo += 1;
+      }
       expect(timeline.upTo).toBe(upTo);
       expect(hasGap(timeline)).toBe(present.length > upTo);
     }),

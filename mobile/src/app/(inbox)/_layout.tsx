@@ -7,7 +7,9 @@ export const unstable_settings = { anchor: "index" };
 
 export default function InboxLayout() {
   const { login } = useLogin();
-  if (login?.status !== "active") return <Redirect href="/log-in" />;
+  if (login?.status !== "active") {
+    return <Redirect href="/log-in" />;
+  }
   return (
     <SessionProvider account={login.account}>
       <Screens />

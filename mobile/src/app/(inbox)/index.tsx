@@ -64,6 +64,8 @@ function useAppBadge(): void {
     queryFn: () => unwrap(api.GET("/api/v1/conversations/waiting-count")),
   });
   useEffect(() => {
-    if (data) setBadge(data.waiting);
+    if (data) {
+      setBadge(data.waiting);
+    }
   }, [data]);
 }

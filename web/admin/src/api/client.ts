@@ -8,10 +8,14 @@ import { requestReauth } from "./reauth.ts";
 
 const errorMiddleware: Middleware = {
   async onResponse({ response }) {
-    if (!response.ok) throw await parseProblem(response);
+    if (!response.ok) {
+      throw await parseProblem(response);
+    }
   },
   onError({ error }) {
-    if (error instanceof DOMException && error.name === "AbortError") return error;
+    if (error instanceof DOMException && error.name === "AbortError") {
+      return error;
+    }
     return Problem.unreachable();
   },
 };
@@ -21,13 +25,19 @@ const requestClones = new WeakMap<Request, Request>();
 
 const reauthMiddleware: Middleware = {
   onRequest({ request }) {
-    if (request.method !== "GET") requestClones.set(request, request.clone());
+    if (request.method !== "GET") {
+      requestClones.set(request, request.clone());
+    }
   },
   async onResponse({ request, response }) {
     const retry = response.status === 403 ? requestClones.get(request) : undefined;
-    if (!retry) return;
+    if (!retry) {
+      return;
+    }
     const { code } = await parseProblem(response.clone());
-    if (code !== "confirm_first" || !(await requestReauth())) return;
+    if (code !== "confirm_first" || !(await requestReauth())) {
+      return;
+    }
     return fetch(retry).catch(() => {
       throw Problem.unreachable();
     });

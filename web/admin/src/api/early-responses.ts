@@ -15,7 +15,9 @@ export function requestEarly(path: string): void {
 /** Uses each early response at most once. */
 export function fetchOrReuse(request: Request): Promise<Response> {
   const early = request.method === "GET" && globalThis.earlyResponses?.get(request.url);
-  if (!early) return fetch(request);
+  if (!early) {
+    return fetch(request);
+  }
   globalThis.earlyResponses?.delete(request.url);
   return early.then((response) => response ?? fetch(request));
 }

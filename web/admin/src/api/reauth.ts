@@ -19,7 +19,9 @@ const hosts: Host[] = [];
 
 /** Resolves to whether the user confirmed their identity, or false if no host is mounted. */
 export function requestReauth(): Promise<boolean> {
-  if (hosts.length === 0) return Promise.resolve(false);
+  if (hosts.length === 0) {
+    return Promise.resolve(false);
+  }
   pending ??= new Promise((resolve) => {
     const settle = (confirmed: boolean) => {
       pending = null;
@@ -39,7 +41,9 @@ export function useReauthRequest(): ReauthRequest | null {
     hosts.push(host);
     return () => {
       // Unmounting the active host cancels the request.
-      if (hosts.at(-1) === host) current?.settle(false);
+      if (hosts.at(-1) === host) {
+        current?.settle(false);
+      }
       hosts.splice(hosts.indexOf(host), 1);
     };
   });
@@ -48,5 +52,7 @@ export function useReauthRequest(): ReauthRequest | null {
 
 function setCurrent(next: ReauthRequest | null): void {
   current = next;
-  for (const { notify } of hosts) notify();
+  for (const { notify } of hosts) {
+    notify();
+  }
 }

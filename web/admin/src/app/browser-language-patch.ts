@@ -4,7 +4,9 @@
  */
 export function dropInvalidLanguages(): void {
   const reported = [navigator.language, ...navigator.languages];
-  if (reported.every(isLanguageTag)) return;
+  if (reported.every(isLanguageTag)) {
+    return;
+  }
   const languages = [...reported.filter(isLanguageTag), "en"];
   Object.defineProperties(navigator, { language: { value: languages[0] }, languages: { value: languages } });
 }

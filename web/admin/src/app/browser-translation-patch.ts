@@ -13,10 +13,14 @@ export function patchDomForTranslation(): void {
   const recordMutations = (changes: MutationRecord[]) => {
     for (const { target, addedNodes, removedNodes, previousSibling, nextSibling } of changes) {
       for (const text of removedNodes) {
-        if (!(text instanceof Text)) continue;
+        if (!(text instanceof Text)) {
+          continue;
+        }
         // Adjacent text nodes may be merged.
         const font = [...addedNodes, previousSibling, nextSibling, ...target.childNodes].find(isFont);
-        if (!font) continue;
+        if (!font) {
+          continue;
+        }
         fonts.set(text, font);
         texts.set(font, [...(texts.get(font) ?? []), text]);
       }
@@ -26,11 +30,14 @@ export function patchDomForTranslation(): void {
   observer.observe(document.body, { childList: true, subtree: true });
 
   const restore = (text: Node | null) => {
-    if (!(text instanceof Text) || text.parentNode) return;
+    if (!(text instanceof Text) || text.parentNode) {
+      return;
+    }
     recordMutations(observer.takeRecords());
     const parent = fonts.get(text)?.parentNode;
-    for (const font of [...(parent?.childNodes ?? [])].filter(isFont))
+    for (const font of [...(parent?.childNodes ?? [])].filter(isFont)) {
       font.replaceWith(...(texts.get(font) ?? []));
+    }
   };
 
   const { removeChild, insertBefore } = Node.prototype;
@@ -38,7 +45,9 @@ export function patchDomForTranslation(): void {
   Node.prototype.removeChild = function <Child extends Node>(this: Node, child: Child) {
     restore(child);
     // Don't throw if the translator dropped or moved the node.
-    if (child.parentNode) removeChild.call(child.parentNode, child);
+    if (child.parentNode) {
+      removeChild.call(child.parentNode, child);
+    }
     // This is a real removal, so don't associate the node with a neighboring `<font>`.
     recordMutations(observer.takeRecords().filter(({ removedNodes }) => removedNodes[0] !== child));
     return child;

@@ -8,9 +8,15 @@ import { settingsQuery } from "../features/notifications/queries.ts";
 import { queryClient } from "./query-client.ts";
 
 export function prefetchFirstScreen({ pathname, search }: ParsedLocation): void {
-  if (queryClient.getQueryState(settingsQuery.queryKey)) return;
+  if (queryClient.getQueryState(settingsQuery.queryKey)) {
+    return;
+  }
   void queryClient.prefetchQuery({ ...settingsQuery, retry: false });
-  if (pathname !== "/" && !pathname.startsWith("/inbox")) return;
+  if (pathname !== "/" && !pathname.startsWith("/inbox")) {
+    return;
+  }
   const { view = "all", q = "" } = parseInboxSearch(search);
-  for (const { filter } of getSections(view, q)) void queryClient.prefetchInfiniteQuery(listQuery(filter));
+  for (const { filter } of getSections(view, q)) {
+    void queryClient.prefetchInfiniteQuery(listQuery(filter));
+  }
 }

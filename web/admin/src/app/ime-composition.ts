@@ -4,7 +4,9 @@ export function ignoreKeysDuringComposition(): void {
     "keydown",
     (event) => {
       // Safari ends composition before the final Enter, but reports keyCode 229.
-      if (event.isComposing || event.keyCode === 229) event.stopPropagation();
+      if (event.isComposing || event.keyCode === 229) {
+        event.stopPropagation();
+      }
     },
     true,
   );

@@ -14,7 +14,9 @@ export class LocalStore<T> {
     try {
       for (const [key, text] of Object.entries<string>(localStorage)) {
         const entry = key.startsWith(this.prefix) ? this.#parse(text) : null;
-        if (entry) entries.set(this.#nameOf(key), entry);
+        if (entry) {
+          entries.set(this.#nameOf(key), entry);
+        }
       }
     } catch {}
     return entries;
@@ -35,7 +37,9 @@ export class LocalStore<T> {
   /** Reports changes made by other tabs. Returns an unsubscribe function. */
   subscribe(onChange: (name: string, entry: T | null) => void): () => void {
     const listener = ({ key, newValue }: StorageEvent) => {
-      if (key?.startsWith(this.prefix)) onChange(this.#nameOf(key), this.#parse(newValue));
+      if (key?.startsWith(this.prefix)) {
+        onChange(this.#nameOf(key), this.#parse(newValue));
+      }
     };
     addEventListener("storage", listener);
     return () => removeEventListener("storage", listener);

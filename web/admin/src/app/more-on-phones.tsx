@@ -20,9 +20,13 @@ export function MoreOnPhones({ title, anchors = [], forceOpen = false, children 
   const [isPhone] = useState(useIsPhone());
   const linked = useLocation({ select: ({ hash }) => anchors.find((anchor) => anchor === hash) });
   useEffect(() => {
-    if (linked) document.getElementById(linked)?.scrollIntoView();
+    if (linked) {
+      document.getElementById(linked)?.scrollIntoView();
+    }
   }, [linked]);
-  if (!isPhone) return children;
+  if (!isPhone) {
+    return children;
+  }
   return (
     <Disclosure
       title={title}

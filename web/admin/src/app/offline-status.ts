@@ -7,7 +7,9 @@ const listeners = new Set<() => void>();
 let isUnreachable = false;
 
 function notify(): void {
-  for (const listener of listeners) listener();
+  for (const listener of listeners) {
+    listener();
+  }
 }
 
 export function watchNetwork(): void {

@@ -41,8 +41,12 @@ const MIN_RELOAD_INTERVAL_MS = 60_000;
 const RELOADED_AT_KEY = "deskbell:reloaded-at";
 
 export function RouteError({ error, reset }: ErrorComponentProps) {
-  if (Problem.is(error)) return <RequestError problem={error} reset={reset} />;
-  if (error instanceof ChunkLoadError) return <ChunkError />;
+  if (Problem.is(error)) {
+    return <RequestError problem={error} reset={reset} />;
+  }
+  if (error instanceof ChunkLoadError) {
+    return <ChunkError />;
+  }
   return <ReloadPrompt title="Something went wrong" />;
 }
 
@@ -51,7 +55,9 @@ function RequestError({ problem, reset }: { problem: Problem; reset: () => void 
   const router = useRouter();
   const { isTransient } = problem;
   useEffect(() => {
-    if (!isTransient) return;
+    if (!isTransient) {
+      return;
+    }
     const timer = setInterval(() => void router.invalidate(), RETRY_INTERVAL_MS);
     return () => clearInterval(timer);
   }, [isTransient, router]);
@@ -72,7 +78,9 @@ function ChunkError() {
   useEffect(() => {
     const check = async () => {
       const response = await api.GET("/api/v1/me").catch((error: unknown) => error);
-      if (Problem.is(response, UNREACHABLE)) return setNetworkError(response);
+      if (Problem.is(response, UNREACHABLE)) {
+        return setNetworkError(response);
+      }
       setNetworkError(null);
       throttledReload();
     };
@@ -80,7 +88,9 @@ function ChunkError() {
     const timer = setInterval(() => void check(), RETRY_INTERVAL_MS);
     return () => clearInterval(timer);
   }, []);
-  if (networkError) return <ErrorMessage title={errorTitle(networkError)} text={networkError.message} />;
+  if (networkError) {
+    return <ErrorMessage title={errorTitle(networkError)} text={networkError.message} />;
+  }
   return <ReloadPrompt title="Couldn't load this page" />;
 }
 
@@ -94,7 +104,9 @@ function ReloadPrompt({ title }: { title: string }) {
 
 /** Throttling prevents a reload loop if the chunk is permanently missing. */
 function throttledReload(): void {
-  if (Date.now() - Number(sessionStorage.getItem(RELOADED_AT_KEY)) < MIN_RELOAD_INTERVAL_MS) return;
+  if (Date.now() - Number(sessionStorage.getItem(RELOADED_AT_KEY)) < MIN_RELOAD_INTERVAL_MS) {
+    return;
+  }
   sessionStorage.setItem(RELOADED_AT_KEY, String(Date.now()));
   location.reload();
 }
@@ -111,8 +123,14 @@ function ErrorMessage({ title, text, children }: { title: string; text: string; 
 }
 
 function errorTitle(problem: Problem): string {
-  if (problem.status === 0) return "Can't connect to the server";
-  if (problem.status === 403) return "Administrator access required";
-  if (problem.status === 404) return "This page is no longer available";
+  if (problem.status === 0) {
+    return "Can't connect to the server";
+  }
+  if (problem.status === 403) {
+    return "Administrator access required";
+  }
+  if (problem.status === 404) {
+    return "This page is no longer available";
+  }
   return "Couldn't display this page";
 }

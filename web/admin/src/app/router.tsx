@@ -44,7 +44,9 @@ const lazyPage: typeof lazyRouteComponent = (load, name) => lazyRouteComponent(l
 const root = createRootRoute({
   beforeLoad: ({ location }): void => {
     const page = findRedirect(location);
-    if (page) throw redirect({ href: page + location.href.slice(location.pathname.length), replace: true });
+    if (page) {
+      throw redirect({ href: page + location.href.slice(location.pathname.length), replace: true });
+    }
   },
   component: Outlet,
   notFoundComponent: NotFound,

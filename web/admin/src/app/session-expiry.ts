@@ -7,7 +7,9 @@ import type { AnyRouter } from "@tanstack/react-router";
 /** If the session turns out to be valid, the login page redirects back. */
 export async function redirectToLogin(router: AnyRouter, queries: QueryClient): Promise<void> {
   const { href, pathname } = router.state.location;
-  if (pathname === "/login") return;
+  if (pathname === "/login") {
+    return;
+  }
   await router.navigate({ to: "/login", search: { next: href }, replace: true });
   queries.removeQueries({ queryKey: ["me"] });
 }
@@ -17,14 +19,18 @@ export function watchSessionExpiry(router: AnyRouter, queries: QueryClient): voi
   const handleError = (error: unknown, key?: unknown) => {
     // Without a user, `requireSession` redirects instead.
     const hadSession = queries.getQueryData(["me"]) !== undefined;
-    if (Problem.is(error, "unauthorized") && key !== "me" && hadSession)
+    if (Problem.is(error, "unauthorized") && key !== "me" && hadSession) {
       void redirectToLogin(router, queries);
+    }
   };
   queries.getQueryCache().subscribe(({ type, query }) => {
-    if (type === "updated" && query.state.status === "error")
+    if (type === "updated" && query.state.status === "error") {
       handleError(query.state.error, query.queryKey[0]);
+    }
   });
   queries.getMutationCache().subscribe(({ type, mutation }) => {
-    if (type === "updated") handleError(mutation.state.error, mutation.options.mutationKey?.[0]);
+    if (type === "updated") {
+      handleError(mutation.state.error, mutation.options.mutationKey?.[0]);
+    }
   });
 }

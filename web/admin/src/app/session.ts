@@ -23,14 +23,17 @@ export function useMe(): Me {
 
 /** Redirects to the login page if there's no session, and returns after login. */
 export async function requireSession({ location }: { location: ParsedLocation }): Promise<void> {
-  if (isInstalled() && !queryClient.getQueryData(meQuery.queryKey))
+  if (isInstalled() && !queryClient.getQueryData(meQuery.queryKey)) {
     await (await loadOffline()).restoreOfflineSession();
+  }
   prefetchFirstScreen(location);
   try {
     // Fail fast when offline.
     await queryClient.ensureQueryData(navigator.onLine ? meQuery : { ...meQuery, retry: false });
   } catch (error) {
-    if (!(error instanceof Problem) || error.status !== 401) throw error;
+    if (!(error instanceof Problem) || error.status !== 401) {
+      throw error;
+    }
     const next = location.href === "/" || location.href === "/inbox" ? {} : { next: location.href };
     throw redirect({ to: "/login", search: next, replace: true });
   } finally {
@@ -41,15 +44,20 @@ export async function requireSession({ location }: { location: ParsedLocation })
 
 /** Guards admin-only pages inside the shell, even if the API lets agents read some of their data. */
 export function requireAdmin(): void {
-  if (queryClient.getQueryData(meQuery.queryKey)?.role === "admin") return;
+  if (queryClient.getQueryData(meQuery.queryKey)?.role === "admin") {
+    return;
+  }
   throw new Problem(403, { code: "forbidden", detail: "ask an administrator to do this for you" });
 }
 
 export async function redirectIfLoggedIn(): Promise<void> {
   const me = await queryClient.fetchQuery({ ...meQuery, retry: false, staleTime: 0 }).catch((error) => {
     // Every logout and session expiry ends up here, so clear the offline cache.
-    if (Problem.is(error, "unauthorized"))
+    if (Problem.is(error, "unauthorized")) {
       void loadOffline().then(({ purgeCache }) => purgeCache(), console.info);
+    }
   });
-  if (me) throw redirect({ to: "/inbox", replace: true });
+  if (me) {
+    throw redirect({ to: "/inbox", replace: true });
+  }
 }

@@ -56,15 +56,17 @@ export function Shell() {
 function NotificationsWarning() {
   const { data: settings } = useQuery(settingsQuery);
   const { data: health } = useQuery({ ...healthQuery, refetchInterval: HEALTH_POLL_INTERVAL_MS });
-  if (settings?.enabled === false)
+  if (settings?.enabled === false) {
     return (
       <p className={styles.off}>
         Notifications are off. No one gets a text or push notification about new messages.{" "}
         <Link to="/notifications">Turn on notifications</Link>
       </p>
     );
-  if (!health?.words.some(({ part, status }) => status === "alarm" && (part === "sms" || part === "mail")))
+  }
+  if (!health?.words.some(({ part, status }) => status === "alarm" && (part === "sms" || part === "mail"))) {
     return null;
+  }
   return (
     <p className={styles.off}>
       Texts or emails about new chats aren't being delivered. <Link to="/health">See why</Link>

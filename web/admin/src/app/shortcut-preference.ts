@@ -6,6 +6,9 @@ export function areShortcutsEnabled(): boolean {
 }
 
 export function setShortcutsEnabled(on: boolean): void {
-  if (on) localStorage.removeItem(STORAGE_KEY);
-  else localStorage.setItem(STORAGE_KEY, "off");
+  if (on) {
+    localStorage.removeItem(STORAGE_KEY);
+  } else {
+    localStorage.setItem(STORAGE_KEY, "off");
+  }
 }

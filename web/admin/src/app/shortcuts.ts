@@ -55,8 +55,9 @@ export function useReplyField(chat: string, add: (text: string) => void): void {
       ((mode === "ready" || mode === "writing") &&
         HAS_KEYBOARD.matches &&
         !capturesKeys(document.activeElement))
-    )
+    ) {
       replyField.add(typed);
+    }
     return () => {
       replyField = null;
     };
@@ -82,16 +83,23 @@ const currentChatId = () => /^\/inbox\/([^/]+)/.exec(location.pathname)?.[1];
 
 function typeIntoReply(text: string): boolean {
   const chat = currentChatId();
-  if (!chat || mode === "unchosen") return false;
+  if (!chat || mode === "unchosen") {
+    return false;
+  }
   mode = "writing";
-  if (replyField?.chat === chat) replyField.add(text);
-  else buffered = { chat, text: (buffered.chat === chat ? buffered.text : "") + text };
+  if (replyField?.chat === chat) {
+    replyField.add(text);
+  } else {
+    buffered = { chat, text: (buffered.chat === chat ? buffered.text : "") + text };
+  }
   return true;
 }
 
 /** Returns whether the key was handled. */
 function handleKey({ key: typed, timeStamp: at, target }: KeyboardEvent): boolean {
-  if (isTypingSuspended() && currentChatId()) return false;
+  if (isTypingSuspended() && currentChatId()) {
+    return false;
+  }
   const key = typed.toLowerCase();
   const previous = last;
   const isRapid = at - previous.at < TYPING_GAP_MS;
@@ -104,22 +112,37 @@ function handleKey({ key: typed, timeStamp: at, target }: KeyboardEvent): boolea
   }
   // Space activates the focused button.
   const isOnButton = target instanceof Element && target.closest("button, summary");
-  if (key === " " && mode !== "writing" && (isOnButton || mode === "commanding")) return false;
-  if ((mode !== "commanding" || !areShortcutsEnabled()) && typeIntoReply(typed)) return true;
-  if (!areShortcutsEnabled()) return false;
+  if (key === " " && mode !== "writing" && (isOnButton || mode === "commanding")) {
+    return false;
+  }
+  if ((mode !== "commanding" || !areShortcutsEnabled()) && typeIntoReply(typed)) {
+    return true;
+  }
+  if (!areShortcutsEnabled()) {
+    return false;
+  }
   const isSequence = previous.key === "g" && !previous.isInWord && at - previous.at < SEQUENCE_TIMEOUT_MS;
   const navigate = isSequence ? findBinding(destinations, key) : undefined;
   const command = navigate ?? findBinding(commands, key);
-  if (!navigate && (last.isInWord || key === "g")) return false;
-  if (!command) return typeIntoReply(typed);
-  if (MOVE_KEYS.includes(key)) mode = "commanding";
+  if (!navigate && (last.isInWord || key === "g")) {
+    return false;
+  }
+  if (!command) {
+    return typeIntoReply(typed);
+  }
+  if (MOVE_KEYS.includes(key)) {
+    mode = "commanding";
+  }
   const run = () => {
     pending = null;
     // Look up the command again, because the chat may have changed.
     (navigate ?? findBinding(commands, key))?.();
   };
-  if (navigate || IMMEDIATE_KEYS.includes(key)) run();
-  else pending = { key: typed, timer: setTimeout(run, TYPING_GAP_MS) };
+  if (navigate || IMMEDIATE_KEYS.includes(key)) {
+    run();
+  } else {
+    pending = { key: typed, timer: setTimeout(run, TYPING_GAP_MS) };
+  }
   return true;
 }
 
@@ -130,7 +153,9 @@ function cancelPending(): void {
 
 /** Whether the focused element handles its own keyboard input. */
 function capturesKeys(target: EventTarget | null): boolean {
-  if (!(target instanceof Element)) return false;
+  if (!(target instanceof Element)) {
+    return false;
+  }
   return (
     target.closest("input, textarea, select, dialog, [role=menu], [role=dialog], [contenteditable]") !== null
   );
@@ -144,9 +169,13 @@ const findOpenMenu = () => document.querySelector<HTMLElement>("[aria-haspopup=m
 addEventListener(
   "keydown",
   (event) => {
-    if (!isUnmodified(event) || !currentChatId() || event.key?.length !== 1) return;
+    if (!isUnmodified(event) || !currentChatId() || event.key?.length !== 1) {
+      return;
+    }
     const menu = findOpenMenu();
-    if (!menu) return;
+    if (!menu) {
+      return;
+    }
     event.stopPropagation();
     event.preventDefault();
     menu.click();
@@ -155,24 +184,37 @@ addEventListener(
   true,
 );
 addEventListener("keydown", (event) => {
-  if (!isUnmodified(event)) return;
+  if (!isUnmodified(event)) {
+    return;
+  }
   if (event.key === "Escape") {
     cancelPending();
     last = { ...last, at: Number.NEGATIVE_INFINITY };
-    if (event.target instanceof Element && event.target.closest("dialog, [role=menu], [role=dialog]")) return;
+    if (event.target instanceof Element && event.target.closest("dialog, [role=menu], [role=dialog]")) {
+      return;
+    }
     // Close the menu here, because its chunk may still be loading.
     const menu = findOpenMenu();
-    if (menu) return menu.click();
+    if (menu) {
+      return menu.click();
+    }
     const wasSuspended = isTypingSuspended();
     mode = "commanding";
-    if (!wasSuspended && !capturesKeys(event.target)) findBinding(commands, "Escape")?.();
-  } else if (event.key === "Tab" && mode === "writing") mode = "ready";
-  else if (event.key?.length === 1 && !capturesKeys(event.target) && handleKey(event)) event.preventDefault();
+    if (!wasSuspended && !capturesKeys(event.target)) {
+      findBinding(commands, "Escape")?.();
+    }
+  } else if (event.key === "Tab" && mode === "writing") {
+    mode = "ready";
+  } else if (event.key?.length === 1 && !capturesKeys(event.target) && handleKey(event)) {
+    event.preventDefault();
+  }
 });
 addEventListener(
   "click",
   ({ isTrusted }) => {
-    if (!isTrusted) return;
+    if (!isTrusted) {
+      return;
+    }
     mode = "ready";
     cancelPending();
   },

@@ -6,6 +6,9 @@ export function isSoundEnabled(): boolean {
 }
 
 export function setSoundEnabled(on: boolean): void {
-  if (on) localStorage.removeItem(STORAGE_KEY);
-  else localStorage.setItem(STORAGE_KEY, "off");
+  if (on) {
+    localStorage.removeItem(STORAGE_KEY);
+  } else {
+    localStorage.setItem(STORAGE_KEY, "off");
+  }
 }

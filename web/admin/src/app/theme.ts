@@ -10,16 +10,22 @@ export function getTheme(): Theme {
 }
 
 export function setTheme(chosen: Theme): void {
-  if (chosen === "auto") localStorage.removeItem(STORAGE_KEY);
-  else localStorage.setItem(STORAGE_KEY, chosen);
+  if (chosen === "auto") {
+    localStorage.removeItem(STORAGE_KEY);
+  } else {
+    localStorage.setItem(STORAGE_KEY, chosen);
+  }
   applyTheme();
 }
 
 /** Runs before the first render and whenever another tab changes the theme. */
 function applyTheme(): void {
   const chosen = getTheme();
-  if (chosen === "auto") delete document.documentElement.dataset.theme;
-  else document.documentElement.dataset.theme = chosen;
+  if (chosen === "auto") {
+    delete document.documentElement.dataset.theme;
+  } else {
+    document.documentElement.dataset.theme = chosen;
+  }
 }
 
 export function watchTheme(): void {

@@ -7,23 +7,32 @@ import { toast } from "../ui/toast.tsx";
 const UPDATE_CHECK_INTERVAL_MS = 30 * 60_000;
 
 export function watchForUpdates(): void {
-  if (!("serviceWorker" in navigator)) return;
+  if (!("serviceWorker" in navigator)) {
+    return;
+  }
   const register = () =>
     void registerServiceWorker().catch((error: unknown) =>
       console.info("failed to enable offline mode:", error),
     );
-  if (document.readyState === "complete") register();
-  else addEventListener("load", register, { once: true });
+  if (document.readyState === "complete") {
+    register();
+  } else {
+    addEventListener("load", register, { once: true });
+  }
 }
 
 async function registerServiceWorker(): Promise<void> {
   const isFirstInstall = navigator.serviceWorker.controller === null;
   const registration = await navigator.serviceWorker.register(scriptUrl() as string);
-  if (registration.waiting && !isFirstInstall) promptToReload(registration.waiting);
+  if (registration.waiting && !isFirstInstall) {
+    promptToReload(registration.waiting);
+  }
   registration.addEventListener("updatefound", () => {
     const worker = registration.installing;
     worker?.addEventListener("statechange", () => {
-      if (worker.state === "installed" && navigator.serviceWorker.controller) promptToReload(worker);
+      if (worker.state === "installed" && navigator.serviceWorker.controller) {
+        promptToReload(worker);
+      }
     });
   });
   const checkForUpdate = () => void registration.update().catch(() => undefined);

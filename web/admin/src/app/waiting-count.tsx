@@ -9,7 +9,9 @@ export function WaitingCount() {
   const waiting = useQuery(waitingCountQuery).data ?? 0;
   useTitleCount(waiting > 0 ? formatWaitingCount(waiting) : "");
   useAppBadge(waiting);
-  if (waiting === 0) return null;
+  if (waiting === 0) {
+    return null;
+  }
   return (
     <span className={styles.count}>
       {formatWaitingCount(waiting)}

@@ -48,8 +48,14 @@ export class AttachmentStore {
 
   /** Resumes uploads from earlier page loads. */
   resume(): void {
-    if (this.entries.size > 0) this.#openInBackground();
-    for (const [id, { at }] of this.entries) if (Date.now() - at > RETENTION_MS) this.remove(id);
+    if (this.entries.size > 0) {
+      this.#openInBackground();
+    }
+    for (const [id, { at }] of this.entries) {
+      if (Date.now() - at > RETENTION_MS) {
+        this.remove(id);
+      }
+    }
   }
 
   upload(id: string): Upload | undefined {
@@ -59,26 +65,36 @@ export class AttachmentStore {
   /** A local URL for previewing the file. */
   objectUrl(id: string): string | undefined {
     const blob = this.upload(id)?.draft.blob;
-    if (blob && !this.#objectUrls.has(id)) this.#objectUrls.set(id, URL.createObjectURL(blob));
+    if (blob && !this.#objectUrls.has(id)) {
+      this.#objectUrls.set(id, URL.createObjectURL(blob));
+    }
     return this.#objectUrls.get(id);
   }
 
   async add(chat: string, draft: Draft, stage: AttachmentStage): Promise<void> {
     const uploads = await this.#open();
-    if (this.#isClosed) return;
+    if (this.#isClosed) {
+      return;
+    }
     const saving = uploads.keep([draft]);
     // Record the file before awaiting, so logout can find it.
     this.#storage.set(draft.id, { chat, stage, at: Date.now() });
     await saving;
-    if (!this.#isClosed) this.#put(draft.id, { chat, stage, at: Date.now() });
+    if (!this.#isClosed) {
+      this.#put(draft.id, { chat, stage, at: Date.now() });
+    }
   }
 
   setStage(ids: readonly string[], stage: AttachmentStage): void {
     for (const id of ids) {
       const entry = this.entries.get(id);
-      if (entry && entry.stage !== "given_up") this.#put(id, { ...entry, stage });
+      if (entry && entry.stage !== "given_up") {
+        this.#put(id, { ...entry, stage });
+      }
       // The tab that added the file may have closed.
-      if (entry) this.#openInBackground();
+      if (entry) {
+        this.#openInBackground();
+      }
     }
   }
 
@@ -94,17 +110,25 @@ export class AttachmentStore {
 
   remove(id: string): void {
     this.#put(id, null);
-    if (!this.#uploads) this.#openInBackground((uploads) => uploads.remove(id));
+    if (!this.#uploads) {
+      this.#openInBackground((uploads) => uploads.remove(id));
+    }
   }
 
   purgeChat(chat: string): void {
-    for (const [id, entry] of this.entries) if (entry.chat === chat) this.remove(id);
+    for (const [id, entry] of this.entries) {
+      if (entry.chat === chat) {
+        this.remove(id);
+      }
+    }
   }
 
   close(): void {
     this.#isClosed = true;
     this.#unsubscribe();
-    for (const id of this.#uploads?.all.keys() ?? []) this.remove(id);
+    for (const id of this.#uploads?.all.keys() ?? []) {
+      this.remove(id);
+    }
   }
 
   async #open(): Promise<Uploads> {
@@ -118,15 +142,23 @@ export class AttachmentStore {
   }
 
   #put(id: string, entry: AttachmentEntry | null): void {
-    if (entry) this.#storage.set(id, entry);
-    else this.#storage.remove(id);
+    if (entry) {
+      this.#storage.set(id, entry);
+    } else {
+      this.#storage.remove(id);
+    }
     this.#apply(id, entry);
   }
 
   #apply(id: string, entry: AttachmentEntry | null): void {
-    if (entry) this.entries.set(id, entry);
-    else this.entries.delete(id);
-    if (entry && entry.stage !== "given_up") return this.#onChange();
+    if (entry) {
+      this.entries.set(id, entry);
+    } else {
+      this.entries.delete(id);
+    }
+    if (entry && entry.stage !== "given_up") {
+      return this.#onChange();
+    }
     URL.revokeObjectURL(this.#objectUrls.get(id) ?? "");
     this.#objectUrls.delete(id);
     this.#uploads?.remove(id);
@@ -135,14 +167,19 @@ export class AttachmentStore {
   #onChange(): void {
     for (const [id, { chat, stage }] of this.entries) {
       const { state, code } = this.upload(id) ?? {};
-      if (code === "conversation_not_found") this.remove(id);
-      else if (state === "sent") {
+      if (code === "conversation_not_found") {
+        this.remove(id);
+      } else if (state === "sent") {
         this.entries.delete(id);
         this.#storage.remove(id);
-      } else if (stage === "announced") this.#uploads?.release(id, chat);
+      } else if (stage === "announced") {
+        this.#uploads?.release(id, chat);
+      }
     }
     this.version += 1;
-    for (const listener of this.#listeners) listener();
+    for (const listener of this.#listeners) {
+      listener();
+    }
   }
 }
 

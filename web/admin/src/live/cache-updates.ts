@@ -29,8 +29,9 @@ export function applyLiveUpdate(update: LiveUpdate, context: UpdateContext): voi
       const cached = queries.getQueryData(["conversation", id]);
       updateConversation(queries, update.conversation, context.userId);
       // An unchanged conversation is the only signal of a transcript. The cache keeps the same object for equal data.
-      if (cached && cached === queries.getQueryData(["conversation", id]))
+      if (cached && cached === queries.getQueryData(["conversation", id])) {
         invalidate(queries, ["timeline", id]);
+      }
       return;
     }
     case "announced":
@@ -64,7 +65,9 @@ export function updateConversation(queries: QueryClient, conversation: Conversat
   cacheConversation(queries, conversation, userId);
   invalidate(queries, ["follow-ups"]);
   invalidate(queries, ["counts"]);
-  if (!cached || affectsTimeline(cached, conversation)) invalidate(queries, ["timeline", conversation.id]);
+  if (!cached || affectsTimeline(cached, conversation)) {
+    invalidate(queries, ["timeline", conversation.id]);
+  }
 }
 
 /** Removes a deleted conversation. If it's open, the refetch shows that it's gone. */

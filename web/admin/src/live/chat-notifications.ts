@@ -61,9 +61,12 @@ export function notifyChatChange(chat: Conversation, context: NotifyContext): vo
     notifyWithToast(chat, isImmediate ? waitKey : offerKey, title, context, preview);
     return;
   }
-  if (offer && offer.to.id !== context.userId && before?.offer?.to.id === context.userId)
+  if (offer && offer.to.id !== context.userId && before?.offer?.to.id === context.userId) {
     toast({ title: `Now offered to ${offer.to.name}`, text: `Chat with ${customerName(chat)}` });
-  if (needsAttention(chat, before)) notifyOnce(chat, waitKey, preview, context);
+  }
+  if (needsAttention(chat, before)) {
+    notifyOnce(chat, waitKey, preview, context);
+  }
 }
 
 /** Longer timeouts (about 24 days) overflow and fire immediately. */
@@ -77,7 +80,9 @@ export function watchFollowUps(followUps: readonly FollowUp[], context: NotifyCo
   const timers = followUps.flatMap(({ conversation: chat, due_at }) => {
     const key = `${chat.id}:${due_at}`;
     const remainingMs = Date.parse(due_at) - Date.now();
-    if (remainingMs > 0) upcomingFollowUps.add(key);
+    if (remainingMs > 0) {
+      upcomingFollowUps.add(key);
+    }
     const remind = () =>
       upcomingFollowUps.delete(key) &&
       notifyWithToast(chat, key, `Reminder: follow up with ${customerName(chat)}`, context);
@@ -110,11 +115,15 @@ function notifyWithToast(
 function notifyOnce(chat: Conversation, key: string, body: string, context: NotifyContext): void {
   const isSeen = isOnScreen(chat, context);
   const show = async () => {
-    if (isSeen) return;
+    if (isSeen) {
+      return;
+    }
     await import("../features/push-notifications/local-notification.ts")
       .then(({ notify }) => notify(context.userId, chat, body, openChatHandler(chat, context)))
       .catch(() => undefined);
-    if (isSoundEnabled()) playChime();
+    if (isSoundEnabled()) {
+      playChime();
+    }
   };
   const activation = navigator.userActivation?.hasBeenActive === false ? "untouched" : "clicked";
   setTimeout(() => void runInOneTab(`deskbell:told:${key}`, show), isSeen ? 0 : NOTIFY_DELAY_MS[activation]);
@@ -122,9 +131,13 @@ function notifyOnce(chat: Conversation, key: string, body: string, context: Noti
 
 /** The winning tab holds the lock until it closes. Web Locks require HTTPS. */
 async function runInOneTab(name: string, run: () => void): Promise<void> {
-  if (!navigator.locks) return run();
+  if (!navigator.locks) {
+    return run();
+  }
   await navigator.locks.request(name, { ifAvailable: true }, (lock) => {
-    if (!lock) return undefined;
+    if (!lock) {
+      return undefined;
+    }
     run();
     return new Promise<never>(() => undefined);
   });

@@ -70,7 +70,9 @@ export function LiveProvider({ userId, children }: { userId: string; children: R
 
 export function useEngine(): LiveEngine {
   const engine = use(Context);
-  if (!engine) throw new Error("useEngine must be used within LiveProvider");
+  if (!engine) {
+    throw new Error("useEngine must be used within LiveProvider");
+  }
   return engine;
 }
 

@@ -16,7 +16,9 @@ export async function restoreOfflineSession(): Promise<void> {
   await loadCache();
   await connectivity.check();
   const { account } = currentCache();
-  if (!connectivity.isOffline || !account) return;
+  if (!connectivity.isOffline || !account) {
+    return;
+  }
   setCountry(account.country);
   queryClient.setQueryData(meQuery.queryKey, account.me);
 }
@@ -27,7 +29,9 @@ export function startCacheFallback(engine: LiveEngine): () => void {
   const update = () => {
     const { account } = currentCache();
     setServerUnreachable(connectivity.isOffline);
-    if (!connectivity.isOffline || !account) return engine.state.asOf ? resumeOnline(engine) : undefined;
+    if (!connectivity.isOffline || !account) {
+      return engine.state.asOf ? resumeOnline(engine) : undefined;
+    }
     engine.dispatch({ type: "cut", asOf: formatCacheTime(account.keptAt, Date.now()) });
     cache.getAll().forEach(fillQuery);
   };
@@ -36,42 +40,54 @@ export function startCacheFallback(engine: LiveEngine): () => void {
     connectivity.subscribe(update),
     engine.subscribe(() => fillThread(engine)),
     cache.subscribe((event) => {
-      if (event.type === "updated" && event.action.type === "fetch")
+      if (event.type === "updated" && event.action.type === "fetch") {
         queueMicrotask(() => fillQuery(event.query));
+      }
     }),
   ];
   update();
   return () => {
     setServerUnreachable(false);
-    for (const cleanup of cleanups) cleanup();
+    for (const cleanup of cleanups) {
+      cleanup();
+    }
   };
 }
 
 function resumeOnline(engine: LiveEngine): void {
   engine.dispatch({ type: "cut", asOf: null });
   engine.dispatch({ type: "woke" });
-  for (const conversationId of engine.state.recent) engine.dispatch({ type: "reread", conversationId });
+  for (const conversationId of engine.state.recent) {
+    engine.dispatch({ type: "reread", conversationId });
+  }
   void queryClient.refetchQueries({ type: "active", predicate: ({ state }) => state.status === "error" });
 }
 
 function fillQuery({ queryKey, state }: Query): void {
   const { account, chats } = currentCache();
-  if (!connectivity.isOffline || !account || state.data !== undefined) return;
+  if (!connectivity.isOffline || !account || state.data !== undefined) {
+    return;
+  }
   const [kind, idOrFilter] = queryKey;
   const all = [...chats.values()].map(({ conversation }) => conversation);
   const options = { updatedAt: account.keptAt };
-  if (kind === "conversation")
+  if (kind === "conversation") {
     queryClient.setQueryData(queryKey, chats.get(String(idOrFilter))?.conversation, options);
-  if (kind === "conversations")
+  }
+  if (kind === "conversations") {
     queryClient.setQueryData(queryKey, cachedList(all, idOrFilter as Filter, account.me.id), options);
+  }
 }
 
 /** Each dispatch calls this again, so fill one thread at a time. */
 function fillThread(engine: LiveEngine): void {
-  if (!connectivity.isOffline) return;
+  if (!connectivity.isOffline) {
+    return;
+  }
   for (const [conversationId, { phase }] of Object.entries(engine.state.threads)) {
     const messages = currentCache().chats.get(conversationId)?.messages ?? [];
-    if (phase !== "ready" && messages.length > 0)
+    if (phase !== "ready" && messages.length > 0) {
       return engine.dispatch({ type: "recalled", conversationId, messages });
+    }
   }
 }

@@ -11,8 +11,11 @@ export function mergeConversations(
   updates: Iterable<Conversation>,
 ): Conversation[] {
   const all = new Map(known.map((chat) => [chat.id, chat]));
-  for (const update of updates)
-    if (update.last_seq >= (all.get(update.id)?.last_seq ?? 0)) all.set(update.id, update);
+  for (const update of updates) {
+    if (update.last_seq >= (all.get(update.id)?.last_seq ?? 0)) {
+      all.set(update.id, update);
+    }
+  }
   return [...all.values()];
 }
 
@@ -28,7 +31,9 @@ export function selectMessagesToCache(
   cached: readonly Message[],
   thread: Thread | undefined,
 ): readonly Message[] {
-  if (thread?.phase !== "ready" || thread.isCached || thread.upTo < (cached.at(-1)?.seq ?? 0)) return cached;
+  if (thread?.phase !== "ready" || thread.isCached || thread.upTo < (cached.at(-1)?.seq ?? 0)) {
+    return cached;
+  }
   const tail = visibleMessages(thread).slice(-MESSAGES_MAX);
   return tail.length === cached.length && tail.every((message, index) => message === cached[index])
     ? cached

@@ -32,7 +32,9 @@ export function startCacheRefresh(engine: LiveEngine, userId: string): () => voi
   let hasUpdates = true;
   let lastAt = 0;
   const run = async () => {
-    if (isBusy || connectivity.isOffline) return;
+    if (isBusy || connectivity.isOffline) {
+      return;
+    }
     [isBusy, hasUpdates] = [true, false];
     // The next run retries any failures.
     await refresh(currentCache(), { engine, userId, updates, stopped: stopped.signal }).catch(
@@ -44,16 +46,21 @@ export function startCacheRefresh(engine: LiveEngine, userId: string): () => voi
     Date.now() - lastAt >= REFRESH_INTERVAL_MS[hasUpdates ? "news" : "quiet"] && void run();
   const lastData = new WeakMap<object, unknown>();
   const unsubscribeQueries = queryClient.getQueryCache().subscribe(({ query }) => {
-    if (!/^conversations?$/.test(query.queryKey[0]) || lastData.get(query) === query.state.data) return;
+    if (!/^conversations?$/.test(query.queryKey[0]) || lastData.get(query) === query.state.data) {
+      return;
+    }
     lastData.set(query, query.state.data);
     hasUpdates = true;
   });
   const unsubscribeUpdates = subscribeToUpdates(engine, (news) => {
-    for (const chat of news) updates.set(chat.id, chat);
+    for (const chat of news) {
+      updates.set(chat.id, chat);
+    }
     const cache = currentCache();
     const cached = [...cache.chats.values()].map(({ conversation }) => conversation);
-    if (cache.account?.me.id === userId)
+    if (cache.account?.me.id === userId) {
       void cacheChats(cache, mergeConversations(cached, news), engine.state);
+    }
   });
   // Refresh before the app is suspended.
   document.addEventListener("visibilitychange", () => hasUpdates && void run(), { signal: stopped.signal });
@@ -75,7 +82,9 @@ async function refresh(
   updates.clear();
   const conversations = await fetchLists();
   const me = queryClient.getQueryData(meQuery.queryKey);
-  if (stopped.aborted || me?.id !== userId) return;
+  if (stopped.aborted || me?.id !== userId) {
+    return;
+  }
   const country = queryClient.getQueryData(settingsQuery.queryKey)?.country ?? cache.account?.country ?? null;
   await cache.saveAccount({ me, country, keptAt: cache.account?.keptAt ?? startedAt });
   await cacheChats(cache, mergeConversations(conversations, updates.values()), engine.state);
@@ -83,10 +92,11 @@ async function refresh(
     stopped.throwIfAborted();
     const messages = await fetchLatestMessages(conversation);
     const cached = cache.chats.get(conversation.id);
-    if (cached)
+    if (cached) {
       await cache.saveChats([
         { ...cached, messages: selectMessagesToCache(messages, engine.state.threads[conversation.id]) },
       ]);
+    }
   }
   await cache.saveAccount({ me, country, keptAt: startedAt });
 }

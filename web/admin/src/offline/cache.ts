@@ -15,15 +15,21 @@ export class OfflineCache {
   }
 
   async saveAccount(account: CachedAccount): Promise<void> {
-    if (this.#isClosed) return;
+    if (this.#isClosed) {
+      return;
+    }
     this.account = account;
     await transact("account", (store) => store.put(account));
   }
 
   async saveChats(chats: readonly CachedChat[]): Promise<void> {
-    if (this.#isClosed) return;
+    if (this.#isClosed) {
+      return;
+    }
     const wanted = chats.filter(({ conversation }) => !this.#deleted.has(conversation.id));
-    for (const chat of wanted) this.chats.set(chat.conversation.id, chat);
+    for (const chat of wanted) {
+      this.chats.set(chat.conversation.id, chat);
+    }
     await transact("chats", (store) => wanted.map((chat) => store.put(chat)));
   }
 
@@ -54,15 +60,21 @@ export async function loadCache(userId?: string): Promise<OfflineCache> {
   loading ??= read(current);
   await loading;
   const owner = current.account?.me.id;
-  if (current.isExpired || (owner && userId && owner !== userId)) await purgeCache();
+  if (current.isExpired || (owner && userId && owner !== userId)) {
+    await purgeCache();
+  }
   return current;
 }
 
 async function read(cache: OfflineCache): Promise<void> {
   const [[account], chats] = await Promise.all([getAllRows("account"), getAllRows("chats")]);
-  if (!account) return chats.length > 0 ? clearStores("chats") : undefined;
+  if (!account) {
+    return chats.length > 0 ? clearStores("chats") : undefined;
+  }
   cache.account = account;
-  for (const chat of chats) cache.chats.set(chat.conversation.id, chat);
+  for (const chat of chats) {
+    cache.chats.set(chat.conversation.id, chat);
+  }
 }
 
 export function purgeCache(): Promise<void> {

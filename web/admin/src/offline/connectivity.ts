@@ -29,7 +29,9 @@ class Connectivity {
 
   /** Probes the server, unless there's no cache to fall back on. */
   check = (): Promise<void> => {
-    if (!currentCache().account) return Promise.resolve();
+    if (!currentCache().account) {
+      return Promise.resolve();
+    }
     this.#checking ??= this.#check().finally(() => {
       this.#checking = undefined;
     });
@@ -45,11 +47,15 @@ class Connectivity {
     };
     const middleware: Parameters<typeof api.use>[0] = {
       onRequest: ({ id, schemaPath }) => {
-        if (schemaPath !== "/api/v1/me") timers.set(id, setTimeout(this.check, this.#offlineAfterMs));
+        if (schemaPath !== "/api/v1/me") {
+          timers.set(id, setTimeout(this.check, this.#offlineAfterMs));
+        }
       },
       onResponse: onSettled,
       onError: ({ id, error }) => {
-        if (timers.has(id) && error instanceof TypeError) void this.check();
+        if (timers.has(id) && error instanceof TypeError) {
+          void this.check();
+        }
         onSettled({ id });
       },
     };
@@ -65,8 +71,9 @@ class Connectivity {
 
   async #check(): Promise<void> {
     const timeout = new Promise<false>((resolve) => setTimeout(resolve, this.#offlineAfterMs, false));
-    if (!(await Promise.race([this.#probe(), timeout])))
+    if (!(await Promise.race([this.#probe(), timeout]))) {
       this.#setOffline(currentCache().account !== undefined);
+    }
   }
 
   /** Whether the server responds. May resolve long after the app has switched to offline. */
@@ -74,16 +81,21 @@ class Connectivity {
     const startedAt = Date.now();
     const request = unwrap<Me>(api.GET("/api/v1/me", { signal: AbortSignal.timeout(PROBE_TIMEOUT_MS) }));
     const me = await request.catch((error) => (Problem.is(error) && error.status === 401 ? null : undefined));
-    if (me === undefined && !currentCache().isExpired) return false;
+    if (me === undefined && !currentCache().isExpired) {
+      return false;
+    }
     this.#offlineAfterMs = Math.max(
       OFFLINE_AFTER_MS,
       Math.min(PROBE_TIMEOUT_MS, 2 * (Date.now() - startedAt)),
     );
-    if (me && me.id === currentCache().account?.me.id) queryClient.setQueryData(meQuery.queryKey, me);
-    else {
+    if (me && me.id === currentCache().account?.me.id) {
+      queryClient.setQueryData(meQuery.queryKey, me);
+    } else {
       await purgeCache();
       // Cached data is still on screen.
-      if (this.isOffline) location.reload();
+      if (this.isOffline) {
+        location.reload();
+      }
     }
     this.#setOffline(false);
     return true;
@@ -91,10 +103,15 @@ class Connectivity {
 
   #setOffline(isOffline: boolean): void {
     clearTimeout(this.#timer);
-    if (isOffline) this.#timer = setTimeout(this.check, POLL_INTERVAL_MS);
-    else if (!this.isOffline) return;
+    if (isOffline) {
+      this.#timer = setTimeout(this.check, POLL_INTERVAL_MS);
+    } else if (!this.isOffline) {
+      return;
+    }
     this.isOffline = isOffline;
-    for (const listener of this.#listeners) listener();
+    for (const listener of this.#listeners) {
+      listener();
+    }
   }
 }
 
@@ -102,7 +119,9 @@ export const connectivity = new Connectivity();
 
 api.use({
   onRequest({ request, schemaPath }) {
-    if (!connectivity.isOffline || request.method !== "GET" || schemaPath === "/api/v1/me") return;
+    if (!connectivity.isOffline || request.method !== "GET" || schemaPath === "/api/v1/me") {
+      return;
+    }
     throw Object.assign(new Problem(0, { code: NO_NETWORK }), { message: "You're offline." });
   },
 });

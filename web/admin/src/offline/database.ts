@@ -41,8 +41,9 @@ export function transact<T>(name: keyof Rows, work: (store: IDBObjectStore) => T
   return new Promise<T>((resolve, reject) => {
     const request = indexedDB.open(DB_NAME, 1);
     request.onupgradeneeded = () => {
-      for (const [store, keyPath] of Object.entries(KEY_PATHS))
+      for (const [store, keyPath] of Object.entries(KEY_PATHS)) {
         request.result.createObjectStore(store, { keyPath });
+      }
     };
     request.onerror = reject;
     request.onsuccess = () => {

@@ -20,8 +20,14 @@ export async function startOfflineSupport(
   signal: AbortSignal,
 ): Promise<void> {
   await loadCache(userId);
-  if (signal.aborted) return;
+  if (signal.aborted) {
+    return;
+  }
   const cleanups = [syncOutboxToWorker(engine, userId), watchReplyConflicts(engine, openChat)];
-  if (isInstalled()) cleanups.push(startCacheFallback(engine), startCacheRefresh(engine, userId));
-  for (const cleanup of cleanups) signal.addEventListener("abort", cleanup);
+  if (isInstalled()) {
+    cleanups.push(startCacheFallback(engine), startCacheRefresh(engine, userId));
+  }
+  for (const cleanup of cleanups) {
+    signal.addEventListener("abort", cleanup);
+  }
 }

@@ -15,7 +15,9 @@ export function cachedList(
   filter: Filter,
   userId: string,
 ): ConversationPages | undefined {
-  if (filter.q !== undefined || filter.status === "closed") return undefined;
+  if (filter.q !== undefined || filter.status === "closed") {
+    return undefined;
+  }
   return chats.reduce((pages, chat) => upsertConversation(pages, filter, chat, userId), EMPTY);
 }
 

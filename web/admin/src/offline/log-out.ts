@@ -24,8 +24,12 @@ export function hasUnsent(): boolean {
 /** Local data is only purged after the server ends the session. */
 export async function logOut(path: "/api/v1/session" | "/api/v1/me/sessions"): Promise<void> {
   await api.DELETE(path, { signal: AbortSignal.timeout(TIMEOUT_MS) }).catch((error: unknown) => {
-    if (Problem.is(error, "unauthorized") && path === "/api/v1/session") return;
-    if (!Problem.is(error) || error.status !== 0) throw error;
+    if (Problem.is(error, "unauthorized") && path === "/api/v1/session") {
+      return;
+    }
+    if (!Problem.is(error) || error.status !== 0) {
+      throw error;
+    }
     throw new Error("You can't log out while offline. Reconnect and try again.");
   });
   await purgeLocalData();
@@ -35,10 +39,16 @@ export async function logOut(path: "/api/v1/session" | "/api/v1/me/sessions"): P
 async function purgeLocalData(): Promise<void> {
   const owners = [...storageFor("file").all().keys()].map((name) => name.replace(/:.*/, ""));
   const users = new Set([...attachmentStores.keys(), ...owners]);
-  for (const store of attachmentStores.values()) store.close();
+  for (const store of attachmentStores.values()) {
+    store.close();
+  }
   attachmentStores.clear();
   draftStores.clear();
-  for (const storage of UNSENT_STORES) for (const name of storage.all().keys()) storage.remove(name);
+  for (const storage of UNSENT_STORES) {
+    for (const name of storage.all().keys()) {
+      storage.remove(name);
+    }
+  }
   await Promise.allSettled([
     purgeCache(),
     clearStores("answers"),
@@ -49,9 +59,12 @@ async function purgeLocalData(): Promise<void> {
 
 async function closeNotifications(): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration();
-  if (!registration) return;
-  for (const notification of await withNotificationLock(() => registration.getNotifications()))
+  if (!registration) {
+    return;
+  }
+  for (const notification of await withNotificationLock(() => registration.getNotifications())) {
     notification.close();
+  }
 }
 
 function deleteFileDatabase(userId: string): Promise<unknown> {

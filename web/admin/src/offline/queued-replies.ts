@@ -14,7 +14,9 @@ export function syncOutboxToWorker(engine: LiveEngine, userId: string): () => vo
     await transact("answers", (store) =>
       replaceReplies(store, userId, () => sendableReplies(engine, userId)),
     );
-    if (engine.state.outbox.length > 0) await registerBackgroundSync().catch(() => undefined);
+    if (engine.state.outbox.length > 0) {
+      await registerBackgroundSync().catch(() => undefined);
+    }
   };
   const unsubscribe = engine.subscribe(() => lastOutbox !== engine.state.outbox && void syncOutbox());
   // The worker doesn't send while a page is visible, so sync again when that changes.
@@ -37,8 +39,14 @@ function sendableReplies(engine: LiveEngine, userId: string): UnsentReply[] {
 function replaceReplies(store: IDBObjectStore, userId: string, getReplies: () => UnsentReply[]): void {
   const request: IDBRequest<UnsentReply[]> = store.getAll();
   request.onsuccess = () => {
-    for (const old of request.result) if (old.userId === userId) store.delete(old.clientId);
-    for (const reply of getReplies()) store.put(reply);
+    for (const old of request.result) {
+      if (old.userId === userId) {
+        store.delete(old.clientId);
+      }
+    }
+    for (const reply of getReplies()) {
+      store.put(reply);
+    }
   };
 }
 
@@ -58,13 +66,16 @@ export function watchReplyConflicts(engine: LiveEngine, open: (chat: string) => 
       ({ meanwhile, conversationId }) => meanwhile && conversationId !== activeChatId,
     );
     const newConflict = conflicts.find(({ clientId }) => !notified.has(clientId));
-    for (const { clientId, meanwhile } of outbox)
+    for (const { clientId, meanwhile } of outbox) {
       meanwhile ? notified.add(clientId) : notified.delete(clientId);
+    }
     if (newConflict || conflicts.length !== activeToast?.count) {
       activeToast?.dismiss();
       activeToast = undefined;
     }
-    if (!newConflict?.meanwhile) return;
+    if (!newConflict?.meanwhile) {
+      return;
+    }
     const chat = newConflict.conversationId;
     const dismiss = toast({
       title: describeReplyConflict(newConflict.meanwhile, newConflict.to),

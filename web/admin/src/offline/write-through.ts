@@ -15,7 +15,9 @@ const listeners = new Set<(updates: readonly Conversation[]) => void>();
 
 /** Receives socket updates, including for chats that aren't in a loaded list. */
 export function recordChatUpdate(conversation: Conversation): void {
-  for (const listener of listeners) listener([conversation]);
+  for (const listener of listeners) {
+    listener([conversation]);
+  }
 }
 
 /** Calls `onUpdate` with updated chats, or an empty list when messages arrive. Returns an unsubscribe function. */
@@ -28,21 +30,30 @@ export function subscribeToUpdates(
   const cleanups = [
     () => listeners.delete(onUpdate),
     engine.subscribe(() => {
-      if (threads === engine.state.threads) return;
+      if (threads === engine.state.threads) {
+        return;
+      }
       threads = engine.state.threads;
       onUpdate([]);
     }),
     queryClient.getQueryCache().subscribe((event) => {
-      if (event.type !== "updated" || event.action.type !== "success" || event.action.manual) return;
+      if (event.type !== "updated" || event.action.type !== "success" || event.action.manual) {
+        return;
+      }
       const [kind, filter] = event.query.queryKey as [string, Filter];
       const { data } = event.query.state;
-      if (kind === "conversation") onUpdate([data as Conversation]);
-      if (kind === "conversations" && filter.q === undefined)
+      if (kind === "conversation") {
+        onUpdate([data as Conversation]);
+      }
+      if (kind === "conversations" && filter.q === undefined) {
         onUpdate(flattenPages(data as ConversationPages));
+      }
     }),
   ];
   return () => {
-    for (const cleanup of cleanups) cleanup();
+    for (const cleanup of cleanups) {
+      cleanup();
+    }
   };
 }
 

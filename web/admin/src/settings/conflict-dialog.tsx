@@ -50,7 +50,9 @@ export function ConflictDialog<Values>({ model, conflict, onResolve, onClose }: 
 }
 
 function formatValue(value: unknown): string {
-  if (typeof value === "boolean") return value ? "On" : "Off";
+  if (typeof value === "boolean") {
+    return value ? "On" : "Off";
+  }
   const items = [value ?? []].flat();
   return items.some((item) => typeof item === "object") ? "Changed" : items.join(", ") || "None";
 }

@@ -26,7 +26,9 @@ export function dropUnchanged<Values>(edit: Edit<Values>): Edit<Values> {
 }
 
 export function mergeValue<Value>(base: Value, mine: Value, theirs: Value, winner: Side): Value {
-  if (isEqual(mine, base)) return theirs;
+  if (isEqual(mine, base)) {
+    return theirs;
+  }
   return isEqual(theirs, base) || winner === "mine" ? mine : theirs;
 }
 
@@ -56,9 +58,15 @@ export function isEqual(a: unknown, b: unknown): boolean {
 }
 
 function normalize(value: unknown): unknown {
-  if (value === undefined || value === null) return null;
-  if (Array.isArray(value)) return value.map(normalize);
-  if (typeof value !== "object") return value;
+  if (value === undefined || value === null) {
+    return null;
+  }
+  if (Array.isArray(value)) {
+    return value.map(normalize);
+  }
+  if (typeof value !== "object") {
+    return value;
+  }
   const entries = Object.entries(value).filter(([, child]) => child !== undefined && child !== null);
   return Object.fromEntries(
     entries.sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, child]) => [key, normalize(child)]),

@@ -67,7 +67,9 @@ async function updateSettings<Stored extends Versioned>(
       onSaved?.(latest);
       return saved;
     } catch (error) {
-      if (!Problem.is(error) || error.status !== 409 || attempt === ATTEMPTS_MAX) throw error;
+      if (!Problem.is(error) || error.status !== 409 || attempt === ATTEMPTS_MAX) {
+        throw error;
+      }
       current = await refetch();
     }
   }
@@ -100,7 +102,9 @@ export function useSaveEdit<Stored extends Versioned, Values>({
       const saved = await updateSettings(resource, (current) => {
         const theirs = read(current);
         const conflicts = findConflicts(edit, theirs, mergers);
-        if (conflicts.length > 0) throw new ConflictError(theirs, { ...theirs, ...edit.change }, conflicts);
+        if (conflicts.length > 0) {
+          throw new ConflictError(theirs, { ...theirs, ...edit.change }, conflicts);
+        }
         written = dropUnchanged(rebaseEdit(edit, theirs, "mine", mergers));
         return fieldsOf(written.change).length > 0 ? write(current, written.change) : current;
       });

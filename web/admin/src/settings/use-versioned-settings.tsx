@@ -37,7 +37,9 @@ export function useVersionedSettings<Stored extends Versioned, Values>(
   const undoing = useSaveEdit(model);
   const lastCallbacks = useRef<SaveCallbacks<Stored>>({});
   useEffect(() => {
-    if (saving.error) lastCallbacks.current.onError?.();
+    if (saving.error) {
+      lastCallbacks.current.onError?.();
+    }
   }, [saving.error]);
   const current = read(stored);
   const conflict: ConflictError<Values> | null = saving.error instanceof ConflictError ? saving.error : null;
@@ -56,7 +58,9 @@ export function useVersionedSettings<Stored extends Versioned, Values>(
     (errorTitle = "Couldn't undo") =>
       undoing.mutateAsync(reverse).catch((cause) => toastError(errorTitle, cause));
   const save = (callbacks: SaveCallbacks<Stored> = {}, edit = normalizeEdit(draft)) => {
-    if (saving.isPending) return;
+    if (saving.isPending) {
+      return;
+    }
     lastCallbacks.current = callbacks;
     setDraft(normalizeEdit);
     saving.mutate(edit, {
@@ -66,20 +70,27 @@ export function useVersionedSettings<Stored extends Versioned, Values>(
           rebaseEdit({ base: { ...base, ...edit.change }, change }, read(saved), "mine", mergers),
         );
         const undo = reverse && undoWith(reverse);
-        if (callbacks.onSaved) callbacks.onSaved(undo, saved);
-        else if (undo) toastSaved(() => undo());
+        if (callbacks.onSaved) {
+          callbacks.onSaved(undo, saved);
+        } else if (undo) {
+          toastSaved(() => undo());
+        }
       },
     });
   };
   const resolve = (winner: Side) => {
-    if (!conflict || !saving.variables) return;
+    if (!conflict || !saving.variables) {
+      return;
+    }
     const rebase = (edit: Edit<Values>) => rebaseEdit(edit, conflict.theirs, winner, mergers);
     setDraft(rebase);
     save(lastCallbacks.current, rebase(saving.variables));
   };
   const updateDraft: typeof setDraft = (next) => {
     // Server errors refer to the old values.
-    if (saving.isError) saving.reset();
+    if (saving.isError) {
+      saving.reset();
+    }
     setDraft(next);
   };
 

@@ -34,7 +34,9 @@ export class BusinessClock {
   /** Returns `NaN` for an invalid date. Times skipped or repeated by DST resolve the same way as on the server. */
   toInstant(wall: string): number {
     // Date inputs report years like 0002 while the user is typing.
-    if (!/^2\d{3}-/.test(wall)) return Number.NaN;
+    if (!/^2\d{3}-/.test(wall)) {
+      return Number.NaN;
+    }
     try {
       return parseDateTime(wall).toDate(this.zone, "compatible").getTime();
     } catch {
@@ -66,7 +68,9 @@ export class BusinessClock {
   /** After "until": "5:00 PM", "tomorrow at 8:00 AM", "Monday at 8:00 AM", "Jan 4 at 8:00 AM". */
   formatUpcoming(at: Instant, now: number): string {
     const days = daysBetween(this.toDate(now), this.toDate(at));
-    if (days <= 0) return this.formatTime(at);
+    if (days <= 0) {
+      return this.formatTime(at);
+    }
     return `${days === 1 ? "tomorrow" : days < 7 ? this.formatWeekday(at) : this.formatDay(at)} at ${this.formatTime(at)}`;
   }
 

@@ -13,12 +13,16 @@ function subscribe(listener: () => void): () => void {
     now = Date.now();
     timer = setInterval(() => {
       now = Date.now();
-      for (const notify of listeners) notify();
+      for (const notify of listeners) {
+        notify();
+      }
     }, TICK_MS);
   }
   return () => {
     listeners.delete(listener);
-    if (listeners.size === 0) clearInterval(timer);
+    if (listeners.size === 0) {
+      clearInterval(timer);
+    }
   };
 }
 

@@ -16,7 +16,9 @@ interface CopyButtonProps {
 export function CopyButton({ text, subject, label = "Copy" }: CopyButtonProps) {
   const [copied, setCopied] = useState(false);
   useEffect(() => {
-    if (!copied) return;
+    if (!copied) {
+      return;
+    }
     const timer = setTimeout(() => setCopied(false), COPIED_TIMEOUT_MS);
     return () => clearTimeout(timer);
   }, [copied]);

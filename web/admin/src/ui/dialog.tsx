@@ -25,7 +25,9 @@ export function Dialog({ open, onClose, title, description, sticky = false, chil
     <Base.Root
       open={open}
       onOpenChange={(next, { reason }) => {
-        if (!next && (!sticky || reason === "close-press")) onClose();
+        if (!next && (!sticky || reason === "close-press")) {
+          onClose();
+        }
       }}
     >
       <Base.Portal>

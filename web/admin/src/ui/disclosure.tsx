@@ -28,9 +28,13 @@ export function Disclosure({
   const [previousDefault, setPreviousDefault] = useState(defaultOpen);
   if (defaultOpen !== previousDefault) {
     setPreviousDefault(defaultOpen);
-    if (defaultOpen) setOpen(true);
+    if (defaultOpen) {
+      setOpen(true);
+    }
   }
-  if (forceOpen && !open) setOpen(true);
+  if (forceOpen && !open) {
+    setOpen(true);
+  }
   return (
     <details
       className={styles.disclosure}

@@ -27,7 +27,9 @@ export function useForm<Name extends string>(
   const ref = useRef<HTMLFormElement>(null);
   const [showErrors, setShowErrors] = useState(false);
   useEffect(() => {
-    if (error && ref.current) focusFirstInvalid(ref.current);
+    if (error && ref.current) {
+      focusFirstInvalid(ref.current);
+    }
   }, [error]);
   const onSubmit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
@@ -35,8 +37,11 @@ export function useForm<Name extends string>(
     event.stopPropagation();
     const isInvalid = Object.values(errors).some(Boolean);
     setShowErrors(isInvalid);
-    if (isInvalid) focusFirstInvalid(event.currentTarget);
-    else submit();
+    if (isInvalid) {
+      focusFirstInvalid(event.currentTarget);
+    } else {
+      submit();
+    }
   };
   const serverErrors = Problem.is(error) ? error.fields : {};
   const errorOf = (name: Name) => (showErrors ? errors[name] : undefined) ?? serverErrors[name];

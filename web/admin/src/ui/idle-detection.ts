@@ -8,18 +8,23 @@ const listeners = new Set<() => void>();
 let lastActiveAt = Date.now();
 
 function onActivity(): void {
-  if (!isUserActive()) markUserActive();
+  if (!isUserActive()) {
+    markUserActive();
+  }
   lastActiveAt = Date.now();
 }
 
 /** Also called for notification taps, which fire no input event on the page. */
 export function markUserActive(): void {
   lastActiveAt = Date.now();
-  for (const listener of listeners) listener();
+  for (const listener of listeners) {
+    listener();
+  }
 }
 
-for (const type of ACTIVITY_EVENTS)
+for (const type of ACTIVITY_EVENTS) {
   document.addEventListener(type, onActivity, { capture: true, passive: true });
+}
 document.addEventListener(
   "visibilitychange",
   () => document.visibilityState === "visible" && markUserActive(),

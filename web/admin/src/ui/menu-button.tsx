@@ -63,7 +63,9 @@ export function MenuButton({ label, className, entries, side = "bottom", align =
         onFocus={preload}
         onClick={() => show(!open)}
         onKeyDown={(event) => {
-          if (event.key !== "ArrowDown" && event.key !== "ArrowUp") return;
+          if (event.key !== "ArrowDown" && event.key !== "ArrowUp") {
+            return;
+          }
           event.preventDefault();
           show(true);
         }}

@@ -25,14 +25,18 @@ export function MenuPopup({ anchor, open, onOpenChange, entries, side, align }: 
   const selected = useRef<MenuEntry>(null);
   const finalFocus = () => document.getElementById(selected.current?.focusId ?? "") ?? anchor.current;
   useEffect(() => {
-    if (open) selected.current = null;
+    if (open) {
+      selected.current = null;
+    }
   }, [open]);
   return (
     <Menu.Root
       open={open}
       onOpenChange={(next, { event }) => {
         // The button's own click handler closes the menu.
-        if (!next && event.target instanceof Node && anchor.current?.contains(event.target)) return;
+        if (!next && event.target instanceof Node && anchor.current?.contains(event.target)) {
+          return;
+        }
         onOpenChange(next);
       }}
     >
@@ -62,7 +66,9 @@ export function MenuPopup({ anchor, open, onOpenChange, entries, side, align }: 
 }
 
 function MenuItem({ entry, selected }: { entry: MenuEntry | null; selected: RefObject<MenuEntry | null> }) {
-  if (!entry) return <Menu.Separator className={styles.line} />;
+  if (!entry) {
+    return <Menu.Separator className={styles.line} />;
+  }
   const { label, icon, avatarName, hint, checked, danger, disabled = false, run } = entry;
   return (
     <Menu.Item

@@ -18,9 +18,13 @@ export function SaveBar({ changed, validationError, saving, onDiscard, saveError
   const isDirty = changed.length > 0;
   // The bar may appear over the field being edited.
   useEffect(() => {
-    if (isDirty) document.activeElement?.scrollIntoView({ block: "nearest" });
+    if (isDirty) {
+      document.activeElement?.scrollIntoView({ block: "nearest" });
+    }
   }, [isDirty]);
-  if (!isDirty) return null;
+  if (!isDirty) {
+    return null;
+  }
   return (
     <div className={styles.bar} role="group" aria-label="Unsaved changes" data-save-bar>
       <UnsavedChangesGuard changed={changed} />

@@ -11,7 +11,9 @@ export function ServerText({ text }: { text: string }) {
 }
 
 function renderMarkup(part: string): ReactNode {
-  if (part.startsWith("`")) return <code>{part.slice(1, -1)}</code>;
+  if (part.startsWith("`")) {
+    return <code>{part.slice(1, -1)}</code>;
+  }
   return (
     <a href={part.replace(/^docs(.*)md$/, "/manual$1html")} target="_blank" rel="noreferrer">
       the manual

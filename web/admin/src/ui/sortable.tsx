@@ -36,12 +36,16 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
 
   // Moving a row in the DOM blurs its handle.
   useEffect(() => {
-    if (!moved) return;
+    if (!moved) {
+      return;
+    }
     list.current?.querySelector<HTMLElement>(`[data-handle="${CSS.escape(moved.key)}"]`)?.focus();
   }, [moved]);
 
   const move = (key: string, name: string, to: number) => {
-    if (to < 0 || to >= items.length) return;
+    if (to < 0 || to >= items.length) {
+      return;
+    }
     onMove?.(key, to);
     setMoved({ key, announcement: `${name} moved to position ${to + 1} of ${items.length}` });
   };
@@ -53,9 +57,13 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
     setDrag({ key, from, to: from, startY, offsetY: 0, rows });
   };
   const onKey = (event: KeyboardEvent, key: string, name: string, index: number) => {
-    if (event.key === "Escape") setDrag(null);
+    if (event.key === "Escape") {
+      setDrag(null);
+    }
     const to = { ArrowUp: index - 1, ArrowDown: index + 1, Home: 0, End: items.length - 1 }[event.key];
-    if (to === undefined) return;
+    if (to === undefined) {
+      return;
+    }
     event.preventDefault();
     move(key, name, to);
   };
@@ -82,17 +90,23 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
                   data-handle={key}
                   onKeyDown={(event) => onKey(event, key, name, index)}
                   onPointerDown={(event) => {
-                    if (event.button !== 0) return;
+                    if (event.button !== 0) {
+                      return;
+                    }
                     event.currentTarget.setPointerCapture(event.pointerId);
                     startDrag(key, index, event.clientY);
                   }}
                   onPointerMove={(event) => {
-                    if (!drag) return;
+                    if (!drag) {
+                      return;
+                    }
                     const offsetY = event.clientY - drag.startY;
                     setDrag({ ...drag, offsetY, to: dropIndex(drag.from, offsetY, drag.rows) });
                   }}
                   onPointerUp={() => {
-                    if (drag && drag.to !== drag.from) move(key, name, drag.to);
+                    if (drag && drag.to !== drag.from) {
+                      move(key, name, drag.to);
+                    }
                     setDrag(null);
                   }}
                   onPointerCancel={() => setDrag(null)}

@@ -35,7 +35,9 @@ export function TagInput({
   const add = (text: string) => {
     const isOnlySymbols = text.trim() !== "" && !/[\p{L}\p{N}]/u.test(text);
     setIsInvalid(isOnlySymbols);
-    if (isOnlySymbols) return;
+    if (isOnlySymbols) {
+      return;
+    }
     const known = new Set(tags.map((tag) => tag.toLowerCase()));
     const fresh = text
       .split(/[,;\n]/)
@@ -45,7 +47,9 @@ export function TagInput({
         known.add(tag.toLowerCase());
         return isFresh;
       });
-    if (fresh.length > 0) onChange([...fresh, ...tags]);
+    if (fresh.length > 0) {
+      onChange([...fresh, ...tags]);
+    }
     setDraft("");
   };
   const onKey = (event: KeyboardEvent) => {
@@ -60,7 +64,9 @@ export function TagInput({
   };
   const onPaste = (event: ClipboardEvent) => {
     const text = event.clipboardData.getData("text");
-    if (!/[,;\n]/.test(text)) return;
+    if (!/[,;\n]/.test(text)) {
+      return;
+    }
     event.preventDefault();
     add(`${draft}${text}`);
   };

@@ -37,10 +37,15 @@ const listeners = new Set<() => void>();
 export function toast(options: ToastOptions): () => void {
   count += 1;
   const entry: ToastEntry = { timeoutMs: TIMEOUT_MS, ...options, id: `toast-${count}` };
-  if (renderer) renderer.show(entry);
-  else queue.push(entry);
+  if (renderer) {
+    renderer.show(entry);
+  } else {
+    queue.push(entry);
+  }
   hasToasted = true;
-  for (const listener of listeners) listener();
+  for (const listener of listeners) {
+    listener();
+  }
   return () => {
     queue = queue.filter((queued) => queued !== entry);
     renderer?.close(entry.id);
@@ -68,7 +73,9 @@ export function toastChunkLoadError(): void {
 /** Sends queued and future toasts to `next`. */
 export function registerRenderer(next: ToastRenderer): () => void {
   renderer = next;
-  for (const queued of queue) next.show(queued);
+  for (const queued of queue) {
+    next.show(queued);
+  }
   queue = [];
   return () => {
     renderer = null;

@@ -31,12 +31,17 @@ export async function authenticateWithPasskey(options: object): Promise<object> 
 /** The library preserves the browser's error names. */
 function throwPasskeyError(error: unknown): never {
   const name = error instanceof Error ? error.name : "";
-  if (name === "NotAllowedError" || name === "AbortError") throw new PasskeyCanceled();
-  if (name === "InvalidStateError") throw new Error("This device already has a passkey for this account.");
-  if (name === "SecurityError")
+  if (name === "NotAllowedError" || name === "AbortError") {
+    throw new PasskeyCanceled();
+  }
+  if (name === "InvalidStateError") {
+    throw new Error("This device already has a passkey for this account.");
+  }
+  if (name === "SecurityError") {
     throw new Error(
       "Passkeys don't work at this URL. Open the admin panel over HTTPS at the domain it was set up with.",
     );
+  }
   throw new Error("Couldn't use a passkey on this device. Use your password instead.");
 }
 

@@ -13,35 +13,49 @@ const worker = globalThis as unknown as ServiceWorkerGlobalScope;
 /** Throwing makes the browser retry the sync later. */
 export async function sendQueuedReplies(): Promise<void> {
   const windows = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
-  if (windows.some(({ visibilityState }) => visibilityState === "visible")) return;
+  if (windows.some(({ visibilityState }) => visibilityState === "visible")) {
+    return;
+  }
   await worker.navigator.locks.request(SEND_LOCK, { ifAvailable: true }, async (lock) => {
-    if (!lock) throw new Error("another tab holds the send lock");
+    if (!lock) {
+      throw new Error("another tab holds the send lock");
+    }
     const replies = (await getAllRows("answers")).sort((a, b) => a.writtenAt - b.writtenAt);
     const chats = [...new Set(replies.map(({ conversationId }) => conversationId))];
     const results = await Promise.allSettled(
       chats.map((chat) => sendInOrder(replies.filter(({ conversationId }) => conversationId === chat))),
     );
-    if (results.some(({ status }) => status === "rejected"))
+    if (results.some(({ status }) => status === "rejected")) {
       throw new Error("some replies are still pending");
+    }
   });
 }
 
 /** The page keeps its own copy of each reply until the server confirms it, and reports rejections. */
 async function sendInOrder(replies: readonly UnsentReply[]): Promise<void> {
   for (const reply of replies) {
-    if (reply.meanwhile) return;
+    if (reply.meanwhile) {
+      return;
+    }
     try {
       const result = await sendQueuedReply(reply, reply.userId);
-      if ("upTo" in result)
+      if ("upTo" in result) {
         return await notifyUnsent(
           reply,
           `${describeReplyConflict(result, reply.to)} Tap to review your reply.`,
         );
+      }
       await transact("answers", (store) => store.delete(reply.clientId));
     } catch (error) {
-      if (!Problem.is(error) || error.isTransient) throw error;
-      if (error.code === "other_user") return;
-      if (error.status === 401) return promptLogin(reply);
+      if (!Problem.is(error) || error.isTransient) {
+        throw error;
+      }
+      if (error.code === "other_user") {
+        return;
+      }
+      if (error.status === 401) {
+        return promptLogin(reply);
+      }
     }
   }
 }

@@ -21,9 +21,14 @@ export function strategyFor(
   shell: ReadonlySet<string>,
 ): FetchStrategy {
   const url = new URL(request.url);
-  if (request.method !== "GET" || url.origin !== origin) return "network";
-  if (SERVER_PATHS.some((path) => url.pathname === path || url.pathname.startsWith(`${path}/`)))
+  if (request.method !== "GET" || url.origin !== origin) {
     return "network";
-  if (request.mode === "navigate") return "page";
+  }
+  if (SERVER_PATHS.some((path) => url.pathname === path || url.pathname.startsWith(`${path}/`))) {
+    return "network";
+  }
+  if (request.mode === "navigate") {
+    return "page";
+  }
   return url.search === "" && shell.has(url.pathname) ? "file" : "network";
 }

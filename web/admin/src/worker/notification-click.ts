@@ -32,8 +32,12 @@ async function openPath(path: string): Promise<void> {
   const windows = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
   const client = windows.find(({ url }) => !/^\/(r|api)\//.test(new URL(url).pathname));
   await client?.focus().catch(() => undefined);
-  if (client && ((await requestNavigation(client, path)) || (await client.navigate(path).catch(() => null))))
+  if (
+    client &&
+    ((await requestNavigation(client, path)) || (await client.navigate(path).catch(() => null)))
+  ) {
     return;
+  }
   await worker.clients.openWindow(path);
 }
 

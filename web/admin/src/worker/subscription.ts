@@ -14,7 +14,9 @@ export function matchesServerKey(subscription: PushSubscription, publicKey: stri
 /** Subscribes and returns the registration payload. A browser allows one subscription, tied to one key. */
 export async function subscribe(pushManager: PushManager, publicKey: string) {
   const existing = await pushManager.getSubscription();
-  if (existing && !matchesServerKey(existing, publicKey)) await existing.unsubscribe();
+  if (existing && !matchesServerKey(existing, publicKey)) {
+    await existing.unsubscribe();
+  }
   const subscription = await pushManager.subscribe({
     userVisibleOnly: true,
     applicationServerKey: decodeKey(publicKey),

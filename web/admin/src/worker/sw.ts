@@ -28,19 +28,27 @@ worker.addEventListener("activate", (event) =>
   event.waitUntil(deleteOldCaches().then(() => worker.clients.claim())),
 );
 worker.addEventListener("message", ({ data }) => {
-  if (data === "activate") void worker.skipWaiting();
+  if (data === "activate") {
+    void worker.skipWaiting();
+  }
 });
 worker.addEventListener("push", (event) => event.waitUntil(handlePush(event)));
 worker.addEventListener("pushsubscriptionchange", (event) => event.waitUntil(resubscribe()));
 worker.addEventListener("notificationclick", (event) => event.waitUntil(handleNotificationClick(event)));
 worker.addEventListener("sync", (event) => {
   const sync = event as ExtendableEvent & { tag: string };
-  if (sync.tag === SYNC_TAG) sync.waitUntil(sendQueuedReplies());
+  if (sync.tag === SYNC_TAG) {
+    sync.waitUntil(sendQueuedReplies());
+  }
 });
 worker.addEventListener("fetch", (event) => {
   const strategy = strategyFor(event.request, worker.location.origin, SHELL);
-  if (strategy === "page") event.respondWith(servePage(event));
-  if (strategy === "file") event.respondWith(serveFile(event.request));
+  if (strategy === "page") {
+    event.respondWith(servePage(event));
+  }
+  if (strategy === "file") {
+    event.respondWith(serveFile(event.request));
+  }
 });
 
 async function cacheShell(): Promise<void> {
@@ -52,8 +60,9 @@ async function cacheShell(): Promise<void> {
 async function cachePage(): Promise<void> {
   const response = await fetch(PAGE, { cache: "no-cache" });
   const hash = await crypto.subtle.digest("SHA-256", await response.clone().arrayBuffer());
-  if (!response.ok || toHex(hash) !== PAGE_SHA256)
+  if (!response.ok || toHex(hash) !== PAGE_SHA256) {
     throw new Error("the server is running a different release");
+  }
   const cache = await caches.open(CACHE);
   await Promise.all([cache.put(PAGE, response.clone()), cache.put(CURRENT_PAGE, response)]);
 }
@@ -73,11 +82,15 @@ async function servePage(event: FetchEvent): Promise<Response> {
   const cache = await caches.open(CACHE);
   const current = await cache.match(CURRENT_PAGE);
   event.waitUntil(cachePage().catch(() => cache.delete(CURRENT_PAGE)));
-  if (current) return current;
+  if (current) {
+    return current;
+  }
   const fresh = fetch(event.request);
   const timeout = new Promise<undefined>((resolve) => setTimeout(resolve, PAGE_TIMEOUT_MS));
   const first = await Promise.race([fresh.catch(() => undefined), timeout]);
-  if (first && first.status < 500) return first;
+  if (first && first.status < 500) {
+    return first;
+  }
   return (await cache.match(PAGE)) ?? first ?? fresh;
 }
 

@@ -48,7 +48,9 @@ test("paginates rows and merges events that span two pages", async ({ server, db
   const people = names.map((name, index) => notices.addRecipient(name, `+1415555010${index}`));
   for (let chat = 0; chat < 30; chat += 1) {
     const event = { event_id: crypto.randomUUID(), customer: `Customer ${chat}` };
-    for (const person of people) notices.addDelivery("new_chat", person, chat * 10, event);
+    for (const person of people) {
+      notices.addDelivery("new_chat", person, chat * 10, event);
+    }
   }
   const { log, rows } = await openLog();
   await expect.poll(rows).toHaveLength(6);

@@ -38,8 +38,9 @@ test("saves countries, the daily limit, and switches", async ({ db }) => {
     await press(`Add ${country}`, card);
   }
   await press("Remove Canada", card);
-  for (const name of [/^Text unread replies/, /^Email unread replies/, /^Acknowledge customer texts/])
+  for (const name of [/^Text unread replies/, /^Email unread replies/, /^Acknowledge customer texts/]) {
     await click("switch", name, card);
+  }
   await press("Save");
   await expectGone("group", "Unsaved changes");
 

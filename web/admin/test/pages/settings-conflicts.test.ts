@@ -105,10 +105,14 @@ describe.each(Object.entries(FORMS))("%s", (_, form) => {
     ["Keep theirs drops the conflicting edit", "Keep theirs", theirs],
   ] as const)("%s", async ([, choice, expected]) => {
     await open(form.page);
-    if (form.button) await press(form.button);
+    if (form.button) {
+      await press(form.button);
+    }
     await fill(label, String(mine));
     await saveAsTeammate(form, ...form.unrelated);
-    if (choice) await saveAsTeammate(form, path, theirs);
+    if (choice) {
+      await saveAsTeammate(form, path, theirs);
+    }
     await press("Save");
     if (choice) {
       const dialog = await find("dialog", "Conflicting changes");
@@ -120,7 +124,9 @@ describe.each(Object.entries(FORMS))("%s", (_, form) => {
     await expectGone("group", "Unsaved changes");
     await waitFor(async () => expect(await load(form)).toHaveProperty(path, expected));
     expect(await load(form)).toHaveProperty(...form.unrelated);
-    if (!form.button) expect(await field(label)).toHaveValue(String(expected));
+    if (!form.button) {
+      expect(await field(label)).toHaveValue(String(expected));
+    }
   });
 });
 

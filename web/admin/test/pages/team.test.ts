@@ -109,8 +109,9 @@ test("disabling a teammate removes only the selected destinations", async ({ db 
   await chooseFromMenu("Manage Luis Ortega", /^Disable/);
   await expectText("API tokens will be deleted: CRM");
   expect(screen.queryByText(/^Also disable/), "your own account isn't offered").toBeNull();
-  for (const name of ["Remove webhook", "Stop emailing transcripts", "Remove recipient Spare"])
+  for (const name of ["Remove webhook", "Stop emailing transcripts", "Remove recipient Spare"]) {
     await click("checkbox", name);
+  }
   await press("Disable");
   await expectGone("dialog", "Disable Luis Ortega?");
   expect([integrations.webhooks, integrations.postChat.copies_to]).toEqual([[], null]);

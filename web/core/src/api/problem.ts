@@ -47,18 +47,30 @@ export class Problem extends Error {
 
 /** Builds the user-facing message. */
 function errorMessage(status: number, body: Partial<Body>, retryAfterS: number | null): string {
-  if (status === 0) return "Couldn't reach the server. Check your connection and try again.";
-  if (status === 429) return `Too many attempts. Try again in ${formatDelay(retryAfterS ?? 60)}.`;
-  if (status >= 500) return "Something went wrong on the server. Try again in a moment.";
-  if (body.code === "confirm_first") return "Changes weren't saved. Confirm your identity and try again.";
+  if (status === 0) {
+    return "Couldn't reach the server. Check your connection and try again.";
+  }
+  if (status === 429) {
+    return `Too many attempts. Try again in ${formatDelay(retryAfterS ?? 60)}.`;
+  }
+  if (status >= 500) {
+    return "Something went wrong on the server. Try again in a moment.";
+  }
+  if (body.code === "confirm_first") {
+    return "Changes weren't saved. Confirm your identity and try again.";
+  }
   const text = body.detail ?? body.title;
   return text ? toSentence(text) : `The server returned error ${status}.`;
 }
 
 function formatDelay(seconds: number): string {
   const minutes = Math.ceil(seconds / 60);
-  if (seconds <= 1) return "a second";
-  if (seconds < 60) return `${seconds} seconds`;
+  if (seconds <= 1) {
+    return "a second";
+  }
+  if (seconds < 60) {
+    return `${seconds} seconds`;
+  }
   return minutes === 1 ? "a minute" : `${minutes} minutes`;
 }
 

@@ -26,7 +26,9 @@ export function describeChange(
     case "conversation.take_up":
       return `${actorName} claimed the chat`;
     case "conversation.assign":
-      if (!targetName) return `${actorName} unassigned the chat`;
+      if (!targetName) {
+        return `${actorName} unassigned the chat`;
+      }
       return targetName === actorName
         ? `${actorName} claimed the chat`
         : `${actorName} assigned the chat to ${targetName}`;

@@ -42,6 +42,8 @@ export function describeDeletion(backupDays: number): string {
 
 /** "480 kB", "1.2 MB". */
 export function formatFileSize(bytes: number): string {
-  if (bytes < 999_500) return `${Math.max(1, Math.round(bytes / 1_000))} kB`;
+  if (bytes < 999_500) {
+    return `${Math.max(1, Math.round(bytes / 1_000))} kB`;
+  }
   return `${(bytes / 1_000_000).toLocaleString(locale(), { maximumFractionDigits: 1 })} MB`;
 }

@@ -43,10 +43,16 @@ export const REPLIED = "Replied";
 /** Returns a view's sections, with urgent chats first, then waiting chats. */
 export function getSections(view: View, q: string): readonly Section[] {
   const base = VIEWS.get(view) ?? { assignee: view };
-  if (q) return [{ title: "Results", filter: { ...base, q } }];
-  if (view === "closed") return [{ title: "Closed", filter: base }];
+  if (q) {
+    return [{ title: "Results", filter: { ...base, q } }];
+  }
+  if (view === "closed") {
+    return [{ title: "Closed", filter: base }];
+  }
   const waiting = { ...base, needs_answer: true, order: "waiting" } as const;
-  if (view === "urgent") return [{ title: NEEDS_REPLY, filter: waiting }];
+  if (view === "urgent") {
+    return [{ title: NEEDS_REPLY, filter: waiting }];
+  }
   return [
     { title: NEEDS_REPLY, filter: { ...waiting, urgent: true } },
     { title: NEEDS_REPLY, filter: waiting, withoutUrgent: true },
@@ -66,22 +72,28 @@ export function hasUrgentBadge({ urgent_since, still_urgent }: Conversation): bo
 
 /** Whether the chat newly needs attention. More messages in a chat that was already unread don't count. */
 export function needsAttention(current: Conversation, before: Conversation | undefined): boolean {
-  if (current.reach.state === "not_reached" && before?.reach.state !== "not_reached")
+  if (current.reach.state === "not_reached" && before?.reach.state !== "not_reached") {
     return needsReply(current);
+  }
   const { last_seq, seen_by_agent = 0 } = current;
   return needsReply(current) && last_seq > seen_by_agent && !(before && before.last_seq > seen_by_agent);
 }
 
 export function matchesFilter(filter: Filter, conversation: Conversation, userId: string): boolean {
   const { status, assignee, taker, urgent_since } = conversation;
-  if (filter.status && filter.status !== status) return false;
+  if (filter.status && filter.status !== status) {
+    return false;
+  }
   if (
     filter.needs_answer !== undefined &&
     (status === "closed" || filter.needs_answer !== needsReply(conversation))
-  )
+  ) {
     return false;
+  }
   const owner = assignee?.id ?? (taker ? "somebody" : "none");
-  if (filter.assignee && owner !== (filter.assignee === "me" ? userId : filter.assignee)) return false;
+  if (filter.assignee && owner !== (filter.assignee === "me" ? userId : filter.assignee)) {
+    return false;
+  }
   return !filter.urgent || Boolean(urgent_since);
 }
 
@@ -98,13 +110,16 @@ export function upsertConversation(
   const isListed = pages.pages.some((page) => page.conversations.some((chat) => chat.id === id));
   const isMatch = matchesFilter(filter, conversation, userId);
   // Only the server can evaluate a text search, so update search results in place.
-  if (filter.q !== undefined || (!isListed && !isMatch))
+  if (filter.q !== undefined || (!isListed && !isMatch)) {
     return isListed ? replaceConversation(pages, conversation) : pages;
+  }
   const without = pages.pages.map((page) => ({
     ...page,
     conversations: page.conversations.filter((chat) => chat.id !== id),
   }));
-  if (isMatch) insert(without, filter, conversation);
+  if (isMatch) {
+    insert(without, filter, conversation);
+  }
   return { ...pages, pages: without };
 }
 
@@ -112,9 +127,13 @@ function insert(pages: ConversationPage[], filter: Filter, conversation: Convers
   for (const [index, page] of pages.entries()) {
     const position = page.conversations.findIndex((other) => precedes(filter, conversation, other));
     const isLast = index === pages.length - 1;
-    if (position < 0 && !isLast) continue;
+    if (position < 0 && !isLast) {
+      continue;
+    }
     // The conversation sorts after the loaded pages, so a later page will include it.
-    if (position < 0 && page.next_cursor) return;
+    if (position < 0 && page.next_cursor) {
+      return;
+    }
     const conversations = [...page.conversations];
     conversations.splice(position < 0 ? conversations.length : position, 0, conversation);
     pages[index] = { ...page, conversations };
@@ -132,7 +151,9 @@ function replaceConversation(pages: ConversationPages, conversation: Conversatio
 }
 
 function precedes(filter: Filter, chat: Conversation, other: Conversation): boolean {
-  if (filter.order === "waiting") return queuedAt(chat) < queuedAt(other);
+  if (filter.order === "waiting") {
+    return queuedAt(chat) < queuedAt(other);
+  }
   const a = Date.parse(chat.last_message_at);
   const b = Date.parse(other.last_message_at);
   return a > b || (a === b && chat.id > other.id);
@@ -149,7 +170,9 @@ const REFETCH_PAGES = 2;
 export function collapsePages(list: ConversationPages): ConversationPages {
   const rest = list.pages.slice(REFETCH_PAGES - 1);
   const end = rest.at(-1);
-  if (!end || rest.length === 1) return list;
+  if (!end || rest.length === 1) {
+    return list;
+  }
   const last = { ...end, conversations: rest.flatMap((page) => page.conversations) };
   return {
     pages: [...list.pages.slice(0, REFETCH_PAGES - 1), last],
@@ -165,12 +188,16 @@ export function restoreTail(
 ): ConversationPages {
   const end = list.pages.at(-1);
   const last = end?.conversations.at(-1);
-  if (!last || !end?.next_cursor) return list;
+  if (!last || !end?.next_cursor) {
+    return list;
+  }
   const fetchedIds = new Set(flattenPages(list).map(({ id }) => id));
   const rest = flattenPages(before).filter(
     (chat) => !fetchedIds.has(chat.id) && !precedes(filter, chat, last),
   );
-  if (rest.length === 0) return list;
+  if (rest.length === 0) {
+    return list;
+  }
   const next_cursor = before.pages.at(-1)?.next_cursor ?? null;
   const merged = { conversations: [...end.conversations, ...rest], next_cursor };
   return { ...list, pages: [...list.pages.slice(0, -1), merged] };

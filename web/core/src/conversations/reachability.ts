@@ -10,27 +10,33 @@ export type ReplyWarning =
 /** Warns when a reply may not reach the customer, or not in full. */
 export function replyWarning(conversation: Conversation, draft: string): ReplyWarning | null {
   const { status, blocked, reach, visitor_left_at, phone_uri, email_uri } = conversation;
-  if (status === "closed")
+  if (status === "closed") {
     return {
       text: blocked
         ? "This chat is blocked and won't notify anyone. Replying unblocks it."
         : "This chat is closed. Replying reopens it.",
     };
+  }
   const { next } = reach;
-  if (next?.by === "text" && [...draft.trim()].length > next.max_chars)
+  if (next?.by === "text" && [...draft.trim()].length > next.max_chars) {
     return { text: `Texts include only the first ${next.max_chars} characters, with a link to the rest.` };
-  if (undeliveredLabel(conversation)) return null;
-  if (next?.text_only)
+  }
+  if (undeliveredLabel(conversation)) {
+    return null;
+  }
+  if (next?.text_only) {
     return {
       text: next.by
         ? "This number has texted or called you, so replies go by text and are hidden on the website."
         : `Replies can only go by text, and can't be delivered. ${next.why}`,
     };
+  }
   const hasContact = !!(phone_uri || email_uri);
   // A chat that began with a text, call, or form has no website to leave.
   const hasNoWidget = hasContact && !conversation.visitor_online && !visitor_left_at;
-  if (!(visitor_left_at || hasNoWidget) || reach.state === "night" || nextReplyChannel(conversation))
+  if (!(visitor_left_at || hasNoWidget) || reach.state === "night" || nextReplyChannel(conversation)) {
     return null;
+  }
   const { why } = next ?? reach;
   const state = hasNoWidget ? "won't get a reply from here" : "has left the website";
   return {
@@ -48,7 +54,9 @@ export function findDeclinedChat(
   conversation: Conversation,
   others: readonly Conversation[] = [],
 ): Conversation | undefined {
-  if (nextReplyChannel(conversation) !== "text") return undefined;
+  if (nextReplyChannel(conversation) !== "text") {
+    return undefined;
+  }
   // Every other reason not to text a number would apply to this chat too.
   return others.find(
     (other) =>

@@ -25,8 +25,12 @@ export function undeliveredLabel({
   phone_uri,
   visitor_online,
 }: Conversation): string | null {
-  if (reach.state !== "not_reached" || !waiting_since) return null;
-  if (visitor_online) return "Reply not seen";
+  if (reach.state !== "not_reached" || !waiting_since) {
+    return null;
+  }
+  if (visitor_online) {
+    return "Reply not seen";
+  }
   return phone_uri ? "Not delivered: call them" : "Not delivered";
 }
 
@@ -38,9 +42,13 @@ export const CHANNEL_NAMES = { text: "text", mail: "email" } as const;
 
 /** The channel used if the next reply goes unread. `reach.by` may refer to the previous reply. */
 export function nextReplyChannel({ reach }: Conversation): "text" | "mail" | null {
-  if (reach.next) return reach.next.by ?? null;
+  if (reach.next) {
+    return reach.next.by ?? null;
+  }
   // A chat that an earlier release cached for offline use.
-  if (reach.can_text) return "text";
+  if (reach.can_text) {
+    return "text";
+  }
   return reach.by === "mail" && !reach.why ? "mail" : null;
 }
 
@@ -50,8 +58,12 @@ export function replyStatusLabel({ reach, visitor_left_at, visitor_online }: Con
   const channel = CHANNEL_NAMES[reach.by ?? "text"];
   switch (reach.state) {
     case "follows":
-      if (reach.next && !reach.next.by) return "Not seen";
-      if (reach.next?.text_only || !(visitor_online || visitor_left_at)) return `Sending by ${channel}…`;
+      if (reach.next && !reach.next.by) {
+        return "Not seen";
+      }
+      if (reach.next?.text_only || !(visitor_online || visitor_left_at)) {
+        return `Sending by ${channel}…`;
+      }
       return visitor_left_at
         ? `They left the website. We'll ${channel} them.`
         : `We'll ${channel} them if they don't see it.`;
@@ -82,7 +94,9 @@ export function safeHttpUrl(text: string | null | undefined): string | null {
 export function pageName(url: string): string {
   const { hostname, pathname, searchParams } = new URL(url);
   const last = pathname.split("/").findLast((part) => /\p{L}/u.test(part) && !part.startsWith("index."));
-  if (!last || last.includes("%")) return hostname + (last ? pathname : "");
+  if (!last || last.includes("%")) {
+    return hostname + (last ? pathname : "");
+  }
   const words = last.replace(/\.\w+$/, "").replace(/[-_+]+/g, " ");
   const from = searchParams.get("from");
   return words.charAt(0).toUpperCase() + words.slice(1) + (from ? ` (${from})` : "");
@@ -109,9 +123,15 @@ export function mayRecordConsent({ phone_uri, reach: { next } }: Conversation): 
 
 /** Shows whether the customer is still around to see a reply. */
 export function describePresence(chat: Conversation, now: number): string {
-  if (chat.status === "closed") return chat.blocked ? "Blocked" : "Closed";
-  if (chat.visitor_online) return "On the website";
-  if (chat.visitor_left_at) return `Left the website ${formatTimeAgo(chat.visitor_left_at, now)}`;
+  if (chat.status === "closed") {
+    return chat.blocked ? "Blocked" : "Closed";
+  }
+  if (chat.visitor_online) {
+    return "On the website";
+  }
+  if (chat.visitor_left_at) {
+    return `Left the website ${formatTimeAgo(chat.visitor_left_at, now)}`;
+  }
   return chat.waiting_since ? `Waiting ${formatWaitTime(chat.waiting_since, now)}` : "Replied";
 }
 
@@ -124,8 +144,12 @@ export function replyPlaceholder(conversation: Conversation): string {
 
 /** Who wrote a reply. */
 export function replyAuthor({ agent, by_link, from_integration }: Message, userId: string): string {
-  if (from_integration) return "Integration";
-  if (agent) return agent.id === userId ? "You" : agent.name;
+  if (from_integration) {
+    return "Integration";
+  }
+  if (agent) {
+    return agent.id === userId ? "You" : agent.name;
+  }
   return by_link ? `${by_link} (by text)` : "By text";
 }
 

@@ -83,7 +83,9 @@ export class LiveEngine {
   stop(): void {
     this.#unsubscribe?.();
     this.dispatch({ type: "stopped" });
-    for (const timer of this.#timers.values()) clearTimeout(timer);
+    for (const timer of this.#timers.values()) {
+      clearTimeout(timer);
+    }
     this.#timers.clear();
   }
 
@@ -100,7 +102,9 @@ export class LiveEngine {
   /** Marks the chat read up to `seq`. Sent even if already read, because it cancels this user's pending text. */
   markSeen(conversationId: string, seq: number): void {
     const thread = this.#state.threads[conversationId];
-    if (this.#state.connection !== "live" || thread?.phase !== "ready" || thread.isCached) return;
+    if (this.#state.connection !== "live" || thread?.phase !== "ready" || thread.isCached) {
+      return;
+    }
     this.#socket?.send(JSON.stringify({ type: "seen", conversation_id: conversationId, seq }));
     this.dispatch({
       type: "frame",
@@ -111,8 +115,12 @@ export class LiveEngine {
   dispatch = (event: LiveEvent): void => {
     const { state, effects } = reduce(this.#state, event, { now: Date.now(), random: this.ports.random });
     this.#state = state;
-    for (const effect of effects) this.#run(effect);
-    for (const listener of this.#listeners) listener();
+    for (const effect of effects) {
+      this.#run(effect);
+    }
+    for (const listener of this.#listeners) {
+      listener();
+    }
   };
 
   #run(effect: Effect): void {
@@ -132,8 +140,9 @@ export class LiveEngine {
       case "keep":
       case "keep_again":
         // Don't restore a reply that was discarded or cleared by logout.
-        if (effect.type === "keep" || this.ports.storage.all().has(effect.reply.clientId))
+        if (effect.type === "keep" || this.ports.storage.all().has(effect.reply.clientId)) {
           this.ports.storage.set(effect.reply.clientId, effect.reply);
+        }
         return;
       case "drop":
         return this.ports.storage.remove(effect.clientId);
@@ -152,10 +161,14 @@ export class LiveEngine {
       opened: () => this.dispatch({ type: "socket_opened" }),
       frame: (data) => {
         const frame = parseFrame(data);
-        if (frame) this.dispatch({ type: "frame", frame });
+        if (frame) {
+          this.dispatch({ type: "frame", frame });
+        }
       },
       closed: (code) => {
-        if (this.#socket !== socket) return;
+        if (this.#socket !== socket) {
+          return;
+        }
         this.#socket = null;
         this.dispatch({ type: "socket_closed", code });
       },
@@ -183,7 +196,9 @@ export class LiveEngine {
       );
     } catch (error) {
       const failure = this.ports.classifyError(error);
-      if (failure === "expired") this.ports.emit({ type: "expired" });
+      if (failure === "expired") {
+        this.ports.emit({ type: "expired" });
+      }
       this.dispatch({
         type: "not_stored",
         clientId,
@@ -195,7 +210,9 @@ export class LiveEngine {
   #setTimer(name: string, ms: number): void {
     this.#cancelTimer(name);
     // A request can fail after `stop`. Its retry waits for the next `start`.
-    if (this.#state.connection === "off") return;
+    if (this.#state.connection === "off") {
+      return;
+    }
     const timer = setTimeout(() => {
       this.#timers.delete(name);
       this.dispatch({ type: "timer", name });

@@ -50,7 +50,9 @@ const SHAPES: Record<ServerFrame["type"], Check> = {
 };
 
 export function parseFrame(data: unknown): ServerFrame | null {
-  if (typeof data !== "string") return null;
+  if (typeof data !== "string") {
+    return null;
+  }
   let value: unknown;
   try {
     value = JSON.parse(data);
@@ -58,6 +60,8 @@ export function parseFrame(data: unknown): ServerFrame | null {
     return null;
   }
   const type = (value as { type?: unknown } | null)?.type;
-  if (typeof type !== "string" || !Object.hasOwn(SHAPES, type)) return null;
+  if (typeof type !== "string" || !Object.hasOwn(SHAPES, type)) {
+    return null;
+  }
   return SHAPES[type as ServerFrame["type"]](value) ? (value as ServerFrame) : null;
 }

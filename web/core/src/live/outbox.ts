@@ -65,7 +65,9 @@ export function onConflict(step: ReducerStep, clientId: string, meanwhile: Reply
 /** Dismisses the conflict for all of the chat's replies. */
 export function sendAnyway(step: ReducerStep, clientId: string): void {
   const upTo = step.state.outbox.find((entry) => entry.clientId === clientId)?.meanwhile?.upTo;
-  if (upTo === undefined) return;
+  if (upTo === undefined) {
+    return;
+  }
   const lateAt = step.now + LATE_AFTER_MS;
   const replyChange = {
     meanwhile: undefined,
@@ -91,7 +93,9 @@ function updateChatReplies(
 ): void {
   const chat = step.state.outbox.find((entry) => entry.clientId === clientId)?.conversationId;
   step.state.outbox = step.state.outbox.map((entry) => {
-    if (entry.conversationId !== chat || entry.seenSeq === undefined) return entry;
+    if (entry.conversationId !== chat || entry.seenSeq === undefined) {
+      return entry;
+    }
     const next = { ...entry, ...chatChange(entry.seenSeq), ...(entry.clientId === clientId && replyChange) };
     step.effects.push({ type: "keep", reply: toStored(next) });
     return next;
@@ -99,7 +103,9 @@ function updateChatReplies(
 }
 
 export function enqueue(step: ReducerStep, pending: PendingReply): void {
-  if (step.state.outbox.some(({ clientId }) => clientId === pending.clientId)) return;
+  if (step.state.outbox.some(({ clientId }) => clientId === pending.clientId)) {
+    return;
+  }
   step.state.outbox = [...step.state.outbox, pending];
 }
 
@@ -149,9 +155,13 @@ export function sendNext(step: ReducerStep): void {
   const busy = new Set<string>();
   for (const pending of step.state.outbox) {
     const { conversationId, phase } = pending;
-    if (phase === "refused" || busy.has(conversationId)) continue;
+    if (phase === "refused" || busy.has(conversationId)) {
+      continue;
+    }
     busy.add(conversationId);
-    if (phase !== "queued") continue;
+    if (phase !== "queued") {
+      continue;
+    }
     updateWhere(step, (entry) => entry.clientId === pending.clientId, { phase: "sending" });
     step.effects.push({ type: "post", pending });
   }
@@ -160,18 +170,24 @@ export function sendNext(step: ReducerStep): void {
 /** Handles a message confirmed by the server, over HTTP or the socket. */
 export function settle(step: ReducerStep, conversationId: string, message: Message): void {
   const thread = step.state.threads[conversationId];
-  if (thread?.phase === "ready")
+  if (thread?.phase === "ready") {
     step.state.threads = { ...step.state.threads, [conversationId]: withMessages(thread, [message]) };
-  if (message.author === "agent" && message.files)
+  }
+  if (message.author === "agent" && message.files) {
     step.effects.push({ type: "announced", fileIds: message.files.map(({ id }) => id) });
-  if (!step.state.outbox.some(({ clientId }) => clientId === message.client_message_id)) return;
+  }
+  if (!step.state.outbox.some(({ clientId }) => clientId === message.client_message_id)) {
+    return;
+  }
   discard(step, message.client_message_id);
 }
 
 /** Schedules a retry, or marks the reply as rejected. */
 export function onSendFailed(step: ReducerStep, clientId: string, failure: SendFailure): void {
   const pending = step.state.outbox.find((entry) => entry.clientId === clientId);
-  if (pending?.phase !== "sending") return;
+  if (pending?.phase !== "sending") {
+    return;
+  }
   if (failure.kind === "refused") {
     updateWhere(step, (entry) => entry === pending, { phase: "refused", reason: failure.reason });
     return sendNext(step);
@@ -181,8 +197,9 @@ export function onSendFailed(step: ReducerStep, clientId: string, failure: SendF
   const heldBy = failure.reason ?? "";
   // However short the outage, the author may have missed a message during it.
   const held = { heldBy, ...(pending.lateAt !== undefined && { lateAt: 0 }) };
-  if (heldBy !== pending.heldBy)
+  if (heldBy !== pending.heldBy) {
     step.effects.push({ type: "keep_again", reply: { ...toStored(pending), ...held } });
+  }
   updateWhere(step, (entry) => entry === pending, {
     ...held,
     attempts,

@@ -61,14 +61,17 @@ export function reduce(
 function handle(step: ReducerStep, event: LiveEvent): void {
   switch (event.type) {
     case "started":
-      for (const stored of event.outbox) enqueue(step, toPending(stored));
+      for (const stored of event.outbox) {
+        enqueue(step, toPending(stored));
+      }
       step.effects.push({ type: "timer", name: "reread", ms: REFETCH_INTERVAL_MS });
       sendNext(step);
       return connect(step);
     case "stopped":
       step.state.connection = "off";
-      for (const id of step.state.recent)
+      for (const id of step.state.recent) {
         updateThread(step, id, { isVisitorTyping: false, typingAgent: null });
+      }
       return void step.effects.push({ type: "disconnect" });
     case "woke":
       return onWake(step);
@@ -134,7 +137,9 @@ function onReplyEvent(
     case "not_stored":
       return onSendFailed(step, event.clientId, event.failure);
     case "typed":
-      if (step.now - step.state.typingSentAt < TYPING_THROTTLE_MS) return;
+      if (step.now - step.state.typingSentAt < TYPING_THROTTLE_MS) {
+        return;
+      }
       step.state.typingSentAt = step.now;
       return sendFrame(step, { type: "typing", conversation_id: event.conversationId });
   }
@@ -155,8 +160,12 @@ function onFrame(step: ReducerStep, frame: ServerFrame): void {
     case "file":
       return refetchMessages(step, frame.conversation_id, ({ seq }) => seq === frame.seq);
     case "typing":
-      if (frame.author === "visitor") return onTyping(step, frame.conversation_id, { isVisitorTyping: true });
-      if (frame.agent?.id === step.state.me) return;
+      if (frame.author === "visitor") {
+        return onTyping(step, frame.conversation_id, { isVisitorTyping: true });
+      }
+      if (frame.agent?.id === step.state.me) {
+        return;
+      }
       return onTyping(step, frame.conversation_id, { typingAgent: frame.agent ?? null });
     case "seen":
       return onSeen(step, frame);
@@ -186,9 +195,14 @@ function onSeen(
   { conversation_id: id, author, seq }: Extract<ServerFrame, { type: "seen" }>,
 ): void {
   const thread = step.state.threads[id];
-  if (!thread) return;
-  if (author === "visitor") updateThread(step, id, { seenByVisitor: Math.max(thread.seenByVisitor, seq) });
-  else updateThread(step, id, { seenByAgent: Math.max(thread.seenByAgent, seq) });
+  if (!thread) {
+    return;
+  }
+  if (author === "visitor") {
+    updateThread(step, id, { seenByVisitor: Math.max(thread.seenByVisitor, seq) });
+  } else {
+    updateThread(step, id, { seenByAgent: Math.max(thread.seenByAgent, seq) });
+  }
 }
 
 function connect(step: ReducerStep): void {
@@ -202,16 +216,24 @@ function onWelcome(step: ReducerStep, frame: Extract<ServerFrame, { type: "welco
   step.state.me = frame.me.id;
   const wasRestored = step.state.epoch !== null && step.state.epoch !== epoch;
   step.state.epoch = epoch;
-  if (wasRestored) for (const id of step.state.recent) updateThread(step, id, newThread(0));
+  if (wasRestored) {
+    for (const id of step.state.recent) {
+      updateThread(step, id, newThread(0));
+    }
+  }
   step.effects.push({ type: "cancel", name: "hello" }, { type: "reread" });
   step.effects.push({ type: "timer", name: "stable", ms: STABLE_AFTER_MS });
   sendFrame(step, { type: "looking", conversation_id: step.state.activeChatId });
-  for (const id of step.state.recent) resumeThread(step, id);
+  for (const id of step.state.recent) {
+    resumeThread(step, id);
+  }
   requeue(step);
 }
 
 function onSocketClosed(step: ReducerStep, code: number): void {
-  if (step.state.connection === "off" || step.state.connection === "ended") return;
+  if (step.state.connection === "off" || step.state.connection === "ended") {
+    return;
+  }
   step.effects.push({ type: "cancel", name: "hello" }, { type: "cancel", name: "stable" });
   step.state.agents = [];
   if (code === CLOSE.notAllowed) {
@@ -225,7 +247,9 @@ function onSocketClosed(step: ReducerStep, code: number): void {
 }
 
 function onWake(step: ReducerStep): void {
-  if (step.state.connection === "off" || step.state.connection === "ended") return;
+  if (step.state.connection === "off" || step.state.connection === "ended") {
+    return;
+  }
   step.effects.push({ type: "reread" });
   if (step.state.connection === "waiting") {
     step.effects.push({ type: "cancel", name: "reconnect" });
@@ -235,9 +259,12 @@ function onWake(step: ReducerStep): void {
 }
 
 function onTimer(step: ReducerStep, name: string): void {
-  if (name.startsWith(GAP_TIMER)) return closeGap(step, name.slice(GAP_TIMER.length));
-  if (name.startsWith(TYPING_TIMER))
+  if (name.startsWith(GAP_TIMER)) {
+    return closeGap(step, name.slice(GAP_TIMER.length));
+  }
+  if (name.startsWith(TYPING_TIMER)) {
     return updateThread(step, name.slice(TYPING_TIMER.length), { isVisitorTyping: false, typingAgent: null });
+  }
   switch (name) {
     case "reconnect":
       return connect(step);

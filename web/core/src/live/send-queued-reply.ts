@@ -18,7 +18,9 @@ export async function sendQueuedReply(
 ): Promise<Message | ReplyConflict> {
   const request = jsonRequests(send);
   const { conversationId, clientId, body, files, claim, seenSeq } = reply;
-  if ((await request<Me>("me")).id !== userId) throw new Problem(401, { code: "other_user" });
+  if ((await request<Me>("me")).id !== userId) {
+    throw new Problem(401, { code: "other_user" });
+  }
 
   const isOld = Date.now() - (reply.confirmedAt ?? reply.writtenAt) > OLD_AFTER_MS;
   if (isOld && seenSeq !== undefined) {
@@ -41,7 +43,9 @@ export async function sendQueuedReply(
   try {
     return await post(isLate(reply, Date.now()) ? seenSeq : undefined);
   } catch (error) {
-    if (!Problem.is(error, "answered_meanwhile")) throw error;
+    if (!Problem.is(error, "answered_meanwhile")) {
+      throw error;
+    }
     return (await findConflict(request, reply, userId)) ?? post();
   }
 }
@@ -57,10 +61,15 @@ async function findConflict(
   const others = messages.filter(({ agent, automatic }) => !automatic && agent?.id !== userId);
   const last = others.at(-1);
   const teammate = others.findLast(({ author }) => author === "agent");
-  if (last && teammate)
+  if (last && teammate) {
     return { by: teammate.agent?.name ?? teammate.by_link ?? null, said: teammate.body, upTo: last.seq };
-  if (last) return { by: reply.to ?? null, said: last.body, isCustomer: true, upTo: last.seq };
-  if (reply.wasClosed || (await request<Conversation>(chatPath)).status !== "closed") return undefined;
+  }
+  if (last) {
+    return { by: reply.to ?? null, said: last.body, isCustomer: true, upTo: last.seq };
+  }
+  if (reply.wasClosed || (await request<Conversation>(chatPath)).status !== "closed") {
+    return undefined;
+  }
   return {
     by: await fetchClosedBy(request, chatPath, userId).catch(() => null),
     said: null,
@@ -85,7 +94,9 @@ async function fetchClosedBy(request: JsonRequest, chatPath: string, userId: str
     .filter((entry) => entry.type === "change")
     .findLast(({ action }) => /^conversation\.(close|block|reopen)$/.test(action));
   const user = users.find(({ email }) => email === last?.actor);
-  if (!user || last?.action === "conversation.reopen") return null;
+  if (!user || last?.action === "conversation.reopen") {
+    return null;
+  }
   return user.id === userId ? "You" : user.name;
 }
 
@@ -101,6 +112,8 @@ const jsonRequests =
         body: JSON.stringify(body),
       }),
     }).catch(unreachable);
-    if (!response.ok) throw await parseProblem(response);
+    if (!response.ok) {
+      throw await parseProblem(response);
+    }
     return response.json().catch(unreachable);
   };

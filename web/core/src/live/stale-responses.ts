@@ -34,7 +34,9 @@ export function cacheConversation(queries: QueryClient, conversation: Conversati
   const lists = cache.findAll({ queryKey: ["conversations"] });
   const details = cache.findAll({ queryKey: ["conversation", conversation.id], exact: true });
   for (const query of [...lists, ...details]) {
-    if (query.state.fetchStatus !== "idle") pendingFetch(query).updates.set(conversation.id, conversation);
+    if (query.state.fetchStatus !== "idle") {
+      pendingFetch(query).updates.set(conversation.id, conversation);
+    }
     applyUpdates(queries, query, [conversation], userId);
   }
 }
@@ -46,46 +48,60 @@ function applyUpdates(
   userId: string,
 ): void {
   const [kind, filter] = query.queryKey as [string, Filter];
-  if (query.state.data === undefined) return;
+  if (query.state.data === undefined) {
+    return;
+  }
   for (const conversation of updates) {
-    if (kind === "conversation") queries.setQueryData(query.queryKey, conversation);
-    else
+    if (kind === "conversation") {
+      queries.setQueryData(query.queryKey, conversation);
+    } else {
       queries.setQueryData<Pages>(
         query.queryKey,
         (pages) => pages && upsertConversation(pages, filter, conversation, userId),
       );
+    }
   }
 }
 
 /** Refetches cached queries, and also in-flight initial loads, which TanStack Query skips. */
 export function invalidate(queries: QueryClient, queryKey: QueryKey): void {
-  for (const query of queries.getQueryCache().findAll({ queryKey }))
-    if (query.state.data === undefined && query.state.fetchStatus !== "idle")
+  for (const query of queries.getQueryCache().findAll({ queryKey })) {
+    if (query.state.data === undefined && query.state.fetchStatus !== "idle") {
       pendingFetch(query).needsRefetch = true;
+    }
+  }
   void queries.invalidateQueries({ queryKey });
 }
 
 /** Returns an unsubscribe function. */
 export function reconcileStaleResponses(queries: QueryClient, userId: string): () => void {
   return queries.getQueryCache().subscribe((event) => {
-    if (event.type !== "updated") return;
+    if (event.type !== "updated") {
+      return;
+    }
     const { query, action } = event;
     const [kind, filter] = query.queryKey as [string, Filter];
     if (action.type === "fetch") {
       pendingFetches.delete(query);
-      if (kind === "conversations" && !action.meta?.fetchMore)
+      if (kind === "conversations" && !action.meta?.fetchMore) {
         pendingFetch(query).previousPages = query.state.data;
+      }
     }
-    if (action.type !== "success" || action.manual) return;
+    if (action.type !== "success" || action.manual) {
+      return;
+    }
     const { updates, needsRefetch, previousPages } = pendingFetch(query);
     pendingFetches.delete(query);
     // Reattach a list's tail, merged into only as many pages as the next refetch loads.
-    if (kind === "conversations")
+    if (kind === "conversations") {
       queries.setQueryData<Pages>(
         query.queryKey,
         (list) => list && collapsePages(previousPages ? restoreTail(list, previousPages, filter) : list),
       );
+    }
     applyUpdates(queries, query, updates.values(), userId);
-    if (needsRefetch) void queries.invalidateQueries({ queryKey: query.queryKey, exact: true });
+    if (needsRefetch) {
+      void queries.invalidateQueries({ queryKey: query.queryKey, exact: true });
+    }
   });
 }

@@ -17,17 +17,25 @@ export const TYPING_TIMER = "typing:";
 
 export function updateThread(step: ReducerStep, id: string, change: Partial<Thread>): void {
   const thread = step.state.threads[id];
-  if (thread) step.state.threads = { ...step.state.threads, [id]: { ...thread, ...change } };
+  if (thread) {
+    step.state.threads = { ...step.state.threads, [id]: { ...thread, ...change } };
+  }
 }
 
 /** Starts following the chat, unless it's already followed. */
 export function openThread(step: ReducerStep, conversation: Conversation): void {
   const { id, last_seq } = conversation;
   step.state.recent = [...step.state.recent.filter((other) => other !== id), id];
-  for (const old of step.state.recent.slice(0, -FOLLOWED_MAX)) closeThread(step, old);
+  for (const old of step.state.recent.slice(0, -FOLLOWED_MAX)) {
+    closeThread(step, old);
+  }
   const thread = step.state.threads[id];
-  if (!thread) step.state.threads = { ...step.state.threads, [id]: newThread(last_seq) };
-  if (!thread || thread.phase === "failed") loadLatest(step, id);
+  if (!thread) {
+    step.state.threads = { ...step.state.threads, [id]: newThread(last_seq) };
+  }
+  if (!thread || thread.phase === "failed") {
+    loadLatest(step, id);
+  }
   syncConversation(step, conversation);
 }
 
@@ -42,7 +50,9 @@ function closeThread(step: ReducerStep, id: string): void {
 export function syncConversation(step: ReducerStep, conversation: Conversation): void {
   const { id, last_seq } = conversation;
   const thread = step.state.threads[id];
-  if (!thread) return;
+  if (!thread) {
+    return;
+  }
   updateThread(step, id, {
     lastSeq: Math.max(thread.lastSeq, last_seq),
     seenByVisitor: Math.max(thread.seenByVisitor, conversation.seen_by_visitor),
@@ -54,10 +64,14 @@ export function syncConversation(step: ReducerStep, conversation: Conversation):
 export function onLoaded(step: ReducerStep, event: Extract<LiveEvent, { type: "loaded" }>): void {
   const { conversationId: id, afterSeq, messages, hasMore } = event;
   const thread = step.state.threads[id];
-  if (!thread) return;
+  if (!thread) {
+    return;
+  }
   if (thread.phase !== "ready") {
     updateThread(step, id, { ...withFirstPage(thread, messages, afterSeq), isCached: false });
-    if (hasMore) load(step, id, messages.at(-1)?.seq ?? afterSeq);
+    if (hasMore) {
+      load(step, id, messages.at(-1)?.seq ?? afterSeq);
+    }
     return follow(step, id);
   }
   if (wasDatabaseRestored(thread, event)) {
@@ -65,18 +79,28 @@ export function onLoaded(step: ReducerStep, event: Extract<LiveEvent, { type: "l
     return load(step, id, 0);
   }
   updateThread(step, id, { ...withMessages(thread, messages), loadingOlder: false, isCached: false });
-  for (const message of messages) settle(step, id, message);
+  for (const message of messages) {
+    settle(step, id, message);
+  }
   const updated = step.state.threads[id];
-  if (updated && hasGap(updated) && (hasMore || thread.isCached)) load(step, id, updated.upTo);
-  if (thread.isCached) follow(step, id);
+  if (updated && hasGap(updated) && (hasMore || thread.isCached)) {
+    load(step, id, updated.upTo);
+  }
+  if (thread.isCached) {
+    follow(step, id);
+  }
 }
 
 /** Falls back to the offline cache when messages can't be loaded. */
 export function showCachedMessages(step: ReducerStep, id: string, messages: readonly Message[]): void {
   const thread = step.state.threads[id];
-  if (!thread || thread.phase === "ready") return;
+  if (!thread || thread.phase === "ready") {
+    return;
+  }
   updateThread(step, id, { ...withFirstPage(thread, messages, 0), isCached: true });
-  for (const message of messages) settle(step, id, message);
+  for (const message of messages) {
+    settle(step, id, message);
+  }
 }
 
 /** A different message at the same `seq` means the server's database was rolled back. */
@@ -90,15 +114,23 @@ function wasDatabaseRestored(
 
 export function onLoadFailed(step: ReducerStep, id: string, afterSeq: number): void {
   const thread = step.state.threads[id];
-  if (!thread) return;
-  if (thread.phase === "loading") updateThread(step, id, { phase: "failed" });
-  else if (afterSeq < seqBeforeFirst(thread)) updateThread(step, id, { loadingOlder: false });
-  else step.effects.push({ type: "timer", name: GAP_TIMER + id, ms: LOAD_RETRY_MS });
+  if (!thread) {
+    return;
+  }
+  if (thread.phase === "loading") {
+    updateThread(step, id, { phase: "failed" });
+  } else if (afterSeq < seqBeforeFirst(thread)) {
+    updateThread(step, id, { loadingOlder: false });
+  } else {
+    step.effects.push({ type: "timer", name: GAP_TIMER + id, ms: LOAD_RETRY_MS });
+  }
 }
 
 export function loadOlder(step: ReducerStep, id: string): void {
   const thread = step.state.threads[id];
-  if (thread?.phase !== "ready" || thread.loadingOlder || seqBeforeFirst(thread) === 0) return;
+  if (thread?.phase !== "ready" || thread.loadingOlder || seqBeforeFirst(thread) === 0) {
+    return;
+  }
   updateThread(step, id, { loadingOlder: true });
   const afterSeq = Math.max(0, seqBeforeFirst(thread) - PAGE_SIZE);
   step.effects.push({ type: "load", conversationId: id, afterSeq, limit: seqBeforeFirst(thread) - afterSeq });
@@ -107,7 +139,9 @@ export function loadOlder(step: ReducerStep, id: string): void {
 /** After a reconnect: verifies the last local message, loads newer ones, and resubscribes. */
 export function resumeThread(step: ReducerStep, id: string): void {
   const thread = step.state.threads[id];
-  if (thread?.phase !== "ready") return loadLatest(step, id);
+  if (thread?.phase !== "ready") {
+    return loadLatest(step, id);
+  }
   load(step, id, Math.max(0, thread.upTo - 1));
   refetchMessages(step, id, ({ seq, files }) => files !== undefined && seq < thread.upTo);
   follow(step, id);
@@ -136,12 +170,16 @@ export const isWithinUploadWindow = (writtenAt: string, now: number) =>
 export function pollPendingFiles(step: ReducerStep): void {
   const hasPendingFiles = ({ files = [], created_at }: Message) =>
     files.some(({ state }) => state === "coming") && isWithinUploadWindow(created_at, step.now);
-  for (const id of step.state.recent) refetchMessages(step, id, hasPendingFiles);
+  for (const id of step.state.recent) {
+    refetchMessages(step, id, hasPendingFiles);
+  }
 }
 
 export function onMessage(step: ReducerStep, id: string, message: Parameters<typeof settle>[2]): void {
   const thread = step.state.threads[id];
-  if (!thread) return;
+  if (!thread) {
+    return;
+  }
   const typing = message.author === "visitor" ? { isVisitorTyping: false } : { typingAgent: null };
   updateThread(step, id, { ...typing, lastSeq: Math.max(thread.lastSeq, message.seq) });
   settle(step, id, message);
@@ -156,20 +194,27 @@ export function onTyping(step: ReducerStep, id: string, change: Partial<Thread>)
 /** Fetches missing messages over HTTP. */
 export function closeGap(step: ReducerStep, id: string): void {
   const thread = step.state.threads[id];
-  if (thread && hasGap(thread)) load(step, id, thread.upTo);
+  if (thread && hasGap(thread)) {
+    load(step, id, thread.upTo);
+  }
 }
 
 /** Catches up all open chats. This is how messages arrive when the socket is down. */
 export function closeGaps(step: ReducerStep): void {
   for (const id of step.state.recent) {
-    if (step.state.threads[id]?.phase === "failed") resumeThread(step, id);
-    else closeGap(step, id);
+    if (step.state.threads[id]?.phase === "failed") {
+      resumeThread(step, id);
+    } else {
+      closeGap(step, id);
+    }
   }
 }
 
 function watchGap(step: ReducerStep, id: string): void {
   const thread = step.state.threads[id];
-  if (!thread || !hasGap(thread)) return;
+  if (!thread || !hasGap(thread)) {
+    return;
+  }
   const ms = step.state.connection === "live" ? GAP_TIMEOUT_MS : 0;
   step.effects.push({ type: "timer", name: GAP_TIMER + id, ms });
 }
@@ -185,8 +230,9 @@ function load(step: ReducerStep, conversationId: string, afterSeq: number): void
 
 function follow(step: ReducerStep, id: string): void {
   const thread = step.state.threads[id];
-  if (thread?.phase === "ready")
+  if (thread?.phase === "ready") {
     sendFrame(step, { type: "follow", conversation_id: id, after_seq: thread.upTo });
+  }
 }
 
 /** Drops the frame if the socket isn't connected. */
@@ -194,5 +240,7 @@ export function sendFrame(
   step: ReducerStep,
   frame: Extract<ReducerStep["effects"][number], { type: "send" }>["frame"],
 ): void {
-  if (step.state.connection === "live") step.effects.push({ type: "send", frame });
+  if (step.state.connection === "live") {
+    step.effects.push({ type: "send", frame });
+  }
 }

@@ -51,7 +51,9 @@ const FILE_STATE_ORDER = ["coming", "here", "removed"];
 function mergeFiles(thread: Thread, { id, files: fetched }: Message): Thread {
   const index = fetched ? thread.messages.findIndex((message) => message.id === id) : -1;
   const message = thread.messages[index];
-  if (!fetched || !message) return thread;
+  if (!fetched || !message) {
+    return thread;
+  }
   const files = fetched.map((file) => {
     const existing = message.files?.find((other) => other.id === file.id);
     return existing && FILE_STATE_ORDER.indexOf(existing.state) > FILE_STATE_ORDER.indexOf(file.state)
@@ -64,12 +66,16 @@ function mergeFiles(thread: Thread, { id, files: fetched }: Message): Thread {
 function insertNew(thread: Thread, incoming: readonly Message[]): Thread {
   const knownSeqs = new Set(thread.messages.map(({ seq }) => seq));
   const fresh = incoming.filter(({ seq }) => !knownSeqs.has(seq));
-  if (fresh.length === 0) return thread;
+  if (fresh.length === 0) {
+    return thread;
+  }
   const messages = [...thread.messages, ...fresh];
   const ordered = messages.every(
     (message, index) => index === 0 || message.seq > (messages[index - 1]?.seq ?? 0),
   );
-  if (!ordered) messages.sort((a, b) => a.seq - b.seq);
+  if (!ordered) {
+    messages.sort((a, b) => a.seq - b.seq);
+  }
   const lastSeq = Math.max(thread.lastSeq, messages.at(-1)?.seq ?? 0);
   return { ...thread, messages, lastSeq, upTo: lastContiguousSeq(messages, thread.upTo) };
 }
@@ -84,12 +90,18 @@ export function withFirstPage(thread: Thread, messages: readonly Message[], afte
 /** Hides messages after a gap, so the order never shifts on screen. */
 export function visibleMessages(thread: Thread): readonly Message[] {
   const last = thread.messages.at(-1);
-  if (!last || last.seq <= thread.upTo) return thread.messages;
+  if (!last || last.seq <= thread.upTo) {
+    return thread.messages;
+  }
   return thread.messages.filter(({ seq }) => seq <= thread.upTo);
 }
 
 function lastContiguousSeq(messages: readonly Message[], from: number): number {
   let upTo = Number.isFinite(from) ? from : (messages[0]?.seq ?? 0);
-  for (const { seq } of messages) if (seq === upTo + 1) upTo = seq;
+  for (const { seq } of messages) {
+    if (seq === upTo + 1) {
+      upTo = seq;
+    }
+  }
   return upTo;
 }

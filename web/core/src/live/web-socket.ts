@@ -7,7 +7,9 @@ export function adaptWebSocket(socket: WebSocket, events: SocketEvents): Socket 
   socket.onclose = ({ code }) => events.closed(code);
   return {
     send(text: string) {
-      if (socket.readyState === WebSocket.OPEN) socket.send(text);
+      if (socket.readyState === WebSocket.OPEN) {
+        socket.send(text);
+      }
     },
     close() {
       socket.onopen = socket.onmessage = socket.onclose = null;

@@ -36,7 +36,9 @@ export function inHours(hours: number): string {
 /** Before 5 AM, "tomorrow" means the coming morning. */
 export function tomorrowMorning(): string {
   const date = new Date();
-  if (date.getHours() >= 5) date.setDate(date.getDate() + 1);
+  if (date.getHours() >= 5) {
+    date.setDate(date.getDate() + 1);
+  }
   date.setHours(8, 0, 0, 0);
   return date.toISOString();
 }

@@ -14,7 +14,9 @@ export function businessCountry(): string | undefined {
 export function locale(): string {
   const [language = "en", ...rest] = globalThis.navigator?.language?.split("-") ?? [];
   const region = country ?? rest.find((part) => part.length === 2);
-  if (!region) return language;
+  if (!region) {
+    return language;
+  }
   // Browsers fall back to US formats for countries without an English locale.
   const isKnown = language !== "en" || ENGLISH_REGIONS.includes(region);
   return isKnown ? `${language}-${region}` : "en-GB";

@@ -35,15 +35,17 @@ export const AUTO_REPLY_ROUTES = [
   route("GET", "/auto-replies", ({ db }) => ok(autoRepliesOf(db))),
   route("PUT", "/auto-replies", ({ db, body }) => {
     const replies = body as AutoReplies;
-    if (replies.version !== autoRepliesOf(db).version)
+    if (replies.version !== autoRepliesOf(db).version) {
       return problem(409, "auto_answers_changed", "someone else changed the auto-replies");
-    if (replies.urgent.texts.en?.includes("{name}"))
+    }
+    if (replies.urgent.texts.en?.includes("{name}")) {
       return problem(
         422,
         "invalid_body",
         "can fill in only {phone}: write the rest without curly brackets",
         "/urgent/texts/en",
       );
+    }
     STATES.set(db, { ...replies, version: replies.version + 1 });
     return ok(autoRepliesOf(db));
   }),

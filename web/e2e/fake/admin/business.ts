@@ -18,13 +18,16 @@ export const BUSINESS_ROUTES = [
   ),
   route("PUT", "/notifications/settings", ({ db, body }) => {
     const org = orgOf(db);
-    if (body.version !== org.settings.version)
+    if (body.version !== org.settings.version) {
       return problem(409, "settings_changed", "somebody has changed the settings meanwhile");
-    if (!String(body.business_name).trim())
+    }
+    if (!String(body.business_name).trim()) {
       return problem(422, "invalid_body", "must be 1 to 60 characters", "/business_name");
+    }
     const terms = (body as typeof org.settings).customer_texts?.terms_url;
-    if (terms && !URL.canParse(terms))
+    if (terms && !URL.canParse(terms)) {
       return problem(422, "invalid_body", "must be a web address", "/customer_texts/terms_url");
+    }
     org.settings = { ...(body as typeof org.settings), version: org.settings.version + 1 };
     return settingsResponse(org.settings);
   }),

@@ -133,7 +133,9 @@ export class FakeDb {
     shouldClaim = true,
   ): Message {
     const existing = this.messagesOf(id).find((message) => message.client_message_id === client_message_id);
-    if (existing) return existing;
+    if (existing) {
+      return existing;
+    }
     const created_at = at ?? new Date().toISOString();
     const { assignee, first_reply_at } = this.find(id);
     return this.#append(
@@ -203,7 +205,9 @@ export class FakeDb {
 
   find(id: string): StoredConversation {
     const conversation = this.conversations.get(id);
-    if (!conversation) throw new Error(`no conversation ${id}`);
+    if (!conversation) {
+      throw new Error(`no conversation ${id}`);
+    }
     return conversation;
   }
 

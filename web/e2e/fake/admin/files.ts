@@ -27,9 +27,11 @@ export class FakeFiles {
   constructor(readonly db: FakeDb) {}
 
   announce(chat: string, message: string, files: readonly Schemas["AnnouncedFile"][]): void {
-    for (const file of files)
-      if (!this.rows.has(file.id))
+    for (const file of files) {
+      if (!this.rows.has(file.id)) {
         this.rows.set(file.id, { file: { ...file, state: "coming" }, chat, message });
+      }
+    }
   }
 
   /** Returns the file IDs. Files without bytes are still uploading. */
@@ -47,7 +49,9 @@ export class FakeFiles {
   /** Completes the upload, or removes the file if `bytes` is omitted. */
   set(id: string, bytes?: Buffer): void {
     const row = this.rows.get(id);
-    if (!row) throw new Error(`no file ${id}`);
+    if (!row) {
+      throw new Error(`no file ${id}`);
+    }
     this.rows.set(id, { ...row, bytes, file: { ...row.file, state: bytes ? "here" : "removed" } });
     const seq =
       this.db.messagesOf(row.chat).findIndex((message) => message.client_message_id === row.message) + 1;
@@ -69,12 +73,19 @@ export class FakeFiles {
 
   serve({ pathname, search }: URL, { headers }: IncomingMessage, response: ServerResponse): void {
     const { bytes } = this.rows.get(pathname.split("/")[2] ?? "") ?? {};
-    if (!bytes) return void response.writeHead(404).end();
-    if (!pathname.endsWith(`-${this.hour}`)) return void response.writeHead(410).end();
-    if (search === "?download") response.setHeader("Content-Disposition", "attachment");
+    if (!bytes) {
+      return void response.writeHead(404).end();
+    }
+    if (!pathname.endsWith(`-${this.hour}`)) {
+      return void response.writeHead(410).end();
+    }
+    if (search === "?download") {
+      response.setHeader("Content-Disposition", "attachment");
+    }
     const from = Number(/\d+/.exec(headers.range ?? "")?.[0] ?? 0);
-    if (headers.range)
+    if (headers.range) {
       response.setHeader("Content-Range", `bytes ${from}-${bytes.length - 1}/${bytes.length}`);
+    }
     response
       .writeHead(headers.range ? 206 : 200, { "Content-Length": bytes.length - from })
       .end(bytes.subarray(from));
@@ -87,10 +98,16 @@ export const FILE_ROUTES = [
     "/conversations/{id}/files/{file_id}",
     ({ db: { files }, params: { id, file_id: file = "" }, body }) => {
       const rejection = files.rejections.shift();
-      if (rejection) return rejection;
+      if (rejection) {
+        return rejection;
+      }
       const row = files.rows.get(file);
-      if (!row || row.chat !== id) return problem(404, "file_not_found");
-      if (!(body.bytes as Buffer | undefined)?.length) return problem(415, "unreadable_file");
+      if (!row || row.chat !== id) {
+        return problem(404, "file_not_found");
+      }
+      if (!(body.bytes as Buffer | undefined)?.length) {
+        return problem(415, "unreadable_file");
+      }
       files.set(file, body.bytes as Buffer);
       return created({ ...row.file, state: "here" as const });
     },

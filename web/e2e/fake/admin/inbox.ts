@@ -14,7 +14,9 @@ const actionRoute = (
 ) =>
   route("POST", `/conversations/{id}/${action}`, (request) => {
     const conversation = request.db.conversations.get(request.params.id ?? "");
-    if (!conversation) return conversationNotFound();
+    if (!conversation) {
+      return conversationNotFound();
+    }
     const { me } = request.db;
     request.db.recordActivity(conversation.id, {
       type: "change",
@@ -57,10 +59,12 @@ export const INBOX_ROUTES = [
     const { id, name } = db.me;
     const text = String(body.body).trim();
     const files = (body.files ?? []) as Schemas["AnnouncedFile"][];
-    if ((text.length === 0 && files.length === 0) || text.length > 4000)
+    if ((text.length === 0 && files.length === 0) || text.length > 4000) {
       return problem(422, "invalid_body", "must have 1 to 4000 characters", "/body");
-    if (hasReplyConflict(db, params.id ?? "", body))
+    }
+    if (hasReplyConflict(db, params.id ?? "", body)) {
       return problem(409, "answered_meanwhile", "somebody has answered, or the chat was closed");
+    }
     db.files.announce(params.id ?? "", String(body.client_message_id), files);
     const chat = params.id ?? "";
     const message = db.addAgentReply(
@@ -71,13 +75,16 @@ export const INBOX_ROUTES = [
       undefined,
       false,
     );
-    if (body.claim && !db.find(chat).assignee) claim(db, chat);
+    if (body.claim && !db.find(chat).assignee) {
+      claim(db, chat);
+    }
     return created(message);
   }),
   route("POST", "/conversations/{id}/claim", ({ db, params }) => {
     const conversation = db.find(params.id ?? "");
-    if (conversation.assignee && conversation.assignee.id !== db.me.id)
+    if (conversation.assignee && conversation.assignee.id !== db.me.id) {
       return problem(409, "already_claimed", `${conversation.assignee.name} has already claimed this chat`);
+    }
     return ok(claim(db, conversation.id));
   }),
   actionRoute("assign", ({ db, body }) => {
@@ -89,8 +96,9 @@ export const INBOX_ROUTES = [
   actionRoute("send-now", () => ({ reach: { can_text: true, state: "sending" } })),
   route("PUT", "/conversations/{id}/contact", ({ db, params, body }) => {
     const id = params.id ?? "";
-    if (body.email && !String(body.email).includes("@"))
+    if (body.email && !String(body.email).includes("@")) {
       return problem(422, "invalid_body", "this is not an email address", "/email");
+    }
     db.recordActivity(id, {
       type: "change",
       actor: db.me.email,
@@ -120,7 +128,9 @@ export const INBOX_ROUTES = [
   route("DELETE", "/conversations/{id}", ({ db, params, query }) => {
     const id = params.id ?? "";
     const others = query.get("same_customer") === "true" ? findRelatedChats(db, id) : [];
-    if (!db.conversations.delete(id)) return conversationNotFound();
+    if (!db.conversations.delete(id)) {
+      return conversationNotFound();
+    }
     db.live.broadcast({ type: "deleted", conversation_id: id });
     for (const other of others) {
       db.conversations.delete(other.id);
@@ -172,9 +182,12 @@ export const INBOX_ROUTES = [
     const existing = (db.activity.get(params.id ?? "") ?? [])
       .flatMap((item) => (item.type === "note" ? [item.note] : []))
       .find(({ client_note_id }) => client_note_id === body.client_note_id);
-    if (existing && existing.body === body.body) return ok(existing);
-    if (existing)
+    if (existing && existing.body === body.body) {
+      return ok(existing);
+    }
+    if (existing) {
       return problem(409, "client_note_id_conflict", "this client_note_id was used for something else");
+    }
     const note: Schemas["Note"] = {
       id: randomUUID(),
       client_note_id: String(body.client_note_id),
@@ -188,8 +201,9 @@ export const INBOX_ROUTES = [
   }),
   route("GET", "/quick-replies", ({ db }) => ok(db.quickReplies)),
   route("PUT", "/quick-replies", ({ db, body }) => {
-    if (body.version !== db.quickReplies.version)
+    if (body.version !== db.quickReplies.version) {
       return problem(409, "quick_replies_changed", "somebody has changed the quick replies meanwhile");
+    }
     db.quickReplies = {
       version: db.quickReplies.version + 1,
       replies: body.replies as typeof db.quickReplies.replies,
@@ -204,8 +218,9 @@ function hasReplyConflict(
   { last_seen_seq, client_message_id }: FakeRequest["body"],
 ): boolean {
   const log = db.messagesOf(id);
-  if (typeof last_seen_seq !== "number" || log.some((item) => item.client_message_id === client_message_id))
+  if (typeof last_seen_seq !== "number" || log.some((item) => item.client_message_id === client_message_id)) {
     return false;
+  }
   const isFromSomeoneElse = ({ agent, automatic }: Schemas["Message"]) =>
     !automatic && agent?.id !== db.me.id;
   return db.find(id).status === "closed" || log.slice(last_seen_seq).some(isFromSomeoneElse);
@@ -241,7 +256,9 @@ function filterConversations({ db, query }: FakeRequest): StoredConversation[] {
     )
     .map((item) => {
       const match = text && db.messagesOf(item.id).find(({ body }) => body.toLowerCase().includes(text));
-      if (!text || !match) return item;
+      if (!text || !match) {
+        return item;
+      }
       const { id, body } = match;
       const at = body.toLowerCase().indexOf(text);
       const before = body.slice(0, at);
@@ -249,8 +266,9 @@ function filterConversations({ db, query }: FakeRequest): StoredConversation[] {
       const after = body.slice(at + text.length);
       return { ...item, hit: { id, before, found, after, in_note: false } };
     });
-  if (query.get("order") === "waiting")
+  if (query.get("order") === "waiting") {
     return rows.sort((a, b) => ((a.waiting_since ?? "") < (b.waiting_since ?? "") ? -1 : 1));
+  }
   return rows.sort((a, b) => (a.last_message_at < b.last_message_at ? 1 : -1));
 }
 

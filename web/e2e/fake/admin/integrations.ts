@@ -52,8 +52,11 @@ class IntegrationState {
   settle(result: Pick<OutboundJob, "last_status" | "last_error"> = {}): void {
     const state = result.last_error ? "failed" : "done";
     const ended = { state, attempts: 1, next_at: null, last_at: ago(0), last_ms: 300, last_error: null };
-    for (const item of this.outboundJobs)
-      if (item.next_at && item.next_at <= ago(0)) Object.assign(item, ended, result);
+    for (const item of this.outboundJobs) {
+      if (item.next_at && item.next_at <= ago(0)) {
+        Object.assign(item, ended, result);
+      }
+    }
   }
 }
 
@@ -81,9 +84,12 @@ const POST_CHAT_ROUTES = [
   route("PUT", "/after-chat", ({ db, body }) => {
     const state = integrationsOf(db);
     const next = body as Schemas["AfterChat"];
-    if (next.version !== state.postChat.version) return problem(409, "settings_changed");
-    if (next.copies_to && next.copies_to !== state.postChat.copies_to && !db.recentlyAuthenticated)
+    if (next.version !== state.postChat.version) {
+      return problem(409, "settings_changed");
+    }
+    if (next.copies_to && next.copies_to !== state.postChat.copies_to && !db.recentlyAuthenticated) {
       return reauthRequired();
+    }
     state.postChat = { ...next, version: next.version + 1 };
     return ok(state.postChat);
   }),
@@ -98,14 +104,18 @@ const POST_CHAT_ROUTES = [
 ];
 
 function withoutSecret(auth: Schemas["HookAuth"] = { type: "none" }): Schemas["HookAuthSummary"] {
-  if (auth.type === "basic") return { type: auth.type, username: auth.username };
+  if (auth.type === "basic") {
+    return { type: auth.type, username: auth.username };
+  }
   return auth.type === "header" ? { type: auth.type, name: auth.name } : auth;
 }
 
 const WEBHOOK_ROUTES = [
   route("GET", "/webhooks", ({ db }) => ok({ hooks: integrationsOf(db).webhooks })),
   route("POST", "/webhooks", ({ db, body }) => {
-    if (!db.recentlyAuthenticated) return reauthRequired();
+    if (!db.recentlyAuthenticated) {
+      return reauthRequired();
+    }
     const { url, events, format = "json", auth } = body as Schemas["NewHook"];
     const webhook: Webhook = {
       id: randomUUID(),
@@ -124,8 +134,12 @@ const WEBHOOK_ROUTES = [
     "PATCH",
     "/webhooks/{id}",
     withWebhook((webhook, { body: { on, auth, ...rest } }) => {
-      if (auth) webhook.auth = withoutSecret(auth as Schemas["HookAuth"]);
-      if (on !== undefined) webhook.off_reason = on ? null : "by_hand";
+      if (auth) {
+        webhook.auth = withoutSecret(auth as Schemas["HookAuth"]);
+      }
+      if (on !== undefined) {
+        webhook.off_reason = on ? null : "by_hand";
+      }
       return ok(Object.assign(webhook, rest));
     }),
   ),
@@ -161,7 +175,9 @@ const WEBHOOK_ROUTES = [
   }),
   route("POST", "/webhook-deliveries/{id}/retry", ({ db, params }) => {
     const existing = integrationsOf(db).outboundJobs.find(({ id }) => id === params.id);
-    if (!existing) return problem(404, "not_found");
+    if (!existing) {
+      return problem(404, "not_found");
+    }
     Object.assign(existing, { state: "waiting", attempts: 0, next_at: ago(0), last_error: null });
     return accepted;
   }),
@@ -170,7 +186,9 @@ const WEBHOOK_ROUTES = [
 const SECRET_ROUTES = [
   route("GET", "/tokens", ({ db }) => ok({ tokens: integrationsOf(db).tokens })),
   route("POST", "/tokens", ({ db, body }) => {
-    if (!db.recentlyAuthenticated) return reauthRequired();
+    if (!db.recentlyAuthenticated) {
+      return reauthRequired();
+    }
     const { name, role, read_only = false } = body as Schemas["NewApiToken"];
     const issued = { id: randomUUID(), expires_at: ago(-365 * MINUTES_PER_DAY) };
     const made_by = { id: db.me.id, name: db.me.name };

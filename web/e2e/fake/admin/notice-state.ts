@@ -143,14 +143,16 @@ class NoticeState {
   startTest(recipientId: string | undefined): string {
     const event_id = randomUUID();
     this.tests.add(event_id);
-    if (this.isNotifierRunning) this.consumeTest(event_id, recipientId);
+    if (this.isNotifierRunning) {
+      this.consumeTest(event_id, recipientId);
+    }
     return event_id;
   }
 
   /** Simulates the notifier consuming a test event. */
   consumeTest(event_id: string, recipientId?: string): void {
     const chosen = this.recipients.filter(({ id }) => !recipientId || id === recipientId);
-    for (const recipient of chosen)
+    for (const recipient of chosen) {
       this.addDelivery("test_notification", recipient, 0, {
         event_id,
         ...(this.isDryRun
@@ -164,9 +166,12 @@ class NoticeState {
             }
           : { state: "ready", step: "queued", attempts: [] }),
       });
-    for (const recipient of chosen)
-      if (this.canEmail && recipient.email_when !== "never")
+    }
+    for (const recipient of chosen) {
+      if (this.canEmail && recipient.email_when !== "never") {
         this.addEmailDelivery("test_notification", recipient, { event_id });
+      }
+    }
     this.broadcast(event_id);
   }
 
@@ -175,13 +180,21 @@ class NoticeState {
     const delivery = this.deliveries.find(
       ({ kind, recipient }) => kind === "test_notification" && recipient?.name === name,
     );
-    if (!delivery) throw new Error(`no test notification for ${name}`);
+    if (!delivery) {
+      throw new Error(`no test notification for ${name}`);
+    }
     delivery.step = step;
     delivery.state = step;
     delivery.updated_at = ago(0);
-    if (delivery.attempts.length === 0) delivery.attempts = [this.makeAttempt(1, ago(0))];
-    if (step === "failed") Object.assign(delivery, NOT_REGISTERED);
-    if (!skipBroadcast) this.broadcast(delivery.event_id);
+    if (delivery.attempts.length === 0) {
+      delivery.attempts = [this.makeAttempt(1, ago(0))];
+    }
+    if (step === "failed") {
+      Object.assign(delivery, NOT_REGISTERED);
+    }
+    if (!skipBroadcast) {
+      this.broadcast(delivery.event_id);
+    }
   }
 
   broadcast(event_id: string): void {

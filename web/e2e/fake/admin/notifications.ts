@@ -25,8 +25,12 @@ export const NOTIFICATION_ROUTES = [
   route("POST", "/notifications/recipients", ({ db, body }) => {
     const notices = noticesOf(db);
     const number = parsePhone(String(body.phone));
-    if (typeof number === "string") return problem(422, "invalid_body", number, "/phone");
-    if (notices.recipients.some(({ phone }) => phone === number.e164)) return numberTaken();
+    if (typeof number === "string") {
+      return problem(422, "invalid_body", number, "/phone");
+    }
+    if (notices.recipients.some(({ phone }) => phone === number.e164)) {
+      return numberTaken();
+    }
     const { name, role, types = null, quiet_hours = null, verified = false } = body as never;
     const { email = null, email_when = "never", user_id = null } = body as never;
     return (
@@ -47,13 +51,18 @@ export const NOTIFICATION_ROUTES = [
   route("PATCH", "/notifications/recipients/{id}", ({ db, params, body }) => {
     const { recipients } = noticesOf(db);
     const recipient = recipients.find(({ id }) => id === params.id);
-    if (!recipient) return problem(404, "recipient_not_found", "there is no such recipient");
+    if (!recipient) {
+      return problem(404, "recipient_not_found", "there is no such recipient");
+    }
     const change = { ...body } as Partial<typeof recipient>;
     if (change.phone !== undefined) {
       const number = parsePhone(change.phone);
-      if (typeof number === "string") return problem(422, "invalid_body", number, "/phone");
-      if (recipients.some(({ id, phone }) => id !== recipient.id && phone === number.e164))
+      if (typeof number === "string") {
+        return problem(422, "invalid_body", number, "/phone");
+      }
+      if (recipients.some(({ id, phone }) => id !== recipient.id && phone === number.e164)) {
         return numberTaken();
+      }
       change.phone = number.e164;
     }
     return validateEmail(body) ?? ok(Object.assign(recipient, change));
@@ -118,14 +127,18 @@ export const NOTIFICATION_ROUTES = [
   route("GET", "/notifications/test/{event_id}", ({ db, params }) => {
     const notices = noticesOf(db);
     const event_id = params.event_id ?? "";
-    if (!notices.tests.has(event_id)) return problem(404, "not_found", "there is no such test notification");
+    if (!notices.tests.has(event_id)) {
+      return problem(404, "not_found", "there is no such test notification");
+    }
     const deliveries = notices.deliveries.filter((delivery) => delivery.event_id === event_id);
     const done =
       deliveries.length > 0 && deliveries.every(({ step }) => !["queued", "sending", "sent"].includes(step));
     return ok({ event_id, done, deliveries });
   }),
   route("GET", "/notifications/deliveries", ({ db, query }) => {
-    if ((query.get("q") ?? "").length > 100) return problem(400, "invalid_query", "q is too long");
+    if ((query.get("q") ?? "").length > 100) {
+      return problem(400, "invalid_query", "q is too long");
+    }
     const rows = noticesOf(db).deliveries.filter((row) => matchesQuery(row, query));
     const limit = Number(query.get("limit") ?? PAGE_SIZE);
     const cursor = query.get("cursor");
@@ -138,7 +151,9 @@ export const NOTIFICATION_ROUTES = [
     const delivery = noticesOf(db).deliveries.find(
       ({ id, state }) => id === params.id && state === "unknown",
     );
-    if (!delivery) return problem(404, "delivery_not_found", "There is no such text");
+    if (!delivery) {
+      return problem(404, "delivery_not_found", "There is no such text");
+    }
     delivery.acknowledged_at = ago(0);
     return noContent;
   }),
@@ -147,7 +162,9 @@ export const NOTIFICATION_ROUTES = [
   ),
   route("PUT", "/blocked-numbers/{number}", ({ db, params }) => {
     const number = parsePhone(decodeURIComponent(params.number ?? ""));
-    if (typeof number === "string") return problem(422, "invalid_body", number);
+    if (typeof number === "string") {
+      return problem(422, "invalid_body", number);
+    }
     db.blockedNumbers.set(number.e164, ago(0));
     return noContent;
   }),
@@ -181,7 +198,9 @@ function redactForRole<Row extends { recipient?: { phone: string } | null; attem
   row: Row,
   db: FakeDb,
 ): Row {
-  if (db.me.role === "admin") return row;
+  if (db.me.role === "admin") {
+    return row;
+  }
   return {
     ...row,
     recipient: row.recipient && { ...row.recipient, phone: maskPhone(row.recipient.phone) },
@@ -195,12 +214,17 @@ function maskPhone(phone: string): string {
 
 /** Supports only US and UK numbers. */
 function parsePhone(raw: string): { e164: string; national: string; country: string } | string {
-  if (/[a-z]/i.test(raw)) return "enter digits only: letters and symbols are not part of a phone number";
+  if (/[a-z]/i.test(raw)) {
+    return "enter digits only: letters and symbols are not part of a phone number";
+  }
   const digits = raw.replace(/\D/g, "");
   const national = raw.trim().startsWith("+") ? digits.slice(1) : digits.replace(/^1(?=\d{10})/, "");
-  if (digits.startsWith("44") && digits.length === 12)
+  if (digits.startsWith("44") && digits.length === 12) {
     return { e164: `+${digits}`, national: digits.slice(2), country: "GB" };
-  if (/^[2-9]\d{9}$/.test(national)) return { e164: `+1${national}`, national, country: "US" };
+  }
+  if (/^[2-9]\d{9}$/.test(national)) {
+    return { e164: `+1${national}`, national, country: "US" };
+  }
   return "this is not a valid phone number: check the digits";
 }
 

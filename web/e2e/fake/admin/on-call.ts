@@ -26,7 +26,9 @@ export const ON_CALL_ROUTES = [
     const { recipient_id, instead_id, from, until } = body as Schemas["NewAbsence"];
     const { recipients } = noticesOf(db);
     const recipient = recipients.find(({ id }) => id === recipient_id);
-    if (!recipient) return problem(404, "not_found");
+    if (!recipient) {
+      return problem(404, "not_found");
+    }
     const instead = recipients.find(({ id }) => id === instead_id) ?? null;
     const absence = { id: randomUUID(), recipient, instead, from: from ?? ago(0), until };
     onCallOf(db).absences.push(absence);

@@ -60,14 +60,20 @@ export const PUSH_ROUTES = [
   route("GET", "/me/push", ({ db }) => ok(toResponse(db))),
   route("PATCH", "/me/push", ({ db, body: { text_after_s, ...rest } }) => {
     const own = findOwnRecipient(db);
-    if (!own) return noRecipient();
-    if (typeof text_after_s === "number") pushStateOf(db).textAfterS = text_after_s;
+    if (!own) {
+      return noRecipient();
+    }
+    if (typeof text_after_s === "number") {
+      pushStateOf(db).textAfterS = text_after_s;
+    }
     Object.assign(own, rest);
     return ok(toResponse(db));
   }),
   route("PUT", "/me/push/device", ({ db, body }) => {
     const state = pushStateOf(db);
-    if (Object.keys(body).join() !== "endpoint,keys") return problem(422, "invalid_body", "unknown field");
+    if (Object.keys(body).join() !== "endpoint,keys") {
+      return problem(422, "invalid_body", "unknown field");
+    }
     state.subscriptions.push(body);
     return ok(
       state.devices.find(({ current }) => current) ?? state.addDevice("Android phone", { current: true }),
@@ -85,7 +91,11 @@ export const PUSH_ROUTES = [
   route("POST", "/me/push/shown", ({ db, body }) => {
     const { devices, shown } = pushStateOf(db);
     shown.push(body);
-    for (const device of devices) if (device.id === body.device) device.shown_at = ago(0);
+    for (const device of devices) {
+      if (device.id === body.device) {
+        device.shown_at = ago(0);
+      }
+    }
     return noContent;
   }),
 ];

@@ -62,8 +62,9 @@ export function previewOf(db: FakeDb): Preview {
 export const ROUTING_ROUTES = [
   route("GET", "/routing", ({ db }) => ok(routingOf(db))),
   route("PUT", "/routing", ({ db, body }) => {
-    if (body.version !== routingOf(db).version)
+    if (body.version !== routingOf(db).version) {
       return problem(409, "settings_changed", "somebody has changed the settings meanwhile");
+    }
     routingOf(db).routing = body.routing as Schemas["Routing"];
     orgOf(db).settings.version += 1;
     return ok(routingOf(db));
@@ -75,7 +76,9 @@ export const ROUTING_ROUTES = [
   route("POST", "/notifications/recipients/{id}/call", ({ db, params }) => {
     const notices = noticesOf(db);
     const recipient = notices.recipients.find(({ id }) => id === params.id);
-    if (!recipient) return problem(404, "not_found", "there is no such recipient");
+    if (!recipient) {
+      return problem(404, "not_found", "there is no such recipient");
+    }
     const event_id = randomUUID();
     notices.tests.add(event_id);
     notices.addDelivery("test_notification", recipient, 0, {

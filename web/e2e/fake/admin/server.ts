@@ -91,10 +91,15 @@ export class FakeAdmin {
       socket.on("close", () => this.#connections.delete(socket));
     });
     this.#server.on("upgrade", (request, socket, head) => {
-      if (this.down || request.url !== "/api/v1/live") return socket.destroy();
+      if (this.down || request.url !== "/api/v1/live") {
+        return socket.destroy();
+      }
       sockets.handleUpgrade(request, socket, head, (live) => {
-        if (this.db.loggedIn) this.db.live.connect(live);
-        else live.close(4401);
+        if (this.db.loggedIn) {
+          this.db.live.connect(live);
+        } else {
+          live.close(4401);
+        }
       });
     });
   }
@@ -132,19 +137,29 @@ export class FakeAdmin {
   }
 
   async close(): Promise<void> {
-    for (const socket of this.#connections) socket.destroy();
+    for (const socket of this.#connections) {
+      socket.destroy();
+    }
     await new Promise((resolve) => this.#server.close(resolve));
   }
 
   async #respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const url = new URL(request.url ?? "/", this.url);
     this.requests.push(`${request.method} ${url.pathname}${url.search}`);
-    if (this.down) return void request.socket.destroy();
-    if (url.pathname.startsWith("/files/")) return this.db.files.serve(url, request, response);
-    if (!url.pathname.startsWith("/api/")) return this.#serveFile(response, url.pathname);
+    if (this.down) {
+      return void request.socket.destroy();
+    }
+    if (url.pathname.startsWith("/files/")) {
+      return this.db.files.serve(url, request, response);
+    }
+    if (!url.pathname.startsWith("/api/")) {
+      return this.#serveFile(response, url.pathname);
+    }
     await this.gate;
     const bytes = await buffer(request).catch(() => Buffer.of());
-    if (this.down) return void request.socket.destroy();
+    if (this.down) {
+      return void request.socket.destroy();
+    }
     const isFile = request.headers["content-type"] === "application/octet-stream";
     const body = isFile ? { bytes } : (JSON.parse(String(bytes) || "{}") as Record<string, unknown>);
     const { status, body: responseBody, headers = {} } = this.#handle(request.method ?? "GET", url, body);
@@ -159,15 +174,24 @@ export class FakeAdmin {
     body: Record<string, unknown>,
   ): FakeResponse {
     const rejection = method === "GET" ? undefined : this.rejections.shift();
-    if (rejection) return rejection;
+    if (rejection) {
+      return rejection;
+    }
     const stub = this.stubs.get(`${method} ${pathname}`);
-    if (stub) return stub;
+    if (stub) {
+      return stub;
+    }
     for (const { method: routeMethod, path, handle, isPublic } of ROUTES) {
       const match = routeMethod === method ? path.exec(pathname) : null;
-      if (!match) continue;
-      if (!isPublic && !this.db.loggedIn) return problem(401, "unauthorized", "log in first");
-      if (this.db.me.role !== "admin" && isAdminOnly(method, pathname))
+      if (!match) {
+        continue;
+      }
+      if (!isPublic && !this.db.loggedIn) {
+        return problem(401, "unauthorized", "log in first");
+      }
+      if (this.db.me.role !== "admin" && isAdminOnly(method, pathname)) {
         return problem(403, "forbidden", "only an administrator may do this");
+      }
       return handle({ db: this.db, origin: this.url, params: match.groups ?? {}, query, body });
     }
     return problem(404, "not_found", `the fake has no ${method} ${pathname}`);
@@ -182,9 +206,12 @@ export class FakeAdmin {
     const headers = { "Content-Type": type, "Content-Security-Policy": csp };
     try {
       const override = this.files.get(name);
-      if (override !== undefined) return void response.writeHead(200, headers).end(override);
-      if (name === "/sw.js")
+      if (override !== undefined) {
+        return void response.writeHead(200, headers).end(override);
+      }
+      if (name === "/sw.js") {
         return void response.writeHead(200, headers).end(clockScript() + (await read("")));
+      }
       const compressed = await read(".br").catch(() => undefined);
       const encoding = compressed ? { "Content-Encoding": "br" } : {};
       response.writeHead(200, { ...headers, ...encoding }).end(compressed ?? (await read("")));

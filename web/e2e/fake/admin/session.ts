@@ -6,12 +6,15 @@ export const SESSION_ROUTES = [
     "POST",
     "/session",
     ({ db, body }) => {
-      if (body.email !== db.me.email || body.password !== db.password)
+      if (body.email !== db.me.email || body.password !== db.password) {
         return problem(401, "wrong_credentials", "incorrect email or password");
-      if (db.code !== null && body.code === undefined)
+      }
+      if (db.code !== null && body.code === undefined) {
         return problem(401, "code_required", "this account needs a code");
-      if (db.code !== null && body.code !== db.code)
+      }
+      if (db.code !== null && body.code !== db.code) {
         return problem(401, "wrong_code", "the code is wrong, or was used before");
+      }
       db.loggedIn = true;
       return noContent;
     },
@@ -23,8 +26,9 @@ export const SESSION_ROUTES = [
     return noContent;
   }),
   route("POST", "/session/confirm", ({ db, body }) => {
-    if (body.password !== db.password)
+    if (body.password !== db.password) {
       return problem(422, "invalid_body", "is not your password", "/password");
+    }
     db.recentlyAuthenticated = true;
     return noContent;
   }),

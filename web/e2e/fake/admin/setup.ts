@@ -28,15 +28,20 @@ export const SETUP_ROUTES = [
     "/setup",
     ({ db, body }) => {
       const pending = pendingSetups.get(db);
-      if (!pending) return problem(409, "setup_done", "there is a user already: log in");
-      if (body.code !== pending.code) return problem(403, "wrong_setup_code", "the setup code is wrong");
-      if (String(body.password).includes("password"))
+      if (!pending) {
+        return problem(409, "setup_done", "there is a user already: log in");
+      }
+      if (body.code !== pending.code) {
+        return problem(403, "wrong_setup_code", "the setup code is wrong");
+      }
+      if (String(body.password).includes("password")) {
         return problem(
           422,
           "invalid_body",
           "is one of the first that are guessed, a few words in a row are better",
           "/password",
         );
+      }
       db.me = { ...db.me, name: String(body.name), email: String(body.email) };
       db.loggedIn = true;
       const { business_name, time_zone, country } = body;

@@ -20,23 +20,34 @@ const USER_ROUTES = [
   route("PATCH", "/users/{id}", ({ db, params, body }) => {
     const org = orgOf(db);
     const member = org.members.find(({ id }) => id === params.id);
-    if (!member) return problem(404, "user_not_found", "there is no such user");
+    if (!member) {
+      return problem(404, "user_not_found", "there is no such user");
+    }
     const { stop_texts, ...change } = body;
     const next = { ...member, ...change } as typeof member;
     const recipient = noticesOf(db).recipients.find(({ user_id }) => user_id === member.id);
-    if (stop_texts && recipient) recipient.verified = false;
-    if (!next.name.trim()) return problem(422, "invalid_body", "must have 1 to 100 characters", "/name");
+    if (stop_texts && recipient) {
+      recipient.verified = false;
+    }
+    if (!next.name.trim()) {
+      return problem(422, "invalid_body", "must have 1 to 100 characters", "/name");
+    }
     const all = org.members.map((item) => (item.id === next.id ? next : item));
-    if (!all.some(({ role, active }) => role === "admin" && active))
+    if (!all.some(({ role, active }) => role === "admin" && active)) {
       return problem(409, "last_admin", "somebody has to stay an administrator");
-    if (next.id === db.me.id) db.me = { ...db.me, name: next.name, role: next.role };
+    }
+    if (next.id === db.me.id) {
+      db.me = { ...db.me, name: next.name, role: next.role };
+    }
     org.teammates = all.slice(1);
     return ok(next);
   }),
   route("POST", "/users/{id}/reset", (request) => {
     const org = orgOf(request.db);
     const member = org.members.find(({ id }) => id === request.params.id);
-    if (!member) return problem(404, "user_not_found", "there is no such user");
+    if (!member) {
+      return problem(404, "user_not_found", "there is no such user");
+    }
     const { token, expires_at } = org.invite(member, "reset");
     return created({ url: invitationUrl(request, token), expires_at });
   }),
@@ -54,17 +65,22 @@ const INVITATION_ROUTES = [
   }),
   route("POST", "/invitations", (request) => {
     const { db, body } = request;
-    if (!db.recentlyAuthenticated) return reauthRequired();
+    if (!db.recentlyAuthenticated) {
+      return reauthRequired();
+    }
     const org = orgOf(db);
-    if (org.members.some(({ email }) => email === body.email))
+    if (org.members.some(({ email }) => email === body.email)) {
       return problem(409, "email_taken", "belongs to another user", "/email");
+    }
     const person = body as unknown as Parameters<typeof org.invite>[0];
     const { id, token, expires_at } = org.invite(person);
     return created({ id, url: invitationUrl(request, token), expires_at });
   }),
   route("DELETE", "/invitations/{id}", ({ db, params }) => {
     const org = orgOf(db);
-    if (!org.invitations.some(({ id }) => id === params.id)) return invitationNotFound();
+    if (!org.invitations.some(({ id }) => id === params.id)) {
+      return invitationNotFound();
+    }
     org.invitations = org.invitations.filter(({ id }) => id !== params.id);
     return noContent;
   }),
@@ -73,7 +89,9 @@ const INVITATION_ROUTES = [
     "/invitations/show",
     (request) => {
       const invitation = findInvitation(request);
-      if (!invitation) return invitationNotFound();
+      if (!invitation) {
+        return invitationNotFound();
+      }
       const { email, name, purpose } = invitation;
       return ok({
         email,
@@ -89,10 +107,13 @@ const INVITATION_ROUTES = [
     "/invitations/accept",
     (request) => {
       const invitation = findInvitation(request);
-      if (!invitation) return invitationNotFound();
+      if (!invitation) {
+        return invitationNotFound();
+      }
       const { db, body } = request;
-      if (String(body.password).length < PASSWORD_MIN)
+      if (String(body.password).length < PASSWORD_MIN) {
         return problem(422, "invalid_body", "must have at least 8 characters", "/password");
+      }
       const { email, role } = invitation;
       const name = typeof body.name === "string" ? body.name : invitation.name;
       db.me = { ...db.me, email, role, name };
@@ -109,12 +130,16 @@ const INVITATION_ROUTES = [
 const PROFILE_ROUTES = [
   route("PUT", "/me", ({ db, body }) => {
     const name = String(body.name).trim();
-    if (!name) return problem(422, "invalid_body", "must have 1 to 100 characters", "/name");
+    if (!name) {
+      return problem(422, "invalid_body", "must have 1 to 100 characters", "/name");
+    }
     db.me = { ...db.me, name };
     return ok(db.me);
   }),
   route("PUT", "/me/password", ({ db, body }) => {
-    if (body.current !== db.password) return problem(422, "invalid_body", "is not your password", "/current");
+    if (body.current !== db.password) {
+      return problem(422, "invalid_body", "is not your password", "/current");
+    }
     db.password = String(body.new);
     db.loggedIn = false;
     return noContent;
@@ -139,8 +164,9 @@ const PROFILE_ROUTES = [
     });
   }),
   route("POST", "/me/totp/confirm", ({ db, body }) => {
-    if (body.code !== orgOf(db).totpCode)
+    if (body.code !== orgOf(db).totpCode) {
       return problem(422, "invalid_body", "is not the code that the app shows now", "/code");
+    }
     db.me = { ...db.me, totp: true };
     const codes = Array.from({ length: 10 }, () =>
       randomBytes(5)
@@ -150,8 +176,9 @@ const PROFILE_ROUTES = [
     return ok({ recovery_codes: codes });
   }),
   route("DELETE", "/me/totp", ({ db, body }) => {
-    if (body.password !== db.password)
+    if (body.password !== db.password) {
       return problem(422, "invalid_body", "is not your password", "/password");
+    }
     db.me = { ...db.me, totp: false };
     return noContent;
   }),
@@ -163,8 +190,9 @@ const PASSKEY_ROUTES = [
     return ok({ passkeys });
   }),
   route("POST", "/me/passkeys/begin", ({ db, body }) => {
-    if (body.password !== db.password)
+    if (body.password !== db.password) {
       return problem(422, "invalid_body", "is not your password", "/password");
+    }
     const user = { id: Buffer.from(db.me.id).toString("base64url"), name: db.me.email };
     return ok({
       challenge_id: randomUUID(),
@@ -220,8 +248,9 @@ const PASSKEY_ROUTES = [
     ({ db, body }) => {
       const { id, response } = body.credential as { id: string; response: { signature?: string } };
       const passkey = orgOf(db).passkeys.find(({ credential }) => credential === id);
-      if (!passkey || !response.signature)
+      if (!passkey || !response.signature) {
         return problem(401, "wrong_passkey", "this passkey opens nothing here");
+      }
       passkey.last_used_at = ago(0);
       db.loggedIn = true;
       return noContent;

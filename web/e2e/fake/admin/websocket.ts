@@ -31,22 +31,30 @@ export class FakeLive {
   }
 
   closeAll(code: number): void {
-    for (const socket of this.#sockets.keys()) socket.close(code);
+    for (const socket of this.#sockets.keys()) {
+      socket.close(code);
+    }
     this.#sockets.clear();
   }
 
   terminateAll(): void {
-    for (const socket of this.#sockets.keys()) socket.terminate();
+    for (const socket of this.#sockets.keys()) {
+      socket.terminate();
+    }
     this.#sockets.clear();
   }
 
   broadcast(frame: ServerFrame): void {
-    for (const socket of this.#sockets.keys()) send(socket, frame);
+    for (const socket of this.#sockets.keys()) {
+      send(socket, frame);
+    }
   }
 
   broadcastToFollowers(frame: ServerFrame & { conversation_id: string }): void {
     for (const [socket, followed] of this.#sockets) {
-      if (followed.has(frame.conversation_id)) send(socket, frame);
+      if (followed.has(frame.conversation_id)) {
+        send(socket, frame);
+      }
     }
   }
 
@@ -66,8 +74,9 @@ export class FakeLive {
       }
       case "follow":
         this.#sockets.get(socket)?.add(frame.conversation_id);
-        for (const message of this.db.messagesOf(frame.conversation_id).slice(frame.after_seq))
+        for (const message of this.db.messagesOf(frame.conversation_id).slice(frame.after_seq)) {
           send(socket, { type: "message", conversation_id: frame.conversation_id, message });
+        }
         return;
       case "unfollow":
         return void this.#sockets.get(socket)?.delete(frame.conversation_id);

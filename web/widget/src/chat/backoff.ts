@@ -21,8 +21,12 @@ export function backoffMs(failures: number, random: () => number): number {
 
 /** The delay after the server closes with `code`. `failures` starts at 1. */
 export function reconnectDelayMs(code: number, failures: number, random: () => number): number {
-  if (code === CLOSE.restart && failures <= 1) return Math.round(random() * RESTART_SPREAD_MS);
-  if (code === CLOSE.tooSlow && failures <= 1) return 0;
+  if (code === CLOSE.restart && failures <= 1) {
+    return Math.round(random() * RESTART_SPREAD_MS);
+  }
+  if (code === CLOSE.tooSlow && failures <= 1) {
+    return 0;
+  }
   if (code === CLOSE.tooMany || code === CLOSE.policy) {
     return Math.round(RECONNECT_MAX_MS * (1 + random() / 4));
   }

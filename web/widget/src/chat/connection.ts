@@ -41,7 +41,9 @@ export const LOCAL_CLOSE = 4000;
 
 export function connect(step: Step): void {
   const { identity, connection, paused } = step.state;
-  if (paused || !identity?.conversationId || connection === "connecting" || connection === "live") return;
+  if (paused || !identity?.conversationId || connection === "connecting" || connection === "live") {
+    return;
+  }
   step.state.connection = "connecting";
   step.effects.push({ type: "cancel", name: "reconnect" });
   step.effects.push({ type: "connect", conversationId: identity.conversationId });
@@ -50,7 +52,9 @@ export function connect(step: Step): void {
 
 export function disconnect(step: Step): void {
   const { connection } = step.state;
-  if (connection === "connecting" || connection === "live") step.effects.push({ type: "disconnect" });
+  if (connection === "connecting" || connection === "live") {
+    step.effects.push({ type: "disconnect" });
+  }
   step.state.connection = "off";
   for (const name of ["reconnect", "welcome", "stable", "gap"] as const) {
     step.effects.push({ type: "cancel", name });
@@ -66,7 +70,9 @@ export function reconnect(step: Step): void {
 /** Sends `hello`, which prompts the server to replay missed messages. */
 export function handleOpen(step: Step): void {
   const { identity, timeline, epoch, connection } = step.state;
-  if (!identity || connection !== "connecting") return;
+  if (!identity || connection !== "connecting") {
+    return;
+  }
   step.effects.push({
     type: "send",
     frame: { type: "hello", token: identity.token, after_seq: timeline.upTo, epoch },
@@ -75,19 +81,25 @@ export function handleOpen(step: Step): void {
 
 export function handleClose(step: Step, code: number): void {
   disconnect(step);
-  if (code === CLOSE.notAllowed) return abandonConversation(step);
+  if (code === CLOSE.notAllowed) {
+    return abandonConversation(step);
+  }
   step.state.failures += 1;
   step.state.connection = "waiting";
   const { failures } = step.state;
   const ms = Math.max(failures ? 0 : POLL_INTERVAL_MS, reconnectDelayMs(code, failures, step.random));
   step.effects.push({ type: "timer", name: "reconnect", ms });
-  if (failures !== FIRST_FAILURE) poll(step);
+  if (failures !== FIRST_FAILURE) {
+    poll(step);
+  }
   sendNext(step);
 }
 
 export function poll(step: Step): void {
   const { identity, timeline, seenByVisitor } = step.state;
-  if (!identity?.conversationId) return;
+  if (!identity?.conversationId) {
+    return;
+  }
   const { conversationId, token } = identity;
   step.effects.push({ type: "poll", conversationId, token, afterSeq: timeline.upTo, seenSeq: seenByVisitor });
 }
@@ -104,7 +116,9 @@ export function abandonConversation(step: Step): void {
 export function rollOver(step: Step): void {
   const replaces = step.state.identity?.conversationId;
   // Both the socket and an HTTP retry may report it.
-  if (!replaces) return;
+  if (!replaces) {
+    return;
+  }
 
   const visitor = returningVisitor(step.state);
   switchConversation(step, { token: step.token(), conversationId: null, visitor, replaces });
@@ -122,7 +136,9 @@ export function switchConversation(step: Step, next: Identity): void {
 }
 
 export function handleFrame(step: Step, frame: ServerFrame): void {
-  if (step.state.connection === "connecting" && frame.type !== "welcome") return;
+  if (step.state.connection === "connecting" && frame.type !== "welcome") {
+    return;
+  }
   switch (frame.type) {
     case "welcome":
       return handleWelcome(step, frame);
@@ -131,11 +147,16 @@ export function handleFrame(step: Step, frame: ServerFrame): void {
     case "ack":
       return handleAck(step, frame);
     case "typing":
-      if (frame.author === "agent") setAgentTyping(step, true);
+      if (frame.author === "agent") {
+        setAgentTyping(step, true);
+      }
       return;
     case "seen":
-      if (frame.author === "agent") step.state.seenByAgent = Math.max(step.state.seenByAgent, frame.seq);
-      else step.state.seenByVisitor = Math.max(step.state.seenByVisitor, frame.seq);
+      if (frame.author === "agent") {
+        step.state.seenByAgent = Math.max(step.state.seenByAgent, frame.seq);
+      } else {
+        step.state.seenByVisitor = Math.max(step.state.seenByVisitor, frame.seq);
+      }
       return;
     case "status":
       step.state.presence = frame;
@@ -154,7 +175,9 @@ function handleWelcome(step: Step, frame: Extract<ServerFrame, { type: "welcome"
   const restored = (state.epoch !== null && state.epoch !== frame.epoch) || frame.last_seq < localSeq;
   if (restored) {
     resetTimeline(step, frame.epoch);
-    if (localSeq > 0) return reconnect(step);
+    if (localSeq > 0) {
+      return reconnect(step);
+    }
   }
   state.epoch = frame.epoch;
   state.connection = "live";
@@ -163,7 +186,9 @@ function handleWelcome(step: Step, frame: Extract<ServerFrame, { type: "welcome"
   state.seenByAgent = Math.max(state.seenByAgent, frame.seen_by_agent);
   step.effects.push({ type: "cancel", name: "welcome" });
   step.effects.push({ type: "timer", name: "stable", ms: STABLE_AFTER_MS });
-  if (state.seenByVisitor > frame.seen_by_visitor) sendSeen(step);
+  if (state.seenByVisitor > frame.seen_by_visitor) {
+    sendSeen(step);
+  }
   state.seenByVisitor = Math.max(state.seenByVisitor, frame.seen_by_visitor);
   requeue(step);
   updatePending(step, () => true, { foreign: false });
@@ -172,48 +197,69 @@ function handleWelcome(step: Step, frame: Extract<ServerFrame, { type: "welcome"
 
 function handleMessage(step: Step, frame: Extract<ServerFrame, { type: "message" }>): void {
   const message = toMessage(frame);
-  if (message.author === "agent") setAgentTyping(step, false);
+  if (message.author === "agent") {
+    setAgentTyping(step, false);
+  }
   settle(step, message);
   const { timeline } = step.state;
-  if (frame.seq > timeline.upTo) reconnect(step);
+  if (frame.seq > timeline.upTo) {
+    reconnect(step);
+  }
 }
 
 function handleAck(step: Step, frame: Extract<ServerFrame, { type: "ack" }>): void {
   const pending = findPending(step, frame.client_message_id);
-  if (!pending) return;
+  if (!pending) {
+    return;
+  }
   settle(step, { ...toMessage({ ...frame, author: "visitor", body: pending.body }), files: pending.files });
   watchGap(step);
 }
 
 function handleError(step: Step, frame: Extract<ServerFrame, { type: "error" }>): void {
   const clientId = frame.client_message_id;
-  if (!clientId) return;
-  if (frame.code === EXPIRED_CODE) rollOver(step);
-  else if (RETRYABLE_CODES.some((code) => code === frame.code)) scheduleRetry(step, clientId);
-  else handleRejection(step, clientId, { kind: "refused", fields: [] });
+  if (!clientId) {
+    return;
+  }
+  if (frame.code === EXPIRED_CODE) {
+    rollOver(step);
+  } else if (RETRYABLE_CODES.some((code) => code === frame.code)) {
+    scheduleRetry(step, clientId);
+  } else {
+    handleRejection(step, clientId, { kind: "refused", fields: [] });
+  }
 }
 
 /** Starts a timeout if an ack arrived ahead of earlier messages, which should follow immediately. */
 export function watchGap(step: Step): void {
-  if (hasGap(step.state.timeline)) step.effects.push({ type: "timer", name: "gap", ms: GAP_TIMEOUT_MS });
+  if (hasGap(step.state.timeline)) {
+    step.effects.push({ type: "timer", name: "gap", ms: GAP_TIMEOUT_MS });
+  }
 }
 
 export function sendSeen(step: Step): void {
   const { connection, seenByVisitor: seq } = step.state;
-  if (connection === "live") step.effects.push({ type: "send", frame: { type: "seen", seq } });
+  if (connection === "live") {
+    step.effects.push({ type: "send", frame: { type: "seen", seq } });
+  }
 }
 
 function setAgentTyping(step: Step, isTyping: boolean): void {
   step.state.agentTyping = isTyping;
-  if (isTyping) step.effects.push({ type: "timer", name: "typing", ms: TYPING_TIMEOUT_MS });
-  else step.effects.push({ type: "cancel", name: "typing" });
+  if (isTyping) {
+    step.effects.push({ type: "timer", name: "typing", ms: TYPING_TIMEOUT_MS });
+  } else {
+    step.effects.push({ type: "cancel", name: "typing" });
+  }
 }
 
 /** Requeues messages in flight on the socket. HTTP requests still get their response. */
 function requeueInFlight(step: Step): void {
   step.state.agentTyping = false;
   const { identity } = step.state;
-  if (!identity?.conversationId) return;
+  if (!identity?.conversationId) {
+    return;
+  }
   updatePending(step, (pending) => pending.phase === "sending" && pending.attempts === 0, {
     phase: "queued",
     attempts: 1,

@@ -7,18 +7,24 @@ export const NO_CONTACT = { contact: null, contactInFlight: false, contactRefuse
 
 export function syncContact(step: Step): void {
   const { identity, contactInFlight } = step.state;
-  if (!identity?.conversationId || contactInFlight) return;
+  if (!identity?.conversationId || contactInFlight) {
+    return;
+  }
   step.state.contactInFlight = true;
   step.effects.push({ type: "contact", identity });
 }
 
 export function flushContact(step: Step): void {
-  if (step.state.identity?.given) syncContact(step);
+  if (step.state.identity?.given) {
+    syncContact(step);
+  }
 }
 
 export function handleContactInput(step: Step, given: ContactInput | undefined): void {
   const { identity } = step.state;
-  if (!identity) return;
+  if (!identity) {
+    return;
+  }
   const { agrees_to_texts: _, ...visitor } = { ...identity.visitor, ...given };
   step.state.identity = { ...identity, visitor, given: given ?? identity.given, asked: true };
   step.state.contactRefused = false;
@@ -36,7 +42,9 @@ export function handleContactResponse(
     step.effects.push({ type: "timer", name: "contact", ms: outcome.retryAfterMs || RETRY_MS });
     return;
   }
-  if (outcome.kind === "stored") state.contact = outcome.contact;
+  if (outcome.kind === "stored") {
+    state.contact = outcome.contact;
+  }
   if (given && given === state.identity?.given) {
     state.identity = { ...state.identity, given: undefined };
     state.contactRefused = outcome.kind !== "stored";

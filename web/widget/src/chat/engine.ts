@@ -93,14 +93,20 @@ export class Engine {
 
   dispatch(event: ChatEvent): void {
     // Check storage first, so two tabs sending at the same time start the same conversation.
-    if (event.type === "submitted") this.restore("shared");
+    if (event.type === "submitted") {
+      this.restore("shared");
+    }
     const { now, random, token } = this.#ports;
     const before = this.state;
     const { state, effects } = step(before, event, { now: now(), random, token });
     this.state = state;
     // Leaving already cleared storage, which may now belong to the next visitor.
-    if (event.type !== "left") this.#save(before, state);
-    for (const effect of effects) this.#run(effect);
+    if (event.type !== "left") {
+      this.#save(before, state);
+    }
+    for (const effect of effects) {
+      this.#run(effect);
+    }
     this.#onChange(this.state);
   }
 
@@ -122,14 +128,17 @@ export class Engine {
       case "poll":
         server.poll(effect.conversationId, effect.token, effect.afterSeq, effect.seenSeq).then((page) => {
           const isCurrent = this.state.identity?.conversationId === effect.conversationId;
-          if (page && isCurrent) this.dispatch({ type: "polled", ...page });
+          if (page && isCurrent) {
+            this.dispatch({ type: "polled", ...page });
+          }
         });
         return;
       case "contact":
         server.contact(effect.identity).then((outcome) => {
           const { token, given } = effect.identity;
-          if (this.state.identity?.token === token)
+          if (this.state.identity?.token === token) {
             this.dispatch({ type: "contact_answered", given, outcome });
+          }
         });
         return;
       case "timer":
@@ -146,13 +155,17 @@ export class Engine {
   #connect(conversationId: string): void {
     this.#disconnect();
     const dispatchIfCurrent = (event: ChatEvent) => {
-      if (this.#socket === socket) this.dispatch(event);
+      if (this.#socket === socket) {
+        this.dispatch(event);
+      }
     };
     const socket = this.#ports.openSocket(conversationId, {
       onOpen: () => dispatchIfCurrent({ type: "socket_opened" }),
       onFrame: (data) => {
         const frame = parseFrame(data);
-        if (frame) dispatchIfCurrent({ type: "frame", frame });
+        if (frame) {
+          dispatchIfCurrent({ type: "frame", frame });
+        }
       },
       onClose: (code) => dispatchIfCurrent({ type: "socket_closed", code }),
     });
@@ -176,20 +189,30 @@ export class Engine {
   }
 
   #save(before: ChatState, after: ChatState): void {
-    if (before.identity === after.identity && before.outbox === after.outbox) return;
+    if (before.identity === after.identity && before.outbox === after.outbox) {
+      return;
+    }
     const { storage } = this.#ports;
     let changed = before.identity !== after.identity;
-    if (changed) storage.saveIdentity(after.identity);
+    if (changed) {
+      storage.saveIdentity(after.identity);
+    }
     for (const pending of after.outbox) {
-      if (pending.foreign || containsMessage(before.outbox, pending)) continue;
+      if (pending.foreign || containsMessage(before.outbox, pending)) {
+        continue;
+      }
       storage.savePending(pending);
       changed = true;
     }
     for (const pending of before.outbox) {
-      if (containsMessage(after.outbox, pending)) continue;
+      if (containsMessage(after.outbox, pending)) {
+        continue;
+      }
       storage.dropPending(pending.clientId);
       changed = true;
     }
-    if (changed) storage.notifyTabs();
+    if (changed) {
+      storage.notifyTabs();
+    }
   }
 }

@@ -62,9 +62,13 @@ export function resend(step: Step): void {
 /** Does nothing while a message is in flight. */
 export function sendNext(step: Step): void {
   const { identity, outbox, connection } = step.state;
-  if (!identity || outbox.some((pending) => pending.phase === "sending")) return;
+  if (!identity || outbox.some((pending) => pending.phase === "sending")) {
+    return;
+  }
   const next = outbox.filter((pending) => pending.phase === "queued")[0];
-  if (!next || next.foreign) return;
+  if (!next || next.foreign) {
+    return;
+  }
   updatePending(step, (pending) => pending.clientId === next.clientId, { phase: "sending" });
   step.effects.push({ type: "cancel", name: "resend" });
   const { conversationId, token } = identity;
@@ -83,17 +87,23 @@ export function settle(step: Step, message: Message): void {
   const known = findPending(step, message.clientId);
   if (known) {
     step.state.outbox = step.state.outbox.filter((pending) => pending !== known);
-    if (known.phase === "sending") step.effects.push({ type: "cancel", name: "ack" });
+    if (known.phase === "sending") {
+      step.effects.push({ type: "cancel", name: "ack" });
+    }
   }
   step.state.timeline = withMessage(step.state.timeline, message);
   step.state.busy = false;
-  if (known) sendNext(step);
+  if (known) {
+    sendNext(step);
+  }
 }
 
 /** Retries with backoff, and marks the message unsent after `ATTEMPTS_MAX` failures. */
 export function scheduleRetry(step: Step, clientId: string, retryAfterMs = 0): void {
   const pending = findPending(step, clientId);
-  if (pending?.phase !== "sending") return;
+  if (pending?.phase !== "sending") {
+    return;
+  }
   const attempts = pending.attempts + 1;
   step.state.busy = retryAfterMs > 0;
   step.effects.push({ type: "cancel", name: "ack" });
@@ -119,11 +129,15 @@ export function handleRejection(
   rejection: Extract<RequestFailure, { kind: "refused" }>,
 ): void {
   const pending = findPending(step, clientId);
-  if (!pending) return;
+  if (!pending) {
+    return;
+  }
   step.effects.push({ type: "cancel", name: "ack" });
   if (step.state.identity?.conversationId === null && rejection.fields.length > 0) {
     let body = "";
-    for (const entry of step.state.outbox) body += (body && entry.body && "\n\n") + entry.body;
+    for (const entry of step.state.outbox) {
+      body += (body && entry.body && "\n\n") + entry.body;
+    }
     step.state.rejected = { body, fields: rejection.fields };
     step.state.outbox = [];
   } else {

@@ -13,8 +13,12 @@ export function returningVisitor({ identity, contact }: ChatState): Identity["vi
   const email = contact?.email ?? typed?.email;
   const phone = contact ? contact.phone : typed?.phone;
 
-  if (name && !PLACEHOLDER_NAME.test(name)) visitor.name = name;
-  if (email) visitor.email = email;
+  if (name && !PLACEHOLDER_NAME.test(name)) {
+    visitor.name = name;
+  }
+  if (email) {
+    visitor.email = email;
+  }
   if (phone) {
     // Consent covers one conversation. Until they agree again, the team can call but not text.
     visitor.phone = phone;

@@ -108,18 +108,24 @@ function handle(current: Step, event: ChatEvent): void {
     case "left":
       return handleLeave(current);
     case "typed":
-      if (state.connection !== "live" || current.now - state.typingSentAt < TYPING_THROTTLE_MS) return;
+      if (state.connection !== "live" || current.now - state.typingSentAt < TYPING_THROTTLE_MS) {
+        return;
+      }
       state.typingSentAt = current.now;
       current.effects.push({ type: "send", frame: { type: "typing" } });
       return;
     case "looked":
-      if (unreadCount(state) === 0 || state.seenByVisitor >= state.timeline.upTo) return;
+      if (unreadCount(state) === 0 || state.seenByVisitor >= state.timeline.upTo) {
+        return;
+      }
       state.seenByVisitor = state.timeline.upTo;
       return sendSeen(current);
     case "socket_opened":
       return handleOpen(current);
     case "socket_closed":
-      if (state.connection === "connecting" || state.connection === "live") handleClose(current, event.code);
+      if (state.connection === "connecting" || state.connection === "live") {
+        handleClose(current, event.code);
+      }
       return;
     case "frame":
       return handleFrame(current, event.frame);
@@ -128,15 +134,24 @@ function handle(current: Step, event: ChatEvent): void {
     case "stored":
     case "not_stored":
       // The response may be for a previous visitor's message.
-      if (!findPending(current, event.clientId)) return;
+      if (!findPending(current, event.clientId)) {
+        return;
+      }
       return event.type === "stored"
         ? handleStored(current, event)
         : handleSendFailure(current, event.clientId, event.refusal);
     case "polled":
-      for (const message of event.messages) settle(current, message);
-      if (event.hasMore && event.messages.length > 0) poll(current);
-      else state.historyUpTo ??= state.timeline.upTo;
-      if (state.connection !== "live") state.failures = HTTP_REACHABLE;
+      for (const message of event.messages) {
+        settle(current, message);
+      }
+      if (event.hasMore && event.messages.length > 0) {
+        poll(current);
+      } else {
+        state.historyUpTo ??= state.timeline.upTo;
+      }
+      if (state.connection !== "live") {
+        state.failures = HTTP_REACHABLE;
+      }
       return;
     case "woke":
       return handleWake(current);
@@ -162,25 +177,33 @@ function handleRestore(current: Step, event: Extract<ChatEvent, { type: "restore
   const { identity } = event;
 
   const hasRolledOverElsewhere = identity?.replaces && identity.replaces === state.identity?.conversationId;
-  if (hasRolledOverElsewhere) switchConversation(current, identity);
+  if (hasRolledOverElsewhere) {
+    switchConversation(current, identity);
+  }
 
   const hasChanged = identity?.conversationId || identity?.token !== state.identity?.token;
   if (identity && hasChanged && !state.identity?.conversationId) {
     // Don't carry messages from a cleared chat into this one.
-    if (identity.token !== state.identity?.token)
+    if (identity.token !== state.identity?.token) {
       state.outbox = state.outbox.filter((pending) => containsMessage(event.outbox, pending));
+    }
     state.identity = identity;
     state.gone = false;
     flushContact(current);
   }
-  if (foreign)
+  if (foreign) {
     state.outbox = state.outbox.filter(
       (pending) => !pending.foreign || containsMessage(event.outbox, pending),
     );
+  }
   for (const stored of event.outbox) {
-    if (containsMessage(state.outbox, stored) || containsMessage(state.timeline.messages, stored)) continue;
+    if (containsMessage(state.outbox, stored) || containsMessage(state.timeline.messages, stored)) {
+      continue;
+    }
     enqueue(current, toPending(stored, foreign));
-    if (foreign) current.effects.push({ type: "timer", name: "adopt", ms: ADOPT_AFTER_MS });
+    if (foreign) {
+      current.effects.push({ type: "timer", name: "adopt", ms: ADOPT_AFTER_MS });
+    }
   }
   connect(current);
   sendNext(current);
@@ -193,22 +216,29 @@ function handleSubmit(current: Step, event: Extract<ChatEvent, { type: "submitte
   if (!state.identity?.conversationId && state.outbox.length === 0) {
     const { agrees_to_texts, ...visitor }: ContactInput = event.visitor ?? state.identity?.visitor ?? {};
     state.identity = { token: state.identity?.token ?? current.token(), conversationId: null, visitor };
-    if (agrees_to_texts || visitor.sms_consent) state.identity.given = event.visitor;
-    if (visitor.sms_consent !== undefined) state.identity.asked = true;
+    if (agrees_to_texts || visitor.sms_consent) {
+      state.identity.given = event.visitor;
+    }
+    if (visitor.sms_consent !== undefined) {
+      state.identity.asked = true;
+    }
   }
   requeue(current);
   updatePending(current, () => true, { foreign: false });
   const { clientId, body, urgent, files } = event;
   enqueue(current, toPending({ clientId, body, urgent, files, writtenAt: current.now }, false));
-  if (state.connection === "off") connect(current);
+  if (state.connection === "off") {
+    connect(current);
+  }
   sendNext(current);
 }
 
 /** Drops the visitor's state and unsent messages, since someone else may use the device next. */
 function handleLeave(current: Step): void {
   disconnect(current);
-  for (const name of ["ack", "resend", "adopt", "typing", "contact"] as const)
+  for (const name of ["ack", "resend", "adopt", "typing", "contact"] as const) {
     current.effects.push({ type: "cancel", name });
+  }
   const { info, paused } = current.state;
   current.state = { ...INITIAL_STATE, info, paused };
 }
@@ -226,10 +256,15 @@ function handleStored(current: Step, event: Extract<ChatEvent, { type: "stored" 
 }
 
 function handleSendFailure(current: Step, clientId: string, failure: RequestFailure): void {
-  if (failure.kind === "unreachable") scheduleRetry(current, clientId, failure.retryAfterMs);
-  else if (failure.kind === "refused") handleRejection(current, clientId, failure);
-  else if (failure.kind === "expired") rollOver(current);
-  else abandonConversation(current);
+  if (failure.kind === "unreachable") {
+    scheduleRetry(current, clientId, failure.retryAfterMs);
+  } else if (failure.kind === "refused") {
+    handleRejection(current, clientId, failure);
+  } else if (failure.kind === "expired") {
+    rollOver(current);
+  } else {
+    abandonConversation(current);
+  }
 }
 
 function handleTimer(current: Step, name: TimerName): void {
@@ -251,7 +286,9 @@ function handleTimer(current: Step, name: TimerName): void {
     case "contact":
       return syncContact(current);
     case "gap":
-      if (hasGap(state.timeline)) reconnect(current);
+      if (hasGap(state.timeline)) {
+        reconnect(current);
+      }
       return;
     case "typing":
       state.agentTyping = false;
@@ -260,8 +297,12 @@ function handleTimer(current: Step, name: TimerName): void {
 
 /** After a network change or system sleep, the socket may be dead but still look open. */
 function handleWake(current: Step): void {
-  if (current.state.connection === "live") disconnect(current);
-  if (current.state.connection === "waiting") current.state.connection = "off";
+  if (current.state.connection === "live") {
+    disconnect(current);
+  }
+  if (current.state.connection === "waiting") {
+    current.state.connection = "off";
+  }
   flushContact(current);
   connect(current);
   requeue(current);

@@ -30,10 +30,14 @@ export const EMPTY_TIMELINE: Timeline = { messages: [], upTo: 0 };
 
 /** Inserts a message in order, ignoring duplicates. */
 export function withMessage(timeline: Timeline, message: Message): Timeline {
-  if (timeline.messages.some(({ seq }) => seq === message.seq)) return timeline;
+  if (timeline.messages.some(({ seq }) => seq === message.seq)) {
+    return timeline;
+  }
   const messages = [...timeline.messages, message].sort((a, b) => a.seq - b.seq);
   let { upTo } = timeline;
-  while (messages[upTo]?.seq === upTo + 1) upTo += 1;
+  while (messages[upTo]?.seq === upTo + 1) {
+    upTo += 1;
+  }
   return { messages, upTo };
 }
 

@@ -37,7 +37,9 @@ export class Context {
   /** Makes an authenticated request under the conversation's URL. */
   async fetch(path: string, init: RequestInit & { headers?: Record<string, string> }): Promise<Response> {
     const { identity, paused } = this.snapshot;
-    if (paused || !identity?.conversationId) throw new Error("no active chat");
+    if (paused || !identity?.conversationId) {
+      throw new Error("no active chat");
+    }
     return fetch(new URL(`conversations/${identity.conversationId}/${path}`, this.host.api), {
       ...init,
       headers: { ...init.headers, Authorization: `Bearer ${identity.token}` },

@@ -31,14 +31,18 @@ export const start: FilesModule["start"] = (host) => {
   const recorder = new VoiceRecorder(context, outgoing, focus);
   const services = { context, outgoing, stored, pictures, player, media, recorder, focus };
   setInterval(host.redraw, POLL_INTERVAL_MS / 3);
-  for (const type of ["online", "offline"]) window.addEventListener(type, host.redraw);
+  for (const type of ["online", "offline"]) {
+    window.addEventListener(type, host.redraw);
+  }
 
   return {
     see(state, view) {
       const snapshot = { ...state, ...view };
       const invalidFields =
         (snapshot.rejected !== context.snapshot.rejected && snapshot.rejected?.fields) || [];
-      if (invalidFields.some((field) => field.startsWith("files"))) outgoing.error = "off";
+      if (invalidFields.some((field) => field.startsWith("files"))) {
+        outgoing.error = "off";
+      }
       context.snapshot = snapshot;
       outgoing.sync();
       stored.refreshIfNeeded();
@@ -50,9 +54,13 @@ export const start: FilesModule["start"] = (host) => {
       if (deferred && !outgoing.preparing) {
         deferred = false;
         // Don't auto-send if a file was rejected, since the visitor may want to pick another.
-        if (!outgoing.error) afterRender = () => context.element(".box > .primary")?.click();
+        if (!outgoing.error) {
+          afterRender = () => context.element(".box > .primary")?.click();
+        }
       }
-      if (afterRender) queueMicrotask(afterRender);
+      if (afterRender) {
+        queueMicrotask(afterRender);
+      }
       afterRender = undefined;
     },
     take: (files) => outgoing.addFiles(files),

@@ -16,7 +16,9 @@ export class MediaPlayers {
   /** Renders nothing if the browser lacks the codec or the host page's CSP blocks media. */
   render(file: StoredFile, label: string) {
     const src = this.#urls.get(file.id) ?? file.url;
-    if (!src) return null;
+    if (!src) {
+      return null;
+    }
     this.#urls.set(file.id, src);
     const recover = async () => {
       await this.stored.refresh();
@@ -26,7 +28,9 @@ export class MediaPlayers {
     };
     // Without the video codec, some browsers play only the sound.
     const checkPicture = ({ currentTarget }: TargetedEvent<HTMLVideoElement>) => {
-      if (currentTarget.videoWidth !== 0) return;
+      if (currentTarget.videoWidth !== 0) {
+        return;
+      }
       this.#urls.set(file.id, "");
       this.context.host.redraw();
     };
@@ -45,7 +49,8 @@ export class MediaPlayers {
   }
 
   pause(): void {
-    for (const player of this.context.host.root.querySelectorAll<HTMLMediaElement>("video, audio"))
+    for (const player of this.context.host.root.querySelectorAll<HTMLMediaElement>("video, audio")) {
       player.pause();
+    }
   }
 }

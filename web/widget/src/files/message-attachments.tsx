@@ -45,7 +45,9 @@ export function renderAttachments(
         if (state === "coming" && !upload) {
           const isLost =
             file.refused || outgoing.isAbandoned(id) || Date.now() - at.getTime() > UPLOAD_TIMEOUT_MS;
-          if (!isLost) stored.requestRefresh();
+          if (!isLost) {
+            stored.requestRefresh();
+          }
           return renderPlaceholder(
             id,
             strings[isLost ? (`${noun}Lost` as const) : (`${noun}Coming` as const)],
@@ -71,11 +73,13 @@ const renderPlaceholder = (id: string, text: string) => (
 
 function renderFile(services: FileServices, file: StoredFile, draft: Draft | undefined, label: string) {
   const { id, kind, url, small_url } = file;
-  if (kind === "voice")
+  if (kind === "voice") {
     return services.player.render(file, draft?.blob, label, (text) => renderLink(services, file, "", text));
+  }
   const preview = (draft?.name ? undefined : draft?.blob) ?? small_url;
-  if (kind === "photo" && preview)
+  if (kind === "photo" && preview) {
     return renderLink(services, file, "photo", services.pictures.render(id, preview, label));
+  }
   const isMedia = url && (kind === "video" || kind === "audio");
   const name = isMedia ? services.context.strings.download : (file.name ?? draft?.name);
   return [
@@ -100,15 +104,22 @@ function renderLink(
   // Browsers only open tabs during a user gesture, so open it first and set the refreshed URL later.
   const renew = async (event: Event) => {
     const tab = stored.stale && window.open();
-    if (!tab) return;
+    if (!tab) {
+      return;
+    }
     event.preventDefault();
     tab.opener = null;
     await stored.refresh();
     const { url } = stored.get(file);
-    if (url) tab.location.href = url + query;
-    else tab.close();
+    if (url) {
+      tab.location.href = url + query;
+    } else {
+      tab.close();
+    }
   };
-  if (!file.url?.startsWith("http")) return <span class={className}>{children}</span>;
+  if (!file.url?.startsWith("http")) {
+    return <span class={className}>{children}</span>;
+  }
   return (
     <a class={className} href={file.url + query} target="_blank" rel="noopener noreferrer" onClick={renew}>
       {children}
@@ -119,8 +130,12 @@ function renderLink(
 function renderProgress(services: FileServices, upload: Upload) {
   const { strings, snapshot } = services.context;
   const noun = nounOf(upload.draft);
-  if (upload.state === "failed") return renderFailure(services, upload);
-  if (upload.state === "sent") services.stored.requestRefresh();
+  if (upload.state === "failed") {
+    return renderFailure(services, upload);
+  }
+  if (upload.state === "sent") {
+    services.stored.requestRefresh();
+  }
   const isOffline = snapshot.offline || !navigator.onLine;
   const status = strings[isOffline ? (`${noun}Waits` as const) : (`${noun}Sending` as const)];
   const cancel = () => {

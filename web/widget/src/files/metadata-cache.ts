@@ -36,7 +36,9 @@ export class MetadataCache {
   refreshIfNeeded(): void {
     const { open, fileNews: version } = this.context.snapshot;
     const due = (this.#needsRefresh || this.stale) && Date.now() - this.#triedAt >= POLL_INTERVAL_MS;
-    if (open && this.#firstSeq() && (due || version !== this.#version)) void this.refresh();
+    if (open && this.#firstSeq() && (due || version !== this.#version)) {
+      void this.refresh();
+    }
   }
 
   /** Never rejects. */
@@ -66,7 +68,9 @@ export class MetadataCache {
       });
       const { messages, has_more }: MessagePage = await response.json();
       for (const { seq, files = [] } of messages) {
-        for (const file of files) this.#latest.set(file.id, file);
+        for (const file of files) {
+          this.#latest.set(file.id, file);
+        }
         after = seq;
       }
       more = has_more && messages.length > 0;

@@ -23,7 +23,9 @@ export class OutgoingFiles {
   constructor(readonly context: Context) {
     const saved = readStorage(FILES_KEY) as Record<string, true> | null;
     // Without the key, any stored files belong to a previous visitor.
-    if (!saved) tryOrNull(() => indexedDB.deleteDatabase(STORAGE_PREFIX));
+    if (!saved) {
+      tryOrNull(() => indexedDB.deleteDatabase(STORAGE_PREFIX));
+    }
     this.#abandoned = saved ?? {};
     this.uploads = new Uploads(STORAGE_PREFIX, (...args) => this.#getTarget(...args), context.host.redraw);
   }
@@ -49,11 +51,16 @@ export class OutgoingFiles {
     for (const { seq, files = [] } of messages) {
       for (const { id } of files) {
         this.#referencedIds.add(id);
-        if (seq && conversationId) this.uploads.release(id, conversationId);
+        if (seq && conversationId) {
+          this.uploads.release(id, conversationId);
+        }
       }
     }
-    for (const [id, { chat }] of this.uploads.all)
-      if (chat && chat !== conversationId) this.uploads.remove(id);
+    for (const [id, { chat }] of this.uploads.all) {
+      if (chat && chat !== conversationId) {
+        this.uploads.remove(id);
+      }
+    }
   }
 
   addFiles(files: File[]): void {
@@ -63,9 +70,14 @@ export class OutgoingFiles {
       this.preparing += 1;
       this.#queue = this.#queue.then(async () => {
         const result = this.isFull ? "too_many" : await prepare(file).catch(() => "not_a_file" as const);
-        if (generation !== this.#generation) return;
-        if (typeof result === "string") this.error = result;
-        else this.addDraft(result);
+        if (generation !== this.#generation) {
+          return;
+        }
+        if (typeof result === "string") {
+          this.error = result;
+        } else {
+          this.addDraft(result);
+        }
         this.preparing -= 1;
         this.context.host.redraw();
       });
@@ -80,7 +92,9 @@ export class OutgoingFiles {
 
   takeDrafts(): AnnouncedFile[] | undefined {
     const files = this.drafts.filter((_, index) => index < FILES_MAX).map(announce);
-    for (const { id } of files) this.#referencedIds.add(id);
+    for (const { id } of files) {
+      this.#referencedIds.add(id);
+    }
     this.error = undefined;
     return files.length > 0 ? files : undefined;
   }
@@ -105,7 +119,9 @@ export class OutgoingFiles {
     this.preparing = 0;
     this.error = undefined;
     this.#abandoned = {};
-    for (const id of this.uploads.all.keys()) this.uploads.remove(id);
+    for (const id of this.uploads.all.keys()) {
+      this.uploads.remove(id);
+    }
   }
 
   #persist(): void {
@@ -114,7 +130,9 @@ export class OutgoingFiles {
 
   #getTarget(chat: string, id: string): Target | undefined {
     const { identity, paused } = this.context.snapshot;
-    if (paused || chat !== identity?.conversationId) return undefined;
+    if (paused || chat !== identity?.conversationId) {
+      return undefined;
+    }
     return {
       url: new URL(`conversations/${chat}/files/${id}`, this.context.host.api),
       token: identity.token,

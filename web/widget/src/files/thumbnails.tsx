@@ -24,9 +24,13 @@ export class Thumbnails {
     const { bitmap, failedAt } = this.#cache.get(id) ?? {};
     const shouldLoad =
       !this.#cache.has(id) || (failedAt !== undefined && failedAt < this.stored.refreshCount);
-    if (shouldLoad && source) void this.#load(id, source);
+    if (shouldLoad && source) {
+      void this.#load(id, source);
+    }
     const paint = (canvas: HTMLCanvasElement | null) => {
-      if (!canvas || !bitmap || this.#painted.has(canvas)) return;
+      if (!canvas || !bitmap || this.#painted.has(canvas)) {
+        return;
+      }
       this.#painted.add(canvas);
       canvas.getContext("2d")?.drawImage(bitmap, 0, 0);
     };

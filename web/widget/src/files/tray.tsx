@@ -11,7 +11,9 @@ export function renderTray(services: FileServices) {
   const { context, outgoing, recorder } = services;
   const { strings } = context;
   const { drafts, error, preparing } = outgoing;
-  if (recorder.ms !== undefined) return renderRecordingBar(services, recorder.ms);
+  if (recorder.ms !== undefined) {
+    return renderRecordingBar(services, recorder.ms);
+  }
   const interrupted = drafts.filter(({ id, kind }) => kind === "voice" && !recorder.stopped.has(id))[0];
   const tiles = drafts.filter(({ kind }) => kind !== "voice");
   return (
@@ -89,7 +91,9 @@ function renderRecordingBar({ context, recorder, focus }: FileServices, ms: numb
   // The widget's focus trap relies on its last button, which is hidden while recording.
   const wrapFocus = (event: KeyboardEvent) => {
     const first = context.element("[aria-modal=true] button");
-    if (!first || event.key !== "Tab" || event.shiftKey) return;
+    if (!first || event.key !== "Tab" || event.shiftKey) {
+      return;
+    }
     event.preventDefault();
     first.focus();
   };

@@ -46,7 +46,9 @@ export class VoicePlayer {
     const isPlaying = isCurrent && !audio.paused;
     const positionMs = isCurrent && !audio.ended ? audio.currentTime * 1000 : 0;
     const toggle = () => {
-      if (isPlaying) return audio.pause();
+      if (isPlaying) {
+        return audio.pause();
+      }
       this.#select(file, src);
       this.#play();
     };
@@ -87,11 +89,15 @@ export class VoicePlayer {
 
   /** Pauses the given recording, or the current one by default. */
   stop(id = this.#id): void {
-    if (id === this.#id) this.#audio.pause();
+    if (id === this.#id) {
+      this.#audio.pause();
+    }
   }
 
   #select(file: AnnouncedFile, src: string): void {
-    if (this.#id === file.id && !this.#audio.error) return;
+    if (this.#id === file.id && !this.#audio.error) {
+      return;
+    }
     this.#id = file.id;
     this.#file = file;
     this.#renewed = false;
@@ -108,8 +114,12 @@ export class VoicePlayer {
     const audio = this.#audio;
     const file = this.#file;
     const failed = this.#audio.src;
-    if (!this.#renewed && !failed.startsWith("blob:")) await this.stored.refresh();
-    if (!file || file !== this.#file) return;
+    if (!this.#renewed && !failed.startsWith("blob:")) {
+      await this.stored.refresh();
+    }
+    if (!file || file !== this.#file) {
+      return;
+    }
     const { url } = this.stored.get(file);
     if (url && url !== failed && !this.#renewed) {
       this.#renewed = true;

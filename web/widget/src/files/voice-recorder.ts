@@ -22,10 +22,14 @@ export class VoiceRecorder {
   ) {}
 
   async start(): Promise<void> {
-    if (this.#awaitingPermission || this.#recording) return;
+    if (this.#awaitingPermission || this.#recording) {
+      return;
+    }
     const { outgoing, context } = this;
     outgoing.error = outgoing.isFull ? "too_many" : undefined;
-    if (outgoing.error) return context.host.redraw();
+    if (outgoing.error) {
+      return context.host.redraw();
+    }
     this.#awaitingPermission = true;
     this.#canceled = false;
     this.#id = "";
@@ -33,8 +37,11 @@ export class VoiceRecorder {
       this.#recording = await record(this.#onTick, this.#onEnd, this.#onProgress);
       this.ms = 0;
       // The widget may have closed while the permission prompt was open.
-      if (this.#canceled || !context.snapshot.open) this.cancel();
-      else this.focus(".recording .primary");
+      if (this.#canceled || !context.snapshot.open) {
+        this.cancel();
+      } else {
+        this.focus(".recording .primary");
+      }
     } catch (error) {
       outgoing.error = /NotAllowed|Security/.test((error as Error).name) ? "denied" : "noMicrophone";
       this.focus(".box textarea");
@@ -54,7 +61,9 @@ export class VoiceRecorder {
   }
 
   #onTick = (ms: number): void => {
-    if (!this.#recording) return;
+    if (!this.#recording) {
+      return;
+    }
     this.ms = ms;
     this.context.host.redraw();
   };
@@ -67,9 +76,14 @@ export class VoiceRecorder {
   #onEnd = (draft: Draft | undefined, reason: Ending): void => {
     this.#recording = this.ms = undefined;
     this.#id = "";
-    if (draft) this.outgoing.addDraft(draft);
-    else this.outgoing.error = "tooShort";
-    if (draft && reason === "stopped" && this.context.snapshot.open) this.stopped.add(draft.id);
+    if (draft) {
+      this.outgoing.addDraft(draft);
+    } else {
+      this.outgoing.error = "tooShort";
+    }
+    if (draft && reason === "stopped" && this.context.snapshot.open) {
+      this.stopped.add(draft.id);
+    }
     this.focus(draft ? ".box > .primary" : ".box textarea");
   };
 }

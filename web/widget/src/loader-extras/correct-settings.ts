@@ -7,7 +7,9 @@ type Parser = (value: string, name: string) => Settings | undefined;
 /** Normalizes any CSS color through a canvas. Also accepts hex without the `#`. */
 const parseColor: Parser = (value) => {
   const context = document.createElement("canvas").getContext("2d");
-  if (!context) return undefined;
+  if (!context) {
+    return undefined;
+  }
   context.fillStyle = "transparent";
   context.fillStyle = value.replace(/^(?=[\da-f]+$)/, "#").replace(/;$/, "");
   return context.fillStyle[0] === "#" ? { colour: context.fillStyle } : undefined;
@@ -42,10 +44,14 @@ const warned = new Set<string>();
 
 export function meant(name: string, value: unknown): Settings | undefined {
   for (const [pattern, parse, advice] of PARSERS) {
-    if (!pattern.test(name)) continue;
+    if (!pattern.test(name)) {
+      continue;
+    }
     const settings = parse(`${value}`.trim().toLowerCase(), name);
     const warning = `Deskbell: invalid setting ${name}="${value}". Use ${advice}.`;
-    if (!settings && !warned.has(warning)) console.warn(warning);
+    if (!settings && !warned.has(warning)) {
+      console.warn(warning);
+    }
     warned.add(warning);
     return settings;
   }

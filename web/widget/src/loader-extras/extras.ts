@@ -24,6 +24,8 @@ export const take: ExtrasModule["take"] = (launcher, name, value, update) => {
     case "answerBy":
       return showReplyLabel(launcher, value as string | false);
     default:
-      if (value) update(meant(name, value) as Settings);
+      if (value) {
+        update(meant(name, value) as Settings);
+      }
   }
 };

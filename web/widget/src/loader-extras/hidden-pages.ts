@@ -8,7 +8,9 @@ export function matchesPath(entries: string[], path: string): boolean {
     const pattern = entry.replace(/[^\w*]/g, "\\$&").replace(/\*+/g, ".*");
     const regex = new RegExp(`^${pattern}${entry === "/" ? "$" : "(/|$)"}`, "i");
     // Entries may have been saved percent-encoded.
-    if (regex.test(normalized) || regex.test(path)) return true;
+    if (regex.test(normalized) || regex.test(path)) {
+      return true;
+    }
   }
   return false;
 }
@@ -28,7 +30,9 @@ export function hideButtonOnPaths({ frame }: Launcher, entries: string[]): void 
   const button = frame.querySelector("button") as HTMLElement;
   let path: string | undefined;
   const update = () => {
-    if (path === location.pathname) return;
+    if (path === location.pathname) {
+      return;
+    }
     path = location.pathname;
     button.style.display = matchesPath(entries, path) ? "none" : "";
   };

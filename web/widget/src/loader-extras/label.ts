@@ -57,14 +57,18 @@ function createLabel(launcher: Launcher): Label {
       : !isButtonHidden && !wasOpened;
     text = ensureTag(isButtonHidden ? "button" : "p", text);
     text.dir = "auto";
-    if (text.textContent !== content) text.textContent = content;
+    if (text.textContent !== content) {
+      text.textContent = content;
+    }
     label.hidden = !shouldShow || !content;
     label.toggleAttribute("data-own", !isReply);
     label.toggleAttribute("data-alone", isButtonHidden);
     label.dataset.theme = host.dataset.theme ?? "auto";
   };
   const observer = new MutationObserver(render);
-  for (const element of [host, button]) observer.observe(element, { attributes: true });
+  for (const element of [host, button]) {
+    observer.observe(element, { attributes: true });
+  }
   return Object.assign(label, {
     say(content: Parameters<Label["say"]>[0]) {
       Object.assign(state, content);
@@ -75,7 +79,9 @@ function createLabel(launcher: Launcher): Label {
 
 /** Swaps the element's tag. The label becomes a button for keyboard users when the main button is hidden. */
 function ensureTag(tag: string, element: HTMLElement): HTMLElement {
-  if (element.localName === tag) return element;
+  if (element.localName === tag) {
+    return element;
+  }
   const replacement = document.createElement(tag);
   element.replaceWith(replacement);
   return replacement;

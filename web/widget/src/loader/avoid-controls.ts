@@ -17,7 +17,9 @@ export function avoidControls(host: HTMLElement, button: HTMLElement): void {
   const check = () => {
     isScheduled = false;
     // The open widget is attached to the button, and mustn't move while someone is using it.
-    if (button.getAttribute("aria-expanded") === "true") return;
+    if (button.getAttribute("aria-expanded") === "true") {
+      return;
+    }
 
     const style = getComputedStyle(host);
     const hasOffset = ["x", "y"].some((axis) => style.getPropertyValue(`--deskbell-offset-${axis}`));
@@ -25,13 +27,16 @@ export function avoidControls(host: HTMLElement, button: HTMLElement): void {
     setCssVariable(button.parentNode as HTMLElement, "clearance", `${DEFAULT_OFFSET_PX + lift}px`);
   };
   const scheduleCheck = () => {
-    if (!isScheduled) setTimeout(check, CHECK_INTERVAL_MS);
+    if (!isScheduled) {
+      setTimeout(check, CHECK_INTERVAL_MS);
+    }
     isScheduled = true;
   };
 
   // Bars often slide in after a delay, or once the page has scrolled.
-  for (const type of ["scroll", "resize", "transitionend", "animationend"])
+  for (const type of ["scroll", "resize", "transitionend", "animationend"]) {
     addEventListener(type, scheduleCheck, true);
+  }
   new MutationObserver(scheduleCheck).observe(document, { subtree: true, childList: true, attributes: true });
 }
 
@@ -43,11 +48,15 @@ function neededLift(host: HTMLElement, button: DOMRect, currentLift: number): nu
   for (let lift = 0; lift < innerHeight / 2; ) {
     const bottom = defaultBottom - lift;
     let top = Infinity;
-    for (const x of SAMPLES)
-      for (const y of SAMPLES)
+    for (const x of SAMPLES) {
+      for (const y of SAMPLES) {
         top = Math.min(top, obstacleTop(host, button.left + x * button.width, bottom - y * button.height));
+      }
+    }
 
-    if (top === Infinity) return lift;
+    if (top === Infinity) {
+      return lift;
+    }
     lift = Math.max(lift, defaultBottom - top) + GAP_PX;
   }
   return 0;
@@ -56,20 +65,28 @@ function neededLift(host: HTMLElement, button: DOMRect, currentLift: number): nu
 /** The top edge of the fixed control at this point, or of its bar. `Infinity` if there's none. */
 function obstacleTop(host: HTMLElement, x: number, y: number): number {
   let element = document.elementsFromPoint(x, y).filter((found) => found !== host)[0];
-  if (element?.shadowRoot) element = element.shadowRoot.elementsFromPoint(x, y)[0];
+  if (element?.shadowRoot) {
+    element = element.shadowRoot.elementsFromPoint(x, y)[0];
+  }
   const control = element?.closest(CONTROLS);
-  if (!control) return Infinity;
+  if (!control) {
+    return Infinity;
+  }
 
   let canScroll = false;
   for (let bar: Element | null = control; bar; bar = bar.parentElement) {
     canScroll ||= bar.scrollHeight > bar.clientHeight + GAP_PX;
     const { position, bottom } = getComputedStyle(bar);
     const isPinned = position === "fixed" || (position === "sticky" && bottom !== "auto");
-    if (!isPinned) continue;
+    if (!isPinned) {
+      continue;
+    }
 
     // Some pages scroll inside a fixed container. Their links pass under the button like any others.
     const { top } = bar.getBoundingClientRect();
-    if (canScroll && top < innerHeight / 4) break;
+    if (canScroll && top < innerHeight / 4) {
+      break;
+    }
     return top > innerHeight / 2 ? top : control.getBoundingClientRect().top;
   }
   return Infinity;

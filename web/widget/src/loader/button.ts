@@ -31,7 +31,9 @@ export function createButton(): ButtonElements {
   const host = document.createElement("deskbell-chat");
   const root = host.attachShadow({ mode: "open" });
   addStyle(root, css);
-  for (const type of CONTAINED_EVENTS) host.addEventListener(type, (event) => event.stopPropagation());
+  for (const type of CONTAINED_EVENTS) {
+    host.addEventListener(type, (event) => event.stopPropagation());
+  }
 
   const area = append(root, "div");
   area.className = "area";

@@ -7,7 +7,9 @@ export function setCssVariable(element: HTMLElement, name: string, value: string
 
 /** Ignores anything other than #rgb and #rrggbb. */
 export function applyAccent(element: HTMLElement, color: string): void {
-  if (!/^#([\da-fA-F]{3}){1,2}$/.test(color)) return;
+  if (!/^#([\da-fA-F]{3}){1,2}$/.test(color)) {
+    return;
+  }
   setCssVariable(element, "accent", color);
   // White reaches 4.5:1 on everything darker than 0.183, black on everything lighter than 0.175.
   setCssVariable(element, "on-accent", luminance(color) > 0.179 ? "#000" : "#fff");

@@ -93,7 +93,9 @@ function load(serverSettings: ServerSettings): Api {
       },
       (error) => {
         // A caching plugin may have copied this script to another location.
-        if (from !== serverSettings.src) return importChunk(name, serverSettings.src);
+        if (from !== serverSettings.src) {
+          return importChunk(name, serverSettings.src);
+        }
         retrySuffix += "?1";
         throw error;
       },
@@ -102,16 +104,36 @@ function load(serverSettings: ServerSettings): Api {
   const update = (settings: Settings) => {
     for (const name in settings) {
       const value = settings[name as "name"] as string;
-      if (NEEDS_EXTRAS.test(`${name}=${value}`)) void extra(name, value);
-      if (name === "offsetX" && +value >= 0) setCssVariable(host, "offset-x", `${value}px`);
-      if (name === "offsetY" && +value >= 0) setCssVariable(host, "offset-y", `${value}px`);
-      if (!value) continue;
-      if (name === "button") button.hidden = value === "none";
-      if (name === "colour") applyAccent(host, value);
-      if (name === "position") frame.style.justifyItems = value;
-      if (name === "theme") host.dataset.theme = value;
-      if (name === "locale") options.locale = resolveLocale(value);
-      if (name === "fallbackUrl") fallbackLink.href = value;
+      if (NEEDS_EXTRAS.test(`${name}=${value}`)) {
+        void extra(name, value);
+      }
+      if (name === "offsetX" && +value >= 0) {
+        setCssVariable(host, "offset-x", `${value}px`);
+      }
+      if (name === "offsetY" && +value >= 0) {
+        setCssVariable(host, "offset-y", `${value}px`);
+      }
+      if (!value) {
+        continue;
+      }
+      if (name === "button") {
+        button.hidden = value === "none";
+      }
+      if (name === "colour") {
+        applyAccent(host, value);
+      }
+      if (name === "position") {
+        frame.style.justifyItems = value;
+      }
+      if (name === "theme") {
+        host.dataset.theme = value;
+      }
+      if (name === "locale") {
+        options.locale = resolveLocale(value);
+      }
+      if (name === "fallbackUrl") {
+        fallbackLink.href = value;
+      }
     }
     Object.assign(options.visitor, settings);
 
@@ -121,7 +143,9 @@ function load(serverSettings: ServerSettings): Api {
     frame.lang = options.locale;
     frame.dir = options.locale === "ar" ? "rtl" : "ltr";
     fallbackLink.textContent = unavailableText;
-    if (widget) widget.update();
+    if (widget) {
+      widget.update();
+    }
   };
   const setExpanded = (open: boolean) => {
     shouldBeOpen = open;
@@ -148,7 +172,9 @@ function load(serverSettings: ServerSettings): Api {
       .then(
         (instance) => {
           fallbackLink.hidden = true;
-          if (shouldBeOpen) instance.open(openOptions);
+          if (shouldBeOpen) {
+            instance.open(openOptions);
+          }
         },
         () => {
           setExpanded(false);
@@ -162,7 +188,9 @@ function load(serverSettings: ServerSettings): Api {
   };
   const close = () => {
     setExpanded(false);
-    if (widget) widget.close();
+    if (widget) {
+      widget.close();
+    }
   };
   const api: PageApi = {
     enter(key) {
@@ -173,11 +201,15 @@ function load(serverSettings: ServerSettings): Api {
     close,
     hide() {
       host.hidden = true;
-      if (widget) widget.pause();
+      if (widget) {
+        widget.pause();
+      }
     },
     show() {
       host.hidden = false;
-      if (widget) widget.resume();
+      if (widget) {
+        widget.resume();
+      }
     },
     identify(visitor) {
       options.visitor = {};
@@ -187,12 +219,18 @@ function load(serverSettings: ServerSettings): Api {
     reset() {
       // Clear storage synchronously, since the page may be about to unload.
       try {
-        for (const key in localStorage) if (key.startsWith(STORAGE_PREFIX)) localStorage.removeItem(key);
+        for (const key in localStorage) {
+          if (key.startsWith(STORAGE_PREFIX)) {
+            localStorage.removeItem(key);
+          }
+        }
         indexedDB.deleteDatabase(STORAGE_PREFIX);
       } catch {}
       options.visitor = {};
       // biome-ignore lint/complexity/useOptionalChain: it is longer in what old browsers read
-      if (widget && widget.reset) widget.reset();
+      if (widget && widget.reset) {
+        widget.reset();
+      }
     },
     on(...subscription) {
       listeners.add(subscription);
@@ -200,20 +238,26 @@ function load(serverSettings: ServerSettings): Api {
     },
     push(call: Call) {
       const method = api[call[0]] as ((...args: unknown[]) => void) | undefined;
-      if (method) method(call[1], call[2]);
+      if (method) {
+        method(call[1], call[2]);
+      }
     },
   };
 
   setExpanded(false);
   button.hidden = isPage;
   // Hide the button until the extras chunk has checked the path.
-  if (serverSettings.hiddenOn) button.style.display = "none";
+  if (serverSettings.hiddenOn) {
+    button.style.display = "none";
+  }
   // Use the capture phase to run before the host page's focus traps.
   addEventListener(
     "click",
     (event) => {
       for (const target of event.composedPath() as HTMLAnchorElement[]) {
-        if (target === button) shouldBeOpen ? close() : open();
+        if (target === button) {
+          shouldBeOpen ? close() : open();
+        }
         // Check the raw attribute too, since `<base>` can resolve it to another page.
         if (
           target.href &&
@@ -235,12 +279,16 @@ function load(serverSettings: ServerSettings): Api {
   // Preload only for visitors with a conversation, so they see new replies.
   const resumeChat = () => {
     try {
-      if (!isPage && (localStorage[IDENTITY_KEY] || sessionStorage[OPEN_KEY])) preload();
+      if (!isPage && (localStorage[IDENTITY_KEY] || sessionStorage[OPEN_KEY])) {
+        preload();
+      }
     } catch {}
   };
   resumeChat();
   addEventListener("pageshow", (event) => {
-    if (!event.persisted) return;
+    if (!event.persisted) {
+      return;
+    }
     // Restored from the back/forward cache. The visitor may have logged out since.
     options.visitor = {};
     resumeChat();
@@ -268,5 +316,9 @@ if (!("open" in queued)) {
     link.textContent = STRINGS.en[1];
   }
   // `queued` may be an element with the ID "deskbell" rather than an array.
-  if (api && queued.length) for (const call of queued) api.push(call);
+  if (api && queued.length) {
+    for (const call of queued) {
+      api.push(call);
+    }
+  }
 }

@@ -17,8 +17,12 @@ export function keepMounted(host: HTMLElement, onChange: () => void): void {
         (document.activeElement as Element).closest("dialog:modal") || document.querySelector("dialog:modal");
     } catch {}
     const parent = dialog || document.documentElement;
-    if (!document.body) return;
-    if (!host.parentNode) parent.append(host);
+    if (!document.body) {
+      return;
+    }
+    if (!host.parentNode) {
+      parent.append(host);
+    }
     if (host.parentNode !== parent) {
       // Moving resets the scroll position. Detaching for a frame makes the widget scroll to the last message.
       host.remove();
@@ -28,7 +32,9 @@ export function keepMounted(host: HTMLElement, onChange: () => void): void {
     // A popover is positioned against the viewport regardless of its ancestors' styles.
     try {
       host.popover = dialog || isRootTransformed() ? "manual" : null;
-      if (host.popover) host.showPopover();
+      if (host.popover) {
+        host.showPopover();
+      }
     } catch {}
   };
   // At most once per frame, since the page may keep removing the element.

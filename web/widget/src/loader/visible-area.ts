@@ -8,7 +8,9 @@
 /** `host` spans the width that fixed elements are positioned against. */
 export function followVisibleArea(host: HTMLElement, area: HTMLElement): void {
   const viewport = window.visualViewport;
-  if (!viewport || !window.ResizeObserver) return;
+  if (!viewport || !window.ResizeObserver) {
+    return;
+  }
   let left = 0;
   let top = 0;
   const fit = () => {

@@ -18,9 +18,13 @@ export function showLinkLanding(link: URL, strings: Strings, openChat: (opened?:
     try {
       const signal = AbortSignal.timeout?.(TIMEOUT_MS);
       const response = await fetch(link + query, { method, credentials: "omit", signal });
-      if (response.ok) await onSuccess(response);
-      else if (response.status === 404) showScreen(strings.gone, [[strings.newChat, openChat]]);
-      else showError(strings.failed);
+      if (response.ok) {
+        await onSuccess(response);
+      } else if (response.status === 404) {
+        showScreen(strings.gone, [[strings.newChat, openChat]]);
+      } else {
+        showError(strings.failed);
+      }
     } catch {
       showError(strings.failed);
     }

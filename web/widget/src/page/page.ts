@@ -22,8 +22,12 @@ function setLocale(tag: string): void {
 
 function enter(key?: ConversationKey): void {
   // The loader may be blocked, or cached from an older release.
-  if (!deskbell?.enter) return showScreen(LOADER_STRINGS[resolveLocale(root.lang)][1], []);
-  for (const id of ["step", "call"]) document.getElementById(id)?.remove();
+  if (!deskbell?.enter) {
+    return showScreen(LOADER_STRINGS[resolveLocale(root.lang)][1], []);
+  }
+  for (const id of ["step", "call"]) {
+    document.getElementById(id)?.remove();
+  }
   deskbell.enter(key);
 }
 
@@ -34,11 +38,14 @@ function saveConversation(opened: LinkOpened): ConversationKey {
   const { identity } = storage.load();
 
   // An old link leads to the chat that the customer has since started from it.
-  if (identity?.conversationId && identity.replaces === key.conversationId)
+  if (identity?.conversationId && identity.replaces === key.conversationId) {
     return { conversationId: identity.conversationId, token: identity.token };
+  }
 
   const existing = identity?.conversationId === key.conversationId ? identity : null;
-  if (!existing) storage.clear();
+  if (!existing) {
+    storage.clear();
+  }
   storage.saveIdentity({ visitor: {}, asked: true, ...existing, ...key });
   return key;
 }
@@ -46,7 +53,9 @@ function saveConversation(opened: LinkOpened): ConversationKey {
 function openChat(opened?: LinkOpened): void {
   // Save the locale in history state so it survives a reload.
   history.replaceState(opened?.locale, "", new URL("chat", base));
-  if (opened?.locale) setLocale(opened.locale);
+  if (opened?.locale) {
+    setLocale(opened.locale);
+  }
   enter(opened && saveConversation(opened));
 }
 
@@ -58,5 +67,8 @@ const token = /^c\/([\w-]*)/.exec(location.pathname.slice(base.pathname.length))
 const byEmail = /[?&]by=mail\b/.test(location.search);
 const locale = resolveLocale(root.lang);
 const strings = { ...STRINGS[locale], ...(byEmail && EMAIL_STRINGS[locale]) };
-if (token === undefined) enter();
-else showLinkLanding(new URL(`api/v1/links/${token}`, base), strings, openChat);
+if (token === undefined) {
+  enter();
+} else {
+  showLinkLanding(new URL(`api/v1/links/${token}`, base), strings, openChat);
+}

@@ -18,7 +18,9 @@ export function showScreen(message: string, choices: Choice[]): void {
   for (const [label, onSelect] of choices) {
     appendElement("button", label).onclick = async ({ detail }) => {
       // Ignore the second click of a double tap, which would land on the next screen.
-      if (detail > 1 || container.hasAttribute("aria-busy")) return;
+      if (detail > 1 || container.hasAttribute("aria-busy")) {
+        return;
+      }
       container.querySelector("[role=alert]")?.remove();
       container.setAttribute("aria-busy", "true");
       await onSelect();

@@ -41,7 +41,9 @@ export function createHttpClient(api: URL, locale: () => string, login: Login): 
   let latestInfo: WidgetInfo | null = null;
   const info = async () => {
     const response = await call("widget");
-    if (!isSuccess(response)) return null;
+    if (!isSuccess(response)) {
+      return null;
+    }
     latestInfo = response.body as WidgetInfo;
     return latestInfo;
   };
@@ -61,23 +63,33 @@ export function createHttpClient(api: URL, locale: () => string, login: Login): 
         page_url: location.href.replace(/#.*/, "").slice(0, PAGE_URL_MAX),
         locale: locale(),
       });
-      if (!isSuccess(response)) return toFailure(response);
+      if (!isSuccess(response)) {
+        return toFailure(response);
+      }
       const started = response.body as ConversationStarted;
-      if (customer_token) login.started = { ...started, customer_token };
+      if (customer_token) {
+        login.started = { ...started, customer_token };
+      }
       return toStoredOutcome(started.message, pending, { conversationId: started.conversation_id });
     },
     async append(conversationId, token, pending) {
       const path = `conversations/${conversationId}/messages?rollover=true`;
       const response = await call(path, token, toSendMessage(pending));
-      if (isSuccess(response)) return toStoredOutcome(response.body as ApiMessage, pending);
+      if (isSuccess(response)) {
+        return toStoredOutcome(response.body as ApiMessage, pending);
+      }
       return response?.status === 401 || response?.status === 404 ? { kind: "gone" } : toFailure(response);
     },
     async poll(conversationId, token, afterSeq, seenSeq) {
       const page = `conversations/${conversationId}/messages?after_seq=${afterSeq}&limit=${PAGE_SIZE}`;
       let response = await call(`${page}&seen_seq=${seenSeq}`, token);
       // Older servers reject `seen_seq`.
-      if (response?.status === 400) response = await call(page, token);
-      if (!isSuccess(response)) return null;
+      if (response?.status === 400) {
+        response = await call(page, token);
+      }
+      if (!isSuccess(response)) {
+        return null;
+      }
       const { messages, has_more } = response.body as MessagePage;
       return { messages: messages.map(toMessage), hasMore: has_more };
     },
@@ -97,8 +109,12 @@ export async function request(
   body?: object,
 ): Promise<HttpResponse | null> {
   const headers: Record<string, string> = {};
-  if (token) headers.Authorization = `Bearer ${token}`;
-  if (body) headers["Content-Type"] = "application/json";
+  if (token) {
+    headers.Authorization = `Bearer ${token}`;
+  }
+  if (body) {
+    headers["Content-Type"] = "application/json";
+  }
   // Safari 15 lacks `AbortSignal.timeout`, but has its own timeouts.
   const signal = AbortSignal.timeout?.(TIMEOUT_MS);
   const init: RequestInit = { method, headers, body: JSON.stringify(body), credentials: "omit", signal };
@@ -128,6 +144,8 @@ export function toFailure(response: HttpResponse | null): RequestFailure {
     return { kind: "unreachable", retryAfterMs: response?.retryAfterMs ?? 0 };
   }
   const { code, errors = [] } = response.body as Partial<Problem>;
-  if (code === EXPIRED_CODE) return { kind: "expired" };
+  if (code === EXPIRED_CODE) {
+    return { kind: "expired" };
+  }
   return { kind: "refused", fields: errors.map(({ pointer }) => pointer.slice(1)) };
 }

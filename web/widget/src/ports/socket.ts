@@ -16,7 +16,9 @@ export function openSocket(api: URL, conversationId: string, events: SocketEvent
   socket.onclose = ({ code }) => events.onClose(code);
   return {
     send(text) {
-      if (socket.readyState === WebSocket.OPEN) socket.send(text);
+      if (socket.readyState === WebSocket.OPEN) {
+        socket.send(text);
+      }
     },
     close() {
       socket.close(1000);

@@ -23,7 +23,9 @@ export function createBrowserStorage(onOtherTabChange: () => void): BrowserStora
   const listen = () => {
     channel?.close();
     channel = tryOrNull(() => new BroadcastChannel("deskbell"));
-    if (channel) channel.onmessage = onOtherTabChange;
+    if (channel) {
+      channel.onmessage = onOtherTabChange;
+    }
   };
   listen();
   // Receiving a message would evict the page from the back/forward cache.
@@ -44,7 +46,11 @@ export function createBrowserStorage(onOtherTabChange: () => void): BrowserStora
     saveVisitor: (visitor) => writeStorage(VISITOR_KEY, JSON.stringify(visitor)),
     clear: () =>
       tryOrNull(() => {
-        for (const key in localStorage) if (key.startsWith(STORAGE_PREFIX)) localStorage.removeItem(key);
+        for (const key in localStorage) {
+          if (key.startsWith(STORAGE_PREFIX)) {
+            localStorage.removeItem(key);
+          }
+        }
         indexedDB.deleteDatabase(STORAGE_PREFIX);
       }),
   };
@@ -60,7 +66,9 @@ function readPending(): PersistedState["outbox"] {
   tryOrNull(() => {
     for (const key in localStorage) {
       const pending = key.startsWith(PENDING_PREFIX) ? (readStorage(key) as PersistedMessage | null) : null;
-      if (typeof pending?.body === "string") outbox.push(pending);
+      if (typeof pending?.body === "string") {
+        outbox.push(pending);
+      }
     }
   });
   return outbox.sort((a, b) => a.writtenAt - b.writtenAt);

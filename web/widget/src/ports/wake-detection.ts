@@ -10,7 +10,9 @@ export function onWake(callback: () => void): void {
   let last = Date.now();
   setInterval(() => {
     const now = Date.now();
-    if (now - last > (document.hidden ? BACKGROUND_SLEEP_THRESHOLD_MS : SLEEP_THRESHOLD_MS)) callback();
+    if (now - last > (document.hidden ? BACKGROUND_SLEEP_THRESHOLD_MS : SLEEP_THRESHOLD_MS)) {
+      callback();
+    }
     last = now;
   }, CHECK_INTERVAL_MS);
 }

@@ -26,8 +26,9 @@ export function PostChatPanel(
     const scroller = container.parentElement as HTMLElement;
     const below = scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight;
     const hasContactPrompt = root.querySelector(offers.asks ? ".question input:focus" : ".question");
-    if (container.offsetHeight && !hasContactPrompt && below < container.offsetHeight + NEAR_END_PX)
+    if (container.offsetHeight && !hasContactPrompt && below < container.offsetHeight + NEAR_END_PX) {
       scroller.scrollTop = scroller.scrollHeight;
+    }
   }, [
     offers.asks,
     offers.rating,
@@ -40,12 +41,16 @@ export function PostChatPanel(
   // A submitted form is removed, so keep focus from falling back to the host page.
   const focusedForm = root.activeElement?.closest(".after form");
   useLayoutEffect(() => {
-    if (!focusedForm || focusedForm.isConnected) return;
+    if (!focusedForm || focusedForm.isConnected) {
+      return;
+    }
     const trigger = find(focusedForm.id === "mail" ? "[aria-expanded]" : "[aria-pressed=true]");
     (trigger ?? root.querySelector<HTMLElement>(".composer textarea"))?.focus();
   });
   useLayoutEffect(() => {
-    if (isEmailFormOpen && find("[aria-expanded]:focus")) find("#address")?.focus();
+    if (isEmailFormOpen && find("[aria-expanded]:focus")) {
+      find("#address")?.focus();
+    }
   }, [isEmailFormOpen]);
 
   return (

@@ -12,9 +12,12 @@ export function start(host: PostChatHost): PostChatPart {
   let current: PostChatSession | undefined;
   /** Starts a new session when the visitor changes, so typed input doesn't carry over. */
   const getSession = ({ identity, presence, outbox }: PostChatProps["state"]) => {
-    if (!current || current.identity?.token !== identity?.token)
+    if (!current || current.identity?.token !== identity?.token) {
       current = new PostChatSession(host, identity);
-    if (!presence?.closed || outbox.length > 0) current.hideRating();
+    }
+    if (!presence?.closed || outbox.length > 0) {
+      current.hideRating();
+    }
     return current;
   };
   return {

@@ -28,8 +28,11 @@ export function renderRating(props: PostChatProps, session: PostChatSession) {
   const submit = (event: Event) => {
     event.preventDefault();
     const comment = session.comment.trim();
-    if (!comment) (event.currentTarget as Element).querySelector("textarea")?.focus();
-    else if (selected && !session.sending?.words) void session.rate({ rating: selected, words: comment });
+    if (!comment) {
+      (event.currentTarget as Element).querySelector("textarea")?.focus();
+    } else if (selected && !session.sending?.words) {
+      void session.rate({ rating: selected, words: comment });
+    }
   };
   return (
     <div class="rating" role="group" aria-labelledby="helped">

@@ -50,11 +50,18 @@ export class PostChatSession {
   loadOffers(): () => void {
     let isActive = true;
     const attempt = async () => {
-      if (!isActive) return;
+      if (!isActive) {
+        return;
+      }
       const response = await this.#call("GET", "after-chat");
-      if (!isActive) return;
-      if (isSuccess(response)) this.offers = response.body as AfterChat;
-      else if (isUnreachable(response)) setTimeout(attempt, RETRY_MS);
+      if (!isActive) {
+        return;
+      }
+      if (isSuccess(response)) {
+        this.offers = response.body as AfterChat;
+      } else if (isUnreachable(response)) {
+        setTimeout(attempt, RETRY_MS);
+      }
       this.#host.redraw();
     };
     void attempt();
@@ -82,8 +89,12 @@ export class PostChatSession {
       const offers = response.body as AfterChat;
       this.offers = { ...offers, asks: offers.asks && this.offers.asks };
       this.ratingError = undefined;
-    } else this.ratingError = isUnreachable(response) ? "notSent" : "notSaved";
-    if (this.sending === rate) this.sending = undefined;
+    } else {
+      this.ratingError = isUnreachable(response) ? "notSent" : "notSaved";
+    }
+    if (this.sending === rate) {
+      this.sending = undefined;
+    }
     this.#host.redraw();
   }
 
@@ -94,7 +105,9 @@ export class PostChatSession {
   }
 
   async emailTranscript(address: string): Promise<void> {
-    if (this.isEmailing) return;
+    if (this.isEmailing) {
+      return;
+    }
     this.isEmailing = true;
     this.emailError = this.emailedTo = undefined;
     this.#host.redraw();
@@ -103,7 +116,9 @@ export class PostChatSession {
     if (isSuccess(response)) {
       this.emailedTo = (response.body as Transcript).address;
       this.isEmailFormOpen = false;
-    } else this.emailError = toEmailError(response);
+    } else {
+      this.emailError = toEmailError(response);
+    }
     this.#host.redraw();
   }
 
@@ -116,8 +131,12 @@ export class PostChatSession {
 }
 
 function toEmailError(response: HttpResponse | null): PostChatSession["emailError"] {
-  if (!response || isUnreachable(response)) return "notSent";
+  if (!response || isUnreachable(response)) {
+    return "notSent";
+  }
   const { code, errors } = response.body as Partial<Problem>;
-  if (code === "too_many_transcripts") return "tooOften";
+  if (code === "too_many_transcripts") {
+    return "tooOften";
+  }
   return errors?.length ? "emailProblem" : "emailFailed";
 }

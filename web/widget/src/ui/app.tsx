@@ -18,17 +18,23 @@ export function App(view: ViewProps) {
     const isReading = options.page && fullScreen && state.identity?.conversationId;
     const field = panel.current?.querySelector(".box textarea") as HTMLTextAreaElement;
     field.selectionStart = field.value.length;
-    if (view.takesFocus && !isReading) field.focus();
+    if (view.takesFocus && !isReading) {
+      field.focus();
+    }
   }, [hasStarted]);
 
   const handleKeyDown = (event: KeyboardEvent) => {
-    if (options.page) return;
+    if (options.page) {
+      return;
+    }
     if (event.key === "Escape") {
       // Otherwise Escape would also close the host page's dialog.
       event.preventDefault();
       act.close();
     }
-    if (event.key === "Tab" && fullScreen) trapFocus(event, panel.current);
+    if (event.key === "Tab" && fullScreen) {
+      trapFocus(event, panel.current);
+    }
   };
   return (
     <div

@@ -14,7 +14,9 @@ export function Composer(view: ViewProps & { field: RefObject<HTMLTextAreaElemen
   const idle = !(text.trim() || hint) || excessChars > 0;
 
   useLayoutEffect(() => {
-    if (field.current) autoResize(field.current);
+    if (field.current) {
+      autoResize(field.current);
+    }
   }, [text]);
 
   const change = (value: string) => {
@@ -24,7 +26,9 @@ export function Composer(view: ViewProps & { field: RefObject<HTMLTextAreaElemen
   const send = (event: Event) => {
     event.preventDefault();
     field.current?.focus();
-    if (idle || files?.part?.defer()) return;
+    if (idle || files?.part?.defer()) {
+      return;
+    }
     act.send(text.trim(), urgent);
     setText("");
     setUrgent(false);

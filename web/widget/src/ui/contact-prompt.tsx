@@ -29,7 +29,9 @@ export function shouldAskForContact(state: ChatState): boolean {
 function findPhoneInMessages({ timeline }: ChatState): string {
   let phone = "";
   for (const { author, body } of timeline.messages) {
-    if (author === "visitor") phone = findPhoneNumbers(body)[0] ?? phone;
+    if (author === "visitor") {
+      phone = findPhoneNumbers(body)[0] ?? phone;
+    }
   }
   return phone;
 }
@@ -44,7 +46,9 @@ export function ContactPrompt(
   };
   const { form, contact, switchChannel } = useContactFields(props, false, submit, findPhoneInMessages(state));
   useLayoutEffect(() => {
-    if (autoFocus) form.ref.current?.querySelector<HTMLElement>("#phone,#email")?.focus();
+    if (autoFocus) {
+      form.ref.current?.querySelector<HTMLElement>("#phone,#email")?.focus();
+    }
   }, [autoFocus]);
   return (
     <form {...form} class="question" aria-label={strings.contactPrompt}>
@@ -66,11 +70,18 @@ export function ContactPrompt(
 function describeReplyChannel(state: ChatState, strings: ViewProps["strings"]) {
   const { contact } = state;
   const address = getContactAddress(state);
-  if (contact?.text_only)
+  if (contact?.text_only) {
     return contact.answers_to ? strings.replyByTextOnly : interpolateLtr(strings.mayContact, address);
-  if (contact?.answers_to) return interpolateLtr(strings.replyByText, contact.answers_to);
-  if (contact?.mails_to) return interpolateLtr(strings.replyByEmail, contact.mails_to);
-  if (contact?.sms_declined) return strings.noConsent;
+  }
+  if (contact?.answers_to) {
+    return interpolateLtr(strings.replyByText, contact.answers_to);
+  }
+  if (contact?.mails_to) {
+    return interpolateLtr(strings.replyByEmail, contact.mails_to);
+  }
+  if (contact?.sms_declined) {
+    return strings.noConsent;
+  }
   return contact && address
     ? interpolateLtr(`${strings.replyHere} ${strings.mayContact}`, address)
     : strings.replyHere;
@@ -88,10 +99,14 @@ export function ContactStatus({ state, strings, act, onEdit }: ViewProps & { onE
   const privateUpTo = messages.some(({ body }) => !body) && messages.length;
   // Refetch on return, since the visitor may have changed the number in another tab or texted STOP.
   useLayoutEffect(() => {
-    if (isEditable && !document.hidden) act.readContact();
+    if (isEditable && !document.hidden) {
+      act.readContact();
+    }
   }, [isEditable, identity?.conversationId, document.hidden, privateUpTo]);
 
-  if (state.presence?.closed && !identity?.given && !contactRefused) return null;
+  if (state.presence?.closed && !identity?.given && !contactRefused) {
+    return null;
+  }
   return (
     <div class="reach row">
       <p>

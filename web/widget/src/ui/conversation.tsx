@@ -40,7 +40,9 @@ export function Conversation(view: ViewProps) {
   // Only right after a number is entered, so a visitor who declined isn't asked each time the widget opens.
   const [isNumberNew, setIsNumberNew] = useState(!state.identity?.conversationId);
   const showTextOffer = isNumberNew && canOfferTexts(state) && !showContactPrompt && !hasPostChatForm;
-  if (hasAgentReply && !state.paused) void postChat.load();
+  if (hasAgentReply && !state.paused) {
+    void postChat.load();
+  }
   const find = (selector: string) => scroller.current?.querySelector(selector);
 
   /** If the contact prompt fills the widget, show a new reply or failure first, otherwise the contact field. */
@@ -48,12 +50,15 @@ export function Conversation(view: ViewProps) {
     const element = scroller.current as HTMLDivElement;
     element.scrollTop = element.scrollHeight;
     const priorityItem = !find("input:focus") && find(".agent:last-child,.failed:last-child");
-    if (showContactPrompt || showTextOffer)
+    if (showContactPrompt || showTextOffer) {
       (priorityItem || find("#phone,#email"))?.scrollIntoView({ block: "nearest" });
+    }
   };
   const autoScroll = useRef(scrollToEnd);
   autoScroll.current = () => {
-    if (atEnd && !find("#name:focus")) scrollToEnd();
+    if (atEnd && !find("#name:focus")) {
+      scrollToEnd();
+    }
   };
   useLayoutEffect(autoScroll.current, [
     items.length,
@@ -75,7 +80,9 @@ export function Conversation(view: ViewProps) {
     // Enable announcements from the next render, so screen readers don't read out the history.
     historyLoaded.current = historyUpTo !== null && timeline.upTo >= historyUpTo;
     // Replies aren't scrolled into view while the visitor enters contact details, so don't mark them seen.
-    if (atEnd && unreadTotal && !find("input:focus")) act.markSeen();
+    if (atEnd && unreadTotal && !find("input:focus")) {
+      act.markSeen();
+    }
   });
 
   const handleScroll = () => {

@@ -49,15 +49,23 @@ export function createFilesLoader(
   frame.append(input);
   const handlePasteOrDrop = (event: Event) => {
     const data = (event as ClipboardEvent).clipboardData ?? (event as DragEvent).dataTransfer;
-    if (event.target !== host || !allowed || !data) return;
-    if (!data.types.some((type) => type === "Files")) return;
+    if (event.target !== host || !allowed || !data) {
+      return;
+    }
+    if (!data.types.some((type) => type === "Files")) {
+      return;
+    }
     // Office apps put an image of the copied text on the clipboard too.
-    if (event.type === "paste" && data.getData("text/html") && data.getData("text")) return;
+    if (event.type === "paste" && data.getData("text/html") && data.getData("text")) {
+      return;
+    }
     event.preventDefault();
     event.stopImmediatePropagation();
     addFiles(data.files);
   };
-  for (const type of ["paste", "dragover", "drop"]) window.addEventListener(type, handlePasteOrDrop, true);
+  for (const type of ["paste", "dragover", "drop"]) {
+    window.addEventListener(type, handlePasteOrDrop, true);
+  }
 
   const files: FilesLoader = Object.assign(lazyChunk<FilesPart>(`./files-${FILES_HASH}.js`, chunkHost), {
     choose() {
@@ -73,8 +81,12 @@ export function createFilesLoader(
       const { info, timeline, outbox, paused } = state;
       const messages = [...timeline.messages, ...outbox].filter((message) => message.files);
       allowed = open && info?.files_allowed;
-      if (!paused && (files.requested || messages.length || readStorage(FILES_KEY))) void files.load();
-      if (!files.part) return;
+      if (!paused && (files.requested || messages.length || readStorage(FILES_KEY))) {
+        void files.load();
+      }
+      if (!files.part) {
+        return;
+      }
       files.part.see(state, {
         messages,
         open,

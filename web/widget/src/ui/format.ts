@@ -20,7 +20,9 @@ export function formatTime(at: Date, locale: string): string {
 /** "today", "yesterday", "tomorrow", or the date. */
 export function formatDay(at: Date, now: Date, locale: string): string {
   const days = daysBetween(now, at);
-  if (Math.abs(days) < 2) return new Intl.RelativeTimeFormat(locale, { numeric: "auto" }).format(days, "day");
+  if (Math.abs(days) < 2) {
+    return new Intl.RelativeTimeFormat(locale, { numeric: "auto" }).format(days, "day");
+  }
   return at.toLocaleDateString(locale, { weekday: "long", day: "numeric", month: "long" });
 }
 
@@ -30,8 +32,12 @@ export function formatBackAt(iso: string, strings: Strings, locale: string): str
   const now = new Date();
   const time = interpolate(strings.atTime, formatTime(at, locale));
   const days = daysBetween(now, at);
-  if (days === 0) return interpolate(strings.backAt, time);
-  if (days === 1) return interpolate(strings.backAt, `${formatDay(at, now, locale)} ${time}`);
+  if (days === 0) {
+    return interpolate(strings.backAt, time);
+  }
+  if (days === 1) {
+    return interpolate(strings.backAt, `${formatDay(at, now, locale)} ${time}`);
+  }
   const date = days < 7 ? ({ weekday: "long" } as const) : ({ day: "numeric", month: "long" } as const);
   const template = days < 7 ? strings.backOnWeekday : strings.backOnDate;
   return interpolate(template, `${at.toLocaleDateString(locale, date)} ${time}`);

@@ -40,18 +40,28 @@ type StatusProps = Pick<ViewProps, "state" | "options" | "strings">;
 function statusLine({ state, options, strings }: StatusProps) {
   const { info, presence } = state;
   const availability = presence ?? info;
-  if (!availability || getConnectionError(state)) return strings.connecting;
-  if (presence?.alerted && !presence.agent) return strings.markedUrgent;
+  if (!availability || getConnectionError(state)) {
+    return strings.connecting;
+  }
+  if (presence?.alerted && !presence.agent) {
+    return strings.markedUrgent;
+  }
 
   if (!availability.open && !presence?.alerted) {
     const reopensAt = availability.open_again_at;
     return withDot(reopensAt ? formatBackAt(reopensAt, strings, options.locale) : strings.away, false);
   }
-  if (presence?.agent) return withDot(presence.agent, true);
-  if (availability.can_notify === false) return withDot(strings.leaveMessage, false);
+  if (presence?.agent) {
+    return withDot(presence.agent, true);
+  }
+  if (availability.can_notify === false) {
+    return withDot(strings.leaveMessage, false);
+  }
 
   const replyTimeS = info?.answers_within_s;
-  if (!replyTimeS) return withDot(strings.open, true);
+  if (!replyTimeS) {
+    return withDot(strings.open, true);
+  }
   return withDot(interpolate(strings.answers, formatDuration(replyTimeS, options.locale)), true);
 }
 

@@ -19,25 +19,32 @@ export function createIdentityVerifier(api: URL, login: Login, readContact: () =
 
   function handleResult(conversationId: string, error: string | undefined): void {
     if (error) {
-      if (!warned.has(error)) console.warn(`Deskbell: identity verification failed: ${error}.`);
+      if (!warned.has(error)) {
+        console.warn(`Deskbell: identity verification failed: ${error}.`);
+      }
       warned.add(error);
       return;
     }
     // Don't store anything if the visitor was reset during the request.
-    if ((readStorage(IDENTITY_KEY) as Identity | null)?.conversationId === conversationId)
+    if ((readStorage(IDENTITY_KEY) as Identity | null)?.conversationId === conversationId) {
       writeStorage(VERIFIED_KEY, JSON.stringify(conversationId));
+    }
   }
 
   return async ({ identity, paused }: ChatState) => {
     const token = login.token();
     const id = identity?.conversationId;
-    if (paused || !token || !identity || !id) return;
+    if (paused || !token || !identity || !id) {
+      return;
+    }
     const { started } = login;
     if (started?.conversation_id === id && !tried.has(id + started.customer_token)) {
       tried.add(id + started.customer_token);
       handleResult(id, started.customer_token_problem);
     }
-    if (tried.has(id + token) || readStorage(VERIFIED_KEY) === id) return;
+    if (tried.has(id + token) || readStorage(VERIFIED_KEY) === id) {
+      return;
+    }
     tried.add(id + token);
 
     const change: ChangeContact = { customer_token: token };
@@ -50,7 +57,9 @@ export function createIdentityVerifier(api: URL, login: Login, readContact: () =
       return;
     }
     const failure = toFailure(response);
-    if (failure.kind !== "unreachable") return;
+    if (failure.kind !== "unreachable") {
+      return;
+    }
     setTimeout(() => {
       tried.delete(id + token);
       redraw();

@@ -18,7 +18,9 @@ export function isolateNumbers(text: string): ComponentChildren[] {
 
 export function linkify(message: string): ComponentChildren[] {
   return findLinks(message).map(({ text, href }) => {
-    if (!href) return isolateNumbers(text);
+    if (!href) {
+      return isolateNumbers(text);
+    }
     return href.startsWith("http") ? externalLink(href, text) : ltr(<a href={href}>{text}</a>);
   });
 }

@@ -115,7 +115,7 @@ export function start(launcher: Launcher): ChatWidget {
       storage.saveDraft("");
       saveChatOwner();
       const attachments = files.part?.hand();
-      if (body || attachments)
+      if (body || attachments) {
         engine.dispatch({
           type: "submitted",
           clientId: newId(),
@@ -124,6 +124,7 @@ export function start(launcher: Launcher): ChatWidget {
           files: attachments,
           visitor: contact,
         });
+      }
     },
     sendPreset: (body, urgent) => engine.dispatch({ type: "submitted", clientId: newId(), body, urgent }),
     give: (given) => engine.dispatch({ type: "contact_given", given }),
@@ -137,10 +138,14 @@ export function start(launcher: Launcher): ChatWidget {
       draft = text;
       storage.saveDraft(text);
       saveChatOwner();
-      if (text) engine.dispatch({ type: "typed" });
+      if (text) {
+        engine.dispatch({ type: "typed" });
+      }
     },
     markSeen() {
-      if (open && !document.hidden) engine.dispatch({ type: "looked" });
+      if (open && !document.hidden) {
+        engine.dispatch({ type: "looked" });
+      }
     },
     end: clearVisitor,
     close() {
@@ -151,7 +156,9 @@ export function start(launcher: Launcher): ChatWidget {
     toggleSound() {
       sound = !sound;
       storage.saveSound(sound);
-      if (sound) chime();
+      if (sound) {
+        chime();
+      }
       scheduleRender();
     },
   };
@@ -159,17 +166,25 @@ export function start(launcher: Launcher): ChatWidget {
 
   /** Batches updates into one render per frame. */
   function scheduleRender(): void {
-    if (frameId) return;
+    if (frameId) {
+      return;
+    }
     frameId = requestAnimationFrame(renderNow);
     // Background tabs get no animation frames, but the unread count must still update.
-    if (document.hidden) renderNow();
+    if (document.hidden) {
+      renderNow();
+    }
   }
 
   function renderNow(): void {
     cancelAnimationFrame(frameId);
     frameId = 0;
-    if (!strings) return;
-    if (isChatHidden) reconcileVisitor();
+    if (!strings) {
+      return;
+    }
+    if (isChatHidden) {
+      reconcileVisitor();
+    }
     const { state } = engine;
     const { rejected, timeline, historyUpTo, info } = state;
     if (rejected && rejected !== lastRejected) {
@@ -178,10 +193,14 @@ export function start(launcher: Launcher): ChatWidget {
       storage.saveDraft(draft);
     }
     // The server was unreachable when the widget opened and has recovered.
-    if (state.unreachable && state.connection === "live") refreshInfo();
+    if (state.unreachable && state.connection === "live") {
+      refreshInfo();
+    }
     files.sync(state, open && !isChatHidden);
     const count = isChatHidden ? 0 : unreadCount(state);
-    if (sound && count > lastUnread && historyUpTo !== null && timeline.upTo > historyUpTo) chime();
+    if (sound && count > lastUnread && historyUpTo !== null && timeline.upTo > historyUpTo) {
+      chime();
+    }
     lastUnread = count;
     updateButton(
       open,
@@ -207,18 +226,24 @@ export function start(launcher: Launcher): ChatWidget {
 
   function refreshInfo(): void {
     const fresh = Date.now() - infoRequestedAt < (engine.state.info ? INFO_TTL_MS : INFO_RETRY_MS);
-    if (fresh) return;
+    if (fresh) {
+      return;
+    }
     infoRequestedAt = Date.now();
     void engine.loadInfo();
   }
 
   /** A live connection reports closing time by itself. Without one, the widget has to ask. */
   function refreshAvailability(): void {
-    if (open && !document.hidden && engine.state.connection !== "live") refreshInfo();
+    if (open && !document.hidden && engine.state.connection !== "live") {
+      refreshInfo();
+    }
   }
 
   function close(byVisitor = false): void {
-    if (open) emit(launcher, "closed");
+    if (open) {
+      emit(launcher, "closed");
+    }
     open = false;
     takesFocus = true;
     openState?.closed(byVisitor);
@@ -227,7 +252,9 @@ export function start(launcher: Launcher): ChatWidget {
 
   /** Prefills the message field, unless the visitor has typed in it. */
   function prefill(message: unknown): void {
-    if (typeof message !== "string" || (draft && draft !== prefilled)) return;
+    if (typeof message !== "string" || (draft && draft !== prefilled)) {
+      return;
+    }
     draft = prefilled = message;
     takesFocus = true;
     appKey = {};
@@ -236,22 +263,33 @@ export function start(launcher: Launcher): ChatWidget {
 
   /** Opens or closes the widget to match the previous page. */
   function restoreOpenState(): void {
-    if (options.page) return;
+    if (options.page) {
+      return;
+    }
     if (wasOpen()) {
       takesFocus = false;
       launcher.open?.();
-    } else if (open) act.close();
+    } else if (open) {
+      act.close();
+    }
   }
 
   /** Resyncs after a back/forward cache restore. The visitor may have chatted or logged out on other pages. */
   function handlePageShow({ persisted }: PageTransitionEvent): void {
-    if (!persisted) return;
-    if (engine.state.identity?.token === storage.load().identity?.token) syncFromStorage();
-    else resetSession();
+    if (!persisted) {
+      return;
+    }
+    if (engine.state.identity?.token === storage.load().identity?.token) {
+      syncFromStorage();
+    } else {
+      resetSession();
+    }
     draft = storage.draft();
     typed = {};
     appKey = {};
-    if (!launcher.host.hidden) engine.dispatch({ type: "resumed" });
+    if (!launcher.host.hidden) {
+      engine.dispatch({ type: "resumed" });
+    }
     engine.dispatch({ type: "woke" });
     restoreOpenState();
   }
@@ -276,7 +314,9 @@ export function start(launcher: Launcher): ChatWidget {
   /** Another tab's broadcast can arrive before its storage clear does, so don't restore the chat that just ended. */
   function syncFromStorage(): void {
     const { identity } = storage.load();
-    if (engine.state.identity || (identity && identity.token !== previousToken)) engine.restore("shared");
+    if (engine.state.identity || (identity && identity.token !== previousToken)) {
+      engine.restore("shared");
+    }
   }
 
   /** Records the visitor identified by the host page as the owner of the stored chat. */
@@ -286,7 +326,9 @@ export function start(launcher: Launcher): ChatWidget {
 
   function hasVisitorChanged(): boolean {
     const { identity } = engine.state;
-    if (nextVisitor.sent && isLoggedOut()) return true;
+    if (nextVisitor.sent && isLoggedOut()) {
+      return true;
+    }
     return isDifferentVisitor(toPageVisitor(options.visitor), storage.visitor(), identity?.visitor ?? typed);
   }
 
@@ -300,23 +342,33 @@ export function start(launcher: Launcher): ChatWidget {
     const { identity, outbox } = engine.state;
     // Finish sending the previous visitor's messages first.
     isChatHidden = hasVisitorChanged() ? outbox.some(({ phase }) => phase !== "refused") : isLoggedOut();
-    if (isChatHidden) return;
+    if (isChatHidden) {
+      return;
+    }
     if (hasVisitorChanged()) {
       clearVisitor();
       const { sent } = nextVisitor;
       typed = nextVisitor.typed;
       act.typed(nextVisitor.draft);
       nextVisitor = emptyInput();
-      if (sent) act.send(...sent);
-    } else if (identity || draft || files.part?.hint()) saveChatOwner();
+      if (sent) {
+        act.send(...sent);
+      }
+    } else if (identity || draft || files.part?.hint()) {
+      saveChatOwner();
+    }
   }
 
   /** Loads the current locale's strings and rerenders. */
   async function applyLocale(): Promise<void> {
     const { locale } = options;
     const loaded = await loadStrings(locale);
-    if (locale !== options.locale) return;
-    if (strings !== loaded) appKey = {};
+    if (locale !== options.locale) {
+      return;
+    }
+    if (strings !== loaded) {
+      appKey = {};
+    }
     strings = loaded;
     renderNow();
   }
@@ -326,8 +378,12 @@ export function start(launcher: Launcher): ChatWidget {
   setInterval(refreshAvailability, INFO_TTL_MS / 4);
   // Handle a reset in another tab.
   window.addEventListener("storage", ({ key, newValue }) => {
-    if (key === IDENTITY_KEY && !engine.state.identity) syncFromStorage();
-    if (newValue || (key && key !== VISITOR_KEY)) return;
+    if (key === IDENTITY_KEY && !engine.state.identity) {
+      syncFromStorage();
+    }
+    if (newValue || (key && key !== VISITOR_KEY)) {
+      return;
+    }
     // The host page must identify the visitor again.
     options.visitor = {};
     resetSession();
@@ -339,7 +395,9 @@ export function start(launcher: Launcher): ChatWidget {
   void applyLocale();
   onWake(() => engine.dispatch({ type: "woke" }));
   // The page may have hidden the widget while this was loading.
-  if (launcher.host.hidden) engine.dispatch({ type: "paused" });
+  if (launcher.host.hidden) {
+    engine.dispatch({ type: "paused" });
+  }
   engine.restore();
   if (launcher.key) {
     engine.dispatch({
@@ -350,15 +408,21 @@ export function start(launcher: Launcher): ChatWidget {
   }
   reconcileVisitor();
   // Skip if the visitor just clicked the button.
-  if (!launcher.frame.querySelector("[aria-expanded=true]")) restoreOpenState();
+  if (!launcher.frame.querySelector("[aria-expanded=true]")) {
+    restoreOpenState();
+  }
   return {
     open(openOptions) {
       if (!open) {
         opener = document.activeElement as HTMLElement | null;
-        if (takesFocus) emit(launcher, "opened");
+        if (takesFocus) {
+          emit(launcher, "opened");
+        }
       }
       open = true;
-      if (!launcher.host.hidden) openState?.opened();
+      if (!launcher.host.hidden) {
+        openState?.opened();
+      }
       renderNow();
       prefill(openOptions?.message);
       refreshInfo();

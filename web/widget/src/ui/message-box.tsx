@@ -18,7 +18,9 @@ export function autoResize(field: HTMLTextAreaElement): void {
 
 /** Enter sends. With Shift or on a touch keyboard, it inserts a newline. */
 export const onEnter = (send: (event: Event) => void) => (event: KeyboardEvent) => {
-  if (event.key === "Enter" && !event.shiftKey && !matchMedia("(pointer: coarse)").matches) send(event);
+  if (event.key === "Enter" && !event.shiftKey && !matchMedia("(pointer: coarse)").matches) {
+    send(event);
+  }
 };
 
 interface Props extends ViewProps {
@@ -37,7 +39,9 @@ export function MessageBox({ state, strings, files, urgent, setUrgent, idle, chi
   const toggleUrgent = ({ currentTarget }: TargetedEvent<HTMLInputElement>) => {
     setUrgent(!urgent);
     // After a tap, refocus the field so the phone's keyboard stays open.
-    if (!currentTarget.matches(":focus-visible")) currentTarget.form?.querySelector("textarea")?.focus();
+    if (!currentTarget.matches(":focus-visible")) {
+      currentTarget.form?.querySelector("textarea")?.focus();
+    }
   };
   return (
     <>

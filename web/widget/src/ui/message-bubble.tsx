@@ -20,19 +20,27 @@ export function MessageBubble({ item, newest, strings, options, act, files, agen
   /** If screen readers announced a failure, announce the recovery too. */
   const announceStatus = useRef(false);
   const failed = phase === "unsent" || phase === "refused";
-  if (failed) showRetry.current = announceStatus.current = true;
-  if (phase === "stored") showRetry.current = false;
+  if (failed) {
+    showRetry.current = announceStatus.current = true;
+  }
+  if (phase === "stored") {
+    showRetry.current = false;
+  }
 
   // Retry disappears once the message is stored, so keep focus from falling back to the host page.
   useLayoutEffect(() => {
-    if (phase !== "stored" || !retryClicked.current) return;
+    if (phase !== "stored" || !retryClicked.current) {
+      return;
+    }
     retryClicked.current = false;
     focusComposer();
   }, [phase]);
 
   const retry = () => {
     retryClicked.current = true;
-    if (failed) act.retry(item.key);
+    if (failed) {
+      act.retry(item.key);
+    }
   };
   const state =
     phase === "stored" ? (seen ? strings.seen : strings.sent) : failed ? undefined : strings.sending;

@@ -22,7 +22,9 @@ export interface MessageItem {
 /** Safety advice stays above the chat until a person replies, so that nothing scrolls it out of view. */
 export function pinnedAdvice({ timeline: { messages }, presence }: ChatState): Message | undefined {
   const advice = messages.filter(({ seq }) => seq === presence?.safety_seq)[0];
-  if (!advice || presence?.closed) return undefined;
+  if (!advice || presence?.closed) {
+    return undefined;
+  }
   return messages.some((message) => isFromTeammate(message) && message.seq > advice.seq) ? undefined : advice;
 }
 

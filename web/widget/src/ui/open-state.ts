@@ -36,28 +36,42 @@ export function trackOpenState(onBack: () => void): OpenState {
     const { state } = history;
     entry = { href: location.href, below: state, ...existing, open };
     // These libraries reload the page on Back unless its entry has no state.
-    if (!existing && (state?.turbo || state?.turbolinks || state?.htmx)) history.replaceState(null, "");
+    if (!existing && (state?.turbo || state?.turbolinks || state?.htmx)) {
+      history.replaceState(null, "");
+    }
     history[existing ? "replaceState" : "pushState"]({ ...state, [OPEN_KEY]: entry }, "");
   };
   window.addEventListener("popstate", () => {
     const previous = entry;
     entry = currentEntry();
-    if (!previous || entry) return;
-    if (previous.href === location.href) history.replaceState(previous.below, "");
-    if (previous.open) onBack();
+    if (!previous || entry) {
+      return;
+    }
+    if (previous.href === location.href) {
+      history.replaceState(previous.below, "");
+    }
+    if (previous.open) {
+      onBack();
+    }
   });
   return {
     opened() {
       tryOrNull(() => sessionStorage.setItem(OPEN_KEY, "1"));
       // Defer, so an `href="#"` link that opens the widget adds its own entry first.
-      if (isFullScreen()) pushTimer = setTimeout(() => tryOrNull(() => writeEntry(true)));
+      if (isFullScreen()) {
+        pushTimer = setTimeout(() => tryOrNull(() => writeEntry(true)));
+      }
     },
     closed(byVisitor) {
       clearTimeout(pushTimer);
       tryOrNull(() => sessionStorage.removeItem(OPEN_KEY));
-      if (!currentEntry()) return;
+      if (!currentEntry()) {
+        return;
+      }
       writeEntry(false);
-      if (byVisitor) history.back();
+      if (byVisitor) {
+        history.back();
+      }
     },
   };
 }

@@ -18,7 +18,9 @@ export function PreChatForm(view: ViewProps) {
     contactFirst,
     (details, body) => {
       const visitor = contactFirst ? details : pickContactFields({ ...known, ...details });
-      if (!files?.part?.defer()) act.send(body, urgent, visitor);
+      if (!files?.part?.defer()) {
+        act.send(body, urgent, visitor);
+      }
     },
   );
 

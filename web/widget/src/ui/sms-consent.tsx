@@ -13,7 +13,9 @@ import type { ViewProps } from "./view-props.ts";
 const DOUBLE_TAP_MS = 700;
 
 export function smsNotice(info: WidgetInfo | null, strings: Strings) {
-  if (!info?.text_terms) return strings.texts;
+  if (!info?.text_terms) {
+    return strings.texts;
+  }
   const { terms_url, privacy_url } = info.text_terms;
   const notice = info.sms_consent_required ? strings.smsDisclosures : strings.smsConsent;
   return (

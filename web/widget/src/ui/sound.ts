@@ -4,7 +4,9 @@ let lastPlayedAt = 0;
 
 /** Plays the opt-in tone for new replies, once per burst. */
 export function chime(): void {
-  if (Date.now() - lastPlayedAt < THROTTLE_MS) return;
+  if (Date.now() - lastPlayedAt < THROTTLE_MS) {
+    return;
+  }
   lastPlayedAt = Date.now();
   try {
     const context = new AudioContext();

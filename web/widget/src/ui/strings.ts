@@ -16,7 +16,9 @@ export function getBuiltInStrings(locale: Locale): Strings | null {
 
 /** Falls back to the built-in strings for anything missing, since the file may be from another release. */
 export async function loadStrings(locale: Locale): Promise<Strings> {
-  if (locale === builtInLocale) return builtInStrings;
+  if (locale === builtInLocale) {
+    return builtInStrings;
+  }
   // A separate variable keeps the bundler from resolving the import.
   const file = `./words-${locale}-${STRINGS_HASH}.js`;
   try {

@@ -21,6 +21,8 @@ export function createUnreadBadge(frame: HTMLElement, button: HTMLElement): (cou
     badge.hidden = !count;
     badge.textContent = count > 9 ? "9+" : `${count}`;
     const announcement = (count && button.getAttribute("aria-label")) || "";
-    if (liveRegion.textContent !== announcement) liveRegion.textContent = announcement;
+    if (liveRegion.textContent !== announcement) {
+      liveRegion.textContent = announcement;
+    }
   };
 }

@@ -22,14 +22,16 @@ export function UrgentOffer({ state, strings, act }: ViewProps) {
 
   // Only the server knows whether a message needs a reply, and whether anyone can be notified.
   useLayoutEffect(() => {
-    if (isSupported && timeline.messages.length > 0) act.readContact();
+    if (isSupported && timeline.messages.length > 0) {
+      act.readContact();
+    }
   }, [timeline.upTo, isSupported, presence?.can_notify, presence?.claimed, presence?.alerted]);
   useLayoutEffect(() => {
     const timer = delayS ? setTimeout(act.readContact, delayS * 1_000) : undefined;
     return () => clearTimeout(timer);
   }, [contact, delayS]);
 
-  if (presence?.alerted && !presence.closed && contact?.offer_can_wait && outbox.length === 0)
+  if (presence?.alerted && !presence.closed && contact?.offer_can_wait && outbox.length === 0) {
     return (
       <p class="notice offer">
         {strings.notUrgent}
@@ -38,7 +40,10 @@ export function UrgentOffer({ state, strings, act }: ViewProps) {
         </button>
       </p>
     );
-  if (!offersEmergency(state)) return null;
+  }
+  if (!offersEmergency(state)) {
+    return null;
+  }
   return (
     <p class="notice offer">
       {strings.cantWait}

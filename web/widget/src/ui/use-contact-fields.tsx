@@ -46,7 +46,9 @@ export function useContactFields(
   known.phone ??= suggestedPhone;
 
   useLayoutEffect(() => {
-    if (!rejected) return;
+    if (!rejected) {
+      return;
+    }
     setInvalidFields(rejected.fields);
     setSubmitCount(submitCount + 1);
   }, [rejected]);
@@ -60,10 +62,18 @@ export function useContactFields(
     const invalid: Field[] = [];
     const phone = text("phone");
     const digitsMin = (phone !== lastPhone && info?.phone_digits_min) || PHONE_DIGITS_MIN;
-    if (!(text("body") || hasFiles) || charsOverLimit(text("body"))) invalid.push("body");
-    if (needsName && !text("name")) invalid.push("name");
-    if (!EMAIL.test(text("email"))) invalid.push("email");
-    if (phone.replace(/\P{N}/gu, "").length < digitsMin) invalid.push("phone");
+    if (!(text("body") || hasFiles) || charsOverLimit(text("body"))) {
+      invalid.push("body");
+    }
+    if (needsName && !text("name")) {
+      invalid.push("name");
+    }
+    if (!EMAIL.test(text("email"))) {
+      invalid.push("email");
+    }
+    if (phone.replace(/\P{N}/gu, "").length < digitsMin) {
+      invalid.push("phone");
+    }
     return invalid.filter(input);
   };
   const onSubmit = (event: Event) => {
@@ -72,7 +82,9 @@ export function useContactFields(
     setInvalidFields(invalid);
     setSubmitCount(submitCount + 1);
     setLastPhone(text("phone") || lastPhone);
-    if (invalid.length > 0) return;
+    if (invalid.length > 0) {
+      return;
+    }
     // The pre-chat form has one contact field. Keep an email from `identify` when that field is the phone.
     const email = needsName && toPageVisitor(options.visitor).email;
     const details: ContactInput = pickContactFields({
@@ -80,14 +92,20 @@ export function useContactFields(
       email,
       [contactField]: text(contactField),
     });
-    if (asksForConsent) details.sms_consent = !!input("consent")?.checked;
-    else if (receivesReplies && !byEmail) details.agrees_to_texts = true;
+    if (asksForConsent) {
+      details.sms_consent = !!input("consent")?.checked;
+    } else if (receivesReplies && !byEmail) {
+      details.agrees_to_texts = true;
+    }
     submit(details, text("body"));
   };
   const onInput = ({ target }: Event) => {
     const { name, value } = target as HTMLInputElement;
-    if (name === "body") act.typed(value);
-    else if (name) Object.assign(typed, { [name]: value });
+    if (name === "body") {
+      act.typed(value);
+    } else if (name) {
+      Object.assign(typed, { [name]: value });
+    }
     // While typing, clear errors that are fixed but don't add new ones.
     setInvalidFields(
       invalidFields.filter((entry) => entry !== name || validate().some((field) => field === entry)),

@@ -49,8 +49,12 @@ const OFFLINE_AFTER_FAILURES = 3;
 
 /** Returns the string key for why messages can't be sent, if any. */
 export function getConnectionError({ unreachable, busy, gone, connection, failures, outbox }: ChatState) {
-  if (unreachable && connection !== "live") return "down";
-  if (busy) return "busy";
+  if (unreachable && connection !== "live") {
+    return "down";
+  }
+  if (busy) {
+    return "busy";
+  }
   const isStuck = !gone && outbox.some(({ phase }) => phase === "unsent");
   return isStuck || (connection !== "live" && failures >= OFFLINE_AFTER_FAILURES) ? "offline" : undefined;
 }
@@ -67,6 +71,8 @@ export function urgentStatus(
   { info, presence }: Pick<ViewProps["state"], "info" | "presence">,
   strings: ViewProps["strings"],
 ): string {
-  if (presence?.alerted && presence.claimed) return strings.claimed;
+  if (presence?.alerted && presence.claimed) {
+    return strings.claimed;
+  }
   return (presence ?? info)?.can_notify === false ? strings.notNotified : strings.urgentHint;
 }

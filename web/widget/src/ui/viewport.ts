@@ -11,7 +11,9 @@ export function isFullScreen(): boolean {
 /** Mirrors the visual viewport in the `--visible` and `--top` properties. Returns a cleanup function. */
 export function trackViewport(element: HTMLElement): (() => void) | undefined {
   const viewport = window.visualViewport;
-  if (!viewport) return;
+  if (!viewport) {
+    return;
+  }
   const measure = () => {
     element.style.setProperty("--visible", `${viewport.height}px`);
     element.style.setProperty("--top", `${viewport.offsetTop}px`);

@@ -12,7 +12,9 @@ export function pickContactFields(details: Partial<Record<keyof Visitor, unknown
   const visitor: Visitor = {};
   for (const field of FIELDS) {
     const text = details[field];
-    if (typeof text === "string" && text.trim()) visitor[field] = text;
+    if (typeof text === "string" && text.trim()) {
+      visitor[field] = text;
+    }
   }
   return visitor;
 }
@@ -22,7 +24,9 @@ export function toPageVisitor(details: VisitorDetails): PageVisitor {
   const { token } = details;
   const claims: Claims = (token && tryOrNull(() => decodeClaims(token))) || {};
   const person: PageVisitor = { ...pickContactFields(details), ...pickContactFields(claims) };
-  if (claims.sub !== undefined) person.sub = `${claims.sub}`;
+  if (claims.sub !== undefined) {
+    person.sub = `${claims.sub}`;
+  }
   return person;
 }
 
@@ -37,10 +41,14 @@ function decodeClaims(token: string): Claims {
  * comparable, falls back to the name the visitor typed, unless their email or phone matches.
  */
 export function isDifferentVisitor(current: PageVisitor, previous: PageVisitor, typed: Visitor): boolean {
-  if (current.sub && previous.sub) return current.sub !== previous.sub;
+  if (current.sub && previous.sub) {
+    return current.sub !== previous.sub;
+  }
   let matches = false;
   for (const field of FIELDS) {
-    if (current[field] && previous[field]) return !isLooseMatch(current[field], previous[field]);
+    if (current[field] && previous[field]) {
+      return !isLooseMatch(current[field], previous[field]);
+    }
     matches ||= !!current[field] && !!typed[field] && isLooseMatch(current[field], typed[field]);
   }
   return !matches && !!current.name && !!typed.name;

@@ -17,9 +17,13 @@ export default function ChatScreen() {
   const outbox = useLive((state) => state.outbox);
   const isDeleted = Problem.is(error, "conversation_not_found");
   useEffect(() => {
-    if (isDeleted) session.forgetChat(id);
+    if (isDeleted) {
+      session.forgetChat(id);
+    }
   }, [session, id, isDeleted]);
-  if (chat && !isDeleted) return <Chat key={id} chat={chat} />;
+  if (chat && !isDeleted) {
+    return <Chat key={id} chat={chat} />;
+  }
   return (
     <Screen>
       <Header hasBack title="Chat" />

@@ -14,7 +14,9 @@ const ID = "command-palette";
 
 export function openCommandPalette(): void {
   const dialog = document.querySelector<HTMLDialogElement>(`#${ID}`);
-  if (dialog?.open === false) dialog.showModal();
+  if (dialog?.open === false) {
+    dialog.showModal();
+  }
 }
 
 export function CommandPalette() {
@@ -36,13 +38,19 @@ export function CommandPalette() {
   };
   const select = (hit: SearchResult | undefined) => {
     close();
-    if (hit) void navigate(hit.link);
+    if (hit) {
+      void navigate(hit.link);
+    }
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (!step && event.key !== "Enter") return;
+    if (!step && event.key !== "Enter") {
+      return;
+    }
     event.preventDefault();
-    if (!step) return select(hits[selectedIndex]);
+    if (!step) {
+      return select(hits[selectedIndex]);
+    }
     const next = (selectedIndex + step + hits.length) % hits.length;
     setSelectedKey(hits[next]?.key ?? "");
     document.getElementById(`${ID}-${next}`)?.scrollIntoView({ block: "nearest" });
@@ -145,10 +153,14 @@ function useCtrlK(): void {
     const open = (event: globalThis.KeyboardEvent) => {
       // Use the physical key on non-Latin layouts, such as Russian or Greek.
       const isK = /^[a-z]$/i.test(event.key) ? event.key.toLowerCase() === "k" : event.code === "KeyK";
-      if (!isK || !(event.ctrlKey || event.metaKey) || event.shiftKey || event.altKey) return;
+      if (!isK || !(event.ctrlKey || event.metaKey) || event.shiftKey || event.altKey) {
+        return;
+      }
       event.preventDefault();
       // Don't open on top of another dialog.
-      if (!document.activeElement?.closest("[role=dialog]")) openCommandPalette();
+      if (!document.activeElement?.closest("[role=dialog]")) {
+        openCommandPalette();
+      }
     };
     addEventListener("keydown", open);
     return () => removeEventListener("keydown", open);

@@ -9,7 +9,9 @@ export function splitAtMatch(text: string, query: string): [string, string, stri
   const at = ` ${normalize(text).replace(/[-“(]/g, " ")}`.indexOf(
     ` ${normalize(query).replaceAll("-", " ")}`,
   );
-  if (at < 0) return null;
+  if (at < 0) {
+    return null;
+  }
   return [text.slice(0, at), text.slice(at, at + query.length), text.slice(at + query.length)];
 }
 

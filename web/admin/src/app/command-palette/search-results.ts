@@ -40,7 +40,9 @@ export function useSearchResults(
   const { data: users = [] } = useQuery({ ...usersQuery, enabled: isOpen });
   const { data: recipients = [] } = useQuery({ ...recipientsQuery, enabled: isOpen });
   const { data: found = [], error } = useChatSearch(query);
-  if (!isOpen && !query) return { hits: [], error: "" };
+  if (!isOpen && !query) {
+    return { hits: [], error: "" };
+  }
 
   const seen = new Set<string>();
   const lists = queries.getQueriesData<ConversationPages>({ queryKey: ["conversations"], type: "active" });
@@ -69,7 +71,7 @@ export function useSearchResults(
       .map((chat) => chatResult(chat, IN_MESSAGES)),
   ];
   const link = inboxLink({ q: query });
-  if (query)
+  if (query) {
     hits.push({
       key: "all",
       group: IN_MESSAGES,
@@ -78,6 +80,7 @@ export function useSearchResults(
       hint: "",
       link,
     });
+  }
   return {
     hits,
     error: error
@@ -144,8 +147,9 @@ function settingsResults(query: string, isAdmin: boolean): readonly SearchResult
       ),
   ]);
   const byLabel = all.filter(({ label }) => matchesQuery(label, query));
-  if (query)
+  if (query) {
     byLabel.sort((a, b) => Number(a.hint !== "") - Number(b.hint !== "") || a.label.localeCompare(b.label));
+  }
   const others = all.filter(
     (item) => !byLabel.includes(item) && matchesQuery(`${item.label} ${item.also}`, query),
   );

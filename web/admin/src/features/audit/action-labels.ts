@@ -100,7 +100,9 @@ const CHAT_ACTIONS: Readonly<Record<string, ActionFormatter>> = {
   "conversation.claim": (context) => [phrase`claimed ${chat(context)}`],
   "conversation.assign": (context) => {
     const { to } = context.detail;
-    if (!to) return [phrase`unassigned ${chat(context)}`];
+    if (!to) {
+      return [phrase`unassigned ${chat(context)}`];
+    }
     const name = context.names.get(formatValue(to)) ?? formatValue(to);
     return [
       name === context.actor

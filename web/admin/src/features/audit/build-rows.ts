@@ -136,11 +136,12 @@ function describeEntry(
   defaultKeywords: unknown,
 ): readonly { description: Sentence; path?: Path | undefined }[] {
   const { entry, detail } = context;
-  if (entry.action !== "settings.update" && entry.action !== "site.update")
+  if (entry.action !== "settings.update" && entry.action !== "site.update") {
     return (lookUp(ACTIONS, entry.action) ?? describeUnknown)(context).map((description) => ({
       description,
       path: changesIncomingCalls(detail) ? "/notifications/calls" : undefined,
     }));
+  }
   const describe = diffFields(
     entry.action === "site.update"
       ? WIDGET_FORMATTERS
@@ -171,7 +172,9 @@ export function matchesFilter(
   { actor, description, source = "", category }: AuditRow,
   filter: Filter,
 ): boolean {
-  if (filter.category && category !== filter.category) return false;
+  if (filter.category && category !== filter.category) {
+    return false;
+  }
   const rowText = `${actor} ${toPlainText(description)} ${source}`.toLowerCase();
   const terms = filter.text.toLowerCase().split(/\s+/);
   return terms.every((word) => rowText.includes(word));

@@ -14,16 +14,22 @@ export const describeQuickReplies: ActionFormatter = ({ detail, previous }) => {
   const before = asArray(previous?.titles);
   const after = asArray(detail.titles);
   const fallback = [phrase`saved the quick replies: ${formatTitles(after) || "none remaining"}`];
-  if (!previous) return fallback;
+  if (!previous) {
+    return fallback;
+  }
   const { added, removed } = compareLists({ from: before, to: after });
-  if (added.length === 1 && removed.length === 1 && after.indexOf(added[0]) === before.indexOf(removed[0]))
+  if (added.length === 1 && removed.length === 1 && after.indexOf(added[0]) === before.indexOf(removed[0])) {
     return [phrase`renamed ${describeReplies(removed)} to ${formatTitles(added)}`];
-  if (added.length + removed.length > 0)
+  }
+  if (added.length + removed.length > 0) {
     return [
       ...(added.length > 0 ? [phrase`added ${describeReplies(added)}`] : []),
       ...(removed.length > 0 ? [phrase`removed ${describeReplies(removed)}`] : []),
     ];
-  if (before.length !== after.length) return fallback;
+  }
+  if (before.length !== after.length) {
+    return fallback;
+  }
   const isReordered = after.some((title, index) => title !== before[index]);
   return [
     isReordered ? phrase`reordered quick replies: ${formatTitles(after)}` : phrase`edited a quick reply`,

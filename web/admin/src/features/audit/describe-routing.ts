@@ -39,8 +39,9 @@ const formatCadence: ValueFormatter = (rotation) => {
 
 const diffRotation: ChangeFormatter = (change) => {
   const { from, to, owner = "" } = change;
-  if (from && to && formatCadence(from) === formatCadence(to))
+  if (from && to && formatCadence(from) === formatCadence(to)) {
     return [phrase`changed who's on call for ${owner}`];
+  }
   return diffValue("Shift frequency", formatCadence, "never")(change);
 };
 
@@ -57,10 +58,14 @@ function diffGroups(names: NameIndex): ChangeFormatter {
   return ({ from, to }) => {
     const oldGroups = asArray(from).map(asRecord);
     const newGroups = asArray(to).map(asRecord);
-    if (newGroups.length === 0) return [phrase`reset routing to notify everyone`];
+    if (newGroups.length === 0) {
+      return [phrase`reset routing to notify everyone`];
+    }
     const findGroup = (all: readonly Fields[], { id }: Fields) => all.find((other) => other.id === id);
     const describeNewGroup = ({ name, members, turns }: Fields) => {
-      if (!turns) return phrase`created the group ${quote(name)} with ${formatMembers(members)}`;
+      if (!turns) {
+        return phrase`created the group ${quote(name)} with ${formatMembers(members)}`;
+      }
       const description = phrase`created a rotation for ${formatMembers(members)}, changing shifts ${formatCadence(turns)}`;
       return newGroups.length > 1 ? phrase`${description}, in the new group ${quote(name)}` : description;
     };

@@ -54,7 +54,9 @@ const diffBusinessName: ChangeFormatter = ({ from, to }) => [
 const diffUrgentKeywords =
   (defaults: unknown): ChangeFormatter =>
   ({ from, to }) => {
-    if (!(from ?? defaults) || !(to ?? defaults)) return [phrase`changed “Urgent keywords”`];
+    if (!(from ?? defaults) || !(to ?? defaults)) {
+      return [phrase`changed “Urgent keywords”`];
+    }
     const before = asRecord(from ?? defaults);
     const after = asRecord(to ?? defaults);
     return uniqueKeys(before, after).flatMap((tag) =>

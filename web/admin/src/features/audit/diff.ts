@@ -31,9 +31,12 @@ export const diffValue =
   (label: string, format: ValueFormatter = formatValue, emptyLabel?: string): ChangeFormatter =>
   ({ from, to, owner }) => {
     const [before, after] = [from, to].map((item) => (isBlank(item) ? emptyLabel : format(item)));
-    if (before === undefined)
+    if (before === undefined) {
       return after === undefined ? [] : [phrase`set ${settingLabel(label, owner)} to ${after}`];
-    if (after === undefined) return [phrase`cleared ${settingLabel(label, owner)} (was ${before})`];
+    }
+    if (after === undefined) {
+      return [phrase`cleared ${settingLabel(label, owner)} (was ${before})`];
+    }
     return [phrase`changed ${settingLabel(label, owner)} from ${before} to ${after}`];
   };
 
@@ -68,7 +71,9 @@ export const diffList =
 function diffUnknown(name: string): ChangeFormatter {
   return (change) => {
     const sample = change.to ?? change.from;
-    if (typeof sample === "boolean") return diffToggle(humanize(name))(change);
+    if (typeof sample === "boolean") {
+      return diffToggle(humanize(name))(change);
+    }
     return (Object.keys(asRecord(sample)).length > 0 ? diffFields({}) : diffValue(humanize(name)))(change);
   };
 }

@@ -8,18 +8,20 @@ import styles from "./page.module.css";
 
 export function AuditRowItem({ row }: { row: AuditRow }) {
   const { chat, path } = row;
-  if (chat)
+  if (chat) {
     return (
       <Link className={styles.row} to="/inbox/$id" params={{ id: chat }}>
         <RowContent row={row} isLink />
       </Link>
     );
-  if (path && path !== "/inbox")
+  }
+  if (path && path !== "/inbox") {
     return (
       <Link className={styles.row} to={path}>
         <RowContent row={row} isLink />
       </Link>
     );
+  }
   return (
     <div className={styles.row}>
       <RowContent row={row} isLink={false} />

@@ -22,11 +22,21 @@ export const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.
 export const formatList = (items: readonly string[]) => new Intl.ListFormat("en-US").format(items);
 
 export const formatValue: ValueFormatter = (value) => {
-  if (isBlank(value)) return "none";
-  if (typeof value === "boolean") return value ? "on" : "off";
-  if (typeof value === "number") return value.toLocaleString(locale(), { maximumFractionDigits: 6 });
-  if (Array.isArray(value)) return formatList(value.map(formatValue)) || "none";
-  if (typeof value !== "object") return String(value);
+  if (isBlank(value)) {
+    return "none";
+  }
+  if (typeof value === "boolean") {
+    return value ? "on" : "off";
+  }
+  if (typeof value === "number") {
+    return value.toLocaleString(locale(), { maximumFractionDigits: 6 });
+  }
+  if (Array.isArray(value)) {
+    return formatList(value.map(formatValue)) || "none";
+  }
+  if (typeof value !== "object") {
+    return String(value);
+  }
   const parts = Object.entries(asRecord(value)).map(
     ([name, part]) => `${humanize(name)} ${formatValue(part)}`,
   );

@@ -22,10 +22,16 @@ export function buildNameIndex(
   for (const { target, detail } of [...entries].reverse()) {
     const { name, passkey } = asRecord(detail);
     const latest = asRecord(name).to ?? name;
-    if (typeof latest === "string") names.set(passkey ? `passkey:${passkey}` : target, latest);
+    if (typeof latest === "string") {
+      names.set(passkey ? `passkey:${passkey}` : target, latest);
+    }
   }
-  for (const { id, name, email } of users) names.set(`user:${id}`, name).set(email, name);
-  for (const { id, name } of recipients) names.set(`recipient:${id}`, name);
+  for (const { id, name, email } of users) {
+    names.set(`user:${id}`, name).set(email, name);
+  }
+  for (const { id, name } of recipients) {
+    names.set(`recipient:${id}`, name);
+  }
   return names;
 }
 
@@ -44,9 +50,13 @@ export function resolveActor(
   names: NameIndex,
 ): { actor: string; source?: string | undefined } {
   const [, name, channel] = /^(.*) \(by (SMS link|SMS|call)\)$/s.exec(actor) ?? [];
-  if (name && !actor_id) return { actor: name, source: lookUp(CHANNEL_LABELS, channel) };
+  if (name && !actor_id) {
+    return { actor: name, source: lookUp(CHANNEL_LABELS, channel) };
+  }
   const [, token, creator] = /^(.*) \(token of (\S+)\)$/s.exec(actor) ?? [];
-  if (creator) return { actor: names.get(`user:${actor_id}`) ?? creator, source: `Via API token “${token}”` };
+  if (creator) {
+    return { actor: names.get(`user:${actor_id}`) ?? creator, source: `Via API token “${token}”` };
+  }
   return {
     actor: names.get(`user:${actor_id}`) ?? names.get(actor) ?? lookUp(SYSTEM_ACTORS, actor) ?? actor,
   };

@@ -7,7 +7,9 @@ import { siteQuery } from "../widget-settings/queries.ts";
 /** Set `inNewTab` to preserve unsaved input. */
 export function MissingPhoneNotice({ inNewTab = false }: { inNewTab?: boolean }) {
   const { data: site } = useQuery({ ...siteQuery, staleTime: 0, refetchOnWindowFocus: true });
-  if (!site || site.emergency_phone) return null;
+  if (!site || site.emergency_phone) {
+    return null;
+  }
   return (
     <Notice>
       <p>

@@ -24,7 +24,9 @@ export function AutoRepliesSection({ settings, canWrite }: Props) {
   const { data: replies, error, refetch } = useQuery(autoRepliesQuery);
   // Refetch when settings change, because the previews include the next opening time.
   useEffect(() => {
-    if (settings.version > 0) void refetch({ cancelRefetch: false });
+    if (settings.version > 0) {
+      void refetch({ cancelRefetch: false });
+    }
   }, [settings.version, refetch]);
   const hints: Record<AutoReplyKind, string> = {
     closed: "Sent when a customer messages you outside business hours.",

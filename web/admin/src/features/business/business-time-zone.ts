@@ -24,10 +24,14 @@ export default function TimeZoneInitializer(): null {
   const { data: settings } = useQuery(settingsQuery);
   const { mutate, isIdle } = useSaveEdit(settingsModel);
   useEffect(() => {
-    if (!isAdmin || !settings || !isIdle || getBusinessTimeZone(settings) !== null) return;
+    if (!isAdmin || !settings || !isIdle || getBusinessTimeZone(settings) !== null) {
+      return;
+    }
     const time_zone = browserTimeZone();
     // UTC is already the server's default.
-    if (time_zone === "UTC") return;
+    if (time_zone === "UTC") {
+      return;
+    }
     const showToast = () =>
       toast({
         title: `Texts now use ${zoneLabel(time_zone)}`,

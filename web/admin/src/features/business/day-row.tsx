@@ -35,7 +35,9 @@ export function DayRow(props: Props) {
   const name = dayName(day);
   const isOpen = slots.length > 0;
   const toggle = (on: boolean) => {
-    if (!on) setPrevious(slots);
+    if (!on) {
+      setPrevious(slots);
+    }
     onChange(on ? (previous ?? defaultSlots) : []);
   };
   return (

@@ -36,7 +36,9 @@ export function useDraft(settings: Settings, afterSave: (undo?: Undo) => void) {
     setBase(settings);
     set(toDraft(settings));
   };
-  if (!saving.isSaving && changed.length === 0 && settings.version !== base.version) discard();
+  if (!saving.isSaving && changed.length === 0 && settings.version !== base.version) {
+    discard();
+  }
   return { draft, set, changed, discard, save, saving };
 }
 
@@ -73,7 +75,9 @@ export function toDraft(settings: Settings): Draft {
 
 /** Whether the displayed zone applies without being saved. The server infers it from the hours, then the country. */
 function isZoneImplied(base: Settings, { alwaysOpen, country, hours }: Draft): boolean {
-  if (!alwaysOpen) return getBusinessTimeZone(base) !== null;
+  if (!alwaysOpen) {
+    return getBusinessTimeZone(base) !== null;
+  }
   const followsCountry = !base.opening_hours && country === (base.country ?? null);
   return hours.timeZone === (base.time_zone ?? (followsCountry ? base.local_time_zone : null));
 }
@@ -88,7 +92,9 @@ function toChange(base: Settings, draft: Draft): Partial<SettingsValues> {
       opening_hours: alwaysOpen ? null : toWire(hours),
     },
   });
-  if (!changedLabels(base, draft).includes(TIME_ZONE)) return change;
+  if (!changedLabels(base, draft).includes(TIME_ZONE)) {
+    return change;
+  }
   const time_zone = hours.timeZone;
   // Quiet hours that were in the business's time zone move with it.
   const quiet = base.quiet_hours;

@@ -22,7 +22,9 @@ export function useEmergencyPhone() {
   const save = (undoRest?: Undo) =>
     draft.save({
       onSaved: (undoPhone) => {
-        if (!undoRest && !undoPhone) return;
+        if (!undoRest && !undoPhone) {
+          return;
+        }
         toastSaved(async () => {
           await undoRest?.();
           await undoPhone?.("Couldn't restore the emergency phone number");

@@ -18,8 +18,11 @@ export function groupIntoRanges(dates: readonly string[]): DateRange[] {
   const ranges: DateRange[] = [];
   for (const date of dates) {
     const previous = ranges.at(-1);
-    if (previous && addDays(previous.last, 1) === date) previous.last = date;
-    else ranges.push({ first: date, last: date });
+    if (previous && addDays(previous.last, 1) === date) {
+      previous.last = date;
+    } else {
+      ranges.push({ first: date, last: date });
+    }
   }
   return ranges;
 }
@@ -29,17 +32,26 @@ type AddRangeResult = { dates: string[] } | { errors: Partial<DateRange> };
 /** Returns the dates with the range added, or validation errors by field. */
 export function addRange(dates: readonly string[], range: DateRange, today: string): AddRangeResult {
   const { first, last } = range;
-  if (Number.isNaN(parseWallClock(first))) return { errors: { first: "Choose a date." } };
-  if (last < first) return { errors: { last: "Choose a date after the start date, or leave this blank." } };
-  if (last < today) return { errors: { first: "This date is in the past. Check the year." } };
+  if (Number.isNaN(parseWallClock(first))) {
+    return { errors: { first: "Choose a date." } };
+  }
+  if (last < first) {
+    return { errors: { last: "Choose a date after the start date, or leave this blank." } };
+  }
+  if (last < today) {
+    return { errors: { first: "This date is in the past. Check the year." } };
+  }
   const tooMany = {
     errors: { last: `You can add up to ${HOLIDAYS_MAX} days in total. Choose a shorter range.` },
   };
-  if (!(countDays(range) <= HOLIDAYS_MAX)) return tooMany;
+  if (!(countDays(range) <= HOLIDAYS_MAX)) {
+    return tooMany;
+  }
   const days = Array.from({ length: countDays(range) }, (_, index) => addDays(first, index));
   const all = [...new Set([...dates, ...days])].sort();
-  if (all.length === dates.length)
+  if (all.length === dates.length) {
     return { errors: { first: "You've already added this date. Choose another." } };
+  }
   return all.length > HOLIDAYS_MAX ? tooMany : { dates: all };
 }
 

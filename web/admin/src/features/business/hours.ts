@@ -76,7 +76,9 @@ export function isAllDay({ from, to }: Slot): boolean {
 /** Suggests a new slot after the day's last one, ending by midnight. */
 export function nextSlot(slots: readonly Slot[]): Slot {
   const last = sortSlots(slots).at(-1);
-  if (!last) return { from: "09:00", to: "17:00" };
+  if (!last) {
+    return { from: "09:00", to: "17:00" };
+  }
   const begin = Math.min(parseMinutes(last.to) + 60, MINUTES_PER_DAY - 60);
   return { from: toTimeString(begin), to: toTimeString(Math.min(begin + 3 * 60, MINUTES_PER_DAY)) };
 }
@@ -94,11 +96,14 @@ export function validateHours({ week }: Hours, saved?: Week): ReadonlyMap<string
         hours &&
         `That's ${hours} hours, ending the next day. Check AM and PM. If it's correct, end at midnight and add the rest to the next day.`;
       const error = validateSlot(slot) ?? (warning || findOverlap(week[day], index));
-      if (error) errors.set(`${day}.${index}`, error);
+      if (error) {
+        errors.set(`${day}.${index}`, error);
+      }
     });
   }
-  if (DAYS.every((day) => week[day].length === 0))
+  if (DAYS.every((day) => week[day].length === 0)) {
     errors.set("week", "Turn on “Always open” or at least one day.");
+  }
   return errors;
 }
 
@@ -109,16 +114,21 @@ export function implausibleDuration(slot: Slot): number | null {
 }
 
 function validateSlot({ from, to }: Slot): string | null {
-  if (!from || !to) return "Enter an opening and a closing time.";
-  if (from === to && from !== "00:00")
+  if (!from || !to) {
+    return "Enter an opening and a closing time.";
+  }
+  if (from === to && from !== "00:00") {
     return "Opening and closing times are the same. Change one, or choose “All day” from the day's menu.";
+  }
   return null;
 }
 
 function findOverlap(slots: readonly Slot[], index: number): string | null {
   const range = toMinuteRange(slots[index] as Slot);
   const overlaps = slots.some((other, at) => {
-    if (at >= index || validateSlot(other)) return false;
+    if (at >= index || validateSlot(other)) {
+      return false;
+    }
     const otherRange = toMinuteRange(other);
     return range.begin < otherRange.end && otherRange.begin < range.end;
   });

@@ -33,7 +33,11 @@ export function getOpenStatus(hours: Hours, at: Date): OpenStatus {
     return { open: false, next: toTransition(Math.min(...later), date) };
   }
   let { end } = current;
-  for (const { begin, end: nextEnd } of spans) if (begin <= end && nextEnd > end) end = nextEnd;
+  for (const { begin, end: nextEnd } of spans) {
+    if (begin <= end && nextEnd > end) {
+      end = nextEnd;
+    }
+  }
   return { open: true, next: toTransition(end, date) };
 }
 
@@ -42,7 +46,9 @@ function spansAround(hours: Hours, today: string): { begin: number; end: number 
   const spans: { begin: number; end: number }[] = [];
   for (let offset = -1; offset <= LOOK_AHEAD_DAYS; offset += 1) {
     const date = addDays(today, offset);
-    if (hours.holidays.includes(date)) continue;
+    if (hours.holidays.includes(date)) {
+      continue;
+    }
     for (const slot of hours.week[dayOf(date)]) {
       const { begin, end } = toMinuteRange(slot);
       spans.push({ begin: begin + offset * MINUTES_PER_DAY, end: end + offset * MINUTES_PER_DAY });
@@ -52,7 +58,9 @@ function spansAround(hours: Hours, today: string): { begin: number; end: number 
 }
 
 function toTransition(minute: number, today: string): OpenStatus["next"] {
-  if (!Number.isFinite(minute) || minute >= LOOK_AHEAD_DAYS * MINUTES_PER_DAY) return null;
+  if (!Number.isFinite(minute) || minute >= LOOK_AHEAD_DAYS * MINUTES_PER_DAY) {
+    return null;
+  }
   const inDays = Math.floor(minute / MINUTES_PER_DAY);
   const date = addDays(today, inDays);
   return { day: dayOf(date), date, time: toTimeString(minute), inDays };
@@ -67,7 +75,9 @@ export function formatOpenStatus(
   { open, next }: OpenStatus,
   formatTime: (time: string) => string = formatInputTime,
 ): string {
-  if (!next) return open ? "Open 24/7" : "Closed for the next two weeks";
+  if (!next) {
+    return open ? "Open 24/7" : "Closed for the next two weeks";
+  }
   const time = formatTime(next.time);
   return open
     ? `Open until ${dayPrefix(next, "")}${time}`
@@ -75,8 +85,14 @@ export function formatOpenStatus(
 }
 
 function dayPrefix({ day, date, inDays }: NonNullable<OpenStatus["next"]>, today: string): string {
-  if (inDays === 0) return today;
-  if (inDays === 1) return "tomorrow at ";
-  if (inDays < 7) return `${dayName(day)} at `;
+  if (inDays === 0) {
+    return today;
+  }
+  if (inDays === 1) {
+    return "tomorrow at ";
+  }
+  if (inDays < 7) {
+    return `${dayName(day)} at `;
+  }
   return `${new Date(date).toLocaleDateString(locale(), { day: "numeric", month: "long", timeZone: "UTC" })} at `;
 }

@@ -30,9 +30,13 @@ export function BusinessPage() {
   const validationError = firstError(hoursErrors) ?? nameError;
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
-    if (validationError) focusFirstInvalid(event.currentTarget);
-    else if (changed.length > 0) save();
-    else if (phone.isChanged) phone.save();
+    if (validationError) {
+      focusFirstInvalid(event.currentTarget);
+    } else if (changed.length > 0) {
+      save();
+    } else if (phone.isChanged) {
+      phone.save();
+    }
   };
   const saveError = saving.formError ?? describeFieldError(saving.fieldErrors);
 
@@ -126,7 +130,9 @@ function BusinessDetails({ draft, phone, errors, onChange }: BusinessDetailsProp
 /** Returns the first validation error, prefixed with its day. */
 function firstError(hoursErrors: ReadonlyMap<string, string>): string | undefined {
   const [first] = hoursErrors;
-  if (!first) return undefined;
+  if (!first) {
+    return undefined;
+  }
   const [key, message] = first;
   return key === "week" ? message : `${dayName(key.split(".")[0] as Day)}: ${message}`;
 }

@@ -18,7 +18,9 @@ export function EmailConnection({ onSaved }: { onSaved?: () => void }) {
   const { editable, set_by, account } = useSuspenseQuery(connectionsQuery).data.email;
   const canEmail = useQuery(sendersQuery).data?.can_mail;
   const [isEditing, setEditing] = useState(false);
-  if (isEditing) return <EmailForm saved={account} onSaved={onSaved} onClose={() => setEditing(false)} />;
+  if (isEditing) {
+    return <EmailForm saved={account} onSaved={onSaved} onClose={() => setEditing(false)} />;
+  }
   return (
     <div className={`stack ${styles.account}`}>
       {!editable && <ServerSettings setBy={set_by} missing={set_by && canEmail !== false ? [] : VARIABLES} />}

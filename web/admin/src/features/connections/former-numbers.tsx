@@ -10,7 +10,9 @@ interface Props {
 }
 
 export function FormerNumbers({ numbers, onRelease }: Props) {
-  if (numbers.length === 0) return null;
+  if (numbers.length === 0) {
+    return null;
+  }
   return (
     <ul className="lines" aria-label="Former numbers">
       {numbers.map((number) => (

@@ -126,7 +126,11 @@ function suggestNumber(numbers: readonly TwilioNumber[], current: Props["current
 
 function describe(number: TwilioNumber): string {
   const phone = formatPhone(number.phone_number);
-  if (!number.can_text) return `${phone} · can't text`;
-  if (isInUse(number)) return `${phone} · in use`;
+  if (!number.can_text) {
+    return `${phone} · can't text`;
+  }
+  if (isInUse(number)) {
+    return `${phone} · in use`;
+  }
   return number.can_call ? phone : `${phone} · texts only`;
 }

@@ -49,12 +49,13 @@ function TestText() {
   const me = useMe();
   const own = useQuery(recipientsQuery).data?.find(({ user_id }) => user_id === me.id);
   const test = useTestNotification();
-  if (!own)
+  if (!own) {
     return (
       <p>
         To get a test text, <Link to="/team">add your mobile number</Link>.
       </p>
     );
+  }
   return (
     <>
       <div>

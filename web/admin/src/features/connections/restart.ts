@@ -22,9 +22,13 @@ export async function waitForRestart(saving: Promise<Change>): Promise<Change> {
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
     try {
       const { revision } = await unwrap(api.GET("/api/v1/connections", { signal }));
-      if (revision >= change.revision) return change;
+      if (revision >= change.revision) {
+        return change;
+      }
     } catch (error) {
-      if (Problem.is(error) && !error.isTransient) throw error;
+      if (Problem.is(error) && !error.isTransient) {
+        throw error;
+      }
     }
   }
   throw new Error("Deskbell didn't restart with the new settings. Reload this page to see which are in use.");

@@ -61,7 +61,9 @@ function TwilioStatus({ changes: { fix, revert } }: { changes: ReturnType<typeof
   const issues = setup?.checks.filter(({ status }) => status !== "ok") ?? [];
   const error = revert.error ?? fix.error ?? checkError;
   const canFix = issues.some(isFixable) || fix.isError || Boolean(previous);
-  if (!setup && !error) return <Spinner label="Checking Twilio" />;
+  if (!setup && !error) {
+    return <Spinner label="Checking Twilio" />;
+  }
   return (
     <>
       {setup && (
@@ -100,7 +102,11 @@ function TwilioStatus({ changes: { fix, revert } }: { changes: ReturnType<typeof
 }
 
 function summarize(isConnected: boolean, issues: number): string {
-  if (!isConnected) return "Twilio isn't connected yet, so no texts are sent.";
-  if (issues === 0) return "Twilio is connected and ready.";
+  if (!isConnected) {
+    return "Twilio isn't connected yet, so no texts are sent.";
+  }
+  if (issues === 0) {
+    return "Twilio is connected and ready.";
+  }
   return `Twilio is connected, but ${issues === 1 ? "1 item needs" : `${issues} items need`} attention.`;
 }

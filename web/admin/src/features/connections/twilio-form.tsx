@@ -27,7 +27,7 @@ export function TwilioForm({ saved, onConnect, onCancel }: Props) {
     auth_token: hasSavedToken ? undefined : validateRequired(token, "Enter your auth token."),
   };
   const { form, field, formError } = useForm(errors, list.error, list.mutate);
-  if (list.data)
+  if (list.data) {
     return (
       <NumberForm
         credentials={credentials}
@@ -37,6 +37,7 @@ export function TwilioForm({ saved, onConnect, onCancel }: Props) {
         onBack={list.reset}
       />
     );
+  }
   return (
     <form className="stack" {...form}>
       <p>
@@ -83,6 +84,8 @@ export function TwilioForm({ saved, onConnect, onCancel }: Props) {
 
 async function listNumbers(body: Schemas["TwilioCredentials"]) {
   const { numbers } = await unwrap(api.POST("/api/v1/connections/twilio/numbers", { body }));
-  if (numbers.some(({ can_text }) => can_text)) return numbers;
+  if (numbers.some(({ can_text }) => can_text)) {
+    return numbers;
+  }
   throw new Error("This account has no number that can text. Buy one in the Twilio Console, then try again.");
 }

@@ -28,7 +28,9 @@ export function DeadLetters({ expected }: { expected: number }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new count is the reason to read
   useEffect(() => void queryClient.invalidateQueries(deadLettersQuery), [expected]);
   const letters = data?.dead_letters ?? [];
-  if (letters.length === 0 && !error) return null;
+  if (letters.length === 0 && !error) {
+    return null;
+  }
   return (
     <Section
       title="Failed events"

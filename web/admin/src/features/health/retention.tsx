@@ -16,7 +16,9 @@ export function Retention({ days }: { days: number }) {
 }
 
 function describeRetention(days: number): string {
-  if (days === 0) return "Chats are kept until you delete them.";
+  if (days === 0) {
+    return "Chats are kept until you delete them.";
+  }
 
   const period = days === 1 ? "1 day" : `${days.toLocaleString("en-US")} days`;
   return `A chat is deleted ${period} after its last message, along with its files, notes, and proof of consent to texts.`;

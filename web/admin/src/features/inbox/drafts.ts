@@ -24,7 +24,9 @@ class DraftStore {
   constructor(userId: string) {
     this.#storage = new LocalStore(`deskbell:draft:${userId}:`, (value) => (isDraft(value) ? value : null));
     const latest = [...this.#storage.all()].sort(([, one], [, next]) => next.writtenAt - one.writtenAt);
-    for (const [name] of latest.splice(DRAFTS_MAX)) this.#storage.remove(name);
+    for (const [name] of latest.splice(DRAFTS_MAX)) {
+      this.#storage.remove(name);
+    }
     this.#drafts = new Map(latest);
     this.#storage.subscribe((name, draft) => this.#update(name, draft));
   }
@@ -40,15 +42,23 @@ class DraftStore {
 
   write(name: string, text: string): void {
     const draft = text ? { text, id: newId(), writtenAt: Date.now() } : null;
-    if (draft) this.#storage.set(name, draft);
-    else this.#storage.remove(name);
+    if (draft) {
+      this.#storage.set(name, draft);
+    } else {
+      this.#storage.remove(name);
+    }
     this.#update(name, draft);
   }
 
   #update(name: string, draft: Draft | null): void {
-    if (draft) this.#drafts.set(name, draft);
-    else this.#drafts.delete(name);
-    for (const listener of this.#listeners) listener();
+    if (draft) {
+      this.#drafts.set(name, draft);
+    } else {
+      this.#drafts.delete(name);
+    }
+    for (const listener of this.#listeners) {
+      listener();
+    }
   }
 }
 
@@ -77,7 +87,9 @@ export function useDraft(conversationId: string, kind: DraftKind): DraftHandle {
     write: (text) => store.write(name, text),
     removeSaved: (saved) => {
       const { text } = store.get(name);
-      if (text.startsWith(saved.text)) store.write(name, text.slice(saved.text.length));
+      if (text.startsWith(saved.text)) {
+        store.write(name, text.slice(saved.text.length));
+      }
     },
   };
 }

@@ -33,7 +33,9 @@ export function InboxPage() {
     const { conversations } = inbox;
     const index = conversations.findIndex((conversation) => conversation.id === id);
     const next = conversations[index < 0 ? 0 : index + offset];
-    if (next) void navigate({ to: "/inbox/$id", params: { id: next.id }, search: true, ...matchHash(next) });
+    if (next) {
+      void navigate({ to: "/inbox/$id", params: { id: next.id }, search: true, ...matchHash(next) });
+    }
   };
   useShortcuts({
     j: () => openAdjacent(1),
@@ -83,7 +85,9 @@ export function InboxPage() {
 function useFocusOnOpen(chat: RefObject<HTMLElement | null>, openId: string | null): void {
   const previousId = useRef(openId);
   useEffect(() => {
-    if (openId !== null && openId !== previousId.current && isFocusLost()) chat.current?.focus();
+    if (openId !== null && openId !== previousId.current && isFocusLost()) {
+      chat.current?.focus();
+    }
     previousId.current = openId;
   }, [chat, openId]);
 }

@@ -57,8 +57,12 @@ export function useChatActions(): ChatActions {
     onSuccess: (conversation, { command }) => {
       updateCache(conversation);
       const assignee = conversation.assignee?.id === me.id ? null : assigneeName(conversation);
-      if (command.do === "assign" && assignee) toast({ title: `Assigned to ${assignee}` });
-      if (command.do !== "close") return;
+      if (command.do === "assign" && assignee) {
+        toast({ title: `Assigned to ${assignee}` });
+      }
+      if (command.do !== "close") {
+        return;
+      }
       offerUndo(conversation);
       const lists = queries.getQueriesData<ConversationPages>({
         queryKey: ["conversations"],
@@ -68,14 +72,19 @@ export function useChatActions(): ChatActions {
         lists.map(([, list]) => list),
         conversation.id,
       );
-      if (!next || !router.state.location.pathname.endsWith(conversation.id)) return;
+      if (!next || !router.state.location.pathname.endsWith(conversation.id)) {
+        return;
+      }
       suspendTyping();
       open(next.id);
     },
     onError: (error, { id, command }) => {
       void queries.invalidateQueries({ queryKey: ["conversation", id] });
-      if (Problem.is(error, "already_claimed")) toast({ title: "Already claimed", text: error.message });
-      else toastError(ERROR_TITLES[command.do], error);
+      if (Problem.is(error, "already_claimed")) {
+        toast({ title: "Already claimed", text: error.message });
+      } else {
+        toastError(ERROR_TITLES[command.do], error);
+      }
     },
   });
   const revoking = useMutation({
@@ -91,8 +100,9 @@ export function useChatActions(): ChatActions {
     const query = { same_customer: others.length > 0 };
     await api.DELETE("/api/v1/conversations/{id}", { params: { path: { id }, query } });
     await router.navigate({ to: "/inbox", search: true });
-    for (const deletedId of [id, ...others.map((other) => other.id)])
+    for (const deletedId of [id, ...others.map((other) => other.id)]) {
       purgeConversation(queries, deletedId, me.id);
+    }
   };
   const reopen = ({ id }: Conversation) => mutate({ id, command: { do: "reopen" } });
   const offerUndo = (conversation: Conversation) =>

@@ -10,11 +10,16 @@ interface Options {
 
 export function exportUrl(dataset: "chats" | "messages" | "everything", options: Options = {}): string {
   const path = `/api/v1/export/${dataset}`;
-  if (dataset === "everything") return path;
+  if (dataset === "everything") {
+    return path;
+  }
   const { from, to, format } = options;
   const query = new URLSearchParams(from && to ? { from, to } : "");
-  if (dataset === "chats" && format === "json") query.set("format", format);
-  else if (usesDecimalComma()) query.set("separator", "semicolon");
+  if (dataset === "chats" && format === "json") {
+    query.set("format", format);
+  } else if (usesDecimalComma()) {
+    query.set("separator", "semicolon");
+  }
   return String(query) ? `${path}?${query}` : path;
 }
 

@@ -11,7 +11,9 @@ import { ResendButton } from "./resend-button.tsx";
 export function FailedTranscripts() {
   const { data: emails = [] } = useQuery(failedEmailsQuery);
   const now = useNow();
-  if (emails.length === 0) return null;
+  if (emails.length === 0) {
+    return null;
+  }
   return (
     <div>
       <h3>Failed transcript emails</h3>

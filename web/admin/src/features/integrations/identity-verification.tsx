@@ -26,7 +26,9 @@ async function updateIdentity(request: Promise<{ data?: Identity }>): Promise<vo
   try {
     queryClient.setQueryData(identityQuery.queryKey, await unwrap(request));
   } catch (error) {
-    if (!Problem.is(error, "settings_changed")) throw error;
+    if (!Problem.is(error, "settings_changed")) {
+      throw error;
+    }
     await queryClient.invalidateQueries({ queryKey: identityQuery.queryKey });
     throw new Error("Someone else just changed the secret. Review it before you try again.");
   }

@@ -17,7 +17,7 @@ import { contactFormsQuery, identityQuery, tokensQuery, webhooksQuery } from "./
 import { WebhooksSection } from "./webhooks.tsx";
 
 export function IntegrationsPage() {
-  if (useMe().role !== "admin")
+  if (useMe().role !== "admin") {
     return (
       <main className="centered">
         <EmptyState title="Administrator access required" level={1}>
@@ -26,6 +26,7 @@ export function IntegrationsPage() {
         </EmptyState>
       </main>
     );
+  }
   return (
     <main className="page narrow">
       <PageHeader title="Integrations" text="Connect Deskbell to other apps and export your data." />
@@ -41,7 +42,7 @@ function Sections() {
   const forms = useQuery(contactFormsQuery);
   const results = [forms, webhooks, tokens, identity];
   useScrollToHash(results.every(({ data }) => data !== undefined));
-  if (forms.data && webhooks.data && tokens.data && identity.data)
+  if (forms.data && webhooks.data && tokens.data && identity.data) {
     return (
       <>
         <ContactFormsSection forms={forms.data} />
@@ -51,8 +52,11 @@ function Sections() {
         <ExportSection />
       </>
     );
+  }
   const error = results.find((result) => result.error)?.error;
-  if (!error) return <Spinner label="Loading integrations…" />;
+  if (!error) {
+    return <Spinner label="Loading integrations…" />;
+  }
   return (
     <div className="stack">
       <Notice kind="bad">{error.message}</Notice>
@@ -67,6 +71,8 @@ function Sections() {
 function useScrollToHash(isLoaded: boolean): void {
   const { hash } = useLocation();
   useEffect(() => {
-    if (isLoaded && hash) document.getElementById(hash)?.scrollIntoView();
+    if (isLoaded && hash) {
+      document.getElementById(hash)?.scrollIntoView();
+    }
   }, [isLoaded, hash]);
 }

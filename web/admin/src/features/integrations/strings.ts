@@ -26,17 +26,25 @@ export const webhookHost = ({ url }: Webhook) => new URL(url).host;
 
 /** Falls back to the raw name for events added by a newer server. */
 export function eventName(event: string): string {
-  if (event === "test") return "Test";
+  if (event === "test") {
+    return "Test";
+  }
   return EVENT_NAMES.includes(event as WebhookEvent) ? EVENTS[event as WebhookEvent].name : event;
 }
 
 /** "200 in 0.3 sec", "500, retrying at 2:10 PM". */
 export function formatOutcome(job: OutboundJob, now: number): string {
-  if (isSending(job)) return "sending";
+  if (isSending(job)) {
+    return "sending";
+  }
   const { state, last_status, last_ms, next_at } = job;
   const status = last_status ?? "no response";
-  if (state === "failed") return last_status ? `${last_status}, failed` : "failed";
-  if (next_at) return `${status}, retrying ${formatUpcoming(next_at, now)}`;
+  if (state === "failed") {
+    return last_status ? `${last_status}, failed` : "failed";
+  }
+  if (next_at) {
+    return `${status}, retrying ${formatUpcoming(next_at, now)}`;
+  }
   const seconds = Math.max(0.1, (last_ms ?? 0) / 1_000);
   return `${status} in ${seconds.toLocaleString(locale(), { maximumFractionDigits: 1 })} sec`;
 }

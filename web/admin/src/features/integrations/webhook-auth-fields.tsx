@@ -21,7 +21,9 @@ export function toAuthDraft(saved: Webhook["auth"]): AuthDraft {
 }
 
 export function toAuth({ type, name, secret }: AuthDraft): Auth {
-  if (type === "basic") return { type, username: name, password: secret };
+  if (type === "basic") {
+    return { type, username: name, password: secret };
+  }
   return type === "header" ? { type, name, value: secret } : { type };
 }
 

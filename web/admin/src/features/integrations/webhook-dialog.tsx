@@ -60,7 +60,9 @@ export function WebhookDialog({ webhook, onSaved, onClose }: Props) {
         ...(isFormatChanged && { format }),
         ...(!keepsAuth && { auth: toAuth(auth) }),
       };
-      if (!webhook) return unwrap<Webhook>(api.POST("/api/v1/webhooks", { body }));
+      if (!webhook) {
+        return unwrap<Webhook>(api.POST("/api/v1/webhooks", { body }));
+      }
       return unwrap<Webhook>(
         api.PATCH("/api/v1/webhooks/{id}", { params: { path: { id: webhook.id } }, body }),
       );

@@ -25,7 +25,9 @@ export function WebhookLog({ webhookId }: { webhookId: string }) {
   // A finished attempt can mark the webhook healthy or disable it.
   const attemptsKey = jobs?.map(({ last_at }) => last_at ?? "").join("");
   useEffect(() => {
-    if (attemptsKey) void refetchWebhooks();
+    if (attemptsKey) {
+      void refetchWebhooks();
+    }
   }, [attemptsKey]);
   return (
     <div>

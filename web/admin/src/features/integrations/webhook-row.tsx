@@ -30,7 +30,9 @@ interface Props {
 
 /** If a teammate already removed the webhook, it just disappears from the list. */
 function ignoreNotFound(error: unknown): void {
-  if (!Problem.is(error, "hook_not_found")) throw error;
+  if (!Problem.is(error, "hook_not_found")) {
+    throw error;
+  }
 }
 
 export function WebhookRow({ webhook, isRevealed, onReveal }: Props) {

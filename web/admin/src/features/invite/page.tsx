@@ -28,18 +28,20 @@ export function InvitePage() {
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: 0,
   });
-  if (invitation.data)
+  if (invitation.data) {
     return (
       <main className={styles.page}>
         <AcceptForm invitation={invitation.data} token={token} />
       </main>
     );
-  if (token !== "" && !invitation.error)
+  }
+  if (token !== "" && !invitation.error) {
     return (
       <main className={styles.page}>
         <Spinner label="Checking link…" />
       </main>
     );
+  }
   return (
     <main className={styles.page}>
       {invitation.error && Problem.is(invitation.error) && invitation.error.isTransient ? (
@@ -92,7 +94,9 @@ function AcceptForm({ invitation, token }: { invitation: InvitationDetails; toke
     password: validateNewPassword(password),
   };
   const { form, field, formError } = useForm(errors, accept.error, accept.mutate);
-  if (isInvalidLink(accept.error)) return <InvalidLink error={accept.error} />;
+  if (isInvalidLink(accept.error)) {
+    return <InvalidLink error={accept.error} />;
+  }
   return (
     <form className={styles.form} {...form}>
       <img src="/icon.svg" alt="" width="40" height="40" />

@@ -26,7 +26,9 @@ export function LoginPage() {
     mutationFn: () => logIn({ email, password, ...(step === "code" && { code }) }),
     onSuccess: redirectAfterLogin,
     onError: (error) => {
-      if (Problem.is(error, "code_required")) setStep("code");
+      if (Problem.is(error, "code_required")) {
+        setStep("code");
+      }
     },
   });
   const passkeyLogin = useMutation({ mutationFn: logInWithPasskey, onSuccess: redirectAfterLogin });
@@ -122,8 +124,9 @@ export function LoginPage() {
 function ForgotPasswordHint() {
   // The route has just loaded this.
   const { data: setup } = useQuery({ ...setupQuery, enabled: false });
-  if (!setup?.can_email_resets)
+  if (!setup?.can_email_resets) {
     return <small>Forgot your password? Ask an administrator for a reset link.</small>;
+  }
   return <Link to="/forgot-password">Forgot password?</Link>;
 }
 
@@ -134,8 +137,11 @@ function useRedirectAfterLogin(): () => Promise<void> {
   const { next } = useSearch({ from: "/login" });
   return async () => {
     queryClient.clear();
-    if (next?.startsWith("/") && !next.startsWith("//")) router.history.push(next);
-    else await navigate({ to: "/inbox" });
+    if (next?.startsWith("/") && !next.startsWith("//")) {
+      router.history.push(next);
+    } else {
+      await navigate({ to: "/inbox" });
+    }
   };
 }
 

@@ -24,7 +24,9 @@ export function BlockedNumbers() {
   const [input, setInput] = useState("");
   const block = useMutation({
     mutationFn: async (number: string) => {
-      if (!/\p{Nd}/u.test(number)) throw new Error("Enter a phone number.");
+      if (!/\p{Nd}/u.test(number)) {
+        throw new Error("Enter a phone number.");
+      }
       await api.PUT("/api/v1/blocked-numbers/{number}", { params: { path: { number } } });
     },
     onSuccess: () => {

@@ -3,7 +3,9 @@ import { OperatorDetails } from "../../ui/disclosure.tsx";
 import type { Delivery } from "./types.ts";
 
 export function DeliveryExplanation({ delivery: { explanation, code } }: { delivery: Delivery }) {
-  if (!explanation && !code) return null;
+  if (!explanation && !code) {
+    return null;
+  }
   return (
     <div>
       <p>

@@ -4,7 +4,9 @@ import type { KeyboardEvent } from "react";
 /** Calls `run` on Enter instead of submitting the form. */
 export function onEnter(run?: () => void) {
   return (event: KeyboardEvent) => {
-    if (event.key !== "Enter" || event.nativeEvent.isComposing) return;
+    if (event.key !== "Enter" || event.nativeEvent.isComposing) {
+      return;
+    }
     event.preventDefault();
     run?.();
   };

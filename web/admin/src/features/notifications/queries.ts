@@ -107,7 +107,9 @@ export const testQuery = (eventId: string, startedAt: number) =>
     retry: (failures, error) => failures < 10 && Problem.is(error) && error.isTransient,
     refetchInterval: ({ state }) => {
       const elapsed = Date.now() - startedAt;
-      if (state.data?.done || elapsed > TEST_TIMEOUT_MS) return false;
+      if (state.data?.done || elapsed > TEST_TIMEOUT_MS) {
+        return false;
+      }
       return elapsed < TEST_SLOWS_AFTER_MS ? TEST_POLL_MS : TEST_SLOW_POLL_MS;
     },
   });

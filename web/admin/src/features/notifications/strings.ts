@@ -36,7 +36,9 @@ const CALL_STEP_LABELS: Partial<Record<DeliveryStep, string>> = {
 
 export function stepTitle(delivery: Delivery): string {
   const { step, reason } = delivery;
-  if (isUnanswered(delivery)) return reason === "no_key" ? "No one pressed 1" : "Busy or no answer";
+  if (isUnanswered(delivery)) {
+    return reason === "no_key" ? "No one pressed 1" : "Busy or no answer";
+  }
   return (isCall(delivery) && CALL_STEP_LABELS[step]) || STEP_LABELS[step].title;
 }
 
@@ -86,13 +88,19 @@ export function formatUsage({ segments, cost }: { segments: number; cost?: Money
 /** Includes the channel, since one person may get several. Omits customer names, which could match a teammate's. */
 export function recipientLabel(delivery: Delivery): string {
   const name = isForCustomer(delivery) ? "Customer" : (delivery.recipient?.name ?? "No recipient");
-  if (isPush(delivery)) return `Push · ${name}`;
-  if (isCall(delivery)) return `${name}, by phone call`;
+  if (isPush(delivery)) {
+    return `Push · ${name}`;
+  }
+  if (isCall(delivery)) {
+    return `${name}, by phone call`;
+  }
   return isEmail(delivery) ? `${name}, by email` : name;
 }
 
 export function countryName(code: string | null): string {
-  if (!code) return "";
+  if (!code) {
+    return "";
+  }
   return new Intl.DisplayNames("en", { type: "region" }).of(code) ?? code;
 }
 

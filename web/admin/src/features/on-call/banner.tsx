@@ -14,7 +14,9 @@ const MAX_ROWS = 3;
 export function OnCallBanner() {
   const { data } = useQuery({ ...routingQuery, refetchInterval: POLL_INTERVAL_MS });
   const rows = data?.routing.groups.filter(({ turns, members }) => turns && members.length > 0).length;
-  if (!rows) return null;
+  if (!rows) {
+    return null;
+  }
   return (
     <div style={{ flex: "none", minBlockSize: `${Math.min(rows, MAX_ROWS) * 3.5}rem` }}>
       <LazyBoundary>

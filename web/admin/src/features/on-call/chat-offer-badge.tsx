@@ -7,7 +7,9 @@ import { Badge } from "../../ui/badge.tsx";
 export function ChatOfferBadge({ offer: { to, until } }: { offer: NonNullable<Conversation["offer"]> }) {
   const me = useMe();
   const secondsLeft = Math.floor((Date.parse(until) - useNowEverySecond()) / 1_000);
-  if (to.id !== me.id) return <Badge>Offered to {to.name.split(" ")[0]}</Badge>;
+  if (to.id !== me.id) {
+    return <Badge>Offered to {to.name.split(" ")[0]}</Badge>;
+  }
   return (
     <Badge tone="accent">
       For you

@@ -51,9 +51,12 @@ function CoverShiftForm({
   // The input drops seconds, so use the exact end time to avoid leaving a tiny shift.
   const until = end && wallTime === clock.toWallTime(end) ? Date.parse(end) : clock.toInstant(wallTime);
   const validate = () => {
-    if (!(until > now)) return "Choose a time in the future.";
-    if (end && until > Date.parse(end))
+    if (!(until > now)) {
+      return "Choose a time in the future.";
+    }
+    if (end && until > Date.parse(end)) {
       return `This shift ends ${clock.formatDateTime(end)}. Choose that time or earlier.`;
+    }
     return undefined;
   };
   const onSuccess = ({ shifts }: Schemas["AbsenceAdded"]) => {

@@ -14,7 +14,9 @@ export default function OnCallList() {
   const { schedule, error } = useSchedule();
   // Holds a snapshot of the shift to cover, in case shifts change while the dialog is open.
   const [dialog, setDialog] = useState<"weeks" | "away" | OnCall | null>(null);
-  if (!schedule) return error && <small className={styles.onCall}>Couldn't load the on-call schedule.</small>;
+  if (!schedule) {
+    return error && <small className={styles.onCall}>Couldn't load the on-call schedule.</small>;
+  }
   const { groups, shifts, ownRecipient, now } = schedule;
   const isMember = ({ members }: Group) => Number(members.includes(ownRecipient?.id ?? ""));
   const close = () => setDialog(null);
@@ -25,7 +27,9 @@ export default function OnCallList() {
           .toSorted((a, b) => isMember(b) - isMember(a))
           .map((group) => {
             const onCall = findOnCall(shifts, group, now);
-            if (!onCall) return null;
+            if (!onCall) {
+              return null;
+            }
             const isMine = ownRecipient !== undefined && onCall.shift.recipient?.id === ownRecipient.id;
             return (
               <li key={group.id} className={`${styles.onCall} flush`}>

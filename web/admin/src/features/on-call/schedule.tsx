@@ -30,7 +30,9 @@ export function Schedule() {
 
 export function ScheduleDetails({ onAddTimeOff }: { onAddTimeOff: () => void }) {
   const { schedule, error } = useSchedule();
-  if (!schedule) return <ScheduleFallback error={error} />;
+  if (!schedule) {
+    return <ScheduleFallback error={error} />;
+  }
   return (
     <div>
       {schedule.groups.map((group) => (
@@ -47,7 +49,9 @@ function RotationSection({ group, schedule }: { group: Group; schedule: OnCallSc
   const shifts = remainingShifts(schedule.shifts, group, now).filter(
     ({ from }) => Date.parse(from) < now + HORIZON_MS,
   );
-  if (!group.turns || shifts.length === 0) return null;
+  if (!group.turns || shifts.length === 0) {
+    return null;
+  }
   const { every, since, at } = group.turns;
   const first = clock.toInstant(`${since}T${at}`);
   const isLong = every === "day" && shifts.length > COLLAPSED_DAYS;

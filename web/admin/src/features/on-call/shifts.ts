@@ -44,7 +44,9 @@ export function dayBounds(
   groups: readonly Group[],
   clock: BusinessClock,
 ): { from: number; until: number } {
-  if (Number.isNaN(clock.toInstant(`${day}T00:00`))) return { from: Number.NaN, until: Number.NaN };
+  if (Number.isNaN(clock.toInstant(`${day}T00:00`))) {
+    return { from: Number.NaN, until: Number.NaN };
+  }
   const handoffs = groups.flatMap(({ members, turns }) =>
     turns && members.includes(recipientId) ? [turns.at] : [],
   );

@@ -22,8 +22,12 @@ export function formatShiftRange(shift: Shift, schedule: OnCallSchedule): string
     `${isDaily ? `${clock.formatWeekday(at, "short")} ` : ""}${clock.formatDay(at)}${isHandoffTime(at) && !isShort ? "" : `, ${clock.formatTime(at)}`}`;
   const startLabel = isNow ? "Now" : formatBoundary(from);
   // The loaded schedule ends here, so the real end is unknown.
-  if (until === shifts.at(-1)?.until) return isNow ? "From now on" : `From ${startLabel}`;
-  if (isDaily && isOneDay) return startLabel;
+  if (until === shifts.at(-1)?.until) {
+    return isNow ? "From now on" : `From ${startLabel}`;
+  }
+  if (isDaily && isOneDay) {
+    return startLabel;
+  }
   return `${startLabel} – ${isShort && clock.formatDay(start) === clock.formatDay(until) ? clock.formatTime(until) : formatBoundary(until)}`;
 }
 
@@ -33,8 +37,12 @@ export function describeCoverageGap(
   { recipients, absences, now }: OnCallSchedule,
 ): string | undefined {
   const reachable = recipients.filter((item) => item.verified && !item.disabled_reason && !item.texts_fail);
-  if (reachable.some(({ id }) => id === recipient?.id)) return undefined;
-  if (reachable.length === 0) return "no one can be texted";
+  if (reachable.some(({ id }) => id === recipient?.id)) {
+    return undefined;
+  }
+  if (reachable.length === 0) {
+    return "no one can be texted";
+  }
   const at = Math.max(now, Date.parse(from));
   const away = absences.filter((item) => Date.parse(item.from) <= at && at < Date.parse(item.until));
   const hasOwner = reachable.some(
@@ -86,6 +94,8 @@ export function describeTimeOffRemoval(
       other.instead?.id === recipient.id &&
       Date.parse(other.until) > now,
   );
-  if (!counterpart) return summary;
+  if (!counterpart) {
+    return summary;
+  }
   return `${summary} The other half of the swap still applies: ${recipient.name} is covering for ${counterpart.recipient.name} until ${clock.formatDateTime(counterpart.until)}.`;
 }

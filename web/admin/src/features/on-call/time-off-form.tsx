@@ -58,7 +58,9 @@ export function TimeOffForm({ schedule, onAdded, onClose }: Props) {
     );
   const startHint = !errors.from && `Starts ${from > now ? clock.formatDateTime(from) : "now"}.`;
   const endHint = errors.until ? "" : `Ends ${clock.formatDateTime(until)}. `;
-  if (recipients.length === 0) return <UnlinkedAccountNotice onNavigate={onClose} />;
+  if (recipients.length === 0) {
+    return <UnlinkedAccountNotice onNavigate={onClose} />;
+  }
   return (
     <form {...form} className="stack">
       {!ownRecipient && <UnlinkedAccountNotice onNavigate={onClose} />}
@@ -110,7 +112,11 @@ export function TimeOffForm({ schedule, onAdded, onClose }: Props) {
 }
 
 function validateLastDay(first: string, last: string, earliest: string, until: number): string | undefined {
-  if (Number.isNaN(until)) return "Choose a date.";
-  if (last < first) return "Choose a date after the first day, or leave this blank.";
+  if (Number.isNaN(until)) {
+    return "Choose a date.";
+  }
+  if (last < first) {
+    return "Choose a date after the first day, or leave this blank.";
+  }
   return last < earliest ? "This date is in the past. Check the year." : undefined;
 }

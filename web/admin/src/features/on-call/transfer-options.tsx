@@ -37,7 +37,9 @@ export function TransferOptions({
     },
     onError: (error) => toastError("Couldn't transfer the chat", error),
   });
-  if (!group_id || status === "closed") return null;
+  if (!group_id || status === "closed") {
+    return null;
+  }
   return groups
     .filter((group) => group.id !== group_id)
     .map((group) => (

@@ -55,7 +55,9 @@ export function useRemoveTimeOff({ ownRecipient }: OnCallSchedule) {
   const remove = async ({ id, recipient, until }: TimeOff) => {
     await api.DELETE("/api/v1/time-off/{id}", { params: { path: { id } } });
     // If the time off came from "Away for…", clear that status too, or the user would still appear away.
-    if (recipient.id !== ownRecipient?.id || Date.parse(until) !== Date.parse(away_until ?? "")) return;
+    if (recipient.id !== ownRecipient?.id || Date.parse(until) !== Date.parse(away_until ?? "")) {
+      return;
+    }
     const me = await unwrap<Me>(api.PUT("/api/v1/me/availability", { body: { away_until: null } }));
     queryClient.setQueryData(meQuery.queryKey, me);
   };

@@ -25,7 +25,9 @@ export function ProfilePage() {
     { name: validateRequired(name, "Enter your name.") },
     save.error,
     () => {
-      if (isChanged && !save.isPending) save.mutate({ from: me.name, to: name });
+      if (isChanged && !save.isPending) {
+        save.mutate({ from: me.name, to: name });
+      }
     },
   );
   return (
@@ -86,7 +88,9 @@ function useName(saved: string) {
   });
   const setName = (name: string | null) => {
     setInput(name);
-    if (save.isError) save.reset();
+    if (save.isError) {
+      save.reset();
+    }
   };
   return { name: input ?? saved, isChanged: input !== null && input !== saved, setName, save };
 }

@@ -34,7 +34,9 @@ export function saveQrCode(text: string, fileName: string): void {
   const canvas = document.createElement("canvas");
   canvas.width = canvas.height = size * SAVED_MODULE_PX;
   const context = canvas.getContext("2d");
-  if (!context) return;
+  if (!context) {
+    return;
+  }
   context.scale(SAVED_MODULE_PX, SAVED_MODULE_PX);
   context.fillStyle = "#fff";
   context.fillRect(0, 0, size, size);

@@ -6,8 +6,12 @@ export function toSvgPath(rows: readonly (readonly boolean[])[]): string {
     const parts: string[] = [];
     for (let x = 0; x < row.length; x += 1) {
       const from = x;
-      while (row[x]) x += 1;
-      if (x > from) parts.push(`M${from} ${y}h${x - from}v1H${from}z`);
+      while (row[x]) {
+        x += 1;
+      }
+      if (x > from) {
+        parts.push(`M${from} ${y}h${x - from}v1H${from}z`);
+      }
     }
     return parts;
   });

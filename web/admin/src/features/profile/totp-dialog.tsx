@@ -58,7 +58,7 @@ function TotpSetup({ onCodes, onCancel }: TotpSetupProps) {
     mutationFn: () => unwrap(api.POST("/api/v1/me/totp")),
   });
   useEffect(() => begin(), [begin]);
-  if (error)
+  if (error) {
     return (
       <>
         <Notice kind="bad">{error.message}</Notice>
@@ -67,6 +67,7 @@ function TotpSetup({ onCodes, onCancel }: TotpSetupProps) {
         </DialogActions>
       </>
     );
+  }
   return secret ? (
     <VerifyCodeForm secret={secret} onCodes={onCodes} onCancel={onCancel} />
   ) : (

@@ -20,7 +20,7 @@ interface Props {
 
 export function BackupTextStep({ recipient, isHeard, isTesting }: Props) {
   const edit = useEditPushSettings();
-  if (!recipient || (!isHeard && recipient.text_after_s === 0 && edit.isIdle))
+  if (!recipient || (!isHeard && recipient.text_after_s === 0 && edit.isIdle)) {
     return (
       <SetupStep title={TITLE} state="ahead">
         {recipient && isTesting && (
@@ -30,6 +30,7 @@ export function BackupTextStep({ recipient, isHeard, isTesting }: Props) {
         )}
       </SetupStep>
     );
+  }
   const setDelay = (text_after_s: number) =>
     edit.mutate(
       { text_after_s },

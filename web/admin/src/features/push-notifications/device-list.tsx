@@ -18,7 +18,9 @@ export function DeviceList({ pushSettings }: { pushSettings: PushSettings }) {
     mutationFn: (device: Device) => (device.current ? disablePush(id, device) : removeDevice(device)),
     onError: (error) => toastError("Couldn't remove device", error),
   });
-  if (devices.length === 0) return null;
+  if (devices.length === 0) {
+    return null;
+  }
   const failing = devices.filter(({ failing_since }) => failing_since).length;
   const statusText =
     isSuppressed || failing === devices.length
@@ -54,12 +56,13 @@ export function DeviceList({ pushSettings }: { pushSettings: PushSettings }) {
 
 function DeviceStatus({ device: { failing_since, shown_at } }: { device: Device }) {
   const now = Date.now();
-  if (failing_since)
+  if (failing_since) {
     return (
       <small className={styles.failing}>
         Unreachable since {formatLogTime(failing_since, now)}. Turn push notifications off and back on for
         this device.
       </small>
     );
+  }
   return <small>{shown_at ? `Last notified ${formatLogTime(shown_at, now)}` : "No notifications yet"}</small>;
 }

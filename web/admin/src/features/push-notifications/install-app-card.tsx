@@ -44,9 +44,12 @@ export default function InstallAppCard() {
     ...pushSettingsQuery,
     enabled: shouldShow || preference?.on === true,
   });
-  if (pushSettings?.public_key && currentDevice(pushSettings)?.failing_since && platform() !== "computer")
+  if (pushSettings?.public_key && currentDevice(pushSettings)?.failing_since && platform() !== "computer") {
     return <PushFailingCard />;
-  if (!shouldShow || !pushSettings?.public_key || currentDevice(pushSettings)) return null;
+  }
+  if (!shouldShow || !pushSettings?.public_key || currentDevice(pushSettings)) {
+    return null;
+  }
   const isTooOld = platform() === "iphone-too-old";
   const isApp = !isTooOld && (displayMode === "app" || install.isAccepted);
   return (

@@ -28,8 +28,11 @@ export function useInstallPrompt(onDismissed?: () => void): InstallPrompt {
     installPrompt.event = undefined;
     const result = await offer?.prompt().catch(() => undefined);
     setOffer(undefined);
-    if (result?.outcome === "accepted") setAccepted(true);
-    else onDismissed?.();
+    if (result?.outcome === "accepted") {
+      setAccepted(true);
+    } else {
+      onDismissed?.();
+    }
   };
   return { showPrompt: offer ? () => void showPrompt() : null, isAccepted };
 }

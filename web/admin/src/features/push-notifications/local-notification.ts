@@ -11,21 +11,28 @@ import { getPushPreference, getPushStatus } from "./preference.ts";
 const DUPLICATE_WINDOW_MS = 5_000;
 
 export async function notify(userId: string, chat: Conversation, body: string, open: () => void) {
-  if (getPushStatus(userId) !== "on") return;
+  if (getPushStatus(userId) !== "on") {
+    return;
+  }
   // iOS doesn't replace notifications by tag, so it would show both.
-  if (platform() === "iphone" && getPushPreference(userId)?.told) return;
+  if (platform() === "iphone" && getPushPreference(userId)?.told) {
+    return;
+  }
   const title = `${chat.urgent_since ? "Urgent: " : ""}${customerName(chat)}`;
   const options = { body, tag: chatTag(chat.id), icon: ICON, silent: true };
   const registration = await navigator.serviceWorker?.getRegistration();
-  if (!registration?.active) return notifyWithoutWorker(title, options, open);
+  if (!registration?.active) {
+    return notifyWithoutWorker(title, options, open);
+  }
   await withNotificationLock(async () => {
     const shown = await registration.getNotifications({ tag: options.tag });
     if (
       shown.some(
         ({ data }) => Date.now() - ((data as NotificationData | null)?.pushedAt ?? 0) < DUPLICATE_WINDOW_MS,
       )
-    )
+    ) {
       return;
+    }
     const data: NotificationData = { path: `/inbox/${chat.id}`, chat: chat.id };
     const fullOptions = { ...options, data, actions: chat.waiting_since ? ACTIONS : [] };
     await registration.showNotification(title, fullOptions);

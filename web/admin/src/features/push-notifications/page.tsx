@@ -102,7 +102,9 @@ function useQuietHours(stored: QuietHours | null) {
     toast({ title: "Saved" });
   };
   const form = useForm({ hours: shown.errors.time ?? shown.errors.days }, save.error, () => {
-    if (isTouched) save.mutate({ quiet_hours: draft.value }, { onSuccess });
+    if (isTouched) {
+      save.mutate({ quiet_hours: draft.value }, { onSuccess });
+    }
   });
   return { ...form, hours: { ...shown, set }, isChanged: isTouched, undo: () => setTouched(false), save };
 }

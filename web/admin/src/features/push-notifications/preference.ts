@@ -25,7 +25,9 @@ export const getPushPreference = (userId: string) => preferences.all().get(userI
 
 export function setPushPreference(userId: string, preference: PushPreference): void {
   preferences.set(userId, preference);
-  for (const listener of listeners) listener();
+  for (const listener of listeners) {
+    listener();
+  }
 }
 
 export function updatePushPreference(userId: string, change: Partial<PushPreference>): void {
@@ -36,12 +38,18 @@ export function updatePushPreference(userId: string, change: Partial<PushPrefere
 export type PushStatus = "on" | "off" | "undecided" | "blocked" | "missing";
 
 export function getPushStatus(userId: string): PushStatus {
-  if (!("Notification" in window && isSecureContext)) return "missing";
+  if (!("Notification" in window && isSecureContext)) {
+    return "missing";
+  }
   const { permission } = Notification;
-  if (permission === "denied") return "blocked";
+  if (permission === "denied") {
+    return "blocked";
+  }
   const all = preferences.all();
   const own = all.get(userId);
-  if (own ? !own.on : localStorage.getItem(LEGACY_KEY) === "off") return "off";
+  if (own ? !own.on : localStorage.getItem(LEGACY_KEY) === "off") {
+    return "off";
+  }
   // Permission granted by a teammate in this browser doesn't opt this user in.
   return permission === "granted" && (own || all.size === 0) ? "on" : "undecided";
 }

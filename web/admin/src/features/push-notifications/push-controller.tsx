@@ -32,7 +32,9 @@ function useSubscriptionSync(userId: string): void {
         ...(platform() === "computer" && { timeoutMs: 0 }),
       });
     const sync = () => {
-      if (document.visibilityState !== "visible") return;
+      if (document.visibilityState !== "visible") {
+        return;
+      }
       // Failures are retried when the page next becomes visible. Texts still go out meanwhile.
       syncSubscription(userId).then(
         (hasEnded) => hasEnded && showDisabledToast(),
@@ -40,7 +42,9 @@ function useSubscriptionSync(userId: string): void {
       );
       // A push may have left a stale count on the app badge.
       const waiting = queryClient.getQueryData(waitingCountQuery.queryKey);
-      if (waiting !== undefined) navigator.setAppBadge?.(waiting).catch(() => undefined);
+      if (waiting !== undefined) {
+        navigator.setAppBadge?.(waiting).catch(() => undefined);
+      }
     };
     sync();
     // Preload now, before an upgrade removes this release's chunk.
@@ -62,7 +66,9 @@ function useFailureToast(userId: string): void {
   const isFailing =
     enabled && Boolean(pushSettings?.public_key && currentDevice(pushSettings)?.failing_since);
   useEffect(() => {
-    if (!isFailing) return;
+    if (!isFailing) {
+      return;
+    }
     return toast({
       title: "Push notifications aren't reaching this device",
       text: "Turn them off and back on.",
@@ -76,7 +82,9 @@ function useNotificationClicks(): void {
   const router = useRouter();
   useEffect(() => {
     const onMessage = async ({ data, ports }: MessageEvent<{ open?: unknown } | null>) => {
-      if (typeof data?.open !== "string") return;
+      if (typeof data?.open !== "string") {
+        return;
+      }
       ports[0]?.postMessage("going");
       await router.navigate({ href: data.open });
       markUserActive();

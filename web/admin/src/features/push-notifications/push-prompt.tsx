@@ -14,7 +14,9 @@ export function PushPrompt() {
   const previous = useRef(unsent);
   const [isOpen, setOpen] = useState(false);
   useEffect(() => {
-    if (unsent < previous.current && getPushStatus(id) === "undecided") setOpen(true);
+    if (unsent < previous.current && getPushStatus(id) === "undecided") {
+      setOpen(true);
+    }
     previous.current = unsent;
   }, [unsent, id]);
   // The prompt covers the page, so an outside click dismisses it until the next reply.
@@ -27,9 +29,11 @@ export function PushPrompt() {
   }, []);
   const respond = (yes: boolean) => {
     setOpen(false);
-    if (yes)
+    if (yes) {
       enablePush(id).catch((error: unknown) => toastError("Couldn't turn on push notifications", error));
-    else setPushPreference(id, { on: false });
+    } else {
+      setPushPreference(id, { on: false });
+    }
     document.getElementById("content")?.focus();
   };
   return (

@@ -28,7 +28,7 @@ export function PushWarning({ pushSettings }: { pushSettings: PushSettings }) {
   const { public_key, off_because, recipient } = pushSettings;
   const isAdmin = useMe().role === "admin";
   const getsTexts = useGetsTexts();
-  if (useAreTextsOff())
+  if (useAreTextsOff()) {
     return (
       <Notice kind="warning">
         <p>
@@ -43,7 +43,8 @@ export function PushWarning({ pushSettings }: { pushSettings: PushSettings }) {
         </p>
       </Notice>
     );
-  if (!public_key)
+  }
+  if (!public_key) {
     return (
       <div>
         <Notice kind="warning">
@@ -55,7 +56,8 @@ export function PushWarning({ pushSettings }: { pushSettings: PushSettings }) {
         {off_because && <OperatorDetails>{off_because}</OperatorDetails>}
       </div>
     );
-  if (recipient?.verified && currentDevice(pushSettings)?.failing_since)
+  }
+  if (recipient?.verified && currentDevice(pushSettings)?.failing_since) {
     return (
       <Notice kind="warning">
         <p>
@@ -64,8 +66,11 @@ export function PushWarning({ pushSettings }: { pushSettings: PushSettings }) {
         </p>
       </Notice>
     );
-  if (recipient?.verified) return null;
-  if (recipient)
+  }
+  if (recipient?.verified) {
+    return null;
+  }
+  if (recipient) {
     return (
       <Notice kind="warning">
         <p>
@@ -75,6 +80,7 @@ export function PushWarning({ pushSettings }: { pushSettings: PushSettings }) {
         </p>
       </Notice>
     );
+  }
   return (
     <div>
       <Notice kind="warning">
@@ -101,7 +107,9 @@ function UnlinkedNumbers() {
       { id, change: { user_id: me.id } },
       { onSuccess: refetchPushSettings, onError: (error) => toastError("Couldn't link number", error) },
     );
-  if (unlinked.length === 0) return null;
+  if (unlinked.length === 0) {
+    return null;
+  }
   return (
     <ul className="lines" aria-label="Unlinked numbers">
       {unlinked.map(({ id, name, phone }) => (

@@ -76,7 +76,9 @@ function useRestoreFocus(progress: string) {
   const container = useRef<HTMLDivElement>(null);
   const previous = useRef(progress);
   useEffect(() => {
-    if (progress !== previous.current && isFocusLost()) container.current?.focus({ preventScroll: true });
+    if (progress !== previous.current && isFocusLost()) {
+      container.current?.focus({ preventScroll: true });
+    }
     previous.current = progress;
   }, [progress]);
   return container;
@@ -93,7 +95,9 @@ function InstallStep({
 }) {
   const areTextsOff = useAreTextsOff();
   const getsTexts = useGetsTexts();
-  if (state === "done") return <SetupStep title="Added to your home screen" state="done" />;
+  if (state === "done") {
+    return <SetupStep title="Added to your home screen" state="done" />;
+  }
   const isOpen = state === "open";
   const action = !isOpen && install.showPrompt && (
     <Button variant="quiet" onClick={install.showPrompt}>
@@ -147,7 +151,9 @@ function EnableStep({
     onSuccess: () => enable.reset(),
     onError: (error) => toastError("Couldn't turn off push notifications", error),
   });
-  if (state === "ahead") return <SetupStep title="Push notifications" state="ahead" />;
+  if (state === "ahead") {
+    return <SetupStep title="Push notifications" state="ahead" />;
+  }
   const action = status === "on" && !enable.isPending && (
     <Button variant="gray" busy={disable.isPending} onClick={() => disable.mutate()}>
       {state === "done" ? "Turn off" : "Don't notify me here"}
@@ -176,20 +182,25 @@ function EnableStep({
 
 function permissionHint(status: PushStatus, areTextsOff: boolean): string {
   const kind = platform();
-  if (status === "missing")
+  if (status === "missing") {
     return isSecureContext
       ? "This browser doesn't support push notifications. Use Chrome, Safari, Firefox, or Edge."
       : "Push notifications require HTTPS. Open the admin panel at its https:// address.";
-  if (areTextsOff && status !== "blocked")
+  }
+  if (areTextsOff && status !== "blocked") {
     return "Set up this device now so it's ready when notifications are back on.";
-  if (status === "on")
+  }
+  if (status === "on") {
     return "You're only notified while Deskbell is open. Turn on push notifications to get them when it's closed, too.";
-  if (status !== "blocked")
+  }
+  if (status !== "blocked") {
     return kind === "computer"
       ? "Get notified on this computer while your browser is running. Choose “Allow” when prompted."
       : "Tap “Allow” when your phone asks for permission to send notifications.";
-  if (kind === "iphone")
+  }
+  if (kind === "iphone") {
     return "Notifications are blocked. Allow them in your iPhone's Settings > Notifications > Deskbell.";
+  }
   return kind === "android" && isInstalled()
     ? "Notifications are blocked. Touch and hold the Deskbell icon, then allow them in App info > Notifications."
     : "Notifications are blocked. Select the icon in the address bar to allow them.";

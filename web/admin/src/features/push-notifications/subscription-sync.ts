@@ -19,7 +19,11 @@ export function getSyncAction({
   hasDevice,
   login,
 }: SubscriptionState): "nothing" | "subscribe" | "removed" {
-  if (!told || told.endpoint !== endpoint) return "subscribe";
-  if (hasDevice) return "nothing";
+  if (!told || told.endpoint !== endpoint) {
+    return "subscribe";
+  }
+  if (hasDevice) {
+    return "nothing";
+  }
   return told.login === login ? "removed" : "subscribe";
 }

@@ -11,16 +11,21 @@ const WORKER_START_TIMEOUT_MS = 20_000;
 
 /** Call from a user gesture, or the browser won't show the permission prompt. */
 export async function enablePush(userId: string): Promise<void> {
-  if ((await Notification.requestPermission()) !== "granted") return;
+  if ((await Notification.requestPermission()) !== "granted") {
+    return;
+  }
   await withLock(async () => {
     setPushPreference(userId, { on: true });
     const { public_key } = await fetchPushSettings();
-    if (!public_key) return;
+    if (!public_key) {
+      return;
+    }
     const manager = await getPushManager();
-    if (!manager)
+    if (!manager) {
       throw new Error(
         "This browser can only notify you while Deskbell is open. Reload the page or use another browser.",
       );
+    }
     // The browser would reuse the old subscription, which the server may have dropped.
     await (await manager.getSubscription())?.unsubscribe();
     await registerDevice(userId, manager, public_key);
@@ -29,9 +34,13 @@ export async function enablePush(userId: string): Promise<void> {
 
 export function disablePush(userId: string, device: Device | undefined): Promise<void> {
   return withLock(async () => {
-    if (device) await removeDevice(device);
+    if (device) {
+      await removeDevice(device);
+    }
     setPushPreference(userId, { on: false });
-    if (device) await (await (await getPushManager())?.getSubscription())?.unsubscribe();
+    if (device) {
+      await (await (await getPushManager())?.getSubscription())?.unsubscribe();
+    }
   });
 }
 
@@ -44,19 +53,29 @@ export async function removeDevice({ id }: Device): Promise<void> {
 export function syncSubscription(userId: string): Promise<boolean> {
   return withLock(async () => {
     const preference = getPushPreference(userId);
-    if (!preference?.on) return false;
+    if (!preference?.on) {
+      return false;
+    }
     const pushSettings = await fetchPushSettings();
     const device = currentDevice(pushSettings);
-    if (getPushStatus(userId) !== "on") return device ? suspendDevice(userId, device) : false;
+    if (getPushStatus(userId) !== "on") {
+      return device ? suspendDevice(userId, device) : false;
+    }
     const manager = await getPushManager();
-    if (!pushSettings.public_key || !manager) return false;
+    if (!pushSettings.public_key || !manager) {
+      return false;
+    }
     const subscription = await manager.getSubscription();
     const endpoint =
       subscription && matchesServerKey(subscription, pushSettings.public_key) ? subscription.endpoint : null;
     const login = device ? "" : await fetchSessionId();
     const action = getSyncAction({ told: preference.told, endpoint, hasDevice: device !== undefined, login });
-    if (action === "subscribe") await registerDevice(userId, manager, pushSettings.public_key);
-    if (action === "removed") setPushPreference(userId, { on: false, wasLost: true });
+    if (action === "subscribe") {
+      await registerDevice(userId, manager, pushSettings.public_key);
+    }
+    if (action === "removed") {
+      setPushPreference(userId, { on: false, wasLost: true });
+    }
     return action === "removed";
   });
 }
@@ -76,12 +95,14 @@ async function registerDevice(userId: string, manager: PushManager, publicKey: s
     );
   });
   await api.PUT("/api/v1/me/push/device", { body }).catch((error: unknown) => {
-    if (Problem.is(error, "too_many_devices"))
+    if (Problem.is(error, "too_many_devices")) {
       throw new Error("You've reached the device limit. Remove one in My notifications and try again.");
-    if (Problem.is(error, "push_service_unknown"))
+    }
+    if (Problem.is(error, "push_service_unknown")) {
       throw new Error(
         "Deskbell can't send push notifications to this browser. Use Chrome, Safari, Firefox, or Edge.",
       );
+    }
     throw error;
   });
   updatePushPreference(userId, { told: { login, endpoint: body.endpoint } });
@@ -97,7 +118,9 @@ async function fetchSessionId(): Promise<string> {
 }
 
 async function getPushManager(): Promise<PushManager | undefined> {
-  if (!(await navigator.serviceWorker?.getRegistration())) return undefined;
+  if (!(await navigator.serviceWorker?.getRegistration())) {
+    return undefined;
+  }
   const timeout = new Promise<undefined>((resolve) => setTimeout(resolve, WORKER_START_TIMEOUT_MS));
   return (await Promise.race([navigator.serviceWorker.ready, timeout]))?.pushManager;
 }

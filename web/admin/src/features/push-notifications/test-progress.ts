@@ -13,9 +13,12 @@ export function getTestStage(
   shownAt: string | null | undefined,
   now: number,
 ): TestStage {
-  if (!test || now - test.askedAt > EXPIRY_MS) return { is: "none" };
+  if (!test || now - test.askedAt > EXPIRY_MS) {
+    return { is: "none" };
+  }
   const latencyMs = Date.parse(shownAt ?? "") - Date.parse(test.dueAt);
-  if (latencyMs >= 0)
+  if (latencyMs >= 0) {
     return { is: "arrived", seconds: Math.max(0.1, latencyMs / 1_000).toFixed(latencyMs < 10_000 ? 1 : 0) };
+  }
   return { is: now - test.askedAt > LATE_MS ? "late" : "waiting" };
 }

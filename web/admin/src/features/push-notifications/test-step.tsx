@@ -46,8 +46,11 @@ export function TestStep({
   const markHeard = () => {
     const done = () => updatePushPreference(id, { heard: true, test: undefined });
     // Don't overwrite a delay that the user already chose.
-    if (preference?.heard || recipient.text_after_s > 0) done();
-    else edit.mutate({ text_after_s: DEFAULT_TEXT_DELAY_S }, { onSuccess: done });
+    if (preference?.heard || recipient.text_after_s > 0) {
+      done();
+    } else {
+      edit.mutate({ text_after_s: DEFAULT_TEXT_DELAY_S }, { onSuccess: done });
+    }
   };
   const markUnheard = () => {
     updatePushPreference(id, { heard: false, test: undefined });
@@ -112,25 +115,28 @@ function stageContent(
   areTextsOff: boolean,
 ): { title: string; body: ReactNode; button: string } {
   const isPhone = platform() !== "computer";
-  if (stage.is === "arrived")
+  if (stage.is === "arrived") {
     return {
       title: `Delivered in ${stage.seconds} seconds. Did you hear it?`,
       body: null,
       button: "Yes, I heard it",
     };
-  if (stage.is === "late")
+  }
+  if (stage.is === "late") {
     return {
       title: "The test hasn't arrived",
       body: <Checklist checks={DELIVERY_CHECKS} />,
       button: "Test again",
     };
-  if (stage.is === "waiting")
+  }
+  if (stage.is === "waiting") {
     return {
       title: isPhone ? "Lock your phone now" : "Sending test notification",
       body: <SampleNotification />,
       button: "Waiting…",
     };
-  if (isUnheard)
+  }
+  if (isUnheard) {
     return {
       title: "Check your sound settings",
       body: (
@@ -146,6 +152,7 @@ function stageContent(
       ),
       button: "Test again",
     };
+  }
   return {
     title: "Test notification",
     body: (

@@ -47,17 +47,24 @@ function ReplyForm({ stored, reply, onClose, onAdded }: FormProps) {
     event.preventDefault();
     setSubmitted(true);
     const form = event.currentTarget;
-    if (Object.keys(errors).length > 0) return focusFirstInvalid(form);
+    if (Object.keys(errors).length > 0) {
+      return focusFirstInvalid(form);
+    }
     const onSaved = (undo?: Undo) => {
       onClose();
-      if (!reply) onAdded(initial.id);
-      else if (undo) toastSaved(() => undo());
+      if (!reply) {
+        onAdded(initial.id);
+      } else if (undo) {
+        toastSaved(() => undo());
+      }
     };
     save({ onSaved, onError: () => focusFirstInvalid(form) });
   };
   const insertName = ({ currentTarget }: MouseEvent<HTMLButtonElement>) => {
     const field = currentTarget.form?.elements.namedItem("body");
-    if (!(field instanceof HTMLTextAreaElement)) return;
+    if (!(field instanceof HTMLTextAreaElement)) {
+      return;
+    }
     const { selectionStart: from, selectionEnd: to } = field;
     flushSync(() => set({ body: body.slice(0, from) + NAME_PLACEHOLDER + body.slice(to) }));
     field.focus();

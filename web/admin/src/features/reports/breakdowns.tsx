@@ -37,7 +37,9 @@ export function UrgencyBreakdown({ report }: Props) {
 
 function urgentLeader({ teammates, urgent }: Report) {
   const [leader] = [...teammates].sort((teammate, other) => other.urgent.chats - teammate.urgent.chats);
-  if (!leader || leader.urgent.median_s === null) return undefined;
+  if (!leader || leader.urgent.median_s === null) {
+    return undefined;
+  }
   return (
     <>
       <bdi>{leader.name}</bdi> replied first to{" "}

@@ -30,7 +30,9 @@ export function ReportChatsPage() {
   const filter = parseChatsFilter({ ...search });
   const teammate = useTeammateName(filter);
   const zone = useBusinessClock().zoneSuffix(Date.now());
-  if (!filter) return <Navigate to="/reports" replace />;
+  if (!filter) {
+    return <Navigate to="/reports" replace />;
+  }
   const back = (
     <Link
       to="/reports"
@@ -67,10 +69,12 @@ function useTeammateName(filter: ReportChatsFilter | null): string | undefined {
 
 /** A related filter that has no link of its own in the report. */
 function relatedFilter(filter: ReportChatsFilter): { label: string; filter: ReportChatsFilter } | null {
-  if (filter.weekday !== undefined && !filter.slow)
+  if (filter.weekday !== undefined && !filter.slow) {
     return { label: "Show only waits over 15 minutes", filter: { ...filter, slow: true } };
-  if (filter.rating === "good" || filter.rating === "bad")
+  }
+  if (filter.rating === "good" || filter.rating === "bad") {
     return { label: "Show all rated chats", filter: { ...filter, rating: "good,bad" } };
+  }
   return null;
 }
 
@@ -78,14 +82,17 @@ function ChatList({ filter }: { filter: ReportChatsFilter }) {
   const isOffline = useIsOffline();
   const list = useInfiniteQuery({ ...reportChatsQuery(filter), enabled: !isOffline });
   const clock = useBusinessClock();
-  if (!list.data) return <LoadStatus error={list.error} onRetry={() => void list.refetch()} />;
+  if (!list.data) {
+    return <LoadStatus error={list.error} onRetry={() => void list.refetch()} />;
+  }
   const chats = list.data.pages.flatMap((page) => page.conversations);
-  if (chats.length === 0)
+  if (chats.length === 0) {
     return (
       <EmptyState title="No matching chats">
         <p>Go back to Reports and select another metric.</p>
       </EmptyState>
     );
+  }
   return (
     <>
       <ul className="plain-list" aria-label="Chats">

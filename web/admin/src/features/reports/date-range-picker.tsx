@@ -25,12 +25,18 @@ function useToday(): string {
 export function DateRangeSelect({ search, shown, onChange }: Props & { shown: DateRange | undefined }) {
   const today = useToday();
   const months = [today.slice(0, 7)];
-  while (months.length < MONTHS_LISTED) months.push(addDays(`${months.at(-1)}-01`, -1).slice(0, 7));
-  if (search.month && !months.includes(search.month)) months.push(search.month);
+  while (months.length < MONTHS_LISTED) {
+    months.push(addDays(`${months.at(-1)}-01`, -1).slice(0, 7));
+  }
+  if (search.month && !months.includes(search.month)) {
+    months.push(search.month);
+  }
   const choose = (value: string) => {
-    if (value === "custom")
+    if (value === "custom") {
       onChange({ range: `${shown?.from ?? addDays(today, -29)}..${shown?.to ?? today}` });
-    else onChange(months.includes(value) ? { month: value } : { days: Number(value) });
+    } else {
+      onChange(months.includes(value) ? { month: value } : { days: Number(value) });
+    }
   };
   return (
     <SelectField
@@ -66,7 +72,9 @@ export function CustomRangeForm({ range, onChange }: { range: string; onChange: 
   const apply = (event: FormEvent) => {
     event.preventDefault();
     setError(rangeError(dates));
-    if (!rangeError(dates)) onChange({ range: `${dates.from}..${dates.to}` });
+    if (!rangeError(dates)) {
+      onChange({ range: `${dates.from}..${dates.to}` });
+    }
   };
   const field = (name: keyof DateRange) => ({
     type: "date",

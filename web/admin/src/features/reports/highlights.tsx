@@ -63,7 +63,9 @@ function Ratings({ report }: Props) {
   const { good, bad } = report.ratings;
   const rated = good + bad;
   const { data: ratingsEnabled } = useQuery({ ...ratingsEnabledQuery, enabled: rated === 0 });
-  if (rated === 0) return ratingsEnabled && <EmptyHighlight title="No ratings" text="in this period" />;
+  if (rated === 0) {
+    return ratingsEnabled && <EmptyHighlight title="No ratings" text="in this period" />;
+  }
   return (
     <li>
       <MetricLink count={good} filter={{ rating: "good" }} className={styles.fact}>
@@ -82,8 +84,9 @@ function SlowestHours({ report }: Props) {
   const zone = useBusinessClock().zoneSuffix(Date.now());
   const cell = findSlowestCell(report.cells);
   if (!cell) {
-    if (report.chats >= SAMPLE_SIZE_MIN && report.totals.slow === 0)
+    if (report.chats >= SAMPLE_SIZE_MIN && report.totals.slow === 0) {
       return <EmptyHighlight title="No slow hours" text="No one waited over 15 minutes." />;
+    }
     return <EmptyHighlight title="Slowest hours" text="Not enough data yet." />;
   }
   const { weekday, hour, chats, slow } = cell;
@@ -101,7 +104,9 @@ function SlowestHours({ report }: Props) {
 
 function TextCost({ report: { from, to, chats, texts } }: Props) {
   const { messages, segments, cost } = texts;
-  if (messages === 0) return <EmptyHighlight title="No texts" text="sent" />;
+  if (messages === 0) {
+    return <EmptyHighlight title="No texts" text="sent" />;
+  }
   const perChat = cost && formatTotal({ ...cost, amount: (Number(cost.amount) / chats).toFixed(4) });
   return (
     <li>

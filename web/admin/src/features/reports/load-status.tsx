@@ -6,13 +6,16 @@ import { Notice } from "../../ui/notice.tsx";
 import { Spinner } from "../../ui/spinner.tsx";
 
 export function LoadStatus({ error, onRetry }: { error: Error | null; onRetry: () => void }) {
-  if (useIsOffline())
+  if (useIsOffline()) {
     return (
       <EmptyState title="You're offline">
         <p>This page will load when you reconnect.</p>
       </EmptyState>
     );
-  if (!error) return <Spinner label="Loading" />;
+  }
+  if (!error) {
+    return <Spinner label="Loading" />;
+  }
   return (
     <Notice kind="bad">
       <p>{error.message}</p>

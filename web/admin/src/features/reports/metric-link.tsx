@@ -29,7 +29,9 @@ interface Props {
 
 export function MetricLink({ count, filter, className, label, children }: Props) {
   const search = use(ChatsSearchContext);
-  if (count === 0) return <span className={className}>{children}</span>;
+  if (count === 0) {
+    return <span className={className}>{children}</span>;
+  }
   return (
     <Link
       to="/reports/chats"

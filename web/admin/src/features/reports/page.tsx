@@ -80,7 +80,9 @@ function hasSameDates(...params: unknown[]): boolean {
 }
 
 function ExportLink({ report: { from, to } }: { report: Report }) {
-  if (useMe().role !== "admin") return null;
+  if (useMe().role !== "admin") {
+    return null;
+  }
   return (
     <a className={buttonClass("plain")} href={exportUrl("chats", { from, to })} download>
       Export

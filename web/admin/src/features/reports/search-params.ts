@@ -28,8 +28,12 @@ const RANGE_DAYS_MAX = 366;
 /** Keeps one valid date range, by default the last 30 days. */
 export function parseReportsSearch({ days, month, range, interval }: ReportsSearch): ReportsSearch {
   const rest = interval === "day" || interval === "week" ? { interval } : {};
-  if (month && isDate(`${month}-01`)) return { month, ...rest };
-  if (typeof range === "string" && !rangeError(splitRange(range))) return { range, ...rest };
+  if (month && isDate(`${month}-01`)) {
+    return { month, ...rest };
+  }
+  if (typeof range === "string" && !rangeError(splitRange(range))) {
+    return { range, ...rest };
+  }
   return { days: PERIODS.find((period) => period.days === days)?.days ?? 30, ...rest };
 }
 
@@ -43,8 +47,12 @@ export function splitRange(range: string): DateRange {
 }
 
 export function rangeError({ from, to }: DateRange): string | undefined {
-  if (!isDate(from) || !isDate(to)) return "Enter a start date and an end date.";
-  if (from > to) return "The end date can't be before the start date.";
+  if (!isDate(from) || !isDate(to)) {
+    return "Enter a start date and an end date.";
+  }
+  if (from > to) {
+    return "The end date can't be before the start date.";
+  }
   return daysBetween(from, to) < RANGE_DAYS_MAX ? undefined : "Choose a range of one year or less.";
 }
 
@@ -64,7 +72,9 @@ export function parseChatsFilter(search: Record<string, unknown>): ReportChatsFi
     source,
     replied_by,
   } = search;
-  if (!isDate(from) || !isDate(to)) return null;
+  if (!isDate(from) || !isDate(to)) {
+    return null;
+  }
   return {
     from,
     to,

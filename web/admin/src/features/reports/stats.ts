@@ -16,11 +16,19 @@ export function countByWait({ waited }: Report, ...buckets: WaitBucket[]): numbe
 /** Starts a sentence: "6 were", or "7 in 10 were" for large totals. Never rounds to all or none. */
 export function formatShare(matching: number, chats: number): string {
   const were = (count: number) => (count === 1 ? "was" : "were");
-  if (matching === 0) return "None were";
-  if (matching === chats && chats > 1) return "All were";
-  if (chats <= EXACT_COUNT_MAX) return `${matching} ${were(matching)}`;
+  if (matching === 0) {
+    return "None were";
+  }
+  if (matching === chats && chats > 1) {
+    return "All were";
+  }
+  if (chats <= EXACT_COUNT_MAX) {
+    return `${matching} ${were(matching)}`;
+  }
   const tenths = Math.round((10 * matching) / chats);
-  if (tenths === 0) return "Very few were";
+  if (tenths === 0) {
+    return "Very few were";
+  }
   return tenths === 10 ? "Nearly all were" : `${tenths} in 10 ${were(tenths)}`;
 }
 
@@ -46,12 +54,17 @@ export interface Change {
 
 /** Compares a figure with the previous period's. The words follow the percentage. */
 export function describeChange(current: number, previous: number, [down, up]: [string, string]): Change {
-  if (previous === 0) return current === 0 ? NO_CHANGE : { text: "Up", direction: "up" };
+  if (previous === 0) {
+    return current === 0 ? NO_CHANGE : { text: "Up", direction: "up" };
+  }
   const percent = Math.round((100 * Math.abs(current - previous)) / previous);
-  if (percent === 0) return NO_CHANGE;
+  if (percent === 0) {
+    return NO_CHANGE;
+  }
   // "100% faster" would mean no wait at all.
-  if (current < previous)
+  if (current < previous) {
     return { text: `${Math.min(percent, current > 0 ? 99 : 100)}% ${down}`, direction: "down" };
+  }
   return { text: `${formatCount(percent)}% ${up}`, direction: "up" };
 }
 

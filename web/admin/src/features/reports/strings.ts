@@ -58,7 +58,9 @@ export function formatDuration(seconds: number): string {
     ["s", 1],
   ] as const;
   const first = units.findIndex(([, length]) => seconds >= length);
-  if (first < 0) return "0s";
+  if (first < 0) {
+    return "0s";
+  }
   const counts = units.map(([name, length], index) => ({
     name,
     count: Math.floor((seconds % (units[index - 1]?.[1] ?? Number.POSITIVE_INFINITY)) / length),
@@ -81,7 +83,9 @@ export function formatDateRange({ from, to }: DateRange, options: Intl.DateTimeF
 /** "15–18" or "3–6 PM". */
 export function formatHourRange(hour: number): string {
   const { hour12 } = new Intl.DateTimeFormat(locale(), { hour: "numeric" }).resolvedOptions();
-  if (!hour12) return `${hour}–${hour + 3}`;
+  if (!hour12) {
+    return `${hour}–${hour + 3}`;
+  }
   const [from, to] = [hour, hour + 3].map((at) => (at % 24 < 12 ? "AM" : "PM"));
   return `${hour % 12 || 12}${from === to ? "" : ` ${from}`}–${(hour % 12) + 3} ${to}`;
 }
@@ -93,7 +97,9 @@ export const cellName = (weekday: number, hour: number) =>
 /** Matches the page name in Live Chat. `page` is untrusted and may not be a URL. */
 export function pageLabel(page: string): string {
   const url = safeHttpUrl(page);
-  if (!url) return page || "Unknown";
+  if (!url) {
+    return page || "Unknown";
+  }
   return new URL(url).pathname === "/" ? "Home page" : pageName(url);
 }
 
@@ -112,14 +118,20 @@ export function filterHeading(filter: ReportChatsFilter, teammate = "one teammat
     stopped_at && FUNNEL_LABELS[stopped_at].stopped,
     rating && (rating === "good" || rating === "bad" ? RATING_LABELS[rating] : "with a rating"),
   ].filter(Boolean);
-  if (was_urgent === undefined && qualifiers.length === 0) return "All chats";
+  if (was_urgent === undefined && qualifiers.length === 0) {
+    return "All chats";
+  }
   const subject = was_urgent === undefined ? "Chats" : was_urgent ? "Urgent chats" : "Non-urgent chats";
   return [subject, ...qualifiers].join(" ");
 }
 
 function describeWait(waited: string): string {
-  if (waited === FAST_WAITS) return "with a reply within 5 minutes";
-  if (waited === NO_REPLY) return "with no reply";
+  if (waited === FAST_WAITS) {
+    return "with a reply within 5 minutes";
+  }
+  if (waited === NO_REPLY) {
+    return "with no reply";
+  }
   const names = waited.split(",") as WaitBucket[];
   return names.map((name) => WAIT_LABELS[name].chats).join(" or ");
 }

@@ -28,13 +28,18 @@ export function TrendChart({ kind, label, series, onSelect, onOpen }: Props) {
   });
   useEffect(() => {
     const element = container.current;
-    if (!element) return;
+    if (!element) {
+      return;
+    }
     const chart = createChart(element, CHARTS[kind](series), series);
-    for (const type of ["mousemove", "pointerup"] as const)
+    for (const type of ["mousemove", "pointerup"] as const) {
       chart.over.addEventListener(type, (event) => {
         const point = series[chart.posToIdx(event.clientX - chart.over.getBoundingClientRect().left)];
-        if (point) handlePointer(point, event);
+        if (point) {
+          handlePointer(point, event);
+        }
       });
+    }
     const stopWatching = followSizeAndTheme(chart, element);
     return () => {
       stopWatching();

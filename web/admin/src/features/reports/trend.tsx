@@ -47,7 +47,9 @@ function Charts({ series, interval }: Pick<Report, "series" | "interval">) {
   const search = use(ChatsSearchContext);
   const [selected, setSelected] = useState<PeriodStats>();
   const open = ({ from, to, stats }: PeriodStats) => {
-    if (stats.chats > 0) void navigate({ to: "/reports/chats", search: { ...search, from, to } });
+    if (stats.chats > 0) {
+      void navigate({ to: "/reports/chats", search: { ...search, from, to } });
+    }
   };
   const shared = { series, onSelect: setSelected, onOpen: open };
   const table = "The same figures are in the table below.";

@@ -8,15 +8,20 @@ export function useRestoredScroll(): void {
   const { history } = useRouter();
   useLayoutEffect(() => {
     const scroller = document.getElementById("numbers")?.parentElement;
-    if (!scroller) return;
-    if (saved && saved.entry === history.location.state.__TSR_key) scroller.scrollTop = saved.top;
+    if (!scroller) {
+      return;
+    }
+    if (saved && saved.entry === history.location.state.__TSR_key) {
+      scroller.scrollTop = saved.top;
+    }
     // Saved before each click takes effect, while this page is still the current history entry.
     const save = () => {
       saved = { entry: history.location.state.__TSR_key, top: scroller.scrollTop };
     };
     const listening = new AbortController();
-    for (const type of ["pointerdown", "click"])
+    for (const type of ["pointerdown", "click"]) {
       scroller.addEventListener(type, save, { capture: true, signal: listening.signal });
+    }
     return () => listening.abort();
   }, [history]);
 }

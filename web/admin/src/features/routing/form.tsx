@@ -51,15 +51,20 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
 
   const submit = (event: FormEvent<HTMLElement>) => {
     // Ignore submit events that React bubbles up from dialogs.
-    if (event.target !== event.currentTarget) return;
+    if (event.target !== event.currentTarget) {
+      return;
+    }
     event.preventDefault();
     const form = event.currentTarget;
-    if (Object.keys(clientErrors).length > 0) return focusFirstInvalid(form);
-    if (changed.length > 0)
+    if (Object.keys(clientErrors).length > 0) {
+      return focusFirstInvalid(form);
+    }
+    if (changed.length > 0) {
       draft.save({
         onSaved: (undo) => undo && toast({ title: "Saved" }),
         onError: () => focusFirstInvalid(form),
       });
+    }
   };
   const sectionProps: RoutingSectionProps = { stored, value: draft.value, set, errors, recipients, readOnly };
   const saveBar = (

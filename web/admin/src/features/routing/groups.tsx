@@ -26,7 +26,9 @@ export function GroupsSection(props: RoutingSectionProps) {
     intro.current?.focus();
     const remaining = groups.filter((other) => other !== group);
     const [first] = remaining;
-    if (!first || remaining.length > 1) return set({ groups: remaining });
+    if (!first || remaining.length > 1) {
+      return set({ groups: remaining });
+    }
     const includesEveryone = !first.turns && recipients.every(({ id }) => first.members.includes(id));
     // A sole group's fields are hidden, so they must be valid.
     set({

@@ -25,7 +25,9 @@ export function PreviewResultView({ preview, stored, hasGroups, isStale }: Props
   const { kind, word, group, customer_reads, steps } = preview;
   const clock = new BusinessClock(stored.time_zone);
   const formatWhen = (at: string) => {
-    if (clock.toDate(at) === clock.toDate(preview.at)) return clock.formatTime(at);
+    if (clock.toDate(at) === clock.toDate(preview.at)) {
+      return clock.formatTime(at);
+    }
     const isWithinWeek = clock.toWallClock(at) - clock.toWallClock(preview.at) < 6 * DAY_MS;
     const day = isWithinWeek ? clock.formatWeekday(at, "short") : formatLongDay(at, clock.zone);
     return `${day} ${clock.formatTime(at)}`;

@@ -18,9 +18,11 @@ export function buildTimeline(steps: readonly PreviewStep[]): TimelineEntry[] {
   for (const step of steps) {
     const next = toEntry(step);
     const last = entries.at(-1);
-    if (last && isEqual([last.notified, last.skipped], [next.notified, next.skipped]))
+    if (last && isEqual([last.notified, last.skipped], [next.notified, next.skipped])) {
       last.repeatsAt.push(step.at);
-    else entries.push(next);
+    } else {
+      entries.push(next);
+    }
   }
   return entries;
 }

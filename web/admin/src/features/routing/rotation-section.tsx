@@ -65,8 +65,11 @@ export function GroupRotation({
       (recipient) => receivesTexts(recipient) || (recipient.verified && recipient.has_device),
     );
     const members = reachable.length > 1 ? reachable : recipients;
-    if (!turns) onChange(withDefaultRotation(group ?? defaultGroup(members), now));
-    else set({ groups: isOnlyGroup ? [] : groups.with(index, { ...group, turns: null }) });
+    if (!turns) {
+      onChange(withDefaultRotation(group ?? defaultGroup(members), now));
+    } else {
+      set({ groups: isOnlyGroup ? [] : groups.with(index, { ...group, turns: null }) });
+    }
   };
   const saved = stored.routing.groups.find(({ id }) => id === group?.id);
   const editorProps = { recipients, readOnly, now, onChange };

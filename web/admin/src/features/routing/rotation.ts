@@ -16,7 +16,9 @@ export function shiftAt(turns: Rotation, count: number, now: number): { index: n
 export function assignCurrentShift(group: Group, member: string | undefined, now: number): Group {
   const { turns, members } = group;
   const targetIndex = members.indexOf(member ?? "");
-  if (!turns || targetIndex < 0) return group;
+  if (!turns || targetIndex < 0) {
+    return group;
+  }
   const { index } = shiftAt(turns, members.length, now);
   const since = dateOf(parseWallClock(turns.since) + (index - targetIndex) * shiftLengthMs(turns));
   return { ...group, turns: { ...turns, since } };

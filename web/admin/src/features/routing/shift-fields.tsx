@@ -20,7 +20,9 @@ interface Props extends GroupEditorProps {
 export function ShiftFields(props: Props) {
   const { group, turns, recipients, readOnly, now, zone, isChanged, timeError, onChange } = props;
   const { members } = group;
-  if (members.length === 0) return null;
+  if (members.length === 0) {
+    return null;
+  }
   const set = (next: Rotation) => onChange(updateGroup(group, { turns: next }, now));
   const { index, until } = shiftAt(turns, members.length, now);
   const name = (at: number) => <bdi>{recipientName(members[at % members.length], recipients)}</bdi>;

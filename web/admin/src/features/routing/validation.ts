@@ -11,17 +11,29 @@ export function validateRouting({ groups, share }: Routing): RoutingErrors {
   const names = groups.map(({ name }) => name.trim().toLowerCase());
   groups.forEach((group, index) => {
     const path = `groups/${index}`;
-    if (names[index] === "") errors[`${path}/name`] = "Enter a group name.";
-    else if (names.indexOf(names[index] ?? "") < index)
+    if (names[index] === "") {
+      errors[`${path}/name`] = "Enter a group name.";
+    } else if (names.indexOf(names[index] ?? "") < index) {
       errors[`${path}/name`] = "A group with this name already exists. Choose a different name.";
-    if (group.members.length === 0) errors[`${path}/members`] = "Add at least one person.";
-    if (group.turns?.at === "") errors[`${path}/turns/at`] = "Enter a shift change time.";
-    for (const list of ["members", "pages", "words"] as const)
-      if ((group[list]?.length ?? 0) > LIST_MAX) errors[`${path}/${list}`] = `You can add up to ${LIST_MAX}.`;
+    }
+    if (group.members.length === 0) {
+      errors[`${path}/members`] = "Add at least one person.";
+    }
+    if (group.turns?.at === "") {
+      errors[`${path}/turns/at`] = "Enter a shift change time.";
+    }
+    for (const list of ["members", "pages", "words"] as const) {
+      if ((group[list]?.length ?? 0) > LIST_MAX) {
+        errors[`${path}/${list}`] = `You can add up to ${LIST_MAX}.`;
+      }
+    }
   });
-  if (!(share.most >= 1 && share.most <= 20)) errors["share/most"] = "Enter a number from 1 to 20.";
-  if (!(share.back_after_min >= 1 && share.back_after_min <= 30))
+  if (!(share.most >= 1 && share.most <= 20)) {
+    errors["share/most"] = "Enter a number from 1 to 20.";
+  }
+  if (!(share.back_after_min >= 1 && share.back_after_min <= 30)) {
     errors["share/back_after_min"] = "Enter a number from 1 to 30.";
+  }
   return errors;
 }
 

@@ -71,7 +71,9 @@ export function AccountStep({ onDone }: { onDone: () => void }) {
   // Opening the setup link from this page only changes the hash, without a reload.
   const { reset } = createAccount;
   useEffect(() => {
-    if (codeFromUrl === "") return;
+    if (codeFromUrl === "") {
+      return;
+    }
     setCode(codeFromUrl);
     reset();
   }, [codeFromUrl, reset]);

@@ -22,7 +22,9 @@ export function useCustomerTextsSection() {
   const errorFor = (field: string) =>
     Problem.is(error) ? error.fields[`customer_texts/${field}`] : undefined;
   const save = (callbacks?: { onSuccess: () => void; onError: () => void }) => {
-    if (!typed) return callbacks?.onSuccess();
+    if (!typed) {
+      return callbacks?.onSuccess();
+    }
     mutate((stored) => {
       const texts = stored.customer_texts;
       return texts ? { ...stored, customer_texts: { ...texts, ...typed } } : stored;

@@ -13,7 +13,9 @@ export function useEmergencyPhoneField() {
   const { mutateAsync, error, isPending, reset } = useUpdateSettings(siteResource);
   /** Resolves to whether the number is saved. */
   const save = async () => {
-    if (typed === undefined || typed.trim() === saved) return true;
+    if (typed === undefined || typed.trim() === saved) {
+      return true;
+    }
     const update = mutateAsync((site) => ({ ...site, emergency_phone: typed.trim() || null }));
     return update.then(
       () => true,

@@ -33,7 +33,9 @@ export function describeNight(quietHours: QuietHours | null, callAfterMin: numbe
 }
 
 function describeRoutine(quietHours: QuietHours | null): string {
-  if (!quietHours) return "we'll text you even about a price question";
+  if (!quietHours) {
+    return "we'll text you even about a price question";
+  }
   const schedule = scheduleFromWeekly(quietHours.weekly);
   const coversEveryNight =
     schedule?.days.length === DAYS_PER_WEEK && schedule.from > schedule.to && schedule.to > TWO_AM;
@@ -43,7 +45,11 @@ function describeRoutine(quietHours: QuietHours | null): string {
 }
 
 function describeEmergency(callAfterMin: number | null): string {
-  if (callAfterMin === null) return "for a burst pipe, we'll text you but won't call";
-  if (callAfterMin === 0) return "for a burst pipe, we'll text and call you immediately";
+  if (callAfterMin === null) {
+    return "for a burst pipe, we'll text you but won't call";
+  }
+  if (callAfterMin === 0) {
+    return "for a burst pipe, we'll text and call you immediately";
+  }
   return `for a burst pipe, we'll text you immediately and call if no one responds in ${callAfterMin} minutes`;
 }

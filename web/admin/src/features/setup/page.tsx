@@ -57,15 +57,18 @@ export function SetupPage() {
   const step = progress && resolveStep(requestedStep, progress);
   // Otherwise, completing a resumed step would leave it before the user sees the result.
   useEffect(() => {
-    if (loggedIn && step && !requestedStep) void navigate({ search: { step }, replace: true });
+    if (loggedIn && step && !requestedStep) {
+      void navigate({ search: { step }, replace: true });
+    }
   }, [loggedIn, step, requestedStep, navigate]);
 
-  if (!progress || !step)
+  if (!progress || !step) {
     return (
       <main className="centered">
         <Spinner label="Loading" />
       </main>
     );
+  }
   const goToStep = (to: Step | null, toChange = false) => {
     setChanging(toChange);
     void (to ? navigate({ search: { step: to } }) : navigate({ to: "/inbox", replace: true }));

@@ -43,10 +43,16 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
   const submit = async (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
     const element = event.currentTarget;
-    if (!(await emergencyPhone.save())) return focusFirstInvalid(element);
-    if (phone.trim() === "" && hasRecipients) return onDone();
+    if (!(await emergencyPhone.save())) {
+      return focusFirstInvalid(element);
+    }
+    if (phone.trim() === "" && hasRecipients) {
+      return onDone();
+    }
     setSubmitted(true);
-    if (phone.trim() === "") return focusFirstInvalid(element);
+    if (phone.trim() === "") {
+      return focusFirstInvalid(element);
+    }
     const role = hasRecipients ? "manager" : "owner";
     // Users don't need to verify their own number.
     const number = { phone: phone.trim(), verified: true };
@@ -56,8 +62,11 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
       onDone();
     };
     const callbacks = { onSuccess, onError: () => focusFirstInvalid(element) };
-    if (editing) edit.mutate({ id: editing.id, change: number }, callbacks);
-    else add.mutate({ name: me.name, role, ...number, ...(!hasRecipients && { user_id: me.id }) }, callbacks);
+    if (editing) {
+      edit.mutate({ id: editing.id, change: number }, callbacks);
+    } else {
+      add.mutate({ name: me.name, role, ...number, ...(!hasRecipients && { user_id: me.id }) }, callbacks);
+    }
   };
   const phoneError = Problem.is(saving.error) ? saving.error.fields.phone : undefined;
   return (

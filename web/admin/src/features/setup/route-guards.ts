@@ -17,14 +17,22 @@ export function parseSetupSearch(search: Record<string, unknown>): { step?: Step
 
 export async function requireSetupAccess(): Promise<void> {
   const me = await queryClient.fetchQuery({ ...meQuery, retry: false }).catch(() => null);
-  if (me?.role === "admin") return;
-  if (me) throw redirect({ to: "/inbox", replace: true });
+  if (me?.role === "admin") {
+    return;
+  }
+  if (me) {
+    throw redirect({ to: "/inbox", replace: true });
+  }
   const { needed } = await queryClient.fetchQuery({ ...setupQuery, staleTime: 0 });
-  if (!needed) throw redirect({ to: "/login", search: { next: "/setup" }, replace: true });
+  if (!needed) {
+    throw redirect({ to: "/login", search: { next: "/setup" }, replace: true });
+  }
 }
 
 /** No one can log in until the first account exists. */
 export async function redirectIfSetupNeeded(): Promise<void> {
   const setup = await queryClient.fetchQuery({ ...setupQuery, retry: false, staleTime: 0 }).catch(() => null);
-  if (setup?.needed) throw redirect({ to: "/setup", replace: true });
+  if (setup?.needed) {
+    throw redirect({ to: "/setup", replace: true });
+  }
 }

@@ -17,9 +17,15 @@ export type Progress = Record<Step, boolean>;
 
 /** Returns the requested step if it's available, or else the first incomplete one. */
 export function resolveStep(requested: Step | undefined, progress: Progress): Step {
-  if (!progress.account) return "account";
-  if (requested === "test" && !progress.phone) return "website";
-  if (requested && requested !== "account") return requested;
+  if (!progress.account) {
+    return "account";
+  }
+  if (requested === "test" && !progress.phone) {
+    return "website";
+  }
+  if (requested && requested !== "account") {
+    return requested;
+  }
   return STEPS.find((step) => !progress[step]) ?? "website";
 }
 

@@ -39,7 +39,9 @@ export function TwilioStep({ me, recipients, onDone }: Props) {
 function CarrierTerms() {
   const { data: settings } = useQuery(settingsQuery);
   const texts = settings?.customer_texts;
-  if (!settings?.needs_text_terms || (texts?.terms_url && texts.privacy_url)) return null;
+  if (!settings?.needs_text_terms || (texts?.terms_url && texts.privacy_url)) {
+    return null;
+  }
   return (
     <p>
       US carriers must approve your number before it can text anyone, which can take three weeks. Before you

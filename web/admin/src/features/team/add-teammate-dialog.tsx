@@ -35,7 +35,9 @@ export function AddTeammateDialog({ open, invitee, onClose }: Props) {
   const add = useMutation({
     mutationFn: (person: NewTeammate) => addTeammate(person, invitee),
     onSuccess: (link, { name, verified }) => {
-      if (link) return;
+      if (link) {
+        return;
+      }
       toast({
         title: `${name} was added`,
         text: verified

@@ -24,7 +24,9 @@ export async function addTeammate(person: NewTeammate, existing?: Teammate): Pro
     : await addPhoneAndInvite(person);
 
   // A link for a mistyped address must not claim their phone.
-  if (link && existing?.invitation) await revokeInvitation(existing.invitation.id);
+  if (link && existing?.invitation) {
+    await revokeInvitation(existing.invitation.id);
+  }
   await Promise.all([
     queryClient.invalidateQueries(invitationsQuery),
     queryClient.invalidateQueries(recipientsQuery),
@@ -40,7 +42,9 @@ async function inviteRecipient(person: NewTeammate, { id }: Recipient): Promise<
       body: { name: person.name, email: person.login?.email ?? null },
     });
   } catch (error) {
-    if (link) await revokeInvitation(link.id);
+    if (link) {
+      await revokeInvitation(link.id);
+    }
     throw error;
   }
   return link;
@@ -49,7 +53,9 @@ async function inviteRecipient(person: NewTeammate, { id }: Recipient): Promise<
 /** The phone is saved first, because the invitation needs its ID. */
 async function addPhoneAndInvite(person: NewTeammate): Promise<PersonalLink | null> {
   const { name, phone, verified, login } = person;
-  if (phone === "") return invite(person, null);
+  if (phone === "") {
+    return invite(person, null);
+  }
 
   const { id } = await unwrap(
     api.POST("/api/v1/notifications/recipients", {
@@ -65,7 +71,9 @@ async function addPhoneAndInvite(person: NewTeammate): Promise<PersonalLink | nu
 }
 
 async function invite({ name, login }: NewTeammate, recipientId: string | null) {
-  if (!login) return null;
+  if (!login) {
+    return null;
+  }
   return unwrap(api.POST("/api/v1/invitations", { body: { name, ...login, recipient_id: recipientId } }));
 }
 
@@ -73,7 +81,9 @@ export async function revokeInvitation(id: string): Promise<void> {
   try {
     await api.DELETE("/api/v1/invitations/{id}", { params: { path: { id } } });
   } catch (error) {
-    if (!Problem.is(error, "invitation_not_found")) throw error;
+    if (!Problem.is(error, "invitation_not_found")) {
+      throw error;
+    }
   }
   await queryClient.invalidateQueries(invitationsQuery);
 }

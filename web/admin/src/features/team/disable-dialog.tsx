@@ -36,7 +36,11 @@ export function DisableDialog({ member: { id, name, email }, open, onClose }: Pr
   const disable = async () => {
     await setActive(id, { active: false, stop_texts: stopsTexts });
     try {
-      for (const destination of destinations) if (isSelected(destination.id)) await destination.remove();
+      for (const destination of destinations) {
+        if (isSelected(destination.id)) {
+          await destination.remove();
+        }
+      }
     } finally {
       void queryClient.invalidateQueries();
     }

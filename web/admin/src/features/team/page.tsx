@@ -94,7 +94,9 @@ function useAddDialog() {
   };
   const onClose = () => {
     setPressed(false);
-    if (isLinked) void navigate({ to: "/team", replace: true });
+    if (isLinked) {
+      void navigate({ to: "/team", replace: true });
+    }
   };
   return { show, props: { open: isPressed || isLinked, invitee, onClose } };
 }

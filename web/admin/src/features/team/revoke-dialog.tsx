@@ -20,7 +20,9 @@ interface Props {
 export function RevokeDialog({ invitation, recipient, open, onClose }: Props) {
   const [shouldRemove, setShouldRemove] = useState(true);
   const revoke = async () => {
-    if (recipient && shouldRemove) await removeAndRefresh(recipient);
+    if (recipient && shouldRemove) {
+      await removeAndRefresh(recipient);
+    }
     await revokeInvitation(invitation.id);
     toast({ title: "Invitation revoked" });
   };

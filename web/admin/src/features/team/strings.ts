@@ -7,6 +7,8 @@ export const ROLES = {
 
 export function formatLoginMethods({ totp, passkeys }: Pick<Member, "totp" | "passkeys">): string {
   const methods = [totp ? "Password with two-factor" : "Password"];
-  if (passkeys) methods.push(passkeys === 1 ? "passkey" : `${passkeys} passkeys`);
+  if (passkeys) {
+    methods.push(passkeys === 1 ? "passkey" : `${passkeys} passkeys`);
+  }
   return methods.join(", ");
 }

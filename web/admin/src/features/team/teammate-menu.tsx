@@ -108,7 +108,9 @@ function invitationEntries(
   onInvite: () => void,
   onRevoke: () => void,
 ): MenuEntry[] {
-  if (!invitation) return [{ icon: "key", label: "Give them a login", run: onInvite }];
+  if (!invitation) {
+    return [{ icon: "key", label: "Give them a login", run: onInvite }];
+  }
   return [
     { icon: "link", label: "Create a new link", run: onInvite },
     { icon: "lock", label: "Revoke invitation", run: onRevoke },

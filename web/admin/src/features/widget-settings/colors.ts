@@ -17,7 +17,9 @@ export function isHexColor(text: string): boolean {
 
 /** `<input type="color">` only accepts six-digit hex. */
 export function toLongHex(color: string): string {
-  if (!isHexColor(color)) return PRESETS[0].colour;
+  if (!isHexColor(color)) {
+    return PRESETS[0].colour;
+  }
   const digits = color.slice(1).toLowerCase();
   return `#${digits.length === 3 ? [...digits].map((digit) => digit + digit).join("") : digits}`;
 }

@@ -15,7 +15,9 @@ const TRACKING_SNIPPET = `<script>
 
 export function CustomButtonHelp() {
   const { data } = useQuery(snippetQuery);
-  if (!data) return null;
+  if (!data) {
+    return null;
+  }
   return (
     <Disclosure title="Custom chat button">
       <p>

@@ -59,7 +59,9 @@ export function validateSettings({ widget: { colour: color, label } }: Site): Re
 export function firstFieldError(errors: Readonly<Record<string, string>>): string | undefined {
   for (const [field, label] of Object.entries(widgetModel.labels)) {
     const found = Object.keys(errors).find((path) => path.split("/").includes(field));
-    if (found) return `${label}: ${errors[found]}`;
+    if (found) {
+      return `${label}: ${errors[found]}`;
+    }
   }
   return undefined;
 }

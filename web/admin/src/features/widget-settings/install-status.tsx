@@ -35,7 +35,9 @@ function useInstallations(site: Site) {
 /** One-line status for the page header. */
 export function InstallSummary({ site }: { site: Site }) {
   const { installations } = useInstallations(site);
-  if (!installations) return "Set up chat on your website.";
+  if (!installations) {
+    return "Set up chat on your website.";
+  }
   const working = installations.find(({ state }) => state === "works");
   const refused = installations.find(({ state }) => state === "refused");
   return (
@@ -56,8 +58,10 @@ export function InstallSummary({ site }: { site: Site }) {
 export function InstallStatus({ site, allow }: { site: Site; allow: (origin: string) => void }) {
   const canAllow = useMe().role === "admin";
   const { installations, error } = useInstallations(site);
-  if (!installations) return error && <Notice kind="bad">{error.message}</Notice>;
-  if (installations.length === 0)
+  if (!installations) {
+    return error && <Notice kind="bad">{error.message}</Notice>;
+  }
+  if (installations.length === 0) {
     return (
       <p>
         <span className="dot" data-off />
@@ -65,6 +69,7 @@ export function InstallStatus({ site, allow }: { site: Site; allow: (origin: str
         appear here after you visit it.
       </p>
     );
+  }
   return (
     <ul className="lines" aria-label="Detected websites">
       {installations.map(({ origin, name, at, state }) => (

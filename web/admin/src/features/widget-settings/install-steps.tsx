@@ -16,7 +16,9 @@ const LAST_STEP = "Visit your website, then come back here and click Allow if pr
 export function InstallSteps() {
   const [platform, setPlatform] = useState(SITE_BUILDERS[0].name);
   const { data, error } = useQuery(snippetQuery);
-  if (!data) return error && <Notice kind="bad">{error.message}</Notice>;
+  if (!data) {
+    return error && <Notice kind="bad">{error.message}</Notice>;
+  }
   const builder = SITE_BUILDERS.find(({ name }) => name === platform);
   return (
     <div className="stack">

@@ -22,7 +22,9 @@ export function LocalPageWarning() {
 
 /** Assumes links in texts use the admin panel's current host. */
 export function LocalLinksWarning() {
-  if (!isLocalhost(window.location.hostname)) return null;
+  if (!isLocalhost(window.location.hostname)) {
+    return null;
+  }
   return <LocalhostWarning subject="Links in texts work" setting="PUBLIC_ADMIN_URL" audience="your phone" />;
 }
 

@@ -19,15 +19,21 @@ export function OriginsEditor({ origins, errors, onChange }: Props) {
   const [error, setError] = useState<string | undefined>();
   const add = () => {
     const parsed = parseOrigin(input);
-    if ("error" in parsed) return setError(parsed.error);
-    if (origins.includes(parsed.origin)) return setError("You've already added this website.");
+    if ("error" in parsed) {
+      return setError(parsed.error);
+    }
+    if (origins.includes(parsed.origin)) {
+      return setError("You've already added this website.");
+    }
     onChange([...origins, parsed.origin]);
     setInput("");
     setError(undefined);
   };
   // Enter adds the website instead of submitting the form.
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key !== "Enter") return;
+    if (event.key !== "Enter") {
+      return;
+    }
     event.preventDefault();
     add();
   };

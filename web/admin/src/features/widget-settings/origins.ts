@@ -5,8 +5,12 @@ type ParsedOrigin = { origin: string } | { error: string };
 /** Parses user input: "www.shop.example/contact" becomes `https://www.shop.example`. */
 export function parseOrigin(input: string): ParsedOrigin {
   const text = input.trim();
-  if (text === "") return { error: "Enter a website URL, such as https://www.shop.example." };
-  if (text === "*") return { error: "You can't allow all websites. Add each one separately." };
+  if (text === "") {
+    return { error: "Enter a website URL, such as https://www.shop.example." };
+  }
+  if (text === "*") {
+    return { error: "You can't allow all websites. Add each one separately." };
+  }
   const address = /^[a-z][a-z\d+.-]*:\/\//i.test(text) ? text : `https://${text}`;
   // `*.shop.example` matches all subdomains. Parse the rest as usual.
   const [, scheme, parent] = /^(.*:\/\/)\*\.(.*)$/.exec(address) ?? [];
@@ -15,14 +19,18 @@ export function parseOrigin(input: string): ParsedOrigin {
     return "origin" in parsed ? { origin: parsed.origin.replace("://", "://*.") } : parsed;
   }
   const url = parseUrl(address);
-  if (!url || url.username || url.password)
+  if (!url || url.username || url.password) {
     return { error: "Enter a valid URL, such as https://www.shop.example." };
-  if (url.protocol !== "https:" && url.protocol !== "http:")
+  }
+  if (url.protocol !== "https:" && url.protocol !== "http:") {
     return { error: "The URL must start with https:// or http://." };
-  if (!isLocalhost(url.hostname) && !/[.:]/.test(url.hostname))
+  }
+  if (!isLocalhost(url.hostname) && !/[.:]/.test(url.hostname)) {
     return { error: "Enter the full domain, such as https://www.shop.example." };
-  if (/[*_\s]/.test(url.hostname))
+  }
+  if (/[*_\s]/.test(url.hostname)) {
     return { error: "Use a wildcard only at the start of the domain, as in https://*.shop.example." };
+  }
   return { origin: url.origin };
 }
 

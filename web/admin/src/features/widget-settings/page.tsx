@@ -55,8 +55,11 @@ export function SetupTab() {
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
     const form = event.currentTarget;
-    if (firstFieldError(validateSettings(draft))) focusFirstInvalid(form);
-    else if (changed.length > 0) save({ onError: () => focusFirstInvalid(form) });
+    if (firstFieldError(validateSettings(draft))) {
+      focusFirstInvalid(form);
+    } else if (changed.length > 0) {
+      save({ onError: () => focusFirstInvalid(form) });
+    }
   };
 
   return (

@@ -11,7 +11,9 @@ import styles from "./preview.module.css";
 export function WidgetPreview({ site: { business_name, widget } }: { site: Site }) {
   const page = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (page.current) applyAccent(page.current, widget.colour);
+    if (page.current) {
+      applyAccent(page.current, widget.colour);
+    }
   }, [widget.colour]);
   return (
     <Section title="Preview" anchor="preview">

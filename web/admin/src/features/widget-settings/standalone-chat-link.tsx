@@ -15,7 +15,9 @@ import styles from "./standalone-chat-link.module.css";
 export function ChatLinkSection() {
   const { data } = useQuery(snippetQuery);
   const number = useQuery(sendersQuery).data?.company_number;
-  if (!data) return null;
+  if (!data) {
+    return null;
+  }
   const { page_url: url, local_only } = data;
   return (
     <Section
@@ -55,9 +57,13 @@ export function ChatLinkSection() {
 function OfflineRepliesWarning() {
   const { data: settings } = useQuery(settingsQuery);
   const texts = settings?.customer_texts;
-  if (!texts) return null;
+  if (!texts) {
+    return null;
+  }
   const lacksTerms = settings.needs_text_terms && !(texts.terms_url && texts.privacy_url);
-  if (settings.enabled && texts.enabled && texts.daily_cap_segments > 0 && !lacksTerms) return null;
+  if (settings.enabled && texts.enabled && texts.daily_cap_segments > 0 && !lacksTerms) {
+    return null;
+  }
   return (
     <Notice kind="warning">
       <p>

@@ -35,8 +35,12 @@ const ChatDialogs = lazy(lazyImport(() => import("./dialogs/lazy-dialogs.tsx")))
 export function ChatPage() {
   const { id } = useParams({ from: "/shell/inbox/$id" });
   const { data, error, refetch } = useQuery(conversationQuery(id));
-  if (data) return <Chat key={id} conversation={data} />;
-  if (!error) return <Loading key={id} id={id} />;
+  if (data) {
+    return <Chat key={id} conversation={data} />;
+  }
+  if (!error) {
+    return <Loading key={id} id={id} />;
+  }
   const isNotFound = Problem.is(error) && (error.status === 404 || error.status === 400);
   return (
     <div className="centered">
@@ -77,8 +81,12 @@ function Chat({ conversation }: { conversation: Conversation }) {
   };
   useReplyDeepLink(conversation.id, () => focusComposer("reply"));
   const closeOrReopen = () => {
-    if (conversation.status === "closed") return actions.reopen(conversation);
-    if (conversation.waiting_since) return openDialog("close");
+    if (conversation.status === "closed") {
+      return actions.reopen(conversation);
+    }
+    if (conversation.waiting_since) {
+      return openDialog("close");
+    }
     actions.close(conversation);
   };
   const isOffline = useIsOffline();
@@ -140,7 +148,9 @@ function useReplyDeepLink(id: string, focusComposer: () => void): void {
     navigate({ to: ".", search: true, replace: true }).then(focusComposer),
   );
   useEffect(() => {
-    if (isRequested) void startReply();
+    if (isRequested) {
+      void startReply();
+    }
   }, [isRequested]);
 }
 
@@ -171,8 +181,12 @@ function useClaimOnView(conversation: Conversation, actions: ChatActions): void 
   const isLoaded = thread?.phase === "ready" && !thread.isCached;
   const claim = useEffectEvent(() => actions.claim(conversation));
   useEffect(() => {
-    if (!assignmentId || !isLoaded) return;
-    if (isUserActive() && document.hasFocus()) return claim();
+    if (!assignmentId || !isLoaded) {
+      return;
+    }
+    if (isUserActive() && document.hasFocus()) {
+      return claim();
+    }
     const stop = onUserReturn(claim);
     addEventListener("focus", claim);
     return () => {

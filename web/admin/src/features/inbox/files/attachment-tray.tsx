@@ -78,7 +78,7 @@ function AttachmentPreview({
   onRemove: () => void;
 }) {
   const url = useFileStore().objectUrl(draft.id);
-  if (draft.kind === "voice")
+  if (draft.kind === "voice") {
     return (
       <>
         <VoicePlayer url={url} durationMs={draft.duration_ms} />
@@ -87,6 +87,7 @@ function AttachmentPreview({
         </Button>
       </>
     );
+  }
   const name = draft.name ?? `Photo ${position}`;
   return (
     <>

@@ -79,7 +79,7 @@ function AttachmentContent({ file, from, stored }: AttachmentSource & { file: Ch
   const refresh = useRefreshFileUrl(stored, file.id);
   const isUploaded = file.state === "here";
   const localUrl = isUploaded ? undefined : fileStore.objectUrl(file.id);
-  if (file.kind === "voice")
+  if (file.kind === "voice") {
     return (
       <VoicePlayer
         url={localUrl ?? file.url}
@@ -87,6 +87,7 @@ function AttachmentContent({ file, from, stored }: AttachmentSource & { file: Ch
         refresh={isUploaded ? refresh : undefined}
       />
     );
+  }
   const draft = isUploaded ? undefined : fileStore.upload(file.id)?.draft;
   if (file.kind === "photo" && !draft?.name) {
     const label = from === "You" ? "Your photo" : `Photo from ${from}`;
@@ -150,10 +151,13 @@ function AttachmentPlaceholder({
   const isAbandoned = useFileStore().entries.get(id)?.stage === "given_up";
   const isLate =
     useNowEverySecond((now) => Number(stored !== undefined && !isWithinUploadWindow(stored.at, now))) > 0;
-  if (state === "removed") return <p className={styles.placeholder}>{fileKindTitle(kind)} removed</p>;
+  if (state === "removed") {
+    return <p className={styles.placeholder}>{fileKindTitle(kind)} removed</p>;
+  }
   const noun = FILE_NOUNS[kind];
-  if (!(isLate || isAbandoned || refused))
+  if (!(isLate || isAbandoned || refused)) {
     return <p className={styles.placeholder}>A {noun} is uploading…</p>;
+  }
   return (
     <p className={styles.placeholder}>
       The {noun} didn't upload. {ours ? "Send" : "Ask for"} it again.
@@ -165,8 +169,10 @@ function UploadProgress({ upload: { draft, state, code, chat, percent = 0 } }: {
   const fileStore = useFileStore();
   const isOffline = useIsOffline();
   const noun = FILE_NOUNS[draft.kind];
-  if (state === "sent") return null;
-  if (state === "failed")
+  if (state === "sent") {
+    return null;
+  }
+  if (state === "failed") {
     return (
       <p className={styles.failed} role="alert">
         Couldn't send this {noun}. {uploadErrorMessage(code)}
@@ -180,8 +186,11 @@ function UploadProgress({ upload: { draft, state, code, chat, percent = 0 } }: {
         </span>
       </p>
     );
+  }
   // Before the upload starts, the pending message shows the status.
-  if (!chat && !isOffline) return null;
+  if (!chat && !isOffline) {
+    return null;
+  }
   return (
     <p className={styles.progress}>
       {isOffline ? `We'll send the ${noun} when you're back online.` : `Sending ${noun}…`}

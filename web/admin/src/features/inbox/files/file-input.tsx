@@ -17,16 +17,22 @@ export function FileInput({ picker, onFiles }: Props) {
       target instanceof Node && picker.current?.closest("section")?.contains(target) === true;
     const onDrag = (event: DragEvent) => {
       const { type, target, dataTransfer } = event;
-      if (!dataTransfer?.types.includes("Files")) return;
+      if (!dataTransfer?.types.includes("Files")) {
+        return;
+      }
       // Also applies outside the chat, where the browser would navigate to the dropped file.
       event.preventDefault();
       dataTransfer.dropEffect = isOnChat(target) ? "copy" : "none";
       setDragOver(type === "dragover" && isOnChat(target));
-      if (type === "drop" && isOnChat(target)) addFiles([...dataTransfer.files]);
+      if (type === "drop" && isOnChat(target)) {
+        addFiles([...dataTransfer.files]);
+      }
     };
     const onPaste = (event: ClipboardEvent) => {
       const files = getPastedFiles(event);
-      if (files.length === 0) return;
+      if (files.length === 0) {
+        return;
+      }
       event.preventDefault();
       addFiles(files);
     };
@@ -60,8 +66,12 @@ export function FileInput({ picker, onFiles }: Props) {
 
 function getPastedFiles({ clipboardData, target }: ClipboardEvent): readonly File[] {
   // A chat that just opened automatically may not be the intended target.
-  if (!clipboardData || isTypingSuspended()) return [];
-  if (target instanceof Element && target.closest("dialog, [role=dialog]")) return [];
+  if (!clipboardData || isTypingSuspended()) {
+    return [];
+  }
+  if (target instanceof Element && target.closest("dialog, [role=dialog]")) {
+    return [];
+  }
   // Word and Excel put an image on the clipboard along with copied text.
   const isText = ["text/plain", "text/html"].every((type) => clipboardData.types.includes(type));
   return isText ? [] : [...clipboardData.files];

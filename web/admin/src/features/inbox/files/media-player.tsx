@@ -19,13 +19,20 @@ export function MediaPlayer({ file, label, refresh }: Props) {
   const recover = async ({ currentTarget }: SyntheticEvent<HTMLMediaElement>) => {
     resumeAt.current = currentTarget.currentTime;
     const fresh = (await refresh().catch(() => undefined))?.url;
-    if (fresh && fresh !== url) setUrl(fresh);
-    else setProblem("unplayable");
+    if (fresh && fresh !== url) {
+      setUrl(fresh);
+    } else {
+      setProblem("unplayable");
+    }
   };
   const onLoadedMetadata = ({ currentTarget: player }: SyntheticEvent<HTMLMediaElement>) => {
-    if (resumeAt.current > 0) player.currentTime = resumeAt.current;
+    if (resumeAt.current > 0) {
+      player.currentTime = resumeAt.current;
+    }
     // Without the video codec, such as HEVC, some browsers play only the sound.
-    if (player instanceof HTMLVideoElement && player.videoWidth === 0) setProblem("no_picture");
+    if (player instanceof HTMLVideoElement && player.videoWidth === 0) {
+      setProblem("no_picture");
+    }
   };
   const Player = file.kind === "video" ? "video" : "audio";
   return (

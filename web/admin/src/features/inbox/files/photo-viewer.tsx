@@ -34,13 +34,19 @@ export default function PhotoViewer({ chat, id, open }: Props) {
   const popup = useRef<HTMLDivElement>(null);
   // Close if someone else removed the photo.
   useEffect(() => {
-    if (index < 0) open({});
+    if (index < 0) {
+      open({});
+    }
   }, [index, open]);
-  if (!photo) return null;
+  if (!photo) {
+    return null;
+  }
   const showAdjacent = (offset: number) =>
     open({ viewing: photos.at((index + offset) % photos.length)?.file.id ?? id });
   const onKey = ({ key }: KeyboardEvent) => {
-    if (key === "ArrowLeft" || key === "ArrowRight") showAdjacent(key === "ArrowLeft" ? -1 : 1);
+    if (key === "ArrowLeft" || key === "ArrowRight") {
+      showAdjacent(key === "ArrowLeft" ? -1 : 1);
+    }
   };
   return (
     <Dialog.Root open onOpenChange={() => open({})}>

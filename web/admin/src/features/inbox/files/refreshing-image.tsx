@@ -19,7 +19,9 @@ export function RefreshingImage({ url, alt, refresh }: Props) {
   }, []);
   const isOffline = useLive((state) => state.asOf !== null);
   useEffect(() => {
-    if (!isOffline) setFailed(undefined);
+    if (!isOffline) {
+      setFailed(undefined);
+    }
   }, [isOffline]);
   const handleError = async () => {
     await refresh().catch(() => undefined);
@@ -27,7 +29,11 @@ export function RefreshingImage({ url, alt, refresh }: Props) {
     setFailed(url);
   };
   // On a stalled network, the image would neither load nor fail.
-  if (isOffline && loaded !== url) return <span>Reconnect to view this photo.</span>;
-  if (failed === url) return <span>Couldn't load this photo. Try opening it again in a moment.</span>;
+  if (isOffline && loaded !== url) {
+    return <span>Reconnect to view this photo.</span>;
+  }
+  if (failed === url) {
+    return <span>Couldn't load this photo. Try opening it again in a moment.</span>;
+  }
   return <img src={url} alt={alt} draggable={false} onLoad={() => setLoaded(url)} onError={handleError} />;
 }

@@ -34,7 +34,9 @@ function subscribe(listener: () => void): () => void {
 function updateState(chat: string, next: (preparation: PreparationState) => Partial<PreparationState>): void {
   const preparation = stateByChat.get(chat) ?? IDLE;
   stateByChat.set(chat, { ...preparation, ...next(preparation) });
-  for (const listener of listeners) listener();
+  for (const listener of listeners) {
+    listener();
+  }
 }
 
 /** `task` may resolve to a warning for the user. */
@@ -80,14 +82,19 @@ export function useDraftAttachments(chat: string, isReply: boolean) {
     setWarnings,
     isReady: preparation.preparing === 0 && forReply.length <= FILES_MAX,
     addFiles(files: readonly File[]): void {
-      if (storage === null) return setWarnings(STORAGE_NOT_CONFIGURED);
+      if (storage === null) {
+        return setWarnings(STORAGE_NOT_CONFIGURED);
+      }
       setWarnings(...(files.length > freeSlots ? [TOO_MANY_FILES] : []));
-      for (const file of files.slice(0, freeSlots))
+      for (const file of files.slice(0, freeSlots)) {
         enqueue(chat, file.name, async () => {
           const draft = await prepare(file);
-          if (typeof draft === "string") return `${file.name}: ${REJECTION_MESSAGES[draft]}`;
+          if (typeof draft === "string") {
+            return `${file.name}: ${REJECTION_MESSAGES[draft]}`;
+          }
           await fileStore.add(chat, draft, isReply ? "chosen" : "aside");
         });
+      }
     },
     /** Returns whether another file fits, and warns if not. */
     checkCapacity(): boolean {

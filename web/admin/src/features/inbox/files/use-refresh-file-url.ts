@@ -16,7 +16,9 @@ export type RefreshFile = () => Promise<ChatFile | undefined>;
 export function useRefreshFileUrl(stored: MessageRef | undefined, id: string): RefreshFile {
   const engine = useEngine();
   return async () => {
-    if (!stored) return undefined;
+    if (!stored) {
+      return undefined;
+    }
     const conversationId = stored.chat;
     const afterSeq = stored.seq - 1;
     const { messages } = await engine.ports.fetchMessages(conversationId, afterSeq, 1);
@@ -29,8 +31,11 @@ export function useRefreshFileUrl(stored: MessageRef | undefined, id: string): R
 export async function downloadFile(refresh: RefreshFile): Promise<void> {
   try {
     const url = (await refresh())?.url;
-    if (url) location.assign(`${url}?download`);
-    else toast({ title: "This file is no longer available" });
+    if (url) {
+      location.assign(`${url}?download`);
+    } else {
+      toast({ title: "This file is no longer available" });
+    }
   } catch (error) {
     toastError("Couldn't download the file", error);
   }

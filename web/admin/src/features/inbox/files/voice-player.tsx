@@ -39,7 +39,9 @@ export function VoicePlayer({ url, durationMs = 0, refresh }: Props) {
   };
   const skip = (event: KeyboardEvent) => {
     const seconds = SEEK_SECONDS[event.key];
-    if (!seconds) return;
+    if (!seconds) {
+      return;
+    }
     event.preventDefault();
     seek(Math.min(length, Math.max(0, position + seconds)));
   };
@@ -96,20 +98,29 @@ function usePlayer(url: string | undefined, refresh: RefreshFile | undefined) {
   const [error, setError] = useState<keyof typeof ERROR_MESSAGES>();
   const hasRefreshed = useRef(false);
   const play = (src: string | undefined) => {
-    if (src) audio.src = src;
-    if (src) audio.currentTime = position;
-    if (activeAudio !== audio) activeAudio?.pause();
+    if (src) {
+      audio.src = src;
+    }
+    if (src) {
+      audio.currentTime = position;
+    }
+    if (activeAudio !== audio) {
+      activeAudio?.pause();
+    }
     activeAudio = audio;
     // The `error` event reports the cause.
     audio.play().catch(() => setPlaying(!audio.paused && !audio.error));
   };
   const handleError = async () => {
     setPlaying(false);
-    if (hasRefreshed.current || !refresh)
+    if (hasRefreshed.current || !refresh) {
       return setError(audio.error?.code === MediaError.MEDIA_ERR_NETWORK ? "network" : "format");
+    }
     hasRefreshed.current = true;
     const file = await refresh().catch(() => setError("network"));
-    if (file?.url && activeAudio === audio) play(file.url);
+    if (file?.url && activeAudio === audio) {
+      play(file.url);
+    }
   };
   useEffect(() => {
     audio.onplay = () => setPlaying(true);
@@ -121,12 +132,16 @@ function usePlayer(url: string | undefined, refresh: RefreshFile | undefined) {
   useEffect(
     () => () => {
       audio.pause();
-      if (activeAudio === audio) activeAudio = undefined;
+      if (activeAudio === audio) {
+        activeAudio = undefined;
+      }
     },
     [audio],
   );
   const toggle = () => {
-    if (isPlaying) return audio.pause();
+    if (isPlaying) {
+      return audio.pause();
+    }
     hasRefreshed.current = false;
     setError(undefined);
     play(audio.src && !audio.error ? undefined : url);

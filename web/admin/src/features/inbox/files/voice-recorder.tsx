@@ -71,18 +71,27 @@ function startRecording(
   let isUnmounted = false;
   const onRecorded = (draft: Draft | undefined, reason: Ending) => {
     const wasInterrupted = isUnmounted || reason !== "stopped";
-    if (!draft) attachments.setWarnings("Nothing was recorded. Speak first, then press Stop.");
-    else attachments.addRecording(draft, wasInterrupted ? interruptionMessage(draft, reason) : undefined);
-    if (!isUnmounted) onEnd();
+    if (!draft) {
+      attachments.setWarnings("Nothing was recorded. Speak first, then press Stop.");
+    } else {
+      attachments.addRecording(draft, wasInterrupted ? interruptionMessage(draft, reason) : undefined);
+    }
+    if (!isUnmounted) {
+      onEnd();
+    }
   };
   record(tick, onRecorded).then(
     (started) => {
-      if (isUnmounted) return started.cancel();
+      if (isUnmounted) {
+        return started.cancel();
+      }
       recording.current = started;
       tick(0);
     },
     (error: Error) => {
-      if (isUnmounted) return;
+      if (isUnmounted) {
+        return;
+      }
       attachments.setWarnings(error.name === "NotAllowedError" ? MIC_DENIED : MIC_UNAVAILABLE);
       onEnd();
     },

@@ -39,7 +39,9 @@ export function ChatList({ inbox, openId }: { inbox: Inbox; openId: string | nul
 
   const loadMoreItem = rows.map(({ index }) => items[index]).find((item) => item?.kind === "more");
   useEffect(() => {
-    if (loadMoreItem?.kind === "more") loadMoreItem.part.loadMore();
+    if (loadMoreItem?.kind === "more") {
+      loadMoreItem.part.loadMore();
+    }
   });
 
   const indexOfChat = (id: string | null) =>
@@ -47,14 +49,18 @@ export function ChatList({ inbox, openId }: { inbox: Inbox; openId: string | nul
   const openIndex = indexOfChat(openId);
   const shownId = useRef(openId);
   useEffect(() => {
-    if (openIndex < 0 || shownId.current === openId) return;
+    if (openIndex < 0 || shownId.current === openId) {
+      return;
+    }
     shownId.current = openId;
     virtualizer.scrollToIndex(openIndex, { align: "auto" });
   }, [openIndex, openId, virtualizer]);
 
   useRestoreFocus(scroller, openId, (id) => {
     const row = indexOfChat(id);
-    if (row >= 0) virtualizer.scrollToIndex(row, { align: "auto" });
+    if (row >= 0) {
+      virtualizer.scrollToIndex(row, { align: "auto" });
+    }
     return row >= 0;
   });
 
@@ -86,7 +92,9 @@ export function ChatList({ inbox, openId }: { inbox: Inbox; openId: string | nul
 function buildListItems({ sections, waiting }: Inbox): readonly ListItem[] {
   let previousTitle = "";
   return sections.flatMap((part, index): ListItem[] => {
-    if (part.conversations.length === 0) return [];
+    if (part.conversations.length === 0) {
+      return [];
+    }
     const chats = part.conversations.map((conversation): ListItem => {
       return { kind: "chat", key: conversation.id, conversation };
     });
@@ -96,7 +104,9 @@ function buildListItems({ sections, waiting }: Inbox): readonly ListItem[] {
       title === previousTitle ? [] : [{ kind: "title", key: `title:${index}`, title }];
     previousTitle = title;
     items.push(...chats);
-    if (part.hasMore) items.push({ kind: "more", key: `more:${index}`, part });
+    if (part.hasMore) {
+      items.push({ kind: "more", key: `more:${index}`, part });
+    }
     return items;
   });
 }
@@ -122,12 +132,13 @@ function NoChats() {
   const { data: seen } = useQuery(installationsQuery);
   const isInstalled = seen?.installations.length !== 0;
   const { data: snippet } = useQuery({ ...snippetQuery, enabled: !isInstalled });
-  if (isInstalled || !snippet)
+  if (isInstalled || !snippet) {
     return (
       <EmptyState title="No open chats">
         <p>When a customer starts a chat on your website, it appears here and we text your recipients.</p>
       </EmptyState>
     );
+  }
   return (
     <LazyBoundary>
       <WidgetNotInstalled html={snippet.html} isLocal={snippet.local_only} />
@@ -137,26 +148,33 @@ function NoChats() {
 
 /** Loading, error, and empty states. */
 function ListPlaceholder({ inbox }: { inbox: Inbox }) {
-  if (inbox.conversations.length > 0) return null;
-  if (inbox.state === "loading")
+  if (inbox.conversations.length > 0) {
+    return null;
+  }
+  if (inbox.state === "loading") {
     return (
       <div className={styles.more}>
         <Spinner label="Loading chats…" />
       </div>
     );
-  if (inbox.state === "failed")
+  }
+  if (inbox.state === "failed") {
     return (
       <EmptyState title="Couldn't load chats">
         <p>{inbox.error?.message}</p>
       </EmptyState>
     );
-  if (inbox.q)
+  }
+  if (inbox.q) {
     return (
       <EmptyState title="No results">
         <p>No names, phone numbers, emails, messages, or notes match “{inbox.q}”.</p>
       </EmptyState>
     );
-  if (inbox.view === "all") return <NoChats />;
+  }
+  if (inbox.view === "all") {
+    return <NoChats />;
+  }
   const { title, text } = EMPTY_STATES[inbox.view] ?? {
     title: "No chats in this view",
     text: "Select All to see other chats.",

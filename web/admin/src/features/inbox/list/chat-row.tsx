@@ -68,7 +68,7 @@ function Preview({ conversation }: { conversation: Conversation }) {
   const isTyping = useLive((state) => state.threads[conversation.id]?.isVisitorTyping ?? false);
   const me = useMe();
   const { preview, hit } = conversation;
-  if (hit)
+  if (hit) {
     return (
       <span className={styles.preview} dir="auto">
         {hit.in_note && "Note: "}
@@ -77,9 +77,14 @@ function Preview({ conversation }: { conversation: Conversation }) {
         {hit.after}
       </span>
     );
-  if (isTyping) return <span className={styles.preview}>Typing…</span>;
+  }
+  if (isTyping) {
+    return <span className={styles.preview}>Typing…</span>;
+  }
   const warning = previewWarning(conversation);
-  if (warning) return <span className={styles.undelivered}>{warning}</span>;
+  if (warning) {
+    return <span className={styles.undelivered}>{warning}</span>;
+  }
   return (
     <span className={styles.preview} dir="auto">
       {preview?.by && (
@@ -97,10 +102,11 @@ function Timestamp({ conversation, followUp }: { conversation: Conversation; fol
   const now = useNowEverySecond();
   const { data: settings } = useQuery(settingsQuery);
   const { waiting_since, last_message_at } = conversation;
-  if (!waiting_since)
+  if (!waiting_since) {
     return (
       <small>{followUp ? formatDueTime(followUp, now) : formatRelativeTime(last_message_at, now)}</small>
     );
+  }
   const late = settings && now - Date.parse(waiting_since) >= settings.unassigned_after_s * 1_000;
   return (
     <small data-late={late ? "" : undefined}>

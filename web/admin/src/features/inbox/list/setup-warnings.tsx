@@ -47,7 +47,9 @@ function LinkPhonePrompt() {
   const shouldAsk = me.role === "admin" && !isDeclined;
   const { data: recipients = [] } = useQuery({ ...recipientsQuery, enabled: shouldAsk });
   const owner = recipients.find(({ role, user_id }) => role === "owner" && !user_id);
-  if (!shouldAsk || !owner || recipients.some(({ user_id }) => user_id === me.id)) return null;
+  if (!shouldAsk || !owner || recipients.some(({ user_id }) => user_id === me.id)) {
+    return null;
+  }
   const handleDecline = () => {
     decline();
     setDeclined(true);

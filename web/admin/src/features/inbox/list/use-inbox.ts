@@ -59,7 +59,9 @@ export function useInbox(): Inbox {
         : conversations,
       hasMore: list?.hasNextPage ?? false,
       loadMore: () => {
-        if (!list?.isFetchingNextPage) void list?.fetchNextPage();
+        if (!list?.isFetchingNextPage) {
+          void list?.fetchNextPage();
+        }
       },
     };
   });
@@ -113,7 +115,9 @@ function useSectionsWithFollowUps(
     loadMore: () => {},
   });
   const answered = sections.find(({ title }) => title === REPLIED);
-  if (!enabled || !answered) return sections;
+  if (!enabled || !answered) {
+    return sections;
+  }
   const others = answered.conversations.filter(({ id }) => !data.some((item) => item.conversation.id === id));
   return [
     ...above,

@@ -17,9 +17,13 @@ export function useRestoreFocus(
   }, [openId]);
   // The row may render after the list does.
   useEffect(() => {
-    if (pendingId.current === null) return;
+    if (pendingId.current === null) {
+      return;
+    }
     const row = document.getElementById(rowElementId(pendingId.current));
-    if (!row && reveal(pendingId.current)) return;
+    if (!row && reveal(pendingId.current)) {
+      return;
+    }
     pendingId.current = null;
     (row ?? list.current)?.focus();
   });

@@ -18,20 +18,25 @@ export function useStableOrder<Line extends { key: string }>(
     let timer: ReturnType<typeof setTimeout> | undefined;
     const release = () => setFrozen(null);
     const onPointerMove = ({ pointerType }: PointerEvent) => {
-      if (pointerType !== "mouse" || shown.current.length === 0) return;
+      if (pointerType !== "mouse" || shown.current.length === 0) {
+        return;
+      }
       setFrozen((previous) => previous ?? shown.current);
       clearTimeout(timer);
       timer = setTimeout(release, FREEZE_MS);
     };
     list.current?.addEventListener("pointermove", onPointerMove, { signal: controller.signal });
-    for (const event of ["pointerleave", "scroll", "click"])
+    for (const event of ["pointerleave", "scroll", "click"]) {
       list.current?.addEventListener(event, release, { signal: controller.signal });
+    }
     return () => {
       controller.abort();
       clearTimeout(timer);
     };
   }, [list]);
-  if (!frozen) return items;
+  if (!frozen) {
+    return items;
+  }
   const fresh = new Map(items.map((item) => [item.key, item]));
   return frozen.map((item) => fresh.get(item.key) ?? item);
 }

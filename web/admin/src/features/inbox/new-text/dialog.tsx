@@ -54,7 +54,9 @@ function TextForm({ onClose }: { onClose: () => void }) {
   // A retry keeps its ID, so it can't be sent twice.
   const edit = (change: Partial<typeof text>) => {
     setText({ ...text, ...change, ...((change.phone || change.body) && { client_message_id: newId() }) });
-    if (error) reset();
+    if (error) {
+      reset();
+    }
   };
   const refusal = preview?.why ? toSentence(preview.why) : undefined;
   const errors = {

@@ -15,15 +15,21 @@ export function isSingleDay(days: string | undefined): days is string {
 }
 
 export function dateRangeLabel(days: string | undefined): string {
-  if (!days) return "All dates";
+  if (!days) {
+    return "All dates";
+  }
   const [first, last] = days.split("..");
-  if (!last) return DATE_PRESETS[days]?.label ?? formatFullDate(`${days}T00:00`);
+  if (!last) {
+    return DATE_PRESETS[days]?.label ?? formatFullDate(`${days}T00:00`);
+  }
   const short = new Intl.DateTimeFormat(locale(), { day: "numeric", month: "short", year: "2-digit" });
   return [first, last].map((date) => short.format(new Date(`${date}T00:00`))).join(" – ");
 }
 
 export function resolveDateRange(days: string | undefined, now: number): { from?: string; until?: string } {
-  if (!days) return {};
+  if (!days) {
+    return {};
+  }
   const midnight = (start: Date, offsetDays: number) =>
     new Date(start.getFullYear(), start.getMonth(), start.getDate() + offsetDays).toISOString();
   const preset = DATE_PRESETS[days];

@@ -105,7 +105,11 @@ function EventList({ search, onClearFilters }: { search: NotificationsSearch; on
 }
 
 function emptyMessage(isFiltered: boolean, hasMore: boolean): string {
-  if (hasMore) return "No recent matches. Select “Show more” to search older notifications.";
-  if (isFiltered) return "No notifications match your filters.";
+  if (hasMore) {
+    return "No recent matches. Select “Show more” to search older notifications.";
+  }
+  if (isFiltered) {
+    return "No notifications match your filters.";
+  }
   return "No notifications yet. Each one will appear here with its delivery status.";
 }

@@ -30,9 +30,12 @@ export function DismissWarningButton({ delivery }: { delivery: Delivery }) {
     isCall(delivery) ||
     state !== "unknown" ||
     !RESOLVABLE_REASONS.includes(reason ?? "")
-  )
+  ) {
     return null;
-  if (acknowledged_at) return <p>Resolved: {formatTimestamp(acknowledged_at)}</p>;
+  }
+  if (acknowledged_at) {
+    return <p>Resolved: {formatTimestamp(acknowledged_at)}</p>;
+  }
   return (
     <div>
       <Button small busy={acknowledge.isPending} onClick={() => acknowledge.mutate()}>

@@ -98,13 +98,18 @@ function DeliveryStatus({ delivery, isMissed }: { delivery: Delivery; isMissed: 
 function statusText(delivery: Delivery): string {
   const { step, updated_at } = delivery;
   const scheduledTime = scheduledSendTime(delivery);
-  if (scheduledTime) return `Scheduled for ${formatLogTime(scheduledTime, Date.now())}`;
-  if (isPush(delivery) && step === "delivered")
+  if (scheduledTime) {
+    return `Scheduled for ${formatLogTime(scheduledTime, Date.now())}`;
+  }
+  if (isPush(delivery) && step === "delivered") {
     return `Delivered ${formatLogTime(deliveredAt(delivery), Date.now())}`;
-  if (isPush(delivery) && step === "sent")
+  }
+  if (isPush(delivery) && step === "sent") {
     return `Sent ${formatLogTime(updated_at, Date.now())}, not displayed yet`;
-  if (step === "not_sent" && !isPush(delivery) && !isCall(delivery))
+  }
+  if (step === "not_sent" && !isPush(delivery) && !isCall(delivery)) {
     return isEmail(delivery) ? "Email not sent" : "Text not sent";
+  }
   const title = stepTitle(delivery);
   return step === "delivered" || step === "sent"
     ? `${title} ${formatLogTime(updated_at, Date.now())}`

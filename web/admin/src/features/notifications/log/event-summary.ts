@@ -63,13 +63,16 @@ function relevantDeliveries(event: LogEvent): Delivery[] {
 export function missedDeliveries(event: LogEvent): Delivery[] {
   const isAnyoneNotified = event.some(countsAsNotified);
   return relevantDeliveries(event).filter((delivery) => {
-    if (isCall(delivery)) return delivery.step === "failed" && !isUnanswered(delivery);
+    if (isCall(delivery)) {
+      return delivery.step === "failed" && !isUnanswered(delivery);
+    }
     if (
       isSentOrPending(delivery) ||
       delivery.acknowledged_at ||
       INTENTIONAL_SKIP_REASONS.includes(delivery.reason)
-    )
+    ) {
       return false;
+    }
     return delivery.step !== "not_sent" || !isAnyoneNotified;
   });
 }
@@ -88,12 +91,16 @@ function customerName(event: LogEvent): string | undefined {
 export function summarizeEvent(event: LogEvent, now: number): string {
   const [missed, ...more] = missedDeliveries(event);
   const summary = missed ? describeMissed([missed, ...more], event) : describeNotified(event, now);
-  if (customerName(event)) return `${NOTICE_KINDS[event[0].kind].title} · ${summary}`;
+  if (customerName(event)) {
+    return `${NOTICE_KINDS[event[0].kind].title} · ${summary}`;
+  }
   return summary.charAt(0).toUpperCase() + summary.slice(1);
 }
 
 function recipientName(delivery: Delivery): string {
-  if (isForCustomer(delivery)) return "the customer";
+  if (isForCustomer(delivery)) {
+    return "the customer";
+  }
   return delivery.recipient?.name ?? "anyone";
 }
 
@@ -107,7 +114,9 @@ function describeMissed(missed: LogEvent, event: LogEvent): string {
       !missed.some((other) => isSameRecipient(delivery, other)),
   );
   const others = notified ? ` · sent to ${formatNames([notified, ...alsoNotified])}` : "";
-  if (people > 1) return `${verb} ${people} people${others}`;
+  if (people > 1) {
+    return `${verb} ${people} people${others}`;
+  }
   const hasOtherChannel = event.some(
     (delivery) => countsAsNotified(delivery) && isSameRecipient(delivery, first),
   );
@@ -116,7 +125,9 @@ function describeMissed(missed: LogEvent, event: LogEvent): string {
 
 function formatNames([first, ...more]: LogEvent): string {
   const [second] = more;
-  if (!second) return recipientName(first);
+  if (!second) {
+    return recipientName(first);
+  }
   return `${recipientName(first)} and ${more.length > 1 ? `${more.length} more` : recipientName(second)}`;
 }
 
@@ -139,7 +150,9 @@ function describeNotified(event: LogEvent, now: number): string {
   const callSummary = confirmed
     ? `${recipientName(confirmed)} pressed 1`
     : called && `called ${formatNames([called, ...alsoCalled])}`;
-  if (first) return [describeProgress([first, ...more], now), callSummary].filter(Boolean).join(" · ");
+  if (first) {
+    return [describeProgress([first, ...more], now), callSummary].filter(Boolean).join(" · ");
+  }
   return confirmed || calls.length > 1
     ? (callSummary ?? "no one was called")
     : `call to ${recipientName(event[0])}: ${stepTitle(event[0]).toLowerCase()}`;
@@ -149,11 +162,15 @@ function describeProgress(event: LogEvent, now: number): string {
   const people = bestPerRecipient(event);
   const [best = event[0]] = people;
   const scheduledTime = scheduledSendTime(best);
-  if (scheduledTime)
+  if (scheduledTime) {
     return `${best.reason === "carrier_busy" ? "not delivered, retry scheduled for" : "scheduled for"} ${formatLogTime(scheduledTime, now)}`;
-  if (best.step === "not_sent" && event.some(({ reason }) => reason === "overtaken"))
+  }
+  if (best.step === "not_sent" && event.some(({ reason }) => reason === "overtaken")) {
     return "included in another text";
-  if (best.step !== "delivered" && best.step !== "sent") return STEP_LABELS[best.step].title.toLowerCase();
+  }
+  if (best.step !== "delivered" && best.step !== "sent") {
+    return STEP_LABELS[best.step].title.toLowerCase();
+  }
   const describeSteps = (steps: readonly DeliveryStep[], describe: (group: LogEvent) => string) => {
     const [first, ...more] = people.filter(({ step }) => steps.includes(step));
     return first ? [describe([first, ...more])] : [];

@@ -61,7 +61,9 @@ export function DateRangeMenu({ search: { days, missed }, setFilter }: Props) {
 export function DateField({ search: { days }, setFilter }: Props) {
   // A partly typed date isn't a valid filter yet.
   const [partialDate, setPartialDate] = useState<string | null>(null);
-  if (!isSingleDay(days)) return null;
+  if (!isSingleDay(days)) {
+    return null;
+  }
   return (
     <div className={styles.choices}>
       <TextField
@@ -72,7 +74,9 @@ export function DateField({ search: { days }, setFilter }: Props) {
         onBlur={() => setPartialDate(null)}
         onChange={({ target: { value } }) => {
           setPartialDate(value);
-          if (parseNotificationsSearch({ days: value }).days) setFilter({ days: value });
+          if (parseNotificationsSearch({ days: value }).days) {
+            setFilter({ days: value });
+          }
         }}
       />
     </div>

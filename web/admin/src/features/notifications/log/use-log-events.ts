@@ -29,7 +29,9 @@ export function useLogEvents({ days, missed, ...filter }: NotificationsSearch) {
   const needsMore = hasNextPage && events.length < limits.rows && pages.length < limits.pages && !error;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a quick page is there without having been seen on its way
   useEffect(() => {
-    if (needsMore && !isFetching) void fetchNextPage();
+    if (needsMore && !isFetching) {
+      void fetchNextPage();
+    }
   }, [needsMore, isFetching, fetchNextPage, pages.length]);
   const shown = events.slice(0, limits.rows);
   return {

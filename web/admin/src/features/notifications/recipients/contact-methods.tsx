@@ -28,7 +28,9 @@ export function ContactMethods({ recipient }: { recipient: Recipient }) {
 }
 
 function describePushStatus({ text_after_s, alerts_fail }: Recipient): string {
-  if (alerts_fail) return "Push notifications are failing on one of their devices. See Settings > Health.";
+  if (alerts_fail) {
+    return "Push notifications are failing on one of their devices. See Settings > Health.";
+  }
   return text_after_s === 0
     ? "Also gets push notifications"
     : `Push notification first, then a text after ${formatDuration(text_after_s)}`;

@@ -4,8 +4,12 @@ import type { NoticeType } from "../types.ts";
 
 /** `null` means all types. */
 export function formatNoticeTypes(types: readonly NoticeType[] | null | undefined): string {
-  if (!types || types.length === NOTICE_TYPES.length) return "All types";
-  if (types.length === 0) return "Tests only";
+  if (!types || types.length === NOTICE_TYPES.length) {
+    return "All types";
+  }
+  if (types.length === 0) {
+    return "Tests only";
+  }
   return NOTICE_TYPES.filter((type) => types.includes(type))
     .map((type) => NOTICE_KINDS[type].short)
     .join(", ");

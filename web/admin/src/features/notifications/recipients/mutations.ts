@@ -51,7 +51,9 @@ export function useReorderRecipients() {
     mutationFn: async ({ id, to }: { id: string; to: number }) => {
       const cached = queries.getQueryData(queryKey) ?? [];
       const from = cached.findIndex((recipient) => recipient.id === id);
-      if (from < 0) return cached;
+      if (from < 0) {
+        return cached;
+      }
       await queries.cancelQueries({ queryKey });
       const next = moveItem(cached, from, to);
       queries.setQueryData(queryKey, next);

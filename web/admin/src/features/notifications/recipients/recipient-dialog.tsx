@@ -82,7 +82,9 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
     event.preventDefault();
     setSubmitted(true);
     const isInvalid = name.trim() === "" || phone.trim() === "" || Object.keys(hours.errors).length > 0;
-    if (isInvalid) return focusFirstInvalid(event.currentTarget);
+    if (isInvalid) {
+      return focusFirstInvalid(event.currentTarget);
+    }
     const values = {
       name: name.trim(),
       phone: phone.trim(),
@@ -95,7 +97,9 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
       verified,
     };
     const done = { onSuccess: onClose };
-    if (recipient) return edit.mutate({ id: recipient.id, change: values }, done);
+    if (recipient) {
+      return edit.mutate({ id: recipient.id, change: values }, done);
+    }
     add.mutate(values, {
       onSuccess: ({ id }) => {
         onClose();
@@ -130,7 +134,9 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
         error={submitted && phone.trim() === "" ? "Enter a phone number." : fields.phone}
         onChange={(next) => {
           setPhone(next);
-          if (recipient && next.trim() !== recipient.phone) setVerified(false);
+          if (recipient && next.trim() !== recipient.phone) {
+            setVerified(false);
+          }
           mutation.reset();
         }}
       />

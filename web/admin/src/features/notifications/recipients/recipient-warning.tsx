@@ -22,8 +22,12 @@ const DISABLED_STRINGS: Record<DisabledReason, { title: string; remedy: string; 
 
 export function warningBadge(recipient: Recipient): { label: string; tone: Tone } | null {
   const { disabled_reason, verified, texts_fail } = recipient;
-  if (disabled_reason) return { label: DISABLED_STRINGS[disabled_reason].title, tone: "bad" };
-  if (!verified) return { label: "Not confirmed", tone: "notice" };
+  if (disabled_reason) {
+    return { label: DISABLED_STRINGS[disabled_reason].title, tone: "bad" };
+  }
+  if (!verified) {
+    return { label: "Not confirmed", tone: "notice" };
+  }
   return texts_fail ? { label: "Texts failing", tone: "bad" } : null;
 }
 

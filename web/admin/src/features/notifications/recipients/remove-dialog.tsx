@@ -17,7 +17,9 @@ interface Props {
 export async function removeAndRefresh({ id }: Recipient): Promise<void> {
   await removeRecipient(id);
   queryClient.setQueryData(recipientsQuery.queryKey, (cached) => cached?.filter((other) => other.id !== id));
-  for (const { queryKey } of [routingQuery, onCallQuery]) void queryClient.invalidateQueries({ queryKey });
+  for (const { queryKey } of [routingQuery, onCallQuery]) {
+    void queryClient.invalidateQueries({ queryKey });
+  }
 }
 
 export function RemoveRecipientDialog({ recipient, open, onClose }: Props) {

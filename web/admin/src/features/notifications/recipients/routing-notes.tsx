@@ -8,7 +8,9 @@ import type { Recipient } from "../types.ts";
 
 export function NotifiedFirstNote({ groups }: { groups: readonly Group[] }) {
   const [first, second] = groups;
-  if (!first) return null;
+  if (!first) {
+    return null;
+  }
   const who = second
     ? "the chat's group is"
     : first.turns
@@ -43,7 +45,9 @@ export function RotationImpact({ recipient: { id, name } }: { recipient: Recipie
     ...(rotations.length > 0 ? ["is in a rotation"] : []),
     ...(coveringFor.size > 0 ? [`is covering for ${list.format(coveringFor)}`] : []),
   ];
-  if (parts.length === 0) return null;
+  if (parts.length === 0) {
+    return null;
+  }
   return (
     <p>
       <bdi>{name}</bdi> {list.format(parts)}.{" "}

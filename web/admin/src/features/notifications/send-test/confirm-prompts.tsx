@@ -13,18 +13,23 @@ export function ArrivalPrompt({ recipientId }: { recipientId: string | null }) {
   const edit = useEditRecipient();
   const respond = (yes: boolean) => {
     setArrived(yes);
-    if (!yes || !recipientId) return;
+    if (!yes || !recipientId) {
+      return;
+    }
     const confirm = { id: recipientId, change: { verified: true } };
     edit.mutate(confirm, { onError: (error) => toastError("Couldn't confirm the number", error) });
   };
-  if (arrived === true) return <p className={styles.small}>Great! This phone can receive texts.</p>;
-  if (arrived === false)
+  if (arrived === true) {
+    return <p className={styles.small}>Great! This phone can receive texts.</p>;
+  }
+  if (arrived === false) {
     return (
       <p className={styles.small}>
         Check that the number is correct and the phone has a signal. Some carriers take a few minutes. If the
         carrier reports a problem later, you'll see it in the delivery log.
       </p>
     );
+  }
   return (
     <div className={styles.prompt} role="group" aria-label="Did it arrive?">
       <p>Sent. Did it arrive?</p>
@@ -42,7 +47,9 @@ export function ArrivalPrompt({ recipientId }: { recipientId: string | null }) {
 export function ConfirmNumberPrompt({ recipientId }: { recipientId: string | null | undefined }) {
   const edit = useEditRecipient();
   const recipient = useQuery(recipientsQuery).data?.find(({ id }) => id === recipientId);
-  if (!recipient || recipient.verified) return null;
+  if (!recipient || recipient.verified) {
+    return null;
+  }
   const onError = (error: Error) => toastError("Couldn't confirm the number", error);
   return (
     <div className={styles.prompt}>

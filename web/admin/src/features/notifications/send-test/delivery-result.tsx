@@ -67,13 +67,14 @@ export function DeliveryResult({ delivery, late }: { delivery: Delivery; late: b
 }
 
 function EmailStatus({ delivery: { step, updated_at, attempts } }: { delivery: Delivery }) {
-  if (step === "sent")
+  if (step === "sent") {
     return (
       <p className={styles.small}>
         Sent at <time dateTime={updated_at}>{formatTimeWithSeconds(updated_at)}</time>. If you don't see it,
         check your spam folder.
       </p>
     );
+  }
   const serverResponse = attempts.at(-1)?.status;
   return (
     <p className={styles.small}>
@@ -102,7 +103,9 @@ function DryRun({ delivery }: { delivery: Delivery }) {
 function Cost({ delivery: { attempts } }: { delivery: Delivery }) {
   const { data } = useQuery(usageQuery);
   const segments = attempts.reduce((sum, attempt) => sum + attempt.segments, 0);
-  if (segments === 0) return null;
+  if (segments === 0) {
+    return null;
+  }
   const unitPrice = data?.price_per_segment;
   return (
     <>

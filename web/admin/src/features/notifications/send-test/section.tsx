@@ -22,8 +22,9 @@ export function SendTestButton({
   test: TestControls;
 }) {
   const { data: senders } = useQuery(sendersQuery);
-  if (!recipients.some((recipient) => !recipient.disabled_reason || receivesEmail(recipient, senders)))
+  if (!recipients.some((recipient) => !recipient.disabled_reason || receivesEmail(recipient, senders))) {
     return null;
+  }
   return (
     <Button busy={test.isStarting} onClick={() => test.start(null)}>
       Send test
@@ -37,10 +38,13 @@ export function TestSection({
   test: TestControls;
 }) {
   useEffect(() => {
-    if (requestedAt)
+    if (requestedAt) {
       document.getElementById("test")?.scrollIntoView({ block: "nearest", behavior: scrollBehavior() });
+    }
   }, [requestedAt]);
-  if (!last && !isStarting && !error) return null;
+  if (!last && !isStarting && !error) {
+    return null;
+  }
   return (
     <div className={styles.test}>
       <Section

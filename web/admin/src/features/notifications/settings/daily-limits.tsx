@@ -57,7 +57,9 @@ export function DailyLimits(props: SettingsSectionProps) {
 
 function capHint({ value, errors }: SettingsSectionProps): string {
   const { daily_cap_segments: cap, price_per_segment: amount, currency = DEFAULT_CURRENCY } = value;
-  if (cap === 0) return "Your team won't get any texts, even for urgent chats.";
+  if (cap === 0) {
+    return "Your team won't get any texts, even for urgent chats.";
+  }
   const isPriced = amount && !errors.daily_cap_segments && !errors.price_per_segment;
   const maxCost = isPriced ? `Up to ${formatPrice(multiplyMoney({ amount, currency }, cap))} per day. ` : "";
   return `${maxCost}Resets at midnight in your business's time zone.`;

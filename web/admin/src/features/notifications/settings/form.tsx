@@ -53,11 +53,17 @@ export function SettingsForm({ children }: { children: (sectionProps: SettingsSe
 
   const submit = (event: FormEvent<HTMLElement>) => {
     // React bubbles submit events from forms inside dialogs.
-    if (event.target !== event.currentTarget) return;
+    if (event.target !== event.currentTarget) {
+      return;
+    }
     event.preventDefault();
     const form = event.currentTarget;
-    if (Object.keys(clientErrors).length > 0) return focusFirstInvalid(form);
-    if (draft.changed.length > 0) draft.save({ onError: () => focusFirstInvalid(form) });
+    if (Object.keys(clientErrors).length > 0) {
+      return focusFirstInvalid(form);
+    }
+    if (draft.changed.length > 0) {
+      draft.save({ onError: () => focusFirstInvalid(form) });
+    }
   };
   const discard = () => {
     setInvalidSchedule(null);

@@ -14,8 +14,9 @@ export const settingsModel: SettingsModel<Settings, SettingsValues> = {
     put: (body) => unwrap<Settings>(api.PUT("/api/v1/notifications/settings", { body })),
     onSaved: ({ country }) => {
       setCountry(country);
-      for (const key of ["spend", "site", "business"])
+      for (const key of ["spend", "site", "business"]) {
         void queryClient.invalidateQueries({ queryKey: [key] });
+      }
     },
   },
   read: (stored) => stored,

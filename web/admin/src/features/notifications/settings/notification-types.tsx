@@ -44,7 +44,7 @@ const DELAYS = {
 type TypeSettingProps = SettingsSectionProps & { field: keyof typeof DELAYS | "visitor_may_mark_urgent" };
 
 function TypeSetting({ field, value, set, errors, readOnly }: TypeSettingProps) {
-  if (field === "visitor_may_mark_urgent")
+  if (field === "visitor_may_mark_urgent") {
     return (
       <Switch
         label="Let customers mark messages as urgent"
@@ -53,6 +53,7 @@ function TypeSetting({ field, value, set, errors, readOnly }: TypeSettingProps) 
         onChange={(on) => set({ [field]: on })}
       />
     );
+  }
   const { label, seconds } = DELAYS[field];
   return (
     <div className={styles.delay}>

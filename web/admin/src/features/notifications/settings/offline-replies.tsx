@@ -27,7 +27,9 @@ export function OfflineReplies(props: SettingsSectionProps) {
   const { value, set, readOnly } = props;
   const hasNoEmail = useQuery(sendersQuery).data?.can_mail === false;
   const texts = value.customer_texts;
-  if (!texts) return null;
+  if (!texts) {
+    return null;
+  }
   return (
     <Section title="Offline replies" anchor="customers">
       <div className={styles.rows}>

@@ -34,8 +34,11 @@ export function QuietHoursSection({
     set({ quiet_hours });
   };
   const handleScheduleChange = (next: QuietSchedule) => {
-    if (Object.keys(validateSchedule(next)).length > 0) setInvalidSchedule(next);
-    else if (hours) setHours({ ...hours, weekly: scheduleToWeekly(next) });
+    if (Object.keys(validateSchedule(next)).length > 0) {
+      setInvalidSchedule(next);
+    } else if (hours) {
+      setHours({ ...hours, weekly: scheduleToWeekly(next) });
+    }
   };
   return (
     <Section title="Quiet hours" anchor="quiet-hours">

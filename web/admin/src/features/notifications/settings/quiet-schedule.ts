@@ -24,7 +24,9 @@ export const DEFAULT_SCHEDULE: QuietSchedule = { from: "22:00", to: "07:00", day
 export function scheduleFromWeekly(weekly: Weekly): QuietSchedule | null {
   const days = DAYS.filter((day) => slotsForDay(weekly, day).length > 0);
   const first = days[0] && slotsForDay(weekly, days[0])[0];
-  if (!first || isAllDay(slotFromWire(first))) return null;
+  if (!first || isAllDay(slotFromWire(first))) {
+    return null;
+  }
   const isUniform = days.every((day) => {
     const [slot, ...more] = slotsForDay(weekly, day);
     return more.length === 0 && slot?.from === first.from && slot.to === first.to;
@@ -68,8 +70,14 @@ export function formatQuietHours({ time_zone, weekly }: QuietHours): string {
 }
 
 export function validateSchedule({ from, to, days }: QuietSchedule): { time?: string; days?: string } {
-  if (!from || !to) return { time: "Enter a start and end time." };
-  if (from === to) return { time: "Start and end times must be different. Quiet hours can't last all day." };
-  if (days.length === 0) return { days: "Choose at least one day, or turn off quiet hours." };
+  if (!from || !to) {
+    return { time: "Enter a start and end time." };
+  }
+  if (from === to) {
+    return { time: "Start and end times must be different. Quiet hours can't last all day." };
+  }
+  if (days.length === 0) {
+    return { days: "Choose at least one day, or turn off quiet hours." };
+  }
   return {};
 }

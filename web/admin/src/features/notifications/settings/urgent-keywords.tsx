@@ -23,7 +23,9 @@ export function UrgentKeywords({ value, set, errors, readOnly }: SettingsSection
   const setKeywords = (language: string, keywords: string[]) => {
     const { [language]: _, ...rest } = lists;
     const next = keywords.length > 0 ? { ...lists, [language]: keywords } : rest;
-    if (keywords.length === 0 && !added.includes(language)) setAdded([...added, language]);
+    if (keywords.length === 0 && !added.includes(language)) {
+      setAdded([...added, language]);
+    }
     set({ urgent_words: next });
   };
   return (
@@ -89,7 +91,9 @@ export function UrgentKeywords({ value, set, errors, readOnly }: SettingsSection
 const PREVIEW_COUNT = 6;
 
 function previewKeywords(keywords: readonly string[]): string {
-  if (keywords.length === 0) return "No keywords yet";
+  if (keywords.length === 0) {
+    return "No keywords yet";
+  }
   const rest = keywords.length - PREVIEW_COUNT;
   return `${keywords.slice(0, PREVIEW_COUNT).join(", ")}${rest > 0 ? ` and ${rest} more` : ""}`;
 }
@@ -103,8 +107,10 @@ function AddLanguage({
 }) {
   const [open, setOpen] = useState(false);
   const rest = SUGGESTED_LANGUAGES.filter((language) => !existing.includes(language));
-  if (rest.length === 0) return null;
-  if (!open)
+  if (rest.length === 0) {
+    return null;
+  }
+  if (!open) {
     return (
       <div>
         <Button small variant="quiet" icon="plus" onClick={() => setOpen(true)}>
@@ -112,6 +118,7 @@ function AddLanguage({
         </Button>
       </div>
     );
+  }
   return (
     <div className={styles.add}>
       <SelectField

@@ -34,33 +34,40 @@ export function getReachability(
     (recipient) => recipient.verified && receivesEmail(recipient, senders),
   ).length;
   const hasDevices = recipients.some(({ has_device }) => has_device);
-  if (!enabled)
+  if (!enabled) {
     return unreachable(
       `No texts${hasDevices ? (emailed > 0 ? ", push notifications," : " or push notifications") : ""}${emailed > 0 ? " or emails" : ""} are sent to your team or customers, even for urgent chats. Chats still appear in Live Chat.`,
     );
-  if (recipients.length === 0) return unreachable("No one gets texts yet. Add your mobile number.");
-  if (types.length === 0)
+  }
+  if (recipients.length === 0) {
+    return unreachable("No one gets texts yet. Add your mobile number.");
+  }
+  if (types.length === 0) {
     return unreachable("No one gets texts because all notification types are off. Turn one on under Rules.");
+  }
   const hasPhones = recipients.some(receivesTexts);
   if (emailed > 0 && !(hasPhones && senders?.can_text)) {
     const who = pluralize(emailed, "person gets", "people get");
     return { by: "mail", message: `No one gets texts, but ${who} an email when a customer sends a message.` };
   }
   const actual = senders?.staff_reach;
-  if (actual?.by_text === 0 && actual.by_push + actual.by_email > 0)
+  if (actual?.by_text === 0 && actual.by_push + actual.by_email > 0) {
     return {
       by: "mail",
       message: `No one gets texts. ${actual.by_push > 0 ? "Push notifications" : "Emails"} still go out.`,
     };
+  }
   // The settings on this page may be newer than the server's verdict on them.
-  if (hasPhones && actual?.why && actual.obstacle !== "turned_off" && actual.obstacle !== "no_recipients")
+  if (hasPhones && actual?.why && actual.obstacle !== "turned_off" && actual.obstacle !== "no_recipients") {
     return { by: "text", message: `No one is notified. ${actual.why}` };
-  if (hasPhones)
+  }
+  if (hasPhones) {
     return textReachability(
       recipients.filter((recipient) => !actual || !recipient.texts_fail),
       types,
       hasGroups,
     );
+  }
   return unreachable(
     recipients.some(({ verified }) => verified)
       ? "None of your confirmed numbers can receive texts. See Recipients to fix this."
@@ -75,10 +82,11 @@ function textReachability(
 ): Reachability {
   const anyTypeCount = recipientsForTypes(recipients, types).length;
   const newChatCount = types.includes("new_chat") ? recipientsForTypes(recipients, ["new_chat"]).length : 0;
-  if (anyTypeCount === 0)
+  if (anyTypeCount === 0) {
     return unreachable(
       "No one gets texts. Edit a recipient and select a notification type that's turned on.",
     );
+  }
   const others =
     anyTypeCount > newChatCount ? ` (${anyTypeCount - newChatCount} more for other notification types)` : "";
   const verb = recipients.some(({ has_device }) => has_device) ? "notified" : "texted";

@@ -27,8 +27,10 @@ export function useStatus(settings: Settings, recipients: readonly Recipient[]):
     ({ part, remedy, code }) => part === "sms" && remedy && code !== "terms_missing",
   );
   const { data, error } = useQuery(latestDeliveriesQuery);
-  if (reachability.by === "nothing") return idleStatus(reachability.message);
-  if (problem)
+  if (reachability.by === "nothing") {
+    return idleStatus(reachability.message);
+  }
+  if (problem) {
     return {
       line: (
         <ErrorLine title={problem.title}>
@@ -45,20 +47,29 @@ export function useStatus(settings: Settings, recipients: readonly Recipient[]):
         </ErrorLine>
       ),
     };
-  if (reachability.by === "mail") return idleStatus(reachability.message);
-  if (data) return lastTextStatus(data.deliveries);
+  }
+  if (reachability.by === "mail") {
+    return idleStatus(reachability.message);
+  }
+  if (data) {
+    return lastTextStatus(data.deliveries);
+  }
   return idleStatus(error ? "Couldn't load delivery status. Reload the page." : "Checking delivery status…");
 }
 
 function lastTextStatus(deliveries: readonly Delivery[]): Status {
-  if (deliveries.length === 0) return idleStatus("No texts sent yet. Send a test to check delivery.");
+  if (deliveries.length === 0) {
+    return idleStatus("No texts sent yet. Send a test to check delivery.");
+  }
   // A failed text to a customer's landline doesn't mean staff texts are failing.
   const texts = deliveries.filter((delivery) => !isForCustomer(delivery) && isText(delivery));
   const last = texts.find(({ step }) => step === "delivered" || step === "failed");
-  if (!last) return idleStatus("No recent texts are confirmed as delivered. Send a test to check delivery.");
+  if (!last) {
+    return idleStatus("No recent texts are confirmed as delivered. Send a test to check delivery.");
+  }
   const who = <bdi>{last.recipient?.name ?? "a removed recipient"}</bdi>;
   const at = formatLogTime(last.updated_at, Date.now());
-  if (last.step === "failed")
+  if (last.step === "failed") {
     return {
       line: (
         <ErrorLine title="The last text wasn't delivered.">
@@ -73,6 +84,7 @@ function lastTextStatus(deliveries: readonly Delivery[]): Status {
         </Disclosure>
       ),
     };
+  }
   return {
     line: (
       <>

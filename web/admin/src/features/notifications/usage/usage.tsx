@@ -14,7 +14,9 @@ import styles from "./usage.module.css";
 
 export function Usage() {
   const { data, error } = useQuery(usageQuery);
-  if (!data) return error ? <Notice>{error.message}</Notice> : <Spinner label="Loading" />;
+  if (!data) {
+    return error ? <Notice>{error.message}</Notice> : <Spinner label="Loading" />;
+  }
   const { today, month, days, price_per_segment } = data;
   return (
     <div className={styles.spend}>

@@ -11,12 +11,16 @@ export function CallPrompt({ conversation }: { conversation: Conversation }) {
   const [calledId, setCalledId] = useState<string>();
   useEffect(() => {
     const onClick = ({ target }: MouseEvent) => {
-      if (target instanceof Element && target.closest("a[href^='tel:']")) setCalledId(conversation.id);
+      if (target instanceof Element && target.closest("a[href^='tel:']")) {
+        setCalledId(conversation.id);
+      }
     };
     document.addEventListener("click", onClick);
     return () => document.removeEventListener("click", onClick);
   }, [conversation.id]);
-  if (calledId !== conversation.id) return null;
+  if (calledId !== conversation.id) {
+    return null;
+  }
   const log = (spoke: boolean) => actions.logCall(conversation, spoke, () => setCalledId(undefined));
   return (
     <div className={styles.call} role="status">

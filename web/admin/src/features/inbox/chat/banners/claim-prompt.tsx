@@ -7,7 +7,9 @@ import styles from "./status-banners.module.css";
 
 export function ClaimPrompt({ conversation }: { conversation: Conversation }) {
   const actions = useChatActions();
-  if (!conversation.escalating) return null;
+  if (!conversation.escalating) {
+    return null;
+  }
   return (
     <div className={styles.call}>
       <OnlineOnlyButton variant="primary" busy={actions.busy} onClick={() => actions.claim(conversation)}>

@@ -77,7 +77,9 @@ function OfflinePreview({ conversation: { id, last_seq, preview } }: { conversat
   const isMissing = useLive(
     ({ asOf, threads }) => asOf !== null && (threads[id]?.messages.at(-1)?.seq ?? 0) < last_seq,
   );
-  if (!isMissing || !preview) return null;
+  if (!isMissing || !preview) {
+    return null;
+  }
   return (
     <p className={styles.line} role="status">
       <small>
@@ -94,7 +96,9 @@ function Reminder({ id }: { id: string }) {
   const isTextedToo = useQuery(recipientsQuery).data?.some(
     (recipient) => recipient.user_id === me.id && receivesTexts(recipient),
   );
-  if (!dueAt) return null;
+  if (!dueAt) {
+    return null;
+  }
   const isDue = Date.parse(dueAt) <= now;
   const day = formatUpcoming(dueAt, now);
   return (

@@ -21,7 +21,7 @@ export function ComposerTools({ kind, onKind, onQuickReplies, onPhoto, onVoice }
   const hasPhoto = Boolean(useFileStorage());
   const hasVoice = hasPhoto && canRecord();
   const toggle = () => onKind(isNote ? "reply" : "note");
-  if (!useIsPhone())
+  if (!useIsPhone()) {
     return (
       <div className={styles.tools}>
         {hasPhoto && (
@@ -32,6 +32,7 @@ export function ComposerTools({ kind, onKind, onQuickReplies, onPhoto, onVoice }
         <IconButton icon="note" label="Add internal note" aria-pressed={isNote} onClick={toggle} />
       </div>
     );
+  }
   const replyOnly = { disabled: isNote, hint: isNote ? "Replies only" : undefined };
   return (
     <MenuButton

@@ -61,7 +61,9 @@ export function Composer({ conversation, kind, onKind, onConsent, onSaveNumber }
   const write = (next: string) => {
     setText(next);
     textarea.current?.focus();
-    if (!isReply || !next || next.startsWith("/")) return;
+    if (!isReply || !next || next.startsWith("/")) {
+      return;
+    }
     engine.dispatch({ type: "typed", conversationId: id });
     acceptOffer();
   };
@@ -73,7 +75,9 @@ export function Composer({ conversation, kind, onKind, onConsent, onSaveNumber }
     (isReply ? attachments.isReady : !note.isPending && !isOffline);
   const send = () => {
     textarea.current?.focus();
-    if (!canSend || (text.trim() === "" && !hasFiles)) return;
+    if (!canSend || (text.trim() === "" && !hasFiles)) {
+      return;
+    }
     if (!isReply) {
       // Stay in note mode and set attachments aside, so nothing meant for the team reaches the customer.
       attachments.setAside();
@@ -91,16 +95,26 @@ export function Composer({ conversation, kind, onKind, onConsent, onSaveNumber }
     setText("");
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    if (replies.handleKey(event)) return event.preventDefault();
-    if (event.key === "Escape") textarea.current?.blur();
-    if (event.key !== "Enter") return;
+    if (replies.handleKey(event)) {
+      return event.preventDefault();
+    }
+    if (event.key === "Escape") {
+      textarea.current?.blur();
+    }
+    if (event.key !== "Enter") {
+      return;
+    }
     // On touch keyboards, Enter inserts a newline.
-    if (!(event.ctrlKey || event.metaKey) && (event.shiftKey || !HAS_KEYBOARD.matches)) return;
+    if (!(event.ctrlKey || event.metaKey) && (event.shiftKey || !HAS_KEYBOARD.matches)) {
+      return;
+    }
     event.preventDefault();
     send();
   };
   useReplyField(id, (typed) => {
-    if (typed) write(text + typed);
+    if (typed) {
+      write(text + typed);
+    }
     textarea.current?.focus();
     textarea.current?.setSelectionRange(MAX_LENGTH, MAX_LENGTH);
   });
@@ -191,7 +205,9 @@ function useAcceptOffer(conversation: Conversation): () => void {
   const { claim } = useChatActions();
   const accepted = useRef("");
   return () => {
-    if (offer?.to.id !== me.id || accepted.current === offer.until) return;
+    if (offer?.to.id !== me.id || accepted.current === offer.until) {
+      return;
+    }
     accepted.current = offer.until;
     claim(conversation);
   };

@@ -17,7 +17,9 @@ export function DeclinedWarning({ conversation, hasDraft }: Props) {
   const isTexted = nextReplyChannel(conversation) === "text";
   const { data: others } = useQuery({ ...sameCustomerQuery(conversation), enabled: isTexted && hasDraft });
   const declined = findDeclinedChat(conversation, others);
-  if (!declined) return null;
+  if (!declined) {
+    return null;
+  }
   return (
     <p className={styles.hint} role="status">
       <span>{DECLINED_WARNING}</span>

@@ -6,7 +6,9 @@ import { LIST_ID, type QuickReplies } from "./use-quick-replies.ts";
 
 /** A row of quick reply buttons for phones. */
 export function QuickReplyRow({ replies: { all, matches, insert } }: { replies: QuickReplies }) {
-  if (all.length === 0 || matches) return null;
+  if (all.length === 0 || matches) {
+    return null;
+  }
   return (
     <div
       className={styles.row}
@@ -30,7 +32,9 @@ export function QuickReplyList({
   replies: QuickReplies;
 }) {
   const isAdmin = useMe().role === "admin";
-  if (!matches) return null;
+  if (!matches) {
+    return null;
+  }
   return (
     <div className={styles.list}>
       <p>

@@ -15,7 +15,9 @@ interface Props {
 export function ReachabilityWarning({ conversation, text, onConsent }: Props) {
   const { reach, phone_uri: phoneUri, email_uri: emailUri } = conversation;
   const warning = replyWarning(conversation, text);
-  if (!warning?.isUnreachable) return warning && <p className={styles.hint}>{warning.text}</p>;
+  if (!warning?.isUnreachable) {
+    return warning && <p className={styles.hint}>{warning.text}</p>;
+  }
   const { mustCall } = warning;
   const body = text && `?body=${encodeURIComponent(text)}`;
   return (

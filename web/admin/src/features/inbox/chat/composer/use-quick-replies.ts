@@ -21,10 +21,14 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
   const [isDismissed, setDismissed] = useState(false);
   const [selection, setSelection] = useState({ text, activeIndex: 0 });
   const hasSlash = text?.startsWith("/") === true;
-  if (isDismissed && !hasSlash) setDismissed(false);
+  if (isDismissed && !hasSlash) {
+    setDismissed(false);
+  }
   if (selection.text !== text) {
     setSelection({ text, activeIndex: 0 });
-    if (selection.text !== null) setOpened(false);
+    if (selection.text !== null) {
+      setOpened(false);
+    }
   }
   const isSearching = hasSlash && !isDismissed;
   const words = isSearching ? text.slice(1).toLowerCase().split(/\s+/) : [];
@@ -44,7 +48,9 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
   );
 
   const handleKey = ({ key }: KeyboardEvent): boolean => {
-    if (!isListOpen) return false;
+    if (!isListOpen) {
+      return false;
+    }
     const step = { ArrowDown: 1, ArrowUp: -1 }[key];
     if (step && matches.length > 0) {
       const next = (activeIndex + step + matches.length) % matches.length;
@@ -52,12 +58,19 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
       document.getElementById(`${LIST_ID}-${next}`)?.scrollIntoView({ block: "nearest" });
     } else if (key === "Enter") {
       // Swallow Enter even with no match, so the search isn't sent to the customer.
-      if (matches[activeIndex]) insert(matches[activeIndex].body);
+      if (matches[activeIndex]) {
+        insert(matches[activeIndex].body);
+      }
     } else if (key === "Escape") {
       setOpened(false);
-      if (text === "/") write("");
-      else setDismissed(hasSlash);
-    } else return false;
+      if (text === "/") {
+        write("");
+      } else {
+        setDismissed(hasSlash);
+      }
+    } else {
+      return false;
+    }
     return true;
   };
   return {

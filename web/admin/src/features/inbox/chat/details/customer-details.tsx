@@ -67,8 +67,12 @@ export function CustomerDetails(chat: ChatProps) {
 
 /** In the `not_reached` state, `why` describes the last reply, not the number. */
 function phoneHint({ reach }: Conversation): string | null | undefined {
-  if (reach.state === "not_reached") return null;
-  if (reach.next) return reach.next.by === "text" ? "Replies are texted to this number" : reach.next.why;
+  if (reach.state === "not_reached") {
+    return null;
+  }
+  if (reach.next) {
+    return reach.next.by === "text" ? "Replies are texted to this number" : reach.next.why;
+  }
   return reach.can_text ? "Replies are texted to this number" : reach.why;
 }
 
@@ -80,7 +84,9 @@ interface DetailRowProps {
 }
 
 function DetailRow({ icon, href, text, hint }: DetailRowProps) {
-  if (!text) return null;
+  if (!text) {
+    return null;
+  }
   const externalProps = href?.startsWith("http")
     ? { target: "_blank", rel: "noreferrer noopener", title: href }
     : {};
@@ -106,7 +112,9 @@ function OtherChats({ conversation }: { conversation: Conversation }) {
   const me = useMe();
   const { data: others = [] } = useQuery(sameCustomerQuery(conversation));
   const [isExpanded, setExpanded] = useState(false);
-  if (others.length === 0) return null;
+  if (others.length === 0) {
+    return null;
+  }
   const describe = (other: Conversation) =>
     [
       formatDayHeading(other.created_at, Date.now()),

@@ -33,9 +33,15 @@ export function AssignDialog({ conversation, actions, onClose }: ChatDialogProps
       now,
       returnsAt,
     );
-    if (timeOff) return timeOff;
-    if (returnsAt) return `Away, back ${formatUpcoming(returnsAt, now)}`;
-    if (live) return "Available";
+    if (timeOff) {
+      return timeOff;
+    }
+    if (returnsAt) {
+      return `Away, back ${formatUpcoming(returnsAt, now)}`;
+    }
+    if (live) {
+      return "Available";
+    }
     return describeTextStatus(textable.find(({ user_id }) => user_id === id));
   };
   const choices: (readonly [name: string, hint: string, to: Assign])[] = [
@@ -55,8 +61,12 @@ export function AssignDialog({ conversation, actions, onClose }: ChatDialogProps
           ] as const,
       ),
   ];
-  if (assignee?.id !== me.id) choices.push([me.name, "You", { user_id: me.id }]);
-  if (assigneeName(conversation)) choices.push(["Unassigned", "Anyone can claim it", { user_id: null }]);
+  if (assignee?.id !== me.id) {
+    choices.push([me.name, "You", { user_id: me.id }]);
+  }
+  if (assigneeName(conversation)) {
+    choices.push(["Unassigned", "Anyone can claim it", { user_id: null }]);
+  }
   return (
     <Dialog open onClose={onClose} title="Assign chat">
       <div>
@@ -84,6 +94,8 @@ export function AssignDialog({ conversation, actions, onClose }: ChatDialogProps
 }
 
 function describeTextStatus(recipient: Recipient | undefined): string {
-  if (!recipient) return "Offline, won't be texted";
+  if (!recipient) {
+    return "Offline, won't be texted";
+  }
   return recipient.texts_fail ? "Can't receive texts" : "Will be texted";
 }

@@ -32,8 +32,9 @@ export function DeleteDialog({ conversation, actions, onClose }: ChatDialogProps
       const suffix = other.status === "waiting" ? ", waiting for a reply" : "";
       return `${customerName(other)}, ${formatRelativeTime(other.last_message_at, now)}${suffix}`;
     });
-  if (others.length > MAX_LISTED)
+  if (others.length > MAX_LISTED) {
     labels.push(others.length < SERVER_LIMIT ? `${others.length - MAX_LISTED} more` : "many more");
+  }
   return (
     <ConfirmDialog
       open

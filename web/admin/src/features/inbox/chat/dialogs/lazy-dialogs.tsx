@@ -41,12 +41,13 @@ export interface ChatDialogProps extends Omit<ChatProps, "openDialog"> {
 
 export default function ChatDialogs({ dialog, ...chat }: ChatProps & { dialog: ChatDialogName }) {
   const onClose = () => chat.openDialog(null);
-  if (dialog === "customer")
+  if (dialog === "customer") {
     return (
       <Dialog open onClose={onClose} title="Customer">
         <CustomerDetails {...chat} />
       </Dialog>
     );
+  }
   const ActiveDialog = DIALOGS[dialog];
   return <ActiveDialog conversation={chat.conversation} actions={chat.actions} onClose={onClose} />;
 }

@@ -30,7 +30,9 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     // Opening a chat focuses its container, so move focus to the heading.
-    if (document.activeElement?.contains(heading.current) && !isFocusLost()) heading.current?.focus();
+    if (document.activeElement?.contains(heading.current) && !isFocusLost()) {
+      heading.current?.focus();
+    }
   }, []);
   const name = <bdi>{customerName(conversation)}</bdi>;
   return (
@@ -81,8 +83,9 @@ declare module "@tanstack/react-router" {
 }
 
 function BackButton() {
-  if (useLocation({ select: ({ state }) => state.isFromReports }))
+  if (useLocation({ select: ({ state }) => state.isFromReports })) {
     return <IconButton icon="back" label="Back to list" onClick={() => history.back()} />;
+  }
   return (
     <Link to="/inbox" search={true} className={buttonClass("icon")} aria-label="Back to all chats">
       <Icon name="back" />

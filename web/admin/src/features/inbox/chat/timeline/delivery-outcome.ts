@@ -54,8 +54,9 @@ export function describeDeliveryOutcome(delivery: Delivery): DeliveryOutcome {
   if (
     isUnanswered(delivery) ||
     (isCall(delivery) && ["sending", "sent", "delivered", "not_sent"].includes(step))
-  )
+  ) {
     return plain(`${stepTitle(delivery).toLowerCase()}${step === "not_sent" ? reason : ` ${at}`}`);
+  }
   switch (step) {
     case "queued": {
       const scheduledTime = scheduledSendTime(delivery);
@@ -69,7 +70,9 @@ export function describeDeliveryOutcome(delivery: Delivery): DeliveryOutcome {
     case "sending":
       return plain("sending");
     case "sent":
-      if (byEmail) return { who, text: `sent ${at}`, remedy: null, tone: "good" };
+      if (byEmail) {
+        return { who, text: `sent ${at}`, remedy: null, tone: "good" };
+      }
       return plain(`sent ${at}, not yet confirmed`);
     case "delivered":
       return { who, text: `delivered ${at}`, remedy: null, tone: "good" };

@@ -9,14 +9,20 @@ export function foldUpdates(items: readonly TimelineItem[]): readonly TimelineIt
     if (previous && isRoutine(previous) && isRoutine(item)) {
       const earlier = previous.kind === "updates" ? previous.items : [previous];
       folded.splice(-1, 1, { kind: "updates", key: previous.key, items: [...earlier, item] });
-    } else folded.push(item);
+    } else {
+      folded.push(item);
+    }
   }
   return folded;
 }
 
 /** A failed delivery always keeps its own line. */
 function isRoutine(item: TimelineItem): boolean {
-  if (item.kind === "message") return Boolean(item.message.automatic);
-  if (item.kind === "notices") return !summarizeDeliveries(item.deliveries).hasFailed;
+  if (item.kind === "message") {
+    return Boolean(item.message.automatic);
+  }
+  if (item.kind === "notices") {
+    return !summarizeDeliveries(item.deliveries).hasFailed;
+  }
   return item.kind === "change" || item.kind === "updates";
 }

@@ -7,7 +7,9 @@ const EXTERNAL_LINK_PROPS = { target: "_blank", rel: "noreferrer noopener nofoll
 
 export const LinkifiedText = memo(function LinkifiedText({ text: source }: { text: string }) {
   return linkify(source).map(({ text, href }, index) => {
-    if (!href) return text;
+    if (!href) {
+      return text;
+    }
     return (
       // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a text never change places
       <a key={index} href={href} dir="ltr" {...(href.startsWith("http") && EXTERNAL_LINK_PROPS)}>

@@ -31,7 +31,9 @@ export function Messages({ conversation }: { conversation: Conversation }) {
   const engine = useEngine();
   const thread = useLive((state) => state.threads[id]);
   const isOffline = useLive((state) => state.asOf !== null);
-  if (thread?.phase === "ready") return <MessageList conversation={conversation} thread={thread} />;
+  if (thread?.phase === "ready") {
+    return <MessageList conversation={conversation} thread={thread} />;
+  }
   return (
     <div className={styles.placeholder}>
       {thread?.phase === "failed" ? (
@@ -91,8 +93,9 @@ function MessageList({ conversation, thread }: { conversation: Conversation; thr
   const rows = virtualizer.getVirtualItems();
   const first = rows[0]?.index ?? 0;
   useEffect(() => {
-    if (hasOlder && !isOffline && rows.length > 0 && first < LOAD_OLDER_THRESHOLD)
+    if (hasOlder && !isOffline && rows.length > 0 && first < LOAD_OLDER_THRESHOLD) {
       engine.dispatch({ type: "older_wanted", conversationId: id });
+    }
   }, [engine, id, hasOlder, isOffline, first, rows.length]);
 
   const atEnd = virtualizer.isAtEnd(NEAR_END_PX);
@@ -179,9 +182,13 @@ function useMarkSeen(id: string, upTo: number, atEnd: boolean): void {
   const previousConnection = useRef(connection);
   useEffect(() => {
     const markSeen = () => {
-      if (connection === "live" && isUserActive()) engine.markSeen(id, upTo);
+      if (connection === "live" && isUserActive()) {
+        engine.markSeen(id, upTo);
+      }
     };
-    if (atEnd || connection !== previousConnection.current) markSeen();
+    if (atEnd || connection !== previousConnection.current) {
+      markSeen();
+    }
     previousConnection.current = connection;
     return onUserReturn(markSeen);
   }, [engine, id, upTo, atEnd, connection]);
@@ -191,7 +198,9 @@ function useMarkSeen(id: string, upTo: number, atEnd: boolean): void {
 function useScrollOnSend(last: string | undefined, scrollToEnd: () => void): void {
   const previous = useRef(last);
   useEffect(() => {
-    if (last && last !== previous.current) scrollToEnd();
+    if (last && last !== previous.current) {
+      scrollToEnd();
+    }
     previous.current = last;
   });
 }
@@ -204,7 +213,9 @@ function Announcer({ messages, name }: { messages: readonly Message[]; name: str
   useEffect(() => {
     const fresh = messages.filter(({ seq, author }) => seq > announcedSeq.current && author === "visitor");
     announcedSeq.current = Math.max(announcedSeq.current, last?.seq ?? 0);
-    if (fresh.length > 0) setAnnounced((before) => [...before.slice(-4), ...fresh]);
+    if (fresh.length > 0) {
+      setAnnounced((before) => [...before.slice(-4), ...fresh]);
+    }
   }, [messages, last]);
   return (
     <div className="unseen" aria-live="polite" aria-relevant="additions">

@@ -53,22 +53,25 @@ export function summarizeNotices(deliveries: readonly Delivery[]): {
       rest.filter(applies).map((delivery) => [recipientKey(delivery), delivery.recipient?.name ?? ""]),
     );
     rest = rest.filter((delivery) => !people.has(recipientKey(delivery)));
-    if (people.size > 0)
+    if (people.size > 0) {
       parts.push(
         `${label} ${formatNames([...people.values()])}${label === "Texted" ? formatFirstTextLatency(deliveries, people.size) : ""}`,
       );
+    }
   }
   const called = deliveries.filter(
     (delivery) => isCall(delivery) && (isDispatched(delivery) || isUnanswered(delivery)),
   );
-  if (called.length > 0)
+  if (called.length > 0) {
     parts.push(
       `Called ${formatNames([...new Set(called.map((delivery) => delivery.recipient?.name ?? ""))])}`,
     );
+  }
   const count = new Set(rest.map(recipientKey)).size;
   const hasFailed = rest.some((delivery) => delivery.step === "failed" && !isPush(delivery));
-  if (parts.length === 0)
+  if (parts.length === 0) {
     return { summary: "No one was texted", others: hasFailed ? "delivery failed" : "", hasFailed };
+  }
   return {
     summary: parts.join(" · "),
     others: count > 0 ? `${count} ${count > 1 ? "people" : "person"} not notified` : "",
@@ -79,11 +82,15 @@ export function summarizeNotices(deliveries: readonly Delivery[]): {
 /** Time until the first text was delivered. Empty if it was delayed or some recipients were notified later. */
 function formatFirstTextLatency(deliveries: readonly Delivery[], people: number): string {
   const texts = deliveries.filter((delivery) => isDispatched(delivery) && isText(delivery));
-  if (texts.some(({ text_after_s }) => text_after_s > 0)) return "";
+  if (texts.some(({ text_after_s }) => text_after_s > 0)) {
+    return "";
+  }
   const first = texts
     .filter(({ step }) => step === "delivered")
     .sort((a, b) => Date.parse(a.updated_at) - Date.parse(b.updated_at))[0];
-  if (texts.filter(({ event_id }) => event_id === first?.event_id).length < people) return "";
+  if (texts.filter(({ event_id }) => event_id === first?.event_id).length < people) {
+    return "";
+  }
   const seconds = first && (Date.parse(first.updated_at) - Date.parse(first.created_at)) / 1_000;
   return seconds !== undefined && seconds < 60 ? ` in ${Math.max(1, Math.round(seconds))} sec` : "";
 }

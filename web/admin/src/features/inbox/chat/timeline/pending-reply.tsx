@@ -129,11 +129,15 @@ function usePendingActions({ clientId, conversationId, body, files = [] }: Pendi
       const waiting = blockedReplies(engine.state, conversationId);
       const blocked = waiting[0]?.clientId === clientId ? waiting.slice(1) : [];
       write([body, ...blocked.map((reply) => reply.body), draft.text].filter(Boolean).join("\n\n"));
-      for (const reply of blocked) engine.dispatch({ type: "discarded", clientId: reply.clientId });
+      for (const reply of blocked) {
+        engine.dispatch({ type: "discarded", clientId: reply.clientId });
+      }
       dispatchAndFocus("discarded", "#composer");
     },
     remove() {
-      for (const { id } of files) fileStore.remove(id);
+      for (const { id } of files) {
+        fileStore.remove(id);
+      }
       dispatchAndFocus("discarded");
     },
   };

@@ -13,7 +13,9 @@ interface Props {
 }
 
 export default function PostChatTimelineEntry({ item, conversation }: Props) {
-  if (item.kind === "transcript") return <Transcript job={item.transcript} />;
+  if (item.kind === "transcript") {
+    return <Transcript job={item.transcript} />;
+  }
   const { rating, words, at } = item.rating;
   return (
     <p className={styles.change}>

@@ -47,8 +47,12 @@ export function buildTimelineItems(parts: TimelineSources): readonly TimelineIte
   /** Staff notifications since the last message or note, merged because unanswered urgent chats notify repeatedly. */
   let noticeGroup: { deliveries: readonly Delivery[] } | null = null;
   const append = (at: string, item: TimelineItem) => {
-    if ((item.kind === "message" && !item.message.automatic) || item.kind === "note") noticeGroup = null;
-    if (isRepeatedEdit(items.at(-1), item)) return;
+    if ((item.kind === "message" && !item.message.automatic) || item.kind === "note") {
+      noticeGroup = null;
+    }
+    if (isRepeatedEdit(items.at(-1), item)) {
+      return;
+    }
     if (item.kind === "notices" && !item.deliveries.some(isStandalone)) {
       if (noticeGroup) {
         noticeGroup.deliveries = [...noticeGroup.deliveries, ...item.deliveries];
@@ -56,7 +60,9 @@ export function buildTimelineItems(parts: TimelineSources): readonly TimelineIte
       }
       noticeGroup = item;
     }
-    if (!last || !isSameDay(last.at, at)) items.push({ kind: "day", key: `day:${at}`, at });
+    if (!last || !isSameDay(last.at, at)) {
+      items.push({ kind: "day", key: `day:${at}`, at });
+    }
     items.push(item);
     last = { at };
   };
@@ -78,8 +84,11 @@ export function buildTimelineItems(parts: TimelineSources): readonly TimelineIte
   appendUntil(Number.POSITIVE_INFINITY);
   // After reconnecting, a reply can be in the history before the outbox learns that it was stored.
   const stored = new Set(messages.map((message) => message.client_message_id));
-  for (const entry of pending)
-    if (!stored.has(entry.clientId)) items.push({ kind: "pending", key: entry.clientId, pending: entry });
+  for (const entry of pending) {
+    if (!stored.has(entry.clientId)) {
+      items.push({ kind: "pending", key: entry.clientId, pending: entry });
+    }
+  }
   return items;
 }
 
@@ -87,7 +96,9 @@ function follows(
   previous: TimelineItem | undefined,
   { author, agent, by_link, from_integration, created_at }: Message,
 ): boolean {
-  if (previous?.kind !== "message" || previous.message.automatic) return false;
+  if (previous?.kind !== "message" || previous.message.automatic) {
+    return false;
+  }
   const { message } = previous;
   const isRecent = Date.parse(created_at) - Date.parse(message.created_at) < GROUPING_WINDOW_MS;
   const isSameSender =
@@ -99,7 +110,9 @@ function follows(
 
 /** Consecutive contact edits by the same person collapse into one row. */
 function isRepeatedEdit(previous: TimelineItem | undefined, item: TimelineItem): boolean {
-  if (previous?.kind !== "change" || item.kind !== "change") return false;
+  if (previous?.kind !== "change" || item.kind !== "change") {
+    return false;
+  }
   return (
     item.action === "conversation.edit_contact" &&
     previous.action === item.action &&
@@ -122,8 +135,9 @@ function groupEntries(entries: readonly TimelineEntry[]): readonly TimedItem[] {
   const byEvent = new Map<string, Delivery[]>();
   for (const [index, entry] of entries.entries()) {
     const { at } = entry;
-    if (entry.type === "note")
+    if (entry.type === "note") {
       timedItems.push({ at, item: { kind: "note", key: entry.note.id, note: entry.note } });
+    }
     if (entry.type === "change") {
       const { actor, action, detail } = entry;
       timedItems.push({
@@ -131,12 +145,15 @@ function groupEntries(entries: readonly TimelineEntry[]): readonly TimedItem[] {
         item: { kind: "change", key: `change:${at}:${index}`, at, actor, action, detail },
       });
     }
-    if (entry.type !== "notice") continue;
+    if (entry.type !== "notice") {
+      continue;
+    }
     const { id, event_id } = entry.delivery;
     const key = isForCustomer(entry.delivery) ? `text:${id}` : `event:${event_id}`;
     const existing = byEvent.get(key);
-    if (existing) existing.push(entry.delivery);
-    else {
+    if (existing) {
+      existing.push(entry.delivery);
+    } else {
       const deliveries = [entry.delivery];
       byEvent.set(key, deliveries);
       timedItems.push({ at, item: { kind: "notices", key, deliveries } });
@@ -147,7 +164,9 @@ function groupEntries(entries: readonly TimelineEntry[]): readonly TimedItem[] {
 
 /** A transcript row has more detail than its change entry but is kept only 30 days. They share a timestamp. */
 function hasTranscript(entry: TimelineEntry, transcripts: readonly OutboundJob[]): boolean {
-  if (entry.type !== "change" || entry.action !== "conversation.mail") return false;
+  if (entry.type !== "change" || entry.action !== "conversation.mail") {
+    return false;
+  }
   return transcripts.some(({ created_at }) => Date.parse(created_at) === Date.parse(entry.at));
 }
 
@@ -161,6 +180,8 @@ function postChatItems(
       item: { kind: "transcript", key: transcript.id, transcript },
     }),
   );
-  if (rating) timedItems.push({ at: rating.at, item: { kind: "rating", key: "rating", rating } });
+  if (rating) {
+    timedItems.push({ at: rating.at, item: { kind: "rating", key: "rating", rating } });
+  }
   return timedItems;
 }

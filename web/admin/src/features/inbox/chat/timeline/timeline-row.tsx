@@ -36,7 +36,9 @@ export const TimelineRow = memo(function TimelineRow({ item, isContinued, conver
     case "day":
       return <DayDivider at={item.at} />;
     case "message":
-      if (item.message.automatic) return <AutoReplyEntry message={item.message} />;
+      if (item.message.automatic) {
+        return <AutoReplyEntry message={item.message} />;
+      }
       return (
         <MessageBubble
           message={item.message}
@@ -80,7 +82,9 @@ function FoldedUpdates({ items, ...chat }: FoldedUpdatesProps) {
     <details
       className={styles.notified}
       onToggle={({ currentTarget, target }) => {
-        if (target !== currentTarget) return;
+        if (target !== currentTarget) {
+          return;
+        }
         setOpen(currentTarget.open);
         keepSummaryInView(currentTarget);
       }}

@@ -21,7 +21,9 @@ export function useScrollToMatch({ items, isReady, loadOlder, scrollTo }: Option
 
   const reveal = useEffectEvent(() => {
     const index = indexOf(wantedId);
-    if (index < 0) return loadOlder();
+    if (index < 0) {
+      return loadOlder();
+    }
 
     scrollTo(index);
     setShownId(wantedId);
@@ -29,13 +31,17 @@ export function useScrollToMatch({ items, isReady, loadOlder, scrollTo }: Option
     void navigate({ to: ".", search: true, replace: true, resetScroll: false });
   });
   useEffect(() => {
-    if (wantedId && isReady && items.length > 0) reveal();
+    if (wantedId && isReady && items.length > 0) {
+      reveal();
+    }
   }, [wantedId, isReady, items.length]);
 
   return indexOf(shownId);
 }
 
 function idOf(item: TimelineItem): string | undefined {
-  if (item.kind === "message") return item.message.id;
+  if (item.kind === "message") {
+    return item.message.id;
+  }
   return item.kind === "note" ? item.note.id : undefined;
 }

@@ -23,19 +23,27 @@ export function useStickToBottom(
     scrollToEndRef.current = scrollToEnd;
   });
   useLayoutEffect(() => {
-    if (rowCount > 0 && atEnd.current) scrollToEndRef.current();
+    if (rowCount > 0 && atEnd.current) {
+      scrollToEndRef.current();
+    }
   }, [rowCount]);
   useEffect(() => {
     const element = scroller.current;
-    if (!element) return;
+    if (!element) {
+      return;
+    }
     let height = element.clientHeight;
     const onScroll = () => {
-      if (element.clientHeight !== height) return;
+      if (element.clientHeight !== height) {
+        return;
+      }
       atEnd.current = element.scrollHeight - element.scrollTop - element.clientHeight <= thresholdPx;
     };
     const observer = new ResizeObserver(() => {
       height = element.clientHeight;
-      if (atEnd.current) scrollToEndRef.current();
+      if (atEnd.current) {
+        scrollToEndRef.current();
+      }
     });
     element.addEventListener("scroll", onScroll, { passive: true });
     observer.observe(element);
@@ -48,6 +56,8 @@ export function useStickToBottom(
   return () => {
     const element = scroller.current;
     // A list that can't scroll would never be pinned again.
-    if (element && element.scrollHeight > element.clientHeight) atEnd.current = false;
+    if (element && element.scrollHeight > element.clientHeight) {
+      atEnd.current = false;
+    }
   };
 }
