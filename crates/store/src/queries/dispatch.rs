@@ -31,15 +31,9 @@ pub(crate) async fn claim(conn: &mut Conn, request: &ClaimRequest<'_>) -> QueryR
             settings::settings(conn),
             recipients::recipients(conn),
         )?;
-        grant(
-            conn,
-            request,
-            budget,
-            BusinessSnapshot { settings: stored.settings, recipients: people },
-            due,
-            Vec::new(),
-        )
-        .await
+
+        let business = BusinessSnapshot { settings: stored.settings, recipients: people };
+        grant(conn, request, budget, business, due, Vec::new()).await
     })
     .await
 }
@@ -62,10 +56,13 @@ pub(crate) async fn record_and_claim(
             recipients::recipients(conn),
             webhooks::listeners(conn),
         )?;
+
         let business = BusinessSnapshot { settings: stored.settings, recipients: people };
         let (recorded, planned) = plan_events(&business, new_events, plan, request.now);
+
         enqueue::for_notices(conn, &listeners, &planned, request.now).await?;
-        Ok((recorded, grant(conn, request, budget, business, due, planned).await?))
+        let claim = grant(conn, request, budget, business, due, planned).await?;
+        Ok((recorded, claim))
     })
     .await
 }
@@ -85,6 +82,7 @@ async fn grant(
         insert_deliveries(conn, &later).await?;
         return Ok(Claim::default());
     }
+
     let unfinished = dispatch_context::unfinished_texts(conn, &due, request).await?;
     let (customer_replies, mut staff_notices): (Vec<_>, Vec<_>) =
         due.into_iter().partition(Delivery::is_to_customer);
@@ -92,11 +90,13 @@ async fn grant(
     let conversations =
         dispatch_context::conversation_states(conn, &staff_notices, &planned, request).await?;
     let recent = dispatch_context::recent_texts(conn, &staff_notices, request).await?;
+
     let mut dispatch = Dispatch::new(request, &business, budget, &new, &unfinished);
     dispatch.dispatch_to_staff(staff_notices, &conversations, recent);
     for (text, attempt) in &mut dispatch.granted {
         attempt.chat_number = chat_numbers::assign(conn, text, request).await?;
     }
+
     if !customer_replies.is_empty() {
         let setup = planning_context(conn, request.default_country).await?;
         let checks = send_checks::load(conn, &customer_replies, setup.rules(), request).await?;
@@ -105,6 +105,7 @@ async fn grant(
             customer_links::add_link(conn, &text.delivery, attempt, request.now).await?;
         }
     }
+
     let warning = dispatch.cap_warning();
     let (inserted, updated): (Vec<_>, Vec<_>) =
         dispatch.decided().partition(|delivery| new.contains(&delivery.id));
@@ -116,10 +117,12 @@ async fn grant(
         insert_links(conn, &dispatch.granted),
         budgets::save(conn, request.sender, &dispatch.budget),
     )?;
+
     if let Some(warning) = warning {
         let planned = (request.plan_cap_warning)(warning, &business.settings, &business.recipients);
         enqueue(conn, planned, request.now).await?;
     }
+
     Ok(Claim::from_dispatch(dispatch, request.now.plus(request.policy.lease)))
 }
 
@@ -168,8 +171,10 @@ pub(crate) async fn record_events(
             recipients::recipients(conn),
             webhooks::listeners(conn),
         )?;
+
         let business = BusinessSnapshot { settings: stored.settings, recipients: people };
         let (recorded, planned) = plan_events(&business, inserted, plan, now);
+
         enqueue::for_notices(conn, &listeners, &planned, now).await?;
         insert_deliveries(conn, &planned).await?;
         Ok(recorded)

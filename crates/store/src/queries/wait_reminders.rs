@@ -36,6 +36,7 @@ pub(crate) async fn check_waits(
     if !lock_due::has_due_chats(conn, now).await? {
         return Ok(CheckedWaits::default());
     }
+
     in_transaction!(conn, async |conn| {
         let due = lock_due::chats(conn, now, limit).await?;
         let mut checked = CheckedWaits { chats: due.len(), ..CheckedWaits::default() };
@@ -46,13 +47,16 @@ pub(crate) async fn check_waits(
             if bytes > BATCH_BYTES_MAX {
                 break;
             }
+
             let stored = chat.state();
             let corrected = stored.as_of(now);
             chat.waiting_since = corrected.waiting_since;
             chat.urgent_since = corrected.urgent_since;
+
             let mut loaded = LoadedWait::load(conn, &chat, &settings, now).await?;
             loaded.find_unannounced(conn, has_new_messages).await?;
             bytes += loaded.requests.iter().map(|message| message.body.len()).sum::<usize>();
+
             let (event, next_at) = loaded.check(conn, stored, default_country, build_event).await?;
             checked.next_at = checked.next_at.into_iter().chain(next_at).min();
             if let Some(event) = event {
@@ -60,6 +64,7 @@ pub(crate) async fn check_waits(
                 checked.events.push(event);
             }
         }
+
         Ok(checked)
     })
     .await
@@ -89,14 +94,16 @@ impl<'a> LoadedWait<'a> {
             handling::load(conn, chat, now),
             CustomerMessages::load(conn, chat.id),
         )?;
+
         // Without contact details, there's nothing to do about an ordinary reply that didn't arrive.
         let can_follow_up = chat.phone.is_some() || chat.email.is_some() || chat.is_urgent(now);
-        let failed = reply.as_ref().filter(|_| chat.has_undelivered_reply() && can_follow_up);
+        let failed = if chat.has_undelivered_reply() && can_follow_up { reply.as_ref() } else { None };
         let since = chat.open_wait().into_iter().chain(failed.map(|reply| reply.created_at.min(now))).min();
         let requests = match since {
             Some(since) => messages.requests(conn, since).await?,
             None => Vec::new(),
         };
+
         let summarize = |message: &Message| {
             let is_claimed_emergency = handling.claimed_seq.is_some() && chat.is_urgent(now);
             let is_pressing = is_claimed_emergency && (message.is_urgent() || message.is_call());
@@ -104,6 +111,7 @@ impl<'a> LoadedWait<'a> {
             let at = if message.created_at.is_ahead_of(now) { since? } else { message.created_at };
             Some(CustomerMessage { seq: message.seq, at, intent })
         };
+
         let wait = Wait {
             status: chat.status,
             since,
@@ -127,9 +135,11 @@ impl<'a> LoadedWait<'a> {
         if chat.is_blocked || seen >= chat.last_seq {
             return Ok(());
         }
+
         let announced = unanswered::announced_seq(conn, chat).await?.max(seen);
         self.unread = self.messages.after(conn, chat.seen_by_agent, Timestamp::default()).await?;
         let new = self.messages.after(conn, announced, Timestamp::default()).await?;
+
         let is_news = |message: &Message| {
             // A reaction may quote the business's name, which only ingest takes into account.
             let is_latest = has_new_messages && message.seq == chat.last_seq && message.intent().is_some();
@@ -138,6 +148,7 @@ impl<'a> LoadedWait<'a> {
         self.unread.retain(is_news);
         let latest_at = self.unread.last().map(|message| message.created_at).unwrap_or_default();
         self.unread.retain(|message| latest_at.since(message.created_at) < QUOTED_WITHIN);
+
         self.wait.unannounced = new
             .iter()
             .filter(|message| is_news(message))
@@ -145,13 +156,17 @@ impl<'a> LoadedWait<'a> {
             .find_map(|message| {
                 Some(CustomerMessage { seq: message.seq, at: message.created_at, intent: message.intent()? })
             });
-        let from =
-            self.unread.as_slice().first().map_or(seen, |first| seen.max(first.seq - 1)).min(announced);
+
         let last_ignored = self.unread.iter().rfind(|message| message.seq <= announced);
         // In a long run of messages, that one may not be loaded.
         let is_complete = self.unread.len() < usize::from(unanswered::EACH_END);
-        self.wait.last_ignored_at =
-            last_ignored.filter(|_| is_complete).map_or(self.now, |message| message.created_at);
+        self.wait.last_ignored_at = match last_ignored {
+            Some(message) if is_complete => message.created_at,
+            _ => self.now,
+        };
+
+        let from =
+            self.unread.as_slice().first().map_or(seen, |first| seen.max(first.seq - 1)).min(announced);
         let automatic = auto_replies::seqs_between(conn, chat.id, from, announced).await?.len();
         self.wait.ignored =
             u32::try_from((from..announced).count().saturating_sub(automatic)).unwrap_or(u32::MAX);
@@ -171,6 +186,7 @@ impl<'a> LoadedWait<'a> {
         check.repeat_at = check.repeat_at.into_iter().chain(self.request_urgent_offer(conn).await?).min();
         lifecycle::apply_loaded(conn, chat.id, stored, self.wait.handling, Event::Checked(check), now)
             .await?;
+
         let event = match check.notice {
             Some(notice) => self.event(conn, notice, default_country, build_event).await?,
             None => None,
@@ -206,17 +222,20 @@ impl<'a> LoadedWait<'a> {
             messages => messages,
         };
         let [trigger, ..] = subject else { return Ok(None) };
+
         // An announcement that quiet hours can hold replaces the earlier ones, so it quotes their messages too.
         let may_be_held = notice.occasion == Occasion::Message
             && !notice.is_urgent
             && !matches!(notice.audience, Audience::ActivePhone(_));
         let quoted = if may_be_held { &self.unread } else { subject };
+
         let has_called = quoted.iter().any(Message::is_call);
         let callback = if has_called || notice.occasion != Occasion::Message {
             reachability::callback(conn, chat, settings, default_country).await?
         } else {
             None
         };
+
         let introduction = conversation::introduction(conn, chat).await?;
         Ok(Some(build_event(&DueNotice {
             conversation: chat,

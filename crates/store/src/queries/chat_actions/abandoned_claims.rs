@@ -24,6 +24,7 @@ pub(crate) async fn abandoned_claims(conn: &mut Conn, now: Timestamp) -> QueryRe
         .select((recipients::id, recipients::opted_at.assume_not_null()))
         .load(conn)
         .await?;
+
     let mut abandoned = Vec::new();
     for (phone, opted_at) in opted_out {
         let claimed: Vec<ConversationId> = chat_handling::table
@@ -38,10 +39,12 @@ pub(crate) async fn abandoned_claims(conn: &mut Conn, now: Timestamp) -> QueryRe
             .select(chat_handling::conversation_id)
             .load(conn)
             .await?;
+
         let mut chats = list::conversations_by_ids(conn, &claimed).await?;
         chats.retain(|chat| chat.is_urgent(now) && chat.needs_reply_since().is_some());
         abandoned.extend(chats.iter().map(|chat| chat.id));
     }
+
     Ok(abandoned)
 }
 

@@ -32,19 +32,23 @@ pub(crate) async fn assign_conversation(
         {
             return Ok(Some(chat));
         }
+
         let changed =
             staff_changes::change(conn, id, ConversationChange::Assign(assignment.to), entry.at).await?;
         let ChangeOutcome::Done(chat) = changed else { return Ok(None) };
+
         let event_id = EventId::mint(clock);
         diesel::update(conversations::table.find(id))
             .set((conversations::assignment_id.eq(event_id), conversations::assigned_by.eq(assignment.by)))
             .execute(conn)
             .await?;
         audit::write_audit(conn, entry).await?;
+
         let is_urgent = chat.is_urgent(entry.at) && chat.open_wait().is_some();
         let occasion = AssignmentNotice::Assigned { assigner: assignment.by_name, is_urgent };
         let notice = DirectNotice { to: assignment.to, is_online: assignment.is_online, occasion, event_id };
         notify(conn, &chat, notice, clock, default_country).await?;
+
         conversation::conversation(conn, id).await
     })
     .await
@@ -73,11 +77,13 @@ pub(super) async fn notify(
         Assignee::Recipient(id) => person.id == id,
     };
     let Some(person) = setup.recipients.iter().find(is_target) else { return Ok(()) };
+
     let first = conversation::topic_message(conn, chat).await?;
     let preview = &first.map(|first| first.body_with_file_labels()).unwrap_or_default();
     let now = clock.now();
     let facts = occasion.facts(chat.name.as_deref(), preview, &setup.settings);
     let not_before = occasion.not_before(is_online, now);
+
     let notice = ChatNotice { event_id, chat: chat.id, kind: occasion.kind(), facts: &facts };
     let planned = setup.planner(clock).direct(notice, person.id, not_before);
     enqueue(conn, planned, now).await

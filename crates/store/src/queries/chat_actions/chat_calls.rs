@@ -51,14 +51,17 @@ pub(crate) async fn log_outgoing_call(
 ) -> QueryResult<Option<Conversation>> {
     in_transaction!(conn, async |conn| {
         let Some((chat, _)) = reachability::lock(conn, id).await? else { return Ok(None) };
+
         let has_spoken = call.outcome == CallOutcome::Spoke;
         let is_first_response = has_spoken && has_no_response(conn, &chat).await?;
         insert(conn, id, &ChatCall { is_first_response, ..call.clone() }).await?;
+
         if has_spoken {
             let by = handling::claimant(conn, &chat, by, call.called_at).await?;
             let seen = auto_replies::skip_auto_replies(conn, id, seen).await?;
             lifecycle::apply(conn, &chat, Event::Spoke { by, seen }, call.called_at).await?;
         }
+
         conversation::conversation(conn, id).await
     })
     .await
@@ -77,24 +80,28 @@ pub(crate) async fn log_answered_call(
         text.teammate_name.as_deref().unwrap_or("A teammate"),
         text.received_at,
     );
+
     in_transaction!(conn, async |conn| {
         if diesel::delete(customer_texts::table.find(text.id)).execute(conn).await? == 0 {
             return Ok(None);
         }
+
         let Some(found) = found else {
             let (id, is_new) = call_only_chat(conn, text).await?;
-            return insert(conn, id, &ChatCall { started_chat: is_new, is_first_response: is_new, ..call })
-                .await
-                .map(|()| Some(id));
+            insert(conn, id, &ChatCall { started_chat: is_new, is_first_response: is_new, ..call }).await?;
+            return Ok(Some(id));
         };
         let Some((chat, _)) = reachability::lock(conn, found.id).await? else { return Ok(None) };
+
         // Anyone can type a number on the website, so that chat's customer may not be the caller.
         let is_response = found.privacy == TextPrivacy::Shown && chat.status != ConversationStatus::Closed;
         let is_first_response = is_response && has_no_response(conn, &chat).await?;
         insert(conn, chat.id, &ChatCall { is_first_response, ..call }).await?;
+
         if is_response {
             lifecycle::apply(conn, &chat, Event::CallAnswered { by: by.into() }, text.received_at).await?;
         }
+
         Ok(Some(chat.id))
     })
     .await
@@ -119,6 +126,7 @@ async fn call_only_chat(conn: &mut Conn, call: &InboundText) -> QueryResult<(Con
         diesel::update(latest).set(conversations::last_message_at.eq(call.received_at)).execute(conn).await?;
         return Ok((id, false));
     }
+
     let at = call.received_at;
     let clock = ManualClock::new(call.received_at);
     let id = ConversationId::mint(&clock);
@@ -137,6 +145,7 @@ async fn call_only_chat(conn: &mut Conn, call: &InboundText) -> QueryResult<(Con
         conversations::seen_by_agent.eq(1),
     );
     diesel::insert_into(conversations::table).values(chat).execute(conn).await?;
+
     let message = (
         messages::conversation_id.eq(id),
         messages::seq.eq(1),
@@ -148,6 +157,7 @@ async fn call_only_chat(conn: &mut Conn, call: &InboundText) -> QueryResult<(Con
         messages::privacy.eq(TextPrivacy::Shown),
     );
     diesel::insert_into(messages::table).values(message).execute(conn).await?;
+
     consent::record_first(conn, id, call.number(), TextConsent::CallDeclined, at).await?;
     Ok((id, true))
 }

@@ -82,6 +82,7 @@ pub(crate) async fn plan_follow_up_reminder(
     in_transaction!(conn, async |conn| {
         // Without the lock, a concurrent erasure could miss the notice, which contains the customer's name.
         conversation::lock(conn, id).await?;
+
         let event_id = EventId::mint(clock);
         let unnotified =
             table.find((id, user_id)).filter(dsl::notice_id.is_null()).filter(dsl::due_at.eq(due_at));
@@ -89,6 +90,7 @@ pub(crate) async fn plan_follow_up_reminder(
         if !is_claimed || users::is_disabled(conn, user_id).await? {
             return Ok(());
         }
+
         let Some(chat) = conversation::conversation(conn, id).await? else { return Ok(()) };
         let notice = DirectNotice {
             to: Assignee::User(user_id),

@@ -25,19 +25,22 @@ use crate::schema::{conversations, messages};
 /// lone append waits for the lock instead.
 pub(crate) async fn commit_batch(conn: &mut Conn, batch: Batch) -> QueryResult<CommittedBatch> {
     let Batch { starts, appends, lease_until } = batch;
-    if appends.is_empty()
+
+    let is_one_statement = appends.is_empty()
         && STARTS_ARE_ONE_STATEMENT
-        && !starts.iter().any(|(_, start)| start.has_consent_or_identity())
-    {
+        && !starts.iter().any(|(_, start)| start.has_consent_or_identity());
+    if is_one_statement {
         let mut committed = CommittedBatch::default();
         start(conn, &starts, lease_until, &mut committed).await?;
         return Ok(committed);
     }
+
     if let ([], [single]) = (&starts[..], &appends[..])
         && let Some(committed) = append_optimistically(conn, single, lease_until).await?
     {
         return Ok(committed);
     }
+
     in_transaction!(conn, async |conn| {
         let mut committed = CommittedBatch::default();
         if !starts.is_empty() {
@@ -73,15 +76,19 @@ async fn start(
     // A fixed order keeps two writers with the same starts from deadlocking.
     chosen.sort_unstable_by_key(|start| start.client_message_id);
     let (inserted, events) = insert_starts(conn, &chosen, lease_until).await?;
+
     let mut repeated = Vec::new();
     for (position, (index, start)) in starts.iter().enumerate() {
-        if inserted.contains(&start.conversation_id) && first[&start.client_message_id] == position {
+        let is_created =
+            inserted.contains(&start.conversation_id) && first[&start.client_message_id] == position;
+        if is_created {
             committed.outcomes.push((*index, Ok(IngestedMessage::Created(start.first_message()))));
         } else {
             repeated.push((*index, start));
         }
     }
     committed.events.extend(events);
+
     if !repeated.is_empty() {
         resolve_duplicates(conn, &repeated, committed).await?;
     }
@@ -100,18 +107,22 @@ async fn record_consent_and_identity(
         else {
             continue;
         };
+
         if let Some(choice) = start.visitor.consent {
             // A form's choice also applies to a number that staff save from its message later.
             let phone = start.visitor.phone.as_deref().or(start.is_form().then_some(""));
             consent::record_first(conn, message.conversation_id, phone, choice, start.now).await?;
         }
+
         if start.is_form() && message.conversation_id == start.conversation_id {
             contact_forms::finish_start(conn, start, &mut committed.events).await?;
         }
+
         if let Some(customer) = &start.visitor.verified {
             chat_extras::write_verified_customer(conn, message.conversation_id, customer).await?;
         }
     }
+
     Ok(())
 }
 
@@ -131,6 +142,7 @@ async fn resolve_duplicates(
         .await?;
     let known: HashMap<ClientMessageId, (Vec<u8>, Message)> =
         rows.into_iter().map(|(id, hash, message)| (id, (hash, message))).collect();
+
     for (index, start) in repeated {
         committed.outcomes.push((*index, duplicate_outcome(start, known.get(&start.client_message_id))));
     }
@@ -164,16 +176,20 @@ async fn append(
         .filter(messages::conversation_id.eq_any(ids.clone()))
         .filter(messages::client_message_id.eq_any(clients))
         .select(Message::as_select());
+
     // Lock first, so that the read sees what a concurrent writer has committed.
     let (locked, existing): (Vec<ConversationState>, Vec<Message>) =
         run_all!(conn, lock_conversations(conn, &ids, wait_for_lock), repeated.load(conn))?;
-    if !wait_for_lock && locked.len() < ids.len() {
+
+    let may_have_skipped = !wait_for_lock && locked.len() < ids.len();
+    if may_have_skipped {
         let locked: HashSet<ConversationId> = locked.iter().map(|state| state.id).collect();
         ids.retain(|id| !locked.contains(id));
         let skipped = conversations::table.filter(conversations::id.eq_any(ids)).select(conversations::id);
         let skipped: HashSet<ConversationId> = skipped.load(conn).await?.into_iter().collect();
         appends.retain(|append| !skipped.contains(&append.command.conversation_id));
     }
+
     let plan = plan_appends(appends, locked, existing);
     if !plan.messages.is_empty() {
         write_appends(conn, &plan, lease_until).await?;
@@ -181,6 +197,7 @@ async fn append(
     for id in plan.no_longer_urgent {
         chat_extras::mark_was_urgent(conn, id).await?;
     }
+
     committed.outcomes.extend(plan.outcomes);
     committed.events.extend(plan.events);
     Ok(())

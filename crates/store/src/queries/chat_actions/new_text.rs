@@ -42,25 +42,33 @@ pub(crate) async fn preview_new_text(
         Some(chat) => unseen_replies::visitor_location(conn, chat.id, now).await?.wrote_at,
         None => Timestamp::default(),
     };
+
     let mut history = send_checks::history(conn, vec![phone.to_owned()], now).await?;
     let has_consent = row.is_some_and(|row| {
         history.confirmed.iter().any(|confirmed| confirmed == phone) && !row.consent_record().forbids_texts()
     });
     history.confirmed.push(phone.to_owned());
-    let held_until = asleep_until(wrote_at, &setup.settings, now)
-        .filter(|_| !chat.as_ref().is_some_and(|chat| chat.is_urgent(now)));
+
+    let is_urgent = chat.as_ref().is_some_and(|chat| chat.is_urgent(now));
+    let held_until = if is_urgent { None } else { asleep_until(wrote_at, &setup.settings, now) };
     let text = SentText {
         phone: phone.to_owned(),
         is_confirmed: true,
         segments: TYPICAL_SEGMENTS,
         at: held_until.unwrap_or(now),
     };
+
     let is_unprompted = now.since(wrote_at) > REPLY_WINDOW;
-    let refusal = (reachability::destination(conn, &setup, Some(phone), None, ConsentRecord::default())
-        .await?
-        .err())
-    .or(setup.rules().forecast(Some(phone), None, &history, text.at).err())
-    .or(check_receipt_limit(&text, false, &history.sent, &setup.settings).err().filter(|_| is_unprompted));
+    let destination_refusal =
+        reachability::destination(conn, &setup, Some(phone), None, ConsentRecord::default()).await?.err();
+    let forecast_refusal = setup.rules().forecast(Some(phone), None, &history, text.at).err();
+    let limit_refusal = if is_unprompted {
+        check_receipt_limit(&text, false, &history.sent, &setup.settings).err()
+    } else {
+        None
+    };
+    let refusal = destination_refusal.or(forecast_refusal).or(limit_refusal);
+
     Ok(TextPreview { chat, needs_consent: !has_consent, refusal, held_until })
 }
 
@@ -79,21 +87,29 @@ pub(crate) async fn open_chat_with_number(
 pub(crate) async fn send_new_text(conn: &mut Conn, text: &NewText) -> QueryResult<NewTextOutcome> {
     let phone = text.phone.as_e164();
     let now = text.reply.now;
+
     in_transaction!(conn, async |conn| {
         lock_name(conn, phone).await?;
         if let Some(outcome) = earlier_outcome(conn, text).await? {
             return Ok(outcome);
         }
+
         // Checked before the chats, since a text leaves the queue only once its chat can be found.
         let is_writing = has_queued_text(conn, phone, now).await?;
         let preview = preview_new_text(conn, phone, text.default_country, now).await?;
-        let lacks_consent = preview.needs_consent && text.consent.is_none();
-        let id = match (preview.refusal, preview.chat) {
-            (Some(reason), _) => return Ok(NewTextOutcome::Refused(reason)),
-            (None, None) if is_writing => return Ok(NewTextOutcome::Busy),
-            _ if lacks_consent => return Ok(NewTextOutcome::Refused(DeliveryReason::NoConsent)),
-            (None, Some(chat)) => chat.id,
-            (None, None) => create_chat(conn, text).await?,
+        if let Some(reason) = preview.refusal {
+            return Ok(NewTextOutcome::Refused(reason));
+        }
+        if preview.chat.is_none() && is_writing {
+            return Ok(NewTextOutcome::Busy);
+        }
+        if preview.needs_consent && text.consent.is_none() {
+            return Ok(NewTextOutcome::Refused(DeliveryReason::NoConsent));
+        }
+
+        let id = match preview.chat {
+            Some(chat) => chat.id,
+            None => create_chat(conn, text).await?,
         };
         Ok(add_to_chat(conn, id, text).await?.map_or(NewTextOutcome::Busy, NewTextOutcome::Created))
     })
@@ -127,6 +143,7 @@ async fn earlier_outcome(conn: &mut Conn, text: &NewText) -> QueryResult<Option<
         .first(conn)
         .await
         .optional()?;
+
     Ok(earlier.map(|(message, typed)| {
         let phone = typed.and_then(|typed| extract_number(&typed, text.phone.country()?));
         let is_same = message.body == text.reply.body && phone.as_deref() == Some(text.phone.as_e164());
@@ -164,6 +181,7 @@ async fn create_chat(conn: &mut Conn, text: &NewText) -> QueryResult<Conversatio
         conversations::reminders_sent.eq(0),
     );
     diesel::insert_into(conversations::table).values(chat).execute(conn).await?;
+
     chat_extras::set_source(conn, id, ChatSource::Staff).await?;
     reachability::ensure(conn, id, 0).await?;
     reachability::bind_phone(conn, id, phone, now).await?;
@@ -178,37 +196,40 @@ async fn add_to_chat(conn: &mut Conn, id: ConversationId, text: &NewText) -> Que
     let Some((chat, row)) = locked.filter(|(_, row)| row.phone.as_deref() == Some(phone)) else {
         return Ok(None);
     };
+
     if let Some(entry) = &text.consent {
         consent::record_by_staff(conn, &row, phone, entry).await?;
     }
-    if text.name.is_some() && chat.name.as_ref().is_none_or(|name| *name == sms_sender_name(phone)) {
+
+    let lacks_real_name = chat.name.as_ref().is_none_or(|name| *name == sms_sender_name(phone));
+    if text.name.is_some() && lacks_real_name {
         diesel::update(conversations::table.find(id))
             .set(conversations::name.eq(&text.name))
             .execute(conn)
             .await?;
     }
+
     let reply = NewReply { conversation_id: id, source: text.source, ..text.reply.clone() };
     if !chat.state().is_answered_by_new_text(text.source, now) {
         return replies::append_keeping_wait(conn, &reply).await;
     }
+
     let unannounced = unanswered::unseen_by_phone(conn, &chat, now).await?;
     let handling_before = handling::load(conn, &chat, now).await?;
+
     let is_closed = chat.status == ConversationStatus::Closed;
-    staff_changes::change(
-        conn,
-        id,
-        if is_closed {
-            ConversationChange::Assign(text.sender)
-        } else {
-            ConversationChange::claim(text.sender)
-        },
-        now,
-    )
-    .await?;
+    let change = if is_closed {
+        ConversationChange::Assign(text.sender)
+    } else {
+        ConversationChange::claim(text.sender)
+    };
+    staff_changes::change(conn, id, change, now).await?;
+
     let message = replies::append_reply(conn, &reply).await?;
     replies::resume_wait(conn, &unannounced, now).await?;
     if text.source != ReplySource::Person {
         lifecycle::lock_and_apply(conn, id, Event::ScriptTexted { handling_before }, now).await?;
     }
+
     Ok(message)
 }

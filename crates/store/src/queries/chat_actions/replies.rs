@@ -43,6 +43,7 @@ pub(crate) async fn create_reply(conn: &mut Conn, reply: &NewReply) -> QueryResu
         let Some(chat) = advance_seq(conn, reply.conversation_id, reply.now).await? else {
             return Err(ReplyAbort::Outcome(ReplyOutcome::NotFound));
         };
+
         let existing: Option<Message> = messages::table
             .filter(messages::conversation_id.eq(reply.conversation_id))
             .filter(messages::client_message_id.eq(reply.client_message_id))
@@ -51,27 +52,27 @@ pub(crate) async fn create_reply(conn: &mut Conn, reply: &NewReply) -> QueryResu
             .await
             .optional()?;
         if let Some(message) = existing {
-            let same = message.author == Author::Agent
+            let is_same = message.author == Author::Agent
                 && message.author_id == reply.author_id
                 && message.body == reply.body
                 && message.files == reply.files;
-            return Err(ReplyAbort::Outcome(if same {
-                ReplyOutcome::Duplicate(message)
-            } else {
-                ReplyOutcome::Conflict
-            }));
+            let outcome = if is_same { ReplyOutcome::Duplicate(message) } else { ReplyOutcome::Conflict };
+            return Err(ReplyAbort::Outcome(outcome));
         }
+
         if let Some(seen) = reply.last_seen_seq
             && is_stale_reply(conn, reply, seen).await?
         {
             return Err(ReplyAbort::Outcome(ReplyOutcome::Stale));
         }
+
         if reply.source == ReplySource::AutomaticToken {
             return Ok(ReplyOutcome::Created(write_keeping_wait(conn, reply, chat.last_seq).await?));
         }
         Ok(ReplyOutcome::Created(write_reply(conn, reply, &chat).await?))
     })
     .await;
+
     match result {
         Ok(replied) | Err(ReplyAbort::Outcome(replied)) => Ok(replied),
         Err(ReplyAbort::Failed(error)) => Err(error),
@@ -152,6 +153,7 @@ impl From<diesel::result::Error> for ReplyAbort {
 async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
     let rows = reachability::rows(conn, vec![reply.conversation_id]).await?;
     let is_text_only = !reply_visibility::text_only_chats(conn, &rows).await?.is_empty();
+
     diesel::insert_into(messages::table)
         .values((
             messages::conversation_id.eq(reply.conversation_id),

@@ -23,6 +23,7 @@ pub(crate) async fn change(
     now: Timestamp,
 ) -> QueryResult<ChangeOutcome> {
     let Some(before) = conversation::lock(conn, id).await? else { return Ok(ChangeOutcome::NotFound) };
+
     let event = event(conn, &before, change, now).await?;
     let after = match lifecycle::try_apply(conn, &before, event, now).await? {
         Ok(after) => after,
@@ -30,6 +31,7 @@ pub(crate) async fn change(
         Err(Refusal::UnseenMessages) => return Ok(ChangeOutcome::UnseenMessages),
         Err(Refusal::NoCustomerMessage) => return Ok(ChangeOutcome::NoCustomerMessage),
     };
+
     if change == ConversationChange::Block {
         blocking::block_sender(conn, id, now).await?;
     }
@@ -41,6 +43,7 @@ pub(crate) async fn change(
     {
         enqueue::on_close(conn, id, request_rating, now).await?;
     }
+
     let changed = conversation::conversation(conn, id).await?;
     Ok(changed.map_or(ChangeOutcome::NotFound, |conversation| ChangeOutcome::Done(Box::new(conversation))))
 }
@@ -101,6 +104,7 @@ pub(crate) async fn is_assigned_to(
 pub(crate) async fn release_all(conn: &mut Conn, holder: Assignee, now: Timestamp) -> QueryResult<()> {
     let user = holder.user_id();
     let phone = holder.recipient_id();
+
     // Lock in ID order, as ingest does.
     let assigned: Vec<ConversationId> = conversations::table
         .filter(
@@ -113,6 +117,7 @@ pub(crate) async fn release_all(conn: &mut Conn, holder: Assignee, now: Timestam
         .select(conversations::id)
         .load(conn)
         .await?;
+
     for id in assigned {
         change(conn, id, ConversationChange::Release, now).await?;
     }

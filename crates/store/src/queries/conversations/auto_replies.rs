@@ -48,17 +48,20 @@ pub(crate) async fn send_due_auto_reply(
 ) -> QueryResult<Option<Message>> {
     in_transaction!(conn, async |conn| {
         let Some(chat) = conversation::lock(conn, id).await? else { return Ok(None) };
+
         let advised = conversation_extras::table.find(id).select(conversation_extras::safety_seq);
         let safety_seq = advised.first::<Option<i64>>(conn).await.optional()?.flatten().unwrap_or_default();
         // The chat stays due, so any other auto-reply follows the advice.
         if let Some(advice) = send_safety_advice(conn, &chat, safety_seq, rules, clock).await? {
             return Ok(Some(advice));
         }
+
         let facts = facts(conn, &chat, safety_seq).await?;
         let AutoReplyDecision { reply: say, next_check_at } =
             facts.map(|facts| rules.evaluate(&facts, clock.now())).unwrap_or_default();
         let row = conversations::table.find(id);
         diesel::update(row).set(conversations::auto_reply_at.eq(next_check_at)).execute(conn).await?;
+
         match say {
             Some(reply) => insert_auto_reply(conn, &chat, &reply, clock).await.map(Some),
             None => Ok(None),
@@ -81,9 +84,11 @@ async fn send_safety_advice(
         .first(conn)
         .await
         .optional()?;
+
     let Some(advice) = rules.safety_advice(&recent, chat.locale.as_deref(), advised_at, clock.now()) else {
         return Ok(None);
     };
+
     let message = insert_auto_reply(conn, chat, &advice, clock).await?;
     chat_extras::ensure(conn, chat.id).await?;
     diesel::update(conversation_extras::table.find(chat.id))
@@ -120,7 +125,11 @@ async fn facts(
 ) -> QueryResult<Option<AutoReplyContext>> {
     let is_unattended =
         chat.status != ConversationStatus::Closed && !chat.is_blocked && chat.assignee().is_none();
-    let Some(since) = chat.waiting_since.filter(|_| is_unattended) else { return Ok(None) };
+    if !is_unattended {
+        return Ok(None);
+    }
+    let Some(since) = chat.waiting_since else { return Ok(None) };
+
     let recent: Vec<(Option<AutoReplyKind>, Timestamp)> = messages::table
         .filter(messages::conversation_id.eq(chat.id))
         .filter(messages::seq.ne(safety_seq))
@@ -132,9 +141,11 @@ async fn facts(
         .await?;
     let replied_at = unanswered::last_reply(conn, chat.id).await?.map(|reply| reply.created_at);
     let was_staff_notified = chat.urgent_since.is_some() && was_staff_notified(conn, chat.id, since).await?;
+
+    let is_first_wait = since <= chat.created_at && replied_at.is_none();
     Ok(Some(AutoReplyContext {
         since,
-        is_first_wait: since <= chat.created_at && replied_at.is_none(),
+        is_first_wait,
         urgent_since: chat.urgent_since,
         is_team_notified: was_staff_notified,
         replied_at,
@@ -170,11 +181,13 @@ async fn insert_auto_reply(
 ) -> QueryResult<Message> {
     let seq = chat.last_seq + 1;
     // Don't mark a read chat as unread.
-    let seen = if chat.seen_by_agent >= chat.last_seq { seq } else { chat.seen_by_agent };
+    let is_read = chat.seen_by_agent >= chat.last_seq;
+    let seen = if is_read { seq } else { chat.seen_by_agent };
     diesel::update(conversations::table.find(chat.id))
         .set((conversations::last_seq.eq(seq), conversations::seen_by_agent.eq(seen)))
         .execute(conn)
         .await?;
+
     diesel::insert_into(messages::table)
         .values((
             messages::conversation_id.eq(chat.id),

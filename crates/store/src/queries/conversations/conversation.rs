@@ -70,6 +70,7 @@ pub(crate) async fn messages(
         .select(Message::as_select())
         .load(conn)
         .await?;
+
     let has_more = messages.len() > usize::from(limit);
     messages.truncate(usize::from(limit));
     files::load_attachments(conn, &mut messages).await?;

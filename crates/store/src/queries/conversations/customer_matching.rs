@@ -43,6 +43,7 @@ pub(crate) async fn related_conversations(
     let chat = conversation_extras::conversation_id;
     let mut account_chats = Vec::<ConversationId>::new();
     let mut query = conversations::table.select(Conversation::as_select()).into_boxed();
+
     if let Some(id) = chat_extras::find(conn, contact.conversation_id).await?.customer_id {
         let is_shared = |ids: Vec<String>| ids.iter().any(|other| *other != id);
         if is_shared(customer_ids(conn, email, None).await?) {
@@ -51,17 +52,20 @@ pub(crate) async fn related_conversations(
         if is_shared(customer_ids(conn, None, phone).await?) {
             phone = None;
         }
+
         let same = conversation_extras::table.filter(conversation_extras::customer_id.eq(id));
         account_chats = same.select(chat).order(chat.desc()).limit(limit + 1).load(conn).await?;
     } else if customer_ids(conn, email, phone).await?.len() > 1 {
         let logged_in = conversation_extras::table.filter(conversation_extras::customer_id.is_not_null());
         query = query.filter(dsl::id.ne_all(logged_in.select(chat)));
     }
+
     let mut is_related = has_contact(email, phone);
     // An empty list would keep SQLite from using the indexes.
     if !account_chats.is_empty() {
         is_related = Box::new(is_related.or(dsl::id.eq_any(account_chats)));
     }
+
     query
         .filter(dsl::id.ne(contact.conversation_id))
         .filter(is_related)

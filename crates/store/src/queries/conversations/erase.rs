@@ -109,11 +109,13 @@ async fn erase_dead_letters(
     let has_number = |phone: &String| phone.chars().filter(char::is_ascii_digit).count() >= PHONE_MIN_DIGITS;
     let phones = contacts.iter().filter_map(|(_, phone)| phone.clone()).filter(has_number);
     let traces: Vec<String> = conversations.into_iter().chain(emails).chain(phones).collect();
+
     let mut candidates = dead_letters::table.select((dead_letters::id, dead_letters::payload)).into_boxed();
     for trace in &traces {
         candidates = candidates.or_filter(payload_contains!(trace.clone()));
     }
     let candidates: Vec<(DeadLetterId, Vec<u8>)> = candidates.load(conn).await?;
+
     let matching = candidates
         .into_iter()
         .filter(|(_, payload)| traces.iter().any(|trace| payload_mentions(payload, trace)));
@@ -140,6 +142,7 @@ async fn erase_text_bodies(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryR
         .select(links::attempt_id)
         .load(conn)
         .await?;
+
     // Links are deleted long before texts, so also follow `bundled_with`.
     let bundle_ids: Vec<Option<DeliveryId>> = deliveries::table
         .filter(deliveries::conversation_id.eq_any(keys.clone()))
@@ -147,6 +150,7 @@ async fn erase_text_bodies(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryR
         .load(conn)
         .await?;
     let bundle_ids: Vec<DeliveryId> = bundle_ids.into_iter().flatten().collect();
+
     let own = deliveries::table.filter(deliveries::conversation_id.eq_any(keys)).select(deliveries::id);
     let mentions_chat = attempts::id.eq_any(linked).or(attempts::delivery_id.eq_any(bundle_ids));
     diesel::update(attempts::table.filter(mentions_chat.or(attempts::delivery_id.eq_any(own))))
@@ -174,6 +178,7 @@ async fn reassign_bundles(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryRe
             .select(deliveries::id)
             .load(conn)
             .await?;
+
         // Prefer the successor with the fewest attempts, since those are deleted with it.
         let successor =
             lock_deliveries(conn, bundled).await?.into_iter().min_by_key(|successor| successor.attempts);
@@ -200,6 +205,7 @@ async fn reassign_delivery(conn: &mut Conn, text: DeliveryId, successor: Deliver
     let (event_id, conversation_id, kind, priority, facts, created_at, due_at): NoticeColumns =
         successor.select(columns).first(conn).await?;
     diesel::delete(successor).execute(conn).await?;
+
     diesel::update(deliveries::table.find(text))
         .set((
             deliveries::event_id.eq(event_id),

@@ -122,11 +122,13 @@ async fn labels(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<Label
         .select((conversations::name, (substr(messages::body, 1, LABEL_SOURCE_CHARS), messages::files)))
         .load(conn)
         .await?;
+
     let labels = content.into_iter().flat_map(|(name, content)| {
         let text = &files::body_or_file_label(content);
         let legacy_excerpt = text.chars().take(LEGACY_EXCERPT_CHARS).collect::<String>();
-        let [unique, shared] =
-            [false, true].map(|needs_excerpt| label(name.as_deref(), Some(text), needs_excerpt));
+        let unique = label(name.as_deref(), Some(text), false);
+        let shared = label(name.as_deref(), Some(text), true);
+
         [
             quote_briefly(text),
             quote_briefly(without_markers(text)),
@@ -144,6 +146,7 @@ async fn labels(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<Label
         .chain(name.as_deref().map(escape_name))
         .chain(name)
     });
+
     let all: HashSet<String> = labels.collect();
     let first_words = all.iter().filter_map(|label| label.split(' ').next()).map(str::to_lowercase).collect();
     Ok(Labels { all, first_words })

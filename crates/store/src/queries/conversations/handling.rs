@@ -33,6 +33,7 @@ pub(crate) async fn load(
         table::marked_not_urgent_at,
     );
     let stored: Option<Handling> = table::table.find(chat.id).select(columns).first(conn).await.optional()?;
+
     // Imports and earlier releases record only the assignee.
     let handling = stored.unwrap_or_else(|| Handling {
         handler_id: chat.assignee().map(Into::into),
@@ -42,6 +43,7 @@ pub(crate) async fn load(
             .unwrap_or_default(),
         ..Handling::default()
     });
+
     let handling = handling.as_of(now);
     let is_outdated = chat.status == ConversationStatus::Waiting
         || handling.claimed_seq < unanswered::urgent_seq(conn, chat).await?;
@@ -91,6 +93,7 @@ pub(crate) async fn claimant(
         Some(user) => users::is_disabled(conn, user).await?,
         None => false,
     };
+
     Ok(Claimant {
         person,
         is_assignee: is_assignee(conn, chat, person).await?,

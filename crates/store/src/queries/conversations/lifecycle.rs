@@ -101,6 +101,7 @@ async fn save_handling(
         chat_handling::marked_not_urgent_at.eq(handling.marked_not_urgent_at),
         chat_handling::updated_at.eq(now),
     );
+
     let upsert = diesel::insert_into(chat_handling::table)
         .values((chat_handling::conversation_id.eq(id), values))
         .on_conflict(chat_handling::conversation_id)

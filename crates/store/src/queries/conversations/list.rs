@@ -67,17 +67,20 @@ pub(crate) async fn list_conversations(
     let waits: &[_] =
         if only_waiting { &[Some(WaitKind::Unanswered), Some(WaitKind::Undelivered)] } else { &[None] };
     let owners = owner_conditions(conn, filter, only_waiting).await?;
+
     // One query per combination, so that each uses its own index.
     let mut found = Vec::new();
     for search in searches {
         for wait in waits {
             for owner in &owners {
-                let last = found.last().filter(|_| found.len() == usize::from(limit));
+                let is_full = found.len() == usize::from(limit);
+                let last = if is_full { found.last() } else { None };
                 let page = page(conn, filter, search.as_ref(), *wait, owner.as_deref(), limit, last).await?;
                 merge(&mut found, page, filter.order, limit);
             }
         }
     }
+
     Ok(found)
 }
 
@@ -127,9 +130,11 @@ async fn page(
     if let Some(scope) = search {
         query = query.filter(scope.condition());
     }
+
     if let (ConversationOrder::Recent, Some(last)) = (filter.order, last) {
         query = query.filter(conversations::last_message_at.ge(last.last_message_at));
     }
+
     let since = || sql::<Instant>(wait.unwrap_or(WaitKind::Unanswered).sql().1);
     // The first cursor condition is logically redundant, but the index scan needs it.
     query = match (filter.order, filter.after) {
@@ -141,6 +146,7 @@ async fn page(
         }
         (_, None) => query,
     };
+
     query = match filter.order {
         ConversationOrder::Recent => {
             query.order((conversations::last_message_at.desc(), conversations::id.desc()))
@@ -174,10 +180,14 @@ async fn owner_conditions(
         Some(user) => owner_ids(conn, user).await?,
         None => vec![NO_OWNER.to_owned()],
     };
+
+    if filter.urgent {
+        // `IS TRUE` keeps SQLite from preferring the owner's index to the much smaller one of urgent chats.
+        return Ok(owners.iter().map(|owner| Some(format!("({OWNER} = {owner}) IS TRUE"))).collect());
+    }
+
     let may_be_closed = !only_waiting && filter.needs_reply != Some(false);
     let condition = |(index, owner): (usize, &String)| match index {
-        // `IS TRUE` keeps SQLite from preferring the owner's index to the much smaller one of urgent chats.
-        _ if filter.urgent => format!("({OWNER} = {owner}) IS TRUE"),
         // The owner's indexes leave out closed chats. Those can have an assignee, but no claim by phone.
         0 if may_be_closed && assignee.is_some() => format!("conversations.assignee_id = {owner}"),
         1 if may_be_closed => format!("{OWNER} = {owner} AND conversations.status = 'open'"),
@@ -250,6 +260,7 @@ pub(crate) async fn previews(
         ))
         .load(conn)
         .await?;
+
     let preview = |(id, author, author_id, recipient_id, content): Row| {
         (id, Preview { author, author_id, recipient_id, body: preview_text(content) })
     };

@@ -45,9 +45,11 @@ pub(crate) async fn record_urgent_mark(
 ) -> QueryResult<UrgentQuotaUsage> {
     let networks: Vec<_> = shares.iter().map(|share| share.network).collect();
     let reserves: Vec<_> = shares.iter().map(|share| share.network.reserve_key()).collect();
+
     // This many recent rows are enough to tell whether any quota is exhausted.
     let limit = shares.iter().map(|share| share.multiplier.saturating_mul((*per_hour).max(1))).max();
     let limit = i64::from(limit.unwrap_or(0)).saturating_mul(i64::try_from(shares.len()).unwrap_or(i64::MAX));
+
     in_transaction!(conn, async |conn| {
         let ((), _lock, in_networks, in_reserves) = run_all!(
             conn,
@@ -57,6 +59,7 @@ pub(crate) async fn record_urgent_mark(
             latest(conn, &networks, limit),
             latest(conn, &reserves, limit),
         )?;
+
         let usage =
             UrgentQuotaUsage::from_history(&[in_networks, in_reserves].concat(), shares, *per_hour, *now);
         let counted = match usage {
@@ -64,6 +67,7 @@ pub(crate) async fn record_urgent_mark(
             UrgentQuotaUsage::Begun => networks,
             UrgentQuotaUsage::UsedUp => return Ok(usage),
         };
+
         let rows: Vec<_> = counted
             .into_iter()
             .map(|key| UrgentMarkInsert {

@@ -57,18 +57,26 @@ pub(crate) async fn may_customer_correct(
 ) -> QueryResult<bool> {
     // After a failed reply, an earlier emergency may still be unanswered.
     let is_allowed = settings.visitor_may_mark_urgent && chat.is_urgent(now) && !chat.has_undelivered_reply();
-    let Some(since) = chat.open_wait().filter(|_| is_allowed) else { return Ok(false) };
-    if handling::load(conn, chat, now).await?.marked_urgent_at >= Some(since) {
+    if !is_allowed {
         return Ok(false);
     }
+    let Some(since) = chat.open_wait() else { return Ok(false) };
+
+    let was_marked_in_this_wait =
+        handling::load(conn, chat, now).await?.marked_urgent_at.is_some_and(|at| at >= since);
+    if was_marked_in_this_wait {
+        return Ok(false);
+    }
+
     // A hazard has no stored urgency if 1.2 received it, or the owner removed its keyword.
-    if unanswered::customer_messages(conn, chat.id, 0, since)
+    let has_unmarked_hazard = unanswered::customer_messages(conn, chat.id, 0, since)
         .await?
         .iter()
-        .any(|message| message.urgency.is_none() && is_hazard(&message.body))
-    {
+        .any(|message| message.urgency.is_none() && is_hazard(&message.body));
+    if has_unmarked_hazard {
         return Ok(false);
     }
+
     let urgent: Vec<Message> = messages::table
         .filter(messages::conversation_id.eq(chat.id).and(messages::created_at.ge(since)))
         .filter(messages::urgency.eq_any(MessageUrgency::URGENT))
@@ -82,9 +90,11 @@ pub(crate) async fn may_customer_correct(
         .first(conn)
         .await
         .optional()?;
+
     let is_own_guess = |message: &Message| {
+        let is_since_number_change = number_replaced_after.is_none_or(|seq| message.seq > seq);
         message.urgency.is_some_and(|urgency| may_take_back(urgency, message.channel(), from))
-            && (!from.is_phone() || Some(message.seq) > number_replaced_after)
+            && (!from.is_phone() || is_since_number_change)
     };
     let began_in_this_wait = urgent.iter().any(|message| Some(message.created_at) == chat.urgent_since);
     Ok(began_in_this_wait && urgent.len() < usize::from(GUESSES_MAX) && urgent.iter().all(is_own_guess))
@@ -101,6 +111,7 @@ pub(crate) async fn correct_by_customer(
         if !may_customer_correct(conn, &chat, message.channel(), settings, now).await? {
             return Ok(());
         }
+
         let event = event(conn, &chat, message.seq).await?;
         if lifecycle::try_apply(conn, &chat, event, now).await?.is_ok() {
             // chat-api can't see who was notified.

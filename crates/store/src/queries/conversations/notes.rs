@@ -13,17 +13,19 @@ pub(crate) async fn add_note(conn: &mut Conn, note: &Note) -> QueryResult<NoteOu
         if conversation::conversation(conn, note.conversation_id).await?.is_none() {
             return Ok(NoteOutcome::NotFound);
         }
+
         if insert(conn, note).await? > 0 {
             return Ok(NoteOutcome::Created(note.clone()));
         }
+
         let existing: Note = notes::table
             .filter(notes::conversation_id.eq(note.conversation_id))
             .filter(notes::client_note_id.eq(note.client_note_id))
             .select(Note::as_select())
             .first(conn)
             .await?;
-        let same = existing.author_id == note.author_id && existing.body == note.body;
-        Ok(if same { NoteOutcome::Duplicate(existing) } else { NoteOutcome::Conflict })
+        let is_same = existing.author_id == note.author_id && existing.body == note.body;
+        Ok(if is_same { NoteOutcome::Duplicate(existing) } else { NoteOutcome::Conflict })
     })
     .await
 }

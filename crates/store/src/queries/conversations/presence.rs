@@ -24,6 +24,7 @@ pub(crate) async fn set_online_chunk(
                 .get_results(conn)
                 .await?;
         let existing: HashSet<ConversationId> = existing.into_iter().collect();
+
         let new: Vec<_> = ids
             .into_iter()
             .filter(|id| !existing.contains(id))

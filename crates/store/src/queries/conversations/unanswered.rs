@@ -59,6 +59,7 @@ pub(crate) async fn customer_messages(
             .limit(EACH_END.into())
             .select(Message::as_select())
     };
+
     let mut found: Vec<Message> = after(seq).order(messages::seq).load(conn).await?;
     if let Some(last) = found.get(usize::from(EACH_END) - 1) {
         let latest: Vec<Message> = after(last.seq).order(messages::seq.desc()).load(conn).await?;

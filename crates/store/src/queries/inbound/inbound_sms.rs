@@ -39,16 +39,17 @@ pub(super) async fn receive(
     if !record_id(conn, sms.sid, sms.received_at).await? {
         return Ok(InboundSmsOutcome::Ignored);
     }
+
     if let Some(keyword) = keyword {
-        if recipients::id_by_phone(conn, sms.from).await?.is_none()
-            && apply_customer_keyword(conn, sms, keyword).await?
-        {
+        let is_from_customer = recipients::id_by_phone(conn, sms.from).await?.is_none();
+        if is_from_customer && apply_customer_keyword(conn, sms, keyword).await? {
             return Ok(InboundSmsOutcome::Stored);
         }
         if keyword != SmsKeyword::Help && apply_staff_keyword(conn, sms, keyword).await? {
             return Ok(InboundSmsOutcome::KeywordApplied);
         }
     }
+
     let is_stored = matches!(keyword, None | Some(SmsKeyword::Yes)) && add_reply(conn, sms).await?;
     Ok(if is_stored { InboundSmsOutcome::Stored } else { InboundSmsOutcome::Ignored })
 }
@@ -91,15 +92,10 @@ async fn apply_customer_keyword(
 ) -> QueryResult<bool> {
     let is_stop = keyword == SmsKeyword::Stop;
     if is_stop || keyword == SmsKeyword::Start {
-        suppressions::set(
-            conn,
-            sms.from,
-            is_stop.then_some(OptOutReason::Stopped),
-            sms.received_at,
-            sms.processed_at,
-        )
-        .await?;
+        let opt_out = is_stop.then_some(OptOutReason::Stopped);
+        suppressions::set(conn, sms.from, opt_out, sms.received_at, sms.processed_at).await?;
     }
+
     let is_also_message =
         matches!(keyword, SmsKeyword::Yes | SmsKeyword::Help) || sms.body.to_lowercase().contains("cancel");
     let body = if is_stop { &format!("{OPTED_OUT_PREFIX} {}", sms.body) } else { sms.body };
@@ -131,13 +127,16 @@ async fn add_reply(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
     let Some(sender) = recipients::id_by_phone(conn, sms.from).await? else {
         return add_customer_text(conn, sms).await;
     };
+
     let chat_number = match sms.to {
         Some(to) if chat_numbers::touch(conn, sender, to, sms.received_at).await? => Some(to),
         _ => None,
     };
+
     let has_other_media = sms.media.contains(&MmsPart::Unsupported);
     let files = if has_other_media { Attachments::default() } else { mms::attachments_for(sms) };
     mms::insert_pending(conn, sms, &files).await?;
+
     let inserted = diesel::insert_into(staff_texts::table)
         .values((
             staff_texts::sid.eq(sms.sid),

@@ -198,25 +198,32 @@ async fn record_speech(
     sequence: Option<u16>,
     now: Timestamp,
 ) -> QueryResult<()> {
+    if speech.trim().is_empty() {
+        return Ok(());
+    }
+
     let turn_id = format!("{}/speech/{}", call.sid, call.voicemail.turn);
     let is_new = match sequence {
-        _ if speech.trim().is_empty() => false,
         None => record_id(conn, &turn_id, now).await?,
         Some(_) => inbound_sms::table.find(&turn_id).count().get_result::<i64>(conn).await? == 0,
     };
     if !is_new {
         return Ok(());
     }
+
     revise(conn, call, now).await?;
     let earlier: String = row(call).select(customer_texts::speech).first(conn).await?;
-    let speech = add_speech(&earlier, call.voicemail.turn, speech, sequence.is_some());
-    if sequence.is_some() {
+    let is_partial = sequence.is_some();
+    let speech = add_speech(&earlier, call.voicemail.turn, speech, is_partial);
+
+    if is_partial {
         let soonest = now.plus(POSTED_AFTER_PARTIAL);
         diesel::update(row(call).filter(customer_texts::due_at.lt(soonest)))
             .set(customer_texts::due_at.eq(Some(soonest)))
             .execute(conn)
             .await?;
     }
+
     let position = i32::from(call.voicemail.turn) << u16::BITS | i32::from(sequence.unwrap_or(FINAL));
     let change = (
         customer_texts::body.eq(missed_call_message(&speech)),

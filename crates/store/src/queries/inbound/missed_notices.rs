@@ -37,10 +37,12 @@ pub(super) async fn resend(conn: &mut Conn, phone: &str, now: Timestamp) -> Quer
         .select(delivery_columns())
         .load(conn)
         .await?;
+
     // Each chat's first urgent notification, or else its first one.
     let mut by_chat = BTreeMap::new();
     for text in missed.into_iter().filter(|text| text.is_text() && matches!(text.kind, NoticeKind::Chat(_))) {
         by_chat.entry(text.conversation_id).or_insert_with(|| text.replanned(&ManualClock::new(now)));
     }
+
     insert_deliveries(conn, &by_chat.into_values().collect::<Vec<_>>()).await
 }

@@ -41,6 +41,7 @@ pub(crate) async fn budget(conn: &mut impl PipelinedConn, sender: &str) -> Query
         ));
     let (next_free_at, day, segments, hazard_segments, notified_segments, circuit_until): BudgetRow =
         Prepared(locked).get_result(conn).await?;
+
     Ok(SenderBudget {
         next_free_at,
         day,

@@ -90,9 +90,11 @@ pub(crate) async fn record_keypress(
     now: Timestamp,
 ) -> QueryResult<()> {
     let Some((recipient, chat)) = call.recipient_id.zip(call.conversation_id) else { return Ok(()) };
-    if recipients::table.find(recipient).count().get_result::<i64>(conn).await? == 0 {
+    let is_recipient_deleted = recipients::table.find(recipient).count().get_result::<i64>(conn).await? == 0;
+    if is_recipient_deleted {
         return Ok(());
     }
+
     let row = (
         staff_texts::sid.eq(id.to_string()),
         staff_texts::recipient_id.eq(recipient),

@@ -112,6 +112,7 @@ pub(crate) async fn deliveries(
     if let Some(before) = filter.before {
         query = query.filter(deliveries::id.lt(before));
     }
+
     query.order(deliveries::id.desc()).limit(limit).load(conn).await
 }
 
@@ -149,6 +150,7 @@ const NEEDS_REVIEW: [DeliveryReason; 2] = [DeliveryReason::NeverFound, DeliveryR
 pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResult<NoticeHealth> {
     let is_text = || deliveries::provider.ne_all(NON_SMS_PROVIDERS);
     let due = || deliveries::table.filter(is_unsettled()).filter(deliveries::due_at.le(now));
+
     let (oldest_due_at, unsettled): (Option<Timestamp>, i64) = due()
         .filter(is_text())
         .select((diesel::dsl::min(deliveries::due_at), diesel::dsl::count_star()))
@@ -158,11 +160,14 @@ pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResul
         .filter(is_text().and(deliveries::state.ne(DeliveryState::Ready)))
         .select(diesel::dsl::min(deliveries::due_at));
     let oldest_started: Option<Timestamp> = started.first(conn).await?;
+
     let unsent = due().filter(is_text().and(deliveries::reason.eq(DeliveryReason::NotSent)));
     let cannot_connect = diesel::select(diesel::dsl::exists(unsent)).get_result(conn).await?;
+
     let oldest_email =
         due().filter(deliveries::provider.eq(EMAIL)).select(diesel::dsl::min(deliveries::due_at));
     let oldest_email_due_at: Option<Timestamp> = oldest_email.first(conn).await?;
+
     let over_cap = deliveries::table
         .filter(is_unsettled())
         .filter(
@@ -177,15 +182,21 @@ pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResul
         .count()
         .get_result(conn)
         .await?;
+
     let dead_letters =
         dead_letters::table.filter(dead_letters::replayed_at.is_null()).count().get_result(conn).await?;
     let unpublished = outbox::table.filter(outbox::published_at.is_null()).count().get_result(conn).await?;
     let circuit = budgets::open_circuit(conn, now).await?;
+
     let people = recipients::recipients(conn).await?;
     let is_enabled = settings::settings(conn).await?.settings.enabled;
+
+    let is_oldest_started = oldest_started.is_some() && oldest_started == oldest_due_at;
+    let is_nobody_reachable =
+        is_enabled && count(&people, |person| person.is_textable() && !person.is_sms_unreachable()) == 0;
     Ok(NoticeHealth {
         oldest_email_due_at,
-        is_oldest_started: oldest_started.is_some() && oldest_started == oldest_due_at,
+        is_oldest_started,
         oldest_due_at,
         cannot_connect,
         unsettled,
@@ -197,8 +208,7 @@ pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResul
         circuit_code: circuit.and_then(|(_, code)| code),
         failure: latest_failure(conn).await?,
         unreachable: count(&people, Recipient::is_sms_unreachable),
-        is_nobody_reachable: is_enabled
-            && count(&people, |person| person.is_textable() && !person.is_sms_unreachable()) == 0,
+        is_nobody_reachable,
         is_dry_run: was_dry_run(conn).await?,
     })
 }
@@ -273,6 +283,7 @@ pub(crate) async fn urgent_notice_recipients(
         .select(delivery_columns())
         .load(conn)
         .await?;
+
     let mut notified = HashMap::new();
     for notice in notices {
         let Some(recipient) = notice.recipient_id else { continue };
@@ -282,6 +293,7 @@ pub(crate) async fn urgent_notice_recipients(
             notified.remove(&recipient);
         }
     }
+
     Ok(notified.into_iter().collect())
 }
 

@@ -52,6 +52,7 @@ pub(crate) async fn add_bundle_members(
     if bundleable.is_empty() {
         return Ok(());
     }
+
     let candidate_ids: Vec<DeliveryId> = candidates.iter().map(|delivery| delivery.id).collect();
     let people: Vec<RecipientId> = bundleable.iter().filter_map(|delivery| delivery.recipient_id).collect();
     let is_due = deliveries::next_at.le(request.now).or(deliveries::reason.eq_any(DEFERRED_REASONS));
@@ -65,12 +66,14 @@ pub(crate) async fn add_bundle_members(
         .select(deliveries::id)
         .load(conn)
         .await?;
+
     let bundle_ids: Vec<DeliveryId> = candidate_ids.into_iter().chain(due.iter().copied()).collect();
     let bundled: Vec<DeliveryId> = deliveries::table
         .filter(deliveries::bundled_with.eq_any(bundle_ids))
         .select(deliveries::id)
         .load(conn)
         .await?;
+
     let members = lock_deliveries(conn, due.into_iter().chain(bundled).collect()).await?;
     candidates.extend(members.into_iter().filter(can_be_bundled).map(|member| match member.state {
         DeliveryState::Ready => member,
@@ -88,10 +91,12 @@ pub(crate) async fn conversation_states(
 ) -> QueryResult<RecheckContext> {
     let sent_texts = sent_texts::recapped_by(conn, due).await?;
     let filtered = filtered_texts::filtered_chats(conn, due, request.now).await?;
+
     let late: Vec<_> = due.iter().filter(|delivery| !is_fresh(delivery, request.now)).collect();
     if late.is_empty() {
         return Ok(RecheckContext { sent_texts, filtered, ..RecheckContext::default() });
     }
+
     let chats: HashSet<_> = late.iter().filter_map(|delivery| delivery.conversation_id).collect();
     let chats = Vec::from_iter(chats);
     let claims: Vec<(ConversationId, Timestamp)> = chat_handling::table
@@ -104,6 +109,7 @@ pub(crate) async fn conversation_states(
         .load(conn)
         .await?;
     let not_urgent_since = false_alarms(conn, &chats).await?;
+
     Ok(RecheckContext {
         sent_texts,
         filtered,
@@ -173,6 +179,7 @@ async fn first_urgent(
     if chats.is_empty() {
         return Ok(FirstUrgentChats::default());
     }
+
     let urgent: Vec<Delivery> = deliveries::table
         .filter(deliveries::conversation_id.eq_any(chats).and(deliveries::kind.eq(kind)))
         .filter(deliveries::created_at.gt(request.now.minus(CALL_LIMIT_WINDOW)))
@@ -211,6 +218,7 @@ async fn unread(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<Conversati
     if chats.is_empty() {
         return Ok(Vec::new());
     }
+
     // Earlier releases cleared `closed_at` when a customer wrote, even if the chat stayed closed.
     let wrote_after_closing = conversations::closed_at
         .is_null()
@@ -267,6 +275,7 @@ async fn latest(
         .select(delivery_columns())
         .load(conn)
         .await?;
+
     let planned = planned.iter().filter(|planned| planned.next_at.is_some_and(|at| at <= now));
     Ok(LatestNotices::from_deliveries(rows.iter().chain(planned).filter(|row| request.is_same_channel(row))))
 }
@@ -284,6 +293,7 @@ pub(crate) async fn recent_texts(
     if flood.texts_max == 0 || people.is_empty() {
         return Ok(RecentTexts::new(flood, &[], &[]));
     }
+
     let (recent_notices, texts) =
         run_all!(conn, recent_notices(conn, &people, providers, now), texts(conn, &people, providers, now))?;
     let mut recent = RecentTexts::new(flood, &recent_notices, &texts);
@@ -302,6 +312,7 @@ async fn recent_notices(
 ) -> QueryResult<Vec<Delivery>> {
     let rate_limited_kinds = NoticeKind::ALL.into_iter().filter(|kind| kind.rules().lane.is_some());
     let limit = i64::try_from(people.len() * LOOK_BACK_MAX).unwrap_or(i64::MAX);
+
     deliveries::table
         .filter(deliveries::recipient_id.eq_any(people.to_vec()))
         .filter(deliveries::provider.eq_any(providers))
@@ -349,6 +360,7 @@ async fn record_notified_chats(conn: &mut Conn, recent: &mut RecentTexts) -> Que
         ))
         .load(conn)
         .await?;
+
     for (id, bundled_with, recipient, chat) in notices {
         if let (Some(recipient), Some(chat)) = (recipient, chat) {
             recent.record_notified(bundled_with.unwrap_or(id), recipient, chat);

@@ -33,11 +33,13 @@ pub(crate) async fn announce_email(
     } else if health::heartbeats(conn).await?.iter().any(is_current) {
         return Ok(true);
     }
+
     let kind = sender_budgets::kind.eq(audience);
     let is_known = diesel::update(sender_budgets::table.find(EMAIL)).set(kind).execute(conn).await? > 0;
     if is_known && audience.is_none() {
         abandon_pending(conn, now).await?;
     }
+
     Ok(audience.is_some())
 }
 
@@ -49,6 +51,7 @@ async fn abandon_pending(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
             .order(deliveries::id)
             .select(delivery_columns());
         let mut waiting: Vec<Delivery> = locked!(waiting).load(conn).await?;
+
         for email in &mut waiting {
             let mut end = cancel_obsolete(&email.progress(), DeliveryReason::MailOff);
             if email.state != DeliveryState::Ready {
@@ -60,6 +63,7 @@ async fn abandon_pending(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
                 "giving up on email: no sms-notifier is running with MAIL_URL set"
             );
         }
+
         write_deliveries(conn, &waiting.iter().collect::<Vec<_>>()).await
     })
     .await
@@ -96,9 +100,11 @@ pub(crate) async fn already_texted(conn: &mut Conn, due: &[Delivery]) -> QueryRe
     if events.is_empty() {
         return Ok(Vec::new());
     }
+
     let texts =
         deliveries::table.filter(deliveries::event_id.eq_any(events)).filter(deliveries::provider.ne(EMAIL));
     let mut texts: Vec<Delivery> = texts.select(delivery_columns()).load(conn).await?;
+
     let sent_id = |text: &Delivery| text.bundled_with.unwrap_or(text.id);
     let sent_ids: Vec<DeliveryId> = texts.iter().map(sent_id).collect();
     let arrived = deliveries::table
@@ -106,6 +112,7 @@ pub(crate) async fn already_texted(conn: &mut Conn, due: &[Delivery]) -> QueryRe
         .filter(deliveries::state.eq(DeliveryState::Delivered));
     let arrived: Vec<DeliveryId> = arrived.select(deliveries::id).load(conn).await?;
     texts.retain(|text| arrived.contains(&sent_id(text)));
+
     let was_texted = |email: &&Delivery| {
         texts.iter().any(|text| (text.event_id, text.recipient_id) == (email.event_id, email.recipient_id))
     };
@@ -116,6 +123,7 @@ pub(crate) async fn recipients_with_failing_email(conn: &mut Conn) -> QueryResul
     let mut failing = Vec::new();
     for person in recipients::recipients(conn).await? {
         let Some(address) = person.notification_email() else { continue };
+
         let recent: Vec<DeliveryId> = deliveries::table
             .filter(deliveries::recipient_id.eq(person.id))
             .order(deliveries::id.desc())
@@ -132,6 +140,7 @@ pub(crate) async fn recipients_with_failing_email(conn: &mut Conn) -> QueryResul
             .first(conn)
             .await
             .optional()?;
+
         if latest.is_some_and(|state| state != DeliveryState::Sent) {
             failing.push(person.name);
         }

@@ -76,6 +76,7 @@ async fn among(
         .select((conversations::id, conversations::phone))
         .load(conn)
         .await?;
+
     let chats = phones.into_iter().map(|(id, phone)| {
         let own = texts.iter().filter(|text| text.conversation_id == Some(id));
         (id, FilteredChat { previews: own.map(|text| text.facts.preview.clone()).collect(), phone })

@@ -36,12 +36,14 @@ pub(crate) async fn from_links(conn: &mut Conn, phone: RecipientId, at: Timestam
         .select((links::token_hash, links::conversation_id, attempts::started_at))
         .load(conn)
         .await?;
+
     let tokens: Vec<Vec<u8>> = texts.iter().map(|(token, ..)| token.clone()).collect();
     let others: Vec<(Vec<u8>, ConversationId)> = link_chats::table
         .filter(link_chats::token_hash.eq_any(tokens))
         .select((link_chats::token_hash, link_chats::conversation_id))
         .load(conn)
         .await?;
+
     let mut notified = Notified::new();
     for (token, id, at) in texts.into_iter().rev() {
         let bundled = others.iter().filter(|(other, _)| *other == token).map(|(_, id)| *id);

@@ -53,6 +53,7 @@ pub(crate) async fn chats(
     let announcements =
         due_announcements(now).order(conversations::announce_at).limit(limit).select(columns());
     let misdated = misdated_handling(now).limit(limit).select(chat_handling::conversation_id);
+
     let (mut due, announcements, misdated) = run_all!(
         conn,
         skip_locked!(repeats).load::<(Conversation, bool)>(conn),
@@ -60,10 +61,12 @@ pub(crate) async fn chats(
         misdated.load::<ConversationId>(conn),
     )?;
     due.extend(announcements);
+
     if !misdated.is_empty() {
         let misdated = conversations::table.filter(conversations::id.eq_any(misdated)).select(columns());
         due.extend(skip_locked!(misdated).load::<(Conversation, bool)>(conn).await?);
     }
+
     due.sort_by_key(|(chat, _)| chat.id);
     due.dedup_by_key(|(chat, _)| chat.id);
     Ok(due)

@@ -78,6 +78,7 @@ pub(crate) async fn repeat_failed_notices(conn: &mut Conn, clock: &dyn Clock) ->
         .filter(|text| text.state != DeliveryState::Suppressed);
     let latest: BTreeMap<_, _> =
         texts.map(|text| ((text.conversation_id, text.recipient_id), text)).collect();
+
     let urgent: HashSet<_> =
         chats.iter().filter(|chat| chat.is_urgent(now)).map(|chat| Some(chat.id)).collect();
     let repeat = |mut text: Delivery| {
@@ -91,6 +92,7 @@ pub(crate) async fn repeat_failed_notices(conn: &mut Conn, clock: &dyn Clock) ->
         text.created_at = now;
         text.replanned(clock)
     };
+
     let failed = latest.into_values().filter(has_failed);
     let repeats: Vec<_> = failed.map(repeat).collect();
     insert_deliveries(conn, &repeats).await
@@ -126,6 +128,7 @@ async fn notices_about(
         .load(conn)
         .await?;
     texts.retain(|text| Some(text.created_at) >= waiting_since[&text.conversation_id]);
+
     let bundle_ids: HashSet<_> = texts.iter().filter_map(|text| text.bundled_with).collect();
     let bundles: Vec<(DeliveryId, DeliveryState)> = deliveries::table
         .filter(deliveries::id.eq_any(bundle_ids))
@@ -133,6 +136,7 @@ async fn notices_about(
         .load(conn)
         .await?;
     let bundles: HashMap<_, _> = bundles.into_iter().collect();
+
     for text in &mut texts {
         text.state = text.bundled_with.and_then(|id| bundles.get(&id).copied()).unwrap_or(text.state);
     }

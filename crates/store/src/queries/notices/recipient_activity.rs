@@ -48,23 +48,35 @@ impl SentNotice {
         let is_uncertain = self.state.is_unsettled() || self.state == DeliveryState::Unknown;
         let is_text = Channel::of(&self.provider) == Channel::Sms;
         let is_single_text = is_text && !is_uncertain && self.chat_number.is_none() && !is_summary;
+
         let notice = self.kind.parse::<NoticeKind>().ok();
         let is_repeat =
             Occasion::deserialize(&facts.0["occasion"]).is_ok_and(|occasion| occasion != Occasion::Message);
-        let kind = match notice {
-            _ if facts.0["withholds_link"] == true => ActivityKind::Receipt,
+        let withholds_link = facts.0["withholds_link"] == true;
+        let is_urgent_assignment =
+            notice == Some(NoticeKind::Assigned) && facts.0["is_in_conversation"] == true;
+        let kind = if withholds_link {
+            ActivityKind::Receipt
+        } else if is_urgent_assignment {
             // "OK" probably accepts an urgent assignment, and isn't for the customer.
-            Some(NoticeKind::Assigned) if facts.0["is_in_conversation"] == true => ActivityKind::Other,
-            _ if is_repeat => ActivityKind::Reminder,
-            Some(NoticeKind::ReplyReceipt) => ActivityKind::Receipt,
-            Some(kind) if kind.rules().opens_thread && is_single_text => ActivityKind::Notification,
-            _ => ActivityKind::Other,
+            ActivityKind::Other
+        } else if is_repeat {
+            ActivityKind::Reminder
+        } else {
+            match notice {
+                Some(NoticeKind::ReplyReceipt) => ActivityKind::Receipt,
+                Some(kind) if kind.rules().opens_thread && is_single_text => ActivityKind::Notification,
+                _ => ActivityKind::Other,
+            }
         };
+
         let was_late =
             is_text && self.state == DeliveryState::Delivered && self.updated_at.since(self.at) > USUAL_DELAY;
         let until = if was_late { self.updated_at.min(now) } else { self.at };
+
         // "Leo claimed it" invites a text to Leo.
-        let chat = chat.filter(|_| notice != Some(NoticeKind::ChatClaimed));
+        let chat = if notice == Some(NoticeKind::ChatClaimed) { None } else { chat };
+
         Activity {
             kind,
             chat,
@@ -109,11 +121,13 @@ pub(crate) async fn notices_until(
         ))
         .load(conn)
         .await?;
+
     let bundled: Vec<(Option<DeliveryId>, Option<ConversationId>, SqlJson)> = deliveries::table
         .filter(deliveries::bundled_with.eq_any(sent.iter().map(|sent| sent.id).collect::<Vec<_>>()))
         .select((deliveries::bundled_with, deliveries::conversation_id, deliveries::facts))
         .load(conn)
         .await?;
+
     let mut history = Vec::new();
     for sent in &sent {
         let others = bundled.iter().filter(|(bundle, ..)| *bundle == Some(sent.id));
@@ -141,5 +155,6 @@ pub(crate) async fn replies(
         .select((messages::conversation_id, messages::created_at))
         .load(conn)
         .await?;
+
     Ok(replies.into_iter().map(|(chat, at)| Activity::new(ActivityKind::Reply, Some(chat), at)).collect())
 }

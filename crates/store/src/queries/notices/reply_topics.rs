@@ -71,6 +71,7 @@ pub(crate) async fn until(
         .select((caller, started_at, ends_at, was_missed))
         .load(conn)
         .await?;
+
     let topics = rows.into_iter().map(|(from, at, end, only_rang)| {
         let chats = known.iter().filter(|chat| from.iter().any(|from| is_same_number(from, chat)));
         let chat = chats.max_by_key(|chat| chat.notified_at).map(|chat| chat.id);

@@ -33,6 +33,7 @@ pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<u
         .select(attempts::delivery_id)
         .load(conn)
         .await?;
+
     // A concurrent planner may have missed the change.
     let changed_at = settings::changed_at(conn).await?.filter(|at| !at.is_ahead_of(now)).unwrap_or_default();
     let is_outdated = deliveries::updated_at.lt(changed_at.plus(CLOCK_SKEW_MAX));
@@ -45,10 +46,12 @@ pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<u
         .and(depends_on_settings)
         .and(is_outdated)
         .and(diesel::dsl::not(is_in_grace));
+
     let devices = push_devices::table.on(push_devices::user_id.nullable().eq(recipients::user_id));
     let with_device = recipients::table.inner_join(devices).select(recipients::id.nullable());
     let is_push_fallback = deliveries::text_after_s.gt(0).and(deliveries::reason.is_null());
     let is_orphaned_fallback = is_push_fallback.and(deliveries::recipient_id.ne_all(with_device));
+
     let deferred: Vec<DeliveryId> = deliveries::table
         .filter(is_unsettled())
         .filter(deliveries::next_at.gt(ahead))
@@ -58,31 +61,39 @@ pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<u
         .select(deliveries::id)
         .load(conn)
         .await?;
+
     let ids: Vec<DeliveryId> = texted.iter().chain(&deferred).copied().collect();
     if ids.is_empty() {
         return Ok(0);
     }
+
     in_transaction!(conn, async |conn| {
         let locked = lock_deliveries(conn, ids.clone()).await?;
-        if !texted.is_empty() || locked.iter().any(|delivery| delivery.created_at.is_ahead_of(now)) {
+        let has_future_timestamps =
+            !texted.is_empty() || locked.iter().any(|delivery| delivery.created_at.is_ahead_of(now));
+        if has_future_timestamps {
             clamp_future_timestamps(conn, ids, ahead, now).await?;
         }
+
         let people = team::recipients::recipients(conn).await?;
         let due: Vec<Delivery> = locked
             .into_iter()
             .filter(|delivery| deferred.contains(&delivery.id))
             .filter(|delivery| delivery.next_at.is_some_and(|at| at.is_ahead_of(now)))
             .map(|mut deferred| {
-                if !people.iter().any(|person| Some(person.id) == deferred.recipient_id && person.has_device)
-                {
+                let has_device =
+                    people.iter().any(|person| Some(person.id) == deferred.recipient_id && person.has_device);
+                if !has_device {
                     deferred.stop_waiting_for_push(now);
                 }
+
                 // The push is due now, and its fallback text keeps its delay.
                 let delay = if deferred.reason.is_none() { deferred.text_after() } else { Duration::ZERO };
                 let due_at = deferred.due_at.min(now.plus(delay));
                 Delivery { due_at, next_at: Some(due_at.max(now)), updated_at: now, ..deferred }
             })
             .collect();
+
         write_deliveries(conn, &due.iter().collect::<Vec<_>>()).await?;
         Ok(due.len())
     })
@@ -102,6 +113,7 @@ async fn clamp_future_timestamps(
         .set(deliveries::created_at.eq(a_moment_ago))
         .execute(conn)
         .await?;
+
     let texted = attempts::table.filter(attempts::delivery_id.eq_any(ids));
     diesel::update(texted.filter(attempts::started_at.gt(ahead)))
         .set(attempts::started_at.eq(a_moment_ago))

@@ -20,6 +20,7 @@ pub(super) async fn recapped_by(conn: &mut Conn, due: &[Delivery]) -> QueryResul
     if recaps.is_empty() {
         return Ok(Vec::new());
     }
+
     let chats: Vec<_> = recaps.iter().filter_map(|notice| notice.conversation_id).collect();
     let providers: Vec<_> = recaps.iter().map(|notice| notice.provider.clone()).collect();
     deliveries::table

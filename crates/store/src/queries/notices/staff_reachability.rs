@@ -31,12 +31,14 @@ pub(crate) async fn staff_channels(conn: &mut Conn, now: Timestamp) -> QueryResu
         None => budgets::has_other_sender(conn, DRY_RUN).await? && !deliveries::was_dry_run(conn).await?,
     };
     let failing = budgets::open_circuit(conn, now).await?.map(|_| NotificationBlocker::TextsFailing);
+    let text_blocker = if sends_texts { failing } else { Some(NotificationBlocker::TextsNotSetUp) };
+
     let working = push_devices::table
         .filter(push_devices::failing_since.is_null())
         .select(push_devices::user_id.nullable());
     Ok(ChannelStatus {
         outage: None,
-        text_blocker: if sends_texts { failing } else { Some(NotificationBlocker::TextsNotSetUp) },
+        text_blocker,
         has_email: budgets::announced::<EmailAudience>(conn).await?.is_some(),
         push_to: recipients::table
             .filter(recipients::user_id.eq_any(working))
@@ -70,10 +72,12 @@ pub(crate) async fn plan_unreachable_notices(
         if unreachable.is_empty() {
             return Ok(0);
         }
+
         let settings = settings::settings(conn).await?.settings;
         let people = team::recipients::recipients(conn).await?;
         let planned = unreachable.iter().flat_map(|unreachable| plan(unreachable, &settings, &people));
         let planned: Vec<_> = planned.collect();
+
         let count = planned.len();
         enqueue(conn, planned, now).await?;
         Ok(count)

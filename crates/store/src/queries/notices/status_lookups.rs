@@ -34,6 +34,7 @@ pub(crate) async fn claim_unconfirmed(
     let states = [DeliveryState::Accepted, DeliveryState::Sent];
     let next_check_at = |started_at| next_poll_at(started_at, policy, now);
     let leased = lease_due(conn, &states, providers, now, &next_check_at, limit).await?;
+
     // Carriers without delivery receipts leave a text at `sent`. Assume it arrived if it has not failed by now.
     let arrived = leased.iter().map(|(delivery, _)| delivery);
     let arrived = arrived.filter(|delivery| {
@@ -44,6 +45,7 @@ pub(crate) async fn claim_unconfirmed(
         let failing = recipients::table.filter(recipients::id.eq_any(people)).filter(recipients::texts_fail);
         diesel::update(failing).set(recipients::texts_fail.eq(false)).execute(conn).await?;
     }
+
     Ok(leased.into_iter().map(|(_, attempt)| attempt).collect())
 }
 
@@ -69,12 +71,14 @@ async fn lease_due(
     if due.is_empty() {
         return Ok(Vec::new());
     }
+
     in_transaction!(conn, async |conn| {
         let locked = lock_deliveries(conn, due).await?;
         let is_due = |delivery: &Delivery| {
             states.contains(&delivery.state) && delivery.next_at.is_some_and(|next_at| next_at <= now)
         };
         let due: Vec<Delivery> = locked.into_iter().filter(is_due).collect();
+
         let ids: Vec<DeliveryId> = due.iter().map(|delivery| delivery.id).collect();
         let latest: Vec<Attempt> = attempts::table
             .inner_join(deliveries::table)
@@ -85,6 +89,7 @@ async fn lease_due(
             .await?;
         let mut by_delivery: HashMap<_, _> =
             latest.into_iter().map(|attempt| (attempt.delivery_id, attempt)).collect();
+
         let leased: Vec<(Delivery, Attempt)> = due
             .into_iter()
             .filter_map(|delivery| {
@@ -92,6 +97,7 @@ async fn lease_due(
                 Some((Delivery { next_at: next_check_at(attempt.started_at), ..delivery }, attempt))
             })
             .collect();
+
         let updated: Vec<&Delivery> = leased.iter().map(|(delivery, _)| delivery).collect();
         write_deliveries(conn, &updated).await?;
         Ok(leased)

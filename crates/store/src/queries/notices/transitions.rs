@@ -41,6 +41,7 @@ pub(crate) async fn apply_transitions(
             locked.into_iter().map(|delivery| (delivery.id, delivery)).collect();
         let mut by_id: HashMap<AttemptId, Attempt> =
             stored.into_iter().map(|attempt| (attempt.id, attempt)).collect();
+
         let mut side_effects = SideEffects::default();
         let mut ended = HashSet::new();
         let mut changed = HashSet::new();
@@ -54,6 +55,7 @@ pub(crate) async fn apply_transitions(
                 results.push(None);
                 continue;
             };
+
             let is_latest = attempt.number == delivery.attempts;
             let transition =
                 change.update.transition(&delivery.progress(), is_latest, &change.policy, change.now);
@@ -61,6 +63,7 @@ pub(crate) async fn apply_transitions(
                 Some(_) => transition.map(|transition| fall_back_to_main_number(transition, change.now)),
                 None => transition,
             };
+
             end_attempt(attempt, change, transition.is_some());
             ended.insert(attempt.id);
             if let Some(transition) = &transition {
@@ -68,6 +71,7 @@ pub(crate) async fn apply_transitions(
                 changed.insert(delivery.id);
                 side_effects.record(transition, delivery, attempt);
             }
+
             results.push(Some(AppliedChange {
                 event_id: delivery.event_id,
                 conversation_id: delivery.conversation_id,
@@ -75,6 +79,7 @@ pub(crate) async fn apply_transitions(
                 transitioned: transition.is_some(),
             }));
         }
+
         let ended: Vec<_> = by_id.values().filter(|attempt| ended.contains(&attempt.id)).collect();
         let changed: Vec<_> = locked.values().filter(|delivery| changed.contains(&delivery.id)).collect();
         run_all!(conn, write_attempts(conn, &ended), write_deliveries(conn, &changed))?;
@@ -127,12 +132,14 @@ impl SideEffects {
             self.failed_pushes.extend(transition.reason.map(|_| (delivery.id, delivery.updated_at)));
             return;
         }
+
         if transition.refund {
             self.refunds.push((u32::try_from(attempt.segments).unwrap_or(0), attempt.started_at));
         }
         if let Effect::OpenCircuit(until) = transition.effect {
             self.circuit = Some((until, transition.code));
         }
+
         let outcome = match (transition.state, transition.effect) {
             (DeliveryState::Delivered, _) => TextOutcome::Delivered,
             (_, Effect::TextsFailing) => TextOutcome::Delayed,
@@ -141,7 +148,9 @@ impl SideEffects {
             _ if transition.reason == Some(DeliveryReason::CarrierBusy) => TextOutcome::Failed(None),
             _ => return,
         };
-        if let Some(recipient) = delivery.recipient_id.filter(|_| delivery.is_text()) {
+        if delivery.is_text()
+            && let Some(recipient) = delivery.recipient_id
+        {
             self.phones.insert((recipient, delivery.phone.clone()), outcome);
         }
     }
@@ -203,6 +212,7 @@ async fn record_text_outcome(
             let disabled = reason.filter(|reason| {
                 reason.failures_needed() == 1 || all(&|text| text.reason.as_deref() == Some(reason.as_str()))
             });
+
             // A spam chat's reminders quote the same words, which says nothing about the phone.
             let is_one_filtered_chat =
                 all(&|text| text.code == Some(FILTERED) && text.chat.is_some() && text.chat == last[0].chat);
@@ -213,12 +223,14 @@ async fn record_text_outcome(
                         DeliveryState::Undelivered | DeliveryState::Failed | DeliveryState::Suppressed
                     )
                 });
+
             if !texts_fail && disabled.is_none() {
                 return Ok(());
             }
             (texts_fail, disabled)
         }
     };
+
     diesel::update(row.filter(recipients::texts_fail.ne(texts_fail)))
         .set(recipients::texts_fail.eq(texts_fail))
         .execute(conn)
@@ -290,12 +302,14 @@ pub(crate) async fn expedite_fallback_texts(
         .load(conn)
         .await?;
     let (events, recipients): (Vec<_>, Vec<_>) = rows.into_iter().unzip();
+
     let waiting = deliveries::table
         .filter(deliveries::event_id.eq_any(events).and(deliveries::recipient_id.eq_any(recipients)))
         .filter(deliveries::state.eq(DeliveryState::Ready).and(deliveries::text_after_s.gt(0)))
         .filter(deliveries::seen_at.is_null())
         .select(delivery_columns());
     let mut waiting: Vec<Delivery> = skip_locked!(waiting).load(conn).await?;
+
     waiting.iter_mut().for_each(|text| text.stop_waiting_for_push(now));
     write_deliveries(conn, &waiting.iter().collect::<Vec<_>>()).await
 }

@@ -88,6 +88,7 @@ pub(crate) async fn record_by_staff(
     if apply(conn, row, ConsentEvent::ToldStaff, phone, entry.at).await? == ConsentChange::Keep {
         return Ok(());
     }
+
     let id = row.conversation_id;
     // An earlier reply is still undelivered, but its reason no longer holds.
     let generic_reason = (row.undelivered_reason() == Some(DeliveryReason::NoConsent))
@@ -96,6 +97,7 @@ pub(crate) async fn record_by_staff(
         .set((customer_contacts::consent_by.eq(&entry.actor), generic_reason))
         .execute(conn)
         .await?;
+
     audit::write_audit(conn, &AuditEntry { target: format!("conversation:{id}"), ..entry.clone() }).await
 }
 

@@ -36,8 +36,9 @@ pub(crate) async fn update_contact_as_visitor(
         let Some((chat, row)) = reachability::lock(conn, id).await? else {
             return Ok(ContactChangeOutcome::NotFound);
         };
-        let corrections =
-            row.corrections + i32::from(replaces_email(&chat, change) || replaces_phone(&chat, change));
+
+        let is_correction = replaces_email(&chat, change) || replaces_phone(&chat, change);
+        let corrections = row.corrections + i32::from(is_correction);
         // Replies must keep going to the person who texted, who may not be the one using the widget.
         if corrections > CORRECTIONS_MAX
             || (replaces_phone(&chat, change)
@@ -45,6 +46,7 @@ pub(crate) async fn update_contact_as_visitor(
         {
             return Ok(ContactChangeOutcome::LimitReached);
         }
+
         if let (Some(Some(phone)), Some(choice)) = (&change.phone, author.consent) {
             let has_texted = first_texted_at(conn, &row, Calls::Excluded).await?.is_some();
             let event = ConsentEvent::NumberEntered { choice, has_texted };
@@ -54,9 +56,9 @@ pub(crate) async fn update_contact_as_visitor(
             .set(customer_contacts::corrections.eq(corrections))
             .execute(conn)
             .await?;
-        Ok(ContactChangeOutcome::Done(Box::new(
-            apply_change(conn, &chat, &row, change, Some(author.token), author.now).await?,
-        )))
+
+        let updated = apply_change(conn, &chat, &row, change, Some(author.token), author.now).await?;
+        Ok(ContactChangeOutcome::Done(Box::new(updated)))
     })
     .await
 }
@@ -143,31 +145,35 @@ pub(crate) async fn apply_change(
     kept_key: Option<TokenHash>,
     now: Timestamp,
 ) -> QueryResult<Conversation> {
-    let replaces = replaces_phone(chat, change);
+    let replaces_number = replaces_phone(chat, change);
+    let replaces_address = replaces_email(chat, change);
     let is_first_number = chat.phone.is_none() && matches!(change.phone, Some(Some(_)));
     let is_first_address = chat.email.is_none() && matches!(change.email, Some(Some(_)));
+
     let is_unseen = row.delivery_id.is_some()
         && row.planned_seq == chat.last_seq
         && chat.seen_by_visitor < row.planned_seq
         && chat.status != ConversationStatus::Closed;
     let sent_to = customer_links::last_sent_to(conn, chat.id).await?;
     let was_misdelivered = |bound: &Option<String>| {
-        chat.has_undelivered_reply()
-            || (is_unseen && bound.is_some() && (sent_to.is_none() || sent_to == *bound))
+        let may_have_gone_there = bound.is_some() && (sent_to.is_none() || sent_to == *bound);
+        chat.has_undelivered_reply() || (is_unseen && may_have_gone_there)
     };
-    if (replaces || is_first_number) && was_misdelivered(&row.phone) {
+    if (replaces_number || is_first_number) && was_misdelivered(&row.phone) {
         undelivered::mark(conn, chat, row.planned_seq, DeliveryReason::WrongNumber, now).await?;
-    } else if (replaces_email(chat, change) || is_first_address) && was_misdelivered(&row.email) {
+    } else if (replaces_address || is_first_address) && was_misdelivered(&row.email) {
         undelivered::mark(conn, chat, row.planned_seq, DeliveryReason::WrongAddress, now).await?;
     }
-    if replaces_email(chat, change) {
+
+    if replaces_address {
         customer_links::revoke(conn, chat.id, row.phone.as_deref(), kept_key).await?;
         diesel::update(reachability::row(chat.id))
             .set(customer_contacts::email.eq(None::<&str>))
             .execute(conn)
             .await?;
     }
-    if replaces {
+
+    if replaces_number {
         customer_links::revoke(conn, chat.id, row.email.as_deref(), kept_key).await?;
         let unbound = (
             customer_contacts::phone.eq(None::<&str>),
@@ -178,6 +184,7 @@ pub(crate) async fn apply_change(
         );
         diesel::update(reachability::row(chat.id)).set(unbound).execute(conn).await?;
     }
+
     let ContactChange { name, phone, email, .. } = change.clone();
     diesel::update(conversations::table.find(chat.id))
         .set((
@@ -202,6 +209,7 @@ pub(crate) async fn decline_customer_link(
         let Some((chat, row, phone)) = customer_links::lock_by_link(conn, link, now).await? else {
             return Ok(None);
         };
+
         suppressions::set(conn, &phone, Some(opt_out), now, now).await?;
         if opt_out == OptOutReason::WrongPerson {
             remove_wrong_address(conn, &chat, &row, &phone, now).await?;

@@ -87,6 +87,7 @@ pub(crate) async fn open_customer_link(
 ) -> QueryResult<Option<Conversation>> {
     in_transaction!(conn, async |conn| {
         let Some((chat, _, phone)) = lock_by_link(conn, link, now).await? else { return Ok(None) };
+
         let earlier: Vec<Vec<u8>> = keys::table
             .filter(keys::conversation_id.eq(chat.id))
             .filter(keys::link_expires_at.is_null())
@@ -96,6 +97,7 @@ pub(crate) async fn open_customer_link(
             .await?;
         let oldest = keys::table.filter(keys::token_hash.eq_any(earlier.into_iter().skip(KEYS_MAX - 1)));
         diesel::delete(oldest).execute(conn).await?;
+
         add(conn, key, chat.id, &phone, None, now).await?;
         reachability::confirm_phone(conn, chat.id, &phone, now).await?;
         Ok(Some(chat))

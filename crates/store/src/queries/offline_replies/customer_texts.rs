@@ -40,10 +40,12 @@ pub(crate) async fn enqueue(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResul
         sms.media.iter().any(|part| part.needs_file())
     };
     let Some(body) = message_from_sms(sms.from, sms.body, &attachments, has_others) else { return Ok(false) };
+
     let listed = recipients::table.filter(recipients::phone.eq(sms.from));
     if diesel::select(diesel::dsl::exists(listed)).get_result(conn).await? {
         return Ok(false);
     }
+
     files::mms::insert_pending(conn, sms, &attachments).await?;
     let text = (
         customer_texts::files.eq(attachments.to_json()),
@@ -67,6 +69,7 @@ pub(crate) async fn inbound_texts(
     let active_senders = recent
         .filter(recent.field(customer_texts::received_at).gt(now.minus(Duration::from_mins(1))))
         .select(recent.field(customer_texts::phone));
+
     customer_texts::table
         .filter(
             customer_texts::due_at.is_null().or(customer_texts::due_at.not_between(upcoming.0, upcoming.1)),
@@ -90,8 +93,10 @@ pub(crate) async fn find_chat_for_text(
     if text.phone.is_empty() {
         return Ok(None);
     }
+
     // Waits for a teammate who is starting a chat with this number. Anyone later sees this text in the queue.
     lock_name(conn, &text.phone).await?;
+
     let since = text.received_at.minus(THREAD_TIMEOUT);
     // Typing a number into a chat that gets blocked must not silence the number's owner.
     let is_sender_blocked = blocking::is_number_blocked(conn, &text.phone).await?;
@@ -101,7 +106,9 @@ pub(crate) async fn find_chat_for_text(
         chats_with_entered_number(conn, &text.phone, since, default_country).await?
     };
     candidates.extend(chats_bound_to(conn, &text.phone, is_sender_blocked, text.received_at).await?);
-    if text.is_call() && !text.is_answered_call() && text.consent_at.is_none() {
+
+    let is_call_without_consent = text.is_call() && !text.is_answered_call() && text.consent_at.is_none();
+    if is_call_without_consent {
         let rows = reachability::rows(conn, candidates.iter().map(|chat| chat.id).collect()).await?;
         let choices: Vec<_> = rows.iter().filter_map(OfflineReplyRow::consent).collect();
         candidates.retain(|chat| {
@@ -110,25 +117,31 @@ pub(crate) async fn find_chat_for_text(
         });
     }
     let Some(id) = chat_for_text(&candidates, text.received_at) else { return Ok(None) };
+
     let row = reachability::rows(conn, vec![id]).await?.pop();
     let replied_at = unanswered::last_reply(conn, id).await?.map(|reply| reply.created_at);
     let lowered_at = not_urgent::recently_lowered_at(conn, id, text.received_at).await?;
-    Ok(conversation::token_hash(conn, id).await?.map(|token_hash| {
-        let started_by_sender = ChatOrigin::decode(token_hash) == ChatOrigin::Phone
-            && row.as_ref().is_none_or(|row| row.corrections == 0);
-        let privacy = if started_by_sender { TextPrivacy::Shown } else { TextPrivacy::Withheld };
-        let offered_at =
-            row.as_ref().and_then(|row| row.urgent_offered_at).filter(|at| Some(*at) > lowered_at);
-        let has_urgent_offer = offered_at.is_some_and(|at| text.received_at.since(at) < TEXT_OFFER_COOLDOWN);
-        TextedChat {
-            id,
-            has_urgent_offer,
-            was_lowered: lowered_at.is_some(),
-            replied_at,
-            token_hash,
-            privacy,
-            texted_at: row.and_then(|row| row.texted_at),
-        }
+
+    let Some(token_hash) = conversation::token_hash(conn, id).await? else { return Ok(None) };
+
+    let started_by_sender = ChatOrigin::decode(token_hash) == ChatOrigin::Phone
+        && row.as_ref().is_none_or(|row| row.corrections == 0);
+    let privacy = if started_by_sender { TextPrivacy::Shown } else { TextPrivacy::Withheld };
+
+    let offered_at = row.as_ref().and_then(|row| row.urgent_offered_at);
+    let has_urgent_offer = offered_at.is_some_and(|at| {
+        let is_since_lowering = lowered_at.is_none_or(|lowered_at| at > lowered_at);
+        is_since_lowering && text.received_at.since(at) < TEXT_OFFER_COOLDOWN
+    });
+
+    Ok(Some(TextedChat {
+        id,
+        has_urgent_offer,
+        was_lowered: lowered_at.is_some(),
+        replied_at,
+        token_hash,
+        privacy,
+        texted_at: row.and_then(|row| row.texted_at),
     }))
 }
 
@@ -150,6 +163,7 @@ pub(crate) async fn chats_bound_to(
         .select((OfflineReplyRow::as_select(), Conversation::as_select()))
         .load(conn)
         .await?;
+
     // Links are created at send time. Use them so that an unsent text can't divert replies from another chat.
     let links: Vec<(ConversationId, Option<Timestamp>)> = visitor_keys::table
         .filter(
@@ -162,19 +176,18 @@ pub(crate) async fn chats_bound_to(
         .select((visitor_keys::conversation_id, diesel::dsl::max(visitor_keys::created_at)))
         .load(conn)
         .await?;
+
     let candidates = bound.iter().map(|(row, chat)| {
         let has_called = row.consent().is_some_and(|consent| TextConsent::BY_CALL.contains(&consent));
+        let is_number_trusted = row.confirmed_at.is_some() || has_called || row.has_staff_consent(phone);
+        let link_sent_at = links.iter().find(|(id, _)| *id == row.conversation_id).and_then(|(_, at)| *at);
+        let called_at = if has_called { row.texted_at } else { None };
+
         Candidate {
             id: row.conversation_id,
-            is_emergency: (row.confirmed_at.is_some() || has_called || row.has_staff_consent(phone))
-                && chat.is_urgent(at),
+            is_emergency: is_number_trusted && chat.is_urgent(at),
             is_open: chat.status != ConversationStatus::Closed,
-            texted_at: links
-                .iter()
-                .find(|(id, _)| *id == row.conversation_id)
-                .and_then(|(_, at)| *at)
-                .max(row.confirmed_at)
-                .max(row.texted_at.filter(|_| has_called)),
+            texted_at: link_sent_at.max(row.confirmed_at).max(called_at),
             last_message_at: chat.last_message_at,
         }
     });
@@ -192,6 +205,7 @@ pub(crate) async fn chats_with_entered_number(
     let settings = &settings::settings(conn).await?.settings;
     let sender = budgets::announced(conn).await?;
     let texting = OfflineReplyPolicy { settings, default_country, sender, email: None, recipients: &[] };
+
     let chats: Vec<(ConversationId, Option<String>, Timestamp)> = conversations::table
         .filter(
             conversations::status
@@ -205,15 +219,17 @@ pub(crate) async fn chats_with_entered_number(
         .select((conversations::id, conversations::phone, conversations::last_message_at))
         .load(conn)
         .await?;
+
     // Parsing a number is slow, so its last digits are compared first.
     let suffix = phone.get(phone.len().saturating_sub(4)..).unwrap_or_default();
     let may_match =
         |typed: &str| !typed.is_ascii() || typed.replace(|c: char| !c.is_ascii_digit(), "").contains(suffix);
-    let same = chats.into_iter().filter(|(_, typed, _)| typed.as_deref().is_some_and(may_match)).filter(
-        |(_, typed, _)| {
-            texting.textable_number(typed.as_deref()).is_ok_and(|number| number.as_e164() == phone)
-        },
-    );
+    let is_same_number =
+        |typed: &str| texting.textable_number(Some(typed)).is_ok_and(|number| number.as_e164() == phone);
+    let same = chats.into_iter().filter(|(_, typed, _)| {
+        typed.as_deref().is_some_and(|typed| may_match(typed) && is_same_number(typed))
+    });
+
     Ok(same
         .map(|(id, _, last_message_at)| Candidate {
             id,
@@ -237,9 +253,11 @@ pub(crate) async fn settle_text(
             && let Some((_, row)) = reachability::lock(conn, id).await?
         {
             files::mms::attach(conn, message, now).await?;
-            if row.phone.as_ref().is_none_or(|phone| text.is_call() && *phone == text.phone) {
+            let should_bind = row.phone.as_ref().is_none_or(|phone| text.is_call() && *phone == text.phone);
+            if should_bind {
                 reachability::bind_phone(conn, id, &text.phone, text.received_at).await?;
             }
+
             // Caller IDs can be forged, so a call doesn't confirm the number.
             let event = if text.is_call() {
                 ConsentEvent::Called { agreed_at: text.consent_at, is_first_message: message.seq == 1 }
@@ -248,10 +266,12 @@ pub(crate) async fn settle_text(
                 ConsentEvent::Texted
             };
             consent::apply(conn, &row, event, &text.phone, text.received_at).await?;
+
             if !text.is_call() || text.consent_at.is_some() {
                 automatic_texts::request(conn, id).await?;
             }
         }
+
         discard_text(conn, text).await
     })
     .await

@@ -124,16 +124,17 @@ async fn is_landline(conn: &mut Conn, phone: &str) -> QueryResult<bool> {
             .filter(customer_contacts::phone.eq(phone))
             .select(customer_contacts::conversation_id.nullable())
     };
+
     let failed = deliveries::table
         .filter(deliveries::conversation_id.eq_any(chats()))
         .filter(deliveries::phone.eq(phone).and(deliveries::code.eq_any(CODES)));
-    Ok(failed.count().get_result::<i64>(conn).await? > 0
-        && chats()
-            .filter(customer_contacts::confirmed_at.is_not_null())
-            .count()
-            .get_result::<i64>(conn)
-            .await?
-            == 0)
+    let has_failed = failed.count().get_result::<i64>(conn).await? > 0;
+    if !has_failed {
+        return Ok(false);
+    }
+
+    let confirmed = chats().filter(customer_contacts::confirmed_at.is_not_null());
+    Ok(confirmed.count().get_result::<i64>(conn).await? == 0)
 }
 
 /// Queues a text or email to a chat's customer.
@@ -152,8 +153,9 @@ pub(crate) async fn enqueue_delivery(
             let is_offer =
                 facts.answer.as_ref().is_some_and(|text| text.is_urgent_offer && !text.is_undo_offer);
             let offered_at = customer_contacts::urgent_offered_at.eq(is_offer.then(|| clock.now()));
+            let is_automated = facts.answer.as_ref().is_some_and(|text| text.is_automated);
             // After "Created ticket 4412", a yes still answers the offer.
-            if !facts.answer.as_ref().is_some_and(|text| text.is_automated) {
+            if !is_automated {
                 diesel::update(row(chat.id)).set(offered_at).execute(conn).await?;
             }
         }
@@ -162,6 +164,7 @@ pub(crate) async fn enqueue_delivery(
         }
         Err(_) => {}
     }
+
     let delivery = setup.planner(clock).for_customer(chat.id, chat.name.as_deref(), kind, facts, to);
     insert_deliveries(conn, [&delivery]).await?;
     Ok(delivery.id)
@@ -181,6 +184,7 @@ pub(crate) async fn customer_reachability(
     let suppressions = suppressions::find_suppressed(conn, addresses.clone()).await?;
     let mut history = send_checks::history(conn, addresses, now).await?;
     history.suppressed.splice(..0, suppressions.clone());
+
     let rows = rows(conn, chats.iter().map(|chat| chat.id).collect()).await?;
     let ids: Vec<DeliveryId> = rows.iter().filter_map(|row| row.delivery_id).collect();
     let texts: Vec<Delivery> =
@@ -193,17 +197,20 @@ pub(crate) async fn customer_reachability(
         let is_text_only = text_only.contains(&chat.id);
         let last_text = texts.iter().find(|text| text.conversation_id == Some(chat.id) && text.is_text());
         let row = rows.iter().find(|row| row.conversation_id == chat.id);
+
         let declined = row.and_then(|row| rules.consent_suppression(phone, row.consent_record()));
         let suppressed: Vec<_> = suppressions.iter().chain(&declined).cloned().collect();
         let channel = |email| rules.destination(phone, email, &suppressed).map(|to| to.via);
-        let next_email = email.filter(|_| !is_text_only);
+        let next_email = if is_text_only { None } else { email };
+        let next = if declined.is_some() {
+            channel(next_email)
+        } else {
+            rules.forecast(phone, next_email, &history, now)
+        };
+
         OfflineReplyStatus {
             channel: channel(email),
-            next: if declined.is_some() {
-                channel(next_email)
-            } else {
-                rules.forecast(phone, next_email, &history, now)
-            },
+            next,
             is_text_only,
             was_shortened: last_text.is_some_and(|text| !fits_in_text(&text.facts.preview)),
             progress: row.and_then(|row| progress(chat, row, &texts)),
@@ -218,6 +225,7 @@ pub(crate) async fn visitor_reachability(
 ) -> QueryResult<VisitorChannels> {
     let rows = rows(conn, vec![id]).await?;
     let [row] = &rows[..] else { return Ok(VisitorChannels::default()) };
+
     let suppressions =
         suppressions::find_suppressed(conn, row.phone.iter().chain(&row.email).cloned().collect()).await?;
     let is_opted_out = |used: &Option<String>| {
@@ -225,12 +233,21 @@ pub(crate) async fn visitor_reachability(
             .iter()
             .any(|(address, reason)| Some(address) == used.as_ref() && *reason != DeliveryReason::Blocked)
     };
+
     let is_untextable = is_opted_out(&row.phone) || row.is_landline();
     let lacks_consent = !is_untextable && row.consent_record().forbids_texts();
-    let text = is_untextable || lacks_consent;
+    let rules_out_text = is_untextable || lacks_consent;
+
     let is_text_only = !reply_visibility::text_only_chats(conn, &rows).await?.is_empty();
-    let email = is_opted_out(&row.email) || is_text_only;
-    let ruled_out = text.then_some(Via::Text).into_iter().chain(email.then_some(Via::Mail)).collect();
+    let rules_out_email = is_opted_out(&row.email) || is_text_only;
+
+    let mut ruled_out = Vec::new();
+    if rules_out_text {
+        ruled_out.push(Via::Text);
+    }
+    if rules_out_email {
+        ruled_out.push(Via::Mail);
+    }
     Ok(VisitorChannels { ruled_out, lacks_consent, is_text_only })
 }
 

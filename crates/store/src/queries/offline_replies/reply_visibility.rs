@@ -28,21 +28,32 @@ pub(crate) async fn text_only_chats(
         .select((messages::conversation_id, diesel::dsl::max(messages::seq)))
         .load(conn)
         .await?;
+
     let mut chats = Vec::new();
     if last_texts.is_empty() {
         return Ok(chats);
     }
+
     let opted_out =
         suppressions::find_suppressed(conn, rows.iter().filter_map(|row| row.phone.clone()).collect())
             .await?;
     for (id, seq) in last_texts {
-        let row = rows.iter().find(|row| row.conversation_id == id && seq > Some(row.phone_since_seq));
-        let Some((row, seq)) = row.zip(seq) else { continue };
+        let Some(seq) = seq else { continue };
+        let Some(row) = rows.iter().find(|row| row.conversation_id == id) else { continue };
+        let is_from_former_number = seq <= row.phone_since_seq;
+        if is_from_former_number {
+            continue;
+        }
+
         let is_untextable =
             row.is_landline() || opted_out.iter().any(|(phone, _)| Some(phone) == row.phone.as_ref());
         let has_visitor_returned = is_untextable && has_visitor_returned(conn, id, seq).await?;
-        chats.extend(SharedThread { is_untextable, has_visitor_returned }.is_text_only().then_some(id));
+        let thread = SharedThread { is_untextable, has_visitor_returned };
+        if thread.is_text_only() {
+            chats.push(id);
+        }
     }
+
     Ok(chats)
 }
 
@@ -95,5 +106,6 @@ pub(crate) async fn mark_seen_by_visitor(
         }
         _ => seq,
     };
+
     Ok(read_marks::mark_seen(conn, id, Author::Visitor, seq).await?.then_some(seq))
 }

@@ -30,12 +30,14 @@ pub(crate) async fn load<'a>(
 ) -> QueryResult<CustomerChecks<'a>> {
     let chats: Vec<ConversationId> = texts.iter().filter_map(|text| text.conversation_id).collect();
     let numbers: Vec<String> = texts.iter().map(|text| text.phone.clone()).collect();
+
     let seen: Vec<(ConversationId, i64)> = conversations::table
         .filter(conversations::id.eq_any(chats.clone()))
         .select((conversations::id, conversations::seen_by_visitor))
         .load(conn)
         .await?;
     let settled = dispatch_context::settled_chats(conn, &chats).await?;
+
     let bound: Vec<(ConversationId, Option<String>, Option<String>)> = customer_contacts::table
         .filter(customer_contacts::conversation_id.eq_any(chats.clone()))
         .select((customer_contacts::conversation_id, customer_contacts::phone, customer_contacts::email))
@@ -48,8 +50,10 @@ pub(crate) async fn load<'a>(
         .select(customer_contacts::conversation_id)
         .load(conn)
         .await?;
+
     let awaits_opt_outs = texts.iter().any(|text| text.provider == TWILIO)
         && last_restore::restore_awaiting_opt_outs(conn, request.now).await?.is_some();
+
     Ok(CustomerChecks {
         awaits_opt_outs,
         declined: declined.into_iter().collect(),
@@ -84,6 +88,7 @@ async fn recently_sent(
         .select((delivery_columns(), attempts::segments, attempts::started_at))
         .load(conn)
         .await?;
+
     Ok(sent
         .iter()
         .map(|(text, segments, at)| SentText::from_delivery(text, segments.unsigned_abs(), *at))
@@ -99,11 +104,13 @@ pub(crate) async fn history(
     if addresses.is_empty() {
         return Ok(ContactHistory::default());
     }
+
     let chats: Vec<OfflineReplyRow> = customer_contacts::table
         .filter(customer_contacts::phone.eq_any(addresses))
         .select(OfflineReplyRow::as_select())
         .load(conn)
         .await?;
+
     let texts = || {
         attempts::table
             .inner_join(deliveries::table)
@@ -130,8 +137,13 @@ pub(crate) async fn history(
         if last.is_some_and(|(text, ..)| text.reason == Some(DeliveryReason::BadNumber)) {
             history.suppressed.push((phone.clone(), DeliveryReason::BadNumber));
         }
-        history.confirmed.extend((confirmed_at.is_some() || row.has_staff_consent(&phone)).then_some(phone));
+
+        let is_confirmed = confirmed_at.is_some() || row.has_staff_consent(&phone);
+        if is_confirmed {
+            history.confirmed.push(phone);
+        }
     }
+
     let paid = attempted.iter().filter(|(.., outcome)| !outcome.is_some_and(AttemptOutcome::is_free));
     history.sent = paid
         .map(|(text, segments, at, _)| SentText::from_delivery(text, segments.unsigned_abs(), *at))

@@ -56,6 +56,7 @@ pub(crate) async fn find_suppressed(
 
     let blocked = blocked_numbers::table.filter(blocked_numbers::phone.eq_any(addresses.clone()));
     let blocked: Vec<String> = blocked.select(blocked_numbers::phone).load(conn).await?;
+
     let mut query = opt_outs::table.filter(opt_outs::address.eq_any(addresses.clone())).into_boxed();
     // All aliases of a mailbox start with the same character.
     let emails = addresses.iter().filter(|address| address.contains('@'));
@@ -64,6 +65,7 @@ pub(crate) async fn find_suppressed(
     }
     let found: Vec<String> =
         query.filter(opt_outs::reason.is_not_null()).select(opt_outs::address).load(conn).await?;
+
     let is_opted_out = |address: &String| found.iter().any(|other| is_same_mailbox(address, other));
     let with_reason = addresses.into_iter().filter(is_opted_out).map(|address| {
         let reason =

@@ -47,7 +47,10 @@ pub(crate) async fn follow_up_undelivered(
         let missed = deliveries::table.find(text.id).filter(sql::<Bool>(IS_UNDELIVERED));
         let acknowledged = deliveries::acknowledged_at.eq(Some(clock.now()));
         let is_first = diesel::update(missed).set(acknowledged).execute(conn).await? > 0;
-        let Some((chat, _)) = locked.filter(|_| is_first) else { return Ok(()) };
+        if !is_first {
+            return Ok(());
+        }
+        let Some((chat, _)) = locked else { return Ok(()) };
 
         let seq = text.reply_seq();
         let reason = text.reason.unwrap_or(DeliveryReason::CarrierRefused);
@@ -59,6 +62,7 @@ pub(crate) async fn follow_up_undelivered(
             let landline = customer_contacts::landline_phone.eq(&text.phone);
             diesel::update(reachability::row(chat.id)).set(landline).execute(conn).await?;
         }
+
         let state = ChatAfterFailure {
             is_closed: chat.status == ConversationStatus::Closed,
             has_contact_details: chat.phone.is_some() || chat.email.is_some(),
@@ -71,11 +75,13 @@ pub(crate) async fn follow_up_undelivered(
         if fall_back_to_email(conn, &chat, text, clock, default_country).await? {
             return Ok(());
         }
+
         // A script's failure mustn't disturb a wait or an emergency. The delivery log still shows it.
         let is_automated = text.facts.answer.as_ref().is_some_and(|reply| reply.is_automated);
         if is_automated && (chat.open_wait().is_some() || chat.is_urgent(clock.now())) {
             return Ok(());
         }
+
         // The mark only counts while it is above `seen_by_visitor`.
         let undelivered_seq = seq.max(chat.seen_by_visitor + 1);
         mark(conn, &chat, undelivered_seq, reason, clock.now()).await?;
@@ -96,13 +102,14 @@ async fn fall_back_to_email(
     if !may_fall_back_to_email(text) {
         return Ok(false);
     }
+
     let setup = planning_context(conn, default_country).await?;
-    let to @ Ok(_) =
-        reachability::destination(conn, &setup, None, chat.email.as_deref(), ConsentRecord::default())
-            .await?
-    else {
+    let to = reachability::destination(conn, &setup, None, chat.email.as_deref(), ConsentRecord::default())
+        .await?;
+    if to.is_err() {
         return Ok(false);
-    };
+    }
+
     let email =
         reachability::enqueue_delivery(conn, chat, text.kind, text.facts.clone(), to, &setup, clock).await?;
     let if_still_latest = reachability::row(chat.id).filter(customer_contacts::delivery_id.eq(text.id));
@@ -148,33 +155,39 @@ pub(crate) async fn notify_staff(
     let opening = conversation::opening_words(conn, chat).await?;
     let setup = planning_context(conn, default_country).await?;
     let now = clock.now();
+    let is_urgent = chat.is_urgent(now);
     let urgent =
         conversation::urgent_message(conn, chat).await?.map(|message| message.body_with_file_labels());
+
     // An emergency stays with its claimant, so the rest of the team isn't woken.
     let owner = handling::owner(conn, chat, now).await?;
-    let claimant = owner.handler().filter(|_| owner.is_claimed() && chat.is_urgent(now));
+    let claimant = if owner.is_claimed() && is_urgent { owner.handler() } else { None };
     let claimant = claimant.and_then(|id| setup.recipients.iter().find(|person| person.is_teammate(id)));
+
     let undelivered = UndeliveredReply {
         seq: chat.undelivered_seq,
         reason: reachability::rows(conn, vec![chat.id]).await?.pop().and_then(|row| row.undelivered_reason()),
         replied_at: reply.created_at,
         by_phone: reply.recipient_id.or(claimant.map(|person| person.id)),
-        is_urgent: chat.is_urgent(now),
+        is_urgent,
         name: chat.name.as_deref(),
         opening: &opening,
         phone: chat.phone.as_deref(),
         has_email: chat.email.is_some(),
-        urgent_message: urgent.as_deref().filter(|_| chat.is_urgent(now)),
+        urgent_message: if is_urgent { urgent.as_deref() } else { None },
     };
     let mut planned = setup.planner(clock).undelivered_reply(chat.id, &undelivered, setup.rules());
+
     // A failed reply earns its author no access that they didn't have.
-    if let Some(author) = setup.recipients.iter().find(|person| {
+    let author_without_account = setup.recipients.iter().find(|person| {
         Some(person.id) == reply.recipient_id && person.user_id.is_none() && person.is_textable()
-    }) {
+    });
+    if let Some(author) = author_without_account {
         let has_link = linked_chats::from_links(conn, author.id, now).await?.contains_key(&chat.id);
         for notice in &mut planned {
             notice.facts.withholds_link = !has_link;
         }
     }
+
     enqueue(conn, planned, now).await
 }

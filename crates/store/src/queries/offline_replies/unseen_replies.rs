@@ -66,12 +66,14 @@ pub(crate) async fn check_unseen_replies(
     in_transaction!(conn, async |conn| {
         let Some((chat, row)) = reachability::lock(conn, id).await? else { return Ok(None) };
         let now = clock.now();
+
         if row.needs_staff_notice {
             undelivered::notify_staff(conn, &chat, row.planned_seq, clock, default_country).await?;
         }
         if row.has_new_text {
             automatic_texts::plan(conn, &chat, &row, clock, default_country).await?;
         }
+
         let mut next_check_at = None;
         if let Some(pending) = PendingReplies::load(conn, &chat, row, now, default_country).await? {
             let is_stale =
@@ -81,12 +83,14 @@ pub(crate) async fn check_unseen_replies(
                 None if is_stale => {}
                 None => next_check_at = pending.timing.wait_until(&pending.setup.settings, now),
             }
+
             if next_check_at.is_none() {
                 let to =
                     pending.to.and_then(|to| if is_stale { Err(DeliveryReason::TooOld) } else { Ok(to) });
                 PendingReplies { to, ..pending }.send(conn, &chat, clock).await?;
             }
         }
+
         reachability::schedule_check(conn, id, next_check_at, now).await?;
         Ok(next_check_at)
     })
@@ -107,6 +111,7 @@ pub(crate) async fn outlook(
     let Some(pending) = PendingReplies::load(conn, &chat, row, now, default_country).await? else {
         return Ok(sent);
     };
+
     let next = reachability::customer_reachability(conn, std::slice::from_ref(&chat), default_country, now)
         .await?[0]
         .next;
@@ -114,6 +119,7 @@ pub(crate) async fn outlook(
     if outlook == ReplyForecast::Undeliverable {
         pending.send(conn, &chat, clock).await?;
     }
+
     Ok((outlook, next == Ok(Via::Text)))
 }
 
@@ -142,19 +148,22 @@ impl PendingReplies {
         let is_reply_to_text = presence == CustomerPresence::Texting && !is_from_former_number;
         let seen = if is_reply_to_text { chat.seen_by_visitor.min(asked_seq) } else { chat.seen_by_visitor };
         let replies = replies_after(conn, chat.id, row.planned_seq.max(seen)).await?;
-        let ([first, ..], [.., last], false) = (&replies[..], &replies[..], chat.is_blocked) else {
+        if chat.is_blocked {
             return Ok(None);
-        };
+        }
+        let ([first, ..], [.., last]) = (&replies[..], &replies[..]) else { return Ok(None) };
+
         let setup = planning_context(conn, default_country).await?;
         let text_only = replies.iter().find(|reply| reply.is_text_only_reply());
-        let to = match text_only {
-            Some(reply) if reply.seq <= row.phone_since_seq => Err(DeliveryReason::WrongNumber),
-            _ => {
-                let email = chat.email.as_deref().filter(|_| text_only.is_none());
-                reachability::destination(conn, &setup, chat.phone.as_deref(), email, row.consent_record())
-                    .await?
-            }
+        let is_for_former_number = text_only.is_some_and(|reply| reply.seq <= row.phone_since_seq);
+        let to = if is_for_former_number {
+            Err(DeliveryReason::WrongNumber)
+        } else {
+            let email = if text_only.is_some() { None } else { chat.email.as_deref() };
+            reachability::destination(conn, &setup, chat.phone.as_deref(), email, row.consent_record())
+                .await?
         };
+
         let timing = UnseenReplies {
             first_at: first.created_at,
             last_at: last.created_at,
@@ -163,19 +172,23 @@ impl PendingReplies {
             is_urgent: chat.is_urgent(now),
             can_be_texted: to.as_ref().is_ok_and(|to| to.via == Via::Text),
         };
+
         let has_staff_consent = to.as_ref().is_ok_and(|to| row.has_staff_consent(&to.address));
+        let is_unprompted = has_staff_consent && now.since(customer_wrote_at) > REPLY_WINDOW;
+        let is_first = row.delivery_id.is_none() || row.phone.is_none();
         let facts = ReplyFacts {
             has_staff_consent,
-            is_unprompted: has_staff_consent && now.since(customer_wrote_at) > REPLY_WINDOW,
+            is_unprompted,
             seq: last.seq,
             locale: chat.locale.clone(),
             is_confirmed: false,
-            is_first: row.delivery_id.is_none() || row.phone.is_none(),
+            is_first,
             answers_a_text: is_reply_to_text,
             is_text_only: text_only.is_some(),
             is_automated: replies.iter().all(|reply| reply.is_automated),
             ..ReplyFacts::default()
         };
+
         Ok(Some(Self { row, setup, replies, seen, to, timing, facts }))
     }
 
@@ -243,6 +256,7 @@ pub(crate) async fn visitor_location(
         .first(conn)
         .await
         .optional()?;
+
     let Some((is_texting, last_seq, wrote_at)) = last else {
         return Ok(VisitorLocation {
             presence: CustomerPresence::Texting,
@@ -250,14 +264,19 @@ pub(crate) async fn visitor_location(
             wrote_at: Timestamp::default(),
         });
     };
+
     let online_until = presence::visitors_online_until(conn, &[id]).await?;
-    let presence = match online_until.get(&id) {
-        _ if is_texting => CustomerPresence::Texting,
-        Some(until) if until.reset_if_beyond(PRESENCE_TTL + CLOCK_SKEW_MAX, now) > now => {
-            CustomerPresence::OnWebsite
-        }
-        _ => CustomerPresence::Left,
+    let is_online = online_until
+        .get(&id)
+        .is_some_and(|until| until.reset_if_beyond(PRESENCE_TTL + CLOCK_SKEW_MAX, now) > now);
+    let presence = if is_texting {
+        CustomerPresence::Texting
+    } else if is_online {
+        CustomerPresence::OnWebsite
+    } else {
+        CustomerPresence::Left
     };
+
     Ok(VisitorLocation { presence, last_seq, wrote_at })
 }
 
@@ -275,6 +294,7 @@ async fn plan_delivery(
         .filter(customer_contacts::phone.eq(phone))
         .filter(customer_contacts::confirmed_at.is_not_null());
     let is_confirmed = diesel::select(diesel::dsl::exists(confirmed)).get_result(conn).await?;
+
     let seq = facts.seq;
     let facts = NoticeFacts {
         preview: body.chars().take(CHARS_MAX).collect(),
@@ -283,6 +303,7 @@ async fn plan_delivery(
     };
     let delivery =
         reachability::enqueue_delivery(conn, chat, NoticeKind::OfflineReply, facts, to, setup, clock).await?;
+
     let changes = (customer_contacts::planned_seq.eq(seq), customer_contacts::delivery_id.eq(delivery));
     diesel::update(reachability::row(chat.id)).set(changes).execute(conn).await.map(drop)
 }

@@ -46,11 +46,11 @@ async fn claim_chat(
     if let ChangeOutcome::Done(chat) = &changed {
         mark_read(conn, known, chat, now).await?;
     }
-    let customer = notified_chats::customer(conn, known, id, sender).await?;
-    Ok(customer.map_or(StaffTextOutcome::Declined(Reason::NoChat), |customer| StaffTextOutcome::Claimed {
-        customer,
-        by,
-    }))
+
+    let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
+        return Ok(StaffTextOutcome::Declined(Reason::NoChat));
+    };
+    Ok(StaffTextOutcome::Claimed { customer, by })
 }
 
 /// Claiming a chat marks the texted messages as read, which the customer can see.
@@ -127,13 +127,15 @@ pub(super) async fn mark_not_urgent(
     };
     let chat = &customer.conversation;
     let was_urgent = chat.urgent_since.is_some();
+
     // That a teammate has read a message doesn't mean that the sender has.
     let notified_at =
         known.iter().find(|known| known.id == id).map(|known| known.notified_at).unwrap_or_default();
     let later =
         unanswered::customer_messages(conn, id, 0, notified_at.plus(Duration::from_micros(1))).await?;
-    let seen =
-        later.iter().map(|message| message.seq - 1).fold(shown_seq(conn, known, chat).await?, Ord::min);
+    let shown = shown_seq(conn, known, chat).await?;
+    let seen = later.iter().map(|message| message.seq - 1).fold(shown, Ord::min);
+
     Ok(match staff_changes::change(conn, id, ConversationChange::NotUrgent { seen }, now).await? {
         ChangeOutcome::Done(_) => StaffTextOutcome::MarkedNotUrgent { customer, was_urgent },
         _ => StaffTextOutcome::Declined(Reason::StillUrgent),

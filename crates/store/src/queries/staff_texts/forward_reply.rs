@@ -42,6 +42,7 @@ pub(super) async fn forward(
     conversation::lock(conn, id).await?;
     let last_reply = last_reply(conn, id).await?;
     let unseen = unseen_messages(conn, known, id, options.clock.now()).await?;
+
     let mut messages = Vec::with_capacity(texts.len());
     for (text, files) in texts {
         let Ok(body) = MessageBody::parse_with_files(text, files) else { continue };
@@ -57,12 +58,17 @@ pub(super) async fn forward(
         }
     }
     files::load_attachments(conn, &mut messages).await?;
-    if let Some(unseen) = unseen.filter(|_| !messages.is_empty()) {
+
+    if !messages.is_empty()
+        && let Some(unseen) = unseen
+    {
         replies::resume_wait(conn, &unseen, options.clock.now()).await?;
     }
+
     let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
         return Ok(StaffTextOutcome::Declined(Reason::NoChat));
     };
+
     let now = options.clock.now();
     let is_continuation = last_reply.as_ref().is_some_and(|last| {
         last.recipient_id == Some(sender) && now.since(last.created_at) < HELD_RECEIPT_COOLDOWN
@@ -77,9 +83,11 @@ pub(super) async fn forward(
         // The failure gets a notification of its own.
         ReplyForecast::Undeliverable => false,
     };
+
     let previous_reply = last_reply.filter(|last| {
         customer.may_open && last.recipient_id != Some(sender) && now.since(last.created_at) < OVERLAP
     });
+
     Ok(StaffTextOutcome::Sent { customer, messages, is_confirmed, previous_reply, outlook, is_shortened })
 }
 
@@ -98,6 +106,7 @@ async fn unseen_messages(
     if known.was_shown {
         return unanswered::unseen_by_phone(conn, &chat, known.notified_at).await.map(Some);
     }
+
     let on_hold = deliveries::table
         .filter(deliveries::conversation_id.eq(id).and(deliveries::state.eq(DeliveryState::Ready)));
     let is_unread = chat.seen_by_agent < chat.last_seq && chat.status != ConversationStatus::Closed;
@@ -106,6 +115,7 @@ async fn unseen_messages(
     {
         return Ok(None);
     }
+
     unanswered::unseen_by_phone(conn, &chat, now).await.map(Some)
 }
 

@@ -44,18 +44,21 @@ pub(crate) async fn for_recipient(
         None => {
             let mut notified = from_history(conn, person.id, history).await?;
             let linked = linked_chats::from_links(conn, person.id, at).await?;
+
             let was_shown =
                 |id| history.iter().any(|activity| activity.chat == Some(id) && shows_messages(activity));
             only_texted
                 .extend(notified.keys().copied().filter(|id| !linked.contains_key(id) && !was_shown(*id)));
+
             for (id, at) in linked {
                 // A later call or push notification has no link.
-                let other = notified.get(&id).copied().filter(|_| was_shown(id));
+                let other = if was_shown(id) { notified.get(&id).copied() } else { None };
                 notified.insert(id, other.unwrap_or(at).max(at));
             }
             notified
         }
     };
+
     let mut chats = describe(conn, person.id, &notified, chat_number.is_some(), at).await?;
     for chat in &mut chats {
         chat.was_shown = !only_texted.contains(&chat.id);
@@ -87,6 +90,7 @@ pub(super) async fn unannounced(
     if named.is_empty() {
         return Ok(Vec::new());
     }
+
     let named = without_revoked(conn, phone, named).await?;
     let chats = describe(conn, phone, &named, false, now).await?.into_iter();
     Ok(chats
@@ -142,7 +146,9 @@ pub(crate) async fn customer(
 ) -> QueryResult<Option<TextedCustomer>> {
     let Some(conversation) = conversation::conversation(conn, id).await? else { return Ok(None) };
     let introduction = conversation::introduction(conn, &conversation).await?;
-    if known.iter().any(|chat| chat.id == id && chat.is_unannounced) {
+
+    let is_unannounced = known.iter().any(|chat| chat.id == id && chat.is_unannounced);
+    if is_unannounced {
         let people = recipients::recipients(conn).await?;
         let can_read_all_chats = people.iter().any(|person| person.id == phone && person.user_id.is_some());
         return Ok(Some(TextedCustomer {
@@ -153,6 +159,7 @@ pub(crate) async fn customer(
             may_open: false,
         }));
     }
+
     let notified_at =
         known.iter().find(|chat| chat.id == id).map_or(conversation.last_message_at, |chat| chat.notified_at);
     let last: Option<(files::MessageContent, Timestamp)> = messages::table
@@ -164,6 +171,7 @@ pub(crate) async fn customer(
         .await
         .optional()?;
     let last_message = last.map(|(content, at)| (super::files::body_or_file_label(content), at));
+
     let needs_excerpt = match &conversation.name {
         // Their digits link them to their notifications.
         Some(name) if is_nameless(Some(name)) => false,
@@ -213,6 +221,7 @@ async fn was_sent_name(
         .select(deliveries::facts)
         .load(conn)
         .await?;
+
     Ok(notified.iter().any(|facts| facts.0["customer_name"] == name))
 }
 
@@ -224,6 +233,7 @@ async fn notified_in_thread(
     at: Timestamp,
 ) -> QueryResult<Notified> {
     let Some(chat) = chat_numbers::find_chat(conn, phone, number).await? else { return Ok(HashMap::new()) };
+
     let texts: Vec<Timestamp> = attempts::table
         .inner_join(deliveries::table)
         .filter(deliveries::conversation_id.eq(chat).and(unindexed(deliveries::recipient_id.eq(phone))))

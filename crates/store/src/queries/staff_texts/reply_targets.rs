@@ -49,6 +49,7 @@ pub(super) async fn describe(
     rows.sort_by_key(|chat| std::cmp::Reverse((notified[&chat.id], chat.id)));
     let mut introductions = introductions(conn, &rows).await?;
     let our_names = our_names(conn, &people, &settings).await?;
+
     let mut chats = Vec::new();
     for chat in rows {
         let notified_at = notified[&chat.id];
@@ -57,10 +58,12 @@ pub(super) async fn describe(
         let is_escalating = is_detailed && handling::is_escalating(conn, &chat, now).await?;
         let needs_claim = is_escalating
             && !LoadedWait::load(conn, &chat, &settings, now).await?.wait.is_winding_down(&settings, now);
+
         let owner = if is_detailed { handling::owner(conn, &chat, now).await? } else { Owner::None };
-        let handler = owner.handler().filter(|_| !needs_claim);
+        let handler = if needs_claim { None } else { owner.handler() };
         // A user without a linked recipient may own this very phone.
         let handler = handler.and_then(|id| people.iter().find(|person| person.is_teammate(id)));
+
         let wait = match chat.needs_reply_since() {
             None => WaitKind::None,
             Some(_) if chat.is_urgent(now) => WaitKind::Emergency,
@@ -68,22 +71,29 @@ pub(super) async fn describe(
             Some(_) if is_detailed => ordinary_wait(conn, &chat, &settings, now).await?,
             Some(_) => WaitKind::Team,
         };
+
         let replied_at = replied.get(&chat.id).copied();
+        let has_written_since_reply = written.get(&chat.id).copied() > replied_at;
+        let became_urgent_since_reply = chat.urgent_since > replied_at;
+        let is_newly_urgent = needs_claim || (wait == WaitKind::Emergency && became_urgent_since_reply);
+        // A customer's own thread outlives their chat.
+        let is_closed =
+            if is_dedicated { chat.is_blocked } else { chat.status == ConversationStatus::Closed };
+
         let introduction = introductions.remove(&chat.id);
         chats.push(NotifiedChat {
             id: chat.id,
             notified_at,
             replied_at,
-            is_unanswered: chat.open_wait().is_some() || written.get(&chat.id).copied() > replied_at,
+            is_unanswered: chat.open_wait().is_some() || has_written_since_reply,
             wait,
             possible_names: possible_names(introduction.as_deref().unwrap_or_default(), &our_names),
             introduction,
             is_unannounced: false,
             was_shown: true,
-            is_newly_urgent: needs_claim || (wait == WaitKind::Emergency && chat.urgent_since > replied_at),
+            is_newly_urgent,
             is_unclaimed_emergency: needs_claim && !owner.is_claimed(),
-            // A customer's own thread outlives their chat.
-            is_closed: if is_dedicated { chat.is_blocked } else { chat.status == ConversationStatus::Closed },
+            is_closed,
             has_expired: chat.has_expired(now),
             is_claimed_by_sender: handler.is_some_and(|handler| handler.id == phone),
             is_claimed_by_teammate: handler.is_some_and(|handler| handler.id != phone),
@@ -140,6 +150,7 @@ async fn introductions(
         .select((messages::conversation_id, messages::body))
         .load(conn)
         .await?;
+
     let mut words: HashMap<_, String> = HashMap::new();
     for (id, body) in rows {
         words.entry(id).or_default().extend(without_markers(&body).chars().take(EXCERPT_CHARS).chain(['\n']));

@@ -62,10 +62,12 @@ pub(crate) async fn settle_staff_text(
         let sender: Option<RecipientId> =
             unsettled().select(staff_texts::recipient_id).first(conn).await.optional()?;
         let Some(sender) = sender else { return Ok(None) };
+
         // The row lock serializes texts from the same phone.
         let Some(sender) = recipients::lock(conn, sender).await? else { return Ok(None) };
         let row = unsettled().select(StaffTextRow::as_select()).first(conn).await.optional()?;
         let Some(sms) = row else { return Ok(None) };
+
         let recent = if sms.is_held() {
             0
         } else {
@@ -73,8 +75,11 @@ pub(crate) async fn settle_staff_text(
         };
         let mut reply = process(conn, sender, &sms, options).await?;
         reply.is_rate_limit_reached |= recent == RECEIPTS_MAX;
+
         let (event, entry) = (options.describe)(&reply);
-        let event = event.filter(|_| recent <= RECEIPTS_MAX);
+        let is_within_limit = recent <= RECEIPTS_MAX;
+        let event = if is_within_limit { event } else { None };
+
         mentions::record(conn, &sms, &reply, event.as_ref().map(|event| event.id), options.clock.now())
             .await?;
         if let Some(event) = &event {
@@ -83,6 +88,7 @@ pub(crate) async fn settle_staff_text(
         if let Some(entry) = &entry {
             audit::write_audit(conn, entry).await?;
         }
+
         Ok(Some((reply, event)))
     })
     .await
@@ -129,6 +135,7 @@ async fn process(
         is_in_thread: sms.chat_number.is_some(),
         is_keypress: sms.conversation_id.is_some(),
     };
+
     if let Some(stale) = stale_replies::from_sender_of(conn, sms, now).await? {
         mark_settled(conn, &stale.rows).await?;
         if !stale.quotes.is_empty() {
@@ -136,14 +143,17 @@ async fn process(
         }
         return Ok(StaffText { unsent: stale.quotes, ..reply });
     }
+
     let as_of = if sms.is_held() { now } else { sms.received_at };
     let thread = Thread::load(conn, &reply.sender, sms, as_of, now).await?;
     if sms.is_held() {
         return apply(conn, &thread, sms, thread.decide(None), reply, options).await;
     }
+
     mark_settled(conn, from_ref(sms)).await?;
     let business_name = settings::settings(conn).await?.settings.business_name;
     let text = if should_ignore(text, &business_name) { "" } else { text };
+
     if let Some(chat) = sms.conversation_id {
         reply.outcome = claim_unless_closed(conn, &thread.chats, chat, sms.recipient_id, now).await?;
     } else if sms.has_other_media {
@@ -156,6 +166,7 @@ async fn process(
         let decision = thread.decide(Some((text, has_files)));
         return apply(conn, &thread, sms, decision, reply, options).await;
     }
+
     Ok(reply)
 }
 
@@ -247,11 +258,13 @@ async fn send_held(
     options: &SettleStaffText<'_>,
 ) -> QueryResult<StaffTextOutcome> {
     mark_settled(conn, held).await?;
+
     let mut texts: Vec<_> = held.iter().map(|held| (&*held.body, &held.files)).collect();
     if let (Some(offer), Some((first, _))) = (accepted, texts.first_mut()) {
         *first = without_addressee(first);
         reply.named_chat = conversation::name_if_nameless(conn, chat, &offer.name).await?.then_some(chat);
     }
+
     let was_offered = state.question().is_some_and(|question| question.offers(chat));
     reply.leaves_emergency_unclaimed =
         chats.iter().any(|other| other.id != chat && other.was_shown && other.is_unclaimed_emergency);

@@ -36,6 +36,7 @@ pub(super) async fn from_sender_of(
         Some(Staleness::Outage) if sms.is_held() => return Ok(None),
         Some(cause) => cause,
     };
+
     let mut rows: Vec<StaffTextRow> = staff_texts::table
         .filter(
             staff_texts::recipient_id
@@ -48,6 +49,7 @@ pub(super) async fn from_sender_of(
         .load(conn)
         .await?;
     rows.retain(|row| staleness(row).is_some());
+
     let business_name = settings::settings(conn).await?.settings.business_name;
     let quotes = rows
         .iter()
