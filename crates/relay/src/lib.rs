@@ -98,6 +98,7 @@ impl Worker {
     async fn drain(&self, mut queue: mpsc::Receiver<OutboxEvent>, shutdown: CancellationToken) {
         let batches = TaskTracker::new();
         let slots = Arc::new(Semaphore::new(BATCHES_MAX));
+
         loop {
             let mut batch = Vec::new();
             let received = tokio::select! {
@@ -110,6 +111,7 @@ impl Worker {
             if received == 0 {
                 break;
             }
+
             let slot = Arc::clone(&slots).acquire_owned().await.expect("the semaphore is never closed");
             let worker = self.clone();
             batches.spawn(async move {
@@ -117,6 +119,7 @@ impl Worker {
                 drop(slot);
             });
         }
+
         batches.close();
         batches.wait().await;
     }

@@ -41,6 +41,7 @@ pub async fn open_store_unchecked(
         connect_timeout: settings.database.connect_timeout(),
     };
     let store = Store::open(&options)?;
+
     with_backoff("the database (DATABASE_URL)", settings.process.startup_timeout(), shutdown, || async {
         store.ping().await.map_err(|error| match error {
             StoreError::Unavailable(_) => AttemptError::from(error),

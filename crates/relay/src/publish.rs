@@ -30,6 +30,7 @@ where
             async move { (id, published.await) }
         })
         .collect();
+
     let mut confirmed = Vec::new();
     let mut failed = Vec::new();
     while let Some((id, result)) = results.next().await {
@@ -38,6 +39,7 @@ where
             Err(error) => failed.push((id, error)),
         }
     }
+
     record_results(store, clock, &confirmed, &failed).await;
     confirmed.len()
 }
@@ -59,6 +61,7 @@ async fn record_results(
             "failed to mark events as published; they will be republished"
         );
     }
+
     let Some((_, error)) = failed.first() else { return };
     metrics::counter!("outbox_publish_failed_total")
         .increment(u64::try_from(failed.len()).unwrap_or(u64::MAX));
@@ -70,6 +73,7 @@ async fn record_results(
         }
         _ => tracing::warn!(error = %error, events = failed.len(), message),
     }
+
     let ids: Vec<EventId> = failed.iter().map(|(id, _)| *id).collect();
     if let Err(error) = store.release_outbox(&ids, clock.now().plus(RETRY_AFTER)).await {
         tracing::warn!(

@@ -28,6 +28,7 @@ impl Sweeper {
     {
         self.republish_unrecorded(store, clock.now()).await?;
         self.purge(store, clock.now()).await?;
+
         let limit = self.settings.batch_max;
         loop {
             let now = clock.now();
@@ -35,7 +36,9 @@ impl Sweeper {
             let batch = store.claim_outbox(now, now.plus(self.settings.lease), page).await?;
             let found = batch.len();
             let confirmed = publish_batch(store, clock, batch, &publish).await;
-            if found < limit || confirmed == 0 {
+
+            let is_last_page = found < limit;
+            if is_last_page || confirmed == 0 {
                 return Ok(());
             }
         }
