@@ -108,6 +108,7 @@ impl MemoryConsumer {
         let prefetch_permit = closed.run_until_cancelled(Arc::clone(&self.prefetch).acquire_owned()).await?;
         let prefetch_permit = prefetch_permit.expect("the semaphore is never closed");
         let (message, slot) = closed.run_until_cancelled(self.queue.pop()).await?;
+
         Some(ReceivedEvent {
             body: message.body.clone(),
             message_id: Some(message.message_id.clone()),
@@ -152,6 +153,7 @@ impl MemoryDelivery {
 impl Drop for MemoryDelivery {
     fn drop(&mut self) {
         let Some((mut message, slot)) = self.held.take() else { return };
+
         let delay = self.bus.retry.delay(message.delivery_count);
         message.delivery_count += 1;
         let is_dead_letter = Arc::ptr_eq(&self.queue, &self.bus.dead_letters);
@@ -159,6 +161,7 @@ impl Drop for MemoryDelivery {
             dead_letter(&self.bus, message, slot, "delivery_limit");
             return;
         }
+
         let queue = Arc::clone(&self.queue);
         let prefetch_permit = self.prefetch_permit.take();
         if delay.is_zero() {

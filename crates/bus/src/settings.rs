@@ -81,6 +81,7 @@ impl BusSettings {
                 // Ignore trailing slashes: no virtual host is called "" or "deskbell/".
                 let path = url.path().trim_end_matches('/').to_owned();
                 url.set_path(&path);
+
                 let mut uri: AMQPUri = url.as_str().parse().map_err(|_| BusSettingsError::InvalidUrl)?;
                 if let Some(Host::Ipv6(address)) = url.host() {
                     // The AMQP parser drops an IPv6 host and would use localhost.

@@ -104,6 +104,7 @@ fn to_received_event(delivery: message::Delivery, channel: &Channel, bus: &Share
     let event_name =
         delivery.properties.kind().as_ref().map_or_else(|| routing_key.clone(), ToString::to_string);
     let retry_delay = consume.retry.delay(delivery_count);
+
     ReceivedEvent {
         message_id: delivery.properties.message_id().as_ref().map(ToString::to_string),
         routing_key,

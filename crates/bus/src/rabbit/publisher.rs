@@ -76,6 +76,7 @@ impl Publisher {
             if count == 0 {
                 return;
             }
+
             let publisher = Arc::clone(&self);
             tokio::spawn(async move {
                 publisher.publish(group).await;
@@ -103,6 +104,7 @@ impl Publisher {
             None => self.open_channel().await?,
         };
         let confirms = try_join_all(group.iter().map(|job| publish_on(&channel, &job.event))).await?;
+
         let mut acked = Vec::with_capacity(group.len());
         let mut returned = HashSet::new();
         for confirm in confirms {
@@ -112,6 +114,7 @@ impl Publisher {
             returned.extend(message.and_then(|message| message.delivery.properties.message_id().clone()));
         }
         self.lock().push(channel);
+
         let outcome = |(job, acked): (&Job, bool)| ConfirmOutcome {
             acked,
             returned: !returned.is_empty() && returned.contains(job.event.id.to_string().as_str()),

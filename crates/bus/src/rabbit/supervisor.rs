@@ -68,6 +68,7 @@ impl Supervisor {
     ) -> Self {
         uri.query.heartbeat.get_or_insert(HEARTBEAT_S);
         uri.query.frame_max.get_or_insert(FRAME_MAX);
+
         Self {
             uri,
             tls: OwnedTLSConfig { identity: None, cert_chain: settings.tls_ca_pem.clone() },
@@ -98,6 +99,7 @@ impl Supervisor {
             if closed.is_cancelled() {
                 break;
             }
+
             if started.elapsed() > STABLE_AFTER {
                 failures = 0;
             }
@@ -106,9 +108,10 @@ impl Supervisor {
             self.report_down(&end, delay);
             closed.run_until_cancelled(sleep(delay)).await;
         }
+
         metrics::gauge!("bus_connected").set(0.0);
-        let closed = Health { connected: false, blocked: None, last_error: None };
-        self.senders.health.send_replace(closed);
+        let disconnected = Health { connected: false, blocked: None, last_error: None };
+        self.senders.health.send_replace(disconnected);
     }
 
     async fn open(&self) -> Result<Session, String> {
@@ -149,6 +152,7 @@ impl Supervisor {
         let mut to_send = Vec::with_capacity(HINTS_MAX);
         let mut send_at = Instant::now();
         let mut retry_at = Instant::now() + LIVE_RETRY_INTERVAL;
+
         loop {
             let pending_hints = async {
                 sleep_until(send_at).await;
@@ -156,6 +160,7 @@ impl Supervisor {
             };
             let lacks_live = session.live.is_err();
             let received = OptionFuture::from(session.live.as_mut().ok().map(Live::receive));
+
             tokio::select! {
                 () = self.closed.cancelled() => return "the bus was closed".to_owned(),
                 reason = session.link.failure() => return reason,
