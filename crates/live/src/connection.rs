@@ -92,11 +92,13 @@ impl<I: AsyncRead + AsyncWrite + Unpin> Connection<I> {
             if let Poll::Ready(Err(_gone)) = self.writer.poll_send(&mut self.io, context) {
                 return Poll::Ready(Event::Disconnect(Disconnect::Gone));
             }
+
             // Drain the mailbox only once everything is sent, so that a slow reader's backlog stays bounded.
             let pending = self.guard.mailbox().poll(context, self.writer.is_empty());
             if let Some(code) = pending.close {
                 return Poll::Ready(Event::Disconnect(Disconnect::Close(code)));
             }
+
             if pending.ping {
                 self.writer.push(Frame::ping());
             }
@@ -106,6 +108,7 @@ impl<I: AsyncRead + AsyncWrite + Unpin> Connection<I> {
             if pending.ping {
                 continue;
             }
+
             if self.writer.bytes() > UNSENT_MAX_BYTES {
                 return Poll::Pending;
             }

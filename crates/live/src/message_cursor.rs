@@ -48,18 +48,28 @@ impl MessageCursor {
         store: &Store,
     ) -> Result<(), Interrupted> {
         let QueuedFrame { seq, frame, .. } = queued;
-        if seq == 0 {
+        let is_message = seq != 0;
+        if !is_message {
             connection.send(frame);
-        } else if self.proven_after.is_some() {
-            self.send_up_to(seq, connection, store).await?;
-        } else if seq > self.sent_seq {
-            if seq > self.sent_seq + 1 {
-                self.send_up_to(seq - 1, connection, store).await?;
-            }
-            if seq == self.sent_seq + 1 {
-                self.sent_seq = seq;
-                connection.send(frame);
-            }
+            return Ok(());
+        }
+
+        // The room's shared frame leaves out text-only replies, so read this connection's own copy.
+        if self.proven_after.is_some() {
+            return self.send_up_to(seq, connection, store).await;
+        }
+
+        if seq <= self.sent_seq {
+            return Ok(());
+        }
+        if seq > self.sent_seq + 1 {
+            self.send_up_to(seq - 1, connection, store).await?;
+        }
+
+        // Filling the gap may have sent this message too.
+        if seq == self.sent_seq + 1 {
+            self.sent_seq = seq;
+            connection.send(frame);
         }
         Ok(())
     }
@@ -75,8 +85,10 @@ impl MessageCursor {
             let mut page = self.next_page(store).await.map_err(Interrupted::Store)?;
             page.messages.retain(|message| self.proven_after.is_none() || message.seq <= seq);
             page.messages.iter_mut().for_each(|message| message.reveal(self.proven_after));
+
             let Some(last) = page.messages.last() else { return Ok(()) };
             self.sent_seq = last.seq;
+
             for frame in page.messages.iter().filter_map(|message| self.subscription.encode(message)) {
                 connection.send(frame);
             }

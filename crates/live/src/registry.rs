@@ -85,15 +85,18 @@ impl ConnectionRegistry {
             metrics::counter!("live_connections_refused_total").increment(1);
             return Err(CloseCode::TOO_MANY);
         }
+
         for (bits, _) in network.prefixes() {
             *inner.by_network.entry((*bits, network.supernet(*bits))).or_default() += 1;
         }
+
         let second = self.second();
         let mailbox = Arc::new(Mailbox::default());
         mailbox.record_activity(second);
         inner.awaiting_greeting.push_back((second + GREETING_MAX_S + 1, Arc::downgrade(&mailbox)));
         let key = inner.connections.insert(Arc::clone(&mailbox));
         drop(inner);
+
         metrics::gauge!("live_connections").increment(1);
         Ok(ConnectionGuard { registry: Arc::clone(self), mailbox, key, network })
     }
@@ -110,15 +113,18 @@ impl ConnectionRegistry {
     pub(crate) fn heartbeat(&self) {
         let second = self.second.fetch_add(1, Ordering::Relaxed) + 1;
         let mut inner = self.lock();
+
         while let Some((due, _)) = inner.awaiting_greeting.front()
             && *due <= second
         {
-            let awaiting_greeting =
-                inner.awaiting_greeting.pop_front().and_then(|(_, mailbox)| mailbox.upgrade());
-            if let Some(mailbox) = awaiting_greeting.filter(|mailbox| !mailbox.is_greeted()) {
+            let due_mailbox = inner.awaiting_greeting.pop_front().and_then(|(_, mailbox)| mailbox.upgrade());
+            if let Some(mailbox) = due_mailbox
+                && !mailbox.is_greeted()
+            {
                 mailbox.close(CloseCode::POLICY);
             }
         }
+
         // Spread the work: each tick handles a share of the slots.
         let tick = second as usize;
         let slots = inner.connections.capacity();
@@ -226,6 +232,7 @@ impl Drop for ConnectionGuard {
                 count.remove();
             }
         }
+
         let is_empty = inner.connections.is_empty();
         drop(inner);
         metrics::gauge!("live_connections").decrement(1);

@@ -67,6 +67,7 @@ impl FrameReader {
                 Ok(None) => {}
                 Err(code) => return Poll::Ready(ReceivedFrame::Disconnect(Disconnect::Close(code))),
             }
+
             match ready!(self.poll_read(io, context)) {
                 Ok(0) | Err(_) => return Poll::Ready(ReceivedFrame::Disconnect(Disconnect::Gone)),
                 Ok(_) => guard.record_activity(),
@@ -92,6 +93,7 @@ impl FrameReader {
                 }
                 return if is_too_big { Err(CloseCode::TOO_BIG) } else { Ok(None) };
             };
+
             self.charge_frame()?;
             if let Some(decoded) = self.handle_frame(frame)? {
                 return Ok(Some(decoded));

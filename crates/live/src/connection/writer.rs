@@ -48,12 +48,14 @@ impl FrameWriter {
             for (slice, frame) in slices.iter_mut().zip(&self.frames) {
                 *slice = IoSlice::new(frame);
             }
+
             let sent = ready!(Pin::new(&mut *io).poll_write_vectored(context, &slices[..count]))?;
             if sent == 0 {
                 return Poll::Ready(Err(io::ErrorKind::WriteZero.into()));
             }
             self.drop_sent(sent);
         }
+
         self.frames = VecDeque::new();
         Poll::Ready(Ok(()))
     }

@@ -110,7 +110,9 @@ impl Reader<'_> {
                     behind.push((id, after));
                 }
             }
+
             self.log_failure(self.read_views(&changed).await);
+
             let reads = behind.into_iter().map(|(id, after)| self.read_messages(id, after));
             let reads = stream::iter(reads).buffer_unordered(CONCURRENT_READS);
             reads.for_each(async |read| self.log_failure(read)).await;
