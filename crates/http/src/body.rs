@@ -76,8 +76,10 @@ async fn read_all(mut payload: Payload, head: BodyHead) -> Result<Bytes, Problem
     if first.len() > head.limit {
         return Err(Problem::too_large(head.limit));
     }
+
     // A small body arrives in one chunk and needs no copy.
     let Some(second) = payload.next().await.transpose().map_err(broken)? else { return Ok(first) };
+
     let mut body = BytesMut::with_capacity(head.length.max(first.len() + second.len()).min(head.limit));
     body.extend_from_slice(&first);
     let mut next = Some(second);
@@ -88,5 +90,6 @@ async fn read_all(mut payload: Payload, head: BodyHead) -> Result<Bytes, Problem
         body.extend_from_slice(&chunk);
         next = payload.next().await.transpose().map_err(broken)?;
     }
+
     Ok(body.freeze())
 }

@@ -76,7 +76,7 @@ impl TrustedProxies {
             proxy_warnings::detect_untrusted_proxy(peer, headers);
             return peer;
         }
-        let mut client = peer;
+
         let (name, parse): (HeaderName, fn(&str) -> Option<IpAddr>) = match self.header {
             ForwardedHeader::XForwardedFor => (header::X_FORWARDED_FOR, parse_address),
             ForwardedHeader::Forwarded => (header::FORWARDED, parse_forwarded),
@@ -84,6 +84,9 @@ impl TrustedProxies {
         // Decode lossily: invalid bytes from the client must not hide the entry that the proxy appended.
         let values: Vec<_> =
             headers.get_all(name).map(|value| String::from_utf8_lossy(value.as_bytes())).collect();
+
+        // Start at the nearest hop and stop at the first untrusted one, which could have forged the rest.
+        let mut client = peer;
         for hop in values.iter().rev().flat_map(|value| value.rsplit(',')) {
             match parse(hop) {
                 Some(address) => client = address.to_canonical(),
@@ -93,6 +96,7 @@ impl TrustedProxies {
                 break;
             }
         }
+
         proxy_warnings::detect_cdn(client, headers);
         client
     }

@@ -52,10 +52,13 @@ fn parse<T: DeserializeOwned + Validate>(body: &[u8]) -> Result<T, Problem> {
         let position = error.valid_up_to();
         Problem::bad_request("invalid_json", format!("the body is not UTF-8 (byte {position})"))
     })?;
+
     // serde would accept an array as a struct's fields in order, which is not part of the API.
-    if !text.trim_ascii_start().starts_with('{') && serde_json::from_str::<IgnoredAny>(text).is_ok() {
+    let starts_as_object = text.trim_ascii_start().starts_with('{');
+    if !starts_as_object && serde_json::from_str::<IgnoredAny>(text).is_ok() {
         return Err(Problem::invalid_field("", "must be a JSON object"));
     }
+
     let value: T = serde_json::from_str(text).map_err(|error| parse_error_problem::<T>(text, &error))?;
     match check(&value) {
         Ok(()) => Ok(value),

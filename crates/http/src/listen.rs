@@ -78,6 +78,7 @@ where
     let address = socket.local_addr()?;
     let builder = builder(listener, shutdown);
     let stopping = builder.graceful_shutdown_signal();
+
     let http = listener.http.clone();
     let bind = listener.bind;
     let builder = builder.listen("http", socket, move || {
@@ -131,6 +132,7 @@ where
     let stopping = stopping.clone();
     let proxies = TrustedProxies::new(http);
     let open = OpenConnections::global();
+
     let settings = http.clone();
     let upgraded = routes.clone();
     let upgrades = fn_factory(move || {
@@ -142,6 +144,7 @@ where
             }))
         }
     });
+
     HttpService::build()
         .graceful_shutdown_signal(move || {
             let stopping = stopping.clone();

@@ -73,10 +73,12 @@ where
         let started = Instant::now();
         let trace = RequestTrace::from_headers(request.headers());
         request.extensions_mut().insert(trace);
+
         let metrics = Rc::clone(&self.metrics);
         let held = UnreadBody::hold(&mut request);
         let must_finish = disconnect::must_finish(&request);
         let pending = self.service.call(request);
+
         let handled = async move {
             let mut response = pending.await?.map_into_boxed_body();
             let status = response.status();
@@ -86,21 +88,25 @@ where
                     HeaderValue::try_from(trace.to_string()).expect("hex digits are a valid header value");
                 response.headers_mut().insert(REQUEST_ID, id);
             }
+
             if let Some(strict) = response.request().app_data().and_then(StrictTransport::header) {
                 response.headers_mut().insert(header::STRICT_TRANSPORT_SECURITY, strict);
             }
             add_security_headers(response.headers_mut());
+
             let route = response.request().match_pattern();
             let route = route.as_deref().unwrap_or("unmatched");
             let method = method_label(response.request().method());
             let duration = started.elapsed();
             metrics.record(method, route, status, duration);
             log::request(&response, method, route, trace, duration);
+
             Ok(match held {
                 Some(held) => response.map_body(|_, body| held.attach_to(body)),
                 None => response,
             })
         };
+
         if must_finish { disconnect::detach(handled) } else { Box::pin(handled) }
     }
 }

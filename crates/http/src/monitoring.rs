@@ -44,6 +44,7 @@ pub fn start(
     shutdown: CancellationToken,
 ) -> Result<Option<MonitoringServer>, BindError> {
     let Some(address) = settings.monitoring.bind else { return Ok(None) };
+
     let listener = Listener {
         bind: address,
         bind_setting: "MONITORING_BIND",
@@ -55,6 +56,7 @@ pub fn start(
     let server = bind(&listener, shutdown, move |routes| configure(routes, state.clone()))?;
     let address = server.addr();
     tracing::info!(%address, "serving metrics and /readyz details");
+
     let task = tokio::spawn(async move {
         if let Err(error) = server.run_until_stopped().await {
             tracing::error!(%error, "monitoring server stopped");

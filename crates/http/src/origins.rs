@@ -80,6 +80,7 @@ impl Origins {
             ])
             .expose_headers([header::RETRY_AFTER, HeaderName::from_static("x-request-id")])
             .max_age(PREFLIGHT_MAX_AGE_S);
+
         match &*self.0 {
             Allowed::Any => cors.allow_any_origin().send_wildcard(),
             Allowed::Listed { .. } => {

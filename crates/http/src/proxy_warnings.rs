@@ -72,6 +72,7 @@ pub(crate) fn detect_cdn(client: IpAddr, headers: &HeaderMap) {
     if CDN.get().is_some() {
         return;
     }
+
     let first = |name| parse_address(headers.get(name)?.to_str().ok()?.split(',').next()?);
     let Some(forwarded_for) = CDN_HEADERS.iter().find_map(first).map(|address| address.to_canonical()) else {
         return;
@@ -79,15 +80,18 @@ pub(crate) fn detect_cdn(client: IpAddr, headers: &HeaderMap) {
     if forwarded_for == client || Reachability::from_ip(forwarded_for) != Reachability::Public {
         return;
     }
+
     let mut clients = FORWARDED_FOR.lock().unwrap_or_else(PoisonError::into_inner);
     if clients.len() >= TRACKED_CLIENTS_MAX {
         clients.clear();
     }
+
     let visitor = clients.entry(client).or_insert(Some(forwarded_for));
     if *visitor == Some(forwarded_for) {
         return;
     }
     *visitor = None;
+
     let is_cdn = clients.values().filter(|visitor| visitor.is_none()).count() > 1;
     if is_cdn && CDN.set(client).is_ok() {
         tracing::warn!(

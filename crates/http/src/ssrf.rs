@@ -58,15 +58,19 @@ impl SsrfGuard {
 
     /// Checks everything except the addresses a hostname resolves to, which [`Self::client`] checks.
     pub fn validate_url(&self, address: &str) -> Result<Url, UrlRejection> {
-        let url = Url::parse(address).ok().filter(|url| url.as_str().len() <= URL_MAX_BYTES);
-        let url =
-            url.filter(|url| matches!(url.scheme(), "http" | "https")).ok_or(UrlRejection::InvalidUrl)?;
+        let url = Url::parse(address).map_err(|_| UrlRejection::InvalidUrl)?;
+        let is_http = matches!(url.scheme(), "http" | "https");
+        if url.as_str().len() > URL_MAX_BYTES || !is_http {
+            return Err(UrlRejection::InvalidUrl);
+        }
+
         let host = url.host().ok_or(UrlRejection::InvalidUrl)?.to_owned();
         match host {
             Host::Ipv4(ip) => self.check_ip(&host, ip.into())?,
             Host::Ipv6(ip) => self.check_ip(&host, ip.into())?,
             Host::Domain(_) => {}
         }
+
         if !url.username().is_empty() || url.password().is_some() {
             return Err(UrlRejection::Credentials);
         }

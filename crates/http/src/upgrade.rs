@@ -58,6 +58,7 @@ where
         let next = service_response.request().extensions_mut().remove::<UpgradeHandler>();
         let is_switching = service_response.status() == actix_web::http::StatusCode::SWITCHING_PROTOCOLS;
         let response = Response::from(service_response);
+
         match next {
             Some(UpgradeHandler(next)) if is_switching => {
                 if let Ok(Ok((stream, received))) =
@@ -92,6 +93,7 @@ async fn switch_protocols(
 async fn reject(mut connection: Framed<TcpStream, Codec>, response: Response<BoxBody>) -> io::Result<()> {
     let (mut head, body) = response.into_parts();
     head.head_mut().set_connection_type(ConnectionType::Close);
+
     let size = body.size();
     let body = match to_bytes_limited(body, RESPONSE_MAX_BYTES).await {
         Ok(Ok(body)) => body,
@@ -99,12 +101,14 @@ async fn reject(mut connection: Framed<TcpStream, Codec>, response: Response<Box
         Err(_too_large) => return Err(io::Error::other("the response is too large")),
     };
     let size = if matches!(size, BodySize::Stream) { BodySize::Sized(body.len() as u64) } else { size };
+
     connection.feed(Message::Item((head, size))).await?;
     if !body.is_empty() {
         connection.feed(Message::Chunk(Some(body))).await?;
     }
     connection.feed(Message::Chunk(None)).await?;
     SinkExt::<Message<(Response<()>, BodySize)>>::flush(&mut connection).await?;
+
     let mut parts = connection.into_parts();
     tokio::io::AsyncWriteExt::shutdown(&mut Pin::new(&mut parts.io)).await
 }

@@ -43,6 +43,7 @@ fn describe(error: &ValidationError) -> Cow<'static, str> {
     if let Some(message) = &error.message {
         return message.clone();
     }
+
     let limit = |name: &str| error.params.get(name).map(ToString::to_string);
     match (error.code.as_ref(), limit("min"), limit("max"), limit("equal")) {
         ("length", _, _, Some(equal)) => format!("must have exactly {equal} characters or items").into(),

@@ -52,6 +52,7 @@ impl<Body: MessageBody + Clone + 'static, Tag: Display> WebFile<Body, Tag> {
             Ok(IfNoneMatch::Items(known)) => known.iter().any(|known| known.weak_eq(&tag)),
             Err(_) => false,
         };
+
         let mut response = if is_not_modified { HttpResponse::NotModified() } else { HttpResponse::Ok() };
         response
             .insert_header((header::ETAG, tag.to_string()))
@@ -60,6 +61,7 @@ impl<Body: MessageBody + Clone + 'static, Tag: Display> WebFile<Body, Tag> {
         if is_not_modified {
             return response.finish();
         }
+
         if coding != ContentEncoding::Identity {
             response.insert_header((header::CONTENT_ENCODING, coding.as_str()));
         }
@@ -73,12 +75,14 @@ impl<Body: MessageBody + Clone + 'static, Tag: Display> WebFile<Body, Tag> {
             (ContentEncoding::Gzip, self.gzip.as_ref()),
             (ContentEncoding::Identity, Some(&self.plain)),
         ];
+
         let accepted = AcceptEncoding::parse(request).ok();
         let is_accepted = |coding: ContentEncoding| {
             let coding = Encoding::Known(coding);
             accepted.as_ref().and_then(|accepted| accepted.negotiate([&coding].into_iter()))
                 == Some(coding.clone())
         };
+
         variants
             .into_iter()
             .filter(|(coding, _)| *coding == ContentEncoding::Identity || is_accepted(*coding))

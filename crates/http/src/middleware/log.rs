@@ -22,8 +22,10 @@ pub(super) fn request(
 ) {
     let status = response.status();
     let duration_ms = duration.as_secs_f64() * 1000.0;
+
     // The probes are polled constantly and log their own failure once, with the reasons.
-    if status.is_server_error() && !matches!(route, "/readyz" | "/statusz") {
+    let is_probe = matches!(route, "/readyz" | "/statusz");
+    if status.is_server_error() && !is_probe {
         let error = cause(response);
         tracing::error!(
             http.method = method, http.route = route, http.status = status.as_u16(), request.id = %trace, duration_ms, error,
