@@ -15,6 +15,7 @@ pub(crate) fn check(database: &SqliteFile, settings: &BackupSettings, now: Times
     else {
         return Check::ok(Subject::Backup, "nightly backups are turned off");
     };
+
     if nightly.newest().is_some_and(|backup| backup.is_incomplete()) {
         let remedy =
             format!("Free up space in {}. Deskbell will retry automatically.", nightly.folder().display());
@@ -24,12 +25,17 @@ pub(crate) fn check(database: &SqliteFile, settings: &BackupSettings, now: Times
         )
         .with_remedy(remedy);
     }
+
     let age = nightly.newest().map(|backup| {
         let created_at = backup.created_at.duration_since(UNIX_EPOCH).unwrap_or_default();
         now.since(Timestamp::from_micros(0).plus(created_at))
     });
     let check = check_age(age, &nightly.folder().display().to_string());
-    check_archived_backups(&nightly).filter(|_| check.status == Status::Ok).unwrap_or(check)
+
+    match check_archived_backups(&nightly) {
+        Some(archived) if check.status == Status::Ok => archived,
+        _ => check,
+    }
 }
 
 /// Backups of a previous database suggest that it was lost.

@@ -67,6 +67,7 @@ impl Snapshot {
             setup::calls_diverted,
             setup::email_settings_missing,
         ];
+
         let mut conditions: Vec<_> = rules.iter().filter_map(|rule| rule(self)).collect();
         conditions.sort_by_key(|condition| Reverse(condition.check.status));
         conditions

@@ -78,12 +78,14 @@ async fn check_websites(store: &Store, now: Timestamp) -> StoreResult<Check> {
     let listed = store.widget_settings().await?.settings.allowed_origins;
     let mut seen = store.installations().await?;
     seen.retain(|site| now.since(site.last_seen_at) < RECENTLY_SEEN);
+
     let (allowed, blocked): (Vec<_>, Vec<_>) = seen
         .iter()
         .partition(|site| site.allowed || listed.iter().any(|origin| origin.as_str() == site.origin));
     let is_ours = |site: &&&Installation| {
         allowed.is_empty() || allowed.iter().any(|known| is_related(&site.origin, &known.origin))
     };
+
     let elsewhere = match blocked.as_slice() {
         [] => String::new(),
         [site] => format!("; it's installed but blocked on {}", site.origin),
@@ -91,6 +93,7 @@ async fn check_websites(store: &Store, now: Timestamp) -> StoreResult<Check> {
             format!("; it's installed but blocked on {} and {} more", site.origin, more.len())
         }
     };
+
     Ok(match (blocked.iter().find(is_ours), allowed.len()) {
         (Some(site), _) => Check::failed(
             Subject::Websites,

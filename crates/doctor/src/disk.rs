@@ -18,6 +18,7 @@ impl Doctor {
     pub fn check_disk(&self) -> Option<Check> {
         let disks = self.disk_paths.iter().filter_map(|path| Some((path, DiskSpace::at(path).ok()?)));
         let (path, disk) = disks.min_by_key(|(_, disk)| disk.free_bytes / disk.reserve_bytes)?;
+
         let [free, reserve] = [disk.free_bytes, disk.reserve_bytes].map(format_size);
         let remedy = format!("Free up or add space on the disk that holds {}.", path.display());
         let check = match disk.free_bytes / disk.reserve_bytes {

@@ -31,6 +31,7 @@ pub(crate) async fn check_server(account: &Account) -> Check {
                 .with_remedy("Set ?ca= in MAIL_URL to a PEM file that contains your CA certificate.");
         }
     };
+
     let Err(error) = mailer.check().await else {
         if uses_microsoft_password(server) {
             let title =
@@ -45,6 +46,7 @@ pub(crate) async fn check_server(account: &Account) -> Check {
             ),
         );
     };
+
     let title = format!("{server}: {}", error.detail.trim_end_matches('.'));
     let remedy = match error.failure {
         Failure::Deferred => {
@@ -83,6 +85,7 @@ pub(crate) async fn check_server(account: &Account) -> Check {
              hosting providers block ports 25 and 465."
         }
     };
+
     Check::failed(Subject::EmailServer, title).with_remedy(remedy)
 }
 
@@ -119,6 +122,7 @@ pub(crate) async fn check_email_queue(
     if store.email_audience().await?.is_none() {
         return Ok(None);
     }
+
     let missing = store.recipients_with_failing_email().await?;
     let (title, remedy, is_staff_notice) = if !missing.is_empty() {
         let title = format!("couldn't send the latest email to {}", missing.join(", "));
@@ -141,6 +145,7 @@ pub(crate) async fn check_email_queue(
     } else {
         return Ok(Some(Check::ok(Subject::Email, "no emails are delayed")));
     };
+
     // Without texts, email is the only way to notify anyone.
     let check = if is_staff_notice && health.is_dry_run {
         Check::failed(Subject::Email, title)

@@ -30,6 +30,7 @@ impl Doctor {
             };
             return check.with_remedy(SET_STORE_REMEDY);
         }
+
         let [used_mb, max_mb] = [used.bytes, self.file_bytes_max].map(|bytes| bytes / 1_000_000);
         let title = format!("attachments are using {used_mb} of {max_mb} MB");
         let remedy = "Delete old chats, or increase DESKBELL__FILES__MAX_TOTAL_MB.";
@@ -53,6 +54,7 @@ impl Doctor {
             }
             return Check::warning(Subject::Files, TEXT_ONLY).with_remedy(SET_STORE_REMEDY);
         };
+
         let storage = match Storage::open(location) {
             Ok(storage) => storage,
             Err(error) => {
@@ -65,6 +67,7 @@ impl Doctor {
                 return Check::warning(Subject::Files, format!("couldn't run this check ({error})"));
             }
         };
+
         // Don't create the folder here: it might end up owned by root.
         if storage.folder().is_some_and(|folder| !folder.exists()) {
             if newest.is_some() {
@@ -76,14 +79,15 @@ impl Doctor {
                  permissions and DESKBELL__FILES__STORE.",
                 );
         }
-        if let Err(error) =
-            tokio::time::timeout(TIMEOUT, probe(&storage)).await.unwrap_or_else(|elapsed| Err(elapsed.into()))
-        {
+
+        let probed = tokio::time::timeout(TIMEOUT, probe(&storage)).await;
+        if let Err(error) = probed.unwrap_or_else(|elapsed| Err(elapsed.into())) {
             return Check::failed(Subject::Files, "new attachments can't be saved").with_remedy(format!(
                 "Couldn't write to {storage}: {error}. Check its free space, permissions, and settings \
                  (see docs/attachments.md)."
             ));
         }
+
         match newest {
             Some(key) if is_missing(&storage, store, key).await => missing_attachment(&storage),
             _ => Check { title: format!("{} (stored in {storage})", quota.title), ..quota },

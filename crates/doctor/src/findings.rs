@@ -35,10 +35,12 @@ impl Doctor {
         if let Some(latest) = sites.iter().find(|site| site.allowed) {
             state.widget.record(latest.last_seen_at);
         }
+
         let mut checks = self.check_numbers().await;
         let is_twilio_unknown = checks
             .iter()
             .any(|check| matches!(check.subject, Subject::TwilioAccount | Subject::TwilioWebhooks));
+
         let unreachable = self.probe_public_urls().await.into_iter().next();
         checks.push(unreachable.unwrap_or_else(|| Check::ok(Subject::PublicUrls, "reachable")));
         checks.extend(self.check_disk());
@@ -73,6 +75,7 @@ impl Doctor {
                 state.findings.iter().filter(|known| about_twilio.contains(&&*known.subject)).cloned(),
             );
         }
+
         findings.sort_by(|one, other| one.subject.cmp(&other.subject));
         findings.dedup_by(|one, other| one.subject == other.subject);
         state.record_findings(findings);

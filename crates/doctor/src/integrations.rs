@@ -21,6 +21,7 @@ pub async fn check_integrations(store: &Store, now: Timestamp) -> StoreResult<Op
     let transcript_error = latest
         .filter(|email| email.next_at.is_some() || email.address == copies_to)
         .and_then(|email| email.last_error);
+
     let webhooks = store.webhooks().await?;
     let tokens = store.api_tokens().await?;
     let (issues, mut remedies): (Vec<String>, Vec<&str>) = webhooks
@@ -36,9 +37,12 @@ pub async fn check_integrations(store: &Store, now: Timestamp) -> StoreResult<Op
         .chain(tokens.iter().filter_map(|token| expiring_token(token, now)))
         .take(ISSUES_MAX)
         .unzip();
+    if issues.is_empty() {
+        return Ok(None);
+    }
+
     remedies.dedup();
-    Ok((!issues.is_empty())
-        .then(|| Check::warning(Subject::Integrations, issues.join("; ")).with_remedy(remedies.join(" "))))
+    Ok(Some(Check::warning(Subject::Integrations, issues.join("; ")).with_remedy(remedies.join(" "))))
 }
 
 /// A finding and its remedy.

@@ -121,6 +121,7 @@ impl Doctor {
 
     pub async fn run_all(&self, store: &Store, bus: &Bus, now: Timestamp) -> Vec<Check> {
         scan_for_damage(store).await;
+
         let mut checks = vec![self.check_database(store, now).await];
         checks.extend(self.check_services(store, now).await);
         checks.extend(self.check_clock(store).await);
@@ -129,15 +130,18 @@ impl Doctor {
         checks.extend(self.probe_backup_bucket().await);
         checks.push(self.check_files(store).await);
         checks.extend(self.check_disk());
+
         let broker = self.probe_broker(bus).await;
         checks.push(self.check_broker(&broker));
         checks.extend(self.check_settings());
         checks.extend(self.probe_public_urls().await);
+
         checks.extend(self.check_sms().await);
         checks.extend(self.check_calls(store).await);
         checks.extend(self.check_email_server().await);
         checks.push(self.check_push(store).await);
         checks.extend(check_integrations(store, now).await.ok().flatten());
+
         self.add_data_checks(&mut checks, store, broker, now).await;
         checks
     }
@@ -152,6 +156,7 @@ impl Doctor {
             Err(error @ (StoreError::Schema(_) | StoreError::Query(_))) => return unusable_database(error),
             Err(error) => return database_unreachable(error),
         }
+
         let is_newer = store.migrations().await.is_ok_and(|migrations| !migrations.unknown.is_empty());
         match (store.heartbeat(DOCTOR, now).await, store.check_writes()) {
             (Ok(()), _) if is_newer => Check::warning(
@@ -173,9 +178,12 @@ impl Doctor {
     pub async fn check_services(&self, store: &Store, now: Timestamp) -> Option<Check> {
         let heartbeats = store.heartbeats().await.ok()?;
         let missing = missing_services(&heartbeats, now);
+
         // Without a broker, one process runs all services.
         let is_running = missing.len() < SERVICES.len();
-        let check = if missing.is_empty() || (is_running && !self.needs_broker) {
+        let are_all_running = missing.is_empty() || (is_running && !self.needs_broker);
+
+        let check = if are_all_running {
             Check::ok(Subject::Services, "all services are running")
         } else if store.check_writes().is_err() {
             Check::warning(
@@ -293,15 +301,16 @@ impl Doctor {
         now: Timestamp,
     ) {
         checks.extend(database_contents::checks(store, self.default_country, now).await);
+
         let snapshot = match self.snapshot(store, broker, now).await {
             Ok(snapshot) => snapshot,
             Err(error) => {
-                return checks.extend(
-                    [Subject::Recipients, Subject::Notices]
-                        .map(|subject| database_contents::query_failed(subject, &error)),
-                );
+                let subjects = [Subject::Recipients, Subject::Notices];
+                checks.extend(subjects.map(|subject| database_contents::query_failed(subject, &error)));
+                return;
             }
         };
+
         checks.extend(database_contents::passed_checks(&snapshot));
         for condition in snapshot.conditions() {
             conditions::include(checks, condition.check);

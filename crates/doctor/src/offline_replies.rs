@@ -42,6 +42,7 @@ pub async fn check_text_consent(store: &Store, default_country: Country) -> Stor
 fn evaluate(texting: &OfflineReplyPolicy<'_>) -> Check {
     let settings = texting.settings;
     let by_email = texting.emails_enabled();
+
     if texting.texts_enabled() {
         let mut countries = settings.customer_texts.countries.iter().copied().chain([texting.country()]);
         if let Some(country) = countries.find(|country| TEMPLATES_ONLY.contains(&country.code())) {
@@ -49,12 +50,15 @@ fn evaluate(texting: &OfflineReplyPolicy<'_>) -> Check {
             return Check::warning(Subject::OfflineReplies, title)
                 .with_remedy("Turn off texts to this country in Settings > Replies, and use email instead.");
         }
+
         let channel = if texting.sender == Some(SenderKind::Simulated) { "simulated text" } else { "text" };
+        let or_email = if by_email { " or email" } else { "" };
         return Check::ok(
             Subject::OfflineReplies,
-            format!("offline replies are sent by {channel}{}", if by_email { " or email" } else { "" }),
+            format!("offline replies are sent by {channel}{or_email}"),
         );
     }
+
     let title =
         if by_email { "offline replies are sent by email only" } else { "offline replies aren't being sent" };
     if !is_turned_on(settings) {

@@ -43,13 +43,17 @@ fn evaluate(status: &OffsiteStatus, now: Timestamp) -> Check {
         None => "there is no off-site backup, so losing this server would lose every chat".to_owned(),
     };
     let check = Check { status: status_for_age(age), ..Check::ok(Subject::OffsiteBackup, title) };
+
     if let Some(error) = &status.error {
         let status = if age.is_some() { check.status.max(Status::Warning) } else { Status::Failed };
         return Check { status, ..check }.with_remedy(format!(
             "The last attempt failed: {error}. The next successful upload clears this. {GUIDE}"
         ));
     }
-    if let Some(skipped) = status.first_skipped.as_ref().filter(|_| check.status == Status::Ok) {
+
+    if let Some(skipped) = &status.first_skipped
+        && check.status == Status::Ok
+    {
         return Check::warning(
             Subject::OffsiteBackup,
             format!("{}, but some files couldn't be read", check.title),

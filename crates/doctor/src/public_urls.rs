@@ -15,6 +15,7 @@ pub(crate) fn check(public: &PublicSettings, warnings: &[SettingsWarning]) -> Ch
     if let Some(warning) = warnings.iter().find(|warning| warning.topic == WarningTopic::Links) {
         return Check::failed(Subject::PublicUrls, &warning.finding).with_remedy(&warning.remedy);
     }
+
     let PublicSettings { chat_url, admin_url, .. } = public;
     let chat = limited_scope(chat_url).map(|limited_scope| {
         (
@@ -28,6 +29,7 @@ pub(crate) fn check(public: &PublicSettings, warnings: &[SettingsWarning]) -> Ch
             "PUBLIC_ADMIN_URL to the public URL of admin-api",
         )
     });
+
     let (found, settings): (Vec<String>, Vec<&str>) = [chat, links].into_iter().flatten().unzip();
     if found.is_empty() {
         return Check::ok(
@@ -89,6 +91,7 @@ pub(crate) fn check_proxies(warnings: &[SettingsWarning]) -> Check {
         return Check::warning(Subject::Proxies, title)
             .with_remedy(format!("Add {proxy} to DESKBELL__HTTP__TRUSTED_PROXIES."));
     }
+
     if let Some(proxy) = observed.cdn {
         let title = format!("multiple customers connect through {proxy} and share one rate limit");
         return Check::warning(Subject::Proxies, title).with_remedy(
@@ -96,6 +99,7 @@ pub(crate) fn check_proxies(warnings: &[SettingsWarning]) -> Check {
              CDN\" in docs/scaling.md.",
         );
     }
+
     if observed.drops_websockets {
         let title = "the proxy isn't forwarding WebSockets, so chats only update every few seconds";
         return Check::warning(Subject::Proxies, title).with_remedy(
@@ -103,6 +107,7 @@ pub(crate) fn check_proxies(warnings: &[SettingsWarning]) -> Check {
              docs/installation.md).",
         );
     }
+
     match warnings.iter().find(|warning| warning.topic == WarningTopic::Proxies) {
         Some(warning) => Check::warning(Subject::Proxies, &warning.finding).with_remedy(&warning.remedy),
         None => Check::ok(

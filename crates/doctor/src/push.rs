@@ -10,6 +10,7 @@ impl Doctor {
             return Check::ok(Subject::Push, "push notifications are off, so texts are sent instead")
                 .with_remedy(reason);
         }
+
         let failing = match store.failing_devices().await {
             Ok(failing) => failing,
             Err(error) => return Check::warning(Subject::Push, format!("couldn't run this check ({error})")),
@@ -17,6 +18,7 @@ impl Doctor {
         let Some((device, _, name)) = failing.first() else {
             return Check::ok(Subject::Push, "no push delivery issues detected");
         };
+
         let more = if failing.len() > 1 { format!(" and {} more", failing.len() - 1) } else { String::new() };
         let service = service_name(&device.endpoint);
         let title = format!("{service} is rejecting push notifications to {name}'s {}{more}", device.name);

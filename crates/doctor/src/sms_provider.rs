@@ -38,14 +38,19 @@ impl Doctor {
                 vec![check.with_remedy(self.how_to_connect_twilio())]
             }
             Ok(SmsProviderSettings::Twilio(account)) => {
-                let mut checks = vec![twilio::check_credentials(account).await];
-                if checks[0].status != Status::Failed {
+                let credentials = twilio::check_credentials(account).await;
+                let has_failed = credentials.status == Status::Failed;
+                let is_refused = has_failed
+                    && credentials
+                        == twilio::account_refused(Subject::TwilioAccount, account.connection.is_some());
+
+                let mut checks = vec![credentials];
+                if !has_failed {
                     checks.extend(self.check_numbers().await);
-                } else if checks[0]
-                    == twilio::account_refused(Subject::TwilioAccount, account.connection.is_some())
-                {
+                } else if is_refused {
                     self.twilio_report.send_modify(|report| report.is_refused = true);
                 }
+
                 checks.extend(twilio::settings_checks(account, self.public.notifier_url.as_ref()));
                 checks.extend(self.warnings_for(WarningTopic::Sender, Subject::TwilioSender));
                 checks
@@ -101,6 +106,7 @@ impl Doctor {
             Ok(SmsProviderSettings::DryRun { reason: DryRunReason::NoAccount }) => &ACCOUNT_LINES,
             Ok(SmsProviderSettings::Twilio(_)) | Err(_) => &[],
         };
+
         // The documented proxies serve the notifier's routes on the chat's host.
         let chat = &self.public.chat_url;
         let host = if chat.scheme() == "https" {
@@ -109,6 +115,7 @@ impl Doctor {
             "https://chat.example.com"
         };
         let url = self.public.notifier_url.is_none().then(|| format!("PUBLIC_NOTIFIER_URL={host}"));
+
         account.iter().map(ToString::to_string).chain(url).collect()
     }
 

@@ -83,11 +83,13 @@ pub(crate) async fn read_report(account: &TwilioAccount, notifier_url: Option<&U
                 });
             }
         }
+
         let registration = registration::check(&client, &inventory).await;
         let findings = webhooks::review(&inventory, notifier_url);
         let numbers_where = |matches| webhooks::numbers_by_call_target(&inventory, notifier_url, matches);
         let former =
             join_all(account.former.iter().map(|former| check_former_number(former, notifier_url))).await;
+
         let checks = findings.into_iter().map(|finding| finding.check).chain(registration);
         Some(TwilioReport {
             checks: checks.chain(former.into_iter().flatten()).collect(),
@@ -97,6 +99,7 @@ pub(crate) async fn read_report(account: &TwilioAccount, notifier_url: Option<&U
             calls_elsewhere: numbers_where(|target| matches!(target, Target::Other(_))),
         })
     };
+
     let report = tokio::time::timeout(INVENTORY_TIMEOUT, read).await.ok().flatten();
     report.unwrap_or_else(|| TwilioReport {
         checks: vec![webhooks::unknown("your numbers", "Twilio didn't respond in time")],
@@ -129,6 +132,7 @@ pub(crate) async fn fix_webhooks(
             "set PUBLIC_NOTIFIER_URL to a public HTTPS URL first, so that Twilio can reach it".to_owned()
         );
     }
+
     let client = client(account).map_err(|error| error.to_string())?;
     let inventory = Inventory::read(&client, account).await;
     let mut results = Vec::new();
@@ -137,6 +141,7 @@ pub(crate) async fn fix_webhooks(
             results.push(Check { status: Status::Failed, ..webhooks::unknown(&number.e164, error) });
         }
     }
+
     for fix in webhooks::review(&inventory, notifier_url).into_iter().flat_map(|finding| finding.fixes) {
         results.push(match fix.apply(&client).await {
             Ok(()) => Check::ok(Subject::TwilioWebhooks, format!("set {fix}")),

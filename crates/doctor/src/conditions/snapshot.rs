@@ -51,11 +51,13 @@ impl Doctor {
         now: Timestamp,
     ) -> StoreResult<Snapshot> {
         let mut notices = store.notice_health(now).await?;
+        let is_dry_run_here = self.is_dry_run() && !self.needs_broker;
         // The latest text may have been logged before an account was connected.
-        notices.is_dry_run = (self.is_dry_run() && !self.needs_broker)
+        notices.is_dry_run = is_dry_run_here
             || (notices.is_dry_run
                 && !self.has_provider()
                 && store.staff_channels(now).await?.text_blocker == Some(NotificationBlocker::TextsNotSetUp));
+
         Ok(Snapshot {
             email_queue: check_email_queue(store, &notices, now).await?,
             notices,

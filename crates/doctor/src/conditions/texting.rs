@@ -106,11 +106,16 @@ pub(super) fn recipients(snapshot: &Snapshot) -> Option<Condition> {
         };
         return Some(outage_if_texting(snapshot, Cause::Texts, check));
     }
+
     let unreachable = snapshot.recipients.iter().filter(|person| person.is_sms_unreachable());
     let names: Vec<&str> = unreachable.map(|person| person.name.as_str()).collect();
+    if names.is_empty() {
+        return None;
+    }
+
     let title = format!("{} can no longer receive texts", names.join(", "));
     let check = Check::warning(Subject::Recipients, title).with_remedy(SEE_RECIPIENTS);
-    (!names.is_empty()).then(|| Condition { code: Some("recipient_unreachable"), ..check.into() })
+    Some(Condition { code: Some("recipient_unreachable"), ..check.into() })
 }
 
 pub(super) fn daily_limit(snapshot: &Snapshot) -> Option<Condition> {
@@ -131,6 +136,7 @@ pub(super) fn late_texts(snapshot: &Snapshot) -> Option<Condition> {
     if !is_outage && age <= snapshot.doctor.late_after {
         return None;
     }
+
     let title = format!("a text that was due {} ago hasn't been sent yet", format_duration(age));
     let check = Check::failed(Subject::Notices, title);
     let check = if snapshot.write_error.is_some() {
@@ -150,6 +156,7 @@ pub(super) fn late_texts(snapshot: &Snapshot) -> Option<Condition> {
              already running, check Mobile Notifications > Log for the cause of the delay.",
         )
     };
+
     Some(Condition { outage: is_outage.then_some(Cause::Texts), ..check.into() })
 }
 

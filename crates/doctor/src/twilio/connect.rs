@@ -125,30 +125,35 @@ impl TwilioConnector {
         now: Timestamp,
     ) -> Result<TwilioConnection, ConnectError> {
         self.check_account().await?;
+
         // Twilio's search also matches part of a number.
         let found = self.client.find_number(phone_number).await?;
         let number =
             found.filter(|found| found.phone_number == phone_number).ok_or(ConnectError::NotOwned)?;
         self.check_texts_can_arrive(&number).await?;
+
         // Sharing texts isn't an option: polling would import the other system's messages anyway.
         if let Some(other) = self.foreign_webhook(&number, NumberWebhook::IncomingText)
             && !takeover.texts
         {
             return Err(ConnectError::InUse(host(&other.url)));
         }
+
         let replace = |webhook, is_agreed: bool| match self.foreign_webhook(&number, webhook) {
             Some(other) => is_agreed.then_some(other),
             None => replaced_webhook(&earlier?.replaced, webhook).cloned(),
         };
         let points_here = self.target(&number, NumberWebhook::IncomingText) == Target::Deskbell;
+        let connected_at = match earlier {
+            Some(earlier) if !takeover.texts => earlier.connected_at,
+            // Twilio rounds its times down to the second.
+            _ => (!points_here).then(|| now.minus(Duration::from_secs(1))),
+        };
+
         Ok(TwilioConnection {
             login: self.login.clone(),
             phone_number: phone_number.to_owned(),
-            connected_at: match earlier {
-                Some(earlier) if !takeover.texts => earlier.connected_at,
-                // Twilio rounds its times down to the second.
-                _ => (!points_here).then(|| now.minus(Duration::from_secs(1))),
-            },
+            connected_at,
             notifier_url: earlier.map_or(&self.notifier_url, |earlier| &earlier.notifier_url).clone(),
             is_takeover_pending: takeover.texts || takeover.calls,
             replaced: ReplacedWebhooks {
@@ -200,13 +205,15 @@ impl TwilioConnector {
         if let Some(app) = number.overridden_by(NumberWebhook::IncomingText) {
             return Err(ConnectError::Managed(format!("TwiML App {app}")));
         }
+
         let services = read_services(&self.client).await.map_err(ConnectError::Unavailable)?.items;
         let expected = webhook_url(self.notifier_url.as_ref(), NumberWebhook::IncomingText);
         for service in services.iter().filter(|service| service.numbers.items.contains(&number.phone_number))
         {
             let config = &service.config;
             let target = Target::of(config.inbound_request_url.as_deref(), expected.as_deref());
-            if config.use_inbound_webhook_on_number != Some(true) && matches!(target, Target::Other(_)) {
+            let defers_to_number = config.use_inbound_webhook_on_number == Some(true);
+            if !defers_to_number && matches!(target, Target::Other(_)) {
                 return Err(ConnectError::Managed(format!("Messaging Service {}", config.sid)));
             }
         }

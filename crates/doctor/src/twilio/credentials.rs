@@ -42,11 +42,13 @@ pub(crate) fn account_refused(subject: Subject, is_saved_in_panel: bool) -> Chec
 
 fn evaluate(list_error: Option<ReadError>, details: &Result<Account, ReadError>) -> Check {
     let found = details.as_ref().ok();
-    if let Some(status) = found.and_then(|found| found.status.as_deref()).filter(|status| *status != "active")
+    if let Some(status) = found.and_then(|found| found.status.as_deref())
+        && status != "active"
     {
         return Check::failed(Subject::TwilioAccount, format!("the account is {status}"))
             .with_remedy(CHECK_BALANCE);
     }
+
     match (list_error, details) {
         (Some(error), _) if error.is_forbidden() => {
             Check::warning(Subject::TwilioAccount, "the credentials can't read messages, so missed texts can't be recovered")

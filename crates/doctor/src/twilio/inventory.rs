@@ -39,6 +39,7 @@ impl Inventory {
                 let senders = service.iter().flat_map(|service| &service.numbers.items);
                 let senders = senders.take(SERVICE_NUMBERS_MAX);
                 let senders = senders.map(|number| texting("TWILIO_MESSAGING_SERVICE_SID", number)).collect();
+
                 Self {
                     numbers: read_numbers(client, account, senders).await,
                     services: service.map(|service| Page { items: vec![service], has_more: false }),
@@ -51,6 +52,7 @@ impl Inventory {
                 // Short codes and sender IDs aren't phone number resources.
                 let main = main.starts_with('+').then(|| texting(setting, main));
                 let others = account.chat_numbers.iter().map(|number| texting("TWILIO_CHAT_NUMBERS", number));
+
                 Self {
                     numbers: read_numbers(client, account, main.into_iter().chain(others).collect()).await,
                     services: read_services(client).await,

@@ -100,9 +100,12 @@ impl<'a> Target<'a> {
 
 pub(super) fn review(inventory: &Inventory, notifier_url: Option<&Url>) -> Vec<Finding> {
     let mut findings: Vec<Finding> = Vec::new();
-    if let (true, Err(error)) = (inventory.sends_from_service, &inventory.services) {
+    if inventory.sends_from_service
+        && let Err(error) = &inventory.services
+    {
         findings.push(check_service_error(error).into());
     }
+
     for number in &inventory.numbers {
         findings.extend(number.sms_setting.map(|setting| check_sender(number, setting).into()));
         let Some(review) = NumberReview::new(number, notifier_url) else { continue };
@@ -114,6 +117,7 @@ pub(super) fn review(inventory: &Inventory, notifier_url: Option<&Url>) -> Vec<F
         }
         findings.extend(review.foreign_fallback().map(Finding::from));
     }
+
     // Several numbers can share a service's finding.
     let mut unique: Vec<Finding> = Vec::new();
     for finding in findings {
@@ -257,6 +261,7 @@ impl<'a> NumberReview<'a> {
             Ok(_) => return vec![self.number_texts()],
             Err(cause) => return vec![self.number_texts(), unknown("your Messaging Services", cause).into()],
         };
+
         let sid = &service.config.sid;
         let expected = self.expected(NumberWebhook::IncomingText);
         let by_hand = format!(
@@ -278,6 +283,7 @@ impl<'a> NumberReview<'a> {
             Target::Unset => "discards every incoming text, so replies are lost",
             Target::Demo => "answers every incoming text with Twilio's demo reply",
         };
+
         let check = Check::failed(Subject::IncomingTexts, format!("Messaging Service {sid} {problem}"));
         let finding = if inventory.is_shared(service) {
             check.with_remedy(format!("It has other numbers, so Deskbell won't change it. {by_hand}")).into()
@@ -285,9 +291,10 @@ impl<'a> NumberReview<'a> {
             let fixes = vec![Fix::DeferToNumbers { service_sid: sid.clone() }];
             Finding { fixes, ..self.fixable(check, &[]) }
         };
+
         // The number's own webhook will apply once the service defers to it.
         let is_number_ready = self.target(NumberWebhook::IncomingText) == Target::Deskbell;
-        (!is_number_ready).then(|| self.number_texts()).into_iter().chain([finding]).collect()
+        if is_number_ready { vec![finding] } else { vec![self.number_texts(), finding] }
     }
 
     /// A TwiML Bin is the fallback that the manual recommends.
@@ -341,6 +348,7 @@ impl<'a> NumberReview<'a> {
         let webhooks = [NumberWebhook::IncomingCall, NumberWebhook::CallStatus];
         let warning = |title| Check::warning(Subject::IncomingCalls, title);
         let late = || warning(format!("missed calls to {number} can take three minutes to appear"));
+
         match webhooks.map(|webhook| self.target(webhook)) {
             [Target::Deskbell, Target::Deskbell] => {
                 Check::ok(Subject::IncomingCalls, format!("calls to {number} reach Deskbell")).into()
