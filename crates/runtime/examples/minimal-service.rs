@@ -18,8 +18,10 @@ fn main() -> ExitCode {
             }
         })
         .await?;
+
         tracing::info!("running");
         shutdown.cancelled().await;
+
         let maybe_hang = async {
             if settings.process.worker_threads == 1 {
                 std::future::pending::<()>().await;

@@ -60,13 +60,16 @@ where
     let settings = Settings::load()?;
     telemetry::init(&settings.telemetry);
     tracing::info!("loaded settings from {}", settings.sources());
+
     raise_open_file_limit();
     tls::install_provider();
+
     let mut builder = tokio::runtime::Builder::new_multi_thread();
     if settings.process.worker_threads > 0 {
         builder.worker_threads(settings.process.worker_threads);
     }
     let runtime = builder.enable_all().build().context("couldn't start the async runtime")?;
+
     let result = runtime.block_on(async {
         tokio::spawn(metrics::upkeep(metrics::install()));
         let shutdown = shutdown::signal();

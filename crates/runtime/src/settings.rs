@@ -107,14 +107,18 @@ impl Settings {
             .collect();
         let config_path =
             environment.iter().find(|(name, _)| name == FILE_VARIABLE).map(|(_, path)| path.clone());
+
         // An installed Deskbell can run from any directory, so ignore local files, which may belong to
         // another program.
-        if let Some(path) = config_path.as_deref().filter(|path| path.ends_with(DOTENV_FILE)) {
+        if let Some(path) = config_path.as_deref()
+            && path.ends_with(DOTENV_FILE)
+        {
             return Self::from_sources(
                 [read_file(path, SettingsFormat::DotEnv, FILE_VARIABLE)?],
                 environment,
             );
         }
+
         let dotenv = read_if_exists(DOTENV_FILE, SettingsFormat::DotEnv)?;
         let config_path = config_path.or_else(|| dotenv::value_of(dotenv.as_ref()?, FILE_VARIABLE));
         let file = match config_path.filter(|path| !path.is_empty()) {
@@ -161,6 +165,7 @@ impl Settings {
         let notifications = section(layers, "notifications");
         let notifier = section(layers, "notifier");
         let retention = section(layers, "retention");
+
         let mut settings = Self {
             process: process?,
             telemetry: telemetry?,
@@ -187,12 +192,15 @@ impl Settings {
             source_files: layers.files().to_vec(),
             misspelled: layers.misspelled(),
         };
+
         settings.public.default_to_bind_addresses(layers, &settings.chat_api, &settings.admin_api);
         settings.connections = ConnectionSettings::new(layers, settings.notifications.enabled);
         sms_provider::check(&settings, layers);
+
         // These stop only the first start, but they shouldn't be a surprise once the other problems are fixed.
         if layers.has_problems() {
-            for (key, detail) in settings.notifications.parse_numbers().1 {
+            let (_, number_problems) = settings.notifications.parse_numbers();
+            for (key, detail) in number_problems {
                 layers.report(key, detail);
             }
         }
@@ -262,6 +270,7 @@ fn read_file(path: &str, format: SettingsFormat, setting_name: &str) -> Result<S
         Err(error) if error.kind() != ErrorKind::InvalidData => error.to_string(),
         _ => "save it as UTF-8".to_owned(),
     };
+
     Err(SettingsError::new(vec![SettingProblem {
         name: setting_name.to_owned(),
         origin: path.to_owned(),

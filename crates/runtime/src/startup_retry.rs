@@ -81,6 +81,7 @@ where
 {
     let deadline = Instant::now() + limit;
     let mut delay = INITIAL_DELAY;
+
     loop {
         let outcome = tokio::select! {
             outcome = timeout_at(deadline, attempt()) => outcome,
@@ -94,9 +95,11 @@ where
             Ok(Err(AttemptError::Transient(source))) => source,
             Err(_elapsed) => anyhow::anyhow!("timed out"),
         };
+
         if Instant::now() + delay >= deadline {
             return Err(StartError::Unavailable { what: what.to_owned(), limit, source });
         }
+
         tracing::warn!(
             name: "retry",
             error = format_chain(source.as_ref()),

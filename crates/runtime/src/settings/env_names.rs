@@ -65,6 +65,7 @@ pub(super) fn suggest_key(variable: &str, keys: &[String]) -> Option<String> {
         let single = |name: &str| name.replace("__", "_");
         return keys.iter().find(|key| single(&long_name(key)) == single(&uppercase)).cloned();
     }
+
     match &*uppercase {
         // Login shells set this to the user's mailbox.
         "MAIL" => return None,
@@ -72,6 +73,7 @@ pub(super) fn suggest_key(variable: &str, keys: &[String]) -> Option<String> {
         "SMTP_URL" | "SMTP_HOST" => return Some("mail.url".to_owned()),
         _ => {}
     }
+
     // Other programs have variables that begin with RUST_LOG.
     let names = SHORT_NAMES.iter().filter(|(name, _)| *name != "RUST_LOG");
     names

@@ -82,6 +82,7 @@ impl FirstStartSettings {
             }
             parsed.ok()
         };
+
         let owner = self
             .owner_phone_number
             .as_ref()

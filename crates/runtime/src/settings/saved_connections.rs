@@ -60,6 +60,7 @@ impl Settings {
             connection.take_if(|connection| connection.login.api_base_url != twilio.api_base_url);
         }
         saved.former_twilio.retain(|connection| connection.login.api_base_url == twilio.api_base_url);
+
         if self.connections.twilio_set_by.is_none() {
             let connection = saved.twilio.as_ref();
             twilio.account_sid = connection.map(|saved| saved.login.account_sid.clone());
@@ -69,6 +70,7 @@ impl Settings {
         if self.connections.email_set_by.is_none() {
             self.email.apply(saved.email.as_ref(), &self.outgoing);
         }
+
         self.connections.saved = saved;
         self
     }

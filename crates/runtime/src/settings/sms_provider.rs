@@ -205,6 +205,7 @@ pub(super) fn choose(settings: &Settings) -> Result<SmsProviderSettings, Vec<Mis
     if twilio.account_sid.is_none() && twilio.auth_token.is_none() && twilio.api_key_sid.is_none() {
         return Ok(SmsProviderSettings::DryRun { reason: DryRunReason::NoAccount });
     }
+
     let account_sid = twilio
         .account_sid
         .clone()
@@ -215,6 +216,7 @@ pub(super) fn choose(settings: &Settings) -> Result<SmsProviderSettings, Vec<Mis
     ));
     let sender = sender(settings);
     let chat_numbers = chat_numbers(settings, sender.as_ref().ok());
+
     match (account_sid, auth_token, api_key(twilio), sender, chat_numbers, call_number(settings)) {
         (Ok(account_sid), Ok(auth_token), Ok(api_key), Ok(sender), Ok(chat_numbers), Ok(call_number)) => {
             Ok(SmsProviderSettings::Twilio(Box::new(TwilioAccount {
@@ -289,6 +291,7 @@ fn chat_numbers(settings: &Settings, sender: Option<&SmsSender>) -> Result<Vec<S
                  TWILIO_MESSAGING_SERVICE_SID",
             );
         };
+
         match SmsSender::parse(raw, settings.notifications.configured_country()) {
             Some(SmsSender::PhoneNumber(number)) if number == *main || numbers.contains(&number) => {}
             Some(SmsSender::PhoneNumber(number)) if number.starts_with('+') => numbers.push(number),
