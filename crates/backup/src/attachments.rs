@@ -71,23 +71,30 @@ pub(crate) fn sync_files(
         for name in list_files(to).difference(names) {
             fs::remove_file(to.join(name))?;
         }
+
         let mut counts = FileCounts::default();
         if names.is_empty() && !to.join(INCOMPLETE_MARKER).exists() {
             return Ok(counts);
         }
+
         DirBuilder::new().recursive(true).mode(0o700).create(to)?;
         let folder = File::open(to)?;
         on_created(&folder);
         File::create(to.join(INCOMPLETE_MARKER))?;
+
         for name in names {
             let is_present = to.join(name).exists() || link_or_copy(name, from, to, &on_created)?;
-            let count = if is_present { &mut counts.found } else { &mut counts.missing };
-            *count += usize::from(name.ends_with(FileVariant::Full.as_str()));
+            if name.ends_with(FileVariant::Full.as_str()) {
+                let count = if is_present { &mut counts.found } else { &mut counts.missing };
+                *count += 1;
+            }
         }
+
         fs::remove_file(to.join(INCOMPLETE_MARKER))?;
         let _best_effort = folder.sync_all();
         Ok(counts)
     };
+
     sync().with_context(|| format!("couldn't copy attachments to {}", to.display()))
 }
 

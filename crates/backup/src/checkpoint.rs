@@ -44,12 +44,14 @@ impl SqliteFile {
         if self.header_checkpoint().is_none_or(|number| number >= expected) {
             return Ok(());
         }
+
         let path = self.path.display();
         ensure!(
             self.wal_bytes() == 0,
             "{path} is an older copy, and the existing -wal file would corrupt it. Stop Deskbell, delete \
              {path}-wal and {path}-shm, then restart. `deskbell restore FILE` handles these files for you"
         );
+
         self.mark_as_restored(expected).with_context(|| {
             format!(
                 "{path} was replaced by a file with no Deskbell data. Run `deskbell restore FILE`, or \

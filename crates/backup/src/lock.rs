@@ -30,6 +30,7 @@ impl SqliteFile {
                 path.display()
             )
         })?;
+
         match file.try_lock() {
             Ok(()) => {}
             Err(TryLockError::WouldBlock) => return Err(InUseError(self.path.clone()).into()),
@@ -38,6 +39,7 @@ impl SqliteFile {
                      process uses this database");
             }
         }
+
         if !self.exists() {
             // Clear the checkpoint number left by a deleted database.
             file.set_len(0)?;

@@ -73,18 +73,21 @@ impl NightlyBackups {
             return Ok(None);
         }
         older.retain(|backup| backup.day != today);
+
         let folder = self.folder.display();
         DirBuilder::new()
             .recursive(true)
             .mode(0o700)
             .create(&self.folder)
             .with_context(|| format!("couldn't create {folder}"))?;
+
         // Prune future-dated backups (from a bad clock) first.
         older.sort_by_key(|backup| Reverse((backup.day < today, backup.day)));
         let bytes = self.database.total_bytes()?;
         if DiskSpace::at(&self.folder)?.require(bytes).is_err() {
             self.remove_expired(&mut older, today)?;
         }
+
         let sizes: Vec<u64> = older.iter().map(|backup| backup.bytes).collect();
         let free = DiskSpace::at(&self.folder)?.free_bytes;
         let path = self.folder.join(self.name_for(today));
@@ -95,11 +98,14 @@ impl NightlyBackups {
             .database
             .back_up(&path, &sources)
             .with_context(|| format!("couldn't back up to {folder} (check its free space and ownership)"))?;
-        for old in older.iter().skip(count_that_fit(&sizes, bytes, free).min(self.days - 1)) {
+
+        let keep_count = count_that_fit(&sizes, bytes, free).min(self.days - 1);
+        for old in older.iter().skip(keep_count) {
             fs::remove_file(&old.path)?;
         }
         self.remove_orphaned_files()?;
         self.remove_upgrade_backups(now)?;
+
         Ok(Some((path, counts?)))
     }
 

@@ -59,18 +59,23 @@ impl SqliteFile {
     /// On error, some changes may be missing, but everything readable is still copied.
     pub(crate) fn carry_over(&self, replaced: &Self, migrate: &Migrate<'_>) -> anyhow::Result<()> {
         ensure!(replaced.exists(), "there was no database to replace");
+
         let available = tables(&mut replaced.connect("mode=ro")?)?;
         let steps = || STEPS.iter().filter(|(table, _)| available.iter().any(|name| name == table));
         let existing = tables(&mut self.connect("mode=rw")?)?;
         if steps().any(|(table, _)| !existing.iter().any(|name| name == table)) {
             migrate(&self.path)?;
         }
+
         let mut connection = self.connect("mode=rw")?;
         sql_query("ATTACH ? AS replaced")
             .bind::<Text, _>(replaced.uri("mode=ro")?)
             .execute(&mut connection)?;
+
+        // Run every step before reporting the first failure.
         let results: Vec<_> = steps().map(|(_, statement)| connection.batch_execute(statement)).collect();
         results.into_iter().collect::<Result<(), _>>()?;
+
         let is_same: bool = sql::<Bool>(IS_SAME_INSTALLATION).get_result(&mut connection)?;
         ensure!(is_same, "the replaced database was a different installation");
         Ok(())

@@ -44,6 +44,7 @@ impl Lock {
             "{display_path} isn't a backup. Use a file created by `deskbell backup`, and decompress it \
              first if needed"
         );
+
         // `immutable` avoids creating files next to the backup, but also ignores its WAL.
         let mut source = backup.connect(if backup.wal_bytes() > 0 { "mode=ro" } else { "immutable=1" })?;
         let snapshot = Snapshot::take(&mut source, database)
@@ -53,6 +54,7 @@ impl Lock {
         })?;
         let carried_over = snapshot.copy.carry_over(database, migrate);
         database.chown_to_folder_owner(&snapshot.file);
+
         let archived = database.archive_path(now);
         let names = snapshot.copy.file_names()?;
         if let Some(files) = files {
@@ -63,9 +65,11 @@ impl Lock {
             .with_context(|| format!("couldn't restore {display_path} (the database wasn't changed)"))?;
             sync_files(&present, &[files], &archived.files_dir(), |_| {})?;
         }
+
         let existed = database.archive(&archived)?;
         snapshot.persist(database)?;
         let counts = files.map(|files| sync_files(&names, &[], files, |_| {}));
+
         Ok(RestoreOutcome {
             replaced: existed.then_some(archived.path),
             files: counts.transpose()?.unwrap_or_default(),

@@ -31,11 +31,11 @@ impl SqliteFile {
     pub fn back_up(&self, to: &Path, files: &[&Path]) -> anyhow::Result<(u64, anyhow::Result<FileCounts>)> {
         let to = Self::new(to);
         let display_path = to.path.display();
-        ensure!(
-            !["", "-wal", "-shm", ".lock"].iter().any(|suffix| to.path == self.with_suffix(suffix))
-                && !to.lock_path().exists(),
-            "{display_path} is part of a live database; choose a different file"
-        );
+
+        let is_own_file =
+            ["", "-wal", "-shm", ".lock"].iter().any(|suffix| to.path == self.with_suffix(suffix));
+        let is_live = is_own_file || to.lock_path().exists();
+        ensure!(!is_live, "{display_path} is part of a live database; choose a different file");
         ensure!(
             !to.path.is_dir(),
             "{display_path} is a folder; specify a file, such as {display_path}/backup.sqlite"
@@ -44,6 +44,7 @@ impl SqliteFile {
             !to.exists() || to.is_backup()?,
             "{display_path} already exists and isn't a backup; choose a different file"
         );
+
         let snapshot = self.snapshot_next_to(&to)?;
         let bytes = snapshot.file.metadata()?.len();
         let counts = match files {
@@ -53,6 +54,7 @@ impl SqliteFile {
                 .file_names()
                 .and_then(|names| sync_files(&names, files, &to.files_dir(), |_| {})),
         };
+
         snapshot.persist(&to)?;
         Ok((bytes, counts))
     }
