@@ -8,6 +8,7 @@ pub(crate) fn generate(root: &Path, is_built: bool) -> String {
     let mut files = Vec::new();
     collect(root, &mut files);
     files.sort();
+
     let mut table = format!("WebFiles {{ is_built: {is_built}, files: &[\n");
     for file in files.iter().filter(|file| !is_compressed(file)) {
         let path = file.strip_prefix(root).expect("the file should be under the root").display();

@@ -29,7 +29,9 @@ pub fn embed(part: &str, required_files: &[&str]) {
     let build_dir = out.join("npm");
     let copy = out.join("web");
     let dist = web.join(part).join("dist");
-    let source = choose_source(&dist, required_files, env_path("PROFILE") == Path::new("release"));
+
+    let is_release = env_path("PROFILE") == Path::new("release");
+    let source = choose_source(&dist, required_files, is_release);
     let (root, watched) = match source {
         Source::Built => (dist.clone(), dist),
         Source::Npm => match npm::build(&web, part, &build_dir) {
@@ -41,6 +43,7 @@ pub fn embed(part: &str, required_files: &[&str]) {
     };
     println!("cargo::rerun-if-changed={PLACEHOLDER}");
     println!("cargo::rerun-if-changed={}", watched.display());
+
     // Copy the files: the compiler reads them later, possibly during a rebuild of the web files.
     copy_folder(&root, &copy);
     let _may_not_exist = fs::remove_dir_all(build_dir);

@@ -12,6 +12,7 @@ pub(crate) fn build(web: &Path, part: &str, build_dir: &Path) -> Result<PathBuf,
     crate::copy_folder(web, &web_copy);
     // The admin panel includes the manual.
     crate::copy_folder(&web.join("../docs"), &build_dir.join("docs"));
+
     let npm = |arguments: &[&str]| {
         // Cargo reads standard output as instructions, and shows standard error after a failure.
         match Command::new("npm").args(arguments).current_dir(&web_copy).stdout(io::stderr()).status() {
@@ -26,6 +27,7 @@ pub(crate) fn build(web: &Path, part: &str, build_dir: &Path) -> Result<PathBuf,
             )),
         }
     };
+
     npm(&["ci", "--include=dev", "--engine-strict", "--no-audit", "--no-fund"])?;
     npm(&["run", "build", "--workspace=api-client", &format!("--workspace={part}")])?;
     Ok(web_copy.join(part).join("dist"))
