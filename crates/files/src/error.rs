@@ -80,10 +80,12 @@ impl From<FileError> for Problem {
                 (StatusCode::SERVICE_UNAVAILABLE, "storage_unavailable")
             }
         };
+
         let mut problem = Self::new(status, code, "Upload failed").with_detail(error.to_string());
         if status.is_server_error() {
             problem = problem.with_retry_after(RETRY_AFTER);
         }
+
         match error {
             FileError::Storage(cause) => problem.with_cause(cause),
             FileError::Database(cause) => problem.with_cause(cause),

@@ -50,6 +50,7 @@ impl Files {
                  DESKBELL__FILES__STORE"
             );
         }
+
         let addresses =
             FileUrlSigner { chat_url: settings.public.chat_url.as_str().trim_end_matches('/').into(), clock };
         let decoder = decoder::Decoder::new(settings.files.decoder.clone())?;

@@ -71,8 +71,10 @@ impl Files {
             Expected::Declared(kind) => (Some(kind), Some(kind)),
             Expected::Any { hint } => (None, hint),
         };
+
         let format = Format::identify(&read_head(&received.file).await?).ok_or(MediaRejection::Unreadable)?;
         let (kind, media_type) = classify(format, hint);
+
         let is_media = |kind| matches!(kind, FileKind::Video | FileKind::Audio);
         let matches = |declared| {
             (declared == kind && format != Format::VCard) || (is_media(declared) && is_media(kind))
@@ -83,12 +85,16 @@ impl Files {
         if received.bytes > kind.bytes_max() {
             return Err(FileError::TooLarge { bytes_max: kind.bytes_max() });
         }
-        if format == Format::Photo || (format == Format::HEIC && SUPPORTS_HEIC) {
+
+        let can_rewrite = format == Format::Photo || (format == Format::HEIC && SUPPORTS_HEIC);
+        if can_rewrite {
             match self.rewrite(received, kind).await {
+                // A HEIC photo that the decoder rejects is kept as sent.
                 Err(FileError::Rejected(_)) if format == Format::HEIC => {}
                 result => return result,
             }
         }
+
         let content = Content::AsSent { file: rewound(&received.file)?, bytes: received.bytes, media_type };
         Ok(PreparedFile { kind, content })
     }

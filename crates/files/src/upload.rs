@@ -180,8 +180,10 @@ async fn read_chunks<E>(
     let mut length = 0;
     let mut buffer = BytesMut::new();
     let deadline = |length| {
-        Instant::now().min(started + Duration::from_millis(length as u64).min(DURATION_MAX)) + IDLE_TIMEOUT
+        let time_earned = Duration::from_millis(length as u64).min(DURATION_MAX);
+        Instant::now().min(started + time_earned) + IDLE_TIMEOUT
     };
+
     while let Some(chunk) =
         timeout_at(deadline(length), body.next()).await.map_err(|_| FileError::Interrupted)?
     {
@@ -190,11 +192,13 @@ async fn read_chunks<E>(
         if length > bytes_max {
             return Err(FileError::TooLarge { bytes_max });
         }
+
         buffer.extend_from_slice(&chunk);
         if buffer.len() >= WRITE_BYTES_MIN {
             on_chunk(buffer.split().freeze()).await?;
         }
     }
+
     on_chunk(buffer.freeze()).await?;
     Ok(length)
 }

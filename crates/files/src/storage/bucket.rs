@@ -113,6 +113,7 @@ impl Bucket {
             let name = key.strip_prefix(&prefix)?.trim_end_matches('/');
             (!name.is_empty()).then(|| name.to_owned())
         };
+
         let mut listing = Listing::default();
         let mut token = None;
         for _ in 0..LIST_PAGES_MAX {
@@ -121,11 +122,13 @@ impl Bucket {
             listing
                 .sizes
                 .extend(page.contents.iter().filter_map(|object| child(&object.key).zip(object.size)));
+
             token = page.next_continuation_token.filter(|token| !token.is_empty());
             if token.is_none() {
                 return Ok(listing);
             }
         }
+
         Err(io::Error::other("the bucket has too many objects to list"))
     }
 

@@ -28,6 +28,7 @@ pub(super) async fn send(request: RequestBuilder) -> io::Result<Response> {
     if status.is_success() {
         return Ok(response);
     }
+
     let mut body = Vec::new();
     while body.len() < ERROR_BYTES_MAX
         && let Ok(Some(chunk)) = response.chunk().await
@@ -37,6 +38,7 @@ pub(super) async fn send(request: RequestBuilder) -> io::Result<Response> {
     let body = String::from_utf8_lossy(&body);
     let code = element(&body, "<Code>").unwrap_or_default();
     let message = element(&body, "<Message>").map(|text| format!(" ({text})")).unwrap_or_default();
+
     let kind = match status {
         // A missing bucket also returns 404, and must not look like a deleted file.
         StatusCode::NOT_FOUND if code == "NoSuchKey" => io::ErrorKind::NotFound,
@@ -47,6 +49,7 @@ pub(super) async fn send(request: RequestBuilder) -> io::Result<Response> {
         _ if status.is_server_error() || code == "RequestTimeout" => TEMPORARY,
         _ => io::ErrorKind::Other,
     };
+
     let hint = match code.as_str() {
         "SignatureDoesNotMatch" => "; check the secret key and the region",
         "InvalidAccessKeyId" => "; check the access key",
