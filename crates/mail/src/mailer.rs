@@ -86,6 +86,7 @@ impl Step {
         let interrupted = if self == Self::Content { Failure::Unconfirmed } else { Failure::Unreachable };
         let result =
             timeout_at(deadline, work).await.map_err(|_| SendError::new(interrupted, "timed out"))?;
+
         result.map_err(|error| {
             let failure = match self {
                 _ if error.is_transient() => Failure::Deferred,
@@ -193,6 +194,7 @@ impl Mailer {
         // Many servers refuse an EHLO name that is not a domain, such as a container's hostname.
         let hello = ClientId::Domain(from.email.domain().to_owned());
         let tls_for = |encryption| self.tls.clone().filter(|_| server.encryption == encryption);
+
         // Half the timeout, so that a host's second address is tried if the first does not respond.
         let connect_timeout = Some(self.timeout / 2);
         let mut connection = AsyncSmtpConnection::connect_tokio1(
@@ -203,6 +205,7 @@ impl Mailer {
             None,
         )
         .await?;
+
         if let Some(tls) = tls_for(Encryption::StartTls) {
             connection.starttls(tls, &hello).await?;
         }

@@ -28,6 +28,7 @@ impl Email<'_> {
             |name, value: &str| HeaderValue::new(HeaderName::new_from_ascii_str(name), value.to_owned());
         let Mailbox { name, email } = account.from.clone();
         let id = |id| format!("<{id}@{}>", email.domain());
+
         let mut message = Message::builder()
             .from(Mailbox::new(name.or_else(|| Some(one_line(self.sender_name))), email.clone()))
             .to(to.clone().into())
@@ -42,6 +43,7 @@ impl Email<'_> {
         if let Some(thread) = self.thread {
             message = message.references(id(thread)).in_reply_to(id(thread));
         }
+
         // A lone carriage return could end the email early on some servers.
         let body = self.body.replace(|c: char| c.is_control() && !matches!(c, '\n' | '\t'), "");
         Ok(message.singlepart(SinglePart::builder().header(ContentType::TEXT_PLAIN).body(body))?.formatted())

@@ -75,21 +75,23 @@ impl FromStr for Server {
         let (login, location) =
             rest.rsplit_once('@').map_or((None, rest), |(login, location)| (Some(login), location));
         let url = Url::parse(&format!("{scheme}://{location}")).map_err(|_| UrlError)?;
-        let host = url
-            .host_str()
-            .filter(|_| url.path().len() <= 1)
-            .ok_or(UrlError)?
-            .trim_matches(['[', ']'])
-            .to_owned();
+        let has_path = url.path().len() > 1;
+        if has_path {
+            return Err(UrlError);
+        }
+        let host = url.host_str().ok_or(UrlError)?.trim_matches(['[', ']']).to_owned();
+
         let is_local = host == "localhost" || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback());
+        let has_ca = url.query_pairs().any(|(name, _)| name == "ca");
         // The two well-known ports override the scheme, which people mix up.
         let mut encryption = match (url.scheme(), url.port()) {
             ("smtps", Some(STARTTLS_PORT)) => Encryption::StartTls,
             ("smtps", _) | ("smtp", Some(TLS_PORT)) => Encryption::Tls,
-            ("smtp", _) if is_local && !url.query_pairs().any(|(name, _)| name == "ca") => Encryption::None,
+            ("smtp", _) if is_local && !has_ca => Encryption::None,
             ("smtp", _) => Encryption::StartTls,
             _ => return Err(UrlError),
         };
+
         let mut ca_file = None;
         for (name, value) in url.query_pairs() {
             match (&*name, &*value) {
@@ -100,6 +102,7 @@ impl FromStr for Server {
                 _ => return Err(UrlError),
             }
         }
+
         let port = url.port().unwrap_or(if encryption == Encryption::Tls { TLS_PORT } else { STARTTLS_PORT });
         let credentials = login.map(credentials).transpose()?;
         Ok(Self { host, port, encryption, credentials, ca_file, address_filter: None })
