@@ -30,6 +30,11 @@ impl Format {
         };
         let starts = |signatures: &[&[u8]]| signatures.iter().any(|signature| has(0, signature));
         let is_riff = |kind: &[u8]| has(0, b"RIFF") && has(8, kind);
+        let is_vcard = || {
+            let without_bom = head.strip_prefix(b"\xef\xbb\xbf").unwrap_or(head);
+            without_bom.trim_ascii_start().to_ascii_uppercase().starts_with(b"BEGIN:VCARD")
+        };
+
         Some(match head {
             _ if starts(&[b"\xff\xd8\xff", b"\x89PNG\r\n\x1a\n", b"GIF87a", b"GIF89a"])
                 || is_riff(b"WEBP") =>
@@ -56,15 +61,7 @@ impl Format {
                 audio("audio/mpeg")
             }
             [0xff, 0xf0 | 0xf1 | 0xf8 | 0xf9, ..] => audio("audio/aac"),
-            _ if head
-                .strip_prefix(b"\xef\xbb\xbf")
-                .unwrap_or(head)
-                .trim_ascii_start()
-                .to_ascii_uppercase()
-                .starts_with(b"BEGIN:VCARD") =>
-            {
-                Self::VCard
-            }
+            _ if is_vcard() => Self::VCard,
             _ if contains(head, b"%PDF-") => Self::Pdf,
             _ => return None,
         })

@@ -34,6 +34,7 @@ fn remux(mut bytes: Vec<u8>) -> Option<SanitizedFile> {
     if bytes.len() > BYTES_MAX {
         return None;
     }
+
     let source =
         |bytes| MediaSourceStream::new(Box::new(Cursor::new(bytes)), MediaSourceStreamOptions::default());
     let options = FormatOptions::default();
@@ -46,9 +47,13 @@ fn remux(mut bytes: Vec<u8>) -> Option<SanitizedFile> {
         ("audio/mp4", mp4::write(&config, &packets)?)
     } else {
         let (audio, packets) = read_track(MkvReader::try_new(source(bytes), options).ok()?)?;
-        let head = audio.extra_data.filter(|_| audio.codec == CODEC_ID_OPUS)?;
+        if audio.codec != CODEC_ID_OPUS {
+            return None;
+        }
+        let head = audio.extra_data?;
         ("audio/webm", webm::write(&head, &packets)?)
     };
+
     Some(SanitizedFile { media_type, full, duration_ms: Some(duration_ms), ..SanitizedFile::default() })
 }
 

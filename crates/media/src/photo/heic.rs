@@ -23,6 +23,7 @@ pub(super) fn decode(bytes: &[u8]) -> Result<Decoded, MediaRejection> {
     if width.max(height) > SIDE_MAX || u64::from(width) * u64::from(height) > PIXELS_MAX {
         return Err(MediaRejection::TooManyPixels);
     }
+
     // Phones' tile sizes divide evenly by a power of two, which avoids seams.
     let scale = 1 << (width.max(height) / FULL.0).clamp(1, 16).ilog2();
     let mut pixels = RgbImage::new(width.div_ceil(scale), height.div_ceil(scale));
@@ -34,11 +35,13 @@ pub(super) fn decode(bytes: &[u8]) -> Result<Decoded, MediaRejection> {
         let tile = tile.thumbnail_exact(tile.width().div_ceil(scale), tile.height().div_ceil(scale));
         imageops::replace(&mut pixels, &tile.into_rgb8(), x, y);
     }
+
     if let Some(crop) = props.clap() {
         let rect = heic_rs::transform::crop_rect(width, height, crop)?;
         let [x, y, width, height] = <[u32; 4]>::from(rect).map(|length| length / scale);
         pixels = imageops::crop_imm(&pixels, x, y, width.max(1), height.max(1)).to_image();
     }
+
     let mut pixels = super::shrink_to_fit(pixels.into(), FULL.0);
     for transform in &props.transforms {
         pixels.apply_orientation(match transform {
@@ -50,6 +53,7 @@ pub(super) fn decode(bytes: &[u8]) -> Result<Decoded, MediaRejection> {
             Transform::Mirror(Mirror::TopBottom) => Orientation::FlipVertical,
         });
     }
+
     Ok(Decoded {
         pixels,
         orientation: Orientation::NoTransforms,

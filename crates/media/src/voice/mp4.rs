@@ -42,12 +42,15 @@ impl Track {
         let speed = 0x1_0000;
         let volume = 0x100_0000;
         let matrix = be_u32s(&IDENTITY_MATRIX);
+
         let movie = be_u32s(&[0, 0, 0, rate, samples, speed, volume, 0, 0]);
         let movie = mp4_box(b"mvhd", &[&movie, &matrix, &[0; 24], &be_u32s(&[2])]);
+
         let flags = 3;
         let id = 1;
         let track = be_u32s(&[flags, 0, 0, id, 0, samples, 0, 0, 0, volume]);
         let track = mp4_box(b"tkhd", &[&track, &matrix, &[0; 8]]);
+
         let no_language = 0x55c4_0000;
         let media = mp4_box(b"mdhd", &[&be_u32s(&[0, 0, 0, rate, samples, no_language])]);
         let handler = mp4_box(b"hdlr", &[&[0; 8], b"soun", &[0; 13]]);
@@ -57,6 +60,7 @@ impl Track {
             b"minf",
             &[&sound, &mp4_box(b"dinf", &[&data_reference]), &self.sample_table(data_offset)],
         );
+
         mp4_box(
             b"moov",
             &[&movie, &mp4_box(b"trak", &[&track, &mp4_box(b"mdia", &[&media, &handler, &media_info])])],
