@@ -47,11 +47,13 @@ impl AttachmentUpload<'_> {
     async fn ensure_uploaded(&mut self, name: &str, bytes: u64) -> anyhow::Result<Option<Checksum>> {
         let key = self.folder.files() + name;
         let is_listed = self.listed.get(name) == Some(&bytes);
-        if let Some(known) = self.known.remove(name).filter(|_| is_listed)
+        if let Some(known) = self.known.remove(name)
+            && is_listed
             && (!self.is_due_for_check(&known) || self.has_good_copy(&key, &known).await)
         {
             return Ok(Some(known));
         }
+
         let Some(from) = self.from else { return Ok(None) };
         let temp_file = tempfile::tempfile_in(self.temp_folder)?;
         let staged = match Staged::fetch(from, name, bytes, temp_file).await {
@@ -62,6 +64,7 @@ impl AttachmentUpload<'_> {
                 return Ok(None);
             }
         };
+
         // An interrupted backup may have uploaded it.
         if is_listed && self.has_good_copy(&key, &staged.checksum).await {
             return Ok(Some(staged.checksum));

@@ -21,6 +21,7 @@ impl OffsiteBackups {
         for entry in expired {
             self.delete(&folder.manifest(&entry.name)).await?;
         }
+
         for object in self.bucket.list(&folder.databases()).await?.sizes.keys() {
             if let Some(name) = BackupName::parse(object, ".gz")
                 && name < newest.name
@@ -29,6 +30,7 @@ impl OffsiteBackups {
                 self.delete(&folder.database(&name)).await?;
             }
         }
+
         unused.retain(|name| is_attachment(name));
         for entry in kept {
             if unused.is_empty() {
@@ -38,6 +40,7 @@ impl OffsiteBackups {
             let Some(manifest) = self.manifest_or_skip(entry, skipped).await? else { return Ok(()) };
             unused.retain(|name| !manifest.files.contains_key(name));
         }
+
         for name in unused {
             self.delete(&(folder.files() + &name)).await?;
         }

@@ -90,6 +90,7 @@ async fn read(from: &Storage, name: &str, bytes: u64, to: impl Write) -> io::Res
     if bytes == 0 {
         return Ok(None);
     }
+
     let mut writer = HashingWriter::new(to);
     let copy = async {
         let mut chunks = from.read(name, 0..bytes).await?;
@@ -100,6 +101,7 @@ async fn read(from: &Storage, name: &str, bytes: u64, to: impl Write) -> io::Res
         }
         io::Result::Ok(())
     };
+
     match copy.await {
         Ok(()) => Ok((writer.bytes == bytes).then(|| writer.finish())),
         Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::UnexpectedEof) => Ok(None),

@@ -149,5 +149,6 @@ async fn compress_database(source: Source, to: File) -> anyhow::Result<Staged> {
         };
         Ok(Staged::compress(contents, to)?)
     };
+
     spawn_blocking(compress).await?
 }
