@@ -65,6 +65,7 @@ impl Client {
                 "this device's push service is not allowed, or a key is invalid".to_owned(),
             );
         };
+
         let service = service_name(&device.endpoint);
         match request.send().await {
             Ok(response) => classify_response(response, service).await,
@@ -82,6 +83,7 @@ impl Client {
         let url = self.services.validate_endpoint(&device.endpoint)?;
         let key = SecretKey::from_slice(key).ok()?;
         let token = authorization(&key, &url.origin().ascii_serialization(), &self.contact, now);
+
         let body = encrypt(
             message.content,
             PADDED_LENGTH,
@@ -90,6 +92,7 @@ impl Client {
             &random_key(),
             rand::random(),
         )?;
+
         let request = self
             .http
             .post(url)

@@ -55,6 +55,7 @@ impl ExpoMessage<'_> {
             // No `collapseId`: Google holds only four for an offline phone, and could drop the urgent one.
             Platform::Android => json!({ "tag": self.tag, "channelId": channel }),
         };
+
         message["to"] = self.token.into();
         message["title"] = self.title.into();
         message["body"] = self.body.into();
@@ -106,12 +107,14 @@ impl ExpoClient {
             request = request.bearer_auth(token.expose_secret());
         }
         let response = request.send().await.map_err(|error| unanswered(NAME, &error))?;
+
         let status = response.status();
         let retry_after = retry_after(&response);
         let mut body: Value = ssrf::read_body_prefix(response).await.parse().unwrap_or_default();
         let code = body["errors"][0]["code"].as_str();
         let failure =
             format!("{NAME} returned {} {}", status.as_u16(), code.unwrap_or_default()).trim_end().to_owned();
+
         match status {
             StatusCode::TOO_MANY_REQUESTS => Err(PushOutcome::Throttled(retry_after)),
             _ if status.is_server_error() || status == StatusCode::REQUEST_TIMEOUT => {
