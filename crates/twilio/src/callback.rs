@@ -114,6 +114,7 @@ impl IncomingCall {
     pub fn parse(params: &[(String, String)]) -> Result<Self, CallbackError> {
         let CallCallback { call_sid, status, digits } = CallCallback::parse(params)?;
         let fields = Fields::new(params);
+
         // Twilio doesn't document whether the unstable part repeats the stable one.
         let partial = match (fields.get("StableSpeechResult"), fields.get("UnstableSpeechResult")) {
             (Some(start), Some(rest)) if !rest.trim().starts_with(start.trim()) => {
@@ -121,6 +122,7 @@ impl IncomingCall {
             }
             (start, rest) => rest.or(start).map(str::to_owned),
         };
+
         Ok(Self {
             call_sid,
             status,

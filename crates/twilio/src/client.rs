@@ -59,6 +59,7 @@ impl Client {
     ) -> Result<Vec<Message>, ReadError> {
         let mut url = self.account_url("/Messages.json");
         filter.append_to(&mut url);
+
         let mut messages = Vec::new();
         for _ in 0..page_limit {
             let mut page: read_response::MessagePage = self.read(url).await?;

@@ -84,6 +84,7 @@ impl Client {
         let mut url = self.account_url("/Calls.json");
         let day = since.strftime("%Y-%m-%d").to_string();
         url.query_pairs_mut().append_pair("StartTime>", &day).append_pair("PageSize", "1000");
+
         let mut calls = Vec::new();
         for _ in 0..page_limit {
             let page: CallPage = self.read(url).await?;

@@ -40,15 +40,17 @@ impl Client {
             if response.status().is_success() {
                 return read_body(response, BYTES_MAX).await.map_err(ReadError::Transport);
             }
+
             let next = response
                 .headers()
                 .get(LOCATION)
                 .and_then(|next| response.url().join(next.to_str().ok()?).ok());
-            match next
-                .filter(|next| response.status().is_redirection() && next.scheme() == response.url().scheme())
-            {
-                Some(next) => request = self.http.get(next),
-                None => {
+            let is_redirect = response.status().is_redirection();
+            match next {
+                Some(next) if is_redirect && next.scheme() == response.url().scheme() => {
+                    request = self.http.get(next);
+                }
+                _ => {
                     return Err(ReadError::Api {
                         status: response.status().as_u16(),
                         code: None,
@@ -57,6 +59,7 @@ impl Client {
                 }
             }
         }
+
         Err(ReadError::InvalidResponse("too many redirects".to_owned()))
     }
 

@@ -106,6 +106,7 @@ pub(super) async fn parse_create_response<T: DeserializeOwned>(
             SendError::Ambiguous { reason }
         }
     })?;
+
     let status = response.status();
     let retry_after = retry_after(response.headers());
     let body = read_body(response, BODY_BYTES_MAX).await;
