@@ -100,6 +100,7 @@ pub(crate) async fn handle(sim: &Arc<Sim>, path: &str, request: &Request<Bytes>)
     if api_request.account.is_empty() || api_request.resource.starts_with("/IncomingPhoneNumbers") {
         return full_response(manage(sim, &api_request, request).await.unwrap_or_else(ApiError::into_reply));
     }
+
     let (index, fault) = {
         let mut state = sim.state();
         let index = state.requests.len();
@@ -120,6 +121,7 @@ pub(crate) async fn handle(sim: &Arc<Sim>, path: &str, request: &Request<Bytes>)
         };
         (index, fault)
     };
+
     let process = async {
         let reply = route(sim, &api_request, request).await.unwrap_or_else(ApiError::into_reply);
         let latency = Duration::from_millis(sim.state().behavior.latency_ms);
@@ -132,6 +134,7 @@ pub(crate) async fn handle(sim: &Arc<Sim>, path: &str, request: &Request<Bytes>)
         Some(fault) => fault.respond(process).await,
         None => full_response(process.await),
     };
+
     sim.state().requests[index].response_status = answer
         .as_ref()
         .map_or_else(|_| "dropped".to_owned(), |response| response.status().as_u16().to_string());
@@ -162,6 +165,7 @@ async fn route(
     request: &Request<Bytes>,
 ) -> Result<Reply, ApiError> {
     let user = authenticate(sim, api_request.account, request)?;
+
     let content = match (request.method().as_str(), api_request.resource) {
         ("POST", "/Messages.json") => return create_message::create(sim, api_request).await,
         ("POST", "/Calls.json") => return calls::create(sim, api_request),

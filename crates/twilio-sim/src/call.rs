@@ -154,9 +154,11 @@ pub enum CallAction {
 }
 
 pub(crate) async fn place(sim: &Arc<Sim>, new: NewIncomingCall) -> Result<SimCall, &'static str> {
-    if !is_phone_number(&new.to) || !(is_phone_number(&new.from) || new.from == "anonymous") {
+    let is_valid_caller = is_phone_number(&new.from) || new.from == "anonymous";
+    if !is_phone_number(&new.to) || !is_valid_caller {
         return Err("from and to must be phone numbers in international format");
     }
+
     let (index, voice_url) = {
         let mut state = sim.state();
         let account_sid = sim.owner_sid(&state);
@@ -166,6 +168,7 @@ pub(crate) async fn place(sim: &Arc<Sim>, new: NewIncomingCall) -> Result<SimCal
         state.calls.push(PhoneCall { status_callback: webhooks.status_callback, ..call });
         (state.calls.len() - 1, webhooks.voice_url)
     };
+
     match voice_url.as_deref() {
         None => flow::run(sim, index, Script { rejects: true, ..Script::default() }).await,
         Some(DEMO_VOICE_URL) => {
@@ -183,6 +186,7 @@ pub(crate) async fn respond(sim: &Arc<Sim>, sid: &str, action: CallAction) -> Re
         let index = index.ok_or("call not found or already ended")?;
         (index, state.calls[index].status == Ringing)
     };
+
     match action {
         CallAction::Press(key @ ('0'..='9' | '*' | '#')) => {
             flow::give_input(sim, index, Some(("Digits", &key.to_string()))).await;

@@ -72,13 +72,17 @@ impl Expo {
             let details = json!({ "error": code, "expoPushToken": to });
             json!({ "status": "error", "message": format!("Couldn't notify {to}"), "details": details })
         };
+
         let Some((behavior, pushes)) = self.devices.get_mut(to) else {
             return Ok(error("DeviceNotRegistered"));
         };
-        behavior.status.map_or(Ok(()), Err)?;
+        if let Some(status) = behavior.status {
+            return Err(status);
+        }
         if let Some(code) = &behavior.ticket_error {
             return Ok(error(code));
         }
+
         let header = |name: &str| Some(request.headers().get(name)?.to_str().ok()?.to_owned());
         pushes.push(ExpoPush {
             path: request.uri().path().to_owned(),
@@ -86,6 +90,7 @@ impl Expo {
             authorization: header("authorization"),
             messages: body.clone(),
         });
+
         let too_big = (message.to_string().len() > MESSAGE_MAX_BYTES).then_some("MessageTooBig");
         let receipt = too_big.or(behavior.receipt_error.as_deref()).map_or(json!({ "status": "ok" }), error);
         let id = format!("00000000-0000-4000-8000-{:012x}", self.receipts.len());

@@ -53,6 +53,7 @@ pub(crate) async fn receive(sim: &Sim, sms: NewInbound) -> Result<InboundReceipt
         let url = state.account.webhooks(&message.to).sms_url.clone();
         (message, state.behavior.clone(), url)
     };
+
     match url.as_deref() {
         None => {}
         Some(DEMO_SMS_URL) => receipt.replies.push(DEMO_REPLY.to_owned()),
@@ -67,6 +68,7 @@ pub(crate) async fn receive(sim: &Sim, sms: NewInbound) -> Result<InboundReceipt
             }
         }
     }
+
     let mut state = sim.state();
     for text in &receipt.replies {
         let reply = Message {
@@ -113,6 +115,7 @@ fn webhook_form(message: &Message, advanced_opt_out: bool) -> Form {
     form.add("SmsStatus", "received");
     form.add("Body", &message.body);
     form.add("NumMedia", message.media.len().to_string());
+
     for (index, media) in message.media.iter().enumerate() {
         let url = format!(
             "https://api.twilio.com{ROOT}{}/Messages/{}/Media/{}",
@@ -121,6 +124,7 @@ fn webhook_form(message: &Message, advanced_opt_out: bool) -> Form {
         form.add(&format!("MediaUrl{index}"), url);
         form.add(&format!("MediaContentType{index}"), &media.content_type);
     }
+
     match opt_out_keyword(&message.body).filter(|_| advanced_opt_out) {
         Some(OptOutType::Stop) => form.add("OptOutType", "STOP"),
         Some(OptOutType::Start) => form.add("OptOutType", "START"),

@@ -25,14 +25,17 @@ async fn main() -> anyhow::Result<()> {
         ensure!(argument == "--help" || argument == "-h", "unexpected argument {argument:?}: try --help");
         return Ok(writeln!(std::io::stdout(), "{HELP}")?);
     }
+
     tracing_subscriber::fmt()
         .with_env_filter(EnvFilter::try_from_default_env().unwrap_or_else(|_| EnvFilter::new("info")))
         .with_ansi(std::io::IsTerminal::is_terminal(&std::io::stdout()))
         .init();
     let provider = rustls::crypto::ring::default_provider();
     provider.install_default().map_err(|_| anyhow!("a TLS provider is already installed"))?;
+
     let sim = TwilioSim::start(SimSettings::from_variables(std::env::vars())?).await?;
     tracing::info!(url = %sim.url, "Twilio simulator listening; open the URL in a browser to see the phones");
+
     let mut terminate = signal(SignalKind::terminate())?;
     tokio::select! {
         _ = tokio::signal::ctrl_c() => {}

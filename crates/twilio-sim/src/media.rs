@@ -55,11 +55,13 @@ pub(crate) fn handle(state: &mut State, method: &str, resource: &str) -> Option<
     let (sid, rest) = resource.strip_prefix("/Messages/")?.split_once("/Media")?;
     let message = state.messages.iter_mut().rfind(|message| message.sid == sid)?;
     let mut available = message.media.iter_mut().filter(|media| media.bytes.is_some());
+
     if (method, rest) == ("GET", ".json") {
         let list: Vec<_> =
             available.map(|media| json!({ "sid": media.sid, "content_type": media.content_type })).collect();
         return Some(json_reply(StatusCode::OK, &json!({ "media_list": list })));
     }
+
     let media = available.find(|media| rest.contains(&media.sid))?;
     match (method, rest.ends_with(".json")) {
         ("DELETE", true) => media.bytes.take().map(|_| reply(StatusCode::NO_CONTENT, "text/plain", "")),

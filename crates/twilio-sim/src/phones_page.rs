@@ -34,6 +34,7 @@ pub(crate) fn handle(sim: &Sim, path: &str) -> Reply {
         "/sim.css" => reply(StatusCode::OK, "text/css; charset=utf-8", include_str!("phones_page/sim.css")),
         _ => reply(StatusCode::NOT_FOUND, "text/plain", "Not found.\n"),
     };
+
     for (name, value) in [
         (CONTENT_SECURITY_POLICY, POLICY),
         (X_CONTENT_TYPE_OPTIONS, "nosniff"),
@@ -63,6 +64,7 @@ fn render_phones(sim: &Sim) -> String {
         .chain(state.account.numbers.keys().map(String::as_str))
         .find(|business| business.starts_with('+'));
     let first = escape(first.unwrap_or_default());
+
     let mut html = format!("<main id=\"phones\" aria-live=\"polite\" data-first-company=\"{first}\">");
     calls::push_latest(&mut html, &state);
     if phones.is_empty() && state.calls.is_empty() {
@@ -111,6 +113,7 @@ fn push_phone(html: &mut String, state: &State, phone: &Phone<'_>) {
     let business = escape(phone.business);
     let name = label(state, phone.number);
     let business_name = label(state, phone.business);
+
     let _ = write!(
         html,
         "<section class=\"phone\" data-number=\"{number}\" data-company=\"{business}\"><h2>{name} \
@@ -139,6 +142,7 @@ fn push_message(html: &mut String, message: &Message) {
     };
     let at = message.created_at;
     let clock_time = strftime(at, "%H:%M:%S");
+
     let _ = write!(
         html,
         "<li class=\"{side}\"><p>{body}</p><small><time datetime=\"{at}\">{clock_time} UTC</time> · {segments} · \

@@ -65,6 +65,7 @@ async fn route(sim: Arc<Sim>, request: Request<Incoming>) -> WireResponse {
         ));
     };
     let request = Request::from_parts(parts, body.to_bytes());
+
     let path = request.uri().path();
     if let Some(path) = path.strip_prefix(api::ROOT).or_else(|| path.strip_prefix(api::MESSAGING_ROOT)) {
         api::handle(&sim, path, &request).await

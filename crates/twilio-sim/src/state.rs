@@ -134,8 +134,10 @@ impl TwilioSim {
             bind.ip().is_loopback() || settings.allow_non_loopback,
             "{bind} is not a loopback address: set TWILIO_SIM_ALLOW_NON_LOOPBACK=true to listen there"
         );
+
         let listener = TcpListener::bind(bind).await.with_context(|| format!("cannot listen on {bind}"))?;
         let url = format!("http://{}", listener.local_addr()?);
+
         let sim = Arc::new(Sim {
             url: url.clone(),
             webhooks: Webhooks::new(&settings)?,

@@ -96,12 +96,14 @@ impl<'a> Parser<'a> {
         if let Some(name) = tag.strip_prefix('/') {
             return (self.open.pop() == Some(name)).then_some(());
         }
+
         let inside = tag.trim_end_matches('/');
         let (name, attributes) = inside.split_once(' ').unwrap_or((inside, ""));
         let attributes = parse_attributes(attributes)?;
         let attribute =
             |wanted: &str| attributes.iter().find(|(name, _)| *name == wanted).map(|(_, value)| &**value);
         let url = |name| Url::options().base_url(self.source).parse(attribute(name).unwrap_or_default()).ok();
+
         match (self.open.last().copied(), name) {
             (None, "Response") if !self.has_root => self.has_root = true,
             (Some("Response"), "Gather") => {
@@ -137,6 +139,7 @@ impl<'a> Parser<'a> {
             (Some("Response" | "Gather"), "Say") => {}
             _ => return None,
         }
+
         if !tag.ends_with('/') {
             self.open.push(name);
         }

@@ -86,6 +86,7 @@ impl Device {
         let header =
             |name| request.headers().get(name).and_then(|value| value.to_str().ok()).unwrap_or_default();
         let (key, claims) = verify_vapid(header("authorization")).ok_or((401, "no valid token"))?;
+
         let contact = claims["sub"].as_str().unwrap_or_default();
         let is_topic = header("topic").len() <= 32 && !header("topic").contains(['+', '/', '=', ' ']);
         let rules = [
@@ -95,7 +96,12 @@ impl Device {
             (header("content-encoding") == "aes128gcm" && is_topic, (400, "wrong headers")),
             (request.body().len() <= BODY_MAX, (413, "")),
         ];
-        rules.into_iter().try_for_each(|(is_valid, rejection)| is_valid.then_some(()).ok_or(rejection))?;
+        for (is_valid, rejection) in rules {
+            if !is_valid {
+                return Err(rejection);
+            }
+        }
+
         let ttl = header("ttl").parse().map_err(|_| (400, "no TTL"))?;
         let content = self.decrypt(request.body()).ok_or((400, "the device can't decrypt the payload"))?;
         if self.status == Some(201) {
@@ -108,6 +114,7 @@ impl Device {
         let salt = body.get(..16)?;
         let sender = body.get(21..86)?;
         let sealed = body.get(86..)?;
+
         let shared = self.key.diffie_hellman(&PublicKey::from_sec1_bytes(sender).ok()?);
         let own = self.key.public_key().to_sec1_point(false);
         let mut secret = [0; 32];
@@ -118,6 +125,7 @@ impl Device {
         let record = Hkdf::<Sha256>::new(Some(salt), &secret);
         record.expand(b"Content-Encoding: aes128gcm\0", &mut key).ok()?;
         record.expand(b"Content-Encoding: nonce\0", &mut nonce).ok()?;
+
         let mut plain = Aes128Gcm::new(&key.into()).decrypt(&nonce.into(), sealed).ok()?;
         while plain.pop_if(|byte| *byte == 0).is_some() {}
         serde_json::from_slice(plain.strip_suffix(&[2])?).ok()

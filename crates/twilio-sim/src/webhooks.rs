@@ -69,6 +69,7 @@ impl Webhooks {
             .no_proxy()
             .user_agent("TwilioProxy/1.1")
             .build()?;
+
         Ok(Self {
             http,
             auth_token: settings.auth_token.clone(),
@@ -84,10 +85,12 @@ impl Webhooks {
             tracing::warn!(url, "skipping webhook: only loopback addresses are allowed");
             return None;
         };
+
         let token = if forged { &SecretString::from("somebody else's token") } else { &self.auth_token };
         let signature = signature::sign(token, url, &form.0);
         let send =
             || self.http.post(target.clone()).header(signature::HEADER, &signature).form(&form.0).send();
+
         let _slot = self.slots.acquire().await.ok()?;
         let sent = match send().await {
             // Twilio retries once on a connection failure.
@@ -115,6 +118,7 @@ impl Webhooks {
 /// Posts each status change in the background. In `Early` mode, waits for the first callback to finish.
 pub(crate) async fn report_statuses(sim: &Arc<Sim>, message: Message, mode: CallbackMode) {
     let Some(url) = message.status_callback.clone() else { return };
+
     let mut changes = message.steps[1..].to_vec();
     let mut delay = Duration::ZERO;
     match mode {
@@ -123,6 +127,7 @@ pub(crate) async fn report_statuses(sim: &Arc<Sim>, message: Message, mode: Call
         CallbackMode::Reordered => changes.reverse(),
         _ => {}
     }
+
     let (first_sent, first) = oneshot::channel::<()>();
     let mut first_sent = Some(first_sent);
     let shared = Arc::clone(sim);
@@ -138,6 +143,7 @@ pub(crate) async fn report_statuses(sim: &Arc<Sim>, message: Message, mode: Call
             drop(first_sent.take());
         }
     });
+
     if mode == CallbackMode::Early {
         let _ = first.await;
     }

@@ -46,6 +46,7 @@ fn accept(state: &mut State, request: &ApiRequest<'_>) -> Result<PhoneCall, ApiE
     let from = request.param("From").ok_or(ApiError::bad_request(21213, "A 'From' number is required."))?;
     require(is_phone_number(from), 21212, "The 'From' number is not a valid phone number.")?;
     require(from != UNOWNED_NUMBER, 21210, "The 'From' number is not verified for this account.")?;
+
     let twiml =
         request.param("Twiml").ok_or(ApiError::bad_request(21205, "The 'Twiml' parameter is required."))?;
     require(twiml.chars().count() <= 4_000, 32018, "The TwiML exceeds the 4000 character limit.")?;
@@ -53,6 +54,7 @@ fn accept(state: &mut State, request: &ApiRequest<'_>) -> Result<PhoneCall, ApiE
         Script::parse(twiml, None).ok_or(ApiError::bad_request(12100, "The TwiML cannot be parsed."))?;
     let status_callback = request.param("StatusCallback");
     require(status_callback.is_none_or(is_callback_url), 21609, "The StatusCallback is not a valid URL.")?;
+
     let call = PhoneCall::new(state, request.account, Leg::Outbound, from, to);
     Ok(PhoneCall {
         heard: vec![script.speech.clone()],
@@ -75,6 +77,7 @@ pub(super) fn list(state: &State, request: &ApiRequest<'_>) -> Result<Value, Api
     }
     let page_size: usize =
         request.param("PageSize").unwrap_or("50").parse().map_err(|_| INVALID_PARAMETER)?;
+
     let matching = state.calls.iter().rev().filter(|call| {
         call.account_sid == request.account
             && request.param("To").is_none_or(|to| to == call.to)
@@ -82,6 +85,7 @@ pub(super) fn list(state: &State, request: &ApiRequest<'_>) -> Result<Value, Api
             && request.param("StartTime>").is_none_or(|day| *strftime(call.created_at, "%Y-%m-%d") >= *day)
             && call.listed_from <= Instant::now()
     });
+
     let with_parent = |call: &PhoneCall| {
         let mut json = to_json(call);
         if let Leg::Dialed { parent, .. } = call.leg {

@@ -29,6 +29,7 @@ pub(super) async fn create(sim: &Arc<Sim>, request: &ApiRequest<'_>) -> Result<R
 fn accept(state: &mut State, request: &ApiRequest<'_>) -> Result<(Message, CallbackMode), ApiError> {
     let to = request.param("To").ok_or(ApiError::bad_request(21604, "A 'To' phone number is required."))?;
     require(is_phone_number(to), 21211, "The 'To' number is not a valid phone number.")?;
+
     let service = request.param("MessagingServiceSid");
     require(service.is_none_or(|sid| is_sid(sid, "MG")), 21701, "The Messaging Service does not exist.")?;
     let from = service.map(|_| SERVICE_NUMBER).or(request.param("From"));
@@ -36,6 +37,7 @@ fn accept(state: &mut State, request: &ApiRequest<'_>) -> Result<(Message, Callb
         from.ok_or(ApiError::bad_request(21603, "A 'From' or 'MessagingServiceSid' parameter is required."))?;
     require(is_sender(from), 21212, "The 'From' number is not a valid phone number.")?;
     require(from != UNOWNED_NUMBER, 21606, "The 'From' number is not a message-capable Twilio number.")?;
+
     let body = request.param("Body").ok_or(ApiError::bad_request(21602, "Message body is required."))?;
     require(body.chars().count() <= 1_600, 21617, "The message body exceeds the 1600 character limit.")?;
     require(
@@ -45,6 +47,7 @@ fn accept(state: &mut State, request: &ApiRequest<'_>) -> Result<(Message, Callb
     )?;
     let status_callback = request.param("StatusCallback");
     require(status_callback.is_none_or(is_callback_url), 21609, "The StatusCallback is not a valid URL.")?;
+
     let has_opted_out = state.opt_outs.contains(&(to.to_owned(), service.unwrap_or(from).to_owned()));
     require(!has_opted_out, 21610, "Attempt to send to unsubscribed recipient")?;
 
@@ -60,6 +63,7 @@ fn accept(state: &mut State, request: &ApiRequest<'_>) -> Result<(Message, Callb
     if mode == CallbackMode::Early {
         steps.iter_mut().for_each(|step| step.after = step.after.saturating_sub(interval));
     }
+
     let message = Message {
         direction: Direction::Outbound,
         service_sid: service.map(str::to_owned),

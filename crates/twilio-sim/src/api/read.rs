@@ -46,6 +46,7 @@ pub(super) fn list(state: &State, request: &ApiRequest<'_>) -> Result<Value, Api
         }
         None => state.messages.len(),
     };
+
     let mut matching = state.messages[..end].iter().rev().filter(|message| {
         message.account_sid == request.account
             && request.param("To").is_none_or(|to| to == message.to)
@@ -54,6 +55,7 @@ pub(super) fn list(state: &State, request: &ApiRequest<'_>) -> Result<Value, Api
             && message.created_instant.elapsed() >= message.listed_after
     });
     let page: Vec<&Message> = matching.by_ref().take(page_size).collect();
+
     let next_page_uri = matching.next().and(page.last()).map(|last| {
         let query = form_urlencoded::Serializer::new(String::new())
             .extend_pairs(request.params.iter().filter(|(name, _)| *name != "PageToken"))
@@ -74,6 +76,7 @@ pub(super) fn message_json(message: &Message, step: &Step, sent_at: Option<Times
     // A Messaging Service picks the sender and counts the segments only when it queues the message.
     let is_queued = step.status != MessageStatus::Accepted;
     let segments = if is_queued { message.segments() } else { 0 };
+
     json!({
         "sid": message.sid,
         "account_sid": message.account_sid,

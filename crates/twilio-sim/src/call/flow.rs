@@ -43,6 +43,7 @@ pub(super) async fn request(sim: &Arc<Sim>, index: usize, url: &str, fields: &[(
     for (name, value) in fields {
         form.add(name, *value);
     }
+
     if mode == CallbackMode::Duplicated {
         sim.webhooks.post(url, &form, false).await;
     }
@@ -50,6 +51,7 @@ pub(super) async fn request(sim: &Arc<Sim>, index: usize, url: &str, fields: &[(
         Some((200..=299, twiml)) => Script::parse(&twiml, url.parse().ok().as_ref()),
         _ => None,
     };
+
     let failure = || Script { speech: APPLICATION_ERROR.to_owned(), hangs_up: true, ..Script::default() };
     run(sim, index, script.unwrap_or_else(failure)).await;
 }
@@ -66,6 +68,7 @@ pub(super) async fn run(sim: &Arc<Sim>, index: usize, script: Script) {
         }
         call.script = script.clone();
     }
+
     match script {
         Script { rejects: true, .. } => end(sim, index, Busy).await,
         Script { dial: Some(dial), .. } => {
@@ -84,17 +87,26 @@ pub(super) async fn give_input(sim: &Arc<Sim>, index: usize, input: Option<(&str
     if call.script.dial.is_some() || matches!(call.leg, Leg::Dialed { is_bridged: true, .. }) {
         return;
     }
+
     sim.state().calls[index].status = InProgress;
     if let (Ringing, Leg::Dialed { dial, .. }) = (&call.status, &call.leg)
         && let Some(url) = &dial.screening_url
     {
         request(sim, index, url.as_str(), &[]).await;
     }
+
     let Script { gather, hangs_up, .. } = sim.state().calls[index].script.clone();
-    match (gather, input) {
-        (Some(gather), Some((field, _)))
-            if !(if field == "Digits" { gather.takes_keys } else { gather.takes_speech }) => {}
-        (Some(gather), _) if input.is_some() || gather.posts_empty_result => {
+    if let Some(gather) = &gather
+        && let Some((field, _)) = input
+    {
+        let is_awaited = if field == "Digits" { gather.takes_keys } else { gather.takes_speech };
+        if !is_awaited {
+            return;
+        }
+    }
+
+    match gather {
+        Some(gather) if input.is_some() || gather.posts_empty_result => {
             request(sim, index, gather.action.as_str(), input.as_slice()).await;
         }
         _ => finish_script(sim, index, hangs_up).await,
@@ -166,6 +178,7 @@ pub(super) fn end(sim: &Arc<Sim>, index: usize, status: CallStatus) -> BoxFuture
             let dialed = state.calls.iter().rposition(is_dialed);
             (state.calls[index].clone(), dialed.map(|child| (child, state.calls[child].status == Ringing)))
         };
+
         if let Some((child, is_ringing)) = dialed {
             end(sim, child, if is_ringing { Canceled } else { Completed }).await;
         }

@@ -42,15 +42,19 @@ fn push_call(html: &mut String, state: &State, call: &PhoneCall) {
         format!("{to} <small>call from {from}</small>")
     };
     let _ = write!(html, "<section class=\"phone call\" data-call=\"{sid}\"><h2>{title}</h2><ol>");
+
     for speech in &call.heard {
         let _ = write!(html, "<li class=\"theirs\"><p>{}</p></li>", escape(speech));
     }
+
     let is_bridged = matches!(call.leg, Leg::Dialed { is_bridged: true, .. });
     let status = if is_bridged && !call.has_ended() { "connected" } else { call.status.as_str() };
     let _ = write!(html, "<li><small><b>{status}</b></small></li>");
+
     if !call.has_ended() {
+        let is_unbridged_callee = !is_caller && !is_bridged;
         let keys: &[&str] = match &call.script.gather {
-            _ if !is_caller && !is_bridged => &[CALLEE_KEYS],
+            _ if is_unbridged_callee => &[CALLEE_KEYS],
             Some(gather) if gather.takes_speech || gather.is_announcement() => {
                 &[SPEAK, PRESS_9, WAIT, HANG_UP]
             }
