@@ -112,6 +112,7 @@ impl TestService {
             other => other.url(),
         };
         let settings = settings_for(&url, settings);
+
         let shutdown = CancellationToken::new();
         let (sender, port) = oneshot::channel();
         let service_bus = bus.clone();
@@ -131,6 +132,7 @@ impl TestService {
                 run(parts, sender).await;
             });
         });
+
         let base_url = format!("http://127.0.0.1:{}", port.await.expect("service failed to start"));
         Self { store, bus, clock, base_url, database, shutdown, thread: Some(thread), is_secondary }
     }
@@ -174,19 +176,18 @@ impl Drop for TestService {
         if self.is_secondary {
             return;
         }
+
         let url = self.database.url();
         let now = self.clock.now();
         let read_outbox = move || {
             let runtime =
                 Builder::new_current_thread().enable_all().build().expect("failed to build the runtime");
             runtime.block_on(async {
-                unpublished(
-                    &Store::open(&StoreOptions::new(url)).expect("failed to reopen the database"),
-                    now,
-                )
-                .await
+                let store = Store::open(&StoreOptions::new(url)).expect("failed to reopen the database");
+                unpublished(&store, now).await
             })
         };
+
         let remaining = thread::spawn(read_outbox).join().expect("failed to read the outbox");
         assert_eq!(remaining, Vec::<String>::new(), "events were left in the outbox");
     }

@@ -15,6 +15,7 @@ pub fn photo(width: u32, height: u32) -> Vec<u8> {
             .map(|value| value + rng.random_range(0..24))
     };
     let pixels: Vec<u8> = (0..width * height).flat_map(pixel).collect();
+
     let exif_orientation = b"MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0\0\0\0\0";
     let mut bytes = Vec::new();
     let mut encoder = JpegEncoder::new_with_quality(&mut bytes, 85);

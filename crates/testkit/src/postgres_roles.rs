@@ -17,12 +17,14 @@ pub fn apply_roles(url: &str) {
         for role in ROLES {
             psql.env(format!("POSTGRES_{}_PASSWORD", role.to_uppercase()), format!("it's {role}'s"));
         }
+
         let output = psql.arg(url).output().expect("psql is installed");
         let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
         if output.status.success() {
             assert_eq!(stderr, "", "psql printed warnings");
             return;
         }
+
         assert!(stderr.contains("concurrently"), "{stderr}");
         conflicts.push(stderr);
     }

@@ -22,6 +22,7 @@ pub(crate) fn request(port: u16, method: &str, path: &str, body: Option<&Value>)
          Content-Type: application/json\r\nContent-Length: {}\r\n\r\n{body}",
         body.len()
     )?;
+
     let mut response = String::new();
     stream.read_to_string(&mut response)?;
     let (head, body) =

@@ -28,10 +28,12 @@ impl S3Server {
     pub fn start() -> Option<Self> {
         let weed = if Path::new(WEED_PATH).exists() { WEED_PATH } else { "weed" };
         Command::new(weed).arg("version").output().ok()?;
+
         let folder = tempfile::tempdir().expect("failed to create a temp directory");
         let key = json!({ "accessKey": Self::ACCESS_KEY, "secretKey": Self::SECRET_KEY });
         let users = json!({ "identities": [{ "name": "tests", "credentials": [key], "actions": ["Admin", "Read", "Write"] }] });
         fs::write(folder.path().join("users.json"), users.to_string()).expect("failed to write users.json");
+
         let mut command = Command::new(weed);
         let port = free_port();
         command.current_dir(folder.path()).args([
@@ -58,6 +60,7 @@ impl S3Server {
         {
             command.args([format!("-{part}.port={port}"), format!("-{part}.port.grpc={}", free_port())]);
         }
+
         let mut process = Process::spawn("SeaweedFS", &mut command);
         process.wait_for_line("Start Seaweed S3 API Server", Duration::from_secs(120));
         Some(Self { url: format!("http://127.0.0.1:{port}"), _process: process, _folder: folder })

@@ -41,6 +41,7 @@ async fn serve(
     while client.read_line(&mut head).await? > "\r\n".len() {}
     let length = head.lines().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok());
     let mut body = (&mut client).take(length.unwrap_or(0));
+
     let fault = choose(&head);
     if let Some(S3Fault::Error { status, code, message }) = fault {
         copy(&mut body, &mut sink()).await?;
@@ -50,9 +51,11 @@ async fn serve(
         );
         return client.write_all(response.as_bytes()).await;
     }
+
     let mut server = TcpStream::connect(server).await?;
     server.write_all(format!("{}\r\nconnection: close\r\n\r\n", head.trim_end()).as_bytes()).await?;
     copy(&mut body, &mut server).await?;
+
     let mut response = Vec::new();
     server.read_to_end(&mut response).await?;
     if fault.is_some() {

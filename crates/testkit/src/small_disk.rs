@@ -11,6 +11,7 @@ pub async fn on_small_disk(megabytes: u64, test: impl AsyncFnOnce()) {
     if env::var_os(MARKER).is_some() {
         return Box::pin(test()).await;
     }
+
     let folder = tempfile::tempdir().expect("failed to create a temp directory");
     let script = format!(r#"mount -t tmpfs -o size={} tmpfs "$TMPDIR" && exec "$@""#, megabytes * 1_000_000);
     let mounted = || {
@@ -19,10 +20,12 @@ pub async fn on_small_disk(megabytes: u64, test: impl AsyncFnOnce()) {
         command.env("TMPDIR", folder.path()).env(MARKER, "1");
         command
     };
+
     if !mounted().arg("true").status().is_ok_and(|status| status.success()) {
         assert!(env::var_os("CI").is_none(), "this test needs unprivileged user namespaces");
         return eprintln!("skipped: this test needs unprivileged user namespaces");
     }
+
     let output = mounted()
         .arg(env::current_exe().expect("the test binary has a path"))
         .args(["--exact", thread::current().name().expect("the thread is named after its test")])

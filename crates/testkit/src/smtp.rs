@@ -93,9 +93,11 @@ impl SmtpServer {
             .with_no_client_auth()
             .with_single_cert(vec![generated.cert.der().clone()], key);
         let tls = TlsAcceptor::from(Arc::new(config.expect("key should match the certificate")));
+
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("failed to bind a port");
         let port = listener.local_addr().expect("listener should have an address").port();
         let server = Self { security, port, certificate: Arc::new(certificate), state: Arc::default() };
+
         let serving = server.clone();
         tokio::spawn(async move {
             while let Ok((socket, _)) = listener.accept().await {
@@ -159,10 +161,12 @@ impl SmtpServer {
         let stream = &mut BufReader::new(stream);
         stream.write_all(greeting.as_bytes()).await?;
         let ehlo_response = format!("250-hello\r\n250 AUTH {mechanism}");
+
         let mut command = read_line(stream).await?;
         let mut is_logged_in = false;
         let mut to = String::new();
         let mut fault = None;
+
         loop {
             let response = match command.split_once(' ').unwrap_or((&command, "")) {
                 ("EHLO", name) if name.contains('.') && !name.starts_with('[') => &ehlo_response,
@@ -197,11 +201,13 @@ impl SmtpServer {
             raw.extend([next.strip_prefix('.').unwrap_or(&next), "\r\n"]);
             next = read_line(stream).await?;
         }
+
         if let Some(SmtpFault::Content(rejection)) = fault {
             return Ok(rejection);
         }
         let Some(email) = ReceivedEmail::parse(to, raw) else { return Ok("550 5.6.0 malformed message") };
         self.state().emails.push(email);
+
         match fault {
             Some(SmtpFault::HangUp) => Err(io::ErrorKind::ConnectionAborted.into()),
             Some(SmtpFault::NoResponse) => std::future::pending().await,

@@ -92,9 +92,11 @@ async fn forward(
     let mut buffer = vec![0; 4 * 1024];
     let mut forwarded = 0;
     let mut changes = state.subscribe();
+
     loop {
         let read = from.read(&mut buffer).await?;
         let current = *changes.wait_for(|state| !state.is_paused).await.map_err(io::Error::other)?;
+
         forwarded += read;
         let breaks = is_upload && current.breaks_after.is_some_and(|bytes| forwarded > bytes);
         if breaks {
@@ -103,7 +105,8 @@ async fn forward(
         if read == 0 || breaks {
             return Ok(());
         }
-        if let Some(rate) = current.kbit_per_s.filter(|_| is_upload) {
+
+        if is_upload && let Some(rate) = current.kbit_per_s {
             tokio::time::sleep(Duration::from_millis(read as u64 * 8) / rate).await;
         }
         to.write_all(&buffer[..read]).await?;

@@ -58,9 +58,11 @@ impl WebSocket {
             let value = HeaderValue::from_str(value).expect("invalid header value");
             request.headers_mut().insert(name, value);
         }
+
         let address = request.uri().authority().and_then(|authority| authority.as_str().parse().ok());
         let address = address.expect("the URL needs an IP address and a port");
         let stream = socket.connect(address).await.unwrap_or_else(|error| panic!("{url}: {error}"));
+
         match client_async(request, stream).await {
             Ok((stream, _)) => Ok(Self(stream)),
             Err(Error::Http(response)) => Err(HandshakeRejection {
@@ -127,6 +129,7 @@ impl WebSocket {
                 }
             }
         };
+
         tokio::time::timeout(TIMEOUT, next_frame).await.expect("timed out waiting for a frame")
     }
 

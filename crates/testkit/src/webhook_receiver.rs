@@ -83,6 +83,7 @@ impl WebhookReceiver {
         if line != "\r\n" {
             return Err(io::ErrorKind::UnexpectedEof.into());
         }
+
         let mut body = vec![0; request.header("content-length").parse().unwrap_or(0)];
         socket.read_exact(&mut body).await?;
         let response_status = self.state().statuses.pop_front().unwrap_or(Some(200));
@@ -91,6 +92,7 @@ impl WebhookReceiver {
             response_status,
             ..request
         });
+
         let Some(status) = response_status else {
             return socket.read_to_end(&mut Vec::new()).await.map(drop);
         };

@@ -50,6 +50,7 @@ impl Postgres {
         if let Ok(copy) = self.copy(template, &unique_name()) {
             return Ok(copy);
         }
+
         // Prepare under a temporary name, so parallel tests never copy a half-built template.
         let draft = self.create_test_database()?;
         prepare(draft.url()).await;
@@ -57,6 +58,7 @@ impl Postgres {
         self.execute(&format!(
             "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{name}'"
         ))?;
+
         // Losing this race to another test is fine.
         let renamed = self.execute(&format!("ALTER DATABASE \"{name}\" RENAME TO \"{template}\""));
         self.copy(template, &unique_name()).with_context(|| format!("after renaming {name}: {renamed:?}"))
