@@ -75,6 +75,7 @@ pub async fn run_child() -> Result<()> {
     let start = Instant::now();
     let windows = open_all(job).await?;
     let seconds = start.elapsed().as_secs_f64();
+
     let held = Rc::new(Cell::new(windows.len()));
     for mut widget in windows {
         let held = Rc::clone(&held);
@@ -84,6 +85,7 @@ pub async fn run_child() -> Result<()> {
         });
     }
     report(OpenReport { seconds })?;
+
     let end_of_input = spawn_blocking(|| while next_line().is_ok_and(|line| !line.is_empty()) {});
     end_of_input.await?;
     report(CloseReport { windows: held.get() })
@@ -104,6 +106,7 @@ async fn open_all(job: Job) -> Result<Vec<WidgetClient>> {
     let address = job.address;
     let windows = Rc::new(RefCell::new(Vec::with_capacity(job.openings.len())));
     let pending = Rc::new(RefCell::new(job.openings));
+
     let workers: Vec<_> = (0..CONCURRENCY)
         .map(|_| {
             let pending = Rc::clone(&pending);
@@ -118,6 +121,7 @@ async fn open_all(job: Job) -> Result<Vec<WidgetClient>> {
             })
         })
         .collect();
+
     for worker in workers {
         worker.await??;
     }

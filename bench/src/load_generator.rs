@@ -63,6 +63,7 @@ pub async fn closed_loop(
     for _ in 0..connections {
         open.push(Connection::open(address).await?);
     }
+
     let from = Instant::now() + warmup;
     let (end, until) = match until {
         StopAfter::Elapsed(duration) => (u64::MAX, Some(from + duration)),
@@ -72,11 +73,13 @@ pub async fn closed_loop(
         Rc::new(ClosedLoop { request, next: Cell::new(0), end, from, until, latencies: RefCell::default() });
     let tasks: Vec<JoinHandle<Result<()>>> =
         open.into_iter().map(|connection| spawn_local(Rc::clone(&shared).run(connection))).collect();
+
     sleep(warmup).await;
     on_warmed_up();
     for task in tasks {
         task.await??;
     }
+
     let time = until.unwrap_or_else(Instant::now) - from;
     Ok(LoadResult { latencies: shared.latencies.take(), time })
 }
@@ -111,6 +114,7 @@ pub async fn open_loop(
     let idle: Rc<RefCell<Vec<Connection>>> = Rc::default();
     let mut ticks = interval(Duration::from_nanos(1_000_000_000 / rate));
     ticks.set_missed_tick_behavior(MissedTickBehavior::Burst);
+
     let mut tasks = Vec::new();
     for number in numbers {
         on_scheduled(number, ticks.tick().await.into_std());
@@ -128,6 +132,7 @@ pub async fn open_loop(
             anyhow::Ok(())
         }));
     }
+
     for task in tasks {
         task.await??;
     }

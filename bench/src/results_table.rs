@@ -73,6 +73,7 @@ impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "| Measurement | Unit | Deskbell | Baseline | Ratio | Target | |")?;
         writeln!(f, "|---|---|---:|---:|---:|---|---|")?;
+
         for row in &self.rows {
             let (target, met) = row.verdict(self.has_relative_targets);
             let mark = met.map_or("", |met| if met { "✓" } else { "✗" });

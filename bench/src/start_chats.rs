@@ -22,6 +22,7 @@ pub async fn start_many(stack: &Stack, server: SocketAddr, count: u64) -> Result
     let request = stack.request(server);
     let pending: Vec<(u64, String)> = (0..count).map(|number| (number, request(number))).collect();
     let pending = Rc::new(RefCell::new(pending));
+
     let workers: Vec<_> = (0..CONNECTIONS)
         .map(|_| {
             let pending = Rc::clone(&pending);
@@ -38,6 +39,7 @@ pub async fn start_many(stack: &Stack, server: SocketAddr, count: u64) -> Result
             })
         })
         .collect();
+
     let mut chats = Vec::new();
     for worker in workers {
         for (number, response) in worker.await?? {

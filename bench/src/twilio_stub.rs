@@ -87,6 +87,7 @@ async fn serve(
                 stream.write_all(lookup_response(&request).as_bytes()).await?;
                 continue;
             }
+
             let arrival = Arrival { form: request[size.head..].to_vec(), at: Instant::now() };
             let _ignored = arrivals.send(arrival);
             if !delay.is_zero() {

@@ -63,6 +63,7 @@ impl Socket {
             };
             let payload = self.received[head.start..head.end].to_vec();
             self.received.drain(..head.end);
+
             match head.opcode {
                 TEXT => return Ok(String::from_utf8(payload)?),
                 PING => self.send(PONG, &payload).await?,

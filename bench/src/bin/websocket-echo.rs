@@ -41,6 +41,7 @@ async fn main() -> anyhow::Result<()> {
         };
         return Ok(HttpServer::new(app).bind(options.bind)?.run().await?);
     }
+
     let listener = Listener {
         bind: options.bind,
         bind_setting: "the first argument",

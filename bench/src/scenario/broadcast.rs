@@ -39,6 +39,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let server = stack.chat(&sandbox).start().await?;
     let chat =
         start_chats::start_many(stack, server.address, 1).await?.pop().context("no chat was created")?;
+
     let audience = Rc::new(Audience { size: bench.options.audience, ..Audience::default() });
     for _ in 0..audience.size {
         let widget = WidgetClient::open(server.address, &stack.handshake(&chat)).await?;
@@ -46,6 +47,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     }
     let mut author = WidgetClient::open(server.address, &stack.handshake(&chat)).await?;
     sleep(SETTLE).await;
+
     let mut latencies = Latencies::default();
     for number in 1..=WARMUP_MESSAGES + MESSAGES {
         let text = stack.message_frame(&chat, number, Urgency::Normal);
@@ -55,6 +57,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
         }
         sleep(PAUSE).await;
     }
+
     server.stop();
     Ok(vec![(&metrics::BROADCAST, latencies.quantile_ms(0.5))])
 }

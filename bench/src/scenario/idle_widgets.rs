@@ -29,14 +29,17 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let server = stack.chat(&sandbox).start().await?;
     sleep(SETTLE).await;
     let before = anonymous_memory(server.pid())?;
+
     let handshakes = chats.iter().map(|chat| stack.handshake(chat)).collect();
     let holder = ConnectionHolder::open(server.address, handshakes).await?;
     let elapsed = holder.elapsed;
     sleep(HOLD).await;
     let after = anonymous_memory(server.pid())?;
+
     let held = u64::try_from(holder.close().await?)?;
     ensure!(held == count, "{held} of {count} widgets stayed connected:\n{}", server.log());
     server.stop();
+
     let count = f64::from(u32::try_from(count)?);
     let growth = f64::from(u32::try_from(after.saturating_sub(before))?);
     Ok(vec![

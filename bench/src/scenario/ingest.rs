@@ -16,6 +16,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let sandbox = bench.servers.sandbox()?;
     stack.prepare(&sandbox).await?;
     let server = stack.chat(&sandbox).start().await?;
+
     let used = || [Some(server.pid()), bench.servers.postgres_pid()].map(|pid| pid.map(cpu_time));
     let mut before = [None, None];
     let load = closed_loop(
@@ -28,6 +29,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     )
     .await?;
     let after = used();
+
     let samples = vec![
         (&metrics::INGEST_RATE, load.per_second()),
         (&metrics::INGEST_CPU, cpu_per_message(before[0], after[0], &load)),

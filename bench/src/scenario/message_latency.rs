@@ -34,6 +34,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let sandbox = bench.servers.sandbox()?;
     stack.prepare(&sandbox).await?;
     let server = stack.chat(&sandbox).start().await?;
+
     let mut pairs = Vec::new();
     for chat in start_chats::start_many(stack, server.address, PAIRS).await? {
         let handshake = stack.handshake(&chat);
@@ -42,13 +43,16 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
         pairs.push(Pair { chat, sender, receiver });
     }
     sleep(SETTLE).await;
+
     let mut numbers = PAIRS..;
     measure(stack, &mut pairs, &mut numbers, Urgency::Normal, WARMUP).await?;
     let duration = Duration::from_secs(bench.options.seconds);
     let ordinary = measure(stack, &mut pairs, &mut numbers, Urgency::Normal, duration).await?;
+
     let (warmup, timed) = pairs.split_at_mut(WARMUP_PAIRS);
     measure(stack, warmup, &mut numbers, Urgency::Urgent, Duration::ZERO).await?;
     let urgent = measure(stack, timed, &mut numbers, Urgency::Urgent, Duration::ZERO).await?;
+
     server.stop();
     Ok(vec![
         (&metrics::MESSAGE_LATENCY, ordinary.quantile_ms(0.50)),
@@ -75,6 +79,7 @@ async fn measure(
             latencies.record(start.elapsed());
             sender.wait_for_ack().await?;
         }
+
         if Instant::now() >= until {
             return Ok(latencies);
         }

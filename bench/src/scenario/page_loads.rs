@@ -37,8 +37,10 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let admin_proxy = free_address();
     installation.admin_proxy = Some(admin_proxy);
     let mut running = installation.start().await?;
+
     start_chats::start_many(stack, running.chat, CHATS).await?;
     let text = running.twilio.arrivals.recv().await.context("no text was sent")?;
+
     let site = json!({
         "chat": { "port": running.chat.port(), "proxyPort": chat_proxy.port() },
         "admin": { "port": running.admin.port(), "proxyPort": admin_proxy.port() },
@@ -52,6 +54,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
         .spawn()?;
     let output = browser.wait_with_output().await?;
     ensure!(output.status.success(), "the browser benchmark failed");
+
     let Timings { widget, sms_link, first_visit, next_visit } = serde_json::from_slice(&output.stdout)?;
     let samples = |(metrics, timing): (&'static PageLoad, Timing)| {
         [(&metrics.time, timing.ms), (&metrics.round_trips, timing.round_trips)]

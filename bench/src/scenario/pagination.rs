@@ -44,11 +44,13 @@ const SEARCHES: [&str; 8] = [
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let sizes = &bench.options.sizes;
     let (small, large) = sizes.first().zip(sizes.last()).context("--sizes takes two numbers")?;
+
     let mut samples = Vec::new();
     for (index, deployment) in Deployment::ALL.into_iter().enumerate() {
         let small = seeded(bench, stack, deployment, *small).await?;
         let large = seeded(bench, stack, deployment, *large).await?;
         let mut readers = [PageReader::start(&small).await?, PageReader::start(&large).await?];
+
         for (metrics, pages) in [
             (&metrics::HISTORY_GROWTH, HISTORY),
             (&metrics::INBOX_GROWTH, INBOX),
@@ -56,6 +58,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
         ] {
             samples.push((&metrics[index], worst_slowdown(&mut readers, pages).await?));
         }
+
         let mut slowest = 0.0_f64;
         for search in SEARCHES {
             let time = readers[1].median_ms(Page::Inbox(search), ROUNDS).await?;

@@ -55,6 +55,7 @@ async fn drain(
     let sandbox = bench.servers.sandbox()?;
     stack.prepare(&sandbox).await?;
     let server = stack.chat(&sandbox).start().await?;
+
     let request = stack.request(server.address);
     let until = StopAfter::Sent(count);
     closed_loop(server.address, bench.options.connections, request, Duration::ZERO, until, || {}).await?;
@@ -71,6 +72,7 @@ async fn drain(
     let notifiers: Vec<_> = (0..notifiers).map(|_| stack.notifier(&sandbox, sink.address).spawn()).collect();
     let drained = timeout(DRAIN_TIMEOUT, receive_all(&mut sink, count)).await.ok().flatten();
     let mut drained = drained.with_context(|| format!("backlog not drained; {}", notifiers[0].log()))?;
+
     // Keep serving while the notifiers finish their requests. Any further text is a duplicate.
     tokio::task::spawn_blocking(|| notifiers.into_iter().for_each(Service::stop)).await?;
     drained.duplicates += u32::try_from(sink.arrivals.len())?;

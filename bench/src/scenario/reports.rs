@@ -29,8 +29,10 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
         installation.seed(&seed_statements(deployment, chats)).await?;
         let running = installation.start().await?;
         let mut staff = StaffClient::log_in(running.admin).await?;
+
         samples.push((&metrics::MONTH_REPORT[index], median_ms(&mut staff, 30, None).await?));
         samples.push((&metrics::YEAR_REPORT[index], median_ms(&mut staff, 365, Some(chats)).await?));
+
         let database = bench.servers.postgres_pid().filter(|_| deployment == Deployment::Postgres);
         let pids: Vec<u32> = running.pids().chain(database).collect();
         sleep(FIRST_SELF_CHECK).await;
@@ -67,6 +69,7 @@ fn seed_statements(sql: Deployment, chats: u64) -> [String; 5] {
     let is_reply = "seq % 2 = 0 AND n % 10 > 0";
     let began = sql.time(&ago);
     let answered = sql.time(&format!("{ago} + 1 + n * n % 2000"));
+
     [
         format!(
             "{numbers} INSERT INTO conversations (id, start_client_message_id, token_hash, status, name, known_email, known_phone, \

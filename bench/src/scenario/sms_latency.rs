@@ -63,6 +63,7 @@ pub(super) async fn measure(
     let count = usize::try_from(numbers.end - numbers.start)?;
     let due: RefCell<HashMap<u64, Instant>> = RefCell::default();
     let mut latencies = Latencies::default();
+
     let send = open_loop(server, request.clone(), numbers, rate, |number, at| {
         due.borrow_mut().insert(number, at);
     });
@@ -75,6 +76,7 @@ pub(super) async fn measure(
             }
         }
     };
+
     let limit = Duration::from_secs(count as u64 / rate) + GRACE_PERIOD;
     let (sent, _late) = tokio::join!(send, timeout(limit, collect));
     sent?;

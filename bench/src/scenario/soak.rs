@@ -51,6 +51,7 @@ async fn soak(
     let installation = Installation::create(servers, stack, deployment).await?;
     let mut running = installation.start().await?;
     let pids: Vec<u32> = running.pids().collect();
+
     let (wal, database) = match deployment {
         Deployment::Postgres => {
             let pid = servers.postgres_pid().context("PostgreSQL has stopped")?;
@@ -60,6 +61,7 @@ async fn soak(
         Deployment::Sqlite => (installation.sqlite_file().with_extension("sqlite-wal"), None),
     };
     let cpu_time = || pids.iter().copied().chain(database).map(procfs::cpu_time).sum::<Duration>();
+
     let watch = async {
         let mut readings = Vec::new();
         let interval = duration / u32::try_from(READINGS)?;
@@ -75,6 +77,7 @@ async fn soak(
         }
         anyhow::Ok(readings)
     };
+
     let (readings, ()) = tokio::try_join!(watch, workload::run(&mut running, stack, duration))?;
     Ok(readings)
 }

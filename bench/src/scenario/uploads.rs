@@ -44,6 +44,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     chat.command.env("DESKBELL__FILES__STORE", folder.path());
     let server = chat.start().await?;
     let notifier = stack.notifier(&sandbox, sink.address).start().await?;
+
     let address = server.address;
     let rate = bench.options.rate;
     let mut last = 0;
@@ -59,6 +60,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
 
     measure_texts(2).await?;
     let baseline = measure_texts(bench.options.seconds).await?;
+
     let mut senders = JoinSet::new();
     senders.spawn_local(async move {
         let mut seconds = interval(Duration::from_secs(1));
@@ -85,6 +87,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     }
     let flooded = measure_texts(bench.options.seconds).await?;
     stop(&mut senders).await?;
+
     let samples = vec![
         (&metrics::PHOTO_P50_RATIO, with_uploads.quantile_ms(0.5) / baseline.quantile_ms(0.5)),
         (&metrics::PHOTO_P99_RATIO, with_uploads.quantile_ms(0.99) / baseline.quantile_ms(0.99)),
@@ -121,6 +124,7 @@ async fn stop(senders: &mut JoinSet<Result<()>>) -> Result<()> {
 /// Starts a chat with one file.
 pub(super) async fn send(server: SocketAddr, Upload { kind, bytes, expected_status }: &Upload) -> Result<()> {
     let mut connection = Connection::open(server).await?;
+
     let id = uuid(rand::random());
     let message =
         format!(r#"{{"client_message_id":"{id}","body":"","files":[{{"id":"{id}","kind":"{kind}"}}]}}"#);
@@ -129,6 +133,7 @@ pub(super) async fn send(server: SocketAddr, Upload { kind, bytes, expected_stat
     let created: serde_json::Value = serde_json::from_slice(created.body)?;
     let [chat, token] =
         ["conversation_id", "visitor_token"].map(|name| created[name].as_str().unwrap_or_default());
+
     let head = format!(
         "PUT /api/v1/conversations/{chat}/files/{id} HTTP/1.1\r\nHost: {server}\r\nAuthorization: Bearer {token}\r\n\
          Content-Length: {}\r\n\r\n",

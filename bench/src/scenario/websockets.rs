@@ -56,6 +56,7 @@ async fn measure(bench: &Bench, arguments: &[&str]) -> Result<Cost> {
         ready: ReadinessProbe::Http("/healthz"),
     };
     let server = launch.start().await?;
+
     let before = anonymous_memory(server.pid())?;
     let count = usize::try_from(bench.options.windows)?;
     let holder =
@@ -64,6 +65,7 @@ async fn measure(bench: &Bench, arguments: &[&str]) -> Result<Cost> {
     let growth = anonymous_memory(server.pid())?.saturating_sub(before);
     let held = holder.close().await?;
     ensure!(held == count, "{held} of {count} sockets stayed open:\n{}", server.log());
+
     let echoes = measure_echoes(address).await?;
     server.stop();
     Ok(Cost { idle: f64::from(u32::try_from(growth)?) / f64::from(u32::try_from(count)?), echoes })

@@ -85,6 +85,7 @@ impl Deskbell {
             .env("DESKBELL__CHAT_API__FILES_PER_IP_PER_HOUR", "0")
             .env("DESKBELL__CHAT_API__FILE_MB_PER_IP_PER_DAY", "0")
             .env("DESKBELL__ADMIN_API__REQUESTS_PER_IP_PER_MINUTE", RATE_LIMIT);
+
         ServiceSpec {
             command,
             name,

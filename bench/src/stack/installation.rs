@@ -112,6 +112,7 @@ impl Installation {
             Deployment::Postgres => &[("admin-api", admin), ("sms-notifier", notifier), ("chat-api", chat)],
             Deployment::Sqlite => &[("deskbell", chat)],
         };
+
         let mut services = Vec::new();
         for &(name, address) in programs {
             let mut launch = self.build.launch(&self.sandbox, name, "CHAT_API_BIND");
@@ -136,6 +137,7 @@ impl Installation {
             }
             services.push(launch.start().await?);
         }
+
         Service::wait_until_ready("admin-api", admin).await;
         Ok(Running { chat, admin, notifier, twilio, services })
     }

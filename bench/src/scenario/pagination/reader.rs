@@ -47,6 +47,7 @@ impl PageReader {
     pub(super) async fn median_ms(&mut self, page: Page, reads: usize) -> Result<f64> {
         let mut widget = Connection::open(self.running.chat).await?;
         let inbox = |query: &str| format!("conversations?limit={CHATS_PER_PAGE}&{query}");
+
         let mut times = Latencies::default();
         for _ in 0..reads {
             let start = Instant::now();

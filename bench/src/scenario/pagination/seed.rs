@@ -18,9 +18,11 @@ pub(super) fn statements(sql: Deployment, messages: u64) -> Result<[String; 2]> 
     let chats = (messages / MESSAGES_EACH).max(2);
     let long = messages / 10;
     let each = (messages - long) / (chats - 1);
+
     let token_hash = sql.bytes(VisitorToken::parse(VISITOR_TOKEN)?.hash().as_bytes());
     let id = sql.id("n");
     let began = sql.time(&format!("(n - {chats}) * 10"));
+
     Ok([
         format!(
             "{} INSERT INTO conversations (id, start_client_message_id, token_hash, status, assignee_id, name, email, \

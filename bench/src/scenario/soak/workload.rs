@@ -47,12 +47,14 @@ async fn chat_until(
     let mut widgets = VecDeque::new();
     let mut ticks = interval(CHAT_INTERVAL);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+
     let mut number = 0;
     while ticks.tick().await < end {
         number += 1;
         let widget = timeout(STEP_TIMEOUT, chat(running, stack, staff, number)).await;
         widgets.push_front(widget.with_context(|| format!("chat {number} timed out"))??);
         widgets.truncate(OPEN_WIDGETS);
+
         if number % PHOTO_EVERY == 0 {
             uploads::send(running.chat, &photo).await?;
         }
@@ -60,6 +62,7 @@ async fn chat_until(
             staff.get("reports?days=30").await?;
         }
     }
+
     eprintln!("{number} chats got a text and a reply");
     Ok(())
 }
@@ -76,6 +79,7 @@ async fn chat(
         stack.parse_chat(number, connection.expect_success(&stack.request(running.chat)(number)).await?)?;
     let mut widget = WidgetClient::open(running.chat, &stack.handshake(&chat)).await?;
     wait_for_text(&mut running.twilio, number).await?;
+
     let urgency = if number.is_multiple_of(URGENT_EVERY) { Urgency::Urgent } else { Urgency::Normal };
     widget.send_text(&stack.message_frame(&chat, 0, urgency)).await?;
     widget.wait_for_ack().await?;
@@ -83,11 +87,13 @@ async fn chat(
     let path = format!("conversations/{}", chat.id);
     staff.get("conversations?needs_answer=true&order=waiting").await?;
     staff.get(&format!("{path}/messages")).await?;
+
     let id = uuid(rand::random());
     let tag = message_tag::encode(number);
     let reply = format!(r#"{{"client_message_id":"{id}","body":"{tag} We can come on Thursday."}}"#);
     staff.post(&format!("{path}/messages"), &reply).await?;
     while message_tag::find(widget.receive().await?.as_bytes()) != Some(number) {}
+
     staff.post(&format!("{path}/close"), "{}").await?;
     Ok(widget)
 }
