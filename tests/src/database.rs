@@ -122,6 +122,7 @@ impl Database {
         );
         let attempts = format!("'id', {}, 'delivery_id', {}", id("id"), id("delivery_id"));
         let recorded = format!("'id', {}", id("event_id"));
+
         Stored {
             messages: self.rows(&messages, "FROM messages ORDER BY conversation_id, seq").await,
             events: self.rows(&events, "FROM outbox").await,
@@ -166,9 +167,11 @@ impl Database {
         struct Name {
             name: String,
         }
+
         let names =
             async |from: &str| self.rows::<Name>("'name', name", from).await.into_iter().map(|row| row.name);
         let hex: String = text.bytes().map(|byte| format!("{byte:02x}")).collect();
+
         let mut found = Vec::new();
         let tables = match self {
             Self::Postgres(_) => {
@@ -177,6 +180,7 @@ impl Database {
             }
             Self::Sqlite(_) => names("FROM sqlite_schema WHERE type = 'table'").await,
         };
+
         for table in tables {
             let condition = match self {
                 Self::Postgres(_) => {
@@ -247,6 +251,7 @@ impl Database {
                 diesel::RunQueryDsl::load(sql_query(query), &mut sqlite(path)?)?
             }
         };
+
         Ok(rows
             .iter()
             .map(|row| serde_json::from_str(&row.row).expect("row matches the expected type"))

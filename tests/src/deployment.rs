@@ -80,6 +80,7 @@ impl Deployment {
     pub async fn prepare(mode: Mode, setup: Setup) -> Self {
         // Creating a client installs the TLS provider, which the callback client needs.
         let _installed = http_client::client();
+
         let folder = tempfile::tempdir().expect("temp directory is created");
         let addresses = Addresses::allocate();
         let ledger = Arc::new(Ledger::default());
@@ -96,6 +97,7 @@ impl Deployment {
             processes: BTreeMap::new(),
             exited: Vec::new(),
         };
+
         if mode == Mode::Services {
             let migrated = deployment.run_cli(&["migrate"]);
             assert!(migrated.status.success(), "deskbell migrate: {}", combined_output(&migrated));

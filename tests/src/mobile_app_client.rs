@@ -28,6 +28,7 @@ impl MobileApp {
             "/api/v1/notifications/recipients/{}",
             recipient["id"].as_str().expect("recipient has an ID")
         );
+
         let account = json!({ "name": name, "email": email, "role": "agent", "password": ADMIN_PASSWORD });
         let added = admin.send(Method::POST, "/api/v1/users", Some(&account)).await;
         if added.status.is_success() {
@@ -36,14 +37,17 @@ impl MobileApp {
                 .await
                 .assert_success();
         }
+
         let login = json!({ "email": email, "password": ADMIN_PASSWORD });
         let user = Admin::log_in(deskbell.url(Service::AdminApi), &login).await;
+
         let key = eventually("the push key is available", SOON, async || {
             URL_SAFE_NO_PAD.decode(user.get("/api/v1/me/push").await["public_key"].as_str()?).ok()
         });
         let (device, subscription) = deskbell.twilio.subscribe(&key.await);
         let app = Self { user, device };
         app.register_subscription(&subscription).await.assert_success();
+
         let preferences = json!({ "text_after_s": text_after_s });
         app.user.send(Method::PATCH, "/api/v1/me/push", Some(&preferences)).await.assert_success();
         app
@@ -65,6 +69,7 @@ impl MobileApp {
         let mut socket = WebSocket::connect(&live, &[("cookie", cookie), ("origin", url)])
             .await
             .expect("WebSocket connects");
+
         for frame in [
             json!({ "type": "hello" }),
             json!({ "type": "follow", "conversation_id": chat, "after_seq": 0 }),

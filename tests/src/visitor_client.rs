@@ -116,6 +116,7 @@ impl Website {
             files,
         } = message;
         self.ledger.record_send(*client_message_id, body);
+
         let mut request = json!({
             "client_message_id": client_message_id, "visitor_token": token, "body": body, "name": name,
             "email": email, "urgent": urgent, "files": files,
@@ -127,6 +128,7 @@ impl Website {
         if let Some(token) = customer_token {
             request["customer_token"] = json!(token);
         }
+
         let response = self.post("/api/v1/conversations", None, &request).await?;
         let id = parse_uuid(&response["conversation_id"]);
         self.ledger.record_ack(*client_message_id, id, parse_seq(&response["message"]));

@@ -30,6 +30,7 @@ async fn main() -> Result<()> {
         None | Some("embedded" | "unconfigured") => Mode::Embedded,
         Some(other) => bail!("unknown mode {other}: expected `services`, `embedded`, or `unconfigured`"),
     };
+
     let mut setup = Setup::standard()
         .with("DESKBELL__ADMIN__LOGINS_PER_IP_PER_MINUTE", "1000")
         // A browser can starve the server of CPU for longer than the standard timeout.
@@ -40,6 +41,7 @@ async fn main() -> Result<()> {
         let first_start = ["ADMIN_EMAIL", "ADMIN_PASSWORD", "BUSINESS_NAME", "OWNER_PHONE_NUMBER"];
         setup = first_start.into_iter().fold(setup.without_twilio(), Setup::without);
     }
+
     let mut deskbell = Deployment::prepare(mode, setup).await;
     let mut info = connection_info(&deskbell);
     if std::env::args().nth(2).is_some_and(|line| line == "slow") {
@@ -49,6 +51,7 @@ async fn main() -> Result<()> {
         deskbell.set_env("PUBLIC_CHAT_URL", &proxy.url());
         info["chat"] = proxy.url().into();
     }
+
     deskbell.start_all().await;
     if is_unconfigured {
         deskbell.twilio.update_account(|account| {
@@ -57,6 +60,7 @@ async fn main() -> Result<()> {
         let log = deskbell.process(Service::AdminApi).log();
         info["setupLink"] = log.split_whitespace().find(|word| word.contains("/setup#")).into();
     }
+
     print_line(&info.to_string())?;
     for line in std::io::stdin().lock().lines() {
         run_command(&mut deskbell, &line?).await?;

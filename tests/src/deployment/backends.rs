@@ -20,10 +20,12 @@ impl Backends {
             let database_url = format!("sqlite://{}", folder.join("deskbell.sqlite").display());
             return Self { database_url, amqp_url: "memory:".to_owned(), _database: None, _vhost: None };
         }
+
         let database = setup.database_url.is_none().then(shared_servers::database);
         let vhost = setup.amqp_url.is_none().then(shared_servers::vhost);
         let own_database = database.as_ref().map(|database| database.url().to_owned());
         let own_vhost = vhost.as_ref().map(TestVhost::url);
+
         Self {
             database_url: setup
                 .database_url

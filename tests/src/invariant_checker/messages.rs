@@ -16,6 +16,7 @@ pub(super) fn check_stored_once(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
     for message in snapshot.stored.messages.iter().filter(is_from_widget) {
         stored.entry(message.client_message_id).or_default().push(message);
     }
+
     // A retried message has several entries; prefer the acknowledged one.
     let mut sent: HashMap<Uuid, &SentMessage> = HashMap::new();
     for entry in &snapshot.sent {
@@ -24,6 +25,7 @@ pub(super) fn check_stored_once(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
             *known = entry;
         }
     }
+
     let unexpected = stored.keys().filter(|id| !sent.contains_key(id)).map(|id| Violation::NeverSent(*id));
     let mismatches = sent.values().flat_map(|sent| check_message(sent, stored.get(&sent.client_message_id)));
     unexpected.chain(mismatches).collect()

@@ -36,6 +36,7 @@ pub(super) fn check_planned(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
             urgent.insert(conversation_id);
         }
     }
+
     let started: BTreeSet<Uuid> = snapshot
         .stored
         .messages
@@ -44,6 +45,7 @@ pub(super) fn check_planned(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
         .map(|message| message.conversation_id)
         .collect();
     let unannounced = started.iter().filter(|id| !announced.contains_key(id) && !urgent.contains(id));
+
     let transfers = |id: &Uuid| {
         snapshot
             .stored
@@ -68,6 +70,7 @@ pub(super) fn check_planned(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
         .iter()
         .filter(|(id, events)| events.len() > 1 + transfers(id) + missed(id))
         .map(|(id, _)| id);
+
     unannounced
         .map(|id| Violation::Unannounced(*id))
         .chain(twice.map(|id| Violation::AnnouncedTwice(*id)))
@@ -115,6 +118,7 @@ pub(super) fn check_texts(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
             None => violations.push(Violation::Unaccounted(text.sid.clone())),
         }
     }
+
     let mismatches =
         snapshot.stored.deliveries.iter().filter(|delivery| !is_push(delivery)).filter_map(|delivery| {
             let id = delivery.id;
