@@ -130,6 +130,7 @@ impl AutoReplyRules {
             locale: first.locale.map(str::to_owned),
             ..AutoReplyContext::default()
         };
+
         let mut timeline = Vec::new();
         let mut check_at = Some(first.at.plus(POLL_INTERVAL));
         while let Some(now) = check_at {

@@ -63,10 +63,12 @@ impl PhoneNumber {
         let typed = normalize_digits(raw);
         let typed = typed.trim();
         check_input(typed)?;
+
         let number = parse_with_default(typed, default_country).map_err(|error| match error {
             phonenumber::ParseError::TooLong => PhoneError::TooLong,
             _ => PhoneError::Invalid,
         })?;
+
         if number.extension().is_some() {
             return Err(PhoneError::Extension);
         }
@@ -76,6 +78,7 @@ impl PhoneNumber {
         if matches!(number.number_type(&DATABASE), Type::PremiumRate | Type::SharedCost) {
             return Err(PhoneError::PremiumRate);
         }
+
         let e164 = number.format().mode(Mode::E164).to_string();
         // The parser drops only one zero after the country code; further zeros leave an undialable number.
         if !phonenumber::parse(None, &e164).is_ok_and(|number| number.is_valid()) {
@@ -160,6 +163,7 @@ fn parse_with_default(
     if typed.contains('+') {
         return legacy_formats::parse(&digits);
     }
+
     let number = phonenumber::parse(Some(default_country.id()), typed)?;
     if number.code().source() != Source::Idd {
         if number.is_valid() {
@@ -169,6 +173,7 @@ fn parse_with_default(
             legacy_formats::convert(&format!("{}{}", number.code().value(), digits.trim_start_matches('0')));
         return Ok(current.unwrap_or(number));
     }
+
     let prefix = DATABASE
         .by_id(default_country.code())
         .and_then(|metadata| metadata.international_prefix())
@@ -187,11 +192,13 @@ fn check_input(typed: &str) -> Result<(), PhoneError> {
     if has_extension(typed) {
         return Err(PhoneError::Extension);
     }
+
     let opened = typed.trim_start_matches(['(', ' ']);
     let after_plus = opened.strip_prefix('+').unwrap_or(opened);
     if !after_plus.chars().all(is_phone_char) {
         return Err(PhoneError::Characters);
     }
+
     // Three more than E.164 allows, for the default country's international prefix.
     if typed.bytes().filter(u8::is_ascii_digit).count() > E164_MAX_DIGITS + 3 {
         return Err(PhoneError::TooLong);

@@ -128,13 +128,16 @@ impl Routing {
     /// Validates and normalizes admin input.
     pub fn validated(mut self, recipients: &[Recipient]) -> Result<Self, InvalidRouting> {
         require(self.groups.len() <= GROUPS_MAX, "/groups", "have 10 groups or fewer")?;
-        let mut known = (HashSet::new(), HashSet::new());
+
+        let mut ids = HashSet::new();
+        let mut names = HashSet::new();
         for (index, group) in self.groups.iter_mut().enumerate() {
             let path = format!("/groups/{index}");
             group.validate(&path, recipients)?;
-            require(known.0.insert(group.id), format!("{path}/id"), "be unique")?;
-            require(known.1.insert(group.name.to_lowercase()), format!("{path}/name"), "be unique")?;
+            require(ids.insert(group.id), format!("{path}/id"), "be unique")?;
+            require(names.insert(group.name.to_lowercase()), format!("{path}/name"), "be unique")?;
         }
+
         let EscalationSettings { owner_after_min, everybody_after_min, call_after_min } = self.urgent;
         for (name, minutes) in
             [("owner", owner_after_min), ("everybody", everybody_after_min), ("call", call_after_min)]
@@ -142,6 +145,7 @@ impl Routing {
             let is_step = minutes.is_none_or(|minutes| STEP_MINUTES.contains(&minutes));
             require(is_step, format!("/urgent/{name}_after_min"), "be 0, 3, 10, 30 or null")?;
         }
+
         require((1..=20).contains(&self.share.most), "/share/most", "be between 1 and 20")?;
         require(
             (1..=30).contains(&self.share.back_after_min),

@@ -178,6 +178,7 @@ impl CustomerTexts {
                 format!("at most {CUSTOMER_CAP_SEGMENTS_MAX}"),
             );
         }
+
         let pages = [
             ("customer_texts/terms_url", &self.terms_url),
             ("customer_texts/privacy_url", &self.privacy_url),

@@ -97,6 +97,7 @@ impl UrgentKeywords {
         if by_language.values().map(Vec::len).sum::<usize>() > KEYWORDS_MAX {
             return Err(UrgentKeywordsError::TooManyKeywords);
         }
+
         for (language, words) in &by_language {
             crate::conversations::message_input::Locale::parse(language)
                 .map_err(|_| UrgentKeywordsError::Language)?;
@@ -107,6 +108,7 @@ impl UrgentKeywords {
                 });
             }
         }
+
         Ok(Self(Arc::new(KeywordLists { by_language, matcher: OnceLock::new() })))
     }
 
@@ -178,6 +180,7 @@ impl Matcher {
             keywords.clone().filter_map(|(language, word)| Some((word, Rule::new(language, word)?)));
         // These come last, so that a match is reported under the phrase that's closest to the text.
         let rewordings = keywords.flat_map(|(_, word)| Rule::rewordings(word).map(move |rule| (word, rule)));
+
         for (word, rule) in phrases.chain(rewordings) {
             let mut number = |needle| {
                 let next = numbers.len();
@@ -191,6 +194,7 @@ impl Matcher {
         for (index, rule) in rules.iter().enumerate() {
             rule.needles.iter().take(1).flatten().for_each(|needle| rules_by_needle[*needle].push(index));
         }
+
         let mut needles: Vec<_> = numbers.into_iter().collect();
         needles.sort_unstable_by_key(|(_, number)| *number);
         let needles = AhoCorasick::new(needles.into_iter().map(|(needle, _)| needle))

@@ -46,11 +46,9 @@ impl AutoReplyRules {
         if !is_due || !messages.iter().any(|message| is_hazard(message)) {
             return None;
         }
+
         let context = AutoReplyContext { locale: locale.map(str::to_owned), ..AutoReplyContext::default() };
-        self.render(AutoReplyKind::Safety, &context, now).map(|text| AutoReply {
-            kind: AutoReplyKind::Safety,
-            at: now,
-            text,
-        })
+        let text = self.render(AutoReplyKind::Safety, &context, now)?;
+        Some(AutoReply { kind: AutoReplyKind::Safety, at: now, text })
     }
 }

@@ -77,6 +77,7 @@ impl AutoReplySettings {
             let max = LATE_AFTER_MIN.end();
             return reject("late_after_min".to_owned(), format!("must be {min} to {max} minutes"));
         }
+
         for kind in AutoReplyKind::ALL {
             for (language, text) in &self.for_kind(kind).texts {
                 if !language_tags().contains(&language.as_str()) {
@@ -91,6 +92,7 @@ impl AutoReplySettings {
                 }
             }
         }
+
         Ok(())
     }
 }

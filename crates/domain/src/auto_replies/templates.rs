@@ -57,12 +57,10 @@ impl AutoReplyRules {
                 .collect();
             Some(filled.trim().to_owned()).filter(|text| !text.is_empty())
         };
+
         let asks_for_number = kind == AutoReplyKind::Late && !context.has_contact;
-        let fallback = format!(
-            "{} {}",
-            language.default_template(kind),
-            if asks_for_number { language.ask_for_number } else { "" }
-        );
+        let number_request = if asks_for_number { language.ask_for_number } else { "" };
+        let fallback = format!("{} {number_request}", language.default_template(kind));
         custom.and_then(|text| filled(text)).or_else(|| filled(&fallback))
     }
 
@@ -70,6 +68,7 @@ impl AutoReplyRules {
     fn format_opening_time(&self, at: Timestamp, language: &Language, now: Timestamp) -> Option<String> {
         let instant = jiff::Timestamp::from_microsecond(at.as_micros()).ok()?;
         let local = instant.to_zoned_datetime(self.settings.local_time_zone());
+
         let day = match self.settings.day_at(at).number - self.settings.day_at(now).number {
             0 => language.today.to_owned(),
             1 => language.tomorrow.to_owned(),
@@ -82,6 +81,7 @@ impl AutoReplyRules {
                 local.strftime(&language.date.replace("%B", month)).to_string()
             }
         };
+
         let time = match language.time {
             Some(time) => local.strftime(time).to_string(),
             None => format!("at {}", self.settings.clock(self.default_country, at).format_time(at)),

@@ -28,23 +28,30 @@ impl FromStr for PagePattern {
 
     fn from_str(text: &str) -> Result<Self, PagePatternError> {
         let text = text.trim();
+        if text.is_empty() {
+            return Err(PagePatternError::Invalid);
+        }
+
         let starts_with_host =
             text.starts_with("www.") || text.split_once('/').is_some_and(|(first, _)| first.contains('.'));
-        let address = match text {
-            _ if text.contains("://") => text.to_owned(),
-            _ if starts_with_host => format!("https://{text}"),
-            "" => return Err(PagePatternError::Invalid),
-            _ => format!("https://example.com/{}", text.trim_start_matches('/')),
+        let address = if text.contains("://") {
+            text.to_owned()
+        } else if starts_with_host {
+            format!("https://{text}")
+        } else {
+            format!("https://example.com/{}", text.trim_start_matches('/'))
         };
+
         let url = Url::parse(&address).map_err(|_| PagePatternError::Invalid)?;
         let path = percent_decode_str(url.path().trim_matches('/')).decode_utf8_lossy().to_lowercase();
         if path.is_empty() && url.query().or(url.fragment()).is_some() {
             return Err(PagePatternError::OnlyQuery);
         }
+
         let is_page = matches!(url.scheme(), "http" | "https")
             && path.chars().count() < CHARS_MAX
             && !path.contains(char::is_control);
-        is_page.then(|| Self(format!("/{path}"))).ok_or(PagePatternError::Invalid)
+        if is_page { Ok(Self(format!("/{path}"))) } else { Err(PagePatternError::Invalid) }
     }
 }
 

@@ -65,6 +65,7 @@ impl FromStr for WebOrigin {
                 Err(WebOriginError)
             };
         }
+
         let url = Url::parse(text.trim()).map_err(|_| WebOriginError)?;
         let is_bare = url.path() == "/"
             && url.query().is_none()
@@ -182,10 +183,12 @@ impl WidgetSettings {
             let expected = format!("a phone number customers can call, up to {PHONE_CHARS_MAX} characters");
             return reject("emergency_phone", expected);
         }
+
         let WidgetAppearance { colour: color, greeting, locale, label, hidden_on, .. } = &self.widget;
         if !is_color(color) {
             return reject("widget/colour", "a hex color in #rrggbb format".to_owned());
         }
+
         let is_greeting = |text: &String| {
             !text.trim().is_empty()
                 && text.chars().count() <= GREETING_MAX
@@ -197,6 +200,7 @@ impl WidgetSettings {
         if locale.as_ref().is_some_and(|tag| !is_language_tag(tag)) {
             return reject("widget/locale", "a language tag such as en or pt-BR".to_owned());
         }
+
         let is_label =
             |text: &str| text.chars().count() <= LABEL_CHARS_MAX && !text.chars().any(char::is_control);
         if label.as_deref().is_some_and(|text| !is_label(text)) {
@@ -205,6 +209,7 @@ impl WidgetSettings {
         if hidden_on.len() > HIDDEN_ON_MAX {
             return reject("widget/hidden_on", format!("{HIDDEN_ON_MAX} pages or fewer"));
         }
+
         Ok(())
     }
 }

@@ -69,6 +69,7 @@ impl Answers {
         if self.is_full() {
             return;
         }
+
         let name = key.to_ascii_lowercase();
         if let Some(mut answer) = question_and_answer(key, node).or_else(|| named_value(key, node)) {
             if answer.label.is_none() && is_among(place.group, OTHER_SUBJECTS) {
@@ -101,6 +102,7 @@ fn question_and_answer(key: &str, node: &Payload) -> Option<Answer> {
     if !is_question || node.has_lead_keys() {
         return None;
     }
+
     let input_type = node.text("type").unwrap_or_default();
     let options = || node.items("options").chain(node.items("choices"));
     // Tally repeats each checkbox as a field of its own.
@@ -109,15 +111,13 @@ fn question_and_answer(key: &str, node: &Payload) -> Option<Answer> {
     if is_repeat || input_type.contains("captcha") || input_type == "password" {
         return Some(Answer::default());
     }
+
     let id = node.text("column_id name id key").unwrap_or(key);
     if node.has("checked selected") {
-        return Some(Answer::new(
-            id,
-            label,
-            if node.texts().is_empty() { "" } else { "Yes" }.to_owned(),
-            InputKind::Checkbox,
-        ));
+        let value = if node.texts().is_empty() { "" } else { "Yes" };
+        return Some(Answer::new(id, label, value.to_owned(), InputKind::Checkbox));
     }
+
     let mut option_texts: HashMap<&str, &str> =
         options().filter_map(|option| option.text("id value").zip(option.text("text label"))).collect();
     let chosen = match answer {
@@ -125,6 +125,7 @@ fn question_and_answer(key: &str, node: &Payload) -> Option<Answer> {
         None => options().filter(|option| option.has("checked selected")).flat_map(Payload::texts).collect(),
     };
     let texts: Vec<&str> = chosen.into_iter().map(|id| option_texts.remove(id).unwrap_or(id)).collect();
+
     let kind = match InputKind::from_type(input_type) {
         InputKind::Unknown if answer.is_some_and(|answer| answer.has("first")) => InputKind::Name,
         InputKind::Unknown if options().next().is_some() => InputKind::Choice,
@@ -141,6 +142,7 @@ pub(super) fn named_value(key: &str, node: &Payload) -> Option<Answer> {
         node.as_text().is_some() || (node.has("url") && node.has("filename fileName mimeType size"))
     };
     let is_contact = node.has_lead_keys() || node.has("name first_name firstName");
+
     let kind = if is_single(node) {
         InputKind::Unknown
     } else if node.is_list() && key != "fields" && node.entries().all(|(_, item)| is_single(item)) {
@@ -156,6 +158,7 @@ pub(super) fn named_value(key: &str, node: &Payload) -> Option<Answer> {
     } else {
         return None;
     };
+
     // Elementor's prefix for an unlabeled field.
     let label = key.strip_prefix("No Label ").map(readable);
     Some(Answer::new(key, label.as_deref(), join(&node.texts(), kind), kind))

@@ -121,12 +121,12 @@ pub(super) fn assign<'a>(fields: &'a [Field], roles: &'a ChosenRoles, country: C
         }
     };
     let mut entries: Vec<Entry<'_>> = fields.iter().map(entry).collect();
+
     for clue in CLUES {
         let is_settled = |entry: &Entry<'_>| entry.role == clue.role && entry.chosen.is_some();
         // Choosing a first name leaves the last name to be found.
-        if (clue.kind.is_none() || !entries.iter().any(is_settled))
-            && let Some(index) = clue.find(&entries, country)
-        {
+        let is_wanted = clue.kind.is_none() || !entries.iter().any(is_settled);
+        if is_wanted && let Some(index) = clue.find(&entries, country) {
             let entry = &mut entries[index];
             entry.role = clue.role;
             let is_known = entry.field.is_named(clue.names)
@@ -163,6 +163,7 @@ fn guess_alone(field: &Field) -> FieldRole {
     let is_consent = [id, &field.label].into_iter().any(|name| {
         matches!(words(name).trim_start_matches("your "), "sms consent" | "sms consent optional")
     });
+
     if is_consent && field.kind != InputKind::Hidden {
         FieldRole::Consent
     } else if is_internal_id(field, id)
@@ -198,6 +199,7 @@ impl Clue {
                 .filter(|index| entries[*index].role == FieldRole::Other)
                 .filter(|index| self.role != FieldRole::Message || !urgency::is_contact_detail(field(index)))
         };
+
         let has_kind = |index: &usize| self.kind == Some(field(index).kind);
         let mut known: Vec<usize> =
             unused().filter(|index| has_kind(index) || field(index).is_named(self.names)).collect();
@@ -212,6 +214,7 @@ impl Clue {
                 is_qualified(field),
             )
         });
+
         // If the customer's own field is unusable, any other value is someone else's.
         if !known.is_empty() {
             return known
@@ -219,13 +222,19 @@ impl Clue {
                 .take(CANDIDATES_MAX)
                 .find(|index| self.role.accepts(&field(index).value, country));
         }
+
         let mut evident = unused()
             .take(EVIDENT_FIELDS_MAX)
             .filter(|index| !field(index).is_link() && (self.is_evident)(field(index), country));
         let found = match self.role {
             FieldRole::Message => evident.max_by_key(|index| field(index).value.len()),
-            _ => evident.next().filter(|_| evident.next().is_none()),
+            _ => {
+                let first = evident.next();
+                let is_only_one = first.is_some() && evident.next().is_none();
+                if is_only_one { first } else { None }
+            }
         };
+
         let is_missing = entries.iter().all(|entry| entry.role != self.role);
         found.or_else(|| {
             guessed().find(|index| {

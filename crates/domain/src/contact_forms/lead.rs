@@ -126,12 +126,14 @@ fn full_name(entries: &[Entry<'_>]) -> String {
     let mut fields: Vec<&Field> =
         with_role(entries, FieldRole::Name).map(|entry| entry.field).take(NAME_PARTS_MAX).collect();
     fields.sort_by_key(|field| (!field.is_named(FIRST_NAMES), field.is_named(LAST_NAMES)));
+
     let has_whole_name =
         fields.iter().any(|field| !field.is_named(FIRST_NAMES) && !field.is_named(LAST_NAMES));
     let contains = |whole: &str, part: &str| {
         has_whole_name
             && format!(" {} ", simplify(whole).trim()).contains(&format!(" {} ", simplify(part).trim()))
     };
+
     let mut parts: Vec<String> = Vec::new();
     for part in fields.iter().map(|field| preview(&field.value, DETAIL_CHARS_MAX)) {
         if !parts.iter().any(|earlier| contains(earlier, &part)) {
@@ -161,9 +163,12 @@ fn consent_label(entries: &[Entry<'_>]) -> Option<String> {
 /// Whether a field follows the message, given the `details` that are saved separately.
 fn is_listed(entry: &Entry<'_>, details: [Option<&str>; 2]) -> bool {
     let field = entry.field;
+    if field.value.is_empty() {
+        return false;
+    }
+
     let is_cut = field.value.chars().nth(DETAIL_CHARS_MAX).is_some();
     match entry.role {
-        _ if field.value.is_empty() => false,
         FieldRole::Message | FieldRole::Ignore => false,
         FieldRole::Name => is_cut,
         // Staff can see from the label whose number or address it is.

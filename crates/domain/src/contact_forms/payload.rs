@@ -55,10 +55,12 @@ impl Payload {
                     Self::Text(String::new())
                 });
             }
+
             match node {
                 Self::Text(text) if text.is_empty() && !name.ends_with("[]") => *text = value,
                 _ => push(node.make_group(), Self::Text(value)),
             }
+
             if nodes >= NODES_MAX {
                 break;
             }
@@ -163,20 +165,18 @@ impl Payload {
 
     /// Every text that's filled in. An uploaded file counts as its URL, and an unchecked option as nothing.
     pub(super) fn texts(&self) -> Vec<&str> {
-        if self.has("checked selected")
+        let is_unchecked = self.has("checked selected")
             && !matches!(
                 self.text("checked selected"),
                 Some("Yes" | "true" | "1" | "on" | "checked" | "selected")
-            )
-        {
+            );
+        if is_unchecked {
             return Vec::new();
         }
+
         let is_option = self.has_only("id ref label text value checked selected");
-        match self
-            .as_text()
-            .or_else(|| self.text(if is_option { "label text" } else { "url" }))
-            .map(str::trim)
-        {
+        let text = self.as_text().or_else(|| self.text(if is_option { "label text" } else { "url" }));
+        match text.map(str::trim) {
             Some("") => Vec::new(),
             Some(text) => vec![text],
             None => self.entries().flat_map(|(_, node)| node.texts()).collect(),
@@ -207,6 +207,7 @@ fn without_cut_emoji(mut json: &str) -> String {
     const ESCAPE_BYTES: usize = r"\ud83d".len();
     let code_unit = |text: &str| u16::from_str_radix(text.strip_prefix(r"\u")?.get(..4)?, 16).ok();
     let mut repaired = String::with_capacity(json.len());
+
     while let Some(start) = json.find('\\') {
         let escape = &json[start..];
         let length = match (code_unit(escape), escape.get(ESCAPE_BYTES..).and_then(code_unit)) {
@@ -218,6 +219,7 @@ fn without_cut_emoji(mut json: &str) -> String {
             }
             _ => escape.ceil_char_boundary(2),
         };
+
         repaired.push_str(&json[..start + length]);
         json = &escape[length..];
     }

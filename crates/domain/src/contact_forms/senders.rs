@@ -96,6 +96,7 @@ pub(super) fn read(payload: &Payload) -> Contents<'_> {
             }
         }
     }
+
     Contents {
         answers: any_sender(payload),
         envelope: payload,
@@ -109,6 +110,7 @@ fn any_sender(payload: &Payload) -> Answers {
     let is_flat_elementor =
         payload.has("form_name") && payload.get("Remote IP").or(payload.get("Page URL")).is_some();
     let is_list = payload.is_list();
+
     for (key, node) in payload.entries() {
         let json = node
             .as_text()
@@ -137,6 +139,7 @@ fn typeform(envelope: &Payload, answers: &mut Answers) {
     let questions = envelope.items("form_response/definition/fields");
     let titles: HashMap<&str, &str> =
         questions.filter_map(|field| field.text("id").zip(field.text("title"))).collect();
+
     for answer in envelope.items("form_response/answers") {
         let Some(value) = answer.text("type").and_then(|key| answer.get(key)) else { continue };
         let choices: Vec<&Payload> =
@@ -146,6 +149,7 @@ fn typeform(envelope: &Payload, answers: &mut Answers) {
         } else {
             choices.into_iter().flat_map(Payload::texts).collect()
         };
+
         let id = answer.text("field/id").unwrap_or_default();
         let label = titles.get(id).copied().or_else(|| answer.text("field/ref")).map(without_placeholders);
         let kind = InputKind::from_type(answer.text("field/type type").unwrap_or_default());

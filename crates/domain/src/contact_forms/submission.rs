@@ -44,12 +44,14 @@ impl Submission {
     pub fn read(payload: &Payload, form_key: &str) -> Self {
         let senders::Contents { answers, envelope, submission_id } = senders::read(payload);
         let is_at_limit = answers.is_full() || payload.is_at_limit();
+
         let about = |paths| envelope.text(paths).map(|text| clean(short_key(text), form_key));
         let form_name = about("form_name formName formTitle form_response/definition/title");
         let form_id =
             about("form_id formId formID _wpcf7 form/id form_response/form_id").or_else(|| form_name.clone());
         let form_id = preview(&form_id.unwrap_or_default(), LABEL_CHARS_MAX);
         let mut page_url = about("source_url pageUrl meta/page_url/value data/referrer");
+
         let mut fields = Vec::new();
         let mut bytes_left = TEXT_BYTES_MAX;
         for mut answer in answers.0 {
@@ -57,18 +59,22 @@ impl Submission {
             if answer.value.contains(form_key) && !answer.value.contains(char::is_whitespace) {
                 continue;
             }
+
             answer.value = answer.value.replace(form_key, "");
             answer.value.truncate(answer.value.floor_char_boundary(bytes_left.max(ANSWER_BYTES_MIN)));
             let Some(field) = field(&answer, &form_id, form_key) else { continue };
             bytes_left = bytes_left.saturating_sub(field.value.len());
+
             if field.is_named("page url,source url") && field.is_link() {
                 page_url = Some(field.value);
             } else {
                 fields.push(field);
             }
         }
+
         // Test leads can share an ID.
-        let submission_id = submission_id.filter(|_| envelope.text("is_test") != Some("Yes"));
+        let is_test = envelope.text("is_test") == Some("Yes");
+        let submission_id = if is_test { None } else { submission_id };
         Self {
             form_name,
             is_at_limit,
@@ -104,6 +110,7 @@ fn field(answer: &Answer, form_id: &str, form_key: &str) -> Option<Field> {
     let id = clean(&answer.id, form_key);
     let label = answer.label.as_ref().map_or_else(|| readable(&id), |label| clean(label, form_key));
     let label = preview(label.replace('*', "").trim_end_matches([':', ' ']), LABEL_CHARS_MAX);
+
     let field = Field {
         key: format!(
             "{form_id}/{}/{}",
@@ -116,6 +123,7 @@ fn field(answer: &Answer, form_id: &str, form_key: &str) -> Option<Field> {
         kind: if id.starts_with('_') && id != "_replyto" { InputKind::Hidden } else { answer.kind },
         label,
     };
+
     let full_name = words(&field.label);
     let is_metadata = id.starts_with("_wp")
         || METADATA.split(',').any(|name| name == full_name)

@@ -22,6 +22,7 @@ pub(super) fn detect(entries: &[Entry<'_>], keywords: &UrgentKeywords) -> Option
     let questions = || entries.iter().filter(|entry| entry.role == FieldRole::Emergency);
     let is_marked = questions().any(marks_urgent);
     let is_denied = !is_marked && questions().any(|entry| is_denial(entry.field));
+
     let mut has_keyword = false;
     for entry in entries {
         let Some(text) = own_words(entry) else { continue };
@@ -34,11 +35,13 @@ pub(super) fn detect(entries: &[Entry<'_>], keywords: &UrgentKeywords) -> Option
             // Sales pitches say "urgent" and "ASAP".
             keywords.matches_beyond_haste(&text)
         };
+
         if (is_marked || keyword.is_some()) && is_hazard(&text) {
             return Some(Urgency::Hazard);
         }
         has_keyword |= keyword.is_some();
     }
+
     Urgency::from_signals(has_keyword, is_marked)
 }
 
@@ -55,6 +58,7 @@ fn own_words(entry: &Entry<'_>) -> Option<String> {
     if !is_about_job {
         return None;
     }
+
     // A checked box's label is the option that they chose. A yes to "Do you smell gas?" is too serious to skip.
     let label = field.label.replace('?', "");
     let is_checked_option = (field.is_checked() || field.kind == InputKind::Checkbox)

@@ -98,11 +98,13 @@ impl Change {
         if self.chat.is_blocked || message.kind == MessageKind::Silent {
             return;
         }
+
         // Auto-replies appear only in the widget.
         let auto_reply_at = (message.channel == MessageChannel::Widget).then(|| self.now.plus(POLL_INTERVAL));
         if message.kind != MessageKind::Acknowledgment {
             self.start_wait(auto_reply_at);
         }
+
         // The message joins a pending announcement, but an emergency's schedule can't wait for that.
         if !message.is_announcement_pending || self.chat.urgent_since.is_some() {
             self.timers.announce = Timer::At(self.now);
@@ -139,6 +141,7 @@ impl Change {
         if self.chat.is_blocked {
             return;
         }
+
         if self.chat.is_urgent(self.now) && self.owner().is_claimed() {
             // The claimant is told to call, and the check on their claim follows. Even a late failure leaves them time.
             let handled_at = self.handling.handled_at.max(self.now.minus(CLAIM_CHECK / 2));
@@ -146,6 +149,7 @@ impl Change {
         } else {
             self.hand_off(self.owner().handler());
         }
+
         if self.chat.status == Closed {
             self.open();
             self.chat.waiting_since = None;

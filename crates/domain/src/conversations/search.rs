@@ -109,6 +109,7 @@ impl SearchQuery {
         if let Some(phrase) = texts().find_map(|(text, in_note)| self.find_match(text, in_note)) {
             return Some(phrase);
         }
+
         let terms_in = |text: &str| -> Vec<&str> {
             let words = words::in_document(&normalize(text));
             self.terms
@@ -121,6 +122,7 @@ impl SearchQuery {
         let (terms, text, in_note) = texts()
             .map(|(text, in_note)| (terms_in(&text.body), text, in_note))
             .min_by_key(|(terms, ..)| Reverse(terms.len()))?;
+
         let longest = terms.into_iter().max_by_key(|term| term.len())?;
         // A phone number may be written in groups.
         longest.char_indices().find_map(|(start, _)| Self::new(&longest[start..]).find_match(text, in_note))
@@ -178,6 +180,7 @@ fn fold_char(written: char) -> char {
     if !FOLDABLE_RANGES.iter().any(|range| range.contains(&written)) {
         return written;
     }
+
     let mut base = None;
     decompose_canonical(written, |part| base = base.or(Some(part)));
     match base.and_then(|base| base.to_lowercase().next()).unwrap_or(written) {

@@ -45,6 +45,7 @@ fn summarize_card(card: &[(String, String)], author: Author) -> Option<String> {
         join_parts(parts.next().into_iter().chain(family), " ")
     };
     let name = values("FN").find_map(|name| join_parts(name.split(';'), " ")).or_else(structured_name);
+
     let address = if values("ADR").next().is_some() { "ADR" } else { "LABEL" };
     let shown: &[&str] = match author {
         // What a technician needs most comes first, in case the line is cut.
@@ -65,8 +66,9 @@ fn summarize_card(card: &[(String, String)], author: Author) -> Option<String> {
         .or_else(|| values("URL").find(|url| url.contains("maps")).map(str::to_owned));
     let is_location = map.is_some() && values("TEL").chain(values("EMAIL")).next().is_none();
     let link = map.as_deref().or_else(|| values("URL").next());
-    let link =
-        link.filter(|_| is_location || author == Author::Visitor).unwrap_or_default().replace('\\', "");
+    let shows_link = is_location || author == Author::Visitor;
+    let link = if shows_link { link.unwrap_or_default().replace('\\', "") } else { String::new() };
+
     let text =
         format!("{} {}", preview(&details.join(", "), CARD_CHARS_MAX), preview(&link, DETAIL_CHARS_MAX));
     let label = if is_location { LOCATION_LABEL } else { CONTACT_LABEL };

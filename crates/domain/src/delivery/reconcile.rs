@@ -40,6 +40,7 @@ pub fn after_lookup(
     if progress.state != DeliveryState::Ambiguous {
         return None;
     }
+
     let age = now.since(started_at);
     let expired = policy.is_expired(progress, now);
     let unknown = |reason| Some(Transition::with_reason(DeliveryState::Unknown, reason));
@@ -47,6 +48,7 @@ pub fn after_lookup(
     let can_resend = policy.resend_when_unresolved && progress.resend.is_none() && !expired;
     let longest = if can_resend && progress.is_urgent { URGENT_WINDOW } else { Duration::MAX };
     let window = policy.reconcile_window.min(longest);
+
     match lookup {
         Lookup::Found(report) => after_status(progress, true, &report, policy, now),
         Lookup::Failed if expired => unknown(DeliveryReason::ProviderSilent),

@@ -69,6 +69,10 @@ impl Delivery {
             Some(DeliveryRecipient { id, name, role, phone }) => (Some(id), name, role.as_str(), phone),
             None => Default::default(),
         };
+
+        let state =
+            if planned.suppressed.is_some() { DeliveryState::Suppressed } else { DeliveryState::Ready };
+
         Self {
             id: planned.id,
             event_id: planned.event_id,
@@ -80,11 +84,7 @@ impl Delivery {
             provider: planned.provider.to_owned(),
             kind: planned.kind,
             facts: planned.facts,
-            state: if planned.suppressed.is_some() {
-                DeliveryState::Suppressed
-            } else {
-                DeliveryState::Ready
-            },
+            state,
             reason: planned.suppressed,
             code: None,
             resend: None,

@@ -125,10 +125,12 @@ pub fn after_send(
     if let SendOutcome::Accepted { report, .. } = outcome {
         return after_status(progress, is_latest, report, policy, now);
     }
+
     // A status callback that arrived before the response takes precedence.
     if !is_latest || !matches!(progress.state, DeliveryState::Sending | DeliveryState::Ambiguous) {
         return None;
     }
+
     let delay = policy.backoff.delay_after(progress.attempts, jitter);
     Some(match outcome {
         SendOutcome::Accepted { .. } => return None,
@@ -192,6 +194,7 @@ fn after_rejection(
     };
     let paused =
         |reason, until| Transition { effect: Effect::OpenCircuit(until), ..retry_unsent(reason, until) };
+
     match rejection {
         Rejection::Recipient => {
             failed(DeliveryReason::BadNumber, Effect::DisableRecipient(DisabledReason::BadNumber))

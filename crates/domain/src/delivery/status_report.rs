@@ -67,6 +67,7 @@ pub fn after_status(
     let is_failure = matches!(state, DeliveryState::Undelivered | DeliveryState::Failed);
     let is_earlier_attempt =
         !is_latest || (progress.state == DeliveryState::Ready && progress.resend.is_some());
+
     if state.rank() <= progress.state.rank() || (is_failure && is_earlier_attempt) {
         return None;
     }
@@ -74,13 +75,15 @@ pub fn after_status(
     if is_failed_attempt && state != DeliveryState::Delivered {
         return None;
     }
+
     if !is_failure {
         let poll_at = (state != DeliveryState::Delivered).then(|| now.plus(policy.poll_after));
         return Some(Transition { next_at: poll_at, ..Transition::to(state) });
     }
+
     let code = report.code;
-    let delay = report.retry_after.filter(|_| progress.resend.is_none() && !policy.is_expired(progress, now));
-    if let Some(delay) = delay {
+    let can_resend = progress.resend.is_none() && !policy.is_expired(progress, now);
+    if can_resend && let Some(delay) = report.retry_after {
         let retry_at = now.plus(delay.max(policy.backoff.max));
         return Some(Transition {
             next_at: Some(retry_at),
@@ -91,6 +94,7 @@ pub fn after_status(
             ..Transition::with_reason(DeliveryState::Ready, DeliveryReason::CarrierBusy)
         });
     }
+
     let (reason, effect) = match report.rejection {
         Some(Rejection::Recipient) => {
             (DeliveryReason::BadNumber, Effect::DisableRecipient(DisabledReason::BadNumber))

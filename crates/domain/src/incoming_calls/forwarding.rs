@@ -26,10 +26,12 @@ pub fn person_to_ring<'a>(
     if !settings.enabled || settings.routing.incoming_calls == CallHandling::TakeMessage {
         return None;
     }
+
     let group = settings.routing.groups.first();
     let rotation = group.and_then(|group| Rotation::for_group(group, recipients, settings.local_time_zone()));
     let on_call = rotation.and_then(|rotation| rotation.at(now).recipient);
     let owners = recipients.iter().filter(|person| person.role == RecipientRole::Owner);
+
     on_call.into_iter().chain(owners).find(|person| {
         person.for_non_sms().is_textable()
             && !person.is_away(now)

@@ -50,6 +50,7 @@ pub fn verify(
     now: Timestamp,
 ) -> Result<VerifiedCustomer, IdentityTokenError> {
     secrets.current.as_ref().ok_or(IdentityTokenError::NoSecret)?;
+
     let bytes = |part: &str| URL_SAFE_NO_PAD.decode(part.trim_end_matches('=')).ok();
     let json = |part: &str| serde_json::from_slice::<Value>(&bytes(part)?).ok();
     let decode = || {
@@ -62,6 +63,7 @@ pub fn verify(
     if header["alg"] != "HS256" {
         return Err(IdentityTokenError::Algorithm);
     }
+
     let is_signed_with = |secret: &str| {
         let mac = Hmac::<Sha256>::new_from_slice(secret.as_bytes());
         mac.is_ok_and(|mac| mac.chain_update(signed).verify_slice(&signature).is_ok())
@@ -69,6 +71,7 @@ pub fn verify(
     if !secrets.valid(now).any(is_signed_with) {
         return Err(IdentityTokenError::Signature);
     }
+
     parse_claims(&claims, now)
 }
 
@@ -81,6 +84,7 @@ fn parse_claims(claims: &Value, now: Timestamp) -> Result<VerifiedCustomer, Iden
     if expires_in <= 0.0 || seconds_until("nbf").is_some_and(|seconds_until| seconds_until > SKEW_S) {
         return Err(IdentityTokenError::Expired);
     }
+
     let text = |claim: &str| match &claims[claim] {
         Value::Number(number) => number.to_string(),
         other => other.as_str().unwrap_or_default().to_owned(),
@@ -89,6 +93,7 @@ fn parse_claims(claims: &Value, now: Timestamp) -> Result<VerifiedCustomer, Iden
     if id.trim().is_empty() || id.chars().count() > ID_MAX || id.contains(char::is_control) {
         return Err(IdentityTokenError::Subject);
     }
+
     Ok(VerifiedCustomer {
         id,
         name: CustomerName::new(&text("name")).map(CustomerName::into_string),

@@ -85,6 +85,7 @@ impl Transcript<'_> {
                 "Here's your chat transcript. If you didn't request it, you can ignore this email.",
             ],
         };
+
         (
             format!("{business_name}: {subject}"),
             format!("{intro}\n\n{}", self.render(you, &unlink, chars_max)),
@@ -104,6 +105,7 @@ impl Transcript<'_> {
             format!("{} {author}: {}", self.clock.format_with_date(*at), content.join("\n    "))
         };
         let mut text = self.entries.iter().map(line).collect::<Vec<_>>().join("\n");
+
         // Spreadsheets count in UTF-16.
         let mut units = 0;
         let cut_at = text.find(|c: char| {

@@ -60,11 +60,13 @@ impl WebhookAuth {
                     "must be one line of up to 2,000 characters",
                 )?;
                 require(!(username.is_empty() && password.is_empty()), "username", "must not be empty")?;
+
                 Ok(Self::Basic { username: username.trim().to_owned(), password })
             }
             Self::Header { name, value } => {
                 let name = name.trim().trim_end_matches(':');
                 let value = value.trim();
+
                 let is_name = (1..=NAME_BYTES_MAX).contains(&name.len())
                     && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
                 require(
@@ -77,6 +79,7 @@ impl WebhookAuth {
                     "name",
                     "must not be a header that Deskbell sets",
                 )?;
+
                 let is_value = (1..=SECRET_BYTES_MAX).contains(&value.len())
                     && value.bytes().all(|byte| byte.is_ascii_graphic() || byte == b' ');
                 require(is_value, "value", "must be one line of up to 2,000 ASCII characters")?;

@@ -43,17 +43,19 @@ impl AssignmentNotice<'_> {
         settings: &NotificationSettings,
     ) -> NoticeFacts {
         let excerpt: String = first_message.chars().take(MAX_PREVIEW_CHARS).collect();
-        let topic = customer.map(|_| format!(" \"{excerpt}\"")).unwrap_or_default();
+        let topic = if customer.is_some() { format!(" \"{excerpt}\"") } else { String::new() };
+        let preview = match self {
+            Self::Assigned { assigner, is_urgent: true } => {
+                format!("URGENT. {assigner} assigned it to you. Text 1 to claim it.{topic}")
+            }
+            Self::Assigned { assigner, .. } => format!("{assigner} assigned it to you.{topic}"),
+            Self::FollowUp => format!("Reminder to follow up.{topic}"),
+        };
+
         NoticeFacts {
             business_name: settings.business_name.clone(),
             customer_name: Some(customer.map_or_else(|| quote_excerpt(first_message), str::to_owned)),
-            preview: match self {
-                Self::Assigned { assigner, is_urgent: true } => {
-                    format!("URGENT. {assigner} assigned it to you. Text 1 to claim it.{topic}")
-                }
-                Self::Assigned { assigner, .. } => format!("{assigner} assigned it to you.{topic}"),
-                Self::FollowUp => format!("Reminder to follow up.{topic}"),
-            },
+            preview,
             is_in_conversation: self.is_urgent(),
             ..NoticeFacts::default()
         }

@@ -118,6 +118,7 @@ impl SenderBudget {
         if let Some(until) = self.open_circuit(now) {
             return Admission::Wait(until);
         }
+
         self.roll_over(rules.today);
         let total = self.segments.saturating_add(segments);
         let (common_cap, hazard_cap) = rules.caps(reserve);
@@ -125,6 +126,7 @@ impl SenderBudget {
         if total > rules.daily_cap || (excess > 0 && self.hazard_segments + excess > hazard_cap) {
             return Admission::CapReached;
         }
+
         let admission = self.admit_uncapped(segments, rules, now);
         if admission == Admission::Granted {
             self.segments = total;
@@ -140,6 +142,7 @@ impl SenderBudget {
         if admitted_from > now {
             return Admission::Wait(admitted_from);
         }
+
         self.next_free_at = self.next_free_at.max(now).plus(rules.segment_time.saturating_mul(segments));
         Admission::Granted
     }
@@ -168,6 +171,7 @@ impl SenderBudget {
         } else {
             return None;
         };
+
         let is_new = self.warned_segments < threshold;
         self.warned_segments = self.warned_segments.max(threshold);
         is_new.then_some(warning)

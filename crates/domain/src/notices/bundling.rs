@@ -53,12 +53,17 @@ pub struct FloodFingerprint {
 impl FloodFingerprint {
     /// `None` for kinds that are exempt from flood control.
     pub fn for_notice(kind: NoticeKind, facts: &NoticeFacts) -> Option<Self> {
-        let lane = kind.rules().lane.filter(|_| kind.is_urgent() || !facts.is_in_conversation)?;
+        if facts.is_in_conversation && !kind.is_urgent() {
+            return None;
+        }
+
+        let lane = kind.rules().lane?;
+        let is_over_quota = lane == FloodLane::Urgent && facts.emergency_share == UrgentQuotaUsage::UsedUp;
         Some(Self {
             lane,
             text: simplify_phrase(&facts.preview),
             network: facts.network,
-            is_over_quota: lane == FloodLane::Urgent && facts.emergency_share == UrgentQuotaUsage::UsedUp,
+            is_over_quota,
             rank: kind.reserve(facts),
         })
     }
@@ -97,6 +102,7 @@ impl FloodRules {
         if !self.exceeds_limit(notice, earlier) {
             return None;
         }
+
         let soonest = if has_waited { now } else { now.plus(BATCH_DELAY) };
         let until = last_bundle_at.map_or(soonest, |at| at.plus(notice.lane.bundle_interval()).max(soonest));
         (until > now).then_some(until)
@@ -111,9 +117,13 @@ impl FloodRules {
             FloodLane::NewChats | FloodLane::Messages | FloodLane::Reminders => self.texts_max,
             FloodLane::Urgent => self.texts_max * URGENT_LIMIT_MULTIPLIER,
         };
-        if limit == 0 || notice.is_over_quota {
-            return limit > 0;
+        if limit == 0 {
+            return false;
         }
+        if notice.is_over_quota {
+            return true;
+        }
+
         let mut counted: Vec<&FloodFingerprint> = Vec::new();
         for other in earlier.filter(|other| !other.is_over_quota && other.rank.includes(notice.rank)) {
             if other.is_duplicate_of(notice) {

@@ -63,7 +63,11 @@ pub struct UrgentCall {
 impl UrgentCall {
     /// `None` for other channels and for test calls.
     pub fn from_delivery(call: &Delivery) -> Option<Self> {
-        let to = call.recipient_id.filter(|_| call.is_call() && call.kind.is_urgent())?;
+        if !call.is_call() || !call.kind.is_urgent() {
+            return None;
+        }
+
+        let to = call.recipient_id?;
         Some(Self { to, chat: call.conversation_id, priority: call.kind.priority(&call.facts) })
     }
 }
@@ -84,12 +88,14 @@ impl RecentCalls {
         if !self.has_room(call, round, is_first_chat, now) {
             return Err(DeliveryReason::CallLimit);
         }
+
         let free_at = self.0.iter().filter(|(earlier, _)| earlier.to == call.to).map(|(earlier, at)| {
-            let gap = match earlier {
-                _ if earlier.priority < call.priority => FIRST_CALL_GAP,
-                _ if round != Round::FirstCall => GAP,
-                _ if is_first_chat => FIRST_CALL_GAP,
-                _ => FIRST_CALL_GAP * 2,
+            let outranks_earlier = earlier.priority < call.priority;
+            let gap = match round {
+                Round::FirstCall if outranks_earlier || is_first_chat => FIRST_CALL_GAP,
+                Round::FirstCall => FIRST_CALL_GAP * 2,
+                Round::FirstRepeat | Round::LaterRepeat if outranks_earlier => FIRST_CALL_GAP,
+                Round::FirstRepeat | Round::LaterRepeat => GAP,
             };
             at.plus(gap).reset_if_beyond(gap, now)
         });
@@ -108,6 +114,7 @@ impl RecentCalls {
             }
             *count += 1;
         }
+
         let share = |limit: usize| if is_first_chat { limit } else { limit * 3 / 4 };
         match round {
             Round::FirstCall => this_hour < share(FIRST_CALLS_PER_HOUR),
@@ -126,7 +133,9 @@ impl RecentCalls {
         now: Timestamp,
     ) -> Result<Timestamp, DeliveryReason> {
         let at = self.next_at(call, is_first_chat, now)?;
-        self.0.extend((at == now).then_some((call, now)));
+        if at == now {
+            self.0.push((call, now));
+        }
         Ok(at)
     }
 }

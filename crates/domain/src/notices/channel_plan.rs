@@ -22,6 +22,7 @@ pub(super) fn plan_all_channels(
     if !has_email && !has_devices {
         return planned;
     }
+
     let people: Vec<_> = recipients.iter().map(Recipient::for_non_sms).collect();
     let base_deliveries = |is_wanted: bool| {
         let texts = if is_wanted { texts(&people) } else { Vec::new() };
@@ -30,7 +31,9 @@ pub(super) fn plan_all_channels(
             Some((text, people.iter().find(|person| person.id == to)?))
         })
     };
+
     planned.extend(base_deliveries(has_email).filter_map(|(text, person)| plan_email(text, person)));
+
     for (text, person) in base_deliveries(has_devices).filter(|(text, person)| is_pushed(text.kind, person)) {
         let mut push = NewDelivery { provider: PUSH, ..text };
         for other in planned.iter_mut().filter(|other| is_to(other, person)) {
@@ -43,6 +46,7 @@ pub(super) fn plan_all_channels(
         }
         planned.push(push);
     }
+
     planned
 }
 
@@ -64,9 +68,9 @@ fn is_to(notice: &NewDelivery, person: &Recipient) -> bool {
 /// Gives the push a head start over the text and any fallback email. Urgent notices are never delayed.
 fn delay_after_push(notice: &mut NewDelivery, person: &Recipient) {
     let is_ordinary = matches!(notice.kind, NoticeKind::Chat(_)) && !notice.kind.is_urgent();
-    if is_ordinary
-        && (Channel::of(notice.provider) != Channel::Email || person.uses_email_as_fallback(notice.kind))
-    {
+    let is_text_or_fallback =
+        Channel::of(notice.provider) != Channel::Email || person.uses_email_as_fallback(notice.kind);
+    if is_ordinary && is_text_or_fallback {
         notice.text_after_s = person.text_after_s;
         notice.due_at = notice.due_at.plus(Duration::from_secs(person.text_after_s.unsigned_abs().into()));
     }

@@ -31,6 +31,7 @@ impl Quotes {
             .map(String::as_str)
             .filter(|message| !is_described || !is_acceptance(message))
             .collect();
+
         let excerpt = join(&messages, EXCERPT_CHARS, whole_words);
         if excerpt.chars().count() <= PREVIEW_CHARS {
             return Self { preview: excerpt, excerpt: String::new() };
@@ -47,6 +48,7 @@ impl Quotes {
 fn join(messages: &[&str], chars_max: usize, shorten: fn(&str, usize) -> String) -> String {
     let Some((first, later)) = messages.split_first() else { return String::new() };
     let room = chars_max - single_line(first).take(FIRST_CHARS_MIN).count();
+
     let mut tail = String::new();
     for message in later.iter().rev() {
         let longer = format!("{SEPARATOR}{}{tail}", shorten(message, room - SEPARATOR.len()));
@@ -55,6 +57,7 @@ fn join(messages: &[&str], chars_max: usize, shorten: fn(&str, usize) -> String)
         }
         tail = longer;
     }
+
     shorten(first, chars_max - tail.chars().count()) + &tail
 }
 

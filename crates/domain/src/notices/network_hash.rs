@@ -112,16 +112,17 @@ impl UrgentQuotaUsage {
             let own = raised.iter().filter(|(network, at)| *network == key && now.since(*at) < within);
             own.count() >= usize::try_from(limit).unwrap_or(usize::MAX)
         };
-        if per_hour > 0
-            && quotas
-                .iter()
-                .any(|share| has_reached(share.network, per_hour.saturating_mul(share.multiplier), HOUR))
-        {
+
+        let is_at_hourly_limit = |quota: &NetworkQuota| {
+            has_reached(quota.network, per_hour.saturating_mul(quota.multiplier), HOUR)
+        };
+        let has_spent_reserve = |quota: &NetworkQuota| {
+            has_reached(quota.network.reserve_key(), quota.reserved, quota.reserve_period)
+        };
+
+        if per_hour > 0 && quotas.iter().any(is_at_hourly_limit) {
             Self::UsedUp
-        } else if quotas
-            .iter()
-            .any(|share| has_reached(share.network.reserve_key(), share.reserved, share.reserve_period))
-        {
+        } else if quotas.iter().any(has_spent_reserve) {
             Self::Begun
         } else {
             Self::Untouched

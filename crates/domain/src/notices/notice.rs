@@ -48,22 +48,27 @@ impl NoticeFacts {
     /// Adds what made the chat urgent and who claimed it, unless the recipient is the one talking to the customer.
     pub fn recap_for(&mut self, to: &Recipient, notice: &Notice, recipients: &[Recipient]) {
         let is_claimant = notice.owner.is_claimed() && notice.is_handled_by(to);
+        let is_only_recipient = notice.only == Some(to.id);
+
         // A teammate who stands in for an unreachable phone keeps their quiet hours.
-        self.is_in_conversation &= notice.only == Some(to.id);
+        self.is_in_conversation &= is_only_recipient;
         self.is_claimant = is_claimant && notice.kind.is_urgent();
         self.asks_to_confirm = is_claimant
             && matches!(
                 notice.occasion,
                 Some(Occasion::ClaimCheck | Occasion::MarkedUrgent | Occasion::Escalation)
             );
-        if is_claimant || notice.only == Some(to.id) {
+
+        if is_claimant || is_only_recipient {
             self.urgent_preview = None;
             return;
         }
+
         if let Some(cause) = &self.urgent_preview {
             self.preview = format!("{cause} / {}", self.preview);
         }
-        if notice.owner.is_claimed() && (notice.kind.is_urgent() || self.urgent_preview.is_some()) {
+        let is_about_emergency = notice.kind.is_urgent() || self.urgent_preview.is_some();
+        if notice.owner.is_claimed() && is_about_emergency {
             let claimant = recipients.iter().find(|person| notice.is_handled_by(person));
             self.claimed_by = Some(claimant.map_or("a teammate", |person| &person.name).to_owned());
         }

@@ -65,6 +65,7 @@ impl Planner<'_> {
         let Self { settings, recipients, now, .. } = *self;
         let notice = &notification.notice;
         let text = |to: &RecipientPlan<'_>| self.routed_text(id, notification, to, now.since(occurred_at));
+
         // Give calls the lower IDs: a release without call support would drop a text in favor of a later
         // delivery.
         let mut deliveries = Vec::new();
@@ -74,6 +75,7 @@ impl Planner<'_> {
             let suppressed = (self.sms_provider == DRY_RUN).then_some(DeliveryReason::NoCaller);
             deliveries.extend(called.map(|to| NewDelivery { provider: CALL, suppressed, ..text(&to) }));
         }
+
         let texts = |people: &[Recipient]| plan(notice, settings, people, now).iter().map(text).collect();
         deliveries.extend(plan_all_channels(recipients, self.has_email, &texts));
         deliveries
@@ -99,6 +101,7 @@ impl Planner<'_> {
             );
             self.text_to(to, notice, checked.map(|(_, due_at)| due_at))
         };
+
         plan_all_channels(self.recipients, self.has_email, &|people| {
             people.iter().filter(|to| to.id == recipient).map(text).collect()
         })
@@ -129,12 +132,14 @@ impl Planner<'_> {
         facts: NoticeFacts,
         to: Result<Destination, DeliveryReason>,
     ) -> Delivery {
+        let is_email = to.as_ref().is_ok_and(|to| to.via == Via::Mail);
         let planned = NewDelivery {
             conversation_id: Some(chat),
-            provider: if to.as_ref().is_ok_and(|to| to.via == Via::Mail) { EMAIL } else { self.sms_provider },
+            provider: if is_email { EMAIL } else { self.sms_provider },
             suppressed: to.as_ref().err().copied(),
             ..self.text(kind, facts)
         };
+
         Delivery {
             recipient_name: name.unwrap_or("Customer").to_owned(),
             recipient_role: CUSTOMER_ROLE.to_owned(),
@@ -156,16 +161,20 @@ impl Planner<'_> {
             Disposition::Send { kind, not_before } => (kind, not_before, None),
             Disposition::Suppress(reason) => (notice.kind, now, Some(reason)),
         };
+
         facts.waiting_s = facts.waiting_s.saturating_add(late.as_secs() / 60 * 60);
-        if self.bundles_backlog && (facts.is_overdue() || late >= LATE_THRESHOLD) {
+        let is_backlog = facts.is_overdue() || late >= LATE_THRESHOLD;
+        if self.bundles_backlog && is_backlog {
             due_at = due_at.max(now.plus(BATCH_DELAY));
         }
+
         facts.goes_first = to.goes_first;
         facts.on_duty = to.on_call.map(|person| person.name.clone());
         if let Some(person) = to.recipient {
             facts.waits_for_return = person.away_until(now).is_some_and(|at| now < at && at <= due_at);
             facts.recap_for(person, &notice, self.recipients);
         }
+
         let recipient = to.recipient.map(Into::into);
         NewDelivery { event_id, conversation_id, recipient, suppressed, due_at, ..self.text(kind, facts) }
     }

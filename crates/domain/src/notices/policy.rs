@@ -181,6 +181,7 @@ impl Wait {
     pub fn check(&self, settings: &NotificationSettings, now: Timestamp) -> WaitCheck {
         let repeats = self.remaining_repeats(settings, now);
         let (due, later) = repeats.split_at(repeats.partition_point(|repeat| repeat.at <= now));
+
         match self.announcement(settings, now) {
             Some(notice) if notice.at <= now => WaitCheck {
                 notice: Some(notice),
@@ -223,19 +224,24 @@ impl Wait {
         if !is_urgent && !settings.types.contains(&NoticeType::CustomerReply) {
             return None;
         }
+
         let owner = self.owner(now);
         let active = self.phone_reply.filter(|reply| {
             owner.handler() == Some(reply.by.into()) && message.at.since(reply.at) <= ACTIVE_CHAT_WINDOW
         });
         let usual_delay = Duration::from_secs(settings.customer_reply_after_s.into());
-        let (audience, delay) = match active {
-            _ if is_urgent && !owner.is_claimed() => (Audience::Team, SHORT_BATCHING),
-            Some(reply) if self.ignored == 0 => (Audience::ActivePhone(reply.by), Duration::ZERO),
-            Some(reply) => (Audience::ActivePhone(reply.by), SHORT_BATCHING),
-            None if is_urgent => (Audience::Handler, SHORT_BATCHING),
-            None if self.ignored == 0 => (Audience::Handler, usual_delay),
-            None => (Audience::Handler, usual_delay.max(SHORT_BATCHING)),
+        let (audience, delay) = if is_urgent && !owner.is_claimed() {
+            (Audience::Team, SHORT_BATCHING)
+        } else {
+            match active {
+                Some(reply) if self.ignored == 0 => (Audience::ActivePhone(reply.by), Duration::ZERO),
+                Some(reply) => (Audience::ActivePhone(reply.by), SHORT_BATCHING),
+                None if is_urgent => (Audience::Handler, SHORT_BATCHING),
+                None if self.ignored == 0 => (Audience::Handler, usual_delay),
+                None => (Audience::Handler, usual_delay.max(SHORT_BATCHING)),
+            }
         };
+
         // Batches grow while no one reads the chat, so that one customer can't use up the daily limit.
         let messages_per_doubling = match owner.handler() {
             None => 1,
@@ -243,8 +249,9 @@ impl Wait {
             Some(_) => 4,
         };
         let gap = delay.saturating_mul(2_u32.saturating_pow(self.ignored / messages_per_doubling));
-        let at = message.at.plus(delay).max(self.last_ignored_at.min(message.at).plus(gap.min(BATCHING_MAX)));
-        let at = if message.at.is_ahead_of(now) { now } else { at };
+        let gap_ends_at = self.last_ignored_at.min(message.at).plus(gap.min(BATCHING_MAX));
+
+        let at = if message.at.is_ahead_of(now) { now } else { message.at.plus(delay).max(gap_ends_at) };
         Some(WaitNotice { is_urgent, ..WaitNotice::new(at, Occasion::Message, audience) })
     }
 
@@ -256,9 +263,11 @@ impl Wait {
         } else {
             self.reminders(settings)
         };
+
         repeats.extend(self.digests(settings));
         repeats.retain(|repeat| repeat.is_urgent || settings.types.contains(&NoticeType::UnassignedChat));
-        repeats.retain(|repeat| Some(repeat.at) > self.handling.repeated_at);
+        repeats.retain(|repeat| self.handling.repeated_at.is_none_or(|repeated_at| repeat.at > repeated_at));
+
         for repeat in repeats.iter_mut().filter(|repeat| !repeat.is_urgent) {
             repeat.at = settings.reschedule_if_missed(repeat.at, now);
         }

@@ -46,6 +46,7 @@ pub(super) fn reminders_resume_at(settings: &NotificationSettings, at: Timestamp
         let quiet = settings.quiet_hours.as_ref().filter(|hours| hours.is_quiet(*at));
         opening.and_then(|hours| hours.next_change(*at)).max(quiet.map(|hours| hours.ends_at(*at)))
     };
+
     let ends: Vec<_> = std::iter::successors(next(&at), next).take(PAUSES_MAX).collect();
-    ends.last().copied().filter(|_| ends.len() < PAUSES_MAX)
+    if ends.len() < PAUSES_MAX { ends.last().copied() } else { None }
 }

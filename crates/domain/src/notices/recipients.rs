@@ -66,9 +66,11 @@ pub fn plan<'a>(
             on_call: None,
         }];
     }
+
     let is_texted =
         |person: &Recipient| matches!(decide(notice, settings, person, now), Disposition::Send { .. });
     let steps = EscalationSteps::for_notice(notice, settings, recipients, &is_texted, now);
+
     let mut phones = HashSet::new();
     let planned = listed.into_iter().map(|recipient| {
         let skip_reason = steps.skip_reason(recipient).filter(|_| is_texted(recipient));
@@ -84,6 +86,7 @@ pub fn plan<'a>(
             }
             None => decide_with_time_off(notice, settings, recipient, recipients, now),
         };
+
         // A number that can't receive texts, such as a landline, may still ring.
         let by_call = match recipient.disabled_reason {
             Some(DisabledReason::BadNumber) if steps.skip_reason(recipient).is_none() => {
@@ -92,7 +95,9 @@ pub fn plan<'a>(
             _ => disposition,
         };
         let is_urgent = matches!(by_call, Disposition::Send { kind, .. } if kind.is_urgent());
-        let on_call = steps.on_call.filter(|_| skip_reason == Some(DeliveryReason::NotInTurn));
+
+        let is_off_call = skip_reason == Some(DeliveryReason::NotInTurn);
+        let on_call = if is_off_call { steps.on_call } else { None };
         RecipientPlan {
             recipient: Some(recipient),
             disposition,
@@ -117,7 +122,8 @@ fn fall_back_to_everyone(
         notice.only == Some(recipient.id)
             && matches!(decide(&notice, settings, recipient, now), Disposition::Send { .. })
     };
-    Notice { only: notice.only.filter(|_| recipients.iter().any(is_notified)), ..notice }
+
+    if recipients.iter().any(is_notified) { notice } else { Notice { only: None, ..notice } }
 }
 
 /// What has happened in the conversation while a notice was waiting.
@@ -141,6 +147,7 @@ pub fn recheck<'a>(
     now: Timestamp,
 ) -> Result<(&'a Recipient, Timestamp), DeliveryReason> {
     let recipient = recipient.ok_or(DeliveryReason::RecipientRemoved)?;
+
     // An urgent notice may have been planned for a recipient who only wants after-hours chats.
     let fallback_type = kind.is_urgent().then_some(NoticeType::OfflineHours);
     let notice = Notice { fallback_type, ..Notice::new(kind) };
@@ -150,7 +157,10 @@ pub fn recheck<'a>(
         Disposition::Send { .. } if ignores_quiet_hours => now,
         Disposition::Send { not_before, .. } => not_before,
     };
-    if let Some(reason) = kind.rules().when_settled.filter(|_| chat.is_settled) {
+
+    if chat.is_settled
+        && let Some(reason) = kind.rules().when_settled
+    {
         return Err(reason);
     }
     match kind {
@@ -174,6 +184,7 @@ fn decide_with_time_off(
         let is_notified = matches!(decide(notice, settings, other, now), Disposition::Send { .. });
         is_notified && !other.is_away(now) && !other.is_sms_unreachable()
     };
+
     match (decide(notice, settings, recipient, now), recipient.away_until(now)) {
         (Disposition::Send { kind: kind @ NoticeKind::Chat(_), .. }, Some(until))
             if settings.routing.groups.is_empty()
@@ -198,6 +209,7 @@ fn decide(
     if recipient.disabled_reason.is_some() {
         return Disposition::Suppress(DeliveryReason::RecipientDisabled);
     }
+
     let rules = notice.kind.rules();
     if rules.can_wait && !settings.enabled {
         return Disposition::Suppress(DeliveryReason::SwitchedOff);
@@ -205,19 +217,22 @@ fn decide(
     if !recipient.may_be_notified() && !rules.allows_unverified {
         return Disposition::Suppress(DeliveryReason::Unverified);
     }
+
     if !rules.can_wait {
         return Disposition::Send { kind: notice.kind, not_before: now };
     }
+
     let kind = match notice.kind {
         NoticeKind::Chat(kind) => {
-            let fallback_type =
-                notice.fallback_type.filter(|_| notice.occasion != Some(Occasion::HourlyRepeat));
+            let is_hourly_repeat = notice.occasion == Some(Occasion::HourlyRepeat);
+            let fallback_type = if is_hourly_repeat { None } else { notice.fallback_type };
             let effective = effective_type(kind, fallback_type, settings, recipient, now);
             let Some(kind) = effective else { return Disposition::Suppress(DeliveryReason::TypeOff) };
             NoticeKind::Chat(kind)
         }
         other => other,
     };
+
     let is_exempt = quiet_hours::is_exempt_at_planning(kind, notice.only.is_some());
     let not_before = if is_exempt { now } else { quiet_hours::next_allowed_at(recipient, settings, now) };
     Disposition::Send { kind, not_before }
@@ -235,11 +250,14 @@ fn effective_type(
     let wanted = |kind: &NoticeType| settings.types.contains(kind) && recipient.wants(*kind);
     let began_while_closed =
         fallback_type == Some(NoticeType::NewChat) && !is_open(settings.opening_hours.as_ref(), now);
+
     let effective = [Some(kind), fallback_type].into_iter().flatten().find(wanted);
-    effective.or_else(|| {
-        let as_urgent = if settings.types.contains(&kind) { kind } else { NoticeType::OfflineHours };
-        (began_while_closed && wanted(&NoticeType::OfflineHours)).then_some(as_urgent)
-    })
+    if effective.is_some() {
+        return effective;
+    }
+
+    let as_urgent = if settings.types.contains(&kind) { kind } else { NoticeType::OfflineHours };
+    (began_while_closed && wanted(&NoticeType::OfflineHours)).then_some(as_urgent)
 }
 
 #[cfg(test)]

@@ -89,19 +89,26 @@ impl ChannelStatus {
                 person.may_be_notified() && first_messages.iter().any(|kind| wants(person, *kind))
             })
             .collect();
+
         let [by_text, by_push, by_email] = [0, 1, 2]
             .map(|channel| listed.iter().filter(|person| self.working_channels(person)[channel]).count());
-        let obstacle = match listed.first() {
-            _ if by_text + by_push + by_email > 0 => None,
-            Some(person) => self.text_blocker_for(person),
-            None if settings.enabled && first_messages.iter().any(|kind| settings.types.contains(kind)) => {
-                Some(NotificationBlocker::NoRecipients)
-            }
-            None => Some(NotificationBlocker::TurnedOff),
+
+        let is_turned_on =
+            settings.enabled && first_messages.iter().any(|kind| settings.types.contains(kind));
+        let obstacle = if by_text + by_push + by_email > 0 {
+            None
+        } else if let Some(person) = listed.first() {
+            self.text_blocker_for(person)
+        } else if is_turned_on {
+            Some(NotificationBlocker::NoRecipients)
+        } else {
+            Some(NotificationBlocker::TurnedOff)
         };
+
         let urgent = listed.iter().any(|person| {
             wants(person, NoticeType::UrgentChat) && self.working_channels(person).contains(&true)
         });
+
         StaffReachability {
             by_text,
             by_push,

@@ -180,7 +180,8 @@ impl NoticeFacts {
             .as_ref()
             .filter(|to| self.length != TextLength::Repeat || !to.can_text)
             .and_then(|to| to.instructions(country));
-        let commands = self.commands().filter(|_| offers_commands).map(str::to_owned);
+        let commands = if offers_commands { self.commands().map(str::to_owned) } else { None };
+
         let instructions: Vec<_> = commands.into_iter().chain(callback).collect();
         if instructions.is_empty() { link.to_owned() } else { format!("- {} {link}", instructions.join(" ")) }
     }
@@ -201,7 +202,11 @@ impl NoticeFacts {
 
     /// What a notice calls a nameless customer if its own words don't identify them.
     pub fn label(&self) -> Option<String> {
-        let opening = self.opening.as_deref().filter(|_| self.needs_label())?;
+        if !self.needs_label() {
+            return None;
+        }
+
+        let opening = self.opening.as_deref()?;
         nameless_label(self.customer_name.as_deref(), opening, OPENING_CHARS)
     }
 

@@ -112,6 +112,7 @@ impl<'a> ComposeInput<'a> {
         let waiting_s = facts.waiting_s_after(held_back);
         // The recipient who is talking with the customer needs no second "URGENT".
         let knows_it_is_urgent = kind.is_urgent() && facts.is_in_conversation && waiting_s == 0;
+
         Self {
             business_name: &facts.business_name,
             kind: if knows_it_is_urgent { NoticeKind::Chat(NoticeType::CustomerReply) } else { kind },
@@ -135,7 +136,8 @@ impl<'a> ComposeInput<'a> {
         let rules = self.kind.rules();
         match self.bundle {
             Some(_) => Headline { text: "", before_name: ": ", before_script: None },
-            None => rules.overdue_headline.filter(|_| self.waiting_s > 0).unwrap_or(rules.headline),
+            None if self.waiting_s > 0 => rules.overdue_headline.unwrap_or(rules.headline),
+            None => rules.headline,
         }
     }
 
@@ -144,6 +146,7 @@ impl<'a> ComposeInput<'a> {
             let urgent = if self.kind.is_urgent() { "URGENT, " } else { "" };
             return format!("{urgent}{customers} chats waiting, oldest since {oldest_since}");
         }
+
         let minutes = (self.waiting_s.saturating_add(30) / 60).clamp(1, u32::MAX.into());
         let wait = if minutes < 120 { format!("{minutes} min") } else { format!("{} h", minutes / 60) };
         let claimed =
@@ -173,6 +176,7 @@ impl SmsText {
         let preview = if is_system_text { isolate_rtl_names(&preview) } else { preview };
         let parts = [isolate_rtl_names(&business), isolate_rtl_names(&customer), preview];
         let headline = input.format_headline();
+
         if parts.iter().all(|text| gsm7::is_gsm7(text)) {
             return Self::fit(input, &headline, &parts, Encoding::Gsm7, input.max_length.0);
         }
@@ -194,6 +198,7 @@ impl SmsText {
             NoticeKind::Chat(_) => doubled.min(FULL_TEXT_SEGMENTS + u32::from(input.kind.is_urgent())),
             _ => doubled,
         };
+
         let mut room = encoding.max_in_segment(segments_max) * segments_max;
         loop {
             let text = Self::fit(input, headline, parts, encoding, room);
@@ -238,6 +243,7 @@ impl SmsText {
         let mut room = room.saturating_sub(encoding.cost(headline) + 1 + encoding.cost(input.link));
         let separator = input.headline().before_name;
         let (business, customer) = fit_names(encoding, business, customer, separator, room);
+
         let mut body = String::with_capacity(input.max_length.0 as usize);
         // Phones infer text direction from the first letter. Notices are in English even if the business name
         // isn't.
@@ -248,6 +254,7 @@ impl SmsText {
         push_part(&mut body, &business, "", ": ");
         body.push_str(headline);
         push_part(&mut body, &customer, separator, "");
+
         room = room
             .saturating_sub(part_cost(encoding, &business, ": ") + part_cost(encoding, &customer, separator));
         push_part(&mut body, &truncate(encoding, preview, room.saturating_sub(2)), ": ", "");
@@ -307,6 +314,7 @@ fn fit_names<'a>(
     if wanted <= room {
         return (business.into(), customer.into());
     }
+
     let left_by_customer = room.saturating_sub(part_cost(encoding, customer, separator));
     let for_business = left_by_customer.max(MIN_BUSINESS_NAME_SEPTETS.min(room));
     let business = truncate(encoding, business, for_business.saturating_sub(2));
@@ -333,6 +341,7 @@ pub(super) fn truncate(encoding: Encoding, text: &str, max: u32) -> Cow<'_, str>
     if max < MIN_TRUNCATED_SEPTETS {
         return "".into();
     }
+
     let room = max - encoding.cost(ELLIPSIS);
     let mut used = 0;
     let fits = |character: &&str| {
@@ -340,9 +349,11 @@ pub(super) fn truncate(encoding: Encoding, text: &str, max: u32) -> Cow<'_, str>
         used <= room
     };
     let end: usize = text.graphemes(true).take_while(fits).map(str::len).sum();
+
     // Part of an email address could be a link.
     let word = text[..end].rfind(' ').map_or(0, |space| space + 1);
-    let end = if text[word..].split(' ').next().is_some_and(is_email) { word } else { word_end(text, end) };
+    let cuts_email = text[word..].split(' ').next().is_some_and(is_email);
+    let end = if cuts_email { word } else { word_end(text, end) };
     let kept = text[..end].trim_end_matches([' ', '.', ',', ':', ';', '-']);
     format!("{kept}{ELLIPSIS}").into()
 }

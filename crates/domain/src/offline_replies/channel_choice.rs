@@ -19,8 +19,12 @@ impl OfflineReplyPolicy<'_> {
 
     /// The normalized address the customer entered, or why it can't be emailed.
     pub fn email_address(&self, typed: Option<&str>) -> Result<String, DeliveryReason> {
-        normalize_email(typed.filter(|_| self.emails_enabled()).ok_or(DeliveryReason::MailOff)?)
-            .ok_or(DeliveryReason::BadAddress)
+        if !self.emails_enabled() {
+            return Err(DeliveryReason::MailOff);
+        }
+
+        let typed = typed.ok_or(DeliveryReason::MailOff)?;
+        normalize_email(typed).ok_or(DeliveryReason::BadAddress)
     }
 
     /// The customer's usable number and address, for suppression lookups.
@@ -45,10 +49,12 @@ impl OfflineReplyPolicy<'_> {
                 Some((_, reason)) => Err(*reason),
                 None => Ok(Destination { via, address }),
             };
+
         let by_text = self
             .textable_number(phone)
             .and_then(|number| unless_suppressed(Via::Text, number.as_e164().to_owned()));
         let by_email = self.email_address(email).and_then(|address| unless_suppressed(Via::Mail, address));
+
         match (&by_text, &by_email) {
             (Err(DeliveryReason::NoNumber), _) if email.is_none() => by_text,
             (Err(_), Ok(_)) | (Err(DeliveryReason::NoNumber), _) => by_email,

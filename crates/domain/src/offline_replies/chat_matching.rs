@@ -32,10 +32,15 @@ pub fn chat_for_text(candidates: &[Candidate], now: Timestamp) -> Option<Convers
     let texted = candidates.iter().max_by_key(|chat| {
         (chat.is_open && chat.is_emergency, chat.texted_at, chat.is_open, chat.last_message_at)
     })?;
+
     let is_active = texted.is_open && texted.texted_at.is_some_and(|at| now.since(at) < ACTIVE_FOR);
+    if is_active {
+        return Some(texted.id);
+    }
+
     let newer = candidates
         .iter()
-        .filter(|chat| !is_active && chat.is_open && Some(chat.last_message_at) > texted.texted_at);
+        .filter(|chat| chat.is_open && texted.texted_at.is_none_or(|at| chat.last_message_at > at));
     Some(newer.max_by_key(|chat| chat.last_message_at).unwrap_or(texted).id)
 }
 

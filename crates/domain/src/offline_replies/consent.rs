@@ -77,12 +77,12 @@ impl OfflineReplyPolicy<'_> {
 
     /// The notice that a client without a checkbox shows under the phone number field.
     pub fn consent_notice(&self) -> Option<TextConsent> {
+        if !self.texts_enabled() {
+            return None;
+        }
+
         let has_terms = self.terms_to_show().is_some();
-        self.texts_enabled().then_some(if has_terms {
-            TextConsent::CarrierNotice
-        } else {
-            TextConsent::ShortNotice
-        })
+        Some(if has_terms { TextConsent::CarrierNotice } else { TextConsent::ShortNotice })
     }
 
     /// The suppression that applies in one chat if its consent record forbids texts.

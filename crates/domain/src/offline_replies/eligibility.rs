@@ -59,10 +59,8 @@ impl OfflineReplyPolicy<'_> {
 
     /// The URLs of terms and privacy policy, if they must be shown under the phone number field.
     pub fn terms_to_show(&self) -> Option<(&str, &str)> {
-        self.settings
-            .customer_texts
-            .terms()
-            .filter(|_| self.texts_enabled() && CustomerTexts::requires_terms_in(self.country()))
+        let must_show = self.texts_enabled() && CustomerTexts::requires_terms_in(self.country());
+        if must_show { self.settings.customer_texts.terms() } else { None }
     }
 
     /// The number to text, from input such as "(415) 555-0101, after five", or why there is none.
@@ -72,15 +70,20 @@ impl OfflineReplyPolicy<'_> {
         if !self.texts_enabled() {
             return Err(DeliveryReason::CustomerTextsOff);
         }
+
         let number = PhoneNumber::parse(&first, country).ok().filter(PhoneNumber::may_be_mobile);
         let number = number.ok_or(DeliveryReason::NotTextable)?;
+
         let others = &self.settings.customer_texts.countries;
-        if !number.country().is_some_and(|theirs| theirs == country || others.contains(&theirs)) {
+        let is_allowed_country =
+            number.country().is_some_and(|theirs| theirs == country || others.contains(&theirs));
+        if !is_allowed_country {
             return Err(DeliveryReason::Country);
         }
         if self.recipients.iter().any(|recipient| recipient.phone == number) {
             return Err(DeliveryReason::OwnNumber);
         }
+
         Ok(number)
     }
 }

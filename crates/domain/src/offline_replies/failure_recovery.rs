@@ -45,6 +45,7 @@ pub fn should_resend(
     let is_for_same_phone = next.is_text_only
         && earlier.reply_seq() > phone_since_seq
         && earlier.reason != Some(DeliveryReason::WrongNumber);
+
     earlier.is_definitely_undelivered()
         // Until the failure is acknowledged, it may still fall back to email.
         && earlier.acknowledged_at.is_some()
@@ -72,6 +73,7 @@ pub fn pack_replies(
             _ => parts.push((seq, body)),
         }
     }
+
     if let Some((undelivered, (_, first))) = undelivered.zip(parts.first_mut()) {
         let both = format!("{undelivered}\n{first}");
         if fits_in_text(&both) {

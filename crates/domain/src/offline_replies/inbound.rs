@@ -17,12 +17,10 @@ pub fn message_from_sms(
     has_unsupported: bool,
 ) -> Option<MessageBody> {
     PhoneNumber::from_e164_stored(from).ok()?;
+
     let text: String = body.chars().take(CHARS_MAX).collect();
-    MessageBody::parse_with_files(
-        &if has_unsupported { format!("{text} {UNSUPPORTED_ATTACHMENT}") } else { text },
-        files,
-    )
-    .ok()
+    let text = if has_unsupported { format!("{text} {UNSUPPORTED_ATTACHMENT}") } else { text };
+    MessageBody::parse_with_files(&text, files).ok()
 }
 
 /// "Phone 0199", which is short enough to type. An empty number is a hidden one.

@@ -54,11 +54,13 @@ pub fn check_limits(
     if with_this().map(|sent| sent.segments).sum::<u32>() > settings.customer_texts.daily_cap_segments {
         return Err(DeliveryReason::CustomerCap);
     }
+
     let unconfirmed: HashSet<&str> =
         with_this().filter(|sent| !sent.is_confirmed).map(|sent| &*sent.phone).collect();
     if !text.is_confirmed && unconfirmed.len() > UNCONFIRMED_NUMBERS_PER_DAY {
         return Err(DeliveryReason::NewNumbersLimit);
     }
+
     Ok(())
 }
 
@@ -72,11 +74,10 @@ pub fn check_receipt_limit(
 ) -> Result<(), DeliveryReason> {
     let today = earlier.iter().filter(|sent| settings.day_at(sent.at) == settings.day_at(receipt.at));
     let segments: u32 = today.chain([receipt]).map(|sent| sent.segments).sum();
-    if segments * 4 <= settings.customer_texts.daily_cap_segments * if is_about_emergency { 3 } else { 2 } {
-        Ok(())
-    } else {
-        Err(DeliveryReason::KeptForAnswers)
-    }
+
+    let allowed_quarters = if is_about_emergency { 3 } else { 2 };
+    let has_room = segments * 4 <= settings.customer_texts.daily_cap_segments * allowed_quarters;
+    if has_room { Ok(()) } else { Err(DeliveryReason::KeptForAnswers) }
 }
 
 /// `earlier` holds that day's emails.

@@ -63,6 +63,7 @@ pub fn is_opt_out_request(text: &str) -> bool {
     if is_one_of(ENTIRE_MESSAGES, &strip_words(COURTESIES, unexplained)) {
         return true;
     }
+
     // A reaction quotes our own text.
     let text = text.to_lowercase().split(['"', '“', '”', '„', '«', '»']).step_by(2).collect::<String>();
     let text = text.replace("it if you stopped", ", stop").replace("if you would stop", ", stop");
@@ -70,6 +71,7 @@ pub fn is_opt_out_request(text: &str) -> bool {
     let text = calls
         .iter()
         .fold(text.replace(" or calling", "").replace(" - ", ","), |text, words| text.replace(words, ""));
+
     text.split(['.', '!', '?', '\n', ',', ';', '–', '—']).map(simplify).any(|clause| {
         let words: Vec<_> = clause.split_whitespace().collect();
         split_at_conjunctions(&words).into_iter().any(contains_request)
@@ -108,11 +110,13 @@ fn contains_request(words: &[&str]) -> bool {
     };
     let ends: Vec<bool> = (0..=words.len()).map(is_end).collect();
     let is_filler: Vec<bool> = words.iter().map(|word| FILLER_WORDS.contains(word)).collect();
+
     (0..words.len()).any(|start| {
         let first_word = (start..words.len()).take(REQUEST_WORDS_MAX).find(|at| !is_filler[*at]);
         if first_word.is_none_or(|at| !FIRST_WORDS.contains(words[at])) {
             return false;
         }
+
         let is_clear_start = start == 0
             || has_any("please pls plz", words[start])
             || is_one_of(REASONS, &phrase(start.saturating_sub(2), start));
@@ -122,6 +126,7 @@ fn contains_request(words: &[&str]) -> bool {
                 strip_any("don t|dont|do not|never", request).is_some() && has_any("again", request);
             is_clear_start || ((is_order || is_final || words[start] == "i") && !is_blocked(&words[..start]))
         };
+
         (start + 1..=words.len())
             .take(REQUEST_WORDS_MAX)
             .filter(|end| ends[*end] && is_filler[start..*end].contains(&false))
@@ -140,6 +145,7 @@ fn is_blocked(before: &[&str]) -> bool {
 
 fn is_request(clause: &str) -> bool {
     let words = clause.split(' ').filter(|word| !FILLER_WORDS.contains(word)).collect::<Vec<_>>().join(" ");
+
     // "I don't get your texts" and "You never text me" are complaints.
     let is_complaint =
         strip_any("i|you|don t you|dont you", clause).is_some() && !has_any("want wish stop again", clause);
@@ -150,6 +156,7 @@ fn is_request(clause: &str) -> bool {
         .is_some_and(|list| is_one_of(LISTS, strip_any(LIST_KINDS, list).unwrap_or(list)));
     // "I will stop bugging you"
     let is_promise = strip_any("i will|i can", &strip_words("ok okay", clause)).is_some();
+
     (is_negated && !is_complaint && !is_promise)
         || is_one_of(REQUESTS, &words)
         || (is_removal && has_any("me us number phone", clause) && has_any("from off out", clause))

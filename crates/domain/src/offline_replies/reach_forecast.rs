@@ -28,6 +28,7 @@ impl OfflineReplyPolicy<'_> {
         if to.via == Via::Mail {
             return Ok(Via::Mail);
         }
+
         let text = SentText {
             is_confirmed: history.confirmed.contains(&to.address),
             phone: to.address,

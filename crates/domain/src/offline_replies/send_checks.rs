@@ -37,44 +37,49 @@ impl CustomerChecks<'_> {
     pub(crate) fn check(&self, text: &Delivery, segments: u32) -> Result<(), DeliveryReason> {
         let chat = text.conversation_id.ok_or(DeliveryReason::WrongNumber)?;
         let replies_to_text = text.facts.answer.as_ref().is_some_and(|reply| reply.answers_a_text);
-        if !replies_to_text && self.seen.get(&chat).is_some_and(|seen| *seen >= text.reply_seq()) {
+        let was_seen = self.seen.get(&chat).is_some_and(|seen| *seen >= text.reply_seq());
+        if was_seen && !replies_to_text {
             return Err(DeliveryReason::Seen);
         }
-        if self.addresses.get(&chat).and_then(Option::as_ref) != Some(&text.phone) {
+
+        let current_address = self.addresses.get(&chat).and_then(Option::as_ref);
+        if current_address != Some(&text.phone) {
             return Err(if text.is_email() {
                 DeliveryReason::WrongAddress
             } else {
                 DeliveryReason::WrongNumber
             });
         }
+
         self.check_suppressions(text)?;
         if self.now.since(text.created_at) >= SEND_DEADLINE {
             return Err(DeliveryReason::TooOld);
         }
+
         let candidate = SentText::from_delivery(text, segments, self.now);
         if text.is_email() {
             self.texting.email_address(Some(&text.phone))?;
             return check_email_limits(&candidate, &self.sent, self.texting.settings);
         }
+
         if self.declined.contains(&chat) {
             return Err(DeliveryReason::NoConsent);
         }
+
         let has = |flag: fn(&ReplyFacts) -> bool| text.facts.answer.as_ref().is_some_and(flag);
         if text.kind == NoticeKind::CustomerReceipt && !has(|reply| reply.is_safety_advice) {
-            if self.settled.contains(&chat)
-                && !has(|reply| reply.is_file_refusal || reply.opted_out_at.is_some())
-            {
+            let is_needed_after_reply = has(|reply| reply.is_file_refusal || reply.opted_out_at.is_some());
+            if self.settled.contains(&chat) && !is_needed_after_reply {
                 return Err(DeliveryReason::Answered);
             }
-            check_receipt_limit(
-                &candidate,
-                has(|reply| reply.is_urgent_offer || reply.is_urgent_receipt || reply.opted_out_at.is_some()),
-                &self.sent,
-                self.texting.settings,
-            )?;
+
+            let gets_emergency_share =
+                has(|reply| reply.is_urgent_offer || reply.is_urgent_receipt || reply.opted_out_at.is_some());
+            check_receipt_limit(&candidate, gets_emergency_share, &self.sent, self.texting.settings)?;
         } else if has(|reply| reply.is_unprompted) {
             check_receipt_limit(&candidate, false, &self.sent, self.texting.settings)?;
         }
+
         self.texting.textable_number(Some(&text.phone))?;
         check_limits(&candidate, &self.sent, self.texting.settings)
     }
@@ -84,6 +89,7 @@ impl CustomerChecks<'_> {
         let reasons = self.suppressed.iter().filter(|(address, _)| *address == text.phone);
         let reasons: Vec<_> = reasons.map(|(_, reason)| *reason).collect();
         let opted_out_at = text.facts.answer.as_ref().and_then(|reply| reply.opted_out_at);
+
         match (&reasons[..], opted_out_at) {
             ([DeliveryReason::Silenced], Some(at))
                 if self.now.since(at) < CONFIRMATION_DEADLINE && text.resend.is_none() =>

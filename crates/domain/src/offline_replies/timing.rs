@@ -91,12 +91,14 @@ impl UnseenReplies {
             let is_watching = self.presence == CustomerPresence::OnWebsite;
             return self.first_at.plus(if is_watching { PRESENCE_POLL_INTERVAL } else { Duration::ZERO });
         }
+
         let (after_last, after_first) = self.presence.grace();
         self.last_at.plus(after_last).min(self.first_at.plus(after_first))
     }
 
     fn morning_after(&self, settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> {
-        asleep_until(self.customer_wrote_at, settings, now).filter(|_| self.can_be_texted && !self.is_urgent)
+        let waits_overnight = self.can_be_texted && !self.is_urgent;
+        if waits_overnight { asleep_until(self.customer_wrote_at, settings, now) } else { None }
     }
 }
 
@@ -106,7 +108,8 @@ pub fn asleep_until(
     settings: &NotificationSettings,
     now: Timestamp,
 ) -> Option<Timestamp> {
-    end_of_night(settings, now).filter(|_| now.since(wrote_at) > AWAKE_WINDOW)
+    let may_be_asleep = now.since(wrote_at) > AWAKE_WINDOW;
+    if may_be_asleep { end_of_night(settings, now) } else { None }
 }
 
 /// `None` during the day, or if the business's time zone is unknown.

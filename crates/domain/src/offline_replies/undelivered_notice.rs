@@ -52,10 +52,10 @@ impl UndeliveredReply<'_> {
             recipients.iter().find(|person| Some(person.id) == self.by_phone && person.is_textable());
         let remedy = self.remedy(texting);
         let notifies_others = remedy.is_some() && settings.types.contains(&NoticeType::CustomerReply);
-        let cause = self
-            .urgent_message
-            .filter(|_| author.is_none())
-            .map(|message| format!(". Urgent: {}", quote_excerpt(message)));
+
+        let urgent_message = if author.is_none() { self.urgent_message } else { None };
+        let cause = urgent_message.map(|message| format!(". Urgent: {}", quote_excerpt(message)));
+        let is_author_awake = author.is_some() && now.since(self.replied_at) < AWAKE_WINDOW;
         let facts = NoticeFacts {
             business_name: settings.business_name.clone(),
             customer_name: nameless_label(self.name, self.opening, OPENING_CHARS)
@@ -66,21 +66,23 @@ impl UndeliveredReply<'_> {
                 remedy.as_deref().unwrap_or("They'll see it if they return to the website."),
                 cause.unwrap_or_default()
             ),
-            is_in_conversation: self.is_urgent
-                || (author.is_some() && now.since(self.replied_at) < AWAKE_WINDOW),
+            is_in_conversation: self.is_urgent || is_author_awake,
             answer: Some(ReplyFacts { seq: self.seq, ..ReplyFacts::default() }),
             ..NoticeFacts::default()
         };
+
         let (people, at) = match author {
             Some(author) => (vec![author], now),
-            None => (
-                recipients
+            None => {
+                let subscribed = recipients
                     .iter()
-                    .filter(|person| notifies_others && person.wants(NoticeType::CustomerReply))
-                    .collect(),
-                now.plus(if self.is_urgent { URGENT_ADMIN_GRACE_PERIOD } else { ADMIN_GRACE_PERIOD }),
-            ),
+                    .filter(|person| notifies_others && person.wants(NoticeType::CustomerReply));
+                let grace_period =
+                    if self.is_urgent { URGENT_ADMIN_GRACE_PERIOD } else { ADMIN_GRACE_PERIOD };
+                (subscribed.collect(), now.plus(grace_period))
+            }
         };
+
         let notified = people
             .into_iter()
             .flat_map(|person| {
@@ -101,12 +103,13 @@ impl UndeliveredReply<'_> {
     fn remedy(&self, texting: &OfflineReplyPolicy<'_>) -> Option<String> {
         let country = texting.country();
         let Some(number) = self.phone.and_then(|typed| extract_number(typed, country)) else {
-            return match self.reason {
-                _ if self.has_email => Some("Email them.".to_owned()),
-                Some(DeliveryReason::WrongNumber) => Some("Add the right one and reply again.".to_owned()),
-                _ => None,
-            };
+            if self.has_email {
+                return Some("Email them.".to_owned());
+            }
+            let is_wrong_number = self.reason == Some(DeliveryReason::WrongNumber);
+            return is_wrong_number.then(|| "Add the right one and reply again.".to_owned());
         };
+
         let formatted =
             PhoneNumber::from_e164_stored(&number).map_or(number, |number| number.format_for(country));
         Some(format!("Call {formatted}"))

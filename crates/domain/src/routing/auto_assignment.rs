@@ -43,8 +43,11 @@ impl AutoAssignment {
         waiting.retain(|chat| {
             let offer = chat.offer.filter(|(_, at)| now < self.offer_ends_at(*at) && !at.is_ahead_of(now));
             let agent = offer.and_then(|(user, _)| agents.iter_mut().find(|agent| agent.user == user));
-            agent.map(|agent| agent.chats += 1).is_none()
+            let Some(agent) = agent else { return true };
+            agent.chats += 1;
+            false
         });
+
         let changes = waiting.iter().filter_map(|chat| {
             let is_free = |agent: &&mut AvailableAgent| {
                 agent.chats < self.most.into() && !chat.excluded.contains(&agent.user)
@@ -53,6 +56,7 @@ impl AutoAssignment {
                 .iter_mut()
                 .filter(is_free)
                 .min_by_key(|agent| (agent.chats, agent.last_offer_at, agent.user));
+
             let to = next.map(|agent| {
                 agent.chats += 1;
                 agent.last_offer_at = Some(now);

@@ -41,7 +41,11 @@ impl<'a> EscalationSteps<'a> {
         let handler = recipients.iter().find(|person| notice.is_handled_by(person));
         let mut steps =
             Self { handler, first: Vec::new(), notify_step: None, call_step: None, on_call: None, now };
-        let (NoticeKind::Chat(kind), None) = (notice.kind, notice.only) else { return steps };
+        let NoticeKind::Chat(kind) = notice.kind else { return steps };
+        if notice.only.is_some() {
+            return steps;
+        }
+
         let group = settings.routing.group(notice.group);
         let urgent = settings.routing.urgent;
         if let Some(group) = group {
@@ -50,6 +54,7 @@ impl<'a> EscalationSteps<'a> {
             steps.first =
                 rotation.map_or_else(|| group.members_among(recipients), |_| Vec::from_iter(steps.on_call));
         }
+
         let is_reached = |minutes: Option<u8>, round| minutes.is_some_and(|minutes| minutes <= round);
         let wanted = |round| match kind {
             _ if notice.is_for_handler => Step::Handler,
@@ -58,6 +63,7 @@ impl<'a> EscalationSteps<'a> {
             NoticeType::UnassignedChat => Step::Everyone,
             _ => Step::OnCall,
         };
+
         // Skip steps that reach no one.
         let reaches = |step: &Step| {
             recipients.iter().any(|person| {
@@ -70,6 +76,7 @@ impl<'a> EscalationSteps<'a> {
                 .filter(|step| *step >= wanted(round));
             from_here.filter(|step| group.is_some() || *step == Step::Handler).find(reaches)
         };
+
         let (round, before) = rounds(notice.waited_s);
         let is_call_due = match notice.occasion {
             None | Some(Occasion::MarkedUrgent | Occasion::Escalation) => {
@@ -79,6 +86,7 @@ impl<'a> EscalationSteps<'a> {
             Some(_) => false,
         };
         let calls = kind == NoticeType::UrgentChat && is_call_due;
+
         let notify_step = step_for(round);
         steps.call_step = calls.then(|| match step_for(before) {
             // Someone stands in for a handler who can't be reached, but never the whole team.
@@ -88,7 +96,9 @@ impl<'a> EscalationSteps<'a> {
             step => step,
         });
         steps.notify_step = notify_step;
-        steps.on_call.take_if(|_| steps.notify_step == Some(Step::Handler));
+        if notify_step == Some(Step::Handler) {
+            steps.on_call = None;
+        }
         steps
     }
 

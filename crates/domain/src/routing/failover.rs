@@ -23,6 +23,7 @@ pub fn failover_deliveries<'a>(
     if !latest().all(did_not_notify) {
         return Vec::new();
     }
+
     let would_wait = |delivery: &Delivery| {
         let person = business.recipients.iter().find(|person| Some(person.id) == delivery.recipient_id);
         !quiet_hours::is_exempt_at_claim(delivery.kind, &delivery.facts)
@@ -36,6 +37,7 @@ pub fn failover_deliveries<'a>(
         Away => Some((true, false, false)),
         _ => None,
     };
+
     let Some(next) = latest().filter_map(rank).min() else { return Vec::new() };
     let mut phones = HashSet::new();
     latest().filter(|delivery| rank(delivery) == Some(next) && phones.insert(&delivery.phone)).collect()

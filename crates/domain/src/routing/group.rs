@@ -73,6 +73,7 @@ impl Group {
         let has_valid_name =
             (1..=NAME_MAX).contains(&self.name.chars().count()) && !self.name.contains(char::is_control);
         require(has_valid_name, format!("{path}/name"), "be 1 to 40 characters on one line")?;
+
         let known: HashSet<_> = self.members_among(recipients).iter().map(|person| person.id).collect();
         let has_valid_members = known.len() == self.members.len() && (1..=LIST_MAX).contains(&known.len());
         require(
@@ -80,11 +81,13 @@ impl Group {
             format!("{path}/members"),
             "include 1 to 50 existing recipients, with no duplicates",
         )?;
+
         require(
             self.turns.is_none_or(RotationSettings::has_valid_start),
             format!("{path}/turns/since"),
             "be in this century",
         )?;
+
         require(self.pages.len() <= LIST_MAX, format!("{path}/pages"), "have 50 pages or fewer")?;
         for (index, page) in self.pages.iter_mut().enumerate() {
             let field = format!("{path}/pages/{index}");

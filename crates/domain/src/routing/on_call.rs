@@ -85,6 +85,7 @@ impl<'a> Rotation<'a> {
         let Some(new) = self.at(now).recipient.filter(|new| before.is_none_or(|(id, _)| id != new.id)) else {
             return Vec::new();
         };
+
         let shifts = self.shifts(now, now.plus(SCHEDULE_HORIZON));
         let until = |next: Option<&Shift<'_>>| {
             let until =
@@ -93,6 +94,7 @@ impl<'a> Rotation<'a> {
         };
         let next = shifts.iter().find(|shift| shift.recipient != Some(new));
         let then = next.and_then(|next| next.recipient).map(|next| format!(" Next: {}.", next.name));
+
         let relieved = before.and_then(|(id, expected)| {
             let person = self.recipients.iter().find(|person| person.id == id)?;
             // Don't notify people of time off they entered themselves.
@@ -105,10 +107,9 @@ impl<'a> Rotation<'a> {
             };
             Some((id, message))
         });
-        relieved
-            .into_iter()
-            .chain([(new.id, format!("you're on {}{}", until(next), then.unwrap_or_default()))])
-            .collect()
+
+        let takeover = format!("you're on {}{}", until(next), then.unwrap_or_default());
+        relieved.into_iter().chain([(new.id, takeover)]).collect()
     }
 
     /// The messages for people who gain or lose an upcoming substitute shift, compared with `before`.
@@ -121,11 +122,13 @@ impl<'a> Rotation<'a> {
     ) -> Vec<(RecipientId, String)> {
         let id = |shift: &Shift<'_>| shift.recipient.map(|person| person.id);
         let group = group.map(|name| format!(" ({name})")).unwrap_or_default();
+
         // `handoff_messages` already announces a shift that starts now.
         let first = id(&self.at(now));
         let ahead = self.shifts(now, now.plus(SCHEDULE_HORIZON));
         let begun = ahead.iter().take_while(|shift| id(shift) == first && first != id(&before.at(now)));
         let announced_until = begun.last().map_or(now, |shift| shift.until);
+
         // Each person's first change, plus the end of their last change if there are several.
         let mut messages: Vec<(RecipientId, String, Option<Timestamp>)> = Vec::new();
         for old in before.shifts(now, now.plus(SCHEDULE_HORIZON)) {
@@ -146,7 +149,10 @@ impl<'a> Rotation<'a> {
                     .unwrap_or_default();
                 let loses = id(&old)
                     .zip(old.covering_for.map(|_| format!("you're no longer covering {when}{other}")));
-                for (to, message) in gets.filter(|_| new.from >= announced_until).into_iter().chain(loses) {
+
+                let is_announced = new.from < announced_until;
+                let gets = if is_announced { None } else { gets };
+                for (to, message) in gets.into_iter().chain(loses) {
                     match messages.iter_mut().find(|(notified, ..)| *notified == to) {
                         None => messages.push((to, message, None)),
                         Some((.., last)) => *last = Some(new.until),
@@ -154,6 +160,7 @@ impl<'a> Rotation<'a> {
                 }
             }
         }
+
         let more = |last| format!(" More shift changes through {}.", clock.format_future(last));
         messages
             .into_iter()

@@ -59,12 +59,14 @@ pub fn preview_routing<'a>(
     let urgency = detect_urgency(input.message, input.is_marked, settings);
     let first = notice_for_first_message(urgency, settings, input.at);
     let group = settings.routing.group_for(input.page_url, input.message);
+
     let round = |(at, notice): (Timestamp, Notice)| {
         let notice = Notice { group: group.map(|group| group.id), ..notice };
         let planned = plan(&notice, settings, recipients, at).into_iter();
         Round { at, notice, people: planned.filter_map(|planned| outcome(planned, &notice, at)).collect() }
     };
     let mut rounds: Vec<_> = notices(first, settings, input.at).into_iter().map(round).collect();
+
     for index in 0..recipients.len() {
         let mut outcomes: Vec<_> = rounds.iter_mut().map(|round| &mut round.people[index]).collect();
         claim_texts(&mut outcomes, settings, recipients);
@@ -78,13 +80,17 @@ fn notices(
     settings: &NotificationSettings,
     since: Timestamp,
 ) -> Vec<(Timestamp, Notice)> {
-    let notice = |is_urgent: bool, kind| match is_urgent {
-        true => Notice { fallback_type: Some(kind), ..Notice::new(NoticeKind::Chat(NoticeType::UrgentChat)) },
-        false => Notice::new(NoticeKind::Chat(kind)),
+    let notice = |is_urgent: bool, kind| {
+        if is_urgent {
+            Notice { fallback_type: Some(kind), ..Notice::new(NoticeKind::Chat(NoticeType::UrgentChat)) }
+        } else {
+            Notice::new(NoticeKind::Chat(kind))
+        }
     };
     let is_urgent = first.urgency.is_some();
     let mut raised =
         vec![(since, notice(is_urgent, if is_urgent { NoticeType::NewChat } else { first.kind }))];
+
     let mut wait = Wait::new_chat(since, is_urgent);
     let mut due = settings.new_chat_reminder_at(is_urgent, since);
     while let Some(now) = due {
@@ -128,6 +134,7 @@ fn claim_texts(
         let at = notified_at
             .and_then(|at| settings.reminder_waits_until(at, kind.is_urgent(), due_at))
             .unwrap_or(due_at);
+
         let checked = recheck(
             kind,
             &NoticeFacts::default(),
@@ -142,7 +149,10 @@ fn claim_texts(
                 outcomes[index + 1..].iter().any(|later| later.text.is_ok_and(|(_, due_at)| due_at <= at));
             if is_superseded { Err(DeliveryReason::Overtaken) } else { Ok((kind, at)) }
         });
-        last = checked.ok().map(|(_, at)| (kind.is_urgent(), at)).or(last);
+
+        if let Ok((_, at)) = checked {
+            last = Some((kind.is_urgent(), at));
+        }
         outcomes[index].text = checked;
     }
 }

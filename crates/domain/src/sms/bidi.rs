@@ -21,6 +21,7 @@ pub(crate) fn isolate_rtl_names(text: &str) -> String {
         in_rtl_run = is_right_to_left(c).unwrap_or(in_rtl_run);
         marked.push(c);
     }
+
     if in_rtl_run {
         marked.push(LEFT_TO_RIGHT);
     }

@@ -85,6 +85,7 @@ fn tally(encoding: Encoding, costs: impl Iterator<Item = u32>, single: u32, part
     let mut units = 0_u32;
     let mut used = 0_u32;
     let mut fits_with_header = 0;
+
     for cost in costs {
         units = units.saturating_add(cost);
         let room = if segments == 1 { single } else { part };
@@ -99,6 +100,7 @@ fn tally(encoding: Encoding, costs: impl Iterator<Item = u32>, single: u32, part
             fits_with_header = used;
         }
     }
+
     SegmentCount { encoding, segments, units }
 }
 

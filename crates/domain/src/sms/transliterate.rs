@@ -38,9 +38,14 @@ pub(crate) fn normalize_keeping_symbols(text: &str) -> String {
 pub(crate) fn non_latin_script_name(text: &str) -> Option<String> {
     let (latin, other): (Vec<char>, Vec<char>) =
         text.chars().filter(|c| c.is_alphabetic()).partition(|c| !is_other_script(*c));
+
+    if other.len() <= latin.len() {
+        return None;
+    }
+
     let is_named = |script: &Script| !matches!(script, Script::Common | Script::Inherited);
-    let script =
-        other.iter().map(UnicodeScript::script).find(is_named).filter(|_| other.len() > latin.len())?;
+    let script = other.iter().map(UnicodeScript::script).find(is_named)?;
+
     let name = match script {
         Script::Han if text.chars().any(|c| matches!(c.script(), Script::Hiragana | Script::Katakana)) => {
             "Japanese"
@@ -60,6 +65,7 @@ fn transliterate(text: &str, max_chars: usize, keeps_scripts: bool) -> String {
         if line.chars >= max_chars {
             break;
         }
+
         let style = DigitStyle::of(c);
         if c == '·' && line.ends_with_digit() && !line.gap {
             line.push('.');

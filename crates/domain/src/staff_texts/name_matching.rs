@@ -30,18 +30,24 @@ const GREETINGS: [&str; 4] = ["hi", "hey", "hello", "hola"];
 pub(super) fn split_prefix<'t>(text: &'t str, chats: &[NotifiedChat]) -> Option<(&'t str, &'t str)> {
     let (name, rest) =
         text.split_once(COLONS).filter(|(name, _)| name.len() < without_summaries(text).len())?;
+
     let hour_digits = name.chars().rev().take_while(|c| c.is_numeric()).count();
     let is_time = (1..=2).contains(&hour_digits) && rest.starts_with(char::is_numeric);
     let is_smiley = matches!(rest.split(' ').next(), Some(")" | "(" | "-)" | "-(" | "D" | "P" | "/"));
     let is_name = name.split_whitespace().count() <= PREFIX_WORDS_MAX && !is_time && !is_smiley;
+
     // In `Ada, total: $160`, the colon is part of the message.
     let follows_name = (name.contains(COMMAS) || (is_greeting(name) && words(name).len() > 1))
         && chats.iter().any(|chat| opens_with_chat(name, chat));
     let is_prefix = (is_name && !follows_name)
         || phone_digits(name).is_some()
         || (!is_smiley && chats.iter().any(|chat| is_named(name, chat)));
-    (is_prefix && !rest.starts_with("//") && name.contains(char::is_alphanumeric))
-        .then(|| (name.trim(), rest.trim()))
+
+    let is_url = rest.starts_with("//");
+    if !is_prefix || is_url || !name.contains(char::is_alphanumeric) {
+        return None;
+    }
+    Some((name.trim(), rest.trim()))
 }
 
 /// The message in a text that's known to start with `Ada:`.
@@ -127,6 +133,7 @@ pub(super) fn may_open_with_name_of(text: &str, chat: &NotifiedChat) -> bool {
         && !COMMON_WORDS.contains(&&*first)
         && !needs_no_reply(&first)
         && parse_yes_no(&first).is_none();
+
     let lines = chat.introduction.as_deref().unwrap_or_default().lines();
     let mut written = lines.flat_map(|line| line.split_whitespace().enumerate());
     is_distinctive
@@ -175,9 +182,10 @@ pub(super) fn is_greeting(text: &str) -> bool {
 /// "Dov Levy" may be a name, but "Bring cash" is a message.
 pub(super) fn may_be_name(text: &str) -> bool {
     let is_capitalized = text.split_whitespace().all(|word| !word.starts_with(char::is_lowercase));
+    let words_max = if is_capitalized { 2 } else { 1 };
     phone_digits(text).is_some()
         || is_placeholder_name(text)
-        || (words(text).len() <= 1 + usize::from(is_capitalized) && !text.contains(char::is_numeric))
+        || (words(text).len() <= words_max && !text.contains(char::is_numeric))
 }
 
 /// Whether `typed` is only this customer's number, with or without its country code.
@@ -195,11 +203,15 @@ pub(super) fn leading_number(text: &str) -> Option<&str> {
 
 /// Whether the text starts with the first name: "Greg, it's 8000", "Hi Greg".
 pub(super) fn opens_with(text: &str, name: &str) -> bool {
-    let first = words(text).into_iter().next().filter(|first| first.chars().count() > 1);
-    let first = first.filter(|first| {
-        !COMMON_WORDS.contains(&&**first) || text.to_lowercase().contains(&format!("{first},"))
-    });
-    first.is_some() && spellings(name).iter().any(|name| name.first() == first.as_ref())
+    let Some(first) = words(text).into_iter().next() else { return false };
+
+    let is_ordinary_word =
+        COMMON_WORDS.contains(&&*first) && !text.to_lowercase().contains(&format!("{first},"));
+    if first.chars().count() <= 1 || is_ordinary_word {
+        return false;
+    }
+
+    spellings(name).iter().any(|name| name.first() == Some(&first))
 }
 
 pub(super) fn opens_with_chat(text: &str, chat: &NotifiedChat) -> bool {

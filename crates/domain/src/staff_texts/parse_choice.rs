@@ -82,9 +82,11 @@ pub(super) fn parse_yes_no(text: &str) -> Option<bool> {
     let simplified = simplify(text);
     let word = simplified.trim();
     let is_thumbs_up = text.starts_with('👍') && !text.contains(char::is_alphanumeric);
-    (YES.contains(&word) || CONFIRMATIONS.contains(&word) || is_thumbs_up)
-        .then_some(true)
-        .or_else(|| NO.contains(&word).then_some(false))
+
+    if YES.contains(&word) || CONFIRMATIONS.contains(&word) || is_thumbs_up {
+        return Some(true);
+    }
+    NO.contains(&word).then_some(false)
 }
 
 /// The number, if the whole text is one ASCII, Arabic, Persian, or full-width digit.

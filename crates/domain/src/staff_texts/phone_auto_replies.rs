@@ -55,6 +55,7 @@ pub fn is_automatic(text: &str, settings: &NotificationSettings, elapsed: Durati
     if let Some(reaction) = reactions::parse(text) {
         return reaction == Reaction::Neutral;
     }
+
     if quotes_our_text(text, &settings.business_name) {
         let unquoted = text_outside_quotes(text);
         // Phones quote our whole text or mark the cut; people quote only the part they mean.
@@ -65,6 +66,7 @@ pub fn is_automatic(text: &str, settings: &NotificationSettings, elapsed: Durati
             && unquoted.split_whitespace().count() <= REACTION_WORDS_MAX
             && !unquoted.contains('👎');
     }
+
     is_definite_auto_reply(text)
         || (elapsed <= AUTO_REPLY_WINDOW
             && contains_phrase(text, LIKELY_AUTO_REPLIES)
@@ -129,6 +131,7 @@ fn quotes_our_text(text: &str, business: &str) -> bool {
     let marker = if prefixes[0].is_empty() { "://" } else { ": " };
     // Single-segment texts omit a business name that can't be transliterated.
     let has_link = |quoted: &str| quoted.contains("://") && quoted.contains("/r/");
+
     text.match_indices(QUOTES).any(|(at, mark)| {
         let quoted = text[at + mark.len()..].trim_start_matches([' ', LEFT_TO_RIGHT]);
         has_link(quoted)

@@ -44,10 +44,12 @@ pub(super) fn parse(text: &str) -> Option<Reaction> {
     let lead = quoted
         .map(|(lead, _)| lead)
         .or_else(|| ATTACHMENTS.iter().find_map(|noun| visible.strip_suffix(noun)));
+
     let reaction = match text.split_once(ZERO_WIDTH).and_then(|(_, rest)| rest.split_once(ZERO_WIDTH)) {
         Some((emoji, _)) if text.contains(HAIR_SPACE) && is_emoji(emoji) => lead.unwrap_or(emoji),
         _ => lead.filter(|lead| is_english_lead(lead.trim()))?,
     };
+
     let is_negative =
         !reaction.starts_with("Removed") && NEGATIVE_MARKERS.iter().any(|marker| reaction.contains(marker));
     Some(if is_negative { Reaction::Negative } else { Reaction::Neutral })

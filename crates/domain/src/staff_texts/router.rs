@@ -197,7 +197,10 @@ fn check_address<'a>(situation: &Situation<'a>, address: &Address<'a, '_>) -> Ve
 
     // Example: `Dana: Hi`, from a phone that has never shown or texted this Dana.
     let is_known = !chat.is_unannounced || situation.thread.last_seen(chat).is_some();
-    let Some(body) = address.body.filter(|_| is_known) else { return Verdict::Ask(Doubt::UnannouncedChat) };
+    if !is_known {
+        return Verdict::Ask(Doubt::UnannouncedChat);
+    }
+    let Some(body) = address.body else { return Verdict::Ask(Doubt::UnannouncedChat) };
 
     // Example: `Dana: As discussed`, within `RECENT` of a nameless caller or customer, who may also be a Dana.
     let has_met_stranger = situation.strangers.iter().any(|stranger| *stranger != Some(chat));

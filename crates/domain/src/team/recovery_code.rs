@@ -42,6 +42,7 @@ impl RecoveryCode {
             *chars.get_mut(filled).ok_or(TokenError)? = byte;
             filled += 1;
         }
+
         if filled < CHARS {
             return Err(TokenError);
         }

@@ -79,9 +79,11 @@ impl Language {
             "ar" => word.strip_prefix('و').filter(|rest| rest.starts_with("ال")).unwrap_or(word).into(),
             _ => word.into(),
         };
+
         if let Some(common) = arabic::shared_stem(&word) {
             return common.to_owned();
         }
+
         let stemmer = Stemmer::create(self.algorithm);
         // Stem twice: without accents some endings only come off in steps: inondee, inonde, inond.
         let stem = stemmer.stem(&stemmer.stem(&word)).into_owned();

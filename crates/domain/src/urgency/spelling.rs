@@ -48,6 +48,7 @@ fn correction(word: &str) -> Option<&'static str> {
             && strsim::osa_distance(word, keyword) == 1
     };
     let is_real = || WORDS.contains(&word) || NOT_TYPOS.split(' ').any(|real| real == word);
+
     let known = KNOWN_TYPOS.iter().find(|(typo, _)| *typo == word).map(|(_, keyword)| *keyword);
     // A trailing "s" or "d" is an inflection, not a typo.
     known.or_else(|| {

@@ -160,6 +160,7 @@ fn slots(day: &'static str, slots: &[SlotJson]) -> Result<Vec<Slot>, ScheduleErr
     if slots.len() > SLOTS_PER_DAY_MAX {
         return Err(ScheduleError::TooManySlots { day });
     }
+
     let mut parsed = Vec::with_capacity(slots.len());
     for (slot, SlotJson { from, to }) in slots.iter().enumerate() {
         let invalid = |field, latest| ScheduleError::Time { day, slot, field, latest };
@@ -171,6 +172,7 @@ fn slots(day: &'static str, slots: &[SlotJson]) -> Result<Vec<Slot>, ScheduleErr
         }
         parsed.push(Slot { from, to: if to < from { to + MINUTES_PER_DAY } else { to } });
     }
+
     parsed.sort_unstable();
     Ok(parsed)
 }

@@ -14,6 +14,7 @@ pub(super) fn read(entry: &Payload, answers: &mut Answers) {
     if entry.has_lead_keys() {
         return;
     }
+
     let mut fields = BTreeMap::<u16, Parts>::new();
     for (key, value) in entry.entries() {
         let (field, part) = key.split_once('.').unwrap_or((key, "0"));
@@ -21,6 +22,7 @@ pub(super) fn read(entry: &Payload, answers: &mut Answers) {
             fields.entry(field).or_default().insert(part, text(value));
         }
     }
+
     for (field, parts) in fields {
         if let Some(answer) = combine(&field.to_string(), &parts) {
             answers.push(answer);

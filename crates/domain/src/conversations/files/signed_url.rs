@@ -95,7 +95,9 @@ impl FileUrlSigner {
         };
         let measured = stored.and_then(|stored| stored.duration_ms).map(i64::from);
         let kind = file.shown_kind();
-        let name = stored.filter(|_| kind == FileKind::Document).map(|stored| file.download_name(stored));
+        let name =
+            if kind == FileKind::Document { stored.map(|stored| file.download_name(stored)) } else { None };
+
         FileView {
             id: file.id,
             kind,

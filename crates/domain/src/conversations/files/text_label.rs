@@ -15,12 +15,14 @@ impl Attachments {
         let has_card_summary = without_summaries(text) != text;
         // Files that will never arrive are left out, unless there's nothing else to say.
         let is_listed = |file: &&Attachment| {
-            text.is_empty()
-                || !(file.content == UploadState::Rejected || (file.is_card() && has_card_summary))
+            let is_rejected = file.content == UploadState::Rejected;
+            let is_summarized_card = file.is_card() && has_card_summary;
+            text.is_empty() || !(is_rejected || is_summarized_card)
         };
         if !self.iter().any(|file| is_listed(&file)) {
             return text.to_owned();
         }
+
         let language = locale.split('-').next().unwrap_or(locale).to_ascii_lowercase();
         let [photo, photos, video, videos, audio, voice] = match &*language {
             "es" | "pt" => ["foto", "fotos", "video", "videos", "audio", "audio"],
@@ -29,6 +31,7 @@ impl Attachments {
             "ar" => ["صورة", "صور", "فيديو", "مقاطع فيديو", "ملف صوتي", "رسالة صوتية"],
             _ => ["photo", "photos", "video", "videos", "audio", "voice"],
         };
+
         let of_kind =
             |kind| self.iter().filter(is_listed).filter(move |file| file.kind == kind && !file.is_card());
         let pluralize = |kind, one: &str, many: &str| match of_kind(kind).count() {
@@ -36,11 +39,11 @@ impl Attachments {
             1 => Some(one.to_owned()),
             count => Some(format!("{count} {many}")),
         };
-        let seconds =
-            (of_kind(FileKind::Voice).filter_map(|file: &Attachment| file.duration_ms).sum::<u32>() + 500)
-                / 1_000;
+        let voice_ms: u32 = of_kind(FileKind::Voice).filter_map(|file: &Attachment| file.duration_ms).sum();
+        let seconds = (voice_ms + 500) / 1_000;
         let length =
             if seconds > 0 { format!(" {}:{:02}", seconds / 60, seconds % 60) } else { String::new() };
+
         let parts = [
             pluralize(FileKind::Photo, photo, photos),
             pluralize(FileKind::Video, video, videos),

@@ -119,6 +119,7 @@ impl Locale {
         if tag.len() > LOCALE_MAX_BYTES {
             return Err(DetailError::Locale);
         }
+
         let mut canonical = String::with_capacity(tag.len());
         let mut after_singleton = false;
         for (at, subtag) in tag.split('-').enumerate() {
@@ -131,6 +132,7 @@ impl Locale {
             if !is_well_formed {
                 return Err(DetailError::Locale);
             }
+
             if at > 0 {
                 canonical.push('-');
             }

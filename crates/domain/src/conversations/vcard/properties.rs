@@ -33,6 +33,7 @@ fn split(file: &[u8]) -> impl Iterator<Item = Vec<u8>> {
         let mut property = last.to_vec();
         let is_quoted_printable =
             String::from_utf8_lossy(last).to_ascii_uppercase().contains("QUOTED-PRINTABLE");
+
         while let Some(line) = lines.next_if(|line| {
             let is_folded = matches!(line, [b' ' | b'\t', ..]);
             is_folded || (is_quoted_printable && last.ends_with(b"=") && !starts_property(line))
@@ -41,6 +42,7 @@ fn split(file: &[u8]) -> impl Iterator<Item = Vec<u8>> {
             property.extend(line);
             last = line;
         }
+
         property.truncate(PROPERTY_BYTES_MAX);
         Some(property)
     })

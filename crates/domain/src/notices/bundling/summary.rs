@@ -51,11 +51,13 @@ impl BundleSummary {
                 .and_then(|chars| by_opening(facts, chars, clock))
                 .or_else(|| name_with_number(facts, clock))
         };
+
         let mut waiting = notices.to_vec();
         waiting.sort_by_key(since);
         let quoted = waiting.iter().max_by_key(|(facts, _)| {
             (Priority::urgent(facts.is_hazard), facts.emergency_share.is_untouched())
         });
+
         // In a flood, every chat may start with the same words.
         let mut quotes = HashSet::new();
         let mut names: Vec<_> = waiting.iter().filter_map(|(facts, _)| name(facts)).collect();
@@ -67,17 +69,19 @@ impl BundleSummary {
             other_names.remove(index);
         }
 
+        let latest = quoted.map_or_else(Default::default, |(facts, _)| {
+            let is_opening_quoted = facts.opening.is_none();
+            let name = if is_opening_quoted { name_with_number(facts, clock) } else { quoted_name };
+            (name, facts.preview.clone())
+        });
+
         Self {
             other_names,
             is_repeat: quoted.is_some_and(|(facts, _)| facts.is_overdue()),
             customers: waiting.len(),
             has_quotes: quote_chars.is_some(),
             names,
-            latest: quoted.map_or_else(Default::default, |(facts, _)| {
-                let is_opening_quoted = facts.opening.is_none();
-                let name = if is_opening_quoted { name_with_number(facts, clock) } else { quoted_name };
-                (name, facts.preview.clone())
-            }),
+            latest,
             oldest_since: waiting.first().map_or_else(String::new, |first| clock.format_past(since(first))),
         }
     }

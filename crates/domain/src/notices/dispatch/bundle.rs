@@ -28,6 +28,7 @@ impl Bundle {
                 && can_be_bundled(&text.delivery)
         };
         let existing = if can_be_bundled(&delivery) { texts.iter_mut().find(is_compatible) } else { None };
+
         match existing {
             Some(text) => {
                 // Send as the delivery with the most attempts, to preserve the attempt count.
@@ -42,15 +43,19 @@ impl Bundle {
 
     /// A text about one chat quotes the messages of all its notices, except those recapped from the `sent` texts.
     pub(super) fn merge_quotes(&mut self, sent: &[SentText]) {
-        if self.others.iter().any(|other| other.conversation_id != self.delivery.conversation_id) {
+        let has_several_chats =
+            self.others.iter().any(|other| other.conversation_id != self.delivery.conversation_id);
+        if has_several_chats {
             return;
         }
+
         for notice in std::iter::once(&mut self.delivery).chain(&mut self.others) {
             omit_shown_messages(notice, sent);
         }
         if self.others.is_empty() {
             return;
         }
+
         let mut notices: Vec<_> = self.deliveries().collect();
         notices.sort_by_key(|notice| notice.created_at);
         let mut seen = HashSet::new();
@@ -83,6 +88,7 @@ impl Bundle {
         let one_per_chat =
             self.deliveries().filter(|delivery| delivery.conversation_id.is_none_or(&mut is_first));
         let notices: Vec<_> = one_per_chat.map(|delivery| (&delivery.facts, delivery.created_at)).collect();
+
         let clock = settings.clock(request.default_country, request.now);
         (notices.len() > 1).then(|| BundleSummary::from_notices(&notices, &clock))
     }

@@ -18,15 +18,18 @@ pub struct SentText {
 }
 
 pub(super) fn omit_shown_messages(notice: &mut Delivery, sent: &[SentText]) {
-    let Some((latest, earlier)) = notice.facts.recap.split_last().filter(|_| notice.is_text()) else {
+    if !notice.is_text() {
         return;
-    };
+    }
+    let Some((latest, earlier)) = notice.facts.recap.split_last() else { return };
+
     // In "Tuesday / No, Wednesday / Tuesday", the text about the first "Tuesday" didn't show the second.
     let was_shown = |words: &str, written_at: Timestamp| {
         sent.iter()
             .filter(|text| text.chat == notice.conversation_id && text.phone == notice.phone)
             .any(|text| text.at >= written_at && shows(&text.body, words))
     };
+
     let cause = notice.facts.urgent_preview.iter().filter(|cause| !was_shown(cause, Timestamp::default()));
     let messages =
         earlier.iter().filter(|message| !was_shown(&message.excerpt, message.written_at)).chain([latest]);

@@ -28,24 +28,32 @@ impl RecentTexts {
     /// `notices` are the recent notices, `texts` the recent attempts with their start times, oldest first.
     pub fn new(rules: FloodRules, notices: &[Delivery], texts: &[(Delivery, Timestamp)]) -> Self {
         use DeliveryState::{Failed, Ready, Undelivered, Unknown};
-        let (last_bundle_at, arrived, notified_at) = Default::default();
-        let mut recent = Self { rules, notices: HashMap::new(), last_bundle_at, arrived, notified_at };
+        let mut recent = Self {
+            rules,
+            notices: HashMap::new(),
+            last_bundle_at: HashMap::new(),
+            arrived: HashMap::new(),
+            notified_at: HashMap::new(),
+        };
         for delivery in notices {
             recent.track(delivery);
         }
+
         let phones: HashSet<_> = notices.iter().map(|notice| notice.recipient_id).collect();
         let is_look_back_full = notices.len() >= phones.len().max(1) * LOOK_BACK_MAX;
         for (text, at) in texts.iter().filter(|(text, _)| text.kind.rules().lane.is_some()) {
             let is_urgent = text.kind.is_urgent();
             // Backlogs and quiet hours delay texts too. Only a flood fills the whole look-back.
             let is_summary = can_be_bundled(text) && (is_look_back_full || recent.was_over_limit(text, *at));
-            if let Some(recipient) = text.recipient_id.filter(|_| is_summary) {
+            if is_summary && let Some(recipient) = text.recipient_id {
                 recent.last_bundle_at.insert((recipient, is_urgent), *at);
             }
+
             if !matches!(text.state, Ready | Failed | Undelivered | Unknown) {
                 recent.arrived.insert(text.id, (is_urgent, *at));
             }
         }
+
         recent
     }
 
@@ -72,15 +80,20 @@ impl RecentTexts {
     ) -> Option<Timestamp> {
         let facts = &delivery.facts;
         let may_wait = delivery.attempts == 0 && facts.is_overdue();
+        if !may_wait {
+            return None;
+        }
         let recipient = delivery.recipient_id?;
-        let chat = delivery.conversation_id.filter(|_| may_wait)?;
+        let chat = delivery.conversation_id?;
+
         // Texts before this time were about an earlier wait.
         let waits_since = delivery.created_at.minus(Duration::from_secs(facts.waiting_s));
         let is_urgent = delivery.kind.is_urgent();
-        let last_notified_at = *self
-            .notified_at
-            .get(&(recipient, chat, is_urgent))
-            .filter(|last_notified_at| **last_notified_at >= waits_since)?;
+        let last_notified_at = *self.notified_at.get(&(recipient, chat, is_urgent))?;
+        if last_notified_at < waits_since {
+            return None;
+        }
+
         settings.reminder_waits_until(last_notified_at, is_urgent, now)
     }
 
@@ -101,9 +114,12 @@ impl RecentTexts {
         own: &HashSet<DeliveryId>,
         now: Timestamp,
     ) -> Option<Timestamp> {
-        let fingerprint = FloodFingerprint::for_notice(delivery.kind, &delivery.facts)
-            .filter(|_| delivery.attempts == 0)?;
+        if delivery.attempts != 0 {
+            return None;
+        }
+        let fingerprint = FloodFingerprint::for_notice(delivery.kind, &delivery.facts)?;
         let recipient = delivery.recipient_id?;
+
         let notices = self.notices.get(&(recipient, fingerprint.lane())).into_iter().flatten();
         let earlier = notices.filter(|(id, _)| !own.contains(*id)).map(|(_, fingerprint)| fingerprint);
         let last_bundle_at = self.last_bundle_at.get(&(recipient, delivery.kind.is_urgent())).copied();
@@ -111,11 +127,9 @@ impl RecentTexts {
     }
 
     fn was_over_limit(&self, text: &Delivery, sent_at: Timestamp) -> bool {
-        let (Some(recipient), Some(fingerprint)) =
-            (text.recipient_id, FloodFingerprint::for_notice(text.kind, &text.facts))
-        else {
-            return false;
-        };
+        let Some(recipient) = text.recipient_id else { return false };
+        let Some(fingerprint) = FloodFingerprint::for_notice(text.kind, &text.facts) else { return false };
+
         let notices = self.notices.get(&(recipient, fingerprint.lane())).into_iter().flatten();
         let earlier = notices.filter(|(id, _)| **id != text.id && **id < DeliveryId::lowest_at(sent_at));
         self.rules.exceeds_limit(&fingerprint, earlier.map(|(_, fingerprint)| fingerprint))

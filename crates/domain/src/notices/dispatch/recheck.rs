@@ -112,7 +112,8 @@ impl LatestNotices {
 impl RecheckContext {
     fn is_reminder_before_claim(&self, delivery: &Delivery) -> bool {
         let claimed_at = delivery.conversation_id.and_then(|chat| self.claimed_at.get(&chat));
-        delivery.facts.occasion.is_some_and(Occasion::is_reminder) && claimed_at > Some(&delivery.created_at)
+        let was_claimed_since = claimed_at.is_some_and(|at| *at > delivery.created_at);
+        delivery.facts.occasion.is_some_and(Occasion::is_reminder) && was_claimed_since
     }
 
     /// A false alarm's calls and repeats are dropped. Its other notices become ordinary ones, which quiet hours hold.
@@ -120,6 +121,7 @@ impl RecheckContext {
         let Some(since) = delivery.conversation_id.and_then(|chat| self.not_urgent_since.get(&chat)) else {
             return Ok(());
         };
+
         if delivery.kind.is_urgent() {
             if delivery.is_call() || delivery.facts.occasion.is_some_and(Occasion::is_reminder) {
                 return Err(DeliveryReason::TakenUp);
@@ -128,6 +130,7 @@ impl RecheckContext {
             delivery.kind =
                 NoticeKind::Chat(if is_first { NoticeType::NewChat } else { NoticeType::CustomerReply });
         }
+
         delivery.facts.is_in_conversation &= delivery.created_at > *since;
         Ok(())
     }
@@ -139,26 +142,19 @@ impl RecheckContext {
         BusinessSnapshot { settings, recipients }: &BusinessSnapshot,
         now: Timestamp,
     ) -> Result<Timestamp, DeliveryReason> {
-        let (false, Some(recipient)) = (is_fresh(delivery, now), delivery.recipient_id) else {
+        if is_fresh(delivery, now) {
             return Ok(now);
-        };
+        }
+        let Some(recipient) = delivery.recipient_id else { return Ok(now) };
+
         self.lower_false_alarm(delivery)?;
-        let chat = delivery.conversation_id.map_or_else(
-            || teammate_changes(delivery, recipients),
-            |chat| ChatChanges {
-                is_settled: match delivery.kind {
-                    NoticeKind::ReplyUndelivered => !self.undelivered.contains(&(chat, delivery.reply_seq())),
-                    NoticeKind::Assigned | NoticeKind::FollowUp => {
-                        !self.pending_assignments.contains(&delivery.event_id)
-                    }
-                    NoticeKind::Chat(NoticeType::CustomerReply) if self.unread.contains(&chat) => false,
-                    _ => self.settled.contains(&chat),
-                },
-                is_superseded: self.latest.supersede(delivery),
-            },
-        );
+        let chat = match delivery.conversation_id {
+            Some(chat) => self.chat_changes(delivery, chat),
+            None => teammate_changes(delivery, recipients),
+        };
+
         let person = recipients.iter().find(|person| person.id == recipient);
-        let non_sms = person.filter(|_| !delivery.is_text()).map(Recipient::for_non_sms);
+        let non_sms = if delivery.is_text() { None } else { person.map(Recipient::for_non_sms) };
         // Evaluate a text that follows a push as of the push, so quiet hours that began since don't delay it.
         let (to, not_before) = recheck(
             delivery.kind,
@@ -169,6 +165,7 @@ impl RecheckContext {
             chat,
             now.minus(delivery.text_after()),
         )?;
+
         let was_seen = (delivery.text_after_s > 0 || delivery.is_call()) && delivery.seen_at.is_some();
         if was_seen || self.is_reminder_before_claim(delivery) {
             return Err(DeliveryReason::TakenUp);
@@ -176,18 +173,30 @@ impl RecheckContext {
         if self.delivered_by_text.contains(&delivery.id) && to.uses_email_as_fallback(delivery.kind) {
             return Err(DeliveryReason::TextArrived);
         }
+
         let address = if delivery.is_email() {
             // Someone who opted out of texts is told so even if they chose no emails.
             let is_own_opt_out =
                 delivery.kind == NoticeKind::RecipientUnreachable && delivery.facts.is_in_conversation;
-            to.notification_email()
-                .or(to.email.as_deref().filter(|_| is_own_opt_out))
-                .ok_or(DeliveryReason::MailOff)?
+            let fallback = if is_own_opt_out { to.email.as_deref() } else { None };
+            to.notification_email().or(fallback).ok_or(DeliveryReason::MailOff)?
         } else {
             to.phone.as_e164()
         };
         address.clone_into(&mut delivery.phone);
         Ok(not_before.plus(delivery.text_after()))
+    }
+
+    fn chat_changes(&self, delivery: &Delivery, chat: ConversationId) -> ChatChanges {
+        let is_settled = match delivery.kind {
+            NoticeKind::ReplyUndelivered => !self.undelivered.contains(&(chat, delivery.reply_seq())),
+            NoticeKind::Assigned | NoticeKind::FollowUp => {
+                !self.pending_assignments.contains(&delivery.event_id)
+            }
+            NoticeKind::Chat(NoticeType::CustomerReply) if self.unread.contains(&chat) => false,
+            _ => self.settled.contains(&chat),
+        };
+        ChatChanges { is_settled, is_superseded: self.latest.supersede(delivery) }
     }
 }
 

@@ -45,8 +45,10 @@ impl Planner<'_> {
         let mut planned = self.warn(NoticeKind::RecipientUnreachable, Some(&unreachable.name), body, |to| {
             to.id != unreachable.id
         });
+
         let listed = self.recipients.iter().find(|person| person.id == unreachable.id);
-        if let Some(person) = listed.filter(|person| person.disabled_reason == Some(DisabledReason::OptedOut))
+        if let Some(person) = listed
+            && person.disabled_reason == Some(DisabledReason::OptedOut)
         {
             planned.extend(self.opted_out(person));
         }
@@ -59,6 +61,7 @@ impl Planner<'_> {
         let recipients = &[Recipient { email_when: EmailPolicy::AtOnce, ..person.clone() }];
         let notice = Notice::new(NoticeKind::RecipientUnreachable);
         let mut planned = Planner { recipients, ..*self }.without_chat(notice, Some(&person.name), body);
+
         planned.retain(|delivery| delivery.suppressed.is_none());
         for delivery in &mut planned {
             delivery.due_at = self.now;

@@ -45,13 +45,15 @@ impl Wait {
             self.steps_after_claim(since, settings)
         } else {
             let restarts = [self.urgent_since, self.handling.restarted_at];
-            let mut steps =
-                steps_from(restarts.into_iter().flatten().fold(since, Ord::max), Audience::Team, settings);
+            let from = restarts.into_iter().flatten().fold(since, Ord::max);
+            let mut steps = steps_from(from, Audience::Team, settings);
+
             // Unlike an urgent message, a teammate's mark has no notice of its own.
             let marked_at = self.handling.marked_urgent_at.filter(|at| Some(*at) == self.urgent_since);
             steps.extend(marked_at.map(|at| urgent(at, Occasion::MarkedUrgent, Audience::Team)));
             steps
         };
+
         steps.retain(|step| self.is_urgent(step.at));
         steps
     }
@@ -97,8 +99,8 @@ impl Wait {
         call_at: Option<Timestamp>,
     ) -> Option<&CustomerMessage> {
         // The emergency's own wait is over, so this is a later one.
-        let was_reached =
-            self.handling.is_confirmed && Some(since) > self.urgent_since && !self.has_undelivered_reply;
+        let is_later_wait = self.urgent_since.is_none_or(|urgent_since| since > urgent_since);
+        let was_reached = self.handling.is_confirmed && is_later_wait && !self.has_undelivered_reply;
 
         let one_too_many =
             self.requests_after_claim().filter(|message| self.is_late(message)).nth(LATE_STATEMENTS_MAX);
@@ -113,7 +115,7 @@ impl Wait {
     }
 
     fn requests_after_claim(&self) -> impl Iterator<Item = &CustomerMessage> {
-        self.requests.iter().filter(|message| Some(message.seq) > self.handling.claimed_seq)
+        self.requests.iter().filter(|message| self.handling.claimed_seq.is_none_or(|seq| message.seq > seq))
     }
 
     fn is_late(&self, message: &CustomerMessage) -> bool {

@@ -56,11 +56,13 @@ impl Wait {
             // It has already escalated.
             return Vec::new();
         }
+
         let team = |at| WaitNotice::new(at, Occasion::TeamReminder, Audience::Team);
         if !self.was_handled_after(request) {
             let first = settings.reminder_after(from, Duration::ZERO);
             return vec![team(first), team(settings.reminder_after(first, TEAM_GAP))];
         }
+
         let at = settings.reminder_after(from, TEAM_GAP);
         if self.has_undelivered_reply {
             // The failure has a notification of its own.
@@ -77,6 +79,7 @@ impl Wait {
             [emergency_ends_at, self.handling.restarted_at].into_iter().flatten().fold(last.at, Ord::max);
         let earliest = from.plus(DIGEST_GAP);
         let active_at = self.handling.repeated_at.unwrap_or_default().max(self.handling.handled_at);
+
         // Statements are listed once, so that digest mustn't be one that leaves out a chat that was just handled.
         let (earliest, count) = match self.reminded_request() {
             Some(_) => (earliest, DIGESTS_MAX),
@@ -97,7 +100,8 @@ impl Wait {
             .worded_requests()
             .filter(|request| self.is_for_team(request) || self.was_handled_after(request));
         requests.reduce(|earlier, later| {
-            let is_covered = if self.is_urgent(earlier.at) && !self.is_urgent(later.at) {
+            let has_emergency_ended = self.is_urgent(earlier.at) && !self.is_urgent(later.at);
+            let is_covered = if has_emergency_ended {
                 false
             } else if self.was_handled_after(earlier) {
                 self.was_handled_after(later)

@@ -25,6 +25,7 @@ impl CallScript {
     pub fn notice(input: &ComposeInput<'_>, capability: Option<CallCapability>) -> Self {
         let business = for_speech(input.business_name, MESSAGE_MAX);
         let has_keypad = capability == Some(CallCapability::WithKeypad);
+
         if input.kind == NoticeKind::Test {
             let closing = if has_keypad { "Press 1 if you can hear this." } else { "Goodbye." };
             let message = "Calls about urgent chats will sound like this.".to_owned();
@@ -34,15 +35,18 @@ impl CallScript {
                 closing: closing.to_owned(),
             };
         }
+
         let name = input.customer_name.map(|name| for_speech(name, NAME_MAX)).filter(|name| !name.is_empty());
-        let closing = match has_keypad {
-            true => "Press 1 to claim this chat. Press 2 to repeat.",
-            false => "Open the link in your text message.",
+        let closing = if has_keypad {
+            "Press 1 to claim this chat. Press 2 to repeat."
+        } else {
+            "Open the link in your text message."
         };
         let claimed = input
             .claimed_by
             .map(|name| format!(" Claimed by {}.", for_speech(name, NAME_MAX)))
             .unwrap_or_default();
+
         Self {
             opening: format!(
                 "Urgent chat for {business}.{claimed} {} wrote:",

@@ -24,12 +24,10 @@ impl EmailText {
         } else {
             link
         };
-        Self {
-            subject: format!("{}{}", input.format_headline(), name.unwrap_or_default()),
-            body: format!("{}\n\n{link}", input.unlink_preview(&single_line(preview).collect::<String>()))
-                .trim_start()
-                .to_owned(),
-        }
+
+        let subject = format!("{}{}", input.format_headline(), name.unwrap_or_default());
+        let message = input.unlink_preview(&single_line(preview).collect::<String>());
+        Self { subject, body: format!("{message}\n\n{link}").trim_start().to_owned() }
     }
 
     /// Composes an offline reply. It contains nothing the customer wrote, because the address may be a
@@ -73,6 +71,7 @@ impl EmailText {
                 "If you got this email by mistake or want to unsubscribe, use the link above.",
             ],
         };
+
         Self {
             subject: format!("{business_name}: {subject}"),
             body: format!("{replies}\n\n{reply_prompt}\n{link}?by=mail\n\n{email_replies}\n{unsubscribe}"),

@@ -61,11 +61,13 @@ impl CustomerText<'_> {
         let stop = if accepts_replies && !is_confirmed { strings.stop } else { "" };
         let text =
             |replies: &str, lead: &str| format!("{name}: {replies}\n{}", [lead, link, stop].join(" ").trim());
+
         let lead = match (accepts_replies, is_confirmed) {
             (false, _) => strings.reply_at,
             (true, false) => strings.reply_by_text,
             (true, true) => "",
         };
+
         let Some((limit, _)) = self.replies.char_indices().nth(REPLY_CHARS_MAX) else {
             return SmsText::new(text(&normalize_keeping_symbols(self.replies), lead));
         };
@@ -147,8 +149,11 @@ pub fn urgent_receipt(
     emergency_phone: Option<&str>,
     offers_later: bool,
 ) -> String {
+    if !offers_later {
+        return automatic_text(business_name, locale, alerting_sentence(locale), emergency_phone);
+    }
+
     let later = match &*language(locale) {
-        _ if !offers_later => "",
         "es" => " Responde LATER si puede esperar.",
         "fr" => " Répondez LATER si cela peut attendre.",
         "de" => " Antworten Sie LATER, wenn es warten kann.",
@@ -230,11 +235,13 @@ fn automatic_text(business_name: &str, locale: &str, message: &str, emergency_ph
         "ar" => "للطوارئ اتصل على",
         _ => "Emergency? Call",
     };
+
     // In Arabic text the number's digit groups would otherwise be shown in reverse order.
     let mark = if gsm7::is_gsm7(call) { String::new() } else { crate::sms::LEFT_TO_RIGHT.to_string() };
     let emergency = emergency_phone
         .map(|phone| format!("{call} {mark}{}. ", normalize_keeping_symbols(phone)))
         .unwrap_or_default();
+
     format!(
         "{}: {message} {emergency}{}",
         normalize_keeping_symbols(business_name),

@@ -32,15 +32,18 @@ impl PushText {
             (NoticeKind::Chat(UrgentChat), Some(name)) if is_new_message => format!("URGENT: {name}"),
             (_, Some(name)) => format!("{}{}{name}", input.format_headline(), input.headline().before_name),
         };
+
         let mut body = input.unlink_preview(&preview(input.preview, BODY_MAX));
         // System messages start in lowercase because they follow a colon in texts.
-        if let Some(first) = body.get_mut(..1).filter(|_| !matches!(input.kind, NoticeKind::Chat(_))) {
+        let is_system_message = !matches!(input.kind, NoticeKind::Chat(_));
+        if is_system_message && let Some(first) = body.get_mut(..1) {
             first.make_ascii_uppercase();
         }
         // Replaces the link that ends the SMS version.
         if input.kind.rules().admin_page.is_some() {
             body.push_str(if body.ends_with(':') { " tap here." } else { " Tap for details." });
         }
+
         Self { title, body, link: input.link.to_owned() }
     }
 

@@ -60,7 +60,8 @@ fn by_number(
 
     // Example: `2`, after Dana asked "How many?"
     let may_be_message = typed.lone_digit.is_some() && !thread.has_only_reminders_since(question.shown_at());
-    if may_be_message || !has_arrived(thread, question, question.is_revised || is_yes_or_no) {
+    let needs_reading = question.is_revised || is_yes_or_no;
+    if may_be_message || !has_arrived(thread, question, needs_reading) {
         return repeat(Doubt::CrossedAnswer);
     }
 

@@ -98,7 +98,8 @@ impl Situation<'_> {
         let used = if doubt == Doubt::MayBeAnswer { self.recent_numbers() } else { self.open_numbers() };
 
         // Whoever declines our call with a text may follow it with `1`, so that never sends the text.
-        let called_about = self.declinable_call().and_then(|call| call.chat).filter(|_| text.is_some());
+        let called_about =
+            if text.is_some() { self.declinable_call().and_then(|call| call.chat) } else { None };
         let first_choice = options.chats.first().and_then(|id| self.thread.chat(*id));
         let question = match first_choice {
             Some(chat) if called_about == Some(chat.id) && chat.is_emergency() => {

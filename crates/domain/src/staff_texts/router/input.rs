@@ -66,7 +66,7 @@ impl<'a, 't> Input<'a, 't> {
         };
 
         let can_dismiss = chat.is_emergency() || (chat.wait != WaitKind::None && !chat.is_unannounced);
-        let worded = body.worded_command().filter(|_| chat.is_emergency());
+        let worded = if chat.is_emergency() { body.worded_command() } else { None };
         match body.lone_digit.or(worded) {
             Some(DISMISS) if can_dismiss => Self::Dismiss(vec![chat]),
             Some(CLAIM) if can_claim && chat.needs_claim() => Self::ClaimByName(chat),
@@ -99,7 +99,10 @@ impl<'a, 't> Input<'a, 't> {
             return None;
         }
 
-        let number = typed.digit.or(typed.label).filter(|_| !typed.has_own_words())?;
+        if typed.has_own_words() {
+            return None;
+        }
+        let number = typed.digit.or(typed.label)?;
         if number != CLAIM && number != offer.number {
             return None;
         }
@@ -212,7 +215,7 @@ fn worded_command(situation: &Situation<'_>, typed: &Shorthand<'_>) -> Option<us
     let follows_emergency =
         news.filter_map(|news| situation.thread.chat_of(news)).any(NotifiedChat::is_emergency);
 
-    typed.worded_command().filter(|_| follows_emergency)
+    if follows_emergency { typed.worded_command() } else { None }
 }
 
 /// Whether it looks like the answer to a recent question. A good answer gets no receipt, so people send it again.

@@ -76,7 +76,8 @@ impl<'a> Situation<'a> {
 
     /// A call that the sender has just declined and claimed can't be declined again.
     pub(super) fn declinable_call(&self) -> Option<OurCall> {
-        let claimed = self.continued.filter(|_| self.last_question.is_some_and(Question::is_reported));
+        let has_claimed = self.last_question.is_some_and(Question::is_reported);
+        let claimed = if has_claimed { self.continued } else { None };
         self.thread.our_call.filter(|call| claimed.is_none_or(|chat| call.chat != Some(chat.id)))
     }
 
@@ -145,7 +146,7 @@ fn open_question<'a>(thread: &SmsThread<'a>) -> Option<&'a Question> {
 
 fn continued_chat<'a>(thread: &'a SmsThread<'_>) -> Option<&'a NotifiedChat> {
     let (chat, at) = thread.state.last_chat()?;
-    thread.chat(chat).filter(|_| continues(thread, at))
+    if continues(thread, at) { thread.chat(chat) } else { None }
 }
 
 /// Someone further along the escalation first hears of an emergency from its repeat.

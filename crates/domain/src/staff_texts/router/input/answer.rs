@@ -53,7 +53,11 @@ fn implied_number(thread: &SmsThread<'_>, question: &Question, typed: &Shorthand
 
     // After a new message, "Yes" may be a reply to that instead.
     let is_last_word = thread.has_only_reminders_since(question.written_at);
-    is_last_word.then_some(question.number_for(typed.yes_no?))
+    if !is_last_word {
+        return None;
+    }
+
+    typed.yes_no.map(|is_yes| question.number_for(is_yes))
 }
 
 fn may_be_name(thread: &SmsThread<'_>, text: &str) -> bool {
