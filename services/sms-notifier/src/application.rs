@@ -59,12 +59,14 @@ impl Application {
         let mms = provider.media().map(|media| MmsFetcher { media, files, store: store.clone() });
         // Without an account, calls are left to the notifier that has one.
         let calls = provider.defers_to().is_none().then(|| provider.call_provider());
+
         let options = EngineOptions::from(settings);
         let email_timeout = options.clone().for_channel(Channel::Email).policy.request_timeout;
         let native_push = native_push(settings, &store, &clock)?;
         let work = WorkHints::new(bus.clone());
         let engine = Engine::new(store, Arc::clone(&clock), provider, options, faults, rand::random())
             .with_hints(bus.clone(), work.clone());
+
         let mut engines =
             vec![engine.clone(), engine.for_pushes(push_service(settings)?, native_push.clone())];
         engines.extend(calls.map(|calls| engine.with_provider(calls)));
@@ -72,12 +74,14 @@ impl Application {
             let mailer = Mailer::new(account, email_timeout).context("MAIL_URL")?;
             engines.push(engine.with_provider(Arc::new(providers::Smtp(mailer))));
         }
+
         let oldest_due_alarm = Duration::from_millis(settings.notifier.oldest_due_alarm_ms);
         let probes = Probes::new(
             "sms-notifier",
             dependencies(engine.store(), &bus, Arc::clone(&clock), oldest_due_alarm),
             document,
         );
+
         let inbound_sms = Arc::new(InboundSmsReceiver::new());
         let state = Data::new(AppState {
             engine: engine.clone(),
@@ -94,6 +98,7 @@ impl Application {
                 .as_ref()
                 .map_or_else(String::new, |url| url.as_str().trim_end_matches('/').to_owned()),
         });
+
         let listener = Listener {
             bind: settings.sms_notifier.bind,
             bind_setting: "SMS_NOTIFIER_BIND",
@@ -105,6 +110,7 @@ impl Application {
         let bound = bind(&listener, shutdown.clone(), move |routes| {
             configure(routes, state.clone(), &public_probes);
         })?;
+
         let drain = settings.process.shutdown_timeout();
         Ok(Self {
             bound,
@@ -157,6 +163,7 @@ impl Application {
         };
         let queued = || self.work.wakeup_for(Work::Delivery);
         let ([lane, urgent_lane], recorder) = dispatcher::open_lanes(engine, self.claim_poll);
+
         if channel == Channel::Sms {
             let sms = || engine.clone();
             let bus = || self.bus.clone();
@@ -165,6 +172,7 @@ impl Application {
             tasks.spawn("inbound SMS poller", Arc::clone(&self.inbound_sms).run_poller(sms(), stop()));
             start_heartbeat(tasks, engine.store(), &self.clock, "sms-notifier");
         }
+
         tasks.spawn(&format!("{channel} sender"), lane.run(wake(), queued(), stop()));
         tasks.spawn(&format!("urgent {channel} sender"), urgent_lane.run(wake(), queued(), stop()));
         tasks.spawn(&format!("{channel} result recorder"), recorder);

@@ -30,6 +30,7 @@ pub(crate) fn start(tasks: &mut Tasks, engine: &Engine, oldest_due_alarm: Durati
     if channel == Channel::Voice {
         tasks.every("call registration", Schedule::ONCE, engine, Engine::register_call_capability);
     }
+
     // These jobs cover all channels, so only one engine runs them.
     if channel == Channel::Sms {
         let renewal = Schedule::every(Duration::from_secs(10)).retry_after(Duration::from_secs(1));
@@ -73,11 +74,13 @@ struct QueueMonitor {
 async fn record_metrics(QueueMonitor { engine, oldest_due_alarm }: &QueueMonitor) -> Result<(), StepError> {
     let now = engine.clock().now();
     let health = engine.store().notice_health(now).await?;
+
     let age = health.oldest_due_at.map(|due_at| now.since(due_at)).unwrap_or_default();
     metrics::gauge!("notices_oldest_due_seconds").set(age.as_secs_f64());
     let email_age = health.oldest_email_due_at.map(|due_at| now.since(due_at)).unwrap_or_default();
     metrics::gauge!("mails_oldest_due_seconds").set(email_age.as_secs_f64());
     metrics::gauge!("notices_late").set(if age > *oldest_due_alarm { 1.0 } else { 0.0 });
+
     for (name, count) in [
         ("notices_unsettled", health.unsettled),
         ("notices_over_cap", health.over_cap),

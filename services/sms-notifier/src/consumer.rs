@@ -35,6 +35,7 @@ pub(crate) async fn run(
         // Limit the batch to the free slots. If there are none, still record a full batch.
         let limit = if slots.num_permits() == 0 { BATCH_MAX } else { slots.num_permits().min(BATCH_MAX) };
         let batch = collect_batch(first, &mut events, limit);
+
         let consumed = loop {
             let error = match consume_batch(&engine, &batch, slots.num_permits()).await {
                 Ok(consumed) => break consumed,
@@ -50,6 +51,7 @@ pub(crate) async fn run(
                 return;
             }
         };
+
         lane.start(consumed.attempts, slots);
         if consumed.has_unclaimed {
             wake.notify_waiters();
@@ -101,6 +103,7 @@ pub(crate) async fn run_dead_letters(
                 return;
             }
         }
+
         let _ack_result = delivery.ack().await;
         wake.notify_waiters();
     }

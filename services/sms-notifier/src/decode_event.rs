@@ -61,10 +61,12 @@ pub fn decode_event(body: &[u8]) -> Result<DecodedEvent, InvalidEvent> {
         },
         reason: error.to_string(),
     })?;
+
     let event_id = EventId::from_uuid(envelope.id().expect("decoded envelope has an ID"));
     let event = envelope.event.as_ref().expect("decoded envelope has an event");
     let notification = notification(event)
         .map_err(|error| InvalidEvent { event_id: Some(event_id), reason: error.to_string() })?;
+
     Ok(DecodedEvent {
         event_id,
         occurred_at: envelope.occurred_at_micros().map(Timestamp::from_micros),
@@ -79,6 +81,7 @@ fn notification(event: &Event) -> Result<Option<Notification>, InvalidField> {
         facts,
     };
     let with_preview = |preview| NoticeFacts { preview, ..NoticeFacts::default() };
+
     Ok(Some(match event {
         Event::SettingsChanged(_) => return Ok(None),
         Event::NewChat(chat) => chat_notification(NoticeType::NewChat, chat)?,
@@ -139,6 +142,8 @@ fn chat_notification(kind: NoticeType, chat: &ChatEvent) -> Result<Notification,
     let only = parse_optional_id(&chat.only_recipient_id, "only_recipient_id")?;
     let occasion = occasion(chat);
     let fallback_type = (kind == NoticeType::UrgentChat).then(|| non_urgent_type(chat));
+    let locale = if kind == NoticeType::UrgentChat { optional_text(&chat.locale) } else { None };
+
     let facts = NoticeFacts {
         customer_name: optional_text(&chat.customer_name),
         preview: labeled_preview(chat),
@@ -153,16 +158,8 @@ fn chat_notification(kind: NoticeType, chat: &ChatEvent) -> Result<Notification,
             .as_ref()
             .map(|to| Callback { phone: truncate_for_storage(&to.phone), can_text: to.can_text }),
         is_in_conversation: only.is_some(),
-        hook_event: match non_urgent_type(chat) {
-            _ if occasion.is_some_and(|occasion| !occasion.is_reminder()) => None,
-            _ if kind == NoticeType::UnassignedChat => Some(WebhookEvent::Waiting),
-            NoticeType::UnassignedChat if kind == NoticeType::UrgentChat => Some(WebhookEvent::Waiting),
-            NoticeType::NewChat if chat.waiting_seconds == 0 && !chat.passed_on => {
-                Some(WebhookEvent::Started)
-            }
-            _ => None,
-        },
-        locale: optional_text(&chat.locale).filter(|_| kind == NoticeType::UrgentChat),
+        hook_event: hook_event(kind, occasion, chat),
+        locale,
         network: (chat.network != 0).then(|| NetworkHash::from_number(chat.network)),
         emergency_share: match chat.emergency_share() {
             v1::EmergencyShare::Unspecified => UrgentQuotaUsage::Untouched,
@@ -171,6 +168,8 @@ fn chat_notification(kind: NoticeType, chat: &ChatEvent) -> Result<Notification,
         },
         ..NoticeFacts::default()
     };
+
+    let waited_s = if chat.urgent_seconds > 0 { chat.urgent_seconds } else { chat.waiting_seconds };
     Ok(Notification {
         notice: Notice {
             kind: NoticeKind::Chat(kind),
@@ -180,11 +179,26 @@ fn chat_notification(kind: NoticeType, chat: &ChatEvent) -> Result<Notification,
             owner: owner(chat),
             is_for_handler: chat.handler.as_ref().is_some_and(|handler| handler.notify_alone),
             occasion,
-            waited_s: if chat.urgent_seconds > 0 { chat.urgent_seconds } else { chat.waiting_seconds },
+            waited_s,
         },
         conversation_id,
         facts,
     })
+}
+
+fn hook_event(kind: NoticeType, occasion: Option<Occasion>, chat: &ChatEvent) -> Option<WebhookEvent> {
+    if occasion.is_some_and(|occasion| !occasion.is_reminder()) {
+        return None;
+    }
+    if kind == NoticeType::UnassignedChat {
+        return Some(WebhookEvent::Waiting);
+    }
+
+    match non_urgent_type(chat) {
+        NoticeType::UnassignedChat if kind == NoticeType::UrgentChat => Some(WebhookEvent::Waiting),
+        NoticeType::NewChat if chat.waiting_seconds == 0 && !chat.passed_on => Some(WebhookEvent::Started),
+        _ => None,
+    }
 }
 
 fn recap(messages: &[v1::QuotedMessage]) -> Vec<QuotedMessage> {

@@ -89,6 +89,11 @@ const POLL_DELAY_WITHOUT_CALLBACKS: Duration = Duration::from_secs(15);
 impl From<&Settings> for EngineOptions {
     fn from(settings: &Settings) -> Self {
         let notifier = &settings.notifier;
+        let poll_after = if settings.public.notifier_url.is_some() {
+            notifier.receipt_wait()
+        } else {
+            notifier.receipt_wait().min(POLL_DELAY_WITHOUT_CALLBACKS)
+        };
         let policy = DeliveryPolicy {
             lease: notifier.lease(),
             request_timeout: settings.sms.twilio.request_timeout(),
@@ -99,13 +104,10 @@ impl From<&Settings> for EngineOptions {
                 max: Duration::from_millis(notifier.retry_delay_max_ms),
             },
             circuit_open: Duration::from_millis(notifier.circuit_open_ms),
-            poll_after: if settings.public.notifier_url.is_some() {
-                notifier.receipt_wait()
-            } else {
-                notifier.receipt_wait().min(POLL_DELAY_WITHOUT_CALLBACKS)
-            },
+            poll_after,
             ..DeliveryPolicy::default()
         };
+
         Self {
             policy,
             segment_time: Duration::from_secs_f64(1.0 / notifier.segments_per_second),
@@ -185,6 +187,7 @@ impl Engine {
         seed: [u8; 32],
     ) -> Self {
         assert!(SMS_PROVIDER_NAMES.contains(&sms.name()), "add {} to SMS_PROVIDER_NAMES", sms.name());
+
         let rng = Arc::new(Mutex::new(StdRng::from_seed(seed)));
         let is_email_enabled = Arc::new(options.has_email.into());
         Self {

@@ -87,9 +87,13 @@ impl IncomingCalls {
         let number = self.caller(call);
         let context = self.context(call).await?;
         let from = number.as_ref().map(PhoneNumber::as_e164);
-        if context.recipients.iter().any(|person| Some(&person.phone) == number.as_ref()) {
+
+        let is_from_recipient =
+            context.recipients.iter().any(|person| Some(&person.phone) == number.as_ref());
+        if is_from_recipient {
             return Ok(twiml::say(RECIPIENT_PROMPT));
         }
+
         let stored = Call {
             sid: &call.call_sid,
             from: from.unwrap_or_default(),
@@ -101,15 +105,18 @@ impl IncomingCalls {
             store.ignore_call(&call.call_sid, now).await?;
             return Ok(twiml::REJECT.to_owned());
         }
+
         let person =
             person_to_ring(&context.rules.settings, &context.recipients, call.forwarded_from.as_deref(), now);
         let forwarding = person.map_or(Ok(false), |_| self.limits().try_forward(&call.call_sid, from, now));
         self.report_limit(forwarding.err()).await;
-        let person = person.filter(|_| forwarding == Ok(true));
+        let person = if forwarding == Ok(true) { person } else { None };
+
         if !self.is_own(call) {
             store.start_call(stored, person, now).await?;
         }
         let Some(person) = person else { return Ok(self.greet(call, &context)) };
+
         store.start_forwarded_call(&call.call_sid, person.id, from, now).await?;
         let mut screening_url = self.teammate_url(CallStep::Screen, &call.call_sid);
         screening_url.query_pairs_mut().append_pair("rang_at", &now.as_micros().to_string());
@@ -134,6 +141,7 @@ impl IncomingCalls {
     ) -> Result<String, StepError> {
         let now = self.engine.clock().now();
         let record = |event| self.record(call, voicemail, event);
+
         let twiml = match step {
             CallStep::Screen => {
                 let prompt = Speech { text: SCREENING_PROMPT, locale: None };
@@ -166,6 +174,7 @@ impl IncomingCalls {
             }
             CallStep::Status => hang_up(),
         };
+
         if step == CallStep::Dialed || call.status.has_ended() {
             self.engine.store().end_forwarded_call(&call.call_sid, self.engine.clock().now()).await?;
         }

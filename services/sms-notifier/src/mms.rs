@@ -35,12 +35,14 @@ impl MmsFetcher {
         for sid in self.store.mms_due(now(), BATCH).await? {
             let files = self.store.lease_mms(&sid, now(), now().plus(LEASE)).await?;
             let Some(received_at) = files.first().and_then(|file| file.key.minted_at()) else { continue };
+
             let retry_at = self.fetch(&sid, &files).await.err().and_then(|error| {
                 let age = now().since(received_at);
                 let error = format!("{error:#}");
                 tracing::warn!(error, sms.sid = sid, "failed to move MMS attachments from the provider");
                 (age < RETRY_WINDOW).then(|| now().plus(age.clamp(RETRY_DELAY_MIN, RETRY_DELAY_MAX)))
             });
+
             match retry_at {
                 Some(at) => self.store.schedule_mms_fetch(&sid, at).await?,
                 None => self.store.finish_mms(&sid, now()).await?,
@@ -59,6 +61,7 @@ impl MmsFetcher {
             .filter_map(|(id, content_type)| Some((id, FileKind::from_mms_type(&content_type)?)));
         let is_fetched = files.iter().all(|file| file.is_fetched);
         anyhow::ensure!(is_fetched || is_complete, "the provider hasn't listed the attachments yet");
+
         let mut stored = Vec::new();
         let mut all_stored = true;
         for (file, (media_id, kind)) in files.iter().zip(supported) {
@@ -77,9 +80,12 @@ impl MmsFetcher {
             }
             stored.push(media_id);
         }
+
         // Delete all or none: media is matched to files by position, so a partial delete would break a retry.
-        for media_id in stored.iter().filter(|_| all_stored) {
-            self.media.delete(sid, media_id).await?;
+        if all_stored {
+            for media_id in &stored {
+                self.media.delete(sid, media_id).await?;
+            }
         }
         Ok(())
     }

@@ -219,6 +219,7 @@ pub async fn open(
                     "no SMS will be sent; texts are only logged here and in the delivery log"
                 );
             }
+
             // With a shared broker, another notifier may have the account that this one lacks.
             let defers_to = is_account_lost || (has_no_account && !settings.bus.is_memory());
             Ok((Arc::new(DryRun { defers_to: defers_to.then_some(TWILIO) }), Vec::new()))

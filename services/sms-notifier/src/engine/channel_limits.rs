@@ -36,6 +36,7 @@ impl EngineOptions {
                 self.flood.texts_max = 0;
             }
         }
+
         if !channel.has_status_lookup() {
             policy.reconcile_window = Duration::ZERO;
             policy.resend_when_unresolved = true;

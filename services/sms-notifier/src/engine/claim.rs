@@ -84,7 +84,8 @@ impl Engine {
         let now = self.clock().now();
         let postponed = self.store.reschedule(now).await?;
         let next = self.store.failover_texts(now).await?;
-        Ok(postponed + if next.is_empty() { 0 } else { self.store.schedule_failover(&next, now).await? })
+        let failovers = if next.is_empty() { 0 } else { self.store.schedule_failover(&next, now).await? };
+        Ok(postponed + failovers)
     }
 
     /// Composes the text. Each attempt has its own link, which identifies its text at the provider.
@@ -98,6 +99,7 @@ impl Engine {
         if delivery.is_to_customer() {
             return self.prepare_for_customer(delivery, &token);
         }
+
         let opens_chat = delivery.conversation_id.is_some()
             && delivery.recipient_id.is_some()
             && !delivery.facts.withholds_link
@@ -110,6 +112,7 @@ impl Engine {
         } else {
             link
         };
+
         let delay = self.clock().now().since(delivery.created_at);
         let single_input =
             ComposeInput::new(delivery.kind, &delivery.facts, delay, &link, settings.other_scripts);
@@ -122,6 +125,7 @@ impl Engine {
                 body: CallScript::notice(input, self.provider.call_capability()).to_string(),
             },
         };
+
         let text = match summary {
             None => {
                 let label = delivery.facts.label();
@@ -149,6 +153,7 @@ impl Engine {
                 })
             }
         };
+
         self.new_attempt(text, &token, opens_chat, self.options.link_ttl)
     }
 
@@ -157,6 +162,7 @@ impl Engine {
         let secret = token.reveal();
         let is_test = delivery.kind == NoticeKind::Test;
         let chat = delivery.conversation_id;
+
         match (delivery.is_push(), delivery.kind.rules().admin_page, chat) {
             (true, Some((path, anchor)), _) => format!("{}{anchor}", path.trim_end_matches('?')),
             (true, None, Some(chat)) if summary.is_none() => format!("inbox/{chat}"),

@@ -39,6 +39,7 @@ impl Engine {
     /// become dead letters. Acknowledge only on success; on error, retry the whole batch.
     pub async fn consume(&self, batch: &[RawEvent<'_>], slots: usize) -> Result<ConsumedBatch, StepError> {
         self.faults.check(FaultPoint::Received)?;
+
         let mut decoded = Vec::with_capacity(batch.len());
         for message in batch {
             match decode_event(message.body) {
@@ -46,6 +47,7 @@ impl Engine {
                 Err(invalid) => self.add_dead_letter(message, invalid).await?,
             }
         }
+
         let consumed = self.record(&decoded, slots).await?;
         self.faults.check(FaultPoint::Planned)?;
         Ok(consumed)
@@ -67,6 +69,7 @@ impl Engine {
             "failed to process event; see Settings > Health > Failed events"
         );
         metrics::counter!("dead_letters_total").increment(1);
+
         let letter = DeadLetter {
             id: DeadLetterId::mint(self.clock()),
             received_at: self.clock().now(),
@@ -82,6 +85,7 @@ impl Engine {
         if events.is_empty() {
             return Ok(ConsumedBatch::default());
         }
+
         let now = self.clock().now();
         let ids: Vec<EventId> = events.iter().map(|event| event.event_id).collect();
         let notifications: HashMap<EventId, (&Notification, Timestamp)> = events
@@ -90,6 +94,7 @@ impl Engine {
                 Some((event.event_id, (event.notification.as_ref()?, event.occurred_at.unwrap_or(now))))
             })
             .collect();
+
         let provider = self.planning_provider().await?;
         let has_push_or_call = AtomicBool::new(false);
         let plan: &PlanEvent<'_> = &|event_id, settings, recipients| {
@@ -102,14 +107,14 @@ impl Engine {
                      Recipients"
                 );
             }
-            has_push_or_call.fetch_or(
-                planned
-                    .iter()
-                    .any(|planned| matches!(Channel::of(planned.provider), Channel::Push | Channel::Voice)),
-                Ordering::Relaxed,
-            );
+
+            let plans_push_or_call = planned
+                .iter()
+                .any(|delivery| matches!(Channel::of(delivery.provider), Channel::Push | Channel::Voice));
+            has_push_or_call.fetch_or(plans_push_or_call, Ordering::Relaxed);
             planned
         };
+
         let (recorded, claim) = if slots == 0 || notifications.is_empty() {
             (self.store.record_events(NOTIFIER, &ids, now, plan).await?, Claim::default())
         } else {
@@ -119,15 +124,18 @@ impl Engine {
         if has_push_or_call.load(Ordering::Relaxed) {
             self.push_or_call_planned.notify_waiters();
         }
+
         let planned_hints = recorded.iter().filter(|event| event.deliveries > 0).map(|event| {
             let conversation_id =
                 notifications.get(&event.event_id).and_then(|(notification, _)| notification.conversation_id);
             NoticeHint { conversation_id, event_id: event.event_id }
         });
         self.send_hints(planned_hints.chain(claim.attempts.iter().map(hint_for_claimed)));
+
         claim::log_unsent(&claim);
         let fresh = u64::try_from(recorded.len()).unwrap_or(u64::MAX);
         metrics::counter!("events_recorded_total").increment(fresh);
+
         let planned: usize = recorded.iter().map(|event| event.deliveries).sum();
         let is_from_batch =
             |claimed: &&ClaimedAttempt| notifications.contains_key(&claimed.delivery.event_id);

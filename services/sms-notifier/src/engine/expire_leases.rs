@@ -11,10 +11,12 @@ impl Engine {
     pub async fn expire_leases(&self) -> Result<usize, StepError> {
         let now = self.clock().now();
         let lost = self.store.lost_attempts(now, BATCH_MAX).await?;
+
         let end = AttemptEnd { outcome: Some(AttemptOutcome::Interrupted), ..AttemptEnd::default() };
         let changes: Vec<_> =
             lost.iter().map(|id| self.delivery_change(*id, end.clone(), AttemptEvent::Interrupted)).collect();
         self.apply(&changes).await?;
+
         if !lost.is_empty() {
             tracing::warn!(
                 attempts = lost.len(),

@@ -41,6 +41,7 @@ impl HintSender {
             if !self.budget.lock().unwrap_or_else(PoisonError::into_inner).try_acquire(now) {
                 return;
             }
+
             hint::publish_notice(&self.bus, notice);
             sent.insert(notice);
         }

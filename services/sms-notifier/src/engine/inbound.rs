@@ -28,8 +28,9 @@ pub(super) struct InspectedSms {
 impl Engine {
     /// Processes an inbound SMS. Idempotent.
     pub async fn process_inbound(&self, sms: &ReceivedSms) -> Result<InboundSmsOutcome, StepError> {
-        if !sms.media.is_empty() && !self.store.recorded_inbound_ids(vec![sms.sid.clone()]).await?.is_empty()
-        {
+        let is_known_mms = !sms.media.is_empty()
+            && !self.store.recorded_inbound_ids(vec![sms.sid.clone()]).await?.is_empty();
+        if is_known_mms {
             return Ok(InboundSmsOutcome::Ignored);
         }
 
@@ -69,6 +70,7 @@ impl Engine {
         let is_staff_mms = !sms.media.is_empty()
             && self.store.recipients().await?.iter().any(|person| person.phone.as_e164() == sms.from);
         let author = if is_staff_mms { Author::Agent } else { Author::Visitor };
+
         let contents = MmsContents::inspect(self.sms.media().as_deref(), &sms, author).await;
         sms.body = contents.append_cards(sms.body.replace('\0', ""));
         Ok(InspectedSms { sms, parts: contents.into_parts(self.options.stores_files, author) })

@@ -25,21 +25,25 @@ impl Engine {
     pub async fn recover_missed_inbound(&self) -> Result<bool, StepError> {
         let now = self.clock().now();
         let restored_at = self.store.restore_awaiting_opt_outs(now).await?;
+
         // If the credentials went missing, keep the position, so that the gap is recovered when they're back.
-        if !self.has_credentials()
-            && (restored_at.is_some() || self.store.marker(Marker::TwilioInUse).await?.is_some())
-        {
+        let has_lost_credentials = !self.has_credentials()
+            && (restored_at.is_some() || self.store.marker(Marker::TwilioInUse).await?.is_some());
+        if has_lost_credentials {
             return Ok(true);
         }
+
         let mut history = self.store.poll_history().await?;
         history.recorded_since = history.recorded_since.max(self.options.connected_at);
         let listed = self.sms.received_since(history.texts_since(now)).await;
         self.record_credential_status(listed.as_ref().err()).await?;
+
         if let Some(restored_at) = restored_at
             && !self.replay_opt_outs(restored_at, history.complete_until).await?
         {
             return Ok(false);
         }
+
         let Ok(listed) = listed else { return Ok(false) };
         let missed = self.unrecorded(listed, |sms| &sms.sid).await?;
         let texts: Vec<_> = stream::iter(missed)
@@ -62,6 +66,7 @@ impl Engine {
             tracing::warn!(found = batch.len(), "recovered missed texts and calls from the provider's lists");
             self.announce(Work::IncomingText);
         }
+
         if calls.is_some() {
             self.store.finish_poll(now.minus(LIST_DELAY_MAX), now).await?;
         }
@@ -87,10 +92,12 @@ impl Engine {
         if calls.is_empty() {
             return Ok(Some(calls));
         }
+
         let Some(are_ours) = self.sms.routes_calls_here().await else { return Ok(None) };
         if are_ours {
             return Ok(Some(calls));
         }
+
         // Another system took them. They mustn't turn up as missed if Deskbell takes over the number.
         for call in calls {
             self.store.ignore_call(&call.sid, call.received_at).await?;
@@ -115,6 +122,7 @@ impl Engine {
             Err(error) if !error.is_transient() => {}
             result => return Ok(result?),
         }
+
         for one in batch.chunks(1) {
             match self.store.store_recovered(one).await {
                 Err(error) if !error.is_transient() => {

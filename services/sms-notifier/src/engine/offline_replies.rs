@@ -22,6 +22,7 @@ impl Engine {
             );
             return NewAttempt { reference: facts.preview.clone(), ..attempt };
         }
+
         let reply = facts.answer.as_ref();
         let text = CustomerText {
             business_name: &facts.business_name,
@@ -31,6 +32,7 @@ impl Engine {
             accepts_replies: delivery.is_text() && self.sms.kind() != SenderKind::OneWay,
             is_confirmed: reply.is_some_and(|reply| reply.is_confirmed && !reply.is_first),
         };
+
         let body = if delivery.is_email() { EmailText::reply(&text).into() } else { text.compose().into() };
         self.new_attempt(body, token, true, self.options.customer_link_ttl)
     }

@@ -35,6 +35,7 @@ impl Engine {
             }
             Err(ListError::Unauthorized | ListError::Unavailable) => return Ok(false),
         };
+
         for sms in self.unrecorded(listed, |sms| &sms.sid).await? {
             let is_stop = match sms.keyword {
                 Some(SmsKeyword::Stop) => true,
@@ -45,6 +46,7 @@ impl Engine {
             let phone = normalize_number(&sms.from);
             self.store.replay_opt_out(&phone, is_stop, sms.received_at, self.clock().now()).await?;
         }
+
         self.store.set_marker(Marker::OptOutsReplayed, Some(restored_at)).await?;
         tracing::info!("replayed the opt-outs since the backup; texts to customers can be sent");
         Ok(true)

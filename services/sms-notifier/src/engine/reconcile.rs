@@ -23,12 +23,14 @@ impl Engine {
         let now = self.clock().now();
         let lease_until = now.plus(LOOKUP_LEASE);
         let due = self.store.claim_ambiguous(&self.claims_for(), now, lease_until, BATCH_MAX).await?;
+
         let mut by_phone: BTreeMap<&str, Vec<&Attempt>> = BTreeMap::new();
         for (delivery, attempt) in &due {
             by_phone.entry(&delivery.phone).or_default().push(attempt);
         }
         let looked_up = by_phone.iter().map(|(phone, attempts)| self.look_up(phone, attempts));
         let changes: Vec<DeliveryChange> = join_all(looked_up).await.into_iter().flatten().collect();
+
         self.apply(&changes).await?;
         Ok(due.len())
     }
@@ -39,6 +41,7 @@ impl Engine {
             .map(|attempt| LookupQuery { reference: &attempt.reference, started_at: attempt.started_at })
             .collect();
         let found = self.provider.look_up(phone, &queries).await;
+
         let changes = attempts.iter().zip(found).map(|(attempt, found)| {
             let end = AttemptEnd { outcome: None, sid: found.sid, status: found.status, code: found.code };
             self.delivery_change(

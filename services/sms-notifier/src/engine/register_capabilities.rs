@@ -12,6 +12,7 @@ impl Engine {
     pub async fn register_sender(&self) -> Result<(), StepError> {
         self.register_email_sender().await?;
         self.store.retry_rejected_emails(self.clock().now()).await?;
+
         let kind = match self.sms.kind() {
             SenderKind::Simulated if self.options.is_chat_public => None,
             _ if self.options.are_customer_links_unreachable() => {
@@ -23,6 +24,7 @@ impl Engine {
             }
             kind => Some(kind),
         };
+
         Ok(self.store.announce_sender(self.sms.sender(), kind, self.sms.defers_to().is_none()).await?)
     }
 
@@ -48,7 +50,9 @@ impl Engine {
         };
         let is_enabled =
             self.store.announce_email(self.options.has_email.then_some(audience), self.clock().now()).await?;
-        if !self.is_email_enabled.swap(is_enabled, Ordering::Relaxed) && is_enabled {
+
+        let was_enabled = self.is_email_enabled.swap(is_enabled, Ordering::Relaxed);
+        if is_enabled && !was_enabled {
             tracing::warn!(
                 "MAIL_URL is not set on this instance; leaving emails to the sms-notifier that recently had \
                  it set"

@@ -21,11 +21,15 @@ impl Engine {
     /// outcome.
     pub async fn send(&self, claimed: &ClaimedAttempt) -> Result<CompletedAttempt, Crash> {
         self.faults.check(FaultPoint::AttemptCommitted)?;
-        if self.clock().now().plus(self.policy().request_timeout) >= claimed.lease_until {
+
+        let could_outlast_lease =
+            self.clock().now().plus(self.policy().request_timeout) >= claimed.lease_until;
+        if could_outlast_lease {
             // This process stalled: the lease could expire before the request ends.
             let result = SendResult { outcome: SendOutcome::NotSent, status: None, code: None };
             return Ok(CompletedAttempt { attempt_id: claimed.attempt_id, result });
         }
+
         let message = SendRequest {
             attempt_id: claimed.attempt_id,
             delivery: &claimed.delivery,
@@ -34,6 +38,7 @@ impl Engine {
             body: &claimed.body,
             validity: claimed.delivery.is_to_customer().then_some(TEXT_VALIDITY),
         };
+
         let mut request = self.provider.send(&message);
         let result = match futures_util::poll!(&mut request) {
             Poll::Ready(result) => result,
@@ -42,6 +47,7 @@ impl Engine {
                 request.await
             }
         };
+
         self.faults.check(FaultPoint::ResponseRead)?;
         Ok(CompletedAttempt { attempt_id: claimed.attempt_id, result })
     }

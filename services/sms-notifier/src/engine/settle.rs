@@ -14,6 +14,7 @@ impl Engine {
         let changes: Vec<DeliveryChange> =
             completed.iter().map(|completed| self.change_for_completed(completed)).collect();
         self.apply(&changes).await?;
+
         let counter = match self.channel() {
             Channel::Email => "mail_attempts_total",
             Channel::Voice => "call_attempts_total",

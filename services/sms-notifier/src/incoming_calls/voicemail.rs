@@ -55,6 +55,7 @@ impl IncomingCalls {
         if voicemail != before {
             record(CallEvent::PressedEmergencyKey).await?;
         }
+
         let next_turn = match step {
             CallStep::Greeted if voicemail.is_emergency() || self.may_leave_message(call).await => {
                 Some(voicemail)
@@ -67,10 +68,12 @@ impl IncomingCalls {
             }
             _ => None,
         };
+
         let CallContext { rules, is_textable, .. } = self.context(call).await?;
         if let Some(turn) = next_turn {
             return Ok(self.listen(call, &rules, turn));
         }
+
         let voice = Voice::new(&rules);
         let now = self.engine.clock().now();
         let advice = rules.safety_advice(&[speech.to_owned()], Some(voice.prompts.language), None, now);
@@ -81,18 +84,20 @@ impl IncomingCalls {
             .map(|_| voice.prompts.emergency_key.to_owned());
         let consent = is_textable.then(|| voice.prompts.consent(&rules.settings.business_name));
         let question = key_offer.into_iter().chain(consent).collect::<Vec<_>>().join(" ");
+
         // In an emergency, neither the caller nor the team should wait for another question.
-        if step == CallStep::Speech && !question.is_empty() && advice.is_none() && !voicemail.is_emergency() {
+        let asks_question =
+            step == CallStep::Speech && !question.is_empty() && advice.is_none() && !voicemail.is_emergency();
+        if asks_question {
             return Ok(twiml::ask_for_key(
                 voice.say(&question),
                 CONSENT_PAUSE,
                 &self.caller_url(CallStep::Consent, voicemail),
             ));
         }
-        record(CallEvent::Finished {
-            agrees_to_texts: step == CallStep::Consent && is_textable && digits == Some("1"),
-        })
-        .await?;
+
+        let agrees_to_texts = step == CallStep::Consent && is_textable && digits == Some("1");
+        record(CallEvent::Finished { agrees_to_texts }).await?;
         let advice = advice.map(|advice| advice.text).unwrap_or_default();
         Ok(twiml::say_all(&[voice.say(&advice), voice.say(voice.prompts.goodbye(voicemail))]))
     }

@@ -28,7 +28,10 @@ impl MmsContents {
     pub(crate) async fn inspect(provider: Option<&dyn MmsMedia>, sms: &ReceivedSms, author: Author) -> Self {
         let needs_lookup =
             sms.media.iter().any(|media_type| media_type.as_deref().is_none_or(vcard::is_vcard_type));
-        if let Some(provider) = provider.filter(|_| needs_lookup && !is_command(&sms.body)) {
+        if needs_lookup
+            && let Some(provider) = provider
+            && !is_command(&sms.body)
+        {
             let retried = async {
                 loop {
                     match Self::look_up(provider, sms, author).await {
@@ -44,6 +47,7 @@ impl MmsContents {
                 return contents;
             }
         }
+
         let types = sms.media.iter().map(|media_type| media_type.as_deref().unwrap_or("image/jpeg"));
         Self { parts: types.map(MmsPart::from_media_type).collect(), card_summaries: Vec::new() }
     }

@@ -50,6 +50,7 @@ impl Provider for CallProvider {
                 code: None,
             };
         };
+
         let callback_url = |suffix| {
             self.callback_base.as_ref()?.join(&format!("twilio/call/{}{suffix}", call.attempt_id)).ok()
         };
@@ -60,6 +61,7 @@ impl Provider for CallProvider {
             twiml,
             status_callback: callback_url("/status"),
         };
+
         let error = match client.create_call(&request).await {
             Ok(Call { sid, status, .. }) => {
                 let outcome = SendOutcome::Accepted { sid, report: call_status_report(&status) };
@@ -67,6 +69,7 @@ impl Provider for CallProvider {
             }
             Err(error) => error,
         };
+
         let code = error.code();
         tracing::warn!(error = %error, code, "call not accepted by provider");
         let outcome = match error {

@@ -23,6 +23,7 @@ impl Provider for Smtp {
         let (subject, body) = EmailText::parts(request.body);
         let sender_name = &request.delivery.facts.business_name;
         let email = Email { id: &id, thread: thread.as_deref(), sender_name, to: request.to, subject, body };
+
         let Err(error) = self.0.send(&email).await else {
             return SendResult {
                 outcome: SendOutcome::Accepted { sid: id, report: ProviderStatus::Sent.into() },
@@ -30,6 +31,7 @@ impl Provider for Smtp {
                 code: None,
             };
         };
+
         tracing::warn!(error = %error, "email not accepted; run `deskbell doctor` to test the mail server");
         let rejected = |rejection| SendOutcome::Rejected { code: None, rejection };
         let outcome = match error.failure {

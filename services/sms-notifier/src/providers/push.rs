@@ -73,6 +73,7 @@ impl PushProvider {
         let Some(target) = self.store.push_target(recipient, self.clock.now()).await? else {
             return Ok(Vec::new());
         };
+
         let text_after = Duration::from_secs(target.recipient.text_after_s.unsigned_abs().into());
         let is_texted = self.are_texts_sent && !target.recipient.is_sms_unreachable();
         let push = Notification {
@@ -81,6 +82,7 @@ impl PushProvider {
             time_to_live: if is_texted { text_after + TTL_AFTER_TEXT } else { TTL_WITHOUT_TEXT },
             waiting: target.waiting,
         };
+
         let pushes =
             target.devices.iter().map(|device| self.push_to_device(&**service, &target.key, &push, device));
         Ok(join_all(pushes).await)
@@ -104,6 +106,7 @@ impl PushProvider {
                 service.push(key, device, &message, self.clock.now()).await
             }
         };
+
         if response != PushOutcome::Accepted || device.failing_since.is_some() {
             record_outcome(&self.store, device.id, &response, self.clock.now()).await;
         }
@@ -150,6 +153,7 @@ fn best_outcome(delivery: &Delivery, responses: Vec<PushOutcome>) -> (SendOutcom
         PushOutcome::Rejected(reason) => (3, rejected(Rejection::Push), Some(reason)),
         PushOutcome::Gone => (4, rejected(Rejection::NoDevice), None),
     });
+
     let best_outcome = ranked.min_by_key(|(rank, ..)| *rank);
     best_outcome.map_or((rejected(Rejection::NoDevice), None), |(_, outcome, status)| (outcome, status))
 }

@@ -122,6 +122,7 @@ impl Provider for Twilio {
             status_callback: self.callback_url(text.attempt_id),
             validity_period_s: text.validity.and_then(|validity| validity.as_secs().try_into().ok()),
         };
+
         let mut result = self.client.create_message(&message).await;
         if matches!(&result, Err(error) if error.code() == Some(BAD_CALLBACK)) {
             tracing::error!(
@@ -131,6 +132,7 @@ impl Provider for Twilio {
             message.status_callback = None;
             result = self.client.create_message(&message).await;
         }
+
         to_send_result(result, self.clock.now())
     }
 
@@ -211,6 +213,7 @@ fn to_send_result(result: Result<Message, SendError>, now: Timestamp) -> SendRes
         }
         Err(error) => error,
     };
+
     let code = error.code();
     tracing::warn!(error = %error, code, "SMS not accepted by provider");
     let outcome = match error {

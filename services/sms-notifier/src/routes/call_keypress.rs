@@ -34,6 +34,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let callback = form.parse(CallCallback::parse)?;
     let attempt_id = AttemptId::from_uuid(*path);
+
     let twiml = match state.engine.store().call(attempt_id).await.map_err(storage_unavailable)? {
         None => say("This chat is no longer available."),
         Some((call, _)) if callback.digits.as_deref() == Some("1") => {

@@ -45,6 +45,7 @@ pub(crate) async fn handle(
     let call = form.parse(IncomingCall::parse)?;
     let calls = state.incoming_calls()?;
     let call = IncomingCall { call_sid: customer.call.unwrap_or(call.call_sid), ..call };
+
     let advance =
         async || calls.advance(*step, &call, voicemail, customer.rang_at.map(Timestamp::from_micros)).await;
     // Partial results come several times a second, so retrying them would crowd out texts.

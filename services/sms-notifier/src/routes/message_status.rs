@@ -43,6 +43,7 @@ pub(crate) async fn handle(
         })
         .await
         .map_err(super::storage_unavailable)?;
+
     let result = if known { "known" } else { "unknown" };
     metrics::counter!("twilio_callbacks_total", "attempt" => result).increment(1);
     Ok(HttpResponse::NoContent().finish())

@@ -47,6 +47,7 @@ impl NativePush {
         };
         let page = delivery.kind.rules().admin_page.map(|_| &text.link);
         let ttl_min = if urgency == Urgency::Urgent { URGENT_TTL_MIN } else { Duration::ZERO };
+
         let message = ExpoMessage {
             token: &device.endpoint,
             platform,
@@ -58,6 +59,7 @@ impl NativePush {
             tag: &push.tag(),
             badge: push.waiting,
         };
+
         let ticket = match self.expo.push(&message).await {
             Ok(ticket) => ticket,
             Err(failure) => {
@@ -68,6 +70,7 @@ impl NativePush {
         if let Err(error) = self.store.save_push_ticket(device.id, &ticket, self.clock.now()).await {
             tracing::warn!(error = %error, "failed to save a push ticket; the next one will be checked instead");
         }
+
         // Expo issues tickets even with bad credentials, so the text doesn't wait until a receipt succeeds.
         if device.failing_since.is_some() {
             return PushOutcome::Rejected("Expo couldn't deliver this device's last notification".to_owned());

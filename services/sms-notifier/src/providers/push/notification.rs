@@ -43,6 +43,7 @@ impl Notification<'_> {
         let own = delivery.facts.is_in_conversation;
         let metadata =
             json!({ "delivery": id, "device": device.id, "chat": self.chat(), "kind": kind, "own": own });
+
         let content = json!({
             "web_push": 8030,
             "mutable": true,

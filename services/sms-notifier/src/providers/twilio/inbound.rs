@@ -70,10 +70,12 @@ impl Twilio {
         if self.kind() == SenderKind::OneWay {
             return Ok(Vec::new());
         }
+
         let to = self.sole_number();
         let day = jiff::Timestamp::from_microsecond(since.as_micros()).map_err(|_| ListError::Unavailable)?;
         let filter =
             ListFilter { to, since_day_of: Some(day), page_size: Some(PAGE_SIZE), ..ListFilter::default() };
+
         match self.client.list_messages(&filter, PAGES_MAX).await {
             Ok(messages) => Ok(filter_received(&self.sender, &self.chat_numbers, messages, since)),
             Err(error) => {
@@ -117,6 +119,7 @@ pub(super) fn filter_received(
         .filter_map(sms_from_list)
         .filter(|sms| sms.received_at >= since)
         .collect();
+
     // Within one second, the list is newest first.
     received.reverse();
     received.sort_by_key(|sms| sms.received_at);
