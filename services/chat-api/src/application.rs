@@ -49,17 +49,21 @@ impl Application {
         let (watch, refresher) = SettingsWatch::load(store.clone(), &bus, origins.clone())
             .await
             .context("couldn't load notification settings from the database")?;
+
         let probes = probes(&store, &bus);
         let (mut background, ingest) =
             Background::spawn(settings, &store, &bus, &clock, refresher, &shutdown);
+
         let hours = BusinessHours::new(watch.clone(), Arc::clone(&clock));
         let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
         let (live, updater) = Live::open(&settings.chat_api, &store, &bus, hours.clone(), &files)
             .await
             .context("couldn't load the epoch from the database")?;
+
         // WebSockets are closed first: the HTTP server does not track them and would drop them.
         let drained = CancellationToken::new();
         tokio::spawn(Arc::clone(&live.registry).drain_after(shutdown.clone(), drained.clone()));
+
         let presence = VisitorPresence {
             store: store.clone(),
             bus: bus.clone(),
@@ -69,12 +73,14 @@ impl Application {
             poll_interval: settings.chat_api.live_refresh_interval(),
         };
         background.spawn_live_tasks(&live, updater, hours, presence, &drained);
+
         let limits = RateLimits::new(&settings.chat_api);
         let networks = EmergencyLimiter::new(store.clone(), settings.chat_api.urgent_marks_per_hour);
         let reply_time = ReplyTimeCache::default();
         let (installations, recorder) =
             Installations::new(store.clone(), Arc::clone(&clock), origins.clone(), own_origin);
         background.spawn_installation_recorder(recorder, &shutdown);
+
         let state = Data::new(AppState {
             store,
             ingest,
@@ -91,6 +97,7 @@ impl Application {
             reply_time,
         });
         background.spawn_customer_texts(&state.clone().into_inner(), &shutdown);
+
         let routes = Routes {
             state,
             probes: probes.clone(),
@@ -101,6 +108,7 @@ impl Application {
                 .then(|| AdminUrl(settings.public.admin_url.to_string())),
             base_path: BasePath(settings.public.chat_url.path().trim_end_matches('/').to_owned()),
         };
+
         let server = bind(&listener(settings), drained, move |config| routes.configure(config))?;
         tracing::info!(address = %server.addr(), "chat API listening");
         Ok(Self { server, probes, background, shutdown })

@@ -53,9 +53,11 @@ impl Background {
             RelaySettings::from(settings),
             relay_stop.clone(),
         );
+
         let lease = settings.outbox.lease();
         let limits = IngestLimits { publish_lease: lease, ..IngestLimits::default() };
         let (ingest, writer) = IngestWriter::spawn(store.clone(), limits, events.clone());
+
         let waits = WaitReminders {
             store: store.clone(),
             clock: Arc::clone(clock),
@@ -63,13 +65,16 @@ impl Background {
             publish_lease: lease,
             default_country: settings.notifications.default_country(),
         };
+
         let mut tasks = Tasks::new(shutdown.clone()).slower_while_idle(store.last_change());
         tasks.watch("storing messages", writer);
         tasks.spawn("reloading settings", refresher.run(shutdown.clone()));
         start_heartbeat(&mut tasks, store, clock, "chat-api");
         tasks.every("reminders", wait_reminders::SCHEDULE, &Arc::new(waits), WaitReminders::poll);
+
         let mut relay_tasks = Tasks::new(shutdown.clone());
         relay_tasks.watch("publishing events", relay);
+
         (Self { tasks, relay: relay_tasks, relay_stop }, ingest)
     }
 

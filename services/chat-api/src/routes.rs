@@ -47,18 +47,22 @@ pub(crate) struct Routes {
 impl Routes {
     pub(crate) fn configure(&self, config: &mut ServiceConfig) {
         self.probes.configure(config);
+
         let loader = resource("/widget.js").app_data(self.loader.clone());
         config
             .service(get_and_head(loader, loader::handle))
             .service(get_and_head(resource("/deskbell-react.tgz"), static_files::react_package))
             .service(get_and_head(resource("/widget/{file}"), static_files::widget_chunk));
+
         // Servers post here, so it's outside the API's origin checks.
         config.service(resource("/forms/{key}").route(post().to(submit_form::handle)));
         config.service(get_and_head(resource("/files/{key}/{grant}"), serve_file::handle));
+
         config.app_data(Data::new(self.base_path.clone()));
         let page = resource(["/chat", "/chat/", "/c/{token:.*}"]);
         config.service(get_and_head(page, standalone_chat_page::handle));
         config.service(get_and_head(resource("/chat/{file}"), static_files::page_asset));
+
         if let Some(panel) = &self.demo {
             let landing = resource("/").app_data(Data::new(panel.clone()));
             config.service(get_and_head(landing, landing_page::handle));
@@ -66,6 +70,7 @@ impl Routes {
                 config.service(get_and_head(resource(path), static_files::page_asset));
             }
         }
+
         let api = scope(API).wrap(self.origins.cors()).wrap(self.origins.clone());
         let api = deskbell_http::resources(&Operations::routes(), API).into_iter().fold(api, Scope::service);
         config.app_data(self.state.clone()).app_data(self.strict_transport.clone()).service(api);

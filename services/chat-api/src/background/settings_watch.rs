@@ -61,9 +61,11 @@ impl SettingsWatch {
         let stored = store.settings().await?;
         let (stored_site, site_version) = store.widget_settings_section().await?;
         origins.set_additional_origins(allowed_origins(&stored_site));
+
         let (settings, watched) = watch::channel(Arc::new(stored.settings));
         let (site, watched_site) = watch::channel(Arc::new(stored_site));
         let (sender, watched_sender) = watch::channel(load_capabilities(&store).await?);
+
         let version = stored.version;
         let refresher = SettingsRefresher {
             store,
@@ -102,6 +104,7 @@ impl SettingsRefresher {
     async fn watch_changes(&mut self) {
         let mut listening = true;
         let mut deadline = self.next_refresh_at();
+
         loop {
             tokio::select! {
                 () = sleep_until(deadline) => {}
@@ -115,6 +118,7 @@ impl SettingsRefresher {
                     }
                 },
             }
+
             self.refresh().await;
             deadline = self.next_refresh_at();
         }

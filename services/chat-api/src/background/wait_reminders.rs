@@ -40,11 +40,13 @@ impl WaitReminders {
                     wait_event(due, &*self.clock)
                 })
                 .await?;
+
             for event in checked.events {
                 if self.events.try_send(event).is_err() {
                     metrics::counter!("outbox_left_to_sweeper_total").increment(1);
                 }
             }
+
             if checked.chats < usize::from(BATCH_SIZE) {
                 return Ok(());
             }

@@ -66,8 +66,10 @@ pub(crate) async fn handle(
 ) -> Result<Json<Contact>, Problem> {
     state.limits.count_message(client.network(), visitor.0)?;
     visitor.check(&state.store, *id).await?;
+
     let is_phone_typed = body.phone.is_some();
     let customer_token_problem = body.apply_customer_token(&state, *id).await?;
+
     let settings = state.settings.current();
     let texting = state.texting(&settings);
     let change = ContactChange {
@@ -77,13 +79,15 @@ pub(crate) async fn handle(
         country: texting.country(),
         ..ContactChange::default()
     };
+
     // Only a number that the customer entered can have their consent.
     let consent = if is_phone_typed {
-        let notice = texting.consent_notice().filter(|_| body.agrees_to_texts);
+        let notice = if body.agrees_to_texts { texting.consent_notice() } else { None };
         body.sms_consent.map(TextConsent::from_checkbox).or(notice)
     } else {
         texting.requires_checkbox().then_some(TextConsent::CheckboxDeclined)
     };
+
     let author = ContactAuthor { token: visitor.0, consent, now: state.clock.now() };
     match run_query(state.store.update_contact_as_visitor(*id, &change, author)).await? {
         ContactChangeOutcome::Done(chat) => {
@@ -110,8 +114,10 @@ impl ChangeContact {
     ) -> Result<Option<String>, Problem> {
         let (verified, problem) =
             verified_customer::verify_identity(state, self.customer_token.as_deref()).await?;
+
         if let Some(customer) = verified {
-            if !run_query(state.store.set_verified_customer(id, &customer)).await? {
+            let is_same_customer = run_query(state.store.set_verified_customer(id, &customer)).await?;
+            if !is_same_customer {
                 self.name = None;
                 self.email = None;
                 self.phone = None;
@@ -119,15 +125,22 @@ impl ChangeContact {
                     "this chat belongs to another customer; call reset() when a customer logs out".to_owned(),
                 ));
             }
+
             let chat = run_query(state.store.conversation(id)).await?.ok_or_else(conversation_not_found)?;
-            self.email = self.email.take().or(customer.email.filter(|_| chat.email.is_none()));
-            self.phone = self.phone.take().or(customer.phone.filter(|_| chat.phone.is_none()));
+            if self.email.is_none() && chat.email.is_none() {
+                self.email = customer.email;
+            }
+            if self.phone.is_none() && chat.phone.is_none() {
+                self.phone = customer.phone;
+            }
         }
+
         if self.name.is_some() || self.customer_token.is_some() {
             let extras =
                 run_query(state.store.extras_by_conversation(&[id])).await?.remove(&id).unwrap_or_default();
             self.name = extras.customer_name.or(self.name.take());
         }
+
         Ok(problem)
     }
 }

@@ -86,15 +86,20 @@ pub(crate) async fn handle(
     let id = conversation_id.into_inner();
     let view = run_query(state.store.live_view(id, visitor.0)).await?.ok_or_else(conversation_not_found)?;
     state.record_visit(id);
+
     let mut page = run_query(state.store.messages(id, query.after_seq, query.limit)).await?;
     page.messages.iter_mut().for_each(|message| message.reveal(view.proven_after));
+
     let last_reply = page.messages.iter().rfind(|message| message.author == Author::Agent);
+    let seen_seq = query.seen_seq.or(last_reply.map(|reply| reply.seq));
     // Ignore errors so that listing still works when the database rejects writes.
-    if let Some(seq) = query.seen_seq.or(last_reply.map(|reply| reply.seq)).filter(|seq| *seq > 0)
+    if let Some(seq) = seen_seq
+        && seq > 0
         && let Ok(Some(seq)) = run_query(state.store.mark_seen_by_visitor(id, seq, view.proven_after)).await
     {
         hint::publish_activity(&state.bus, id, ConversationActivity::Seen { author: Author::Visitor, seq });
     }
+
     let messages =
         page.messages.iter().map(|message| MessageView::new(message, &state.files.addresses)).collect();
     Ok(Json(ListMessagesResponse { messages, has_more: page.has_more }))

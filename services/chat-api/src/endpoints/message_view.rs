@@ -56,6 +56,7 @@ impl MessageView {
         let Message { id, seq, author, created_at, client_message_id, .. } = *message;
         // Client IDs of staff messages aren't exposed to customers.
         let client_message_id = (author == Author::Visitor).then_some(client_message_id);
+
         Self {
             id,
             seq,

@@ -52,10 +52,12 @@ pub(crate) async fn handle(
 ) -> Result<Json<PostChatOptions>, Problem> {
     state.limits.count_message(client.network(), visitor.0)?;
     visitor.check(&state.store, *id).await?;
+
     let comment = body.words.as_deref().and_then(rating::sanitize_comment);
-    match run_query(state.store.rate_conversation(*id, body.rating, comment.as_deref(), state.clock.now()))
-        .await?
-    {
+    let outcome =
+        run_query(state.store.rate_conversation(*id, body.rating, comment.as_deref(), state.clock.now()))
+            .await?;
+    match outcome {
         RatingOutcome::Done => hint::publish_activity(&state.bus, *id, ConversationActivity::Changed),
         RatingOutcome::NotRequested => {
             return Err(Problem::conflict(
@@ -70,5 +72,6 @@ pub(crate) async fn handle(
             ));
         }
     }
+
     PostChatOptions::load(&state, *id).await.map(Json)
 }

@@ -47,11 +47,13 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     state.limits.count_read(client.network())?;
     let link = LinkToken::parse(&token).map_err(|_| link_not_found())?;
+
     let visitor_token = VisitorToken::generate(&mut rand::rng());
     let opened =
         run_query(state.store.open_customer_link(link.hash(), visitor_token.hash(), state.clock.now()))
             .await?;
     let chat = opened.ok_or_else(link_not_found)?;
+
     Ok(HttpResponse::Created().json(LinkOpened {
         conversation_id: chat.id,
         visitor_token: visitor_token.reveal(),

@@ -50,9 +50,11 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     state.limits.count_message(client.network(), visitor.0)?;
     visitor.check(&state.store, *id).await?;
+
     let address = normalize_email(&body.address).ok_or_else(|| {
         Problem::invalid_field("/address", "must be an email address, such as maria@example.com")
     })?;
+
     match run_query(state.store.request_transcript(*id, &address, state.clock.now())).await? {
         TranscriptRequestOutcome::Queued => Ok(HttpResponse::Accepted().json(Transcript { address })),
         TranscriptRequestOutcome::NotOffered => {

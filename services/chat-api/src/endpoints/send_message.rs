@@ -73,6 +73,7 @@ pub(crate) async fn handle(
         can_roll_over: RolloverQuery::is_set(&http_request),
     };
     let draft = Draft { client_message_id, body: &body, files, urgent };
+
     let StoredMessage { message, status } = send(&state, sender, draft).await?;
     Ok(HttpResponse::build(status).json(MessageView::new(&message, &state.files.addresses)))
 }

@@ -47,6 +47,7 @@ async fn serve(
     grant: Grant<'_>,
 ) -> Result<HttpResponse, Problem> {
     state.limits.count_read(client.network())?;
+
     let file = run_query(state.store.file_by_key(key)).await?.ok_or_else(file_not_found)?;
     let UploadState::Stored(stored) = &file.content else {
         return Err(file_not_found());
@@ -56,36 +57,38 @@ async fn serve(
         GrantError::Expired => Problem::new(StatusCode::GONE, "address_expired", "Link expired")
             .with_detail("reload the chat and open the file again"),
     })?;
+
     let storage =
         state.files.storage().map_err(|_| missing_from_storage("DESKBELL__FILES__STORE isn't set"))?;
-    let length =
-        if size == FileVariant::Thumbnail { stored.small_bytes } else { stored.bytes }.unsigned_abs();
+    let length = if size == FileVariant::Thumbnail { stored.small_bytes } else { stored.bytes };
+    let length = length.unsigned_abs();
+
     let mut response = HttpResponse::Ok();
     let range = match requested_range(request, length) {
-        None => 0..length,
-        Some(Some(range)) => {
+        RequestedRange::Whole => 0..length,
+        RequestedRange::Part(range) => {
             let content_range = format!("bytes {}-{}/{length}", range.start, range.end - 1);
             response
                 .status(StatusCode::PARTIAL_CONTENT)
                 .insert_header((header::CONTENT_RANGE, content_range));
             range
         }
-        Some(None) => {
+        RequestedRange::Unsatisfiable => {
             let content_range = (header::CONTENT_RANGE, format!("bytes */{length}"));
             return Ok(HttpResponse::RangeNotSatisfiable().insert_header(content_range).finish());
         }
     };
+
     let chunks =
         storage.read(&size.object_name(key), range.clone()).await.map_err(|error| match error.kind() {
             ErrorKind::NotFound => missing_from_storage(&format!("{key} isn't in {storage}")),
             _ => Problem::unavailable("couldn't load the file; try again in a moment", error),
         })?;
+
+    let is_download = request.query_string() == "download";
     Ok(response
         .content_type(stored.media_type.as_str())
-        .insert_header((
-            header::CONTENT_DISPOSITION,
-            disposition(&file, stored, request.query_string() == "download"),
-        ))
+        .insert_header((header::CONTENT_DISPOSITION, disposition(&file, stored, is_download)))
         .insert_header((header::ACCEPT_RANGES, "bytes"))
         .insert_header((header::CONTENT_SECURITY_POLICY, FILE_CSP))
         .insert_header((header::CACHE_CONTROL, "private, max-age=3600"))
@@ -103,12 +106,23 @@ fn file_not_found() -> Problem {
         .with_detail("the file was deleted, or the link is incomplete")
 }
 
-/// Parses the `Range` header, which players need for seeking. Returns `Some(None)` if the range is
-/// unsatisfiable, and `None` (the whole file) for multiple ranges.
-fn requested_range(request: &HttpRequest, length: u64) -> Option<Option<Range<u64>>> {
-    let header::Range::Bytes(ranges) = header::Range::parse(request).ok()? else { return None };
-    let [range] = &ranges[..] else { return None };
-    Some(range.to_satisfiable_range(length).map(|(first, last)| first..last + 1))
+enum RequestedRange {
+    Whole,
+    Part(Range<u64>),
+    Unsatisfiable,
+}
+
+/// Parses the `Range` header, which players need for seeking. A request for multiple ranges gets the whole file.
+fn requested_range(request: &HttpRequest, length: u64) -> RequestedRange {
+    let Ok(header::Range::Bytes(ranges)) = header::Range::parse(request) else {
+        return RequestedRange::Whole;
+    };
+    let [range] = &ranges[..] else { return RequestedRange::Whole };
+
+    match range.to_satisfiable_range(length) {
+        Some((first, last)) => RequestedRange::Part(first..last + 1),
+        None => RequestedRange::Unsatisfiable,
+    }
 }
 
 fn disposition(file: &Attachment, stored: &StoredFile, is_download: bool) -> String {

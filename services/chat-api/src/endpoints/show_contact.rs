@@ -56,27 +56,33 @@ impl Contact {
     pub(super) async fn load(chat: Conversation, state: &AppState) -> Result<Self, Problem> {
         let settings = state.settings.current();
         let now = state.clock.now();
+
         let offer_at = run_query(state.store.urgent_offer_at(&chat, &settings, now)).await?;
-        let offer_at = offer_at.filter(|_| state.settings.capabilities().can_notify);
+        let offer_at = if state.settings.capabilities().can_notify { offer_at } else { None };
         let offer_can_wait =
             run_query(state.store.may_customer_correct(&chat, MessageChannel::Widget, &settings, now))
                 .await?;
+
         let Conversation { id, name, phone, email, .. } = chat;
         let VisitorChannels { ruled_out, lacks_consent, is_text_only } =
             run_query(state.store.visitor_reachability(id)).await?;
+
         // Staff chose this name, or it's from an earlier chat. The number may have a new owner.
         let is_name_private = run_query(state.store.started_by_phone(id)).await?;
         let name = if is_name_private { phone.as_deref().map(sms_sender_name) } else { name };
         let (name, email) = if is_text_only { (None, None) } else { (name, email) };
+
         let texting = state.texting(&settings);
-        let answers_to = texting
-            .textable_number(phone.as_deref())
-            .ok()
-            .filter(|_| !ruled_out.contains(&Via::Text))
-            .map(|number| number.format_for(texting.country()));
-        let emails_to =
-            texting.email_address(email.as_deref()).ok().filter(|_| !ruled_out.contains(&Via::Mail));
+        let number = texting.textable_number(phone.as_deref()).ok();
+        let answers_to = if ruled_out.contains(&Via::Text) {
+            None
+        } else {
+            number.map(|number| number.format_for(texting.country()))
+        };
+        let address = texting.email_address(email.as_deref()).ok();
+        let emails_to = if ruled_out.contains(&Via::Mail) { None } else { address };
         let sms_declined = lacks_consent && texting.textable_number(phone.as_deref()).is_ok();
+
         Ok(Self {
             name,
             phone,

@@ -101,6 +101,7 @@ pub(crate) async fn handle(
     request: HttpRequest,
 ) -> Result<HttpResponse, Problem> {
     state.installations.record(request.headers(), client.network());
+
     let settings = state.settings.current();
     let hours = BusinessHours::new(state.settings.clone(), state.clock.clone()).availability();
     let site = state.settings.site();
@@ -109,8 +110,18 @@ pub(crate) async fn handle(
         .emergency_phone
         .as_ref()
         .and_then(|text| Some(EmergencyPhone { text: text.clone(), uri: tel_uri(text, country)? }));
+
     let texting = state.texting(&settings);
     let median = run_query(state.reply_time.median(&state.store, state.clock.now())).await?;
+
+    let mut answers_by = Vec::new();
+    if texting.texts_enabled() {
+        answers_by.push(Via::Text);
+    }
+    if texting.emails_enabled() {
+        answers_by.push(Via::Mail);
+    }
+
     Ok(HttpResponse::Ok().insert_header((header::CACHE_CONTROL, CACHE_POLICY)).json(WidgetInfo {
         business_name: settings.business_name.clone(),
         open: hours.open,
@@ -121,12 +132,7 @@ pub(crate) async fn handle(
         phone_digits_min: min_digits(country),
         greeting: site.widget.greeting.clone(),
         emergency_phone,
-        answers_by: texting
-            .texts_enabled()
-            .then_some(Via::Text)
-            .into_iter()
-            .chain(texting.emails_enabled().then_some(Via::Mail))
-            .collect(),
+        answers_by,
         text_terms: texting.terms_to_show().map(|(terms, privacy)| TextTerms {
             terms_url: terms.to_owned(),
             privacy_url: privacy.to_owned(),

@@ -102,6 +102,7 @@ impl FirstMessage {
         settings: &NotificationSettings,
     ) -> Result<(Self, VisitorToken), Problem> {
         let StartConversationRequest { client_message_id, body, files, urgent, visitor_token, .. } = &request;
+
         let mut fields = FieldErrors::default();
         let files = fields.check("/files", Attachments::parse(files.clone()));
         let body = files
@@ -111,21 +112,20 @@ impl FirstMessage {
         let (Some(body), Some(files), Some(token)) = (body, files, token) else {
             return Err(fields.into_problem());
         };
+
         let client_message_id = *client_message_id;
         let urgency = detect_urgency(body.as_str(), *urgent, settings);
-        Ok((
-            Self {
-                client_message_id,
-                body,
-                files,
-                visitor: visitor(request),
-                urgency,
-                callback: None,
-                delayed_since: None,
-                token_hash: token.hash(),
-            },
-            token,
-        ))
+        let first = Self {
+            client_message_id,
+            body,
+            files,
+            visitor: visitor(request),
+            urgency,
+            callback: None,
+            delayed_since: None,
+            token_hash: token.hash(),
+        };
+        Ok((first, token))
     }
 
     fn stored_strings(&self) -> impl Iterator<Item = &str> {
@@ -182,6 +182,7 @@ pub(crate) async fn handle(
     state.limits.count_conversation(client.network())?;
     let (verified, customer_token_problem) =
         verified_customer::verify_identity(&state, request.customer_token.as_deref()).await?;
+
     // Only a number that the customer entered can have their consent.
     let is_phone_typed = verified.as_ref().is_none_or(|customer| customer.phone.is_none());
     let consent = match request.sms_consent {
@@ -192,6 +193,7 @@ pub(crate) async fn handle(
             .requires_checkbox()
             .then_some(TextConsent::CheckboxDeclined),
     };
+
     if let Some(VerifiedCustomer { name, email, phone, .. }) = verified.clone() {
         request.name = name.or(request.name);
         request.email = email.or(request.email);
@@ -199,14 +201,17 @@ pub(crate) async fn handle(
     }
     let (mut first, token) = FirstMessage::parse(request, &state.settings.current())?;
     first.visitor = Visitor { consent, verified, ..first.visitor };
+
     state
         .limits
         .count_stored(client.network(), first.stored_strings().chain(first.files.to_json().as_deref()))?;
     let visitor_token = token.reveal();
     let result = create_conversation(&state, Source::Network(client.network()), trace, first).await;
-    if !result.as_ref().is_ok_and(|stored| stored.status == StatusCode::CREATED) {
+    let is_new = result.as_ref().is_ok_and(|stored| stored.status == StatusCode::CREATED);
+    if !is_new {
         state.limits.refund_conversation(client.network());
     }
+
     let StoredMessage { message, status } = result?;
     Ok(HttpResponse::build(status).json(StartConversationResponse {
         conversation_id: message.conversation_id,

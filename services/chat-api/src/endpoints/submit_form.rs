@@ -66,11 +66,13 @@ pub(crate) async fn handle(
             "this form URL is wrong or was replaced; see Settings > Integrations > Contact forms",
         ));
     }
+
     let mut files = FormFiles::new(&state, client.network());
     let submission = body::read(&request, stream, &key, &mut files).await?;
     if submission.is_empty() && files.is_empty() {
         return Err(Problem::invalid("the submission is empty; send its fields as form data or JSON"));
     }
+
     let settings = state.settings.current();
     let country = state.texting(&settings).country();
     let (mut lead, sample) = capacity::off_worker(submission.bytes(), move || {
@@ -79,11 +81,13 @@ pub(crate) async fn handle(
         (lead, sample)
     })
     .await?;
+
     let Some(id) = unused_id(&state, &key, &lead, &sample, &files.sizes()).await? else {
         return Ok(Json(FormReceipt::DUPLICATE));
     };
     let sender = lead.sender(country);
     state.limits.count_form(sender)?;
+
     lead.note_refused_files(files.refused());
     let first = first_message(&state, id, lead, files.declare(id)?).await?;
     let stored = create_conversation(&state, Source::Form(sender), trace, first).await?;
@@ -91,6 +95,7 @@ pub(crate) async fn handle(
     if stored.status != StatusCode::CREATED {
         return Ok(Json(FormReceipt::DUPLICATE));
     }
+
     let chat = stored.message.conversation_id;
     if let Err(problem) = run_query(state.store.save_form_sample(chat, &sample)).await {
         tracing::warn!(error = %problem, "failed to save a form's fields for the settings page");
@@ -112,6 +117,7 @@ async fn unused_id(
     {
         return Ok(None);
     }
+
     let now = state.clock.now();
     let since = now.minus(DUPLICATE_WINDOW);
     let id = lead.id(key, file_sizes, now);
@@ -129,18 +135,22 @@ async fn first_message(
     let Lead { name, phone, email, page_url, body, answers, consent_label, urgency, .. } = lead;
     let settings = state.settings.current();
     let texting = state.texting(&settings);
+
     let number = phone.as_ref().and_then(|phone| extract_number(phone, texting.country()));
     let is_number_blocked = match &number {
         Some(number) => run_query(state.store.is_number_blocked(number)).await?,
         None => false,
     };
     let is_blocked = is_number_blocked && urgency != Some(Urgency::Hazard);
+
     let can_text = match texting.textable_number(phone.as_deref()) {
         Ok(number) if consent_label.is_some() && !is_number_blocked => {
             run_query(state.store.find_suppressed(vec![number.as_e164().to_owned()])).await?.is_empty()
         }
         _ => false,
     };
+
+    let consent = if consent_label.is_some() { TextConsent::Form } else { TextConsent::CheckboxDeclined };
     let visitor = Visitor {
         name,
         email,
@@ -148,23 +158,22 @@ async fn first_message(
         group_id: settings.routing.group_for(page_url.as_deref(), &answers).map(|group| group.id),
         page_url,
         locale: state.settings.site().widget.locale.clone(),
-        consent: Some(if consent_label.is_some() {
-            TextConsent::Form
-        } else {
-            TextConsent::CheckboxDeclined
-        }),
+        consent: Some(consent),
         consent_label,
         is_blocked,
         verified: None,
     };
+
+    let urgency = if is_blocked { None } else { urgency };
+    let callback = if can_text { None } else { number.map(|phone| Callback { phone, can_text }) };
     Ok(FirstMessage {
         client_message_id: id,
         delayed_since: None,
         body: MessageBody::parse(&body).map_err(Problem::internal)?,
         files,
         visitor,
-        urgency: urgency.filter(|_| !is_blocked),
-        callback: number.filter(|_| !can_text).map(|phone| Callback { phone, can_text }),
+        urgency,
+        callback,
         token_hash: TokenHash::FORM,
     })
 }

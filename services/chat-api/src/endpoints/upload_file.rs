@@ -49,13 +49,16 @@ pub(crate) async fn handle(
     if length > MEDIA_BYTES_MAX {
         return Err(FileError::TooLarge { bytes_max: MEDIA_BYTES_MAX }.into());
     }
+
     state.limits.count_read(network)?;
     visitor.check(&state.store, chat).await?;
+
     let has_reply =
         run_query(state.store.conversation(chat)).await?.is_some_and(|chat| chat.first_reply_at.is_some());
     let permit = state.limits.uploads.admit(network, has_reply)?;
     // Capped, so that a video can be retried a few times on a poor connection.
     state.limits.count_file(network, length.min(FILE_BYTES_MAX))?;
+
     let upload = Upload {
         chat,
         file,

@@ -39,6 +39,7 @@ const LOOK_AHEAD: i64 = 200;
 pub(crate) async fn process_batch(state: &AppState) -> Result<(), Problem> {
     let mut result = Ok(());
     let mut failed_senders = HashSet::new();
+
     for _ in 0..BATCHES_PER_RUN {
         let mut texts = run_query(state.store.inbound_texts(state.clock.now(), LOOK_AHEAD)).await?;
         texts.retain(|text| !failed_senders.contains(&text.phone));
@@ -46,6 +47,7 @@ pub(crate) async fn process_batch(state: &AppState) -> Result<(), Problem> {
         if has_backlog {
             put_urgent_senders_first(state, &mut texts);
         }
+
         for text in texts.into_iter().take(BATCH_SIZE) {
             if !failed_senders.contains(&text.phone)
                 && let Err(problem) = process_text(state, &text).await
@@ -54,10 +56,12 @@ pub(crate) async fn process_batch(state: &AppState) -> Result<(), Problem> {
                 result = Err(problem);
             }
         }
+
         if !has_backlog {
             break;
         }
     }
+
     result
 }
 
@@ -83,6 +87,7 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
     let now = state.clock.now();
     let restored_at = run_query(state.store.restored_at(now)).await?;
     let is_stale = Staleness::of(text.received_at, restored_at, now).is_some();
+
     let stored = match found {
         Some(chat) => match add_to_chat(state, text, chat, is_blocked, body(state, text, is_stale)?).await {
             Err(problem) if problem.code() == CONVERSATION_EXPIRED => {
@@ -94,6 +99,7 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
         None if is_blocked => return run_query(state.store.discard_text(text)).await,
         None => start_chat(state, text, is_stale, None).await?,
     };
+
     run_query(state.store.settle_text(text, &stored.message, state.clock.now())).await?;
     // The customer may need a receipt or safety advice.
     state.work.announce(Work::OfflineReply);
@@ -144,23 +150,29 @@ async fn add_to_chat(
     let settings = state.settings.current();
     let texted_at = chat.texted_at.filter(|at| !at.is_ahead_of(text.received_at));
     let since_last_text = texted_at.map_or(Duration::MAX, |at| text.received_at.since(at));
+
     let was_textable = text.is_call()
         && state.texting(&settings).textable_number(text.number()).is_ok()
         && run_query(state.store.visitor_reachability(chat.id)).await?.can_text();
+
+    let urgency = urgency(state, text, Some(chat));
+    let callback = callback(text, was_textable);
+
+    let is_only_words = text.files.is_empty() && !text.is_call();
+    let is_reaction = !is_muted && is_approving_reaction(&text.body, &settings);
+    let is_silent = is_muted || (is_only_words && is_automatic(&text.body, &settings, since_last_text));
+
     let message = IncomingMessage {
         conversation_id: chat.id,
         token_hash: chat.token_hash,
         client_message_id: text.id,
         body,
         files: text.files.clone(),
-        urgency: urgency(state, text, Some(chat)),
-        callback: callback(text, was_textable),
+        urgency,
+        callback,
         privacy: Some(chat.privacy),
-        is_reaction: !is_muted && is_approving_reaction(&text.body, &settings),
-        is_silent: is_muted
-            || (text.files.is_empty()
-                && !text.is_call()
-                && is_automatic(&text.body, &settings, since_last_text)),
+        is_reaction,
+        is_silent,
         can_roll_over: true,
     };
     append(state, source(text), RequestTrace::generate(), message).await
@@ -179,13 +191,15 @@ async fn start_chat(
     };
     let locale = expired.and_then(|chat| chat.locale);
 
+    let declined_texts = text.is_call() && text.consent_at.is_none();
     let visitor = Visitor {
         name: Some(name),
         phone: text.number().map(str::to_owned),
         locale: locale.or_else(|| state.settings.site().widget.locale.clone()),
-        consent: (text.is_call() && text.consent_at.is_none()).then_some(TextConsent::CallDeclined),
+        consent: declined_texts.then_some(TextConsent::CallDeclined),
         ..Visitor::default()
     };
+
     let first = FirstMessage {
         client_message_id: text.id,
         body: body(state, text, is_stale)?,

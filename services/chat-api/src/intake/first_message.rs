@@ -58,22 +58,26 @@ async fn build_command(
         token_hash,
         delayed_since,
     } = first;
+
     let settings = state.settings.current();
     let group_id = match source {
         Source::Form(_) => visitor.group_id,
         _ => settings.routing.group_for(visitor.page_url.as_deref(), body.as_str()).map(|group| group.id),
     };
     let visitor = Visitor { group_id, ..visitor };
+
     let clock = &*state.clock;
     let now = state.clock.now();
     let conversation_id = ConversationId::mint(clock);
     let message_id = MessageId::mint(clock);
+
     let shares = state.emergency_limiter.shares_for(source, &settings, now).await?;
     let network = urgent_chat_limits::event_network_hash(source, &shares);
     let usage = match urgency {
         Some(urgency) => state.emergency_limiter.count(urgency, message_id, shares, now).await?,
         None => UrgentQuotaUsage::Untouched,
     };
+
     let notice = notice_for_first_message(urgency, &settings, now);
     let chat = ChatEvent {
         network,
@@ -86,6 +90,7 @@ async fn build_command(
             Quotes::new(&[files.with_label(body.as_str())]),
         )
     };
+
     Ok(StartConversation {
         conversation_id,
         message_id,

@@ -75,16 +75,19 @@ pub(crate) fn urgent_message_event(
 /// Builds the event for an announcement, reminder, digest, or escalation step.
 pub fn wait_event(due: &DueNotice<'_>, clock: &dyn Clock) -> OutboxEvent {
     let DueNotice { conversation, notice, now, .. } = *due;
+
     let bodies: Vec<String> = due.quoted.iter().map(Message::body_with_file_labels).collect();
     let latest = Quotes::new(&bodies);
+
+    // Leave out the urgent message and the opening words if they're already quoted.
     let cause = due.urgent_message.map(|message| preview(&message.body_with_file_labels(), CAUSE_MAX_CHARS));
+    let cause = cause.filter(|cause| !latest.longest().contains(cause.trim_end_matches(['…', '.'])));
     let first_words = due.quoted.first().map(|message| without_markers(&message.body));
     let opening = due.opening.filter(|opening| Some(*opening) != first_words);
+
     let mut chat = ChatEvent {
         seq: due.trigger.seq.unsigned_abs(),
-        urgent_preview: cause
-            .filter(|cause| !latest.longest().contains(cause.trim_end_matches(['…', '.'])))
-            .unwrap_or_default(),
+        urgent_preview: cause.unwrap_or_default(),
         opening: preview(opening.unwrap_or_default(), 2 * OPENING_CHARS),
         callback: due.callback.clone().map(|to| v1::Callback { phone: to.phone, can_text: to.can_text }),
         handler: Some(v1::Handler {
@@ -95,6 +98,7 @@ pub fn wait_event(due: &DueNotice<'_>, clock: &dyn Clock) -> OutboxEvent {
         occasion: encode_occasion(notice.occasion).into(),
         ..chat_event(conversation, due.trigger.id, latest)
     };
+
     if let Audience::ActivePhone(phone) = notice.audience {
         chat.only_recipient_id = phone.to_string();
     }
@@ -102,11 +106,15 @@ pub fn wait_event(due: &DueNotice<'_>, clock: &dyn Clock) -> OutboxEvent {
         chat.waiting_seconds = now.since(due.trigger.created_at).as_secs().max(1);
         chat.repeat = conversation.reminders_sent.unsigned_abs() + 1;
     }
-    let event = match notice.occasion {
-        _ if notice.is_urgent => urgent_wait_event(due, chat),
-        Occasion::Message => Event::CustomerReply(ChatEvent { recap: recap(due), ..chat }),
-        _ => Event::UnassignedChat(chat),
+
+    let event = if notice.is_urgent {
+        urgent_wait_event(due, chat)
+    } else if matches!(notice.occasion, Occasion::Message) {
+        Event::CustomerReply(ChatEvent { recap: recap(due), ..chat })
+    } else {
+        Event::UnassignedChat(chat)
     };
+
     let id = EventId::mint(clock);
     OutboxEvent {
         id,

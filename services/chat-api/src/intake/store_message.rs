@@ -52,18 +52,22 @@ pub(crate) async fn send(
     draft: Draft<'_>,
 ) -> Result<StoredMessage, Problem> {
     state.limits.count_message(sender.network, sender.token_hash)?;
+
     let files = Attachments::parse(draft.files)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/files", error.to_string()))?;
     let body = MessageBody::parse_with_files(draft.body, &files)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/body", error.to_string()))?;
+
     state
         .limits
         .count_stored(sender.network, [body.as_str()].into_iter().chain(files.to_json().as_deref()))?;
+
     let Sender { conversation_id, token_hash, network, trace, can_roll_over } = sender;
     let Draft { client_message_id, urgent, .. } = draft;
     let raises_again = says_it_cannot_wait(body.as_str())
         && run_query(state.store.recently_lowered_at(conversation_id, state.clock.now())).await?.is_some();
     let urgency = detect_urgency(body.as_str(), urgent || raises_again, &state.settings.current());
+
     let message = IncomingMessage {
         conversation_id,
         token_hash,
@@ -77,6 +81,7 @@ pub(crate) async fn send(
         is_reaction: false,
         can_roll_over,
     };
+
     let stored = append(state, Source::Network(network), trace, message).await;
     if stored.as_ref().is_err_and(|problem| problem.status_code().is_server_error()) {
         state.limits.refund_message(network, token_hash);
@@ -111,14 +116,27 @@ pub(crate) async fn append(
     let clock = &*state.clock;
     let now = state.clock.now();
     let message_id = MessageId::mint(clock);
-    let text = message.body.as_str();
-    let urgency = message.urgency.filter(|_| !message.is_silent);
+
+    let urgency = if message.is_silent { None } else { message.urgency };
     let context = EventContext { clock, now, trace };
-    let (urgent_event, raises_priority) = match urgency {
+    let UrgentOutcome { urgent_event, raises_priority } = match urgency {
         Some(urgency) => build_urgent_event(state, context, urgency, source, message_id, &message).await?,
-        None => (None, false),
+        None => UrgentOutcome::default(),
     };
     let correction = if urgency.is_none() { correction(state, &message).await? } else { None };
+
+    let text = message.body.as_str();
+    let needs_reply = if urgent_event.is_some() {
+        true
+    } else if message.is_silent || correction.is_some() {
+        false
+    } else {
+        !message.files.is_empty() || !needs_no_reply(text)
+    };
+    let counts_as_acknowledgment = message.is_reaction
+        || correction == Some(MessageUrgency::CanWait)
+        || (!message.is_silent && is_acknowledgment(text));
+
     let command = AppendMessage {
         conversation_id: message.conversation_id,
         message_id,
@@ -126,13 +144,8 @@ pub(crate) async fn append(
         token_hash: message.token_hash,
         now,
         privacy: message.privacy,
-        needs_reply: urgent_event.is_some()
-            || !(message.is_silent
-                || correction.is_some()
-                || (message.files.is_empty() && needs_no_reply(text))),
-        is_acknowledgment: message.is_reaction
-            || correction == Some(MessageUrgency::CanWait)
-            || (!message.is_silent && is_acknowledgment(text)),
+        needs_reply,
+        is_acknowledgment: counts_as_acknowledgment,
         body: message.body.into_string(),
         files: message.files,
         urgency: urgency.map(Into::into).or(correction),
@@ -140,8 +153,10 @@ pub(crate) async fn append(
         raises_priority,
         can_roll_over: message.can_roll_over,
     };
+
     let emergency = command.urgent_event.is_some().then_some(message_id);
     let stored = finish_write(state, emergency, write(state, command)).await?;
+
     // If this fails, the message is sent again, and gets here as a duplicate.
     if stored.message.urgency == Some(MessageUrgency::Withdrawn) {
         run_query(state.store.correct_by_customer(&stored.message, &state.settings.current(), now)).await?;
@@ -181,8 +196,15 @@ async fn write(state: &AppState, command: AppendMessage) -> Result<IngestedMessa
     }
 }
 
-/// The event for an urgent message; `None` if the chat is blocked. Also returns whether it raises the chat's
-/// priority. Only this rare path reads the conversation.
+#[derive(Default)]
+struct UrgentOutcome {
+    /// `None` if the message isn't urgent or the chat is blocked.
+    urgent_event: Option<PendingEvent>,
+    /// Whether the message reports a hazard in a chat that was urgent for a lesser reason.
+    raises_priority: bool,
+}
+
+/// Builds the event for an urgent message. Only this rare path reads the conversation.
 async fn build_urgent_event(
     state: &AppState,
     context: EventContext<'_>,
@@ -190,20 +212,24 @@ async fn build_urgent_event(
     source: Source,
     message_id: MessageId,
     message: &IncomingMessage,
-) -> Result<(Option<PendingEvent>, bool), Problem> {
+) -> Result<UrgentOutcome, Problem> {
     let conversation = run_query(state.store.conversation(message.conversation_id)).await?;
     let conversation = conversation.ok_or_else(conversation_not_found)?;
     if conversation.is_blocked {
-        return Ok((None, false));
+        return Ok(UrgentOutcome::default());
     }
+
     let is_closed = conversation.status == ConversationStatus::Closed;
     let raises_priority = urgency == Urgency::Hazard
         && conversation.urgent_since.is_some()
         && run_query(state.store.topic_message(&conversation))
             .await?
             .is_some_and(|cause| !is_hazard(&cause.body));
+
     let count_against_quota = async {
-        if !(is_closed || raises_priority || should_raise_urgent(conversation.urgent_since, context.now)) {
+        let notifies_staff =
+            is_closed || raises_priority || should_raise_urgent(conversation.urgent_since, context.now);
+        if !notifies_staff {
             // Staff were just notified about this conversation and won't be again, so don't count it.
             return Ok(UrgentQuotaUsage::Begun);
         }
@@ -216,6 +242,7 @@ async fn build_urgent_event(
         urgent_quotes(state, &conversation, message),
         run_query(state.store.owner(&conversation, context.now)),
     );
+
     let chat = outbox_events::chat_event(&conversation, message_id, quotes?);
     // No one has claimed a new emergency, and a chat that it reopens has no handler.
     let handler = owner?.handler().filter(|_| !is_closed);
@@ -228,7 +255,9 @@ async fn build_urgent_event(
         callback: message.callback.clone(),
         ..chat
     };
-    Ok((Some(outbox_events::urgent_message_event(context, urgency, chat)), raises_priority))
+
+    let urgent_event = Some(outbox_events::urgent_message_event(context, urgency, chat));
+    Ok(UrgentOutcome { urgent_event, raises_priority })
 }
 
 /// Also announces the messages before it, which may be the ones that say what's wrong.
@@ -256,11 +285,14 @@ pub(crate) async fn finish_write(
     outcome: impl Future<Output = Result<IngestedMessage, IngestError>>,
 ) -> Result<StoredMessage, Problem> {
     let stored = await_and_publish(state, outcome).await;
+    let Some(message_id) = emergency else { return stored };
+
     let is_new = stored.as_ref().is_ok_and(|stored| stored.status == StatusCode::CREATED);
-    if let Some(message_id) = emergency.filter(|_| !is_new) {
+    if !is_new {
         run_query(state.store.cancel_urgent_mark(message_id)).await?;
     }
-    if let (Some(_), Ok(StoredMessage { message, .. })) = (emergency, &stored) {
+
+    if let Ok(StoredMessage { message, .. }) = &stored {
         // Updates the customer's widget to show that staff are being notified.
         hint::publish_activity(&state.bus, message.conversation_id, ConversationActivity::Changed);
     }
@@ -273,10 +305,12 @@ async fn await_and_publish(
 ) -> Result<StoredMessage, Problem> {
     let ingested = timeout(STORAGE_TIMEOUT, outcome).await.map_err(|_elapsed| storage_timeout())?;
     let ingested = ingested.map_err(ingest_problem)?;
+
     let (IngestedMessage::Created(message) | IngestedMessage::Duplicate(message)) = &ingested;
     if message.channel() == MessageChannel::Widget {
         state.record_visit(message.conversation_id);
     }
+
     match ingested {
         IngestedMessage::Created(message) => {
             state.live.rooms.publish(&message);

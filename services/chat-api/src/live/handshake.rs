@@ -48,6 +48,7 @@ pub(super) async fn perform_handshake(
         Err(end) => return Err((connection, end)),
     };
     connection.guard().mark_greeted();
+
     // Subscribe before reading, so anything committed after the read reaches the mailbox.
     let subscription =
         context.state.live.rooms.subscribe(context.conversation_id, connection.guard().mailbox());
@@ -66,6 +67,7 @@ pub(super) async fn perform_handshake(
     let hours = BusinessHours::new(context.state.settings.clone(), context.state.clock.clone());
     let sent_seq = send_welcome(&context, &mut connection, &hello, &view);
     connection.send(state_frame(&state, &hours));
+
     let token_hash = hello.token_hash;
     let mut cursor = MessageCursor::new(subscription, sent_seq);
     cursor.proven_after = view.proven_after;

@@ -73,6 +73,7 @@ impl VisitorPresence {
         interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let mut entries = PresenceMap::new();
         let mut is_failing = false;
+
         while !stop.is_cancelled() {
             let result = tokio::select! {
                 _ = interval.tick() => self.poll(&mut entries).await,
@@ -80,6 +81,7 @@ impl VisitorPresence {
                 // Flush the latest arrivals before stopping.
                 () = stop.cancelled() => self.record_arrivals(&mut entries).await,
             };
+
             if let Err(error) = &result
                 && !is_failing
             {
@@ -104,10 +106,12 @@ impl VisitorPresence {
     /// Renews presence for customers still online and records departures.
     async fn poll(&self, entries: &mut PresenceMap) -> StoreResult<()> {
         self.record_arrivals(entries).await?;
+
         let now = self.clock.now();
         for id in self.rooms.subscribed_ids() {
             entries.entry(id).or_insert(PresenceEntry { seen_at: now, online_until: None }).seen_at = now;
         }
+
         let mut due = Vec::new();
         let mut left = BTreeMap::<_, Vec<_>>::new();
         for (id, entry) in &mut *entries {
@@ -122,6 +126,7 @@ impl VisitorPresence {
                 _ => due.push(*id),
             }
         }
+
         self.extend_presence(entries, &due).await?;
         for ((online_until, left_at), ids) in left {
             self.store.record_visitors_left(&ids, left_at, online_until).await?;

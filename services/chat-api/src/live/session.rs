@@ -93,6 +93,7 @@ impl Session {
         if !self.is_revocable {
             return Ok(());
         }
+
         match run_query(self.context.state.store.live_view(self.context.conversation_id, self.token_hash))
             .await
         {
@@ -162,6 +163,7 @@ impl Session {
             trace: self.context.trace,
             can_roll_over: self.context.can_roll_over,
         };
+
         match send(&self.context.state, sender, draft).await {
             Ok(StoredMessage { message, .. }) => self.connection.send(Frame::json(&ServerFrame::Ack {
                 client_message_id,
@@ -187,6 +189,7 @@ impl Session {
         if !state.live.rooms.is_new_read_receipt(*conversation_id, Author::Visitor, seq) {
             return;
         }
+
         match run_query(state.store.mark_seen_by_visitor(*conversation_id, seq, self.cursor.proven_after))
             .await
         {

@@ -47,17 +47,15 @@ impl Installations {
         own_origin: String,
     ) -> (Self, InstallationRecorder) {
         let (sender, loads) = mpsc::channel(MAX_ORIGINS);
-        (
-            Self {
-                clock,
-                origins,
-                last_recorded: Arc::default(),
-                by_network: Arc::new(RateLimiter::per_hour(LOADS_PER_HOUR)),
-                own_origin,
-                loads: sender,
-            },
-            InstallationRecorder { store, loads },
-        )
+        let installations = Self {
+            clock,
+            origins,
+            last_recorded: Arc::default(),
+            by_network: Arc::new(RateLimiter::per_hour(LOADS_PER_HOUR)),
+            own_origin,
+            loads: sender,
+        };
+        (installations, InstallationRecorder { store, loads })
     }
 
     /// Records the request's origin unless it is our own.
@@ -67,6 +65,7 @@ impl Installations {
         if origin.as_str() == self.own_origin || Origins::is_same_host(origin.as_str(), host) {
             return;
         }
+
         let now = self.clock.now();
         if self.is_due(&origin, now, network) {
             let allowed = self.origins.allow_str(origin.as_str(), host);
@@ -77,6 +76,7 @@ impl Installations {
                      Chat widget > Allowed websites, or to ALLOWED_ORIGINS"
                 );
             }
+
             // Dropped if the database is slow; the website is recorded again a minute later.
             let _dropped = self.loads.try_send(WidgetLoad { origin, allowed, at: now });
         }

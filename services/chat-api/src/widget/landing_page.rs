@@ -36,6 +36,7 @@ pub(crate) async fn handle(base: Data<BasePath>, panel: Data<AdminUrl>) -> HttpR
             }
         }
     };
+
     HttpResponse::Ok()
         .content_type(ContentType::html())
         .insert_header((header::CONTENT_SECURITY_POLICY, PAGE_CSP))

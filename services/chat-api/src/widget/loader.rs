@@ -37,6 +37,7 @@ impl Loader {
     fn config_json(&self, state: &AppState) -> String {
         let site = state.settings.site();
         let country = state.settings.current().country.unwrap_or(state.default_country);
+
         let mut config = json!({ "src": self.src, "colour": site.widget.colour });
         let corner = Some(site.widget.position).filter(|corner| *corner != WidgetPosition::End);
         let phone = site.emergency_phone.as_deref().and_then(|phone| tel_uri(phone, country));
@@ -53,6 +54,7 @@ impl Loader {
         if !site.widget.hidden_on.is_empty() {
             config["hiddenOn"] = json!(site.widget.hidden_on);
         }
+
         // Some sites inline the script, where `</script>` would end it.
         config.to_string().replace('<', "\\u003c")
     }

@@ -29,12 +29,13 @@ pub(crate) async fn handle(state: Data<AppState>, base: Data<BasePath>) -> HttpR
         ("{{phone}}", phone),
         ("{{name}}", &settings.business_name),
     ];
+
     let template = FILES.find("/chat/index.html").expect("the build embeds the chat page").plain;
-    let page = values
-        .into_iter()
-        .fold(String::from_utf8_lossy(template).into_owned(), |page, (placeholder, value)| {
-            page.replace(placeholder, &value.render().into_string())
-        });
+    let mut page = String::from_utf8_lossy(template).into_owned();
+    for (placeholder, value) in values {
+        page = page.replace(placeholder, &value.render().into_string());
+    }
+
     HttpResponse::Ok()
         .content_type(ContentType::html())
         .insert_header((header::CONTENT_SECURITY_POLICY, PAGE_CSP))

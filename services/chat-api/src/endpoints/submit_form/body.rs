@@ -52,6 +52,7 @@ pub(super) async fn read(
     if request.headers().get(CONTENT_ENCODING).is_some_and(|coding| coding != "identity") {
         return Err(Problem::unsupported_media_type("send the body without Content-Encoding"));
     }
+
     let mut memory = Memory::default();
     let mut payload = if request.content_type().eq_ignore_ascii_case("multipart/form-data") {
         let pairs = read_multipart(request, body, &mut memory, files).await?;
@@ -61,6 +62,7 @@ pub(super) async fn read(
         let parsed = off_worker(memory.bytes(), move || Payload::parse(&body)).await?;
         parsed.map_err(|error| Problem::bad_request("invalid_json", error.to_string()))?
     };
+
     let key = key.to_owned();
     let (inline_files, submission) =
         off_worker(memory.bytes(), move || (payload.take_inline_files(), Submission::read(&payload, &key)))
@@ -68,6 +70,7 @@ pub(super) async fn read(
     for file in inline_files {
         files.receive(&mut stream::iter([Ok::<_, Infallible>(Bytes::from(file))]), None).await;
     }
+
     Ok(submission)
 }
 
@@ -80,11 +83,13 @@ fn bounded(body: web::Payload, bytes_max: Rc<Cell<usize>>) -> Chunks {
             if is_over {
                 return Err(PayloadError::Overflow);
             }
+
             yield_now().await;
             let next = timeout_at(deadline.min(Instant::now() + IDLE_TIMEOUT), body.try_next()).await;
             let Some(chunk) = next.map_err(|_elapsed| PayloadError::Incomplete(None))?? else {
                 return Ok(None);
             };
+
             let length = length + chunk.len();
             Ok(Some((chunk, (body, length))))
         }
@@ -95,6 +100,7 @@ fn bounded(body: web::Payload, bytes_max: Rc<Cell<usize>>) -> Chunks {
 async fn read_plain(body: web::Payload, memory: &mut Memory) -> Result<Vec<u8>, Problem> {
     let mut chunks = bounded(body, Rc::new(Cell::new(BODY_BYTES_MAX)));
     let mut body = Vec::new();
+
     while let Some(chunk) = chunks.try_next().await.map_err(broken)? {
         let is_inside_value =
             chunk.len() >= LONG_VALUE_BYTES && !chunk.contains(&b'"') && !chunk.contains(&b'&');
@@ -103,12 +109,14 @@ async fn read_plain(body: web::Payload, memory: &mut Memory) -> Result<Vec<u8>, 
             body.extend_from_slice(b"/!");
             continue;
         }
+
         if body.len() + chunk.len() > PLAIN_BYTES_MAX {
             return Err(Problem::too_large(PLAIN_BYTES_MAX));
         }
         memory.grow(chunk.len()).await?;
         body.extend_from_slice(&chunk);
     }
+
     Ok(body)
 }
 
@@ -121,8 +129,10 @@ async fn read_multipart(
     let bytes_max = Rc::new(Cell::new(PREAMBLE_BYTES_MAX));
     let mut parts = Multipart::new(request.headers(), bounded(body, Rc::clone(&bytes_max))).take(PARTS_MAX);
     let mut pairs = Vec::new();
+
     while let Some(mut part) = parts.try_next().await.map_err(broken)? {
         bytes_max.set(BODY_BYTES_MAX);
+
         let file_name = part.content_disposition().and_then(|header| header.get_filename());
         if file_name.is_none_or(str::is_empty) {
             pairs.push(read_text(&mut part, memory).await?);
@@ -131,6 +141,7 @@ async fn read_multipart(
             break;
         }
     }
+
     Ok(pairs)
 }
 

@@ -72,12 +72,14 @@ impl<'a> FormFiles<'a> {
         if self.permit.is_none() {
             self.permit = Some(limits.uploads.admit(self.network, false)?);
         }
+
         let bytes_left = MEDIA_BYTES_MAX - self.sizes().iter().sum::<usize>();
         let content = self.state.files.receive(content, bytes_left).await?;
         let kind = content.kind(hint).await?;
         if content.bytes() > kind.bytes_max() {
             return Err(FileError::TooLarge { bytes_max: kind.bytes_max() });
         }
+
         limits
             .count_file(self.network, content.bytes().min(FILE_BYTES_MAX))
             .map_err(|_| FileError::OverQuota)?;
