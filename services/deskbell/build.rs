@@ -8,6 +8,7 @@ fn main() {
     let release = env!("CARGO_PKG_VERSION");
     let tags = git(&["tag", "--points-at", "HEAD"]).unwrap_or_default();
     let is_release = tags.lines().any(|tag| tag == format!("v{release}"));
+
     let commit = git(&[
         "log",
         "-1",
@@ -16,10 +17,9 @@ fn main() {
         "--date=format-local:%Y%m%d.%H%M%S",
         "--format=+git%cd.%h",
     ]);
-    println!(
-        "cargo::rustc-env=DESKBELL_BUILD={release}{}",
-        commit.filter(|_| !is_release).unwrap_or_default()
-    );
+    let suffix = if is_release { String::new() } else { commit.unwrap_or_default() };
+    println!("cargo::rustc-env=DESKBELL_BUILD={release}{suffix}");
+
     println!("cargo::rerun-if-changed=build.rs");
     for watched in ["logs/HEAD", "refs/tags"] {
         if let Some(path) = git(&["rev-parse", "--git-path", watched]).filter(|path| Path::new(path).exists())

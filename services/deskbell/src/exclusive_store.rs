@@ -51,12 +51,14 @@ pub async fn open_exclusive_store(
             last_scrubbed: 0.into(),
         });
     };
+
     let lock = file.lock().map_err(|error| match error.downcast::<InUseError>() {
         Ok(in_use) => anyhow!("{in_use}, or use a different DATABASE_URL"),
         Err(other) => other.context("DATABASE_URL"),
     })?;
     file.check_before_opening()?;
     let backups = NightlyBackups::new(&file, settings.backup.folder.as_deref(), settings.backup.days.into());
+
     let store = open_store_unchecked(settings, shutdown).await?;
     let was_empty = store.migrations().await?.is_empty;
     let migrations = back_up_and_migrate(settings, &store).await?.len();
@@ -66,6 +68,7 @@ pub async fn open_exclusive_store(
     } else if migrations > 0 {
         tracing::info!(migrations, "applied database migrations; the previous release is still compatible");
     }
+
     if let Some(backups) = &backups {
         if was_empty {
             backups
@@ -76,9 +79,11 @@ pub async fn open_exclusive_store(
             tracing::warn!("{}. {}", earlier.title, earlier.remedy.unwrap_or_default());
         }
     }
+
     if settings.bus.is_memory() {
         store.reclaim(clock.now()).await?;
     }
+
     Ok(ExclusiveStore {
         store,
         lock: Some(Arc::new(lock)),
@@ -107,5 +112,6 @@ pub async fn back_up_and_migrate(settings: &Settings, store: &Store) -> anyhow::
             Err(error) => tracing::error!("upgrading the database without a backup: {error:#}"),
         }
     }
+
     Ok(store.migrate().await?)
 }

@@ -30,10 +30,12 @@ pub async fn run_services(
     let _retried_on_schedule = sqlite_maintenance::checkpoint(&store).await;
     let store = Arc::new(store);
     let mut maintenance = Tasks::new(shutdown.clone());
+
     let mut addresses = vec![settings.chat_api.bind, settings.admin_api.bind, settings.sms_notifier.bind];
     addresses.extend(settings.monitoring.bind);
     let sockets = KeptSockets::new(&addresses);
     let services = Services::build(settings, &store, Arc::clone(&clock), shutdown.child_token()).await?;
+
     let stopping = shutdown.clone().cancelled_owned();
     maintenance.spawn("listening sockets", async move {
         stopping.await;
@@ -41,6 +43,7 @@ pub async fn run_services(
     });
     sqlite_maintenance::start(&mut maintenance, &store);
     sqlite_maintenance::start_offsite(&mut maintenance, &store, settings)?;
+
     let result = Box::pin(run_with_restarts(services, settings.clone(), &store, &clock, &shutdown)).await;
     shutdown.cancel();
     let result = result.and(maintenance.finish().await);
@@ -59,10 +62,12 @@ async fn run_with_restarts(
 ) -> anyhow::Result<()> {
     loop {
         services.run_until_stopped().await?;
+
         let previous = settings.connections.clone();
         let Some(file) = previous.file else { return Ok(()) };
         settings = settings.with_saved_connections();
         let saved = &settings.connections.saved;
+
         if saved.revision > previous.saved.revision {
             // An account that an admin disconnected isn't missing.
             if previous.saved.twilio.is_some() && saved.twilio.is_none() {
@@ -74,15 +79,18 @@ async fn run_with_restarts(
                 store.save_self_check_state(&state, version, clock.now()).await?;
             }
         }
+
         if shutdown.is_cancelled() || saved.revision == previous.saved.revision {
             return Ok(());
         }
+
         tracing::info!("restarting with the new Twilio and email settings");
         if settings.bus.is_memory() {
             store.reclaim(clock.now()).await?;
             // Otherwise, email would count as connected for two more minutes, in case another notifier has it.
             store.heartbeat(EMAIL, Timestamp::default()).await?;
         }
+
         services = match Services::build(&settings, store, Arc::clone(clock), shutdown.child_token()).await {
             Ok(services) => services,
             Err(error) => {

@@ -28,6 +28,7 @@ impl Services {
         shutdown: CancellationToken,
     ) -> anyhow::Result<Self> {
         let bus = open_bus(settings, "deskbell", Role::Consumer)?;
+
         // admin-api goes first: it seeds an empty database with the settings that the others read.
         let admin = deskbell_admin_api::Application::build(
             settings,
@@ -54,6 +55,7 @@ impl Services {
             shutdown.clone(),
         )
         .await?;
+
         let services = vec![chat.probes(), admin.probes(), notifier.probes()];
         let monitoring = monitoring::start(settings, services, shutdown.clone())?;
         tracing::info!(

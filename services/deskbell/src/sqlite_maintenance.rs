@@ -67,12 +67,14 @@ async fn back_up_if_due(store: &ExclusiveStore) -> anyhow::Result<()> {
     if is_empty(store).await? {
         return Ok(());
     }
+
     let now = local_time(store, SystemClock.now()).await?;
     let files = store.files.clone();
     let created = spawn_blocking(move || backups.create_if_due(&now, files.as_deref())).await?;
     if created.is_err() {
         deskbell_doctor::scan_for_damage(store).await;
     }
+
     if let Some((path, files)) = created? {
         tracing::info!("backed up the database to {}", path.display());
         if files.missing > 0 {
@@ -96,6 +98,7 @@ async fn upload_if_due(OffsiteJob { backups, source }: &OffsiteJob) -> anyhow::R
     if is_done || is_empty(store).await? {
         return Ok(());
     }
+
     let uploaded = backups.upload(source, now).await?;
     tracing::info!(
         missing_attachments = uploaded.missing_attachments,

@@ -39,6 +39,7 @@ fn back_up(settings: &Settings, to: &Path) -> anyhow::Result<()> {
     )?;
     ensure!(to != Path::new("-"), "can't write a backup to standard output; specify a file");
     ensure!(!to.starts_with("s3:"), "to back up to your bucket, run `deskbell backup --upload`");
+
     let folder = settings.file_folder();
     let (bytes, attachments) = file.back_up(to, folder.as_deref().as_slice()).context("backup failed")?;
     print_line(format_args!(
@@ -46,11 +47,13 @@ fn back_up(settings: &Settings, to: &Path) -> anyhow::Result<()> {
         to.display(),
         bytes.div_ceil(1_000)
     ))?;
+
     let Some(folder) = folder else {
         return print_line(format_args!(
             "Attachments are stored in your bucket and aren't included in the backup."
         ));
     };
+
     let FileCounts { found, missing } = attachments?;
     if found > 0 {
         let files = SqliteFile::new(to).files_dir();
@@ -85,14 +88,17 @@ async fn upload(
              from `pg_dump --format=custom --no-privileges`"
         ),
     };
+
     let store = open_database::open(settings, shutdown).await?;
     let files = settings.file_location().map(Storage::open).transpose()?;
     let source = Source { store, files, format, database };
     let backups = OffsiteBackups::open(bucket)?;
+
     let result = shutdown.run_until_cancelled(backups.upload(&source, SystemClock.now())).await;
     let Uploaded { id, chats, attachments, missing_attachments, skipped } = result
         .context("the upload was interrupted; earlier backups are unchanged")?
         .with_context(|| format!("couldn't finish the backup to {backups}"))?;
+
     print_line(format_args!(
         "Uploaded and verified {id} in {backups} (chats: {chats}, attachments: {attachments})."
     ))?;

@@ -32,6 +32,7 @@ pub(super) async fn execute(
 ) -> anyhow::Result<()> {
     let store = open_database::open(settings, shutdown).await?;
     let letters = store.dead_letters(PAGE_SIZE).await?;
+
     match command {
         DeadLettersCommand::List if letters.is_empty() => print_line("No failed events."),
         DeadLettersCommand::List => letters.iter().try_for_each(print_letter),
@@ -61,6 +62,7 @@ async fn replay(store: &Store, letter: &DeadLetter) -> anyhow::Result<bool> {
         print_line(format_args!("{} skipped: unknown event type {:?}: {error}", letter.id, letter.name))?;
         return Ok(false);
     }
+
     let event = OutboxEvent {
         id: letter.event_id.unwrap_or_else(|| EventId::mint(&SystemClock)),
         name: letter.name.clone(),
@@ -70,6 +72,7 @@ async fn replay(store: &Store, letter: &DeadLetter) -> anyhow::Result<bool> {
     let entry =
         AuditEntry { target, ..AuditEntry::new(&SystemClock, "the command line", "dead_letter.replay") };
     let replayed = store.replay_dead_letter(letter, &event, &entry).await?;
+
     let outcome = if replayed { "replayed" } else { "already replayed" };
     print_line(format_args!("{} {outcome}", letter.id))?;
     Ok(replayed)

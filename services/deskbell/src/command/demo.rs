@@ -30,9 +30,11 @@ pub(super) async fn execute(settings: &Settings, shutdown: CancellationToken) ->
         !settings.sms_provider()?.reaches_real_phones(),
         "the demo can't use a real Twilio account; set TWILIO_API_BASE_URL to the simulator's URL"
     );
+
     let clock = Arc::new(DemoClock::starting_behind(seed::START_OFFSET, SystemClock));
     let store = open_exclusive_store(settings, &*clock, &shutdown).await?;
     ensure!(is_empty(&store).await?, "the demo needs an empty database: set DATABASE_URL to a new one");
+
     let shared_store = Store::clone(&store);
     let services = run_services(settings, store, clock.clone(), shutdown.clone());
     let seeding = async {
@@ -43,6 +45,7 @@ pub(super) async fn execute(settings: &Settings, shutdown: CancellationToken) ->
         }
         seed_result
     };
+
     let (run_result, seed_result) = tokio::join!(services, seeding);
     // Prefer the service error, which is more informative than the seeding error.
     run_result.and(seed_result)

@@ -37,6 +37,7 @@ pub(super) async fn execute(
 ) -> anyhow::Result<()> {
     let doctor = Doctor::new(settings);
     let failed_fixes = if args.fix { fix_webhooks(&doctor).await? } else { 0 };
+
     let store = open_database(settings, shutdown).await;
     let mut is_running = false;
     let mut checks = match &store {
@@ -56,6 +57,7 @@ pub(super) async fn execute(
         }
         Err(check) => vec![check.clone()],
     };
+
     checks.extend(doctor.probe_backup_bucket().await);
     checks.extend(doctor.check_disk());
     let broker = probe_broker(&doctor, settings).await;
@@ -64,26 +66,29 @@ pub(super) async fn execute(
     if is_running {
         checks.extend(doctor.probe_public_urls().await);
     }
+
     checks.extend(doctor.check_sms().await);
     if let Ok(store) = &store {
         checks.extend(doctor.check_calls(store).await);
     }
     checks.extend(doctor.check_email_server().await);
+
     if let Ok(store) = &store {
         checks.push(doctor.check_push(store).await);
         checks.extend(deskbell_doctor::check_integrations(store, SystemClock.now()).await.ok().flatten());
         let now = store.time().await.unwrap_or_else(|_| SystemClock.now());
         doctor.add_data_checks(&mut checks, store, broker, now).await;
     }
+
     for check in &checks {
         print_check(check)?;
     }
-    match checks.iter().filter(|check| check.status == Status::Failed).count() + failed_fixes {
-        0 => Ok(()),
-        failures => {
-            bail!("{failures} of these checks failed. Fix the items marked FAIL, then run this command again")
-        }
+
+    let failures = checks.iter().filter(|check| check.status == Status::Failed).count() + failed_fixes;
+    if failures > 0 {
+        bail!("{failures} of these checks failed. Fix the items marked FAIL, then run this command again");
     }
+    Ok(())
 }
 
 /// Prints each change and returns how many failed.
@@ -109,11 +114,13 @@ async fn open_database(settings: &Settings, shutdown: &CancellationToken) -> Res
             .and_then(|()| file.check_integrity())
             .map_err(|error| unusable_database(format_args!("{error:#}")))?;
     }
+
     let mut short_timeout = settings.clone();
     short_timeout.process.startup_timeout_ms = DATABASE_TIMEOUT_MS.min(settings.process.startup_timeout_ms);
     let store = open_store_unchecked(&short_timeout, shutdown)
         .await
         .map_err(|error| database_unreachable(format_args!("{error:#}")))?;
+
     if let Some(file) = &file
         && store.migrations().await.is_ok_and(|migrations| !migrations.pending.is_empty())
     {

@@ -12,6 +12,7 @@ const TIMEOUT: Duration = Duration::from_secs(2);
 /// assumed to run elsewhere.
 pub(super) async fn execute(settings: &Settings) -> anyhow::Result<()> {
     let client = reqwest::Client::builder().timeout(TIMEOUT).no_proxy().build()?;
+
     let mut healthy = 0;
     for (service, bind) in [
         ("chat-api", settings.chat_api.bind),
@@ -28,6 +29,7 @@ pub(super) async fn execute(settings: &Settings) -> anyhow::Result<()> {
             }
         }
     }
+
     ensure!(healthy > 0, "no Deskbell services are listening on this host");
     Ok(())
 }

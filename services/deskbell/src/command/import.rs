@@ -33,6 +33,7 @@ pub(super) async fn execute(
     let ImportSummary { chats, skipped, users, recipients, sections, opt_outs, oldest } = result.context(
         "the import was stopped. Run the same command again to finish it; nothing is duplicated",
     )??;
+
     print_line(if command.dry_run { "The file is valid. Nothing was changed." } else { "Imported." })?;
     print_line(format_args!("New chats: {chats}. Existing chats skipped: {skipped}. New users: {users}."))?;
     print_line(format_args!("Opt-outs and blocked numbers in the file: {opt_outs}."))?;
@@ -42,6 +43,7 @@ pub(super) async fn execute(
              old server and export again.",
         )?;
     }
+
     if command.settings {
         print_line(format_args!("New recipients: {recipients}. Settings sections changed: {sections}."))?;
         if skipped > 0 {
@@ -58,13 +60,17 @@ pub(super) async fn execute(
     if command.settings && users > 0 {
         print_line("New users don't have passwords yet. Send them a reset link from Settings > Team.")?;
     }
+
     let days = settings.retention.conversations_days;
-    if days > 0 && oldest.is_some_and(|at| SystemClock.now().since(at) > Duration::from_secs(86_400) * days) {
+    let has_expired_chats =
+        days > 0 && oldest.is_some_and(|at| SystemClock.now().since(at) > Duration::from_secs(86_400) * days);
+    if has_expired_chats {
         print_line(format_args!(
             "Some chats are older than {days} days, so Deskbell will delete them within an hour. \
              To keep them, raise DESKBELL__RETENTION__CONVERSATIONS_DAYS, restart, and import again."
         ))?;
     }
+
     print_line("\nAn import doesn't include:")?;
     EXCLUDED.iter().try_for_each(|(item, _)| print_line(format_args!("- {item}")))
 }

@@ -37,12 +37,15 @@ pub(super) async fn execute(
             "the restore was interrupted, and the database wasn't changed. Run it again to continue",
         )?;
     }
+
     ensure!(
         !args.list && args.backup.is_none() && args.download_to.is_none(),
         "these options need a bucket, such as s3://my-backups"
     );
+
     let lock = live_file(settings)?.lock()?;
     let attachments = replace_database(settings, &lock, &args.file, &args.file.to_string_lossy())?;
+
     // The rest of an unfinished download is in the bucket, not in a folder.
     if attachments.missing > 0 && !args.file.exists() {
         print_line(format_args!("Missing attachments: {}.", attachments.missing))?;
@@ -83,6 +86,7 @@ fn replace_database(settings: &Settings, lock: &Lock, from: &Path, name: &str) -
              changes again. Deskbell will read texted opt-outs from Twilio before it texts any customer."
         ))?,
     }
+
     print_line(
         "Teammates, recipients, and webhooks are as they were in the backup. Remove any that should no \
          longer have access.",

@@ -65,20 +65,24 @@ async fn run(args: &SetupArgs, settings: &Settings, shutdown: &CancellationToken
         !(args.simulator && settings.sms_provider()?.reaches_real_phones()),
         "--simulator would stop your real texts. Disconnect Twilio first"
     );
+
     let hostnames = Hostnames::choose(args, &settings.public)?;
     if !args.skip_checks {
         dns::check(&hostnames).await?;
     }
+
     let proxy = caddy::configure(&hostnames, settings).await?;
     let settings = apply_settings(args, &hostnames, settings).await?;
-    match &proxy {
-        _ if !args.skip_checks => check_https(&settings, &proxy).await?,
-        Proxy::Manual { instructions } => print_line(instructions)?,
-        Proxy::Configured => {}
+
+    if !args.skip_checks {
+        check_https(&settings, &proxy).await?;
+    } else if let Proxy::Manual { instructions } = &proxy {
+        print_line(instructions)?;
     }
     if args.simulator {
         print_line(simulator::instructions())?;
     }
+
     let store = open_database::open(&settings, shutdown).await?;
     if store.count_users().await? > 0 {
         return print_line(format_args!("\nDeskbell is ready. Log in at {}", settings.public.admin_url));
@@ -103,11 +107,13 @@ async fn apply_settings(
         simulator::stop(&mut file, before).await?;
     }
     file.write()?;
+
     let settings = Settings::load()?;
     system::run("systemctl", &["restart", "deskbell"]).await?;
     retry_for(STARTUP_TIMEOUT, async || healthcheck::execute(&settings).await)
         .await
         .context("Deskbell didn't start. Check its log with `sudo journalctl -u deskbell -n 20`")?;
+
     if before.public.chat_url.scheme() == "https" && before.public.chat_url != settings.public.chat_url {
         print_line(
             "The chat's address changed. Update the widget code on your website, and select Fix webhooks \
@@ -123,6 +129,7 @@ async fn check_https(settings: &Settings, proxy: &Proxy) -> anyhow::Result<()> {
         Some(problem) => bail!("{}", problem.title),
         None => Ok(()),
     };
+
     if let Proxy::Manual { instructions } = proxy {
         if let Err(error) = probe().await {
             bail!("{error}.\n\n{instructions}\n\nThen run this command again.");
@@ -137,6 +144,7 @@ async fn check_https(settings: &Settings, proxy: &Proxy) -> anyhow::Result<()> {
             );
         }
     }
+
     print_line("HTTPS is working.")
 }
 

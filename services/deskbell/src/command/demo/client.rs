@@ -37,6 +37,7 @@ impl DemoClient {
         let (Some(email), Some(password)) = (&settings.admin.email, &settings.admin.password) else {
             anyhow::bail!("the demo logs in as the owner: set ADMIN_EMAIL and ADMIN_PASSWORD");
         };
+
         let mut client = Self {
             stores_files: settings.file_location().is_some(),
             http: Client::builder().no_proxy().timeout(REQUEST_TIMEOUT).build()?,
@@ -47,6 +48,7 @@ impl DemoClient {
             owner_cookie: String::new(),
             agent_cookie: String::new(),
         };
+
         for service in [client.chat_api.clone(), client.admin_api.clone()] {
             client
                 .wait_until("services to start", async |client| {
@@ -55,6 +57,7 @@ impl DemoClient {
                 })
                 .await?;
         }
+
         client.owner_cookie = client.log_in(email, &client.password).await?;
         Ok(client)
     }

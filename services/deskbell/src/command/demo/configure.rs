@@ -9,6 +9,7 @@ use super::sample_business::{AGENT, MANAGERS, OWNER, QUICK_REPLY, TIME_ZONE, WEB
 
 pub(super) async fn run(client: &mut DemoClient) -> anyhow::Result<()> {
     add_team(client).await?;
+
     client
         .edit("/quick-replies", |stored| {
             if let Some(list) = stored["replies"].as_array_mut() {
@@ -17,12 +18,14 @@ pub(super) async fn run(client: &mut DemoClient) -> anyhow::Result<()> {
             }
         })
         .await?;
+
     client
         .edit("/site", |site| {
             site["allowed_origins"] = json!([WEBSITE]);
             site["widget"]["greeting"] = "Hi there! What can we fix for you?".into();
         })
         .await?;
+
     client
         .edit("/notifications/settings", |settings| {
             settings["time_zone"] = TIME_ZONE.into();
@@ -31,6 +34,7 @@ pub(super) async fn run(client: &mut DemoClient) -> anyhow::Result<()> {
             settings["customer_texts"]["privacy_url"] = format!("{WEBSITE}/privacy").into();
         })
         .await?;
+
     client.admin_request(StaffMember::Owner, Method::POST, "/notifications/test", Some(json!({}))).await?;
     Ok(())
 }
@@ -61,6 +65,7 @@ fn business_hours() -> Value {
 async fn add_team(client: &mut DemoClient) -> anyhow::Result<()> {
     client.admin_request(StaffMember::Owner, Method::PUT, "/me", Some(json!({ "name": OWNER }))).await?;
     client.add_agent(AGENT.0, AGENT.1).await?;
+
     let team = client.admin_request(StaffMember::Owner, Method::GET, "/users", None).await?;
     let user_named = |name: &str| {
         team["users"]
@@ -70,6 +75,7 @@ async fn add_team(client: &mut DemoClient) -> anyhow::Result<()> {
             .find(|user| user["name"] == name)
             .map(|user| &user["id"])
     };
+
     let listed =
         client.admin_request(StaffMember::Owner, Method::GET, "/notifications/recipients", None).await?;
     if let Some(id) = listed["recipients"][0]["id"].as_str() {
@@ -77,6 +83,7 @@ async fn add_team(client: &mut DemoClient) -> anyhow::Result<()> {
         let owner = json!({ "name": OWNER, "user_id": user_named(OWNER) });
         client.admin_request(StaffMember::Owner, Method::PATCH, &path, Some(owner)).await?;
     }
+
     for (name, phone) in MANAGERS {
         let recipient = json!({
             "user_id": user_named(name),

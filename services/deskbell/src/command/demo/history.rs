@@ -36,14 +36,17 @@ pub(super) async fn insert(store: &Store, end: Timestamp) -> anyhow::Result<()> 
     let id_of = |name| team.iter().find(|user| user.name == name).map(|user| user.id).context("no demo team");
     let mut history =
         History { random: StdRng::seed_from_u64(7), owner: id_of(OWNER)?, agent: id_of(AGENT.0)? };
+
     let zone = store.settings().await?.settings.local_time_zone();
     let days =
         Period::last_days(DAYS, zone, end).context("system time is out of range")?.split(Interval::Day);
+
     for (day, days_ago) in days.iter().zip((0..DAYS).rev()) {
         let is_weekend = matches!(day.from.weekday(), Weekday::Saturday | Weekday::Sunday);
         let count = history.random.random_range(if is_weekend { 1..5 } else { 4..11 });
         let chats = (0..count).map(|_| history.chat(day, days_ago));
         let chats: Vec<_> = chats.filter(|chat| chat.conversation.closed_at < Some(end)).collect();
+
         store.import_chats(&chats, end).await?;
         store.import_sample_texts(&chats.iter().map(notification).collect::<Vec<_>>()).await?;
     }
@@ -75,6 +78,7 @@ impl History {
         let hour = self.pick(&HOURS);
         let since_midnight = Duration::from_secs(hour * 3_600 + self.random.random_range(0..3_600));
         let started = Timestamp::from_micros(day.seconds.0 * 1_000_000).plus(since_midnight);
+
         let is_urgent = self.random.random_bool(0.13);
         let is_night = !(7..18).contains(&hour);
         let topic = self.pick(if is_urgent { &URGENT_TOPICS } else { &ROUTINE_TOPICS });
@@ -83,6 +87,7 @@ impl History {
             1 | 2 => ChatSource::Text,
             _ => ChatSource::Website,
         };
+
         let is_owner = self.random.random_bool(if is_urgent || is_night { 0.8 } else { 0.25 });
         let typical_s = if is_urgent {
             50.0
@@ -93,9 +98,10 @@ impl History {
         };
         let wait_s =
             typical_s * (1.0 + f64::from(days_ago) / 35.0) * self.random.random_range(-1.3..1.3_f64).exp();
-        let reply = (is_urgent || self.random.random_bool(0.95)).then(|| {
-            (if is_owner { self.owner } else { self.agent }, started.plus(Duration::from_secs(wait_s as u64)))
-        });
+        let is_answered = is_urgent || self.random.random_bool(0.95);
+        let teammate = if is_owner { self.owner } else { self.agent };
+        let reply = is_answered.then(|| (teammate, started.plus(Duration::from_secs(wait_s as u64))));
+
         let mut chat = closed_chat(topic, source, started, reply);
         chat.conversation.name = Some(format!("{} {}", self.pick(&FIRST_NAMES), self.pick(&LAST_NAMES)));
         chat.conversation.urgent_since = is_urgent.then_some(started);
@@ -123,11 +129,13 @@ fn closed_chat(
     } else {
         question.to_owned()
     };
+
     let privacy = (source != ChatSource::Website).then_some(TextPrivacy::Withheld);
     let mut messages = vec![Message { privacy, ..message(id, None, started, question) }];
     messages.extend(reply.map(|(user, at)| message(id, Some(user), at, answer.to_owned())));
     let last_seq = messages.len() as i64;
     let last_message_at = reply.map_or(started, |(_, at)| at);
+
     let conversation = Conversation {
         id,
         status: ConversationStatus::Closed,
@@ -154,6 +162,7 @@ fn closed_chat(
         assignment_id: None,
         assigned_by: None,
     };
+
     FullConversation {
         conversation,
         extras: ConversationExtras::default(),

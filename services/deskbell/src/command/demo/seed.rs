@@ -65,6 +65,7 @@ fn parse_script() -> Option<Vec<ScriptLine>> {
             });
         }
     }
+
     lines.sort_by_key(|line| std::cmp::Reverse(line.minutes_ago));
     Some(lines)
 }
@@ -73,6 +74,7 @@ async fn start_chat(client: &DemoClient, first: &ScriptLine) -> anyhow::Result<O
     let customer: Value = serde_json::from_str(first.customer)?;
     let page = format!("{WEBSITE}{}", customer["page"].as_str().unwrap_or("/"));
     client.load_widget(&page).await?;
+
     let request = json!({
         "client_message_id": ClientMessageId::mint(&SystemClock),
         "body": first.text,
@@ -84,6 +86,7 @@ async fn start_chat(client: &DemoClient, first: &ScriptLine) -> anyhow::Result<O
         "urgent": customer["urgent"] == true,
     });
     let started = client.chat_post(None, "/conversations", request).await?;
+
     let field = |name: &str| {
         let value = started[name].as_str().map(str::to_owned);
         value.with_context(|| format!("the new chat response is missing {name}"))

@@ -35,7 +35,9 @@ pub(super) async fn configure(hostnames: &Hostnames, settings: &Settings) -> any
             .replace("@ADMIN_API@", &connect_address(settings.admin_api.bind).to_string())
             .replace("@NOTIFIER@", &connect_address(settings.sms_notifier.bind).to_string())
     };
-    if !system::is_active("caddy").await && [80, 443].into_iter().any(is_port_taken) {
+
+    let has_other_server = !system::is_active("caddy").await && [80, 443].into_iter().any(is_port_taken);
+    if has_other_server {
         let instructions = fill(
             "Another web server is using port 80 or 443. Have it forward these addresses (see \"Other reverse \
              proxies\" in the installation guide):
@@ -46,11 +48,13 @@ pub(super) async fn configure(hostnames: &Hostnames, settings: &Settings) -> any
         );
         return Ok(Proxy::Manual { instructions });
     }
+
     if system::run("caddy", &["version"]).await.is_err() {
         install()
             .await
             .context("couldn't install Caddy. Install it yourself, then run this command again")?;
     }
+
     restart_after_crashes().await?;
     add_sites(&fill(include_str!("sites.caddy"))).await
 }
@@ -79,6 +83,7 @@ async fn restart_after_crashes() -> anyhow::Result<()> {
 async fn add_sites(sites: &str) -> anyhow::Result<Proxy> {
     let old_main = read(MAIN_FILE)?;
     let old_sites = read(SITES_FILE)?;
+
     system::replace_file(SITES_FILE, sites)?;
     let directives = directives(&old_main);
     if directives == STOCK_DIRECTIVES {
@@ -91,12 +96,14 @@ async fn add_sites(sites: &str) -> anyhow::Result<Proxy> {
         );
         return Ok(Proxy::Manual { instructions });
     }
+
     // Caddy validates a configuration on reload, and keeps serving the old one if it's invalid.
     if let Err(error) = system::run("systemctl", &["reload-or-restart", "caddy"]).await {
         system::replace_file(MAIN_FILE, &old_main)?;
         system::replace_file(SITES_FILE, &old_sites)?;
         return Err(error.context("Caddy rejected the new configuration, so the old one was restored"));
     }
+
     system::run("systemctl", &["enable", "caddy"]).await?;
     Ok(Proxy::Configured)
 }

@@ -19,12 +19,16 @@ pub(super) async fn check(hostnames: &Hostnames) -> anyhow::Result<()> {
     for host in [&hostnames.chat, &hostnames.desk] {
         let found = timeout(LOOKUP_TIMEOUT, lookup_host((host.as_str(), 0))).await;
         let addresses: Vec<IpAddr> = found.into_iter().flatten().flatten().map(|found| found.ip()).collect();
+
         let changes = needed_changes(host, &addresses, own, is_local);
-        if let Some(address) = addresses.first().filter(|_| changes.is_empty()) {
+        if changes.is_empty()
+            && let Some(address) = addresses.first()
+        {
             print_line(format_args!("{host} points to {address}."))?;
         }
         records.extend(changes);
     }
+
     ensure!(
         records.is_empty(),
         "nothing was changed. Update these DNS records where you manage your domain:\n\n{}\n\nWait a few minutes, then \
@@ -49,7 +53,9 @@ fn needed_changes(
         let kind = if ip.is_ipv6() { "AAAA" } else { "A" };
         changes.push(format!("  Delete   Type: {kind}   Name: {host}   Value: {ip}"));
     }
-    if changes.len() == addresses.len() {
+
+    let has_no_usable_record = changes.len() == addresses.len();
+    if has_no_usable_record {
         let value = own.map_or_else(|| "this server's public IP address".to_owned(), |ip| ip.to_string());
         changes.push(format!("  Add      Type: A   Name: {host}   Value: {value}"));
     }

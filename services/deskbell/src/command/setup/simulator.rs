@@ -36,6 +36,7 @@ pub(super) async fn stop(file: &mut SettingsFile, settings: &Settings) -> anyhow
     if twilio.api_base_url.as_str() != URL {
         return Ok(());
     }
+
     file.set("TWILIO_API_BASE_URL", "");
     // A trial that was set up manually has its account in the file.
     let is_trial_token = twilio.auth_token.as_ref().is_some_and(|token| token.expose_secret() == AUTH_TOKEN);
@@ -44,6 +45,7 @@ pub(super) async fn stop(file: &mut SettingsFile, settings: &Settings) -> anyhow
             file.set(name, "");
         }
     }
+
     if system::is_active(UNIT).await {
         system::run("systemctl", &["stop", UNIT]).await?;
     }
