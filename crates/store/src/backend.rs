@@ -135,6 +135,7 @@ impl Store {
                  DATABASE_URL"
             )));
         }
+
         // A later release may have extended the schema; only removals matter here. Such a migration has "contract"
         // in the version part of its name: `2027-01-31-000001-contract_drop_names`.
         match migrations.unknown.iter().find(|version| version.contains("contract")) {

@@ -174,6 +174,7 @@ pub(crate) async fn migrate(pool: &PgPool) -> StoreResult<Vec<String>> {
     let mut connection = pool.get().await?;
     connection.batch_execute(NO_TIMEOUTS_SQL).await?;
     diesel::sql_query(format!("SELECT pg_advisory_lock({MIGRATION_LOCK})")).execute(&mut *connection).await?;
+
     let work = tokio::task::spawn_blocking(move || {
         let mut harness = AsyncMigrationHarness::new(connection);
         let applied = harness
@@ -183,6 +184,7 @@ pub(crate) async fn migrate(pool: &PgPool) -> StoreResult<Vec<String>> {
         (applied, harness.into_inner())
     });
     let (applied, mut connection) = work.await.map_err(|error| StoreError::Schema(error.to_string()))?;
+
     diesel::sql_query(format!("SELECT pg_advisory_unlock({MIGRATION_LOCK})"))
         .execute(&mut *connection)
         .await?;

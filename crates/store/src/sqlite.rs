@@ -183,6 +183,7 @@ pub(crate) fn open(options: &StoreOptions) -> StoreResult<SqlitePools> {
         tracing::info!("using database {}", absolute_path.display());
         make_private(&absolute_path);
     }
+
     let pool = |size| {
         let mut config = ManagerConfig::default();
         config.recycling_method = RecyclingMethod::Fast;
@@ -196,9 +197,11 @@ pub(crate) fn open(options: &StoreOptions) -> StoreResult<SqlitePools> {
     };
     let writer = pool(1)?;
     let reader = if in_memory { writer.clone() } else { pool(READERS)? };
+
     let anchor = in_memory.then(|| SqliteConnection::establish(&path)).transpose();
     let anchor = anchor.map_err(|error| StoreError::BadUrl(error.to_string()))?;
     let anchor = anchor.map(|anchor| Arc::new(Mutex::new(anchor)));
+
     Ok(SqlitePools { writer, reader, changes: Arc::new(Changes::new()), path, _anchor: anchor })
 }
 
@@ -209,6 +212,7 @@ fn path_from_url(url: &str) -> StoreResult<String> {
         let number = IN_MEMORY.fetch_add(1, Ordering::Relaxed);
         return Ok(format!("file:deskbell-{number}?mode=memory&cache=shared"));
     }
+
     let path = url.strip_prefix("sqlite://").or_else(|| url.strip_prefix("sqlite:")).unwrap_or_default();
     if path.is_empty() || path.contains(['?', '#']) {
         return Err(StoreError::BadUrl(
@@ -216,6 +220,7 @@ fn path_from_url(url: &str) -> StoreResult<String> {
                 .to_owned(),
         ));
     }
+
     if let Some(folder) = Path::new(path).parent().filter(|folder| !folder.as_os_str().is_empty()) {
         std::fs::create_dir_all(folder).map_err(|error| {
             StoreError::BadUrl(format!("failed to create directory {}: {error}", folder.display()))
@@ -259,6 +264,7 @@ async fn connect(path: String) -> Result<Conn, ConnectionError> {
     } else {
         Conn::establish(&path).await?
     };
+
     let deadline = Instant::now() + SETUP_TIMEOUT;
     loop {
         match connection.batch_execute(SETUP_SQL).await {

@@ -171,10 +171,12 @@ fn read_batches(
         let select = sql::<Text>(&table.select());
         let mut rows =
             diesel::RunQueryDsl::load_iter::<String, DefaultLoadingMode>(select, source)?.peekable();
+
         let mut batch = String::new();
         while let Some(row) = rows.next() {
             batch.push(if batch.is_empty() { '[' } else { ',' });
             batch.push_str(&row?);
+
             let is_complete = batch.len() >= BATCH_BYTES || rows.peek().is_none();
             if is_complete && batches.blocking_send((index, std::mem::take(&mut batch) + "]")).is_err() {
                 return Ok(());
@@ -223,6 +225,7 @@ impl Table {
                 kind => format!("{text}::{kind}"),
             }
         };
+
         let names: Vec<String> = self.columns.iter().map(|(name, _)| format!("\"{name}\"")).collect();
         let values: Vec<String> = self.columns.iter().enumerate().map(value).collect();
         format!(

@@ -58,9 +58,11 @@ impl ConversationState {
             channel: MessageChannel::decode(self.last_seq + 1, command.privacy, &command.body),
             is_announcement_pending: self.announce_at.is_some(),
         });
+
         let Change { chat, timers, effects, .. } =
             lifecycle::apply(chat, Handling::default(), event, command.now)
                 .map_err(|_| IngestError::Conflict)?;
+
         self.status = chat.status;
         self.closed_at = chat.closed_at;
         self.waiting_since = chat.waiting_since;
@@ -104,20 +106,23 @@ pub(crate) fn plan_appends(
         .into_iter()
         .map(|message| ((message.conversation_id, message.client_message_id), message))
         .collect();
+
     let mut plan = AppendPlan::default();
     for Append { index, command } in appends {
         let outcome = match states.get_mut(&command.conversation_id) {
             Some(state) if state.token_hash.matches(&command.token_hash) => {
                 let was_urgent = state.urgent_since.is_some();
                 let outcome = plan_append(command, state, &mut known, &mut plan);
-                plan.no_longer_urgent
-                    .extend((was_urgent && state.urgent_since.is_none()).then_some(state.id));
+                if was_urgent && state.urgent_since.is_none() {
+                    plan.no_longer_urgent.push(state.id);
+                }
                 outcome
             }
             _ => Err(IngestError::NotFound),
         };
         plan.outcomes.push((index, outcome));
     }
+
     plan.conversations =
         plan.messages.iter().filter_map(|message| states.remove(&message.conversation_id)).collect();
     plan
@@ -170,8 +175,11 @@ fn plan_append(
         is_automated: false,
         urgency: command.urgency,
     };
+
     plan.created_at = plan.created_at.max(command.now);
-    if let Some(event) = command.urgent_event.filter(|_| effects.raises_urgent_notice) {
+    if effects.raises_urgent_notice
+        && let Some(event) = command.urgent_event
+    {
         plan.events.push(event.into_event(message.seq));
     }
     known.insert(key, message.clone());

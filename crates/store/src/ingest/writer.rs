@@ -99,14 +99,18 @@ async fn run(
 ) {
     let mut slow = FuturesUnordered::new();
     let mut batch = Vec::new();
+
     while jobs.recv_many(&mut batch, limits.batch_max).await > 0 {
         metrics::histogram!("ingest_batch_messages").record(u32::try_from(batch.len()).unwrap_or(u32::MAX));
+
         let jobs = std::mem::take(&mut batch);
         let writer = BatchWriter { store: store.clone(), limits, committed: committed.clone() };
         let mut written = Box::pin(writer.write(jobs, Instant::now() + LOCK_TIMEOUT));
         if tokio::time::timeout(SLOW_BATCH_THRESHOLD, &mut written).await.is_err() {
             slow.push(tokio::spawn(written));
         }
+
+        // Collect the slow batches that have finished, and wait for one if too many remain.
         while let Some(Some(result)) = slow.next().now_or_never() {
             propagate_panic(result);
         }
@@ -116,6 +120,7 @@ async fn run(
             propagate_panic(result);
         }
     }
+
     while let Some(result) = slow.next().await {
         propagate_panic(result);
     }
@@ -141,6 +146,7 @@ impl BatchWriter {
     async fn write(self, jobs: Vec<Job>, deadline: Instant) {
         let count = jobs.len();
         let commands = jobs.iter().map(|job| job.command.clone()).collect();
+
         match self.store.commit_batch(Batch::from_commands(commands, self.limits.publish_lease)).await {
             Ok(written) => {
                 let locked = send_outcomes(jobs, written.outcomes);
@@ -149,6 +155,7 @@ impl BatchWriter {
                         metrics::counter!("outbox_left_to_sweeper_total").increment(1);
                     }
                 }
+
                 if locked.is_empty() {
                     return;
                 }
@@ -158,6 +165,7 @@ impl BatchWriter {
                         &IngestError::Unavailable("the conversation is locked".to_owned()),
                     );
                 }
+
                 tokio::time::sleep(LOCK_RETRY_INTERVAL).await;
                 Box::pin(self.write(locked, deadline)).await;
             }

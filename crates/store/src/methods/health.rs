@@ -45,12 +45,14 @@ impl Store {
         let beat = tokio::time::timeout(HEARTBEAT_TIMEOUT, beat).await.unwrap_or_else(|_| {
             Err(StoreError::Unavailable(format!("write timed out after {} s", HEARTBEAT_TIMEOUT.as_secs())))
         });
+
         if let (Backend::Pg(pool), Err(error)) = (&self.backend, &beat)
             && error.is_read_only()
         {
             // The pooled connections point to a former primary. New ones will find the writable server.
             pool.retain(|_, _| false);
         }
+
         let write_error = beat.as_ref().err().map(|error| match error {
             StoreError::Unavailable(message) => message.clone(),
             other => other.to_string(),

@@ -40,6 +40,7 @@ pub(super) fn manager(
 ) -> StoreResult<AsyncDieselConnectionManager<AsyncPgConnection>> {
     let (mut settings, roots) = parse_url(url)?;
     tracing::info!("using database {}", describe_database(&settings));
+
     if settings.get_tcp_user_timeout().is_none() {
         settings.tcp_user_timeout(TCP_USER_TIMEOUT);
     }
@@ -47,6 +48,7 @@ pub(super) fn manager(
         SslMode::Require => Some(tls(roots.as_deref())?),
         _ => None,
     };
+
     let mut config = ManagerConfig::default();
     config.recycling_method = RecyclingMethod::Fast;
     let queue = Arc::new(ConnectionQueue::new(timeout));
@@ -144,6 +146,7 @@ fn tls(file: Option<&str>) -> StoreResult<MakeRustlsConnect> {
     };
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(found.certs);
+
     if roots.is_empty() {
         let remedy = match file {
             Some(file) => format!("sslrootcert: no certificate found in {file}"),
@@ -153,6 +156,7 @@ fn tls(file: Option<&str>) -> StoreResult<MakeRustlsConnect> {
         };
         return Err(StoreError::BadUrl(remedy));
     }
+
     let provider = rustls::crypto::ring::default_provider();
     let config = ClientConfig::builder_with_provider(provider.into())
         .with_safe_default_protocol_versions()

@@ -49,11 +49,13 @@ impl ConnectionQueue {
             *current = None;
             return Ok(connection);
         }
+
         let runtime = self.runtime.clone().unwrap_or_else(Handle::current);
         let attempt = current.insert(Attempt {
             task: AbortOnDropHandle::new(runtime.spawn(connecting)),
             deadline: Instant::now() + self.attempt_timeout,
         });
+
         let result = attempt.finish().await;
         *current = None;
         result

@@ -37,6 +37,7 @@ pub(crate) async fn insert_starts(
     let outbox: Vec<_> = outbox.collect();
     let (ids, event_ids): (Vec<_>, Vec<_>) =
         starts.iter().map(|start| (start.conversation_id, start.event.event_id)).unzip();
+
     let statement = Statement::default()
         .sql("WITH fresh AS (")
         .insert(&conversations)
@@ -50,6 +51,7 @@ pub(crate) async fn insert_starts(
         .bind(Box::new(event_ids.into_sql::<Array<Id>>()))
         .sql(") AS pair (id, event_id) JOIN fresh USING (id))) SELECT id FROM fresh");
     let inserted: HashSet<ConversationId> = statement.load(conn).await?.into_iter().collect();
+
     let events = starts
         .iter()
         .zip(events)
@@ -93,6 +95,7 @@ async fn write_if_unchanged(
     let messages: Vec<_> = plan.messages.iter().map(MessageInsert::new).collect();
     let outbox: Vec<_> =
         plan.events.iter().map(|event| OutboxInsert::new(event, plan.created_at, lease_until)).collect();
+
     Statement::default()
         .sql("WITH moved AS (")
         .update(&conversations)
@@ -131,13 +134,18 @@ pub(crate) async fn append_optimistically(
         Some((state, version, existing)) => (vec![state], version, existing),
         None => Default::default(),
     };
+
     let plan = plan_appends(vec![append.clone()], states, existing.into_iter().collect());
     // This needs a second write, and so a transaction.
     if !plan.no_longer_urgent.is_empty() {
         return Ok(None);
     }
-    if !plan.messages.is_empty() && write_if_unchanged(conn, &plan, Some(&version), lease_until).await? == 0 {
-        return Ok(None);
+
+    if !plan.messages.is_empty() {
+        let written = write_if_unchanged(conn, &plan, Some(&version), lease_until).await?;
+        if written == 0 {
+            return Ok(None);
+        }
     }
     Ok(Some(CommittedBatch { outcomes: plan.outcomes, events: plan.events }))
 }

@@ -35,6 +35,7 @@ pub(crate) async fn insert_consumed(
         .into_iter()
         .map(|event_id| ConsumedEventInsert { consumer, event_id, received_at: now })
         .collect();
+
     let inserted: Vec<EventId> =
         insert_rows!(conn, consumed_events::table, rows, consumed_events::event_id as EventId)?;
     let mut inserted: HashSet<EventId> = inserted.into_iter().collect();
@@ -58,6 +59,7 @@ pub(crate) async fn add_dead_letter(
             ))
             .execute(conn)
             .await?;
+
         if let Some(event_id) = message.event_id {
             insert_consumed(conn, consumer, &[event_id], message.received_at).await?;
         }
@@ -92,6 +94,7 @@ pub(crate) async fn requeue(
     if marked == 0 {
         return Ok(false);
     }
+
     diesel::delete(consumed_events::table.filter(consumed_events::event_id.eq(event.id)))
         .execute(conn)
         .await?;
@@ -184,6 +187,7 @@ pub(crate) async fn republish_unrecorded(
         .select((outbox::id, outbox::created_at, outbox::published_at))
         .load(conn)
         .await?;
+
     let due: Vec<EventId> = candidates
         .into_iter()
         .filter(|(_, created_at, published_at)| {
@@ -197,6 +201,7 @@ pub(crate) async fn republish_unrecorded(
     if due.is_empty() {
         return Ok(0);
     }
+
     diesel::update(outbox::table.filter(outbox::id.eq_any(due)))
         .set((outbox::published_at.eq(None::<Timestamp>), outbox::lease_until.eq(now)))
         .execute(conn)
@@ -316,9 +321,11 @@ pub(crate) async fn claim_outbox(
     if !diesel::select(diesel::dsl::exists(due)).get_result::<bool>(conn).await? {
         return Ok(Vec::new());
     }
+
     in_transaction!(conn, async |conn| {
         let due = due.order(outbox::lease_until).limit(limit).select(OutboxEvent::as_select());
         let events: Vec<OutboxEvent> = skip_locked!(due).load(conn).await?;
+
         let ids: Vec<EventId> = events.iter().map(|event| event.id).collect();
         let lease = diesel::update(outbox::table.filter(outbox::id.eq_any(ids)))
             .set(outbox::lease_until.eq(lease_until));

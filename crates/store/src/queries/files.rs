@@ -32,12 +32,14 @@ pub(crate) async fn load_attachments(conn: &mut Conn, messages: &mut [Message]) 
     if seqs.is_empty() {
         return Ok(());
     }
+
     let rows: Vec<FileRow> = files::table
         .filter(files::conversation_id.eq(messages[0].conversation_id))
         .filter(files::seq.eq_any(seqs))
         .select(FileRow::as_select())
         .load(conn)
         .await?;
+
     for row in rows {
         let message = messages.iter_mut().find(|message| Some(message.seq) == row.seq);
         if let Some(file) = message.and_then(|message| message.files.get_mut(row.position as usize)) {
@@ -65,8 +67,10 @@ pub(crate) async fn announced_file(
             .filter(messages::author.eq(author))
             .filter(diesel::dsl::not(is_by_phone()).or(messages::author.eq(Author::Agent)));
     }
+
     let Some(mut message) = query.first(conn).await.optional()? else { return Ok(None) };
     load_attachments(conn, std::slice::from_mut(&mut message)).await?;
+
     let placed = (0..).zip(message.files.iter()).find(|(_, announced)| announced.id == file);
     Ok(placed.map(|(position, file)| MessageFile {
         conversation_id: id,
@@ -148,6 +152,7 @@ pub(crate) async fn attach_file(
             .execute(conn)
             .await?;
     }
+
     match attach_all(conn, vec![key], place.conversation_id, place.seq, now).await {
         Err(DatabaseError(UniqueViolation | ForeignKeyViolation, _)) => {
             release(conn, vec![key]).await.map(|()| false)
@@ -203,8 +208,10 @@ pub(crate) async fn remove_file(
             .set(files::conversation_id.eq(None::<ConversationId>))
             .execute(conn)
             .await?;
+
         let row = (new_row(key, place.position, place.file.kind), chat, seq, files::removed_at.eq(entry.at));
         diesel::insert_into(files::table).values(row).execute(conn).await?;
+
         clear_name(conn, place).await?;
         audit::write_audit(conn, entry).await.map(drop)
     })

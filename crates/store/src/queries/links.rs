@@ -54,6 +54,7 @@ pub(crate) async fn redeem(
     if let Some(link) = spent {
         return Ok(OpenLinkOutcome::Spent(link));
     }
+
     Ok(match peek_link(conn, token).await? {
         None => OpenLinkOutcome::Unknown,
         Some(link) if link.revoked_at.is_some() => OpenLinkOutcome::Revoked,
@@ -197,9 +198,11 @@ pub(crate) async fn open_link(
         // Lock order: recipient, then link, as when editing or removing a recipient.
         let Some(existing) = peek_link(conn, token).await? else { return Ok(OpenLinkOutcome::Unknown) };
         let recipient = recipients::lock(conn, existing.recipient_id).await?;
+
         let used = redeem(conn, token, now).await?;
         let OpenLinkOutcome::Spent(link) = used else { return Ok(used) };
         let Some(recipient) = recipient else { return Ok(OpenLinkOutcome::Revoked) };
+
         let others = other_linked_chats(conn, token).await?;
         for id in std::iter::once(link.conversation_id).chain(others) {
             let opened = Link { conversation_id: id, ..link.clone() };

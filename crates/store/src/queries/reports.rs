@@ -37,6 +37,7 @@ pub(crate) async fn report_chats(
 ) -> QueryResult<Vec<ReportChat>> {
     let response = FirstResponse::new(counts_calls, str::to_owned);
     let FirstResponse { at, by } = &response;
+
     let [good, bad] = Rating::ALL;
     let traits = [
         ChatTrait::Rating
@@ -47,6 +48,7 @@ pub(crate) async fn report_chats(
         ChatTrait::IsWaiting
             .sql(&format!("{at} IS NULL AND waiting_since IS NOT NULL AND status <> 'closed'")),
     ];
+
     let query = format!(
         "SELECT {traits} AS traits, CASE WHEN {at} IS NOT NULL THEN {by} END AS responder, \
          {times} AS times FROM {chats} GROUP BY 1, 2",

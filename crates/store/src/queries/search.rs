@@ -84,6 +84,7 @@ impl SearchScope {
         let search = SearchQuery::new(text);
         let words = word_query(search.terms());
         let column = if text.contains('@') { "email" } else { "name" };
+
         let mut scopes = Vec::new();
         if !words.is_empty() {
             let (before, after) = WORD_INDEX_SQL;
@@ -99,6 +100,7 @@ impl SearchScope {
                 Self::CommonWords(words)
             });
         }
+
         scopes.extend([
             Self::Substring(search.normalized()),
             Self::Notes(search.clone()),
@@ -115,6 +117,7 @@ impl SearchScope {
                 sql::<Bool>(&format!("{limit} ({DOCUMENTS} AND ({before}")).bind::<Text, _>(text.clone());
             Box::new(condition.sql(&format!("{after}) IS TRUE LIMIT 1) IS NOT NULL")))
         };
+
         match self {
             Self::Column(column, search) => contains(column, search, PLAIN),
             Self::Notes(search) => contains(

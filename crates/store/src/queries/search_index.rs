@@ -66,6 +66,7 @@ pub(crate) async fn index_parts(conn: &mut Conn, parts: &[(ChatPart, SearchDocum
 async fn index_part(conn: &mut Conn, part: &ChatPart, document: &SearchDocument) -> QueryResult<()> {
     let id = uuid_sql(part.conversation_id.as_uuid());
     let number = part.number;
+
     // One statement sees one snapshot, so it removes exactly the changes that the text includes.
     let dequeue = sql_query(format!(
         "DELETE FROM search_queue WHERE conversation_id = {id} AND part = {number} AND {} = $1",
@@ -74,6 +75,7 @@ async fn index_part(conn: &mut Conn, part: &ChatPart, document: &SearchDocument)
     if dequeue.bind::<Text, _>(&part.text).execute(conn).await? == 0 {
         return Ok(());
     }
+
     let upsert = sql_query(format!(
         "INSERT INTO search_documents (conversation_id, part, words, content) \
          SELECT id, {number}, CAST($1 AS {WORDS_TYPE_SQL}), $2 FROM conversations WHERE id = {id} \

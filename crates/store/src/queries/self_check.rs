@@ -73,11 +73,13 @@ pub(crate) async fn enqueue_alert(
         clock,
         now: clock.now(),
     };
+
     let mut planned = planner.self_check_alert(alert, to);
     planned.retain(|delivery| delivery.provider == provider && delivery.suppressed.is_none());
     if planned.is_empty() {
         return Ok(false);
     }
+
     enqueue(conn, planned, planner.now).await?;
     Ok(true)
 }
@@ -91,18 +93,21 @@ pub(crate) async fn record_sender_status(
     if is_usable == was_usable {
         return Ok(());
     }
+
     if is_usable {
         let texts_fail = schema::recipients::texts_fail;
         diesel::update(schema::recipients::table.filter(texts_fail.eq(true)))
             .set(texts_fail.eq(false))
             .execute(conn)
             .await?;
+
         let rejected = deliveries::table
             .filter(deliveries::state.eq(DeliveryState::Ready))
             .filter(deliveries::reason.eq(DeliveryReason::Configuration));
         diesel::update(rejected).set(deliveries::next_at.eq(now)).execute(conn).await?;
         health::set_marker(conn, Marker::SenderRepaired, Some(now)).await?;
     }
+
     health::set_marker(conn, Marker::SenderBroken, (!is_usable).then_some(now)).await
 }
 

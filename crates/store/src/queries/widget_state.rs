@@ -89,15 +89,18 @@ pub(crate) async fn live_view(
         .await
         .optional()?;
     let Some((hash, row)) = found else { return Ok(None) };
+
     let is_original_token =
         <[u8; 32]>::try_from(hash.as_slice()).is_ok_and(|hash| TokenHash::from_bytes(hash).matches(&token));
     let proven_after =
         if is_original_token { None } else { reply_visibility::verified_after(conn, id, token).await? };
-    Ok((is_original_token || customer_links::grants_access(conn, id, token).await?).then(|| LiveView {
-        is_opened_by_link: !is_original_token,
-        proven_after,
-        ..view_from_row(row)
-    }))
+
+    let has_access = is_original_token || customer_links::grants_access(conn, id, token).await?;
+    if !has_access {
+        return Ok(None);
+    }
+
+    Ok(Some(LiveView { is_opened_by_link: !is_original_token, proven_after, ..view_from_row(row) }))
 }
 
 pub(crate) async fn live_views_chunk(
@@ -127,6 +130,7 @@ pub(crate) async fn first_replies(
         .select((conversations::created_at, conversations::first_reply_at))
         .load(conn)
         .await?;
+
     let to_first_reply = |(asked_at, replied_at): (Timestamp, Option<Timestamp>)| {
         replied_at.map(|replied_at| FirstReply { asked_at, replied_at })
     };

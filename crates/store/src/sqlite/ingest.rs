@@ -25,17 +25,20 @@ pub(crate) async fn insert_starts(
 ) -> QueryResult<(HashSet<ConversationId>, Vec<OutboxEvent>)> {
     let mut inserted = HashSet::new();
     let mut events = Vec::new();
+
     for start in starts {
         let insert = diesel::insert_into(conversations::table).values(ConversationInsert::new(start));
         if insert.on_conflict(conversations::start_client_message_id).do_nothing().execute(conn).await? == 0 {
             continue;
         }
+
         insert_message(conn, &start.first_message()).await?;
         let event = start.event.clone().into_event(1);
         insert_outbox(conn, &event, start.now, lease_until).await?;
         inserted.insert(start.conversation_id);
         events.push(event);
     }
+
     Ok((inserted, events))
 }
 
@@ -69,12 +72,14 @@ pub(crate) async fn write_appends(
     for message in &plan.messages {
         insert_message(conn, message).await?;
     }
+
     for state in &plan.conversations {
         diesel::update(conversations::table.find(state.id))
             .set(ConversationUpdate::new(state))
             .execute(conn)
             .await?;
     }
+
     for event in &plan.events {
         insert_outbox(conn, event, plan.created_at, lease_until).await?;
     }

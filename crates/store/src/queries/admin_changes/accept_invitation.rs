@@ -31,6 +31,7 @@ pub(crate) async fn accept_invitation(
             .await
             .optional()?;
         let Some(invitation) = used else { return Ok(AcceptInvitationOutcome::Gone) };
+
         let user = match invitation.user_id {
             Some(id) => reset_credentials(conn, id, accept).await?,
             None => create_user(conn, &invitation, accept).await?,
@@ -38,12 +39,14 @@ pub(crate) async fn accept_invitation(
         if let AcceptInvitationOutcome::Done(user) = &user {
             audit::write_audit(conn, &describe(&invitation, user)).await?;
         }
+
         match user {
             AcceptInvitationOutcome::EmailTaken => Err(Error::RollbackTransaction),
             other => Ok(other),
         }
     })
     .await;
+
     match accepted {
         Err(Error::RollbackTransaction) => Ok(AcceptInvitationOutcome::EmailTaken),
         other => other,
@@ -64,6 +67,7 @@ async fn create_user(
         created_at: accept.now,
         disabled_at: None,
     };
+
     let added = users::insert(conn, &user).await?;
     Ok(if added {
         AcceptInvitationOutcome::Done(Box::new(user))

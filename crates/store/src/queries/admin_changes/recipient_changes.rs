@@ -24,6 +24,7 @@ pub(crate) async fn add_recipient(
     in_transaction!(conn, async |conn| {
         let was_notifying = settings_changes::is_anyone_notified(conn).await?;
         let unlink_entry = recipients::unlink_entry(conn, recipient, entry).await?;
+
         let added = recipients::insert(conn, recipient).await?;
         if added {
             if let Some(entry) = &unlink_entry {
@@ -64,17 +65,20 @@ pub(crate) async fn edit_locked_recipient(
     };
     let before = recipient.clone();
     let was_notifying = settings_changes::is_anyone_notified(conn).await?;
+
     let entry = edit(&mut recipient);
     if recipient.user_id != before.user_id {
         // The text delay was the previous user's preference.
         recipient.text_after_s = 0;
     }
+
     if let Some(entry) = recipients::unlink_entry(conn, &recipient, &entry).await? {
         audit::write_audit(conn, &entry).await?;
     }
     recipients::update(conn, &before, &recipient).await?;
     settings::record_change(conn, now).await?;
     settings_changes::notify_waiting_if_newly_enabled(conn, was_notifying, now).await?;
+
     let lost_verification = before.verified_at.is_some() && recipient.verified_at.is_none();
     if recipient.phone != before.phone || lost_verification {
         links::revoke_for_recipient(conn, id, now).await?;
@@ -82,6 +86,7 @@ pub(crate) async fn edit_locked_recipient(
     } else if before.email.is_some() && recipient.email != before.email {
         links::revoke_for_recipient(conn, id, now).await?;
     }
+
     audit::write_audit(conn, &entry).await?;
     Ok(RecipientEditOutcome::Done(Box::new(recipient)))
 }
@@ -94,15 +99,19 @@ pub(crate) async fn reorder_recipients(
     in_transaction!(conn, async |conn| {
         let known: BTreeSet<RecipientId> =
             recipients::recipients(conn).await?.into_iter().map(|recipient| recipient.id).collect();
-        if ids.len() != known.len() || ids.iter().copied().collect::<BTreeSet<_>>() != known {
+        let lists_each_once =
+            ids.len() == known.len() && ids.iter().copied().collect::<BTreeSet<_>>() == known;
+        if !lists_each_once {
             return Ok(None);
         }
+
         // Lock rows in id order, whatever the requested order.
         for id in known {
             let index =
                 ids.iter().position(|wanted| *wanted == id).and_then(|index| i32::try_from(index).ok());
             recipients::set_position(conn, id, index.unwrap_or(i32::MAX)).await?;
         }
+
         audit::write_audit(conn, entry).await?;
         recipients::recipients(conn).await.map(Some)
     })
@@ -118,11 +127,13 @@ pub(crate) async fn remove_recipient(
         if recipients::lock(conn, id).await?.is_none() {
             return Ok(false);
         }
+
         groups::remove_from_rotations(conn, id, entry.at).await?;
         recipients::delete(conn, id).await?;
         settings::record_change(conn, entry.at).await?;
         links::revoke_for_recipient(conn, id, entry.at).await?;
         staff_changes::release_all(conn, Assignee::Recipient(id), entry.at).await?;
+
         audit::write_audit(conn, entry).await?;
         Ok(true)
     })

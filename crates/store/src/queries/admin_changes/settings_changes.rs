@@ -18,6 +18,7 @@ pub(crate) async fn update_settings_once(
     in_transaction!(conn, async |conn| {
         let was_notifying = is_anyone_notified(conn).await?;
         let country = settings::settings(conn).await?.settings.country;
+
         let saved = settings::save_settings(conn, change.settings, change.version, change.now).await?;
         if saved.is_some() {
             wait_timers::recheck_all(conn, change.now).await?;

@@ -26,12 +26,14 @@ pub(crate) async fn edit_team_member(
     in_transaction!(conn, async |conn| {
         let admins = lock_admins(conn).await?;
         let Some(mut user) = lock_user(conn, id).await? else { return Ok(UserEditOutcome::NotFound) };
+
         let was_disabled = user.disabled_at.is_some();
         let entry = edit(&mut user);
         let is_active_admin = user.role == UserRole::Admin && user.disabled_at.is_none();
         if !is_active_admin && admins == [id] {
             return Ok(UserEditOutcome::LastAdmin);
         }
+
         diesel::update(users::table.filter(users::id.eq(id)))
             .set((
                 users::name.eq(&user.name),
@@ -40,6 +42,7 @@ pub(crate) async fn edit_team_member(
             ))
             .execute(conn)
             .await?;
+
         if !is_active_admin {
             invitations::delete_created_by(conn, id).await?;
         }
@@ -52,9 +55,11 @@ pub(crate) async fn edit_team_member(
             invitations::delete_resets(conn, id).await?;
             staff_changes::release_all(conn, Assignee::User(id), entry.at).await?;
         }
+
         if let (Some(edit), Some(recipient)) = (edit_recipient, recipients::id_by_user(conn, id).await?) {
             recipient_changes::edit_locked_recipient(conn, recipient, edit, entry.at).await?;
         }
+
         audit::write_audit(conn, &entry).await?;
         Ok(UserEditOutcome::Done(Box::new(user)))
     })

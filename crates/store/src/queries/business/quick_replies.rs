@@ -45,6 +45,7 @@ pub(crate) async fn update_quick_replies(
         if changed == 0 {
             return Ok(None);
         }
+
         audit::write_audit(conn, entry).await?;
         Ok(Some(version.saturating_add(1)))
     })

@@ -97,6 +97,7 @@ pub(crate) async fn save_section<T: Default + Serialize + DeserializeOwned>(
     let updated_at = now;
     let at_version = table::table.filter(table::section.eq(section)).filter(table::version.eq(version));
     let stored: Option<SqlJson> = at_version.select(table::value).first(conn).await.optional()?;
+
     let written = match stored {
         Some(SqlJson(stored)) => {
             let value = table::value.eq(SqlJson(merge_settings(stored, settings)));
@@ -116,5 +117,6 @@ pub(crate) async fn save_section<T: Default + Serialize + DeserializeOwned>(
         }
         None => 0,
     };
+
     Ok((written > 0).then_some(new_version))
 }

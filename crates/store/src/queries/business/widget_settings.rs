@@ -50,6 +50,7 @@ pub(crate) async fn update_widget_settings(
         if site_version + current.version != change.version {
             return Err(RollbackTransaction);
         }
+
         write(conn, change, site_version).await?;
         let renamed = rename_business(conn, change, current).await?;
         audit::write_audit(conn, change.entry).await?;
@@ -57,6 +58,7 @@ pub(crate) async fn update_widget_settings(
         Ok(change.version + 1 + i64::from(renamed))
     })
     .await;
+
     match changed {
         Ok(version) => Ok(Some(version)),
         Err(RollbackTransaction) => Ok(None),
@@ -102,6 +104,7 @@ pub(crate) async fn record_installation(conn: &mut Conn, widget_load: &WidgetLoa
             .set((installations::allowed.eq(widget_load.allowed), installations::last_seen_at.eq(now)))
             .execute(conn)
             .await?;
+
         let evicted: Vec<String> = installations::table
             .order((installations::allowed.desc(), installations::last_seen_at.desc()))
             .select(installations::origin)
@@ -140,6 +143,7 @@ pub(crate) async fn segments_by_day(
     let from = Timestamp::from_utc_day(first - 1);
     let other_kinds =
         NoticeKind::ALL.into_iter().filter(|kind| only.is_some_and(|only| !only.contains(kind)));
+
     let quarter = format!("{} / 900", seconds_sql("attempts.started_at"));
     let quarters: Vec<(i64, Option<i64>)> = attempts::table
         .inner_join(deliveries::table)
@@ -151,6 +155,7 @@ pub(crate) async fn segments_by_day(
         .select((sql::<BigInt>(&quarter), sum(attempts::segments)))
         .load(conn)
         .await?;
+
     let mut days = BTreeMap::new();
     for (quarter, segments) in quarters {
         let started_at = Timestamp::from_micros(quarter.saturating_mul(QUARTER_HOUR_US));

@@ -37,6 +37,7 @@ pub(crate) async fn export_chats(
         message_count += chat.last_seq.min(messages_max);
         has_room
     });
+
     let ids: Vec<ConversationId> = found.iter().map(|(chat, _)| chat.id).collect();
     let mut extras = chat_extras::extras_by_conversation(conn, &ids).await?;
     let chat_messages: Vec<Message> = messages::table
@@ -45,18 +46,22 @@ pub(crate) async fn export_chats(
         .select(Message::as_select())
         .load(conn)
         .await?;
+    let mut chat_messages = group_by_chat(chat_messages, |message| Some(message.conversation_id));
+
     let chat_notes = notes::table.filter(notes::conversation_id.eq_any(ids.clone())).order(notes::id);
     let chat_notes: Vec<Note> = chat_notes.select(Note::as_select()).load(conn).await?;
-    let mut chat_messages = group_by_chat(chat_messages, |message| Some(message.conversation_id));
     let mut chat_notes = group_by_chat(chat_notes, |note| Some(note.conversation_id));
+
     let reminders =
         follow_ups::table.filter(follow_ups::conversation_id.eq_any(ids.clone())).order(follow_ups::user_id);
     let reminders: Vec<FollowUp> = reminders.select(FollowUp::as_select()).load(conn).await?;
     let mut reminders = group_by_chat(reminders, |follow_up| Some(follow_up.conversation_id));
+
     let mut calls = chat_calls::chat_calls(conn, &ids).await?;
     let mut contacts = contacts(conn, ids.clone()).await?;
     let mut numbers = group_by_chat(chat_numbers(conn, ids.clone()).await?, |(chat, _)| *chat);
     let texts = group_by_chat(texts(conn, ids).await?, |(chat, _)| *chat);
+
     let exported = found.into_iter().map(|(conversation, step)| FullConversation {
         extras: extras.remove(&conversation.id).unwrap_or_default(),
         messages: chat_messages.remove(&conversation.id).unwrap_or_default(),

@@ -39,6 +39,7 @@ pub(crate) async fn import_sample_texts(conn: &mut Conn, texts: &[SampleText]) -
                     deliveries::updated_at.eq(text.sent_at),
                 );
                 diesel::insert_into(deliveries::table).values(delivery).execute(conn).await?;
+
                 let attempt = (
                     attempts::id.eq(AttemptId::mint(&clock)),
                     attempts::delivery_id.eq(id),

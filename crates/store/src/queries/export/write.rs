@@ -32,9 +32,11 @@ pub(crate) async fn import_chats(
                 continue;
             }
             new += 1;
+
             insert_extras(conn, chat).await?;
             insert_contact(conn, chat).await?;
             insert_follow_ups(conn, chat, now).await?;
+
             for message in &chat.messages {
                 insert_message(conn, message).await?;
             }
@@ -173,14 +175,10 @@ pub(crate) async fn import_time_off(
     let people = recipients::recipients(conn).await?;
     let exists = |id: &RecipientId| people.iter().any(|person| person.id == *id);
     let is_new = people.iter().flat_map(|person| &person.time_off).all(|existing| existing.id != time_off.id);
+
     if is_new && exists(&recipient) {
-        time_off::insert(
-            conn,
-            recipient,
-            &TimeOff { substitute: time_off.substitute.filter(exists), ..*time_off },
-            now,
-        )
-        .await?;
+        let time_off = TimeOff { substitute: time_off.substitute.filter(exists), ..*time_off };
+        time_off::insert(conn, recipient, &time_off, now).await?;
     }
     Ok(())
 }

@@ -67,6 +67,7 @@ pub(crate) async fn finish_start(
     if let Some(label) = &start.visitor.consent_label {
         consent::record_form_label(conn, id, label).await?;
     }
+
     if start.visitor.is_blocked {
         let chat = Chat::started(start.now);
         lifecycle::apply_loaded(conn, id, chat, Handling::default(), Event::BlockedForm, start.now).await?;
@@ -93,6 +94,7 @@ pub(crate) async fn save_form_sample(
         form_submissions::sample.eq(SqlJson(json!(sample))),
     );
     diesel::insert_into(form_submissions::table).values(row).execute(conn).await?;
+
     let expired = form_submissions::table.select(id).order(id.desc()).offset(SUBMISSIONS_KEPT);
     if let Some(newest) = expired.first::<ConversationId>(conn).await.optional()? {
         diesel::delete(form_submissions::table.filter(id.le(newest))).execute(conn).await?;

@@ -42,6 +42,7 @@ async fn insert(
         Target::Webhook(id) => (Some(id), None),
         Target::Address(address) => (None, Some(address)),
     };
+
     let id = OutboundJobId::mint(&ManualClock::new(now));
     let row = (
         outbound_jobs::id.eq(id),
@@ -113,11 +114,13 @@ pub(crate) async fn on_close(
     if current.imported_at.is_some() {
         return Ok(());
     }
+
     if current.asked_at.is_some() {
         chat_extras::end_rating_request(conn, id).await?;
     } else if ask_rating && settings.ask_rating && has_reply(conn, id).await? {
         chat_extras::request_rating(conn, id, now).await?;
     }
+
     if let Some(address) = &settings.copies_to {
         insert(conn, Target::Address(address), RequestedBy::Setting.as_str(), Some(id), now).await?;
     }
@@ -160,11 +163,12 @@ pub(crate) async fn request_transcript(
 ) -> QueryResult<TranscriptRequestOutcome> {
     in_transaction!(conn, async |conn| {
         conversation::lock(conn, id).await?;
-        if !(settings_sections::post_chat_settings(conn).await?.0.customer_transcripts
-            && has_reply(conn, id).await?)
-        {
+        let (settings, _) = settings_sections::post_chat_settings(conn).await?;
+        let is_offered = settings.customer_transcripts && has_reply(conn, id).await?;
+        if !is_offered {
             return Ok(TranscriptRequestOutcome::NotOffered);
         }
+
         let today: Vec<(Option<ConversationId>, Option<String>, Timestamp)> = outbound_jobs::table
             .filter(
                 outbound_jobs::hook_id
@@ -175,6 +179,7 @@ pub(crate) async fn request_transcript(
             .select((outbound_jobs::conversation_id, outbound_jobs::address, outbound_jobs::created_at))
             .load(conn)
             .await?;
+
         let is_to = |to: &Option<String>| to.as_deref() == Some(address);
         let recent_in_chat =
             || today.iter().filter(|(chat, _, at)| *chat == Some(id) && now.since(*at) < HOUR);
@@ -182,20 +187,24 @@ pub(crate) async fn request_transcript(
         if recent_in_chat().any(|(_, to, at)| is_to(to) && now.since(*at) < DEDUPE_WINDOW) {
             return Ok(TranscriptRequestOutcome::Queued);
         }
-        // Don't reveal to visitors whether an address has unsubscribed.
-        if recent_in_chat().count() >= MAX_PER_CHAT_PER_HOUR
-            || today.len() >= MAX_REQUESTS_PER_DAY
-            || today.iter().filter(|(chat, ..)| *chat == Some(id)).count() >= MAX_PER_CHAT_PER_DAY
-            || today
+
+        let count_in_chat = || today.iter().filter(|(chat, ..)| *chat == Some(id)).count();
+        let count_to_mailbox = || {
+            today
                 .iter()
                 .filter_map(|(_, to, _)| to.as_deref())
                 .filter(|to| is_same_mailbox(to, address))
                 .count()
-                >= MAX_PER_ADDRESS_PER_DAY
-            || !suppressions::find_suppressed(conn, vec![address.to_owned()]).await?.is_empty()
-        {
+        };
+        let is_over_limit = recent_in_chat().count() >= MAX_PER_CHAT_PER_HOUR
+            || today.len() >= MAX_REQUESTS_PER_DAY
+            || count_in_chat() >= MAX_PER_CHAT_PER_DAY
+            || count_to_mailbox() >= MAX_PER_ADDRESS_PER_DAY;
+        // Don't reveal to visitors whether an address has unsubscribed.
+        if is_over_limit || !suppressions::find_suppressed(conn, vec![address.to_owned()]).await?.is_empty() {
             return Ok(TranscriptRequestOutcome::LimitReached);
         }
+
         insert(conn, Target::Address(address), RequestedBy::Customer.as_str(), Some(id), now).await?;
         Ok(TranscriptRequestOutcome::Queued)
     })

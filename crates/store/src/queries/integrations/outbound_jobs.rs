@@ -37,6 +37,7 @@ pub(crate) async fn outbound_jobs(
     if let Some(before) = filter.before {
         query = query.filter(table::id.lt(before));
     }
+
     query.order(table::id.desc()).limit(limit).load(conn).await
 }
 
@@ -68,6 +69,7 @@ pub(crate) async fn claim_outbound_jobs(
     } else {
         due.filter(table::hook_id.is_null())
     };
+
     let pause = webhooks::paused_until.between(now.plus(Duration::from_micros(1)), now.plus(RETRY_DELAY_MAX));
     let paused =
         webhooks::table.filter(webhooks::id.nullable().eq(webhook).and(pause)).select(webhooks::paused_until);
@@ -80,6 +82,7 @@ pub(crate) async fn claim_outbound_jobs(
         }
         None => due,
     };
+
     let ids: Vec<OutboundJobId> = due.load(conn).await?;
     // Recheck `is_due` so that only one process claims each job.
     diesel::update(table::table.filter(table::id.eq_any(ids)).filter(is_due(now)))
@@ -110,26 +113,35 @@ pub(crate) async fn settle_outbound_job(
         let now = clock.now();
         let has_failed = result.error.is_some();
         let is_test = job.event == TEST_EVENT;
+
         // Lock the webhook before its jobs, in the same order as edits do.
         let mut webhook = match job.hook_id {
             Some(id) => super::webhooks::lock(conn, id).await?,
             None => None,
         };
         let before = webhook.clone();
-        let disable_reason = webhook.as_mut().and_then(|webhook| {
-            webhook.failing_since = webhook.failing_since.filter(|_| has_failed);
+
+        let counts_against_webhook = has_failed && !is_test && (result.status.is_some() || !result.is_final);
+        let mut disable_reason = None;
+        if let Some(webhook) = &mut webhook {
+            if !has_failed {
+                webhook.failing_since = None;
+            }
             webhook.paused_until = webhook.paused_until.max(result.retry_after);
-            (has_failed && !is_test && (result.status.is_some() || !result.is_final))
-                .then(|| webhook.record_failure(result.status, job.attempts, now))?
-        });
+            if counts_against_webhook {
+                disable_reason = webhook.record_failure(result.status, job.attempts, now);
+            }
+        }
+
         let is_finished = !has_failed
             || result.is_final
             || is_test
             || webhook.as_ref().is_some_and(|webhook| webhook.off_reason.is_some());
+        let next_at = if is_finished { None } else { retry_at(job.attempts, now) };
+        let next_at = next_at.map(|at| at.max(result.retry_after.unwrap_or(at)));
+
         let changes = (
-            table::next_at.eq(retry_at(job.attempts, now)
-                .filter(|_| !is_finished)
-                .map(|at| at.max(result.retry_after.unwrap_or(at)))),
+            table::next_at.eq(next_at),
             table::last_at.eq(now),
             table::last_status.eq(result.status.map(i32::from)),
             table::last_error.eq(&result.error),
@@ -139,8 +151,13 @@ pub(crate) async fn settle_outbound_job(
             .set(changes)
             .execute(conn)
             .await?;
-        let Some(webhook) = webhook.filter(|webhook| before.as_ref() != Some(webhook)) else { return Ok(()) };
+
+        let Some(webhook) = webhook else { return Ok(()) };
+        if before.as_ref() == Some(&webhook) {
+            return Ok(());
+        }
         super::webhooks::save(conn, &webhook).await?;
+
         match disable_reason {
             Some(reason) => {
                 let setup = planning_context(conn, default_country).await?;

@@ -23,13 +23,18 @@ pub(crate) async fn rate_conversation(
         conversation::lock(conn, id).await?;
         let current = chat_extras::find(conn, id).await?;
         let comment = comment.or(current.rating_words.as_deref());
+
         if !current.is_rating_requested() || !enqueue::has_reply(conn, id).await? {
             return Ok(RatingOutcome::NotRequested);
-        } else if (current.rating, current.rating_words.as_deref()) == (Some(rating), comment) {
+        }
+        let is_unchanged = current.rating == Some(rating) && current.rating_words.as_deref() == comment;
+        if is_unchanged {
             return Ok(RatingOutcome::Done);
-        } else if current.rating_changes >= CHANGES_MAX {
+        }
+        if current.rating_changes >= CHANGES_MAX {
             return Ok(RatingOutcome::LimitReached);
         }
+
         let changes = (
             table::rating.eq(rating),
             table::rating_words.eq(comment),

@@ -81,6 +81,7 @@ pub(super) async fn save(conn: &mut Conn, webhook: &Webhook) -> QueryResult<()> 
         .set(values)
         .execute(conn)
         .await?;
+
     if webhook.off_reason.is_some() {
         let pending = outbound_jobs::table
             .filter(outbound_jobs::hook_id.eq(webhook.id).and(outbound_jobs::next_at.is_not_null()));

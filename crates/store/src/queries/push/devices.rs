@@ -63,8 +63,12 @@ pub(crate) async fn save_device(
     in_transaction!(conn, async |conn| {
         // A no-op update takes the row lock, in case two tabs register the same device.
         diesel::update(users::table.find(user)).set(users::name.eq(users::name)).execute(conn).await?;
-        let (replaced, others): (Vec<_>, Vec<_>) = (user_devices(conn, user).await?.into_iter())
+
+        let registered = user_devices(conn, user).await?;
+        let (replaced, others): (Vec<_>, Vec<_>) = registered
+            .into_iter()
             .partition(|existing| existing.session == device.session || existing.endpoint == device.endpoint);
+
         let subscription = |of: &Device| {
             let keys = (of.p256dh.clone(), of.auth.clone());
             (of.session.clone(), of.endpoint.clone(), keys, of.platform, of.shows_previews)
@@ -77,8 +81,10 @@ pub(crate) async fn save_device(
         if others.len() >= DEVICES_PER_USER_MAX {
             return Ok(None);
         }
+
         let is_replaced = devices::session.eq(&device.session).or(devices::endpoint.eq(&device.endpoint));
         diesel::delete(devices::table.filter(is_replaced)).execute(conn).await?;
+
         let row = (
             devices::id.eq(device.id),
             devices::user_id.eq(user),
@@ -139,12 +145,12 @@ pub(crate) async fn push_target(
     now: Timestamp,
 ) -> QueryResult<Option<PushTarget>> {
     let recipient = recipients::recipients(conn).await?.into_iter().find(|person| person.id == id);
-    let Some((user, recipient)) = recipient.and_then(|person| Some((person.user_id?, person))) else {
-        return Ok(None);
-    };
+    let Some(recipient) = recipient else { return Ok(None) };
+    let Some(user) = recipient.user_id else { return Ok(None) };
     let Some(key) = push_keys::table.select(push_keys::private_key).first(conn).await.optional()? else {
         return Ok(None);
     };
+
     let is_undelivered = conversations::undelivered_seq.gt(conversations::seen_by_visitor);
     let waiting: Vec<ConversationId> = conversations::table
         .filter(conversations::status.eq_any(ConversationStatus::NOT_CLOSED))
@@ -153,6 +159,7 @@ pub(crate) async fn push_target(
         .select(conversations::id)
         .load(conn)
         .await?;
+
     let unexpired = sessions::table.filter(sessions::expires_at.gt(now)).select(sessions::token_hash);
     let logged_in = devices::table.filter(devices::user_id.eq(user).and(devices::session.eq_any(unexpired)));
     let devices = logged_in.order(devices::id).select(columns()).load(conn).await?;

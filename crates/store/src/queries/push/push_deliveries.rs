@@ -45,11 +45,13 @@ pub(crate) async fn record_chat_viewed(
     if waiting.is_empty() {
         return Ok(());
     }
+
     let seq = auto_replies::skip_auto_replies(conn, chat, seq).await?;
     let fully_read = conversations::table.find(chat).filter(conversations::last_seq.le(seq));
     if fully_read.count().get_result::<i64>(conn).await? == 0 {
         return Ok(());
     }
+
     let person = recipient_id_for(conn, by).await?;
     for text in waiting.iter().filter(|text| text.recipient_id == person) {
         cancel_fallback(conn, text.id, None, now).await?;
@@ -67,12 +69,14 @@ pub(crate) async fn record_chat_claimed(
     if waiting.is_empty() {
         return Ok(());
     }
+
     let name: String = match by {
         Assignee::User(id) => schema::users::table.find(id).select(schema::users::name).first(conn).await?,
         Assignee::Recipient(id) => {
             schema::recipients::table.find(id).select(schema::recipients::name).first(conn).await?
         }
     };
+
     let claimant = recipient_id_for(conn, by).await?;
     for text in waiting {
         cancel_fallback(conn, text.id, (text.recipient_id != claimant).then_some(&name), now).await?;
@@ -95,6 +99,7 @@ async fn pending_fallbacks(
         .select(delivery_columns())
         .load(conn)
         .await?;
+
     Ok(waiting
         .into_iter()
         .filter(|text| text.is_call() || text.reason.is_some() || text.due_without_push() <= now)

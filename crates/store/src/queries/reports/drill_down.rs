@@ -31,6 +31,7 @@ pub(crate) fn condition(
     });
     let FirstResponse { at, by } = &response;
     let step = response.funnel_step();
+
     let is = |condition: &str, wanted: bool| format!("{}({condition})", if wanted { "" } else { "NOT " });
     let conditions = [
         Some(format!("{} AND NOT {IS_IMPORTED}", period_sql(period))),
@@ -55,6 +56,7 @@ pub(crate) fn condition(
         }),
     ];
     let conditions = conditions.into_iter().flatten().collect::<Vec<_>>().join(" AND ");
+
     match filter.page.clone() {
         Some(PageFilter::Exactly(page)) => {
             Box::new(sql::<Bool>(&format!("{conditions} AND {PAGE_SQL} = ")).bind::<Text, _>(page))

@@ -48,6 +48,7 @@ pub(crate) async fn auto_assign(
 ) -> QueryResult<Vec<ConversationId>> {
     in_transaction!(conn, async |conn| {
         settings::lock(conn).await?;
+
         let people = recipients::recipients(conn).await?;
         let person = |user: &UserId| people.iter().find(|person| person.user_id == Some(*user));
         let online_users: &Vec<UserId> = &online_users
@@ -55,11 +56,13 @@ pub(crate) async fn auto_assign(
             .copied()
             .filter(|user| person(user).is_none_or(|person| !person.is_away(now)))
             .collect();
+
         let recent_offers: Vec<Offer> = assignment_offers::table
             .filter(assignment_offers::offered_at.gt(now.minus(OFFER_TTL)))
             .load(conn)
             .await?;
         let chats = assignable_chats(conn, online_users, now).await?;
+
         let outsiders = |chat: &Conversation| {
             let is_outsider = |user: &UserId| {
                 person(user).is_some_and(|person| routing.is_only_in_other_groups(person.id, chat.group_id))
@@ -68,17 +71,17 @@ pub(crate) async fn auto_assign(
         };
         let waiting: Vec<_> =
             chats.iter().filter_map(|chat| unclaimed(chat, &recent_offers, outsiders(chat))).collect();
+
         let is_obsolete = |offer: &&Offer| {
             offer.is_open
                 && !waiting.iter().any(|chat| chat.id == offer.conversation_id && chat.offer.is_some())
         };
         let mut changes: Vec<_> =
             recent_offers.iter().filter(is_obsolete).map(|offer| (offer.conversation_id, None)).collect();
-        changes.extend(routing.share.update_offers(
-            waiting,
-            workloads(conn, online_users, &recent_offers, now).await?,
-            now,
-        ));
+
+        let agents = workloads(conn, online_users, &recent_offers, now).await?;
+        changes.extend(routing.share.update_offers(waiting, agents, now));
+
         for (id, to) in &changes {
             revoke_offers(conn, *id).await?;
             let Some((user, chat)) = to.zip(chats.iter().find(|chat| chat.id == *id)) else { continue };
@@ -128,6 +131,7 @@ async fn assignable_chats(
         .select(Conversation::as_select())
         .load(conn)
         .await?;
+
     let mut chats = Vec::new();
     for chat in waiting {
         let is_assignable = match chat.assignee() {
@@ -138,7 +142,9 @@ async fn assignable_chats(
             }
             Some(_) => false,
         };
-        chats.extend(is_assignable.then_some(chat));
+        if is_assignable {
+            chats.push(chat);
+        }
     }
     Ok(chats)
 }
@@ -182,6 +188,7 @@ async fn workloads(
         .select(conversations::assignee_id)
         .load(conn)
         .await?;
+
     let workload = |&user: &UserId| AvailableAgent {
         user,
         chats: assignees.iter().filter(|assignee| **assignee == Some(user)).count(),

@@ -45,6 +45,7 @@ pub(crate) async fn failover_texts(conn: &mut Conn, now: Timestamp) -> QueryResu
         .filter(needs_attention.and(conversations::status.ne(ConversationStatus::Closed)))
         .filter(conversations::id.nullable().eq(deliveries::conversation_id))
         .select(conversations::id);
+
     let became_unavailable =
         deliveries::reason.eq_any(UNAVAILABLE_REASONS).and(deliveries::updated_at.gt(deliveries::created_at));
     let failed: Vec<Option<ConversationId>> = deliveries::table
@@ -64,6 +65,7 @@ pub(crate) async fn failover_texts(conn: &mut Conn, now: Timestamp) -> QueryResu
     if chats.is_empty() {
         return Ok(Vec::new());
     }
+
     let all: Vec<Delivery> = deliveries::table
         .filter(deliveries::conversation_id.eq_any(chats).and(is_recent))
         .filter(has_known_kind())
@@ -72,6 +74,7 @@ pub(crate) async fn failover_texts(conn: &mut Conn, now: Timestamp) -> QueryResu
         .load(conn)
         .await?;
     let by_chat = all.chunk_by(|one, other| one.conversation_id == other.conversation_id);
+
     let settings = settings::settings(conn).await?.settings;
     let business = BusinessSnapshot { settings, recipients: recipients::recipients(conn).await? };
     Ok(by_chat
@@ -89,6 +92,7 @@ pub(crate) async fn schedule_failover(
     in_transaction!(conn, async |conn| {
         let mut due = lock_deliveries(conn, ids.to_vec()).await?;
         due.retain(|text| matches!(text.reason, Some(DeliveryReason::NotInTurn | DeliveryReason::Away)));
+
         for text in &mut due {
             text.state = DeliveryState::Ready;
             text.reason = None;
@@ -96,6 +100,7 @@ pub(crate) async fn schedule_failover(
             text.next_at = Some(now);
             text.updated_at = now;
         }
+
         write_deliveries(conn, &due.iter().collect::<Vec<_>>()).await.map(|()| due.len())
     })
     .await

@@ -28,9 +28,11 @@ pub(crate) async fn transfer_to_group(
         if diesel::update(open_chat).set(conversations::group_id.eq(group)).execute(conn).await? == 0 {
             return Ok(None);
         }
+
         let customer_wrote_at = unanswered::customer_wrote_at(conn, id).await?;
         lifecycle::lock_and_apply(conn, id, Event::Transfer { customer_wrote_at }, entry.at).await?;
         auto_assignment::revoke_offers(conn, id).await?;
+
         events::insert_outbox(conn, event, entry.at, lease_until).await?;
         audit::write_audit(conn, entry).await?;
         conversation::conversation(conn, id).await
@@ -47,6 +49,7 @@ pub(crate) async fn remove_from_rotations(
     settings::lock(conn).await?;
     let stored = settings::settings(conn).await?;
     let people = recipients::recipients(conn).await?;
+
     let mut changed = stored.settings.clone();
     for group in changed.routing.groups.iter_mut().filter(|group| group.turns.is_some()) {
         group.members.retain(|member| *member != id && people.iter().any(|person| person.id == *member));
@@ -57,6 +60,7 @@ pub(crate) async fn remove_from_rotations(
         &people,
         now,
     );
+
     if changed.routing != stored.settings.routing {
         settings::save_settings(conn, &changed, stored.version, now).await?;
     }

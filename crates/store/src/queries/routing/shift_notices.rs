@@ -50,21 +50,25 @@ pub(crate) async fn notify_on_call(
         let now = clock.now();
         let settings = &setup.settings;
         let notified = shifts::table.load::<ShiftRow>(conn).await?;
+
         for group in &settings.routing.groups {
             let Some(rotation) = Rotation::for_group(group, &setup.recipients, settings.local_time_zone())
             else {
                 continue;
             };
+
             let (id, on_call, until) = current_shift(group.id, &rotation, now);
             let values = (shifts::recipient_id.eq(on_call), shifts::until_at.eq(until));
             let row = diesel::insert_into(shifts::table).values((shifts::group_id.eq(id), values));
             row.on_conflict(shifts::group_id).do_update().set(values).execute(conn).await?;
+
             // Ignore stale rows from rotations that were disabled long ago.
             let before = notified
                 .iter()
                 .find(|(group_id, _, until)| *group_id == id && now.since(*until) < STALE_AFTER);
             let before = before.and_then(|(_, recipient, until)| Some(((*recipient)?, *until)));
-            let name = Some(&*group.name).filter(|_| settings.routing.groups.len() > 1);
+
+            let name = if settings.routing.groups.len() > 1 { Some(&*group.name) } else { None };
             let updates = rotation.handoff_messages(before, name, &settings.clock(default_country, now), now);
             if !updates.is_empty() {
                 wait_timers::recheck_urgent(conn, now).await?;
@@ -91,18 +95,20 @@ pub(crate) async fn notify_substitutes(
     let settings = &setup.settings;
     let people = &setup.recipients;
     let author = people.iter().find(|person| person.user_id == Some(author));
+
     let mut planned = Vec::new();
     for group in &settings.routing.groups {
         let rotation = |people| Rotation::for_group(group, people, settings.local_time_zone());
         let Some((old, new)) = rotation(before).zip(rotation(people)) else { continue };
-        let name = Some(&*group.name).filter(|_| settings.routing.groups.len() > 1);
-        for (to, body) in new.schedule_change_messages(&old, name, &settings.clock(default_country, now), now)
-        {
+        let name = if settings.routing.groups.len() > 1 { Some(&*group.name) } else { None };
+        let updates = new.schedule_change_messages(&old, name, &settings.clock(default_country, now), now);
+        for (to, body) in updates {
             if author.is_none_or(|author| author.id != to) {
                 planned.extend(setup.planner(clock).system_notice(NoticeKind::OnCall, to, &body));
             }
         }
     }
+
     in_transaction!(conn, async |conn| enqueue(conn, planned, now).await).await
 }
 

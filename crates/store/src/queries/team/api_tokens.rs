@@ -36,6 +36,7 @@ pub(crate) async fn add_api_token(
         if table::table.count().get_result::<i64>(conn).await? >= TOKENS_MAX {
             return Ok(false);
         }
+
         let row = (
             table::id.eq(token.id),
             table::token_hash.eq(stored_hash(hash, token.is_read_only)),

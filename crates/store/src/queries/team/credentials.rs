@@ -29,6 +29,7 @@ pub(crate) async fn begin_totp(
     in_transaction!(conn, async |conn| {
         let unconfirmed = totp::table.filter(totp::user_id.eq(user)).filter(totp::confirmed_at.is_null());
         diesel::delete(unconfirmed).execute(conn).await?;
+
         let inserted = diesel::insert_into(totp::table)
             .values((
                 totp::user_id.eq(user),
@@ -64,6 +65,7 @@ pub(crate) async fn confirm_totp(
         if confirmed == 0 {
             return Ok(false);
         }
+
         diesel::delete(recovery_codes::table.filter(recovery_codes::user_id.eq(user))).execute(conn).await?;
         for code in confirmation.recovery_codes {
             diesel::insert_into(recovery_codes::table)
@@ -74,6 +76,7 @@ pub(crate) async fn confirm_totp(
                 .execute(conn)
                 .await?;
         }
+
         audit::write_audit(conn, entry).await?;
         Ok(true)
     })
@@ -146,6 +149,7 @@ pub(crate) async fn add_challenge(
     if challenge.user.is_none() && waiting.count().get_result::<i64>(conn).await? >= CHALLENGES_MAX {
         return Ok(false);
     }
+
     diesel::insert_into(passkey_challenges::table)
         .values((
             passkey_challenges::id.eq(challenge.id),
@@ -191,6 +195,7 @@ pub(crate) async fn add_passkey(
         if owned.count().get_result::<i64>(conn).await? >= PASSKEYS_MAX {
             return Ok(AddPasskeyOutcome::TooMany);
         }
+
         let added = diesel::insert_into(passkeys::table)
             .values((
                 passkeys::id.eq(passkey.id),
@@ -207,6 +212,7 @@ pub(crate) async fn add_passkey(
         if added == 0 {
             return Ok(AddPasskeyOutcome::AlreadyRegistered);
         }
+
         audit::write_audit(conn, entry).await?;
         Ok(AddPasskeyOutcome::Done)
     })

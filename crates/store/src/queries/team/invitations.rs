@@ -27,17 +27,20 @@ pub(crate) async fn add_invitation(
                 if users::user_by_email(conn, &invitation.email).await?.is_some() {
                     return Ok(InviteOutcome::EmailTaken);
                 }
+
                 let older = table::table
                     .filter(dsl::email.eq(&invitation.email))
                     .filter(dsl::user_id.is_null())
                     .filter(dsl::used_at.is_null());
                 diesel::delete(older).execute(conn).await?;
+
                 let open = table::table.filter(dsl::user_id.is_null()).filter(dsl::used_at.is_null());
                 if open.count().get_result::<i64>(conn).await? >= INVITATIONS_MAX {
                     return Ok(InviteOutcome::TooMany);
                 }
             }
         }
+
         insert(conn, invitation, token).await?;
         audit::write_audit(conn, entry).await?;
         Ok(InviteOutcome::Done)

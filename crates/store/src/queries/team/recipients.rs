@@ -117,9 +117,11 @@ pub(crate) async fn update(conn: &mut Conn, before: &Recipient, recipient: &Reci
     let types = (before.types != recipient.types).then(|| dsl::types.eq(to_json(&recipient.types)));
     let quiet_hours = (before.quiet_hours != recipient.quiet_hours)
         .then(|| dsl::quiet_hours.eq(to_json(&recipient.quiet_hours)));
+
     if before.user_id != recipient.user_id {
         unlink_others(conn, recipient).await?;
     }
+
     let changed = diesel::update(dsl::recipients.filter(dsl::id.eq(recipient.id)))
         .set((
             dsl::name.eq(&recipient.name),
@@ -168,6 +170,7 @@ pub(crate) async fn set_opted_out(
     if latest.execute(conn).await? == 0 {
         return Ok(false);
     }
+
     let changed = if opted_out {
         diesel::update(row).set(dsl::disabled_reason.eq(Some(DisabledReason::OptedOut))).execute(conn).await?
     } else {

@@ -76,6 +76,7 @@ pub(crate) async fn user_sessions(
         .select((sessions::token_hash, sessions::created_at, sessions::expires_at))
         .load(conn)
         .await?;
+
     let from_row = |(token, created_at, expires_at): (Vec<u8>, Timestamp, Timestamp)| {
         let bytes = <[u8; 32]>::try_from(token.as_slice());
         let token = bytes.map_err(|error| Error::DeserializationError(error.into()))?;
@@ -115,6 +116,7 @@ pub(crate) async fn session(
         .first(conn)
         .await
         .optional()?;
+
     Ok(found.map(|(user, (created_at, expires_at, confirmed_at))| {
         let session = Session { user_id: user.id, created_at, expires_at, confirmed_at };
         (session, user)

@@ -36,6 +36,7 @@ pub(crate) async fn add_setup_code(conn: &mut Conn, code: TokenHash, now: Timest
             .values((setup_codes::code_hash.eq(code.as_bytes().as_slice()), setup_codes::created_at.eq(now)))
             .execute(conn)
             .await?;
+
         let old: Vec<Vec<u8>> = setup_codes::table
             .order((setup_codes::created_at.desc(), setup_codes::code_hash))
             .offset(SETUP_CODES_KEPT)
@@ -56,11 +57,13 @@ pub(crate) async fn set_up(conn: &mut Conn, setup: &Setup<'_>) -> QueryResult<Se
         if settings::save_settings(conn, change.settings, change.version, change.now).await?.is_none() {
             return Ok(SetupOutcome::SettingsChanged);
         }
+
         let code = setup_codes::table.filter(setup_codes::code_hash.eq(setup.code.as_bytes().as_slice()));
         let known = diesel::delete(code).execute(conn).await?;
         if known == 0 || users::count_users(conn).await? > 0 || !users::insert(conn, setup.user).await? {
             return Err(Error::RollbackTransaction);
         }
+
         diesel::delete(setup_codes::table).execute(conn).await?;
         audit::write_audit(conn, setup.entry).await?;
         audit::write_audit(conn, change.entry).await?;
@@ -68,6 +71,7 @@ pub(crate) async fn set_up(conn: &mut Conn, setup: &Setup<'_>) -> QueryResult<Se
         Ok(SetupOutcome::Done)
     })
     .await;
+
     match done {
         Err(Error::RollbackTransaction) => Ok(SetupOutcome::Rejected),
         other => other,

@@ -41,15 +41,18 @@ pub(crate) async fn add_time_off(
         if usize::try_from(upcoming).is_ok_and(|upcoming| upcoming >= TIME_OFF_MAX) {
             return Ok(false);
         }
+
         // Covering for someone now ends the author's own time off.
-        if let Some(author) = period.created_by.filter(|_| period.from <= now)
-            && let Some(own) =
-                recipients::id_by_user(conn, author).await?.filter(|own| Some(*own) == period.substitute)
+        if period.from <= now
+            && let Some(author) = period.created_by
+            && let Some(own) = recipients::id_by_user(conn, author).await?
+            && period.substitute == Some(own)
         {
             let active: Vec<TimeOffId> =
                 for_recipient(own).filter(time_off::from_at.le(now)).select(time_off::id).load(conn).await?;
             end(conn, &active).await?;
         }
+
         insert(conn, owner_id, period, now).await?;
         settings::record_change(conn, now).await?;
         audit::write_audit(conn, entry).await.map(|_| true)
@@ -87,11 +90,13 @@ pub(crate) async fn set_away(
     in_transaction!(conn, async |conn| {
         let before: Option<Timestamp> = users::table.find(user).select(users::away_until).first(conn).await?;
         diesel::update(users::table.find(user)).set(users::away_until.eq(until)).execute(conn).await?;
+
         // Keep vacations and shift covers.
         let is_previous_away = time_off::created_by.eq(user).and(time_off::until_at.nullable().eq(before));
         diesel::delete(time_off::table.filter(is_previous_away).filter(time_off::instead_id.is_null()))
             .execute(conn)
             .await?;
+
         let now = clock.now();
         if let (Some(until), Some(recipient)) = (until, recipients::id_by_user(conn, user).await?) {
             let period = TimeOff {
@@ -103,6 +108,7 @@ pub(crate) async fn set_away(
             };
             insert(conn, recipient, &period, now).await?;
         }
+
         // Replan deferred notices: the user may be back, or may have been the last one available.
         settings::record_change(conn, now).await.map(drop)
     })

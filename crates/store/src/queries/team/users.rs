@@ -123,11 +123,13 @@ pub(crate) async fn lock_user(conn: &mut Conn, id: UserId) -> QueryResult<Option
 /// Users with no TOTP, passkey or session are omitted.
 pub(crate) async fn sign_in_statuses(conn: &mut Conn) -> QueryResult<SignInStatuses> {
     let mut statuses: HashMap<UserId, SignInStatus> = HashMap::new();
+
     let confirmed: Vec<UserId> =
         totp::table.filter(totp::confirmed_at.is_not_null()).select(totp::user_id).load(conn).await?;
     for id in confirmed {
         statuses.entry(id).or_default().totp = true;
     }
+
     let counted: Vec<(UserId, i64)> = passkeys::table
         .group_by(passkeys::user_id)
         .select((passkeys::user_id, diesel::dsl::count_star()))
@@ -136,6 +138,7 @@ pub(crate) async fn sign_in_statuses(conn: &mut Conn) -> QueryResult<SignInStatu
     for (id, count) in counted {
         statuses.entry(id).or_default().passkeys = count;
     }
+
     let seen: Vec<(Option<UserId>, Option<Timestamp>)> = sessions::table
         .filter(sessions::user_id.is_not_null())
         .group_by(sessions::user_id)
@@ -146,6 +149,7 @@ pub(crate) async fn sign_in_statuses(conn: &mut Conn) -> QueryResult<SignInStatu
         let (Some(id), Some(until)) = (id, until) else { continue };
         statuses.entry(id).or_default().session_until = Some(until);
     }
+
     Ok(statuses)
 }
 
