@@ -43,11 +43,13 @@ pub(crate) async fn authorize(access: Access, request: &ServiceRequest) -> Resul
     let state = request
         .app_data::<Data<AppState>>()
         .ok_or_else(|| Problem::internal("application state is missing"))?;
+
     let Ok(client) = ClientIp::extract(request.request()).await;
     state.limits.requests.check(client.network())?;
     if !request.method().is_safe() {
         csrf::check(request.headers(), &state.site)?;
     }
+
     match access {
         Access::Anyone => Ok(()),
         Access::User | Access::Admin | Access::UserSession | Access::AdminSession => {
@@ -60,6 +62,7 @@ pub(crate) async fn authorize(access: Access, request: &ServiceRequest) -> Resul
                 Some(secret) => api_token::authenticate(state, secret, request.method()).await?,
                 None => authenticate_session(state, request).await?,
             };
+
             if matches!(access, Access::Admin | Access::AdminSession) && user.role != UserRole::Admin {
                 return Err(Problem::forbidden("only admins can do this"));
             }

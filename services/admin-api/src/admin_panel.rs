@@ -50,6 +50,7 @@ pub(crate) async fn fallback(state: Data<AppState>, request: HttpRequest) -> Htt
     if path == INDEX_PATH {
         return page(&state, &request);
     }
+
     if let Some(file) = FILES.find(path) {
         let mut response = file.respond(&request, CACHE_REVALIDATE);
         if let Some(policy) = file_policy(path) {
@@ -57,12 +58,14 @@ pub(crate) async fn fallback(state: Data<AppState>, request: HttpRequest) -> Htt
         }
         return response;
     }
+
     if is_under(path, "/r") {
         return link_pages::not_found_page();
     }
     if RESERVED_PREFIXES.iter().any(|root| is_under(path, root)) || !accepts_html(&request) {
         return Problem::not_found("no resource exists at this URL").error_response();
     }
+
     page(&state, &request)
 }
 

@@ -64,6 +64,7 @@ impl Application {
         );
         let mut tasks = Tasks::new(shutdown.clone()).slower_while_idle(store.last_change());
         tasks.watch("publishing events", relay.task);
+
         let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
         let (live, live_tasks) =
             Live::open(&store, &bus, &files.addresses, settings.notifications.default_country())
@@ -91,6 +92,7 @@ impl Application {
             live,
         });
         background::start(&mut tasks, &state.clone().into_inner(), settings, &shutdown);
+
         let probes = probes(&state.clone().into_inner());
         let public_probes = probes.clone();
         let strict_transport = StrictTransport::for_url(&settings.public.admin_url);
@@ -99,6 +101,7 @@ impl Application {
             public_probes.configure(config);
             routes::configure(config);
         })?;
+
         tracing::info!(address = %server.addr(), "admin API listening");
         Ok(Self { server, probes, tasks, relay_stop, shutdown })
     }

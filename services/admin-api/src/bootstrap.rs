@@ -60,15 +60,16 @@ pub async fn create_admin(
     let email =
         EmailAddress::parse(email).with_context(|| format!("{email:?} is not a valid email address"))?;
     let password = NewPassword::try_from(password).context("invalid password")?;
-    if add_admin(store, clock, &Passwords::new(), &email, password, "command line", "the password")
-        .await?
-        .is_none()
-    {
+
+    let added =
+        add_admin(store, clock, &Passwords::new(), &email, password, "command line", "the password").await?;
+    if added.is_none() {
         bail!(
             "user {0} already exists; run `deskbell admin reset {0}` to reset their password",
             email.as_str()
         );
     }
+
     Ok(())
 }
 
@@ -85,9 +86,11 @@ async fn ensure_first_user(
     let Some(password) = &settings.admin.password else {
         return log_setup_code(settings, store, clock).await;
     };
+
     let password = NewPassword::try_from(password.clone()).context("ADMIN_PASSWORD")?;
     let email = settings.admin.email.as_deref().unwrap_or(DEFAULT_EMAIL);
     let email = EmailAddress::parse(email).context("ADMIN_EMAIL")?;
+
     if let Some(admin) =
         add_admin(store, clock, passwords, &email, password, "first start", "ADMIN_PASSWORD").await?
     {
@@ -105,6 +108,7 @@ pub(crate) async fn link_owner_phone(store: &Store, clock: &dyn Clock, admin: Us
     let is_unlinked_owner =
         |recipient: &Recipient| recipient.role == RecipientRole::Owner && recipient.user_id.is_none();
     let Some(owner) = store.recipients().await?.into_iter().find(is_unlinked_owner) else { return Ok(()) };
+
     let link = |recipient: &mut Recipient| {
         let detail = json!({ "user_id": { "from": recipient.user_id.replace(admin), "to": admin } });
         audit::entry(
@@ -116,6 +120,7 @@ pub(crate) async fn link_owner_phone(store: &Store, clock: &dyn Clock, admin: Us
         )
     };
     store.edit_recipient(owner.id, &link, clock.now()).await?;
+
     tracing::info!(
         "linked the owner's phone to the first admin; to undo this, edit the recipient under Mobile Notifications"
     );
@@ -172,6 +177,7 @@ async fn add_admin(
         created_at: clock.now(),
         disabled_at: None,
     };
+
     let target = audit::user_target(user.id);
     let detail = audit::user_detail(&user);
     let entry = audit::entry(clock, &Actor::system(actor_name), "user.create", target, detail);
@@ -232,11 +238,13 @@ fn initial_notice_types(config: &FirstStartSettings) -> BTreeSet<NoticeType> {
 fn initial_recipients(numbers: SeedRecipients, clock: &dyn Clock) -> Vec<Recipient> {
     let owner = numbers.owner.map(|phone| (RecipientRole::Owner, phone));
     let managers = numbers.managers.into_iter().map(|phone| (RecipientRole::Manager, phone));
+
     let mut recipients: Vec<Recipient> = Vec::new();
     for (role, phone) in owner.into_iter().chain(managers) {
         if recipients.iter().any(|existing| existing.phone == phone) {
             continue;
         }
+
         let count = recipients.iter().filter(|existing| existing.role == role).count();
         let name = match (role, count) {
             (RecipientRole::Owner, _) => OWNER_PLACEHOLDER.to_owned(),
@@ -248,5 +256,6 @@ fn initial_recipients(numbers: SeedRecipients, clock: &dyn Clock) -> Vec<Recipie
             ..Recipient::new(clock, name, phone, role)
         });
     }
+
     recipients
 }

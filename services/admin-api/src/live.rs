@@ -61,10 +61,12 @@ impl Live {
         });
         let name_cache = NameCache::load(store.clone()).await?;
         let panels = Arc::new(Panels::default());
+
         let options = RoomsOptions { refresh_interval: POLL_INTERVAL };
         let encoder = frame_encoder::agent_encoder(name_cache.clone(), addresses.clone());
         let (rooms, updater) =
             Rooms::open(store.clone(), bus, Arc::clone(&registry), encoder, options).await?;
+
         let panel_notifier = Broadcaster::new(
             store.clone(),
             bus.clone(),
@@ -73,6 +75,7 @@ impl Live {
             name_cache.clone(),
             default_country,
         );
+
         let background = BackgroundTasks { updater, panel_notifier, registry: Arc::clone(&registry) };
         Ok((Self { rooms, registry, panels, name_cache }, background))
     }

@@ -66,6 +66,7 @@ pub fn document() -> openapi::OpenApi {
         .get_or_insert_default()
         .push_str(concat!("\n\n", include_str!("error_codes.md")));
     document.tags = Some(TAGS.map(|(name, heading)| tag(name, heading)).into());
+
     let cookie = ApiKey::Cookie(ApiKeyValue::with_description(
         "__Host-deskbell",
         "The session cookie set by `POST /api/v1/session`. Named `deskbell` when served over plain HTTP.",
@@ -77,6 +78,7 @@ pub fn document() -> openapi::OpenApi {
     let components = document.components.get_or_insert_default();
     components.add_security_scheme(SCHEME, SecurityScheme::ApiKey(cookie));
     components.add_security_scheme(TOKEN_SCHEME, SecurityScheme::Http(token.build()));
+
     describe_enums(components);
     describe_values::<crate::endpoints::invitations::show::InvitationPurpose>(components);
     describe_values::<crate::endpoints::operations::run_doctor::CheckStatus>(components);
@@ -87,6 +89,7 @@ pub fn document() -> openapi::OpenApi {
     describe_values::<crate::view::health_item::HealthStatus>(components);
     describe_values::<crate::view::offline_reply::OfflineReplyState>(components);
     describe_values::<crate::view::webhook::OutboundJobState>(components);
+
     let paths = &mut document.paths.paths;
     for endpoint in endpoints() {
         let Some(item) = paths.get_mut(&endpoint.path) else { continue };
@@ -94,11 +97,13 @@ pub fn document() -> openapi::OpenApi {
             describe_access(operation, endpoint.access);
         }
     }
+
     let aliases: Vec<_> = paths
         .iter()
         .filter_map(|(path, item)| Some((alias(path)?, deprecated(item.clone(), path))))
         .collect();
     paths.extend(aliases);
+
     document
 }
 
@@ -139,13 +144,16 @@ fn describe_access(operation: &mut Operation, access: Access) {
         Access::AdminSession => ("For admins. API tokens aren't accepted.", &[SCHEME]),
         Access::Link => ("Requires a chat link.", &[SCHEME]),
     };
+
     let intro = operation.description.take().map(|text| format!("{text}\n\n")).unwrap_or_default();
     operation.description = Some(format!("{intro}{audience}"));
+
     if access != Access::Anyone {
         operation.security = Some(
             schemes.iter().map(|scheme| SecurityRequirement::new::<_, _, String>(*scheme, [])).collect(),
         );
     }
+
     operation.responses.responses.insert("default".to_owned(), RefOr::T(problem_response()));
 }
 

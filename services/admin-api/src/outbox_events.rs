@@ -103,6 +103,7 @@ pub(crate) fn chat_transferred(
         hazard: is_hazard(&first.body),
         ..ChatEvent::default()
     };
+
     let is_urgent = conversation.is_urgent(clock.now());
     let event = if is_urgent { Event::UrgentChat(chat) } else { Event::NewChat(chat) };
     to_outbox_event(EventId::mint(clock), event, clock, Some(trace))

@@ -17,6 +17,7 @@ pub(crate) fn probes(state: &Arc<AppState>) -> Probes {
             async move { store.check_schema().await.and_then(|()| store.check_writes()) }
         },
     );
+
     let bus = state.bus.clone();
     let broker = Dependency::new(
         "broker",
@@ -24,12 +25,14 @@ pub(crate) fn probes(state: &Arc<AppState>) -> Probes {
          events are queued in the meantime",
         move || std::future::ready(bus.health().check()),
     );
+
     let state = Arc::clone(state);
     let notifications =
         Dependency::new("notifications", "see Settings > Health in the admin panel", move || {
             let state = Arc::clone(&state);
             async move { check_notifications(&state).await }
         });
+
     Probes::new("admin-api", vec![database.clone(), broker.clone().non_critical()], openapi::document)
         .with_status(vec![database, broker, notifications])
 }

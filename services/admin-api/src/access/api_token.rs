@@ -28,12 +28,14 @@ pub(super) async fn authenticate(
         Problem::unauthorized(format!("{why}; create a new token in Settings > Integrations > API tokens"))
     };
     let unknown = || reject("this token is invalid or was revoked");
+
     let hash = ApiSecret::parse(secret).map_err(|_| unknown())?.hash();
     let now = state.now();
     let token = state.store.api_token(hash).await?.ok_or_else(unknown)?;
     if now >= token.expires_at {
         return Err(reject("this token has expired"));
     }
+
     let user = state.store.user(token.user_id).await?;
     let user = user
         .filter(|user| user.disabled_at.is_none())
@@ -41,10 +43,11 @@ pub(super) async fn authenticate(
     if token.is_read_only && !method.is_safe() {
         return Err(Problem::forbidden("This API token is read-only."));
     }
-    if token.last_used_at.is_none_or(|at| now.since(at) >= LAST_USED_UPDATE_INTERVAL)
-        && let Err(error) = state.store.record_api_token_use(token.id, now).await
-    {
+
+    let is_update_due = token.last_used_at.is_none_or(|at| now.since(at) >= LAST_USED_UPDATE_INTERVAL);
+    if is_update_due && let Err(error) = state.store.record_api_token_use(token.id, now).await {
         tracing::debug!(error = %error, "failed to record API token use; retrying on the next request");
     }
+
     Ok(CurrentUser::from_api_token(user, token, hash, now))
 }

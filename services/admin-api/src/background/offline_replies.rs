@@ -16,6 +16,7 @@ pub(super) async fn process_due(state: &AppState) -> StoreResult<()> {
     let clock = &*state.clock;
     let country = state.site.default_country;
     let publish_change = |id| hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
+
     let mut result = Ok(());
     for id in store.unseen_replies_due(state.now(), BATCH).await? {
         match store.check_unseen_replies(id, clock, country, None).await {
@@ -25,10 +26,14 @@ pub(super) async fn process_due(state: &AppState) -> StoreResult<()> {
         }
         state.work.announce(Work::Delivery);
     }
+
     for text in store.undelivered_replies(BATCH).await? {
         result = store.follow_up_undelivered(&text, clock, country).await.and(result);
         state.work.announce(Work::Delivery);
-        text.conversation_id.into_iter().for_each(publish_change);
+        if let Some(id) = text.conversation_id {
+            publish_change(id);
+        }
     }
+
     result
 }

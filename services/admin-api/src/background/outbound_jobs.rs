@@ -36,6 +36,7 @@ pub(super) async fn drain(pool: Arc<WorkerPool>) {
 pub(super) async fn spawn_workers(WorkerPool { state, workers, stop }: &WorkerPool) -> StoreResult<()> {
     let mut workers = workers.lock().await;
     workers.retain(|_, worker| !worker.is_finished());
+
     for webhook in state.store.due_outbound_targets(state.now()).await? {
         let state = Arc::clone(state);
         let stop = stop.clone();
@@ -51,6 +52,7 @@ pub(super) async fn spawn_workers(WorkerPool { state, workers, stop }: &WorkerPo
             })
         });
     }
+
     Ok(())
 }
 
@@ -65,11 +67,11 @@ async fn run_worker(
         if claimed.is_empty() {
             break;
         }
-        join_all(claimed.iter().map(|job| send(state, job)))
-            .await
-            .into_iter()
-            .collect::<StoreResult<()>>()?;
+
+        let results = join_all(claimed.iter().map(|job| send(state, job))).await;
+        results.into_iter().collect::<StoreResult<()>>()?;
     }
+
     Ok(())
 }
 

@@ -31,6 +31,7 @@ pub(super) struct Sweeper {
 pub(super) async fn sweep(Sweeper { state, retention }: &Sweeper) -> StoreResult<()> {
     let store = &state.store;
     let now = state.now();
+
     store.purge_sessions(now).await?;
     store.purge_failing_devices(now.minus(FAILING_MAX)).await?;
     store.purge_time_off(now).await?;
@@ -44,17 +45,21 @@ pub(super) async fn sweep(Sweeper { state, retention }: &Sweeper) -> StoreResult
     store.purge_daily_secrets(now).await?;
     store.purge_urgent_marks(now.minus(DAY)).await?;
     store.purge_outbound_jobs(now.minus(OUTBOUND_JOB_RETENTION)).await?;
+
     let country = store.settings().await?.settings.country;
     index_customers(store, country.unwrap_or(state.site.default_country)).await?;
+
     let mut purged = 0;
-    let conversations = cutoff(now, retention.conversations_days);
-    if let Some(before) = conversations {
+    let conversations_cutoff = cutoff(now, retention.conversations_days);
+    if let Some(before) = conversations_cutoff {
         purged += store.purge_conversations(before, now).await?;
     }
+
     // Dead letters hold customers' messages, so they are kept no longer than chats. Old ones are never replayed.
     let too_old = now.minus(DEAD_LETTER_RETENTION);
-    let dead_letters = conversations.map_or(too_old, |before| before.max(too_old));
-    purged += store.purge_dead_letters(dead_letters).await?;
+    let dead_letters_cutoff = conversations_cutoff.map_or(too_old, |before| before.max(too_old));
+    purged += store.purge_dead_letters(dead_letters_cutoff).await?;
+
     if let Some(before) = cutoff(now, retention.deliveries_days) {
         purged += store.purge_deliveries(before).await?;
         store.purge_receipt_chats(before).await?;
@@ -65,6 +70,7 @@ pub(super) async fn sweep(Sweeper { state, retention }: &Sweeper) -> StoreResult
     if let Some(before) = cutoff(now, retention.events_days) {
         purged += store.purge_replayed_dead_letters(before).await?;
     }
+
     if purged > 0 {
         tracing::info!(forgotten = purged, "deleted data past its retention period");
     }

@@ -78,20 +78,23 @@ impl SelfCheck {
     async fn run(&mut self) -> anyhow::Result<()> {
         let refreshed = self.refresh_contacts().await;
         let claim = bounded(self.shared.claim(&self.app)).await;
+
         if self.app.store.check_writes().is_err() {
             let _read_by_find_outage = self.app.store.heartbeat("admin-api", self.app.now()).await;
         }
         let outage = self.app.find_outage().await;
         let cause = outage.as_ref().and_then(|condition| condition.outage);
         // The daily limit has a notice of its own.
-        let reportable = outage.as_ref().filter(|_| cause != Some(Cause::DailyLimit));
+        let reportable = if cause == Some(Cause::DailyLimit) { None } else { outage.as_ref() };
         self.count_run(reportable);
+
         // Without the database, every replica sends alerts, because duplicates are better than silence.
         let is_standby = matches!(claim, Ok(false));
         let emailed = self.waiting_chats.email(&self.app, &self.contacts, cause, is_standby).await;
         if is_standby {
             return emailed.and(refreshed);
         }
+
         let repeated = self.repeat_failed_texts(cause).await;
         let hour = self.contacts.local_hour(self.app.now());
         let diagnosed =
@@ -106,6 +109,7 @@ impl SelfCheck {
         let channels =
             Channels { app: &self.app, contacts: &self.contacts, outage: cause, has_queue: claim.is_ok() };
         let alerted = channels.send_due(situation, &mut self.shared.state).await;
+
         let saved = bounded(self.shared.save(&self.app)).await.map(drop);
         alerted.and(emailed).and(repeated).and(diagnosed).and(refreshed).and(saved)
     }
@@ -150,15 +154,18 @@ impl SelfCheck {
         let AppState { store, bus, site, is_recheck_requested, .. } = &*self.app;
         let previous_hour = self.diagnosed_hour.replace(hour);
         let is_new_hour = previous_hour != Some(hour);
-        if previous_hour.is_none() || (is_new_hour && hour == DAILY_HOUR) {
+        let is_first_run = previous_hour.is_none();
+        if is_first_run || (is_new_hour && hour == DAILY_HOUR) {
             scan_for_damage(store).await;
         }
+
         let has_new_finding = self.shared.state.findings.iter().any(|finding| !finding.is_confirmed);
         let is_due = if has_new_finding {
             self.runs_since_diagnostics >= RECHECK_RUNS
         } else {
             is_recheck_requested.swap(false, Ordering::Relaxed) || is_new_hour
         };
+
         if is_due {
             self.runs_since_diagnostics = 0;
             let update = site.doctor.update_findings(store, bus, &mut self.shared.state, self.app.now());

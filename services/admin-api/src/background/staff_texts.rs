@@ -42,8 +42,11 @@ pub(super) async fn settle_all(state: &AppState) -> StoreResult<()> {
 /// Files are fetched after their text is forwarded, so a failed file needs a separate receipt.
 async fn notify_undelivered_file(state: &AppState) -> StoreResult<()> {
     let Some((file, id, seq)) = state.store.next_missed_mms().await? else { return Ok(()) };
+
     let message = state.store.messages(id, seq - 1, 1).await?.messages.pop();
-    if let Some((sender, message)) = message.and_then(|message| Some((message.recipient_id?, message))) {
+    if let Some(message) = message
+        && let Some(sender) = message.recipient_id
+    {
         let is_photo = message.files.iter().all(|file| file.kind == FileKind::Photo);
         let name = state.store.conversation(id).await?.and_then(|chat| chat.name);
         let receipt = format!(
@@ -51,6 +54,7 @@ async fn notify_undelivered_file(state: &AppState) -> StoreResult<()> {
             if is_photo { "photo" } else { "file" },
             name.as_deref().unwrap_or("the customer")
         );
+
         // Using the file key as the event ID makes this idempotent.
         let event = outbox_events::reply_receipt(
             &*state.clock,
@@ -64,6 +68,7 @@ async fn notify_undelivered_file(state: &AppState) -> StoreResult<()> {
             state.publish(event);
         }
     }
+
     state.store.settle_missed_mms(id, seq).await.map(drop)
 }
 
@@ -86,9 +91,11 @@ async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
     let country = state.site.default_country;
     let settled = settle_staff_text(&state.store, &*state.clock, country, state.lease_until(), sid).await?;
     let Some((sms, event)) = settled else { return Ok(()) };
+
     if let Some(event) = event {
         state.publish(event);
     }
+
     let by = Assignee::Recipient(sms.sender.id);
     match &sms.outcome {
         // Its sender hasn't seen the chat, so teammates' notifications stand.
@@ -109,6 +116,7 @@ async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
         }
         _ => {}
     }
+
     if let Some(id) = sms.named_chat {
         hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
     }
@@ -135,6 +143,7 @@ fn receipt_and_audit_entry(
             sms.is_in_thread,
         )
     });
+
     let name = &sms.sender.name;
     let actor = if sms.is_keypress { Actor::call_recipient(name) } else { Actor::sms_sender(name) };
     let entry =
@@ -142,6 +151,7 @@ fn receipt_and_audit_entry(
     let naming = sms.named_chat.map(|id| {
         audit::entry(clock, &actor, "conversation.edit_contact", audit::conversation_target(id), json!({}))
     });
+
     (event, entry.or(naming))
 }
 

@@ -31,12 +31,14 @@ pub(super) async fn run(
             Vec::new()
         }
     };
+
     if existing.is_empty() && !configured.is_empty() {
         if store.count_users().await? == 0 {
             reseed_settings(config, stored, store, clock).await?;
         }
         return add_recipients(&configured, store, clock).await;
     }
+
     let ignored = ignored_variables(config, &stored.settings, &existing, &configured);
     if !ignored.is_empty() {
         let names = ignored.join(", ");
@@ -55,6 +57,7 @@ async fn reseed_settings(
     if settings.business_name == NotificationSettings::default().business_name {
         settings.business_name.clone_from(&stored.settings.business_name);
     }
+
     let detail = audit::diff(&serde_json::to_value(&stored.settings)?, &serde_json::to_value(&settings)?);
     let change = SettingsChange {
         settings: &settings,
@@ -70,6 +73,7 @@ async fn reseed_settings(
         now: clock.now(),
         lease_until: clock.now(),
     };
+
     store.update_settings(&change).await?;
     Ok(())
 }
@@ -102,9 +106,11 @@ fn ignored_variables(
             recipient.role == role && !existing.iter().any(|known| known.phone == recipient.phone)
         })
     };
+
     let defaults = NotificationSettings::default();
     let name = config.business_name.trim();
     let types = initial_notice_types(config);
+
     [
         ("OWNER_PHONE_NUMBER", is_missing(RecipientRole::Owner)),
         ("MANAGER_PHONE_NUMBERS", is_missing(RecipientRole::Manager)),

@@ -23,11 +23,13 @@ pub(crate) async fn change(
     if change == ConversationChange::MarkUrgent {
         state.limits.urgent_marks.check(&by.into())?;
     }
+
     let entry = audit::conversation_entry(&*state.clock, actor, id, change, detail);
     let changed = state.store.change_conversation(id, change, &entry).await?;
     if let ChangeOutcome::Done(_) = changed {
         broadcast(state, id, change, by).await;
     }
+
     Ok(changed)
 }
 
@@ -39,6 +41,7 @@ pub(crate) async fn broadcast(
     by: Assignee,
 ) {
     hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
+
     match change {
         ConversationChange::Release
         | ConversationChange::Reopen
@@ -51,12 +54,15 @@ pub(crate) async fn broadcast(
         }
         _ => notify_teammates(state, id, by).await,
     }
-    if matches!(
+
+    let is_claim = matches!(
         change,
         ConversationChange::Claim(_) | ConversationChange::ClaimByLink(_) | ConversationChange::TakeOver(_)
-    ) {
+    );
+    if is_claim {
         cancel_fallback_texts::on_claim(state, id, by).await;
     }
+
     if matches!(change, ConversationChange::Close { .. } | ConversationChange::EndWait { .. }) {
         follow_up::settle(state, id, by).await;
     }

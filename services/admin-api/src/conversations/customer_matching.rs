@@ -23,12 +23,14 @@ pub(crate) async fn other_conversations(
     let Conversation { id, email, phone, .. } = conversation.clone();
     let contact = normalize_contact(Contact { conversation_id: id, email, phone }, country);
     let extras = state.store.extras_by_conversation(&[id]).await?;
-    if contact.email.is_none()
+
+    let is_anonymous = contact.email.is_none()
         && contact.phone.is_none()
-        && extras.values().all(|extra| extra.customer_id.is_none())
-    {
+        && extras.values().all(|extra| extra.customer_id.is_none());
+    if is_anonymous {
         return Ok(Vec::new());
     }
+
     let others = async {
         index_customers(&state.store, country).await?;
         state.store.related_conversations(&contact, CONVERSATIONS_MAX as i64).await

@@ -38,14 +38,17 @@ pub(crate) async fn log_call(
         Assignee::User(user) => names.user_name(user),
         Assignee::Recipient(recipient) => names.recipient(recipient),
     };
-    let call =
-        ChatCall::new(if spoke { CallOutcome::Spoke } else { CallOutcome::NoAnswer }, by, name, state.now());
+
+    let outcome = if spoke { CallOutcome::Spoke } else { CallOutcome::NoAnswer };
+    let call = ChatCall::new(outcome, by, name, state.now());
     let chat = state.store.log_outgoing_call(id, &call, by, seen).await?.ok_or_else(no_such_conversation)?;
+
     if spoke {
         change_state::broadcast(state, id, ConversationChange::claim(by), by).await;
         follow_up::settle(state, id, by).await;
     } else {
         hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
     }
+
     Ok(chat)
 }

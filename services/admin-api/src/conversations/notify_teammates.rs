@@ -31,24 +31,28 @@ async fn try_notify(state: &AppState, id: ConversationId, claimer: Assignee) -> 
     if notified.is_empty() {
         return Ok(());
     }
+
     let names = Names::load(&state.store).await?;
     let conversation = state.store.conversation(id).await?;
     let conversation = conversation.ok_or_else(no_such_conversation)?;
+
     // A reply that crossed the urgent message took no responsibility for it.
     let owner = state.store.owner(&conversation, state.now()).await?;
     if conversation.needs_reply_since().is_some() && !owner.is_claimed() {
         return Ok(());
     }
+
     // A teammate's reply doesn't reassign the chat.
-    let assignee = conversation.assignee().filter(|_| conversation.status != ConversationStatus::Closed);
-    if assignee
-        .is_some_and(|assignee| canonical_assignee(assignee, &names) != canonical_assignee(claimer, &names))
-    {
+    let is_closed = conversation.status == ConversationStatus::Closed;
+    let is_someone_else =
+        |assignee| canonical_assignee(assignee, &names) != canonical_assignee(claimer, &names);
+    if !is_closed && conversation.assignee().is_some_and(is_someone_else) {
         return Ok(());
     }
+
     let news = ChatTaken {
         taken_by: name_of(claimer, &names).to_owned(),
-        closed: conversation.status == ConversationStatus::Closed,
+        closed: is_closed,
         ..ChatTaken::default()
     };
     Ok(send(state, &conversation, other_recipients(&notified, claimer, &names), &news).await?)
@@ -62,15 +66,18 @@ pub(crate) async fn notify_not_urgent(
 ) -> StoreResult<()> {
     let chat = state.store.conversation(id).await?;
     let Some(chat) = chat.filter(|chat| chat.urgent_since.is_none()) else { return Ok(()) };
+
     // A claimant may still be on the way, long after their last notification.
     let since = state.now().minus(if by.is_some() { NOTIFIED_WITHIN } else { OWNERSHIP });
     let mut notified = state.store.urgent_notice_recipients(id, since).await?;
+
     let mut news = ChatTaken { not_urgent: true, ..ChatTaken::default() };
     if let Some(by) = by {
         let names = Names::load(&state.store).await?;
         notified = other_recipients(&notified, by, &names).collect();
         name_of(by, &names).clone_into(&mut news.taken_by);
     }
+
     send(state, &chat, notified, &news).await
 }
 

@@ -27,6 +27,7 @@ pub(crate) fn new_reply(
         Assignee::User(user) => (Some(user), None),
         Assignee::Recipient(recipient) => (None, Some(recipient)),
     };
+
     NewReply {
         conversation_id: id,
         id: MessageId::mint(&*state.clock),

@@ -121,6 +121,7 @@ impl Passkeys {
     ) -> Result<Value, Problem> {
         let state: DiscoverableAuthentication = from_json(state)?;
         let mut passkey: Passkey = from_json(stored.credential.clone())?;
+
         let checked = self.webauthn()?.finish_discoverable_authentication_v2(response, state, &passkey);
         let result = checked.map_err(|error| {
             tracing::info!(error = %error, passkey.id = %stored.id, "passkey authentication failed");
@@ -129,6 +130,7 @@ impl Passkeys {
         if !result.user_verified() {
             return Err(wrong_passkey());
         }
+
         passkey.update_credential(&result);
         to_json(&passkey)
     }

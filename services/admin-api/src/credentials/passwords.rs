@@ -131,6 +131,7 @@ impl Passwords {
     ) -> Result<bool, Problem> {
         let has_hash = hash.is_some();
         let hash = hash.unwrap_or(DUMMY_HASH).to_owned();
+
         let memory = Arc::clone(&self.memory);
         let check = move || {
             let mut buffer = memory.lock().unwrap_or_else(PoisonError::into_inner).pop().unwrap_or_default();
@@ -138,6 +139,7 @@ impl Passwords {
             memory.lock().unwrap_or_else(PoisonError::into_inner).push(buffer);
             is_match
         };
+
         let is_match = self.run_limited(caller, check).await?;
         Ok(is_match && has_hash)
     }
@@ -155,6 +157,7 @@ impl Passwords {
             .await
             .map_err(|waited| Problem::unavailable("too many logins in progress; try again", waited))?
             .map_err(Problem::internal)?;
+
         let done = tokio::task::spawn_blocking(move || {
             let _permit = permit;
             work()
@@ -179,6 +182,7 @@ fn verify_hash(password: &SecretString, hash: &str, memory: &mut Vec<Block>) -> 
     let (Some(salt), Some(expected)) = (&hash.salt, &hash.hash) else {
         bail!("the stored hash is incomplete")
     };
+
     let work = || {
         let version = hash.version.map(Version::try_from).transpose()?.unwrap_or_default();
         let params = Params::try_from(&hash)?;
@@ -186,6 +190,7 @@ fn verify_hash(password: &SecretString, hash: &str, memory: &mut Vec<Block>) -> 
     };
     let work = work()
         .map_err(|error: argon2::password_hash::Error| anyhow!("the stored hash is unsupported: {error}"))?;
+
     memory.resize(work.params().block_count(), Block::new());
     let mut found = vec![0; expected.len()];
     work.hash_password_into_with_memory(
@@ -195,6 +200,7 @@ fn verify_hash(password: &SecretString, hash: &str, memory: &mut Vec<Block>) -> 
         &mut memory[..],
     )
     .map_err(|error| anyhow!("couldn't verify the password: {error}"))?;
+
     Ok(Output::new(&found).is_ok_and(|found| found == *expected))
 }
 

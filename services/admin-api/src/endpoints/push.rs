@@ -57,6 +57,7 @@ async fn register(
             format!("Push notifications aren't available on this server. {reason}"),
         ));
     }
+
     let entry = device_audit_entry(state, user, "device.add", device);
     let saved = state.store.save_device(user.id, device, &entry).await?;
     let too_many =

@@ -57,14 +57,16 @@ pub(crate) async fn handle(
     QueryParams(query): QueryParams<ReportQuery>,
 ) -> Result<Json<Report>, Problem> {
     let guard = tokio::time::timeout(LOCK_TIMEOUT, state.limits.report_lock.lock()).await;
-    let store = &state.store;
     let _guard = guard.map_err(|_| Problem::too_many_requests(LOCK_TIMEOUT))?;
+
+    let store = &state.store;
     let settings = store.settings().await?.settings;
     let now = state.now();
     let period = query.period(settings.local_time_zone(), now)?;
     let previous_period = if query.month.is_some() { period.preceding_month() } else { period.preceding() };
     let default_interval = if period.days() <= DAILY_DAYS_MAX { Interval::Day } else { Interval::Week };
     let counts_calls = query.count_calls == Some(true);
+
     // Three at a time, which leaves one of SQLite's four readers for other requests.
     let (chats, previous_chats, (pages, texts, names)) = tokio::try_join!(
         store.report_chats(&period, counts_calls),
@@ -73,6 +75,7 @@ pub(crate) async fn handle(
             Ok((store.top_pages(&period).await?, store.text_usage(&period).await?, Names::load(store).await?))
         }
     )?;
+
     let data = ReportData { period, chats, previous_period, previous_chats, pages, texts, names, now };
     Ok(Json(data.into_report(query.interval.unwrap_or(default_interval), &settings)))
 }

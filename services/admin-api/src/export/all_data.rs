@@ -22,6 +22,7 @@ pub(crate) async fn write(download: &mut Download) -> anyhow::Result<()> {
     let store = download.state.store.clone();
     let now = download.state.now();
     let mut out = Writer { download, lines: 0 };
+
     out.write([Line::Deskbell { format: FORMAT, exported_at: Some(now) }]).await?;
     out.write(store.users(USERS_MAX).await?.into_iter().map(user)).await?;
     let recipients = store.recipients().await?;
@@ -34,16 +35,19 @@ pub(crate) async fn write(download: &mut Download) -> anyhow::Result<()> {
         out.write(page.into_iter().filter_map(|(address, reason, at)| opt_out(&address, reason, at))).await?;
         page = store.opt_outs_after(&last).await?;
     }
+
     let mut page = store.blocked_numbers_after("").await?;
     while let Some((last, _)) = page.last().cloned() {
         out.write(page.into_iter().map(|(phone, at)| Line::BlockedNumber { phone, at })).await?;
         page = store.blocked_numbers_after(&last).await?;
     }
+
     while let Some(chats) = out.download.next_chats(MESSAGE_PAGE_SIZE.into()).await? {
         for chat in chats {
             out.write_chat(chat).await?;
         }
     }
+
     let mut filter = DeliveryFilter::default();
     loop {
         let page = store.deliveries(&filter, DELIVERY_PAGE_SIZE).await?;
@@ -51,6 +55,7 @@ pub(crate) async fn write(download: &mut Download) -> anyhow::Result<()> {
         filter.before = Some(last.id);
         out.write(page.iter().map(delivery)).await?;
     }
+
     out.write([Line::End { lines: out.lines + 1 }]).await
 }
 
@@ -154,6 +159,7 @@ fn chat(record: FullConversation) -> Line {
         user_id: note.author_id,
         text: note.body,
     });
+
     Line::Chat(Box::new(Chat {
         id: chat.id,
         status: chat.status,

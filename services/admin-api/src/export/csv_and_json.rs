@@ -90,15 +90,17 @@ async fn write_csv(
     ) -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
     let formatter = load_formatter(&download.state).await?;
-    let mut has_rows = false;
     let table = CsvFormat { columns, separator, country: formatter.clock.country() };
     download.send(&table.header()).await?;
+
+    let mut has_rows = false;
     while let Some(chats) = download.next_chats(messages_max).await? {
         for chat in chats {
             write_rows(download, table, &formatter, chat).await?;
         }
         has_rows = true;
     }
+
     download.send(CsvFormat::footer(has_rows)).await
 }
 

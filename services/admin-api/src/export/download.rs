@@ -82,10 +82,12 @@ pub(crate) async fn start(
     let guard = guard.map_err(|_| {
         Problem::conflict("export_running", "Another export is in progress. Try again when it finishes.")
     })?;
+
     let days = filter.as_ref().map(|filter| (filter.period.from, filter.period.to));
     let detail = json!({ "file": file, "from": days.map(|days| days.0), "to": days.map(|days| days.1) });
     let entry = state.audit_entry(&admin.actor(), "export.download", "export", detail);
     state.store.write_audit(&entry).await?;
+
     let (stem, extension) = file.split_once('.').expect("the file name has an extension");
     let days =
         days.map_or_else(|| entry.at.to_string()[..10].to_owned(), |(from, to)| format!("{from}-to-{to}"));
@@ -104,10 +106,12 @@ pub(crate) async fn start(
             Err(error) => tracing::warn!(error = %error, "export interrupted"),
         }
     });
+
     let body = futures_util::stream::try_unfold(receiver, async |mut receiver| {
         let chunk = receiver.recv().await.ok_or_else(|| io::Error::other("the export was interrupted"))?;
         io::Result::Ok(chunk.map(|chunk| (chunk, receiver)))
     });
+
     let media_type = match extension {
         "csv" => "text/csv; charset=utf-8",
         "json" => "application/json",

@@ -52,27 +52,25 @@ pub async fn import(
     options: ImportOptions,
 ) -> anyhow::Result<ImportSummary> {
     ensure!(store.count_users().await? > 0, "start Deskbell and create the first user before importing");
+
     let checked = run(store, clock, path, ImportOptions { is_dry_run: true, ..options })
         .await
         .context("nothing was imported")?;
     if options.is_dry_run {
         return Ok(checked);
     }
+
     let summary = run(store, clock, path, options)
         .await
         .context("the import was interrupted; you can run it again without creating duplicates")?;
-    if summary.chats + summary.users + summary.recipients + summary.sections > 0 {
+
+    let has_changes = summary.chats + summary.users + summary.recipients + summary.sections > 0;
+    if has_changes {
         let detail = json!({ "chats": summary.chats, "users": summary.users, "recipients": summary.recipients, "settings": summary.sections });
-        store
-            .write_audit(&audit::entry(
-                clock,
-                &Actor::system("command line"),
-                "export.import",
-                "export",
-                detail,
-            ))
-            .await?;
+        let entry = audit::entry(clock, &Actor::system("command line"), "export.import", "export", detail);
+        store.write_audit(&entry).await?;
     }
+
     Ok(summary)
 }
 
@@ -92,9 +90,11 @@ async fn run(
         chats: Vec::new(),
         summary: ImportSummary::default(),
     };
+
     let mut reported_at = Instant::now();
     while let Some(line) = file.next_line()? {
         pass.add(line).await.with_context(|| format!("line {}", file.number()))?;
+
         if reported_at.elapsed() >= PROGRESS_INTERVAL {
             reported_at = Instant::now();
             let action = if options.is_dry_run { "checked" } else { "imported" };
@@ -104,9 +104,11 @@ async fn run(
                 file.percent()
             );
         }
+
         // Lines that need no query would otherwise never notice a cancellation.
         tokio::task::yield_now().await;
     }
+
     pass.flush_chats().await?;
     Ok(pass.summary)
 }
@@ -146,7 +148,9 @@ impl Pass<'_> {
             Line::Chat(chat) => self.chats.push(chat::to_rows(*chat, importer, self.clock.now())?),
             Line::Delivery(_) | Line::End { .. } => {}
         }
-        if self.chats.iter().map(|chat| chat.messages.len()).sum::<usize>() >= MESSAGE_BATCH_SIZE {
+
+        let pending_messages: usize = self.chats.iter().map(|chat| chat.messages.len()).sum();
+        if pending_messages >= MESSAGE_BATCH_SIZE {
             self.flush_chats().await?;
         }
         Ok(())
@@ -166,6 +170,7 @@ impl Pass<'_> {
         let address = contact_address(address)
             .context("address: expected an email address or a number like +14155550101")?;
         check_times([at])?;
+
         self.summary.opt_outs += usize::from(reason.is_some());
         if !self.options.is_dry_run {
             throttled(async || self.store.import_opt_out(&address, reason, at).await).await?;

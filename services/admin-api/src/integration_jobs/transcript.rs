@@ -20,6 +20,7 @@ pub(super) async fn send(state: &AppState, job: &OutboundJob) -> StoreResult<Att
         Some(Err(error)) => return Ok(failed(format!("Couldn't use the email server: {error}."))),
         None => return Ok(failed("Email isn't set up. Connect it in Settings > Twilio and email.")),
     };
+
     let formatter = ConversationFormatter::load(&state.store, &state.site, state.now()).await?;
     let text = match (&job.body, load_chat(state, job.conversation_id, MESSAGES_MAX).await?) {
         (Some(stored), _) => Some(stored.clone()),
@@ -34,6 +35,7 @@ pub(super) async fn send(state: &AppState, job: &OutboundJob) -> StoreResult<Att
                     withheld.files = Attachments::default();
                 }
             }
+
             let write = if job.event == RequestedBy::Customer.as_str() { for_customer } else { for_business };
             let (subject, body) = write(&formatter, &chat);
             let subject = subject.replace(char::is_control, " ");
@@ -42,15 +44,15 @@ pub(super) async fn send(state: &AppState, job: &OutboundJob) -> StoreResult<Att
         (None, None) => None,
     };
     let Some(text) = text else { return Ok(chat_deleted()) };
+
     let (subject, body) = EmailText::parts(&text);
     let id = &job.id.to_string();
     let to = job.address.as_deref().unwrap_or_default();
-    let Err(error) = mailer
-        .send(&Email { id, thread: None, sender_name: &formatter.business_name, to, subject, body })
-        .await
-    else {
+    let email = Email { id, thread: None, sender_name: &formatter.business_name, to, subject, body };
+    let Err(error) = mailer.send(&email).await else {
         return Ok(AttemptResult::default());
     };
+
     Ok(match error.failure {
         Failure::Address => failed_permanently("This address can't receive email. Check it for typos."),
         Failure::Content => failed_permanently(format!("The email server rejected the message: {error}")),

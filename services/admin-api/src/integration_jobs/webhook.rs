@@ -46,10 +46,11 @@ pub(super) async fn send(
         return Ok(failed_permanently("The webhook was turned off."));
     };
     let Some(body) = body(state, job).await? else { return Ok(chat_deleted()) };
+
     Ok(match post(state, &webhook, job, RequestBody::new(&webhook, body)).await {
         Ok(response) => {
             let error = status_error(response.status());
-            let retry_after = response.headers().get(RETRY_AFTER).filter(|_| error.is_some());
+            let retry_after = if error.is_some() { response.headers().get(RETRY_AFTER) } else { None };
             AttemptResult {
                 status: Some(response.status().as_u16()),
                 retry_after: retry_after
@@ -66,21 +67,18 @@ async fn body(state: &AppState, job: &OutboundJob) -> StoreResult<Option<String>
     if job.body.is_some() {
         return Ok(job.body.clone());
     }
+
     let formatter = ConversationFormatter::load(&state.store, &state.site, state.now()).await?;
     let data = match load_chat(state, job.conversation_id, MESSAGES_MAX).await? {
         Some(chat) => formatter.summary(&chat),
         None if job.event == TEST_EVENT => formatter.sample(job.created_at),
         None => return Ok(None),
     };
+
     let text = &format!("{} {}", summarize(job, &data), data.chat_url);
     let body = WebhookPayload { r#type: &job.event, timestamp: job.created_at, text, content: text, data };
-    state
-        .store
-        .init_outbound_job_body(
-            job.id,
-            &serde_json::to_string(&body).expect("the payload serializes to JSON"),
-        )
-        .await
+    let json = serde_json::to_string(&body).expect("the payload serializes to JSON");
+    state.store.init_outbound_job_body(job.id, &json).await
 }
 
 fn summarize(job: &OutboundJob, chat: &ConversationSummary) -> String {
@@ -88,6 +86,7 @@ fn summarize(job: &OutboundJob, chat: &ConversationSummary) -> String {
         sanitize_for_chat_service(chat.customer_name.as_deref().unwrap_or("a customer"), QUOTED_MAX);
     let message = sanitize_for_chat_service(&chat.first_message, QUOTED_MAX);
     let label = if chat.is_urgent { "URGENT chat" } else { "New chat" };
+
     match job.event.parse() {
         Ok(WebhookEvent::Started) => format!("{label} from {customer}: {message}"),
         Ok(WebhookEvent::Waiting) => format!("Chat with {customer} still needs a reply."),
@@ -128,6 +127,7 @@ async fn post(
     let clients = &state.outbound;
     let now = state.now();
     let url = clients.guard.validate_url(&webhook.url).map_err(|rejection| rejection.to_string())?;
+
     let seconds = now.as_unix_millis() / 1_000;
     let request = clients
         .http()?
@@ -140,6 +140,7 @@ async fn post(
         Some((name, value)) => request.header(name, value),
         None => request,
     };
+
     request.body(body).send().await.map_err(describe_request_error)
 }
 

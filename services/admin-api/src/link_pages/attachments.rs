@@ -20,6 +20,7 @@ pub(super) fn attachment(file: &FileView, from: &str, is_uploading: bool) -> Mar
     };
     let is_uploading = is_uploading && !file.refused;
     let label = format!("{title} {from}");
+
     html! {
         @match (&file.url, file.kind) {
             (None, _) if file.state == FileState::Removed => p.absent { (title) " removed" },

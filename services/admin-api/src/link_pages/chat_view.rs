@@ -56,6 +56,7 @@ pub(super) async fn show(
 ) -> Result<HttpResponse, Problem> {
     let id = holder.conversation_id;
     let store = &state.store;
+
     let conversation = store.conversation(id).await?.ok_or_else(no_such_conversation)?;
     let earlier = (conversation.last_seq - i64::from(MESSAGES_MAX)).max(0);
     let messages = store.messages(id, earlier, MESSAGES_MAX).await?.messages;
@@ -63,11 +64,13 @@ pub(super) async fn show(
     let reach = store
         .customer_reachability(std::slice::from_ref(&conversation), state.site.default_country, state.now())
         .await;
+
     let mut texted = None;
     if conversation.first_reply_at.is_none() {
         let deliveries = store.conversation_deliveries(id, MESSAGES_MAX.into()).await?;
         texted = texted_summary(&deliveries, holder.recipient_id);
     }
+
     let chat = ChatPage {
         is_escalating: store.is_escalating(&conversation, state.now()).await?,
         texted,
@@ -84,11 +87,13 @@ pub(super) async fn show(
         conversation,
         messages,
     };
+
     // Last, so that a page that fails to load cancels no notification.
     if is_visible {
         mark_seen(state, &chat.conversation).await?;
         on_view(state, id, Assignee::Recipient(holder.recipient_id), chat.conversation.last_seq).await;
     }
+
     Ok(chat_page(&state.site, status, &format!("Chat with {}", chat.customer()), &chat.render(draft)))
 }
 
@@ -238,6 +243,7 @@ impl ChatPage<'_> {
         if message.auto.is_some() {
             return html! { li.told { span { "Auto-reply: " bdi { (message.body) } } } };
         }
+
         let by = match (message.author, message.author_id, message.recipient_id) {
             (Author::Visitor, ..) => self.customer(),
             _ if message.is_automated => "Integration",
@@ -246,6 +252,7 @@ impl ChatPage<'_> {
             (Author::Agent, None, Some(recipient)) => self.names.recipient(recipient),
             (Author::Agent, None, None) => "Teammate",
         };
+
         let author = |message: &Message| (message.author, message.author_id, message.recipient_id);
         let continues_group = next.is_some_and(|next| {
             author(next) == author(message)
@@ -255,6 +262,7 @@ impl ChatPage<'_> {
         let seen = message.author == Author::Agent
             && message.seq == self.conversation.last_seq
             && message.seq <= self.conversation.seen_by_visitor;
+
         let addresses = &self.files.addresses;
         let from = format!("from {by}, {}", self.clock.format_time(message.created_at));
         let is_uploading = addresses.clock.now().since(message.created_at) < UPLOAD_OVERDUE_AFTER;
@@ -280,6 +288,7 @@ impl ChatPage<'_> {
         let has_files = self.files.has_storage();
         let (action, encoding) =
             if has_files { ("files", Some("multipart/form-data")) } else { ("reply", None) };
+
         html! {
             form id="answer" method="post" action=(format_args!("{chat}/{action}")) enctype=[encoding] {
                 input type="hidden" name="client_message_id" value=(self.form_id);
@@ -325,6 +334,7 @@ impl ChatPage<'_> {
         let is_open = chat.status != ConversationStatus::Closed;
         let is_urgent = chat.is_urgent(self.files.addresses.clock.now())
             || (chat.urgent_since.is_some() && is_waiting(chat));
+
         html! {
             div.actions {
                 @if is_open && is_urgent { (self.action("not-urgent", "Not urgent")) }

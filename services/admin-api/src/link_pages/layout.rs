@@ -112,10 +112,12 @@ pub(crate) fn problem_page(problem: &Problem) -> HttpResponse {
         ),
         _ => ("Invalid request", "We couldn't process your request.", "Go back and try again."),
     };
+
     let mut page = error_page(status, title, reason, next_step);
     if let Some(retry_after) = problem.error_response().headers().get(header::RETRY_AFTER) {
         page.headers_mut().insert(header::RETRY_AFTER, retry_after.clone());
     }
+
     if let Some(cause) = problem.cause() {
         tracing::error!(error = deskbell_runtime::exit::format_chain(cause), "failed to render link page");
     }

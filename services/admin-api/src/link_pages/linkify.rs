@@ -23,15 +23,20 @@ pub(super) fn linkify(text: &str, country: Country) -> Markup {
     let mut consumed = 0;
     let mut before = ' ';
     let mut checks_left = NUMBERS_CHECKED_MAX;
+
     for (at, ch) in text.char_indices() {
         let begins_word = before.is_whitespace() || "(<:,\"“‘«".contains(before);
         before = ch;
         if !begins_word || at < consumed || links.len() == LINKS_MAX {
             continue;
         }
+
         let rest = &text[at..];
         let number = || {
-            let matched = match_digits(rest).filter(|_| !ends_with_reference_label(&text[..at]))?;
+            let matched = match_digits(rest)?;
+            if ends_with_reference_label(&text[..at]) {
+                return None;
+            }
             checks_left = checks_left.checked_sub(1)?;
             Some((matched, valid_tel_uri(matched, country)?))
         };
@@ -42,6 +47,7 @@ pub(super) fn linkify(text: &str, country: Country) -> Markup {
             consumed = at + matched.len();
         }
     }
+
     let rest = &text[consumed..];
     html! {
         @for (words, matched, uri) in &links { (words) a href=(uri) dir="ltr" { (matched) } }
@@ -66,25 +72,30 @@ fn match_street(text: &str) -> Option<(&str, String)> {
     let is_number = |index| bare(index).starts_with(|ch: char| ch.is_ascii_digit()) && bare(index).len() <= 6;
     let is_name = |index| bare(index).starts_with(char::is_uppercase) && bare(index).len() > 1;
     let is_kind = |index| STREET_TYPES.split(' ').any(|kind| kind.eq_ignore_ascii_case(bare(index)));
+
     let mut last = if is_number(0) {
         (2..=4)
             .take_while(|index| is_name(index - 1) || is_number(index - 1))
             .find(|index| is_kind(*index))?
     } else {
         let is_street = is_name(0) && STREET_SUFFIXES.iter().any(|ending| words[0].ends_with(ending));
-        (is_street && is_number(1)).then_some(1)?
+        if !is_street || !is_number(1) {
+            return None;
+        }
+        1
     };
+
     if words[last].ends_with(',') {
         let town = last + 1 + usize::from(is_number(last + 1));
-        last = if is_name(town) { town } else { last };
+        if is_name(town) {
+            last = town;
+        }
     }
+
     let matched = line[..words[..=last].join(" ").len()].trim_end_matches([',', '.']);
-    Some((
-        matched,
-        Url::parse_with_params("https://www.google.com/maps/search/?api=1", [("query", matched)])
-            .ok()?
-            .into(),
-    ))
+    let map =
+        Url::parse_with_params("https://www.google.com/maps/search/?api=1", [("query", matched)]).ok()?;
+    Some((matched, map.into()))
 }
 
 /// Returns the leading web address and its URL.

@@ -40,6 +40,7 @@ async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, P
     let previews = store.previews(&ids).await?;
     let names = Names::load(store).await?;
     let clock = business_clock(state).await?;
+
     let reader_of = |chat: &Conversation| opened.iter().find(|opened| opened.conversation_id == chat.id);
     let waiting = chats.iter().filter(|chat| is_waiting(chat)).count();
     let title = match waiting {
@@ -47,6 +48,7 @@ async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, P
         1 => "1 customer waiting".to_owned(),
         count => format!("{count} customers waiting"),
     };
+
     let content = html! {
         h1 { (title) }
         ul.chats {
@@ -65,6 +67,7 @@ async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, P
         p { "This list only shows chats you've opened from notification links in this browser." }
         p { a href="/" { "Open full inbox" } " (login required)" }
     };
+
     Ok(list_page(&title, &content))
 }
 

@@ -64,6 +64,7 @@ impl PageConnection {
             },
             Err(_) => return Disconnect::Close(CloseCode::TRY_LATER),
         }
+
         let mut typed_at: Option<Instant> = None;
         loop {
             match connection.next().await {

@@ -49,9 +49,11 @@ async fn respond(
 ) -> Result<HttpResponse, Problem> {
     let Ok(token) = parse_token(token) else { return Ok(not_found_page()) };
     let OpenForm { session } = parse_form::parse(body)?;
+
     let from_form = || session.and_then(|session| SessionToken::parse(&session).ok());
     let browser = SessionCookie::Chats.token(&state.site, request).or_else(from_form);
     let browser = browser.unwrap_or_else(|| SessionToken::generate(&mut rand::rng()));
+
     let now = state.now();
     let entry = |link: &Link, recipient: &Recipient| {
         let actor = Actor::link_recipient(&recipient.name);
@@ -59,6 +61,7 @@ async fn respond(
         state.audit_entry(&actor, "link.open", target, json!({ "recipient_id": link.recipient_id }))
     };
     let used = state.store.open_link(token.hash(), browser.hash(), now, &entry).await;
+
     Ok(match used? {
         OpenLinkOutcome::Spent(link) => {
             let chats = chats_of(state, &token, &link).await?;
@@ -101,6 +104,7 @@ async fn open_chats(
     let until = opened.iter().map(|opened| opened.expires_at).max().unwrap_or(link.expires_at);
     let seconds = i64::try_from(until.since(now).as_secs()).unwrap_or(i64::MAX);
     let cookie = SessionCookie::Chats.with_token(&state.site, browser, Some(seconds));
+
     // The link is spent, so an error must not withhold the cookie. The redirect's target reports it.
     let mut response = if let [chat] = chats
         && accepts_html(request)

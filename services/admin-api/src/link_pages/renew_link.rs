@@ -43,20 +43,26 @@ async fn respond(
 ) -> Result<HttpResponse, Problem> {
     let Ok(token) = parse_token(token) else { return Ok(not_found_page()) };
     let RenewForm { request_id } = parse_form::parse(body)?;
+
     let link = state.store.peek_link(token.hash()).await?;
     let Some(link) = link else { return Ok(not_found_page()) };
     let recipients = state.store.recipients().await?;
     let recipient = recipients.iter().find(|recipient| recipient.id == link.recipient_id);
-    let Some(recipient) = recipient.filter(|_| link.revoked_at.is_none()) else { return Ok(revoked_page()) };
+    let Some(recipient) = recipient else { return Ok(revoked_page()) };
+    if link.revoked_at.is_some() {
+        return Ok(revoked_page());
+    }
     if recipient.disabled_reason.is_some() && recipient.notification_email().is_none() {
         return Ok(cannot_text_page());
     }
+
     if state.store.event_name(request_id).await?.is_some() {
         return Ok(link_sent_page(recipient));
     }
     if state.limits.new_links.check(&recipient.id).is_err() {
         return Ok(rate_limited_page());
     }
+
     let conversation = state.store.conversation(link.conversation_id).await?;
     let conversation = conversation.ok_or_else(no_such_conversation)?;
     let opening = state.store.opening_words(&conversation).await?;
@@ -68,6 +74,7 @@ async fn respond(
     if state.store.write_event_once(&event, &entry, state.lease_until()).await? {
         state.publish(event);
     }
+
     Ok(link_sent_page(recipient))
 }
 

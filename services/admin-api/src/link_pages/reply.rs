@@ -46,6 +46,7 @@ pub(super) async fn submit(
         return show(state, holder, StatusCode::OK, Draft { text: text.trim_start(), error: None }, true)
             .await;
     }
+
     let files = input.files.as_deref().map_or(Ok(Vec::new()), serde_json::from_str);
     let files =
         files.ok().and_then(|files| Attachments::parse(files).ok()).ok_or_else(parse_form::invalid)?;
@@ -57,6 +58,7 @@ pub(super) async fn submit(
             return show(state, holder, StatusCode::UNPROCESSABLE_ENTITY, draft, true).await;
         }
     };
+
     let id = holder.conversation_id;
     let by = Assignee::Recipient(holder.recipient_id);
     let reply = reply::new_reply(state, id, by, input.client_message_id, message, files);

@@ -48,9 +48,11 @@ pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, fields: Mu
         Ok(page) => return page,
         Err(problem) => problem,
     };
+
     if let Some(cause) = problem.cause() {
         tracing::error!(error = deskbell_runtime::exit::format_chain(cause), "failed to store file");
     }
+
     let (text, outcome) = if form.is_reply_sent {
         (String::new(), "Your message was sent, but an attachment wasn't.")
     } else {
@@ -97,12 +99,14 @@ impl Form {
                     continue;
                 }
             };
+
             let bytes = timeout(READ_TIMEOUT, field.bytes(TEXT_BYTES_MAX))
                 .await
                 .ok()
                 .and_then(|bytes| bytes.ok()?.ok());
             *text = Some(String::from_utf8_lossy(&bytes.ok_or_else(parse_form::invalid)?).into_owned());
         }
+
         Ok(())
     }
 
@@ -110,6 +114,7 @@ impl Form {
         let id: Uuid =
             self.client_message_id.as_ref().and_then(|id| id.parse().ok()).ok_or_else(parse_form::invalid)?;
         let chat = holder.conversation_id;
+
         let mut attachments = Vec::new();
         // Validate every file before the customer sees the reply. Discard the results, because holding them
         // would block other uploads.
@@ -124,6 +129,7 @@ impl Form {
             let id = FileId::from_uuid(Uuid::from_u128(id.as_u128() ^ index));
             attachments.push(Attachment { name: Some(name.clone()), ..Attachment::new(id, kind) });
         }
+
         let reply = ReplyForm {
             client_message_id: ClientMessageId::from_uuid(id),
             body: self.body.clone().unwrap_or_default(),
@@ -132,12 +138,17 @@ impl Form {
         };
         let page = submit(state, holder, reply).await?;
         self.is_reply_sent = page.status().is_redirection();
-        for (file, (_, received)) in attachments.iter().zip(&self.files).filter(|_| self.is_reply_sent) {
+        if !self.is_reply_sent {
+            return Ok(page);
+        }
+
+        for (file, (_, received)) in attachments.iter().zip(&self.files) {
             let location = state.store.announced_file(chat, file.id, None).await?;
             if let Some(location) = location.filter(|location| location.file.content.accepts_upload()) {
                 state.files.save(&location, state.files.sanitize(received, ANY_FILE).await?).await?;
             }
         }
+
         Ok(page)
     }
 }

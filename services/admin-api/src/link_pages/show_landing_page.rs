@@ -28,17 +28,21 @@ async fn respond(state: &AppState, request: &HttpRequest, token: &str) -> Result
     let Some(link) = state.store.peek_link(token.hash()).await? else {
         return Ok(not_found_page());
     };
+
     let chats = chats_of(state, &token, &link).await?;
     let open = match SessionCookie::Chats.token(&state.site, request) {
         Some(browser) => count_open(state, &browser, &link, &chats).await?,
         None => 0,
     };
+
     let rejection = if link.revoked_at.is_some() {
         Some(revoked_page())
     } else if link.spent_at.is_some() {
         Some(used_page(state, &token))
+    } else if link.expires_at <= state.now() {
+        Some(expired_page(state, &token))
     } else {
-        (link.expires_at <= state.now()).then(|| expired_page(state, &token))
+        None
     };
     if open == chats.len() || (open > 0 && rejection.is_some()) {
         return Ok(see_other(&destination(&chats)));
@@ -46,6 +50,7 @@ async fn respond(state: &AppState, request: &HttpRequest, token: &str) -> Result
     if let Some(rejection) = rejection {
         return Ok(rejection);
     }
+
     let settings = state.store.settings().await?.settings;
     let mut waiting = state.store.conversations_by_ids(&chats).await?;
     waiting.retain(is_waiting);

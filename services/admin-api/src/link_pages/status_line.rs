@@ -31,10 +31,12 @@ pub(super) fn status_line(
         Assignee::User(id) if names.linked_user(viewer) == Some(id) => "assigned to you".to_owned(),
         assignee => format!("assigned to {}", names.assignee(assignee)),
     });
-    let since = chat.waiting_since.filter(|_| is_waiting(chat));
+
+    let since = if is_waiting(chat) { chat.waiting_since } else { None };
     let wait = since.map(|since| format!("waiting since {}", clock.format_time(since)));
     let wait = wait.or(chat.has_undelivered_reply().then(|| "reply not delivered".to_owned()));
     let parts: Vec<String> = assignment.into_iter().chain(wait).collect();
+
     html! {
         @if chat.urgent_since.is_some() && is_waiting(chat) { strong.urgent { "Urgent" } " · " }
         @if chat.is_blocked {

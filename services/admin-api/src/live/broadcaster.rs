@@ -94,6 +94,7 @@ impl Broadcaster {
         let mut refreshes = interval(REFRESH_INTERVAL);
         refreshes.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let panels = Arc::clone(&self.panels);
+
         loop {
             // Only when the hint queue is empty: a refresh publishes hints itself, and in a full queue each would
             // push out another.
@@ -101,6 +102,7 @@ impl Broadcaster {
                 self.is_refresh_due = false;
                 self.refresh().await;
             }
+
             let has_changes = !self.changed.is_empty() || !self.changed_notices.is_empty();
             tokio::select! {
                 hint = self.hints.recv() => match hint {
@@ -170,10 +172,12 @@ impl Broadcaster {
     fn broadcast_presence(&mut self, publish_hint: bool) {
         let local = self.panels.present();
         // A process without panels publishes its empty list only once.
-        if publish_hint && !(local.is_empty() && self.published_empty_presence) {
+        let is_still_empty = local.is_empty() && self.published_empty_presence;
+        if publish_hint && !is_still_empty {
             self.published_empty_presence = local.is_empty();
             hint::publish_presence(&self.bus, &self.presence.own_hint(local.clone()));
         }
+
         let names = self.name_cache.names();
         let merged = self.presence.merged(local, Instant::now()).into_iter();
         let mut agents: Vec<PresentAgent> = merged
@@ -185,6 +189,7 @@ impl Broadcaster {
             })
             .collect();
         agents.sort_by(|one, next| one.name.cmp(&next.name).then(one.id.cmp(&next.id)));
+
         if agents != self.last_presence {
             self.panels.broadcast_presence(&agents);
             self.last_presence = agents;

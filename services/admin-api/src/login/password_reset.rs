@@ -42,6 +42,7 @@ pub(crate) async fn begin(
         recipient_id: None,
         created_by: by.user_id(),
     };
+
     let token = InvitationToken::generate(&mut rand::rng());
     let entry = audit::entry(clock, by, "user.reset", audit::user_target(user.id), json!({}));
     store.add_invitation(&reset, token.hash(), &entry).await?;
@@ -57,6 +58,7 @@ pub async fn reset_link(
 ) -> anyhow::Result<String> {
     let address =
         EmailAddress::parse(email).with_context(|| format!("{email:?} is not a valid email address"))?;
+
     let Some(user) = find_user(store, &address).await? else {
         let users = store.users(USER_SCAN_LIMIT).await?.into_iter();
         let admins: Vec<String> = users
@@ -67,6 +69,7 @@ pub async fn reset_link(
         bail!("user {email} not found. Existing admins: {}", admins.join(", "));
     };
     ensure!(user.disabled_at.is_none(), "{email} is disabled; an admin can enable them in Settings > Team");
+
     let (token, _) = begin(store, clock, user, &Actor::system("command line")).await?;
     Ok(invitation_url(&SiteConfig::new(settings), &token))
 }

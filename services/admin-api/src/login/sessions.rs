@@ -45,6 +45,7 @@ pub(crate) async fn begin(
     if let Some(previous) = SessionCookie::Panel.token(&state.site, request) {
         state.store.end_session(previous.hash()).await?;
     }
+
     let token = SessionToken::generate(&mut rand::rng());
     let now = state.now();
     let session = Session {
@@ -53,10 +54,12 @@ pub(crate) async fn begin(
         expires_at: now.plus(state.site.session_ttl),
         confirmed_at: None,
     };
+
     let detail = json!({ "with": method.as_str(), "address": client.0 });
     let actor = Actor::user(user.id, &user.email);
     let entry = state.audit_entry(&actor, "user.log_in", audit::user_target(user.id), detail);
     state.store.add_session(token.hash(), &session, &entry).await?;
+
     Ok(HttpResponse::NoContent()
         .cookie(SessionCookie::Panel.with_token(&state.site, &token, None))
         .cookie(known_browser::new_cookie(state, user.id).await?)

@@ -58,6 +58,7 @@ pub(crate) async fn check(
 ) -> Result<(), Problem> {
     let totp = state.store.totp(user.id).await?;
     let Some(totp) = totp.filter(|totp| totp.confirmed_at.is_some()) else { return Ok(()) };
+
     let code = code.map(without_spaces).filter(|code| !code.is_empty()).ok_or_else(code_required)?;
     let accepted = match matching_step(&totp.secret, &code, state.now()) {
         Some(step) => state.store.use_totp_step(user.id, step).await?,
@@ -66,6 +67,7 @@ pub(crate) async fn check(
     if accepted {
         return Ok(());
     }
+
     sessions::record_failed_login(state, client, user, "code");
     Err(wrong_code())
 }

@@ -175,38 +175,48 @@ impl ConversationView {
         let NotificationSettings { country, routing, .. } = store.settings().await?.settings;
         let country = country.unwrap_or(default_country);
         let offers = if routing.share.on { store.open_offers().await? } else { HashMap::new() };
+
         let ids: Vec<ConversationId> = conversations.iter().map(|conversation| conversation.id).collect();
         let mut previews = store.previews(&ids).await?;
         let online_until = store.visitors_online_until(&ids).await?;
         let mut extras = store.extras_by_conversation(&ids).await?;
         let calls = store.chat_calls(&ids).await?;
         let reach = store.customer_reachability(&conversations, default_country, now).await?;
+
         let mut escalating = Vec::new();
         for chat in conversations.iter().filter(|chat| chat.is_urgent(now)) {
-            escalating.extend(store.is_escalating(chat, now).await?.then_some(chat.id));
+            if store.is_escalating(chat, now).await? {
+                escalating.push(chat.id);
+            }
         }
+
         let views = conversations.into_iter().zip(reach).map(|(conversation, reach)| {
             let preview = previews.remove(&conversation.id);
             let presence = Presence::at(now, online_until.get(&conversation.id).copied());
+
             let is_offerable =
                 conversation.assignee().is_none() && conversation.needs_reply_since().is_some();
-            let offer = offers.get(&conversation.id).filter(|_| is_offerable);
-            let group = routing.group(conversation.group_id).filter(|_| routing.groups.len() > 1);
+            let offer = if is_offerable { offers.get(&conversation.id) } else { None };
+            let group = if routing.groups.len() > 1 { routing.group(conversation.group_id) } else { None };
+
             let extras = extras.remove(&conversation.id).unwrap_or_default();
             let rated = extras.rating.zip(extras.rated_at);
+            let first_spoke_at = calls
+                .get(&conversation.id)
+                .into_iter()
+                .flatten()
+                .find(|call| call.is_first_response)
+                .map(|call| call.called_at);
+            let still_urgent =
+                conversation.is_urgent(now) && conversation.status != ConversationStatus::Closed;
+
             Self {
                 rating: rated.map(|(rating, at)| RatingView { rating, words: extras.rating_words, at }),
                 known_customer: extras
                     .customer_id
                     .map(|id| VerifiedCustomerView { id, name: extras.customer_name }),
-                first_spoke_at: calls
-                    .get(&conversation.id)
-                    .into_iter()
-                    .flatten()
-                    .find(|call| call.is_first_response)
-                    .map(|call| call.called_at),
-                still_urgent: conversation.is_urgent(now)
-                    && conversation.status != ConversationStatus::Closed,
+                first_spoke_at,
+                still_urgent,
                 escalating: escalating.contains(&conversation.id),
                 was_asked: extras.asked_at.is_some(),
                 offer: offer
@@ -234,7 +244,9 @@ impl ConversationView {
         country: Country,
     ) -> Self {
         let waiting_since = conversation.needs_reply_since();
+        let urgent_since = if waiting_since.is_some() { conversation.urgent_since } else { None };
         let hand_over = conversation.assignment_id.zip(conversation.assigned_by);
+
         // A chat claimed by phone is shown as assigned to the linked user.
         let (assignee, taker) = match conversation.assignee() {
             Some(Assignee::Recipient(id)) => match names.linked_user(id) {
@@ -244,6 +256,7 @@ impl ConversationView {
             Some(Assignee::User(id)) => (Some(names.person(id)), None),
             None => (None, None),
         };
+
         Self {
             id: conversation.id,
             status: conversation.status,
@@ -259,7 +272,7 @@ impl ConversationView {
             last_message_at: conversation.last_message_at,
             waiting_since,
             blocked: conversation.is_blocked,
-            urgent_since: conversation.urgent_since.filter(|_| waiting_since.is_some()),
+            urgent_since,
             assignee,
             taker,
             hand_over: hand_over.map(|(id, by)| AssignmentView { id, by: names.person(by) }),
@@ -341,16 +354,19 @@ pub(crate) struct MessageView {
 
 impl MessageView {
     pub(crate) fn new(message: &Message, names: &Names, addresses: &FileUrlSigner) -> Self {
+        let by_link = match (message.author_id, message.recipient_id) {
+            (None, Some(id)) => Some(names.recipient(id).to_owned()),
+            _ => None,
+        };
+        let via = if message.author == Author::Visitor { message.via() } else { None };
+
         Self {
             id: message.id,
             seq: message.seq,
             author: message.author,
             agent: message.author_id.map(|id| names.person(id)),
-            by_link: message
-                .recipient_id
-                .filter(|_| message.author_id.is_none())
-                .map(|id| names.recipient(id).to_owned()),
-            via: message.via().filter(|_| message.author == Author::Visitor),
+            by_link,
+            via,
             automatic: message.auto.is_some(),
             from_integration: message.is_automated,
             client_message_id: message.client_message_id,

@@ -117,10 +117,11 @@ impl ConversationFormatter {
         let number = |raw: String| {
             PhoneNumber::parse(&raw, self.clock.country()).map_or(raw, |number| number.as_e164().to_owned())
         };
-        let waited = chat
-            .first_reply_at
-            .filter(|_| record.source() != ChatSource::Staff)
-            .map(|at| at.since(chat.created_at));
+
+        let is_staff_started = record.source() == ChatSource::Staff;
+        let waited =
+            if is_staff_started { None } else { chat.first_reply_at.map(|at| at.since(chat.created_at)) };
+
         ConversationSummary {
             chat_id: chat.id,
             chat_url: format!("{}/inbox/{}", self.panel_url, chat.id),

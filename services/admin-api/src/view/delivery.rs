@@ -161,6 +161,17 @@ pub(crate) async fn with_attempts(
 
 impl DeliveryView {
     fn new(delivery: Delivery, attempts: Vec<Attempt>, detail: DetailLevel) -> Self {
+        let shown_step = match (delivery.state, delivery.shown_at, delivery.seen_at) {
+            (_, Some(_), _) => Step::Delivered,
+            // The chat was already viewed, so the text will be canceled when it comes due.
+            (DeliveryState::Ready, _, Some(_)) if delivery.text_after_s > 0 => Step::NotSent,
+            (state, ..) => step(state),
+        };
+
+        // Texts to customers are acknowledged by this service, not by a person.
+        let acknowledged_at =
+            if delivery.kind == NoticeKind::OfflineReply { None } else { delivery.acknowledged_at };
+
         Self {
             id: delivery.id,
             event_id: delivery.event_id,
@@ -168,12 +179,7 @@ impl DeliveryView {
             customer: None,
             kind: delivery.kind,
             state: delivery.state,
-            step: match (delivery.state, delivery.shown_at, delivery.seen_at) {
-                (_, Some(_), _) => Step::Delivered,
-                // The chat was already viewed, so the text will be canceled when it comes due.
-                (DeliveryState::Ready, _, Some(_)) if delivery.text_after_s > 0 => Step::NotSent,
-                (state, ..) => step(state),
-            },
+            step: shown_step,
             explanation: explain_away(&delivery)
                 .or(explain_push_delay(&delivery))
                 .or(explain_not_on_call(&delivery))
@@ -190,8 +196,7 @@ impl DeliveryView {
             due_at: delivery.due_at,
             created_at: delivery.created_at,
             updated_at: delivery.updated_at,
-            // Texts to customers are acknowledged by this service, not by a person.
-            acknowledged_at: delivery.acknowledged_at.filter(|_| delivery.kind != NoticeKind::OfflineReply),
+            acknowledged_at,
             attempts: attempts.into_iter().map(|attempt| AttemptView::new(attempt, detail)).collect(),
         }
     }
@@ -260,11 +265,13 @@ impl DeliveryRecipient {
         if delivery.phone.is_empty() {
             return None;
         }
+
         let phone = match (detail, PhoneNumber::from_e164_stored(&delivery.phone)) {
             (DetailLevel::Full, _) => delivery.phone.clone(),
             (DetailLevel::Masked, Ok(phone)) => phone.masked(),
             (DetailLevel::Masked, Err(_)) => mask_email(&delivery.phone),
         };
+
         Some(Self {
             id: delivery.recipient_id,
             name: delivery.recipient_name.clone(),

@@ -27,6 +27,7 @@ pub(crate) fn items(
     ];
     items
         .extend(snapshot.email_queue.iter().filter(|check| check.status == Status::Ok).map(HealthItem::from));
+
     for Condition { check, code, .. } in conditions {
         if check.subject == Subject::TwilioSender {
             let effect = Check::failed(Subject::Sms, "texts can't be sent from your Twilio number");
@@ -34,6 +35,7 @@ pub(crate) fn items(
         }
         place(&mut items, HealthItem { code: *code, ..check.into() });
     }
+
     items
 }
 

@@ -83,6 +83,7 @@ impl ReachabilityView {
             text_only: is_text_only,
             max_chars: REPLY_CHARS_MAX,
         };
+
         let shortened = was_shortened && matches!(progress, Some(OfflineReplyProgress::Sent(..)));
         let view = Self {
             can_text: channel == Ok(Via::Text),
@@ -93,6 +94,7 @@ impl ReachabilityView {
             shortened,
             next,
         };
+
         let (state, at) = match progress {
             None => return view,
             Some(OfflineReplyProgress::Undelivered(reason)) => {
@@ -115,6 +117,7 @@ impl ReachabilityView {
                 _ => return view,
             },
         };
+
         Self { state: Some(state), at, ..view }
     }
 }

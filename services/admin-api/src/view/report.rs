@@ -168,6 +168,7 @@ impl ReportData {
         self.chats.sort_unstable_by_key(|chat| chat.started_s);
         let TextUsage { messages, segments } = self.texts;
         let now = self.now;
+
         let waited = |waited: WaitBucket| ResponseTimeCount {
             waited,
             up_to_s: waited.upper_bound_s(),
@@ -186,9 +187,12 @@ impl ReportData {
             SourceStats { source, stats }
         };
         let rated = |rating| self.count(|chat| chat.rating == Some(rating));
-        let pages: Vec<PageCount> = (self.pages.iter())
+        let pages: Vec<PageCount> = self
+            .pages
+            .iter()
             .map(|(page, chats)| PageCount { page: page.clone(), chats: chats.unsigned_abs() as usize })
             .collect();
+
         Report {
             from: self.period.from,
             to: self.period.to,

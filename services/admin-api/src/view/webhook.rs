@@ -46,10 +46,12 @@ enum AuthView {
 
 impl WebhookView {
     pub(crate) fn new(webhook: Webhook, now: Timestamp) -> Self {
+        let sentence_only =
+            webhook.chat_service_field().is_some() || webhook.options.format != WebhookFormat::Json;
+
         Self {
             id: webhook.id,
-            sentence_only: webhook.chat_service_field().is_some()
-                || webhook.options.format != WebhookFormat::Json,
+            sentence_only,
             exposes_chats: webhook.exposes_chats(),
             format: webhook.options.format,
             auth: match webhook.options.auth {
@@ -120,6 +122,7 @@ impl OutboundJobView {
             (None, None) => OutboundJobState::Done,
             (None, Some(_)) => OutboundJobState::Failed,
         };
+
         Self {
             id: row.id,
             hook_id: row.hook_id,

@@ -25,19 +25,23 @@ impl SharedState {
         let (stored, version) = app.store.self_check_state().await?;
         let lease = stored.lease;
         let is_ours = lease.is_some_and(|lease| lease.holder == self.process);
+
         // Otherwise, our copy is newer: it has the alerts that were sent while the database was down.
         if version != self.version && !is_ours {
             self.state = stored;
         }
         self.version = version;
+
         let now = app.now();
         let is_current = |lease: Lease| {
             !lease.renewed_at.is_ahead_of(now) && now.since(lease.renewed_at) < self.lease_time
         };
         let has_replicas = app.store.file().is_none();
-        if has_replicas && !is_ours && lease.is_some_and(is_current) {
+        let is_held_by_replica = has_replicas && !is_ours && lease.is_some_and(is_current);
+        if is_held_by_replica {
             return Ok(false);
         }
+
         self.save(app).await
     }
 

@@ -16,6 +16,7 @@ pub(super) fn choice_labels(
     clock: &BusinessClock,
 ) -> Vec<(usize, String)> {
     let labels: Vec<String> = offered.iter().map(|(_, customer)| label_among(customer, offered)).collect();
+
     let labels: Vec<String> = offered
         .iter()
         .zip(&labels)
@@ -32,17 +33,25 @@ pub(super) fn choice_labels(
             }
         })
         .collect();
+
     let choices = offered.iter().zip(&labels).map(|((number, customer), own)| {
         let is_shared = labels.iter().filter(|label| *label == own).count() > 1;
-        let wrote_at =
-            customer.last_message.as_ref().map(|(_, at)| clock.format_past(*at)).filter(|_| is_shared);
-        let chat = &customer.conversation;
-        let remark = match chat.urgent_since.and(chat.needs_reply_since()) {
-            _ if chat.status == ConversationStatus::Closed => " (closed)",
-            Some(_) => " (URGENT)",
-            None => "",
+        let label = match &customer.last_message {
+            Some((_, at)) if is_shared => format!("{own} {}", clock.format_past(*at)),
+            _ => own.clone(),
         };
-        (*number, wrote_at.map_or_else(|| own.clone(), |at| format!("{own} {at}")) + remark)
+
+        let chat = &customer.conversation;
+        let is_urgent = chat.urgent_since.is_some() && chat.needs_reply_since().is_some();
+        let remark = if chat.status == ConversationStatus::Closed {
+            " (closed)"
+        } else if is_urgent {
+            " (URGENT)"
+        } else {
+            ""
+        };
+
+        (*number, label + remark)
     });
     choices.collect()
 }

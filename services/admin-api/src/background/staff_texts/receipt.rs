@@ -76,6 +76,7 @@ fn format_outcome<'a>(
             (customer.as_ref(), "not sent. Can't forward this attachment".to_owned())
         }
     };
+
     if reply.leaves_emergency_unclaimed {
         receipt += ". An urgent chat is still unclaimed. Text 1 to claim it";
     }
@@ -92,7 +93,9 @@ fn format_outcome<'a>(
     if let Some(label) = link_label(&reply.outcome) {
         receipt += &format!(". {label}:");
     }
-    Some((chat.filter(|customer| customer.may_open).map(|customer| &customer.conversation), receipt))
+
+    let linked_chat = chat.filter(|customer| customer.may_open).map(|customer| &customer.conversation);
+    Some((linked_chat, receipt))
 }
 
 fn list_unsent(reply: &StaffText) -> String {

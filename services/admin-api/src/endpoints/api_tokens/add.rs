@@ -63,6 +63,7 @@ pub(crate) async fn handle(
     if name.is_empty() {
         return Err(Problem::invalid_field("/name", "must name the app that will use this token"));
     }
+
     let id = ApiTokenId::mint(&*state.clock);
     let expires_at = now.plus(Duration::from_secs(86_400) * body.days);
     let new = ApiToken {
@@ -77,6 +78,7 @@ pub(crate) async fn handle(
         has_automatic_replies: body.automatic_replies,
     };
     let secret = ApiSecret::generate(&mut rand::rng());
+
     let entry = super::audit_entry(&state, &admin.actor(), "token.add", &new);
     if !state.store.add_api_token(&new, secret.hash(), &entry).await? {
         return Err(Problem::conflict(
@@ -84,6 +86,7 @@ pub(crate) async fn handle(
             "You can have up to 20 API tokens. Revoke one first.",
         ));
     }
+
     Ok(HttpResponse::Created().json(CreatedApiToken {
         id,
         token: format!("{}{}", api_token::PREFIX, secret.reveal()),

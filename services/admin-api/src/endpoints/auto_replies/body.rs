@@ -54,6 +54,7 @@ struct AutoReplyBody {
 impl AutoRepliesBody {
     pub(super) async fn load(state: &AppState) -> Result<Self, Problem> {
         let (rules, version) = state.store.auto_reply_rules(state.site.default_country).await?;
+
         let to_body = |kind: AutoReplyKind| {
             let AutoReplyTemplate { on, texts } = rules.replies.for_kind(kind).clone();
             let standard = language_tags().map(|tag| (tag.to_owned(), kind.default_template(tag)));
@@ -62,6 +63,7 @@ impl AutoRepliesBody {
             AutoReplyBody { on, texts, standard: standard.into(), reads_now: reads_now.into() }
         };
         let [closed, urgent, late, safety] = AutoReplyKind::ALL.map(to_body);
+
         Ok(Self {
             version,
             closed,

@@ -20,6 +20,7 @@ pub(crate) async fn handle(
     let version = body.version;
     let (stored, _) = state.store.auto_reply_rules(state.site.default_country).await?;
     let replies = body.apply_to(stored.replies)?;
+
     let entry =
         state.audit_entry(&admin.actor(), "auto_answers.update", "settings:auto_answers", json!(replies));
     if state.store.update_auto_replies(&replies, version, &entry).await?.is_none() {
@@ -28,5 +29,6 @@ pub(crate) async fn handle(
             "Someone else changed the auto-replies. Reload and try again.",
         ));
     }
+
     Ok(Json(AutoRepliesBody::load(&state).await?))
 }

@@ -28,6 +28,7 @@ pub(crate) async fn handle(
             "This number belongs to a recipient. Remove the recipient before blocking it.",
         ));
     }
+
     let entry = state.audit_entry(
         &user.actor(),
         "number.block",
@@ -37,5 +38,6 @@ pub(crate) async fn handle(
     for id in state.store.block_number(phone.as_e164(), &entry).await? {
         hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
     }
+
     Ok(HttpResponse::NoContent().finish())
 }

@@ -52,12 +52,12 @@ pub(super) async fn save(
     description: Description,
 ) -> Result<ConnectionChange, Problem> {
     let Description { action, detail, summary } = description;
+
     // Both come first, so that a client can't avoid them by disconnecting.
-    state
-        .store
-        .write_audit(&state.audit_entry(&admin.actor(), action, "settings:connections", detail))
-        .await?;
+    let entry = state.audit_entry(&admin.actor(), action, "settings:connections", detail);
+    state.store.write_audit(&entry).await?;
     announce(state, &format!("{} {summary}", admin.email)).await?;
+
     edit.draft.revision = edit.draft.revision.wrapping_add(1);
     let _restarts_when_dropped = edit.write().await?;
     let warning = release_dropped_numbers(state, &edit).await?;

@@ -62,9 +62,11 @@ pub(crate) async fn handle(
         summary: "changed Deskbell's email settings",
     };
     edit.draft.email = Some(connection);
+
     let account = edit.preview().email.account();
     let account = account.ok_or_else(|| Problem::invalid_field("/from", "must be an email address"))?;
     send_test(&state, account, &admin.email).await?;
+
     change::save(&state, &admin, edit, description).await.map(Json)
 }
 

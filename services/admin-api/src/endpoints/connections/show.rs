@@ -60,8 +60,9 @@ pub(crate) async fn handle(state: Data<AppState>) -> Json<ConnectionStatus> {
     let connections = &state.connections;
     let saved = connections.saved();
     let twilio = connections.settings.twilio_connection();
-    let email = saved.email.filter(|_| connections.is_editable(Provider::Email));
+    let email = if connections.is_editable(Provider::Email) { saved.email } else { None };
     let former = saved.former_twilio.into_iter().filter(|_| twilio.is_some());
+
     Json(ConnectionStatus {
         revision: connections.settings.connections.saved.revision,
         twilio: TwilioStatus {

@@ -32,9 +32,11 @@ impl TwilioCredentials {
     pub(super) fn into_connector(self, state: &AppState) -> Result<TwilioConnector, Problem> {
         let account_sid = clean_pasted(&self.account_sid);
         let digits = account_sid.strip_prefix("AC").unwrap_or_default();
-        if digits.len() != SID_DIGITS || !digits.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+        let is_valid_sid = digits.len() == SID_DIGITS && digits.bytes().all(|byte| byte.is_ascii_hexdigit());
+        if !is_valid_sid {
             return Err(Problem::invalid_field("/account_sid", "must start with AC and have 34 characters"));
         }
+
         let saved = state.connections.saved().twilio.filter(|saved| saved.login.account_sid == account_sid);
         let typed = self.auth_token.map(|token| clean_pasted(token.expose_secret()));
         let auth_token = match (typed, saved) {
@@ -42,6 +44,7 @@ impl TwilioCredentials {
             (None, Some(saved)) => saved.login.auth_token,
             _ => return Err(Problem::invalid_field("/auth_token", "must be this account's auth token")),
         };
+
         let settings = &state.connections.settings;
         let login =
             TwilioLogin { api_base_url: settings.sms.twilio.api_base_url.clone(), account_sid, auth_token };
@@ -76,6 +79,7 @@ pub(super) async fn release_dropped_numbers(
             ));
         }
     }
+
     Ok(warning)
 }
 

@@ -46,6 +46,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let text = MessageBody::parse(&body.body)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/body", error.to_string()))?;
+
     let note = Note {
         id: NoteId::mint(&*state.clock),
         conversation_id: *id,
@@ -55,6 +56,7 @@ pub(crate) async fn handle(
         created_at: state.now(),
     };
     let outcome = state.store.add_note(&note).await?;
+
     let names = Names::load(&state.store).await?;
     match outcome {
         NoteOutcome::Created(note) => {

@@ -53,11 +53,13 @@ pub(crate) async fn handle(
         return apply_change::apply(&state, &user, id, ConversationChange::Release, json!({ "to": null }))
             .await;
     };
+
     let change = ConversationChange::Assign(to);
     let detail = json!({ "to": name });
     if to == me {
         return apply_change::apply(&state, &user, id, ConversationChange::TakeOver(user.id), detail).await;
     }
+
     let entry = audit::conversation_entry(&*state.clock, &user.actor(), id, change, detail);
     let is_online = matches!(to, Assignee::User(to) if state.live.is_available(to));
     let assignment = Assignment { by: user.id, by_name: &user.name, to, is_online };
@@ -66,12 +68,14 @@ pub(crate) async fn handle(
         .assign_conversation(id, assignment, &entry, &*state.clock, state.site.default_country)
         .await;
     let conversation = result?.ok_or_else(no_such_conversation)?;
+
     state.work.announce(Work::Delivery);
     change_state::broadcast(&state, id, change, me).await;
     // An emergency's calls continue until the assignee claims it.
     if !conversation.is_urgent(state.now()) {
         cancel_fallback_texts::on_claim(&state, id, to).await;
     }
+
     load_view(&state, conversation).await.map(Json)
 }
 
@@ -93,12 +97,14 @@ impl Assign {
                 (phone.as_ref().and_then(|phone| phone.user_id), phone)
             }
         };
+
         if let Some(id) = user
             && let Some(user) = state.store.user(id).await?
             && user.disabled_at.is_none()
         {
             return Ok(Some((Assignee::User(id), user.email)));
         }
+
         match phone {
             Some(phone) if phone.is_textable() => Ok(Some((Assignee::Recipient(phone.id), phone.name))),
             _ if self.recipient_id.is_some() => {

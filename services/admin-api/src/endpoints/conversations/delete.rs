@@ -42,6 +42,7 @@ pub(crate) async fn handle(
     QueryParams(query): QueryParams<DeleteConversation>,
 ) -> Result<HttpResponse, Problem> {
     let conversation = state.store.conversation(*id).await?.ok_or_else(no_such_conversation)?;
+
     if !query.same_customer {
         let entry = state.audit_entry(
             &admin.actor(),
@@ -52,12 +53,17 @@ pub(crate) async fn handle(
         erase(&state, &[*id], &entry).await?;
         return Ok(HttpResponse::NoContent().finish());
     }
+
     loop {
         let others = other_conversations(&state, &conversation).await?;
         let mut ids: Vec<ConversationId> = others.iter().map(|other| other.id).collect();
+
         // The requested conversation is deleted last, so that an interrupted request can be retried.
         let is_last = ids.len() < CONVERSATIONS_MAX;
-        ids.extend(is_last.then_some(*id));
+        if is_last {
+            ids.push(*id);
+        }
+
         let detail = json!({ "conversations": ids.len() });
         let entry =
             state.audit_entry(&admin.actor(), "customer.delete", audit::conversation_target(*id), detail);

@@ -56,6 +56,7 @@ pub(crate) async fn handle(
         email: body.email.map(|input| ContactEmail::new(&input).map(ContactEmail::into_string)),
         country: state.country().await?,
     };
+
     // No contact details: the audit log is kept after a customer's data is erased.
     let entry = state.audit_entry(
         &user.actor(),
@@ -65,6 +66,7 @@ pub(crate) async fn handle(
     );
     let changed = state.store.update_contact_as_staff(*id, &change, &entry).await?;
     let conversation = changed.ok_or_else(no_such_conversation)?;
+
     hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
     load_view(&state, conversation).await.map(Json)
 }

@@ -45,10 +45,12 @@ pub(crate) async fn handle(
         return Err(email_not_configured());
     }
     state.limits.transcripts.check(&user.id)?;
+
     let target = audit::conversation_target(*id);
     let detail = json!({ "to": mask_email(&address) });
     let entry = state.audit_entry(&user.actor(), "conversation.mail", target, detail);
     state.store.enqueue_transcript(*id, &address, &entry).await?;
+
     hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
     Ok(HttpResponse::Accepted().finish())
 }

@@ -126,8 +126,10 @@ pub(crate) async fn handle(
     let names = Names::load(&state.store).await?;
     let report_filter = query.report_filter(&state, &names).await?;
     let filter = ConversationFilter { report_filter, ..query.filter(user.id)? };
+
     let rows = state.store.conversations(&filter, limit_plus_one(limit)).await?;
     let (rows, next_cursor) = split_page(rows, limit, |last| encode_cursor(filter.order.sort_key(last)));
+
     let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
     let mut conversations =
         ConversationView::load_all(&state.store, rows, &names, state.now(), state.site.default_country)
@@ -137,6 +139,7 @@ pub(crate) async fn handle(
             conversation.hit = state.store.search_hit(id, text).await?;
         }
     }
+
     Ok(Json(ConversationPage { conversations, next_cursor }))
 }
 
@@ -158,11 +161,13 @@ impl ListConversations {
                 Ok(None)
             };
         };
+
         let cell = match (self.weekday, self.hour) {
             (Some(weekday), Some(hour)) => Some((weekday - 1) * CELLS_IN_DAY + hour / HOURS_IN_CELL),
             (None, None) => None,
             _ => return Err(invalid_param("weekday", "and hour must be used together")),
         };
+
         let page = match (&self.page, self.other_pages == Some(true)) {
             (Some(_), true) => return Err(invalid_param("page", "can't be combined with other_pages")),
             (Some(page), _) if page.contains('\0') => {
@@ -171,11 +176,14 @@ impl ListConversations {
             (Some(page), _) => Some(PageFilter::Exactly(page.clone())),
             (None, is_other) => is_other.then_some(PageFilter::Other),
         };
+
+        let first_step = self.stopped_at.max(self.reached).unwrap_or(FunnelStep::Written);
+        let last_step = self.stopped_at.unwrap_or(FunnelStep::Answered);
+
         Ok(Some(ReportFilter {
             waited: parse_list("waited", self.waited.as_deref())?,
             cell,
-            steps: self.stopped_at.max(self.reached).unwrap_or(FunnelStep::Written)
-                ..=self.stopped_at.unwrap_or(FunnelStep::Answered),
+            steps: first_step..=last_step,
             page,
             is_slow: self.slow,
             was_urgent: self.was_urgent,
@@ -196,6 +204,7 @@ impl ListConversations {
                 return Err(invalid_param("order", "can only be waiting when needs_answer=true"));
             }
         };
+
         let assignee = match self.assignee.as_deref() {
             None => None,
             Some("me") => Some(Some(me)),
@@ -204,6 +213,7 @@ impl ListConversations {
                 id.parse().map_err(|_| invalid_param("assignee", "must be me, none, or a user ID"))?,
             )),
         };
+
         Ok(ConversationFilter {
             status: self.status,
             needs_reply: self.needs_answer,

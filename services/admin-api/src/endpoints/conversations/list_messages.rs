@@ -48,6 +48,7 @@ pub(crate) async fn handle(
     if page.messages.is_empty() && state.store.conversation(*id).await?.is_none() {
         return Err(no_such_conversation());
     }
+
     let names = Names::load(&state.store).await?;
     let messages = page
         .messages

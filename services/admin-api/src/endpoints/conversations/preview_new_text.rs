@@ -61,15 +61,18 @@ pub(crate) async fn handle(
             }));
         }
     };
+
     let phone = number.as_e164();
     let preview = state.store.preview_new_text(phone, state.site.default_country, state.now()).await?;
     let name = match &preview.chat {
         Some(chat) => chat.name.clone(),
         None => Some(state.store.name_for_number(phone).await?),
     };
+
     let conversation_id = preview.chat.map(|chat| chat.id);
     let other = state.store.open_chat_with_number(phone, state.site.default_country, state.now()).await?;
     let other = other.filter(|chat| Some(chat.id) != conversation_id);
+
     Ok(Json(NewTextPreview {
         conversation_id,
         other_conversation_id: other.as_ref().map(|chat| chat.id),

@@ -25,6 +25,7 @@ pub(crate) async fn handle(
     path: Path<(ConversationId, FileId)>,
 ) -> Result<HttpResponse, Problem> {
     let (id, file) = path.into_inner();
+
     // A customer may have reused the ID of an agent's file, so there can be two matches.
     let mut locations = Vec::new();
     for by in [None, Some(Author::Visitor)] {
@@ -34,6 +35,7 @@ pub(crate) async fn handle(
     if locations.is_empty() {
         return Err(Problem::new(StatusCode::NOT_FOUND, "file_not_found", "File not found"));
     }
+
     for location in locations.iter().filter(|location| location.file.content != UploadState::Removed) {
         let detail = json!({ "kind": location.file.kind });
         let entry = state.audit_entry(
@@ -45,5 +47,6 @@ pub(crate) async fn handle(
         state.store.remove_file(location, FileId::mint(&*state.clock), &entry).await?;
         state.files.publish_update(id, location.seq);
     }
+
     Ok(HttpResponse::NoContent().finish())
 }

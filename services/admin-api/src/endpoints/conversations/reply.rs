@@ -65,6 +65,7 @@ pub(crate) async fn handle(
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/files", error.to_string()))?;
     let text = MessageBody::parse_with_files(&body.body, &files)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/body", error.to_string()))?;
+
     let by = Assignee::User(user.id);
     let reply = NewReply {
         recipient_id: recipient_for_current_phone(&state, &user).await?,
@@ -73,9 +74,12 @@ pub(crate) async fn handle(
         ..new_reply(&state, *id, by, body.client_message_id, text, files)
     };
     let outcome = send_reply(&state, by, &reply).await?;
-    if body.claim && matches!(outcome, ReplyOutcome::Created(_)) && may_claim(&state, &user, *id).await? {
+
+    let is_new = matches!(outcome, ReplyOutcome::Created(_));
+    if body.claim && is_new && may_claim(&state, &user, *id).await? {
         change(&state, *id, ConversationChange::Claim(user.id), by, &user.actor(), json!({})).await?;
     }
+
     let names = Names::load(&state.store).await?;
     match outcome {
         ReplyOutcome::Created(message) => {

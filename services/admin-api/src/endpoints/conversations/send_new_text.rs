@@ -76,15 +76,17 @@ pub(crate) async fn handle(
     let phone = PhoneNumber::parse(&request.phone, state.country().await?)
         .map_err(|error| invalid("/phone", error.to_string()))?;
     let body = MessageBody::parse(&request.body).map_err(|error| invalid("/body", error.to_string()))?;
+
     let id = ConversationId::mint(&*state.clock);
     let sender = Assignee::User(user.id);
     // A prompt response notifies only this phone. A token's creator isn't expecting one.
-    let own_phone = state.store.recipient_for_user(user.id).await?.filter(|_| !user.is_api_token());
+    let own_phone = state.store.recipient_for_user(user.id).await?;
+    let recipient_id = if user.is_api_token() { None } else { own_phone.map(|recipient| recipient.id) };
     let text = NewText {
         phone,
         name: request.name.as_deref().and_then(CustomerName::new).map(CustomerName::into_string),
         reply: NewReply {
-            recipient_id: own_phone.map(|recipient| recipient.id),
+            recipient_id,
             ..new_reply(&state, id, sender, request.client_message_id, body, Attachments::default())
         },
         sender,
@@ -92,13 +94,18 @@ pub(crate) async fn handle(
         consent: request.sms_consent.then(|| consent_entry(&state, &user)),
         default_country: state.site.default_country,
     };
+
     let (status, message) = store(&state, &text).await?;
     let chat = state.store.conversation(message.conversation_id).await?.ok_or_else(no_such_conversation)?;
-    if status == StatusCode::CREATED && chat.open_wait().is_none() && !user.is_api_token() {
-        broadcast(&state, chat.id, std::slice::from_ref(&message), sender).await;
-    } else if status == StatusCode::CREATED {
-        publish(&state, &message);
+
+    if status == StatusCode::CREATED {
+        if chat.open_wait().is_none() && !user.is_api_token() {
+            broadcast(&state, chat.id, std::slice::from_ref(&message), sender).await;
+        } else {
+            publish(&state, &message);
+        }
     }
+
     Ok(HttpResponse::build(status).json(NewTextResponse {
         conversation: load_view(&state, chat).await?,
         message: MessageView::new(&message, &Names::load(&state.store).await?, &state.files.addresses),
@@ -126,6 +133,7 @@ async fn store(state: &AppState, text: &NewText) -> Result<(StatusCode, Message)
             NewTextOutcome::Busy => tokio::time::sleep(BUSY_DELAY).await,
         }
     }
+
     Err(Problem::new(StatusCode::SERVICE_UNAVAILABLE, "overloaded", "Server busy")
         .with_detail("We're still saving a message from this number. Try again in a moment.")
         .with_retry_after(BUSY_DELAY * BUSY_ATTEMPTS))

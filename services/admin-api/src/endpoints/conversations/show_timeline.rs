@@ -75,12 +75,14 @@ pub(crate) async fn handle(
     let store = &state.store;
     let conversation = store.conversation(*id).await?.ok_or_else(no_such_conversation)?;
     let names = Names::load(store).await?;
+
     let earlier = (conversation.last_seq - i64::from(ENTRIES_PER_KIND_MAX)).max(0);
     let page = store.messages(*id, earlier, ENTRIES_PER_KIND_MAX).await?;
     let planned = store.conversation_deliveries(*id, ENTRIES_PER_KIND_MAX.into()).await?;
     let changes =
         store.audit_for_target(&audit::conversation_target(*id), ENTRIES_PER_KIND_MAX.into()).await?;
     let notes = store.notes(*id, ENTRIES_PER_KIND_MAX.into()).await?;
+
     let is_full = |count| count == usize::from(ENTRIES_PER_KIND_MAX);
     let truncated = earlier > 0
         || page.has_more
@@ -90,6 +92,7 @@ pub(crate) async fn handle(
 
     let mut deliveries = with_attempts(store, planned, DetailLevel::for_admin(user.is_admin())).await?;
     deliveries.sort_by(|one, next| one.sort_key().cmp(&next.sort_key()));
+
     let mut entries: Vec<TimelineEntry> = page
         .messages
         .iter()
@@ -109,11 +112,13 @@ pub(crate) async fn handle(
     entries.extend(changes.into_iter().map(TimelineEntry::from));
     entries.extend(store.chat_calls(&[*id]).await?.into_values().flatten().map(TimelineEntry::from));
     entries.sort_by_key(|entry| entry.at);
+
     let emailed =
         OutboundJobFilter { webhook: Some(None), conversation: Some(*id), ..OutboundJobFilter::default() };
     let emailed = store.outbound_jobs(&emailed, ENTRIES_PER_KIND_MAX.into()).await?;
     let transcripts =
         emailed.into_iter().map(|one| OutboundJobView::new(one, conversation.name.clone())).collect();
+
     Ok(Json(Timeline { entries, transcripts, truncated }))
 }
 

@@ -36,12 +36,15 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
     if own.is_empty() {
         return Ok(Json(FollowUps { follow_ups: Vec::new() }));
     }
+
     let ids: Vec<_> = own.iter().map(|follow_up| follow_up.conversation_id).collect();
     let chats = store.conversations_by_ids(&ids).await?;
     let with_chat = own.iter().filter_map(|follow_up| {
-        Some((follow_up.due_at, chats.iter().find(|chat| chat.id == follow_up.conversation_id)?.clone()))
+        let chat = chats.iter().find(|chat| chat.id == follow_up.conversation_id)?;
+        Some((follow_up.due_at, chat.clone()))
     });
     let (times, chats): (Vec<_>, Vec<_>) = with_chat.unzip();
+
     let names = Names::load(store).await?;
     let views =
         ConversationView::load_all(store, chats, &names, state.now(), state.site.default_country).await;

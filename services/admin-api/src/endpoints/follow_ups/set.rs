@@ -38,14 +38,17 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<SetFollowUp>,
 ) -> Result<HttpResponse, Problem> {
     let existing = state.store.follow_ups(user.id, FOLLOW_UPS_MAX.into()).await?;
-    if existing.iter().filter(|other| other.conversation_id != *id).count() >= usize::from(FOLLOW_UPS_MAX) {
+    let in_other_chats = existing.iter().filter(|other| other.conversation_id != *id).count();
+    if in_other_chats >= usize::from(FOLLOW_UPS_MAX) {
         let detail = format!("You can have up to {FOLLOW_UPS_MAX} reminders. Mark one as done first.");
         return Err(Problem::conflict("too_many_follow_ups", detail));
     }
+
     let follow_up = FollowUp { conversation_id: *id, user_id: user.id, due_at: body.due_at.max(state.now()) };
     if !state.store.set_follow_up(follow_up).await? {
         return Err(no_such_conversation());
     }
+
     hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
     Ok(HttpResponse::NoContent().finish())
 }

@@ -69,6 +69,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<FormFields>, Pr
         country: state.country().await?,
         link: format!("{}/r/{EXAMPLE_TOKEN}", state.site.url),
     };
+
     let submissions = block(move || {
         let mut seen = HashSet::new();
         let with_new_fields = samples.into_iter().filter(|sample| {
@@ -78,6 +79,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<FormFields>, Pr
         });
         with_new_fields.take(SAMPLES_SHOWN).map(|sample| reader.read(sample)).collect()
     });
+
     Ok(Json(FormFields { submissions: submissions.await.map_err(Problem::internal)? }))
 }
 
@@ -106,15 +108,14 @@ impl Reader {
     }
 
     fn text(&self, lead: Lead) -> String {
-        let kind = NoticeKind::Chat(if lead.urgency.is_some() {
-            NoticeType::UrgentChat
+        let notice_type = if lead.urgency.is_some() { NoticeType::UrgentChat } else { NoticeType::NewChat };
+        let kind = NoticeKind::Chat(notice_type);
+
+        let to_call = if lead.consent_label.is_none() {
+            lead.phone.and_then(|phone| extract_number(&phone, self.country))
         } else {
-            NoticeType::NewChat
-        });
-        let to_call = lead
-            .phone
-            .filter(|_| lead.consent_label.is_none())
-            .and_then(|phone| extract_number(&phone, self.country));
+            None
+        };
         let facts = NoticeFacts {
             business_name: self.settings.business_name.clone(),
             customer_name: lead.name,
@@ -122,6 +123,7 @@ impl Reader {
             callback: to_call.map(|phone| Callback { phone, can_text: false }),
             ..NoticeFacts::default()
         };
+
         let link = facts.text_ending(&self.link, kind.is_urgent(), self.country);
         let input = ComposeInput::new(kind, &facts, Duration::ZERO, &link, self.settings.other_scripts);
         SmsText::compose(&input).body().to_owned()

@@ -26,16 +26,17 @@ pub(crate) async fn handle(
         .map_err(|error| {
             Problem::invalid_field(format!("/{}", error.field), format!("must be {}", error.expected))
         })?;
+
     let (old, _) = state.store.post_chat_settings().await?;
     let has_new_address = new.copies_to.is_some() && new.copies_to != old.copies_to;
-    if (has_new_address || (new.customer_transcripts && !old.customer_transcripts))
-        && !state.outbound.has_email()
-    {
+    let enables_transcripts = new.customer_transcripts && !old.customer_transcripts;
+    if (has_new_address || enables_transcripts) && !state.outbound.has_email() {
         return Err(email_not_configured());
     }
     if has_new_address {
         admin.require_recent_auth(state.now())?;
     }
+
     let detail = audit::diff(&json!(old), &json!(new));
     let entry = state.audit_entry(&admin.actor(), "after_chat.update", "settings:after_chat", detail);
     if !state.store.update_post_chat_settings(&new, version, &entry).await? {
@@ -44,5 +45,6 @@ pub(crate) async fn handle(
             "Someone else changed these settings. Reload and try again.",
         ));
     }
+
     show_post_chat::handle(state).await
 }

@@ -39,13 +39,16 @@ pub(crate) async fn handle(
     if key.contains('\0') {
         return Err(Problem::invalid_field("/key", "Use a key from the list of fields."));
     }
+
     let label: String = single_line(&consent_label.unwrap_or_default()).collect();
     let consent_label = (role == Some(FieldRole::Consent)).then(|| label.trim().to_owned());
     if consent_label.as_ref().is_some_and(|label| !label.contains(char::is_alphabetic)) {
         return Err(Problem::invalid_field("/consent_label", "Enter the wording next to the checkbox."));
     }
+
     let detail = json!({ "field": key.splitn(3, '/').last(), "role": role, "consent_label": consent_label });
     let entry = state.audit_entry(&admin.actor(), "contact_forms.set_role", "settings:contact_forms", detail);
+
     let (mut settings, version) = state.store.form_settings().await?;
     match role {
         Some(role) => settings.roles.insert(key, ChosenRole { role, consent_label }),
@@ -54,8 +57,10 @@ pub(crate) async fn handle(
     if settings.roles.len() > CHOSEN_ROLES_MAX {
         return Err(Problem::invalid(format!("You can choose roles for up to {CHOSEN_ROLES_MAX} fields.")));
     }
+
     if !state.store.update_form_settings(&settings, version, &entry).await? {
         return Err(Problem::conflict("settings_changed", "Someone else changed these settings. Try again."));
     }
+
     list_form_fields::handle(state).await
 }

@@ -37,6 +37,7 @@ pub(super) async fn set_key(
 ) -> Result<Json<ContactForms>, Problem> {
     let (settings, version) = state.store.form_settings().await?;
     let last_submission_at = state.store.last_submission_at().await?;
+
     let action = if key.is_some() { "contact_forms.create_url" } else { "contact_forms.turn_off" };
     let entry = state.audit_entry(&admin.actor(), action, "settings:contact_forms", json!({}));
     let settings = FormSettings { key_hash: key.as_ref().map(|key| *key.hash().as_bytes()), ..settings };
@@ -46,6 +47,7 @@ pub(super) async fn set_key(
             "Someone else changed the URL. Reload and try again.",
         ));
     }
+
     let url = key
         .map(|key| format!("{}/forms/{}", state.site.chat_url.as_str().trim_end_matches('/'), key.reveal()));
     Ok(Json(ContactForms { enabled: url.is_some(), url, last_submission_at }))

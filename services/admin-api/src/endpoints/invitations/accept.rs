@@ -55,6 +55,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     state.limits.logins_by_network.check(client.network())?;
     let (token, invitation) = usable_invitation(&state, &body.token).await?;
+
     let password_hash = state.credentials.passwords.hash(body.password, "/password").await?;
     let accept = AcceptInvitation {
         token: token.hash(),
@@ -63,6 +64,7 @@ pub(crate) async fn handle(
         password_hash: &password_hash,
         now: state.now(),
     };
+
     let describe = |invitation: &Invitation, user: &User| describe(&state, invitation, user);
     match state.store.accept_invitation(&accept, &describe).await? {
         AcceptInvitationOutcome::Done(user) => {

@@ -38,6 +38,7 @@ pub(crate) async fn serve_connection(context: SessionContext, stream: TcpStream,
         Ok(guard) => guard,
         Err(code) => return reject_connection(stream, code).await,
     };
+
     let mut connection = Connection::new(stream, &received, guard);
     let end = match await_hello(&mut connection).await {
         Ok(()) => {
@@ -48,6 +49,7 @@ pub(crate) async fn serve_connection(context: SessionContext, stream: TcpStream,
         }
         Err(end) => end,
     };
+
     if let Disconnect::Close(code) = end {
         connection.close(code).await;
     }
@@ -122,6 +124,7 @@ impl Session {
             }
             Err(error) => self.send_error("invalid_frame", &error.to_string(), None),
         }
+
         Ok(())
     }
 

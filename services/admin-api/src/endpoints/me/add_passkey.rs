@@ -41,6 +41,7 @@ pub(crate) async fn handle(
     let challenge = state.store.consume_challenge(body.challenge_id, Some(user.id), state.now()).await;
     let challenge = challenge?.ok_or_else(challenge_gone)?;
     let added = state.credentials.passkeys.finish_registration(&body.credential, challenge)?;
+
     let passkey = Passkey {
         id: PasskeyId::mint(&*state.clock),
         user_id: user.id,
@@ -50,6 +51,7 @@ pub(crate) async fn handle(
         created_at: state.now(),
         last_used_at: None,
     };
+
     let detail = json!({ "passkey": passkey.id, "name": passkey.name });
     let entry = state.audit_entry(&user.actor(), "passkey.add", audit::user_target(user.id), detail);
     match state.store.add_passkey(&passkey, &entry).await? {

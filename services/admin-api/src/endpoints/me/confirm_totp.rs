@@ -43,6 +43,7 @@ pub(crate) async fn handle(
     state.limits.confirmations.check(&user.id)?;
     let pending = state.store.totp(user.id).await?;
     let pending = pending.filter(|totp| totp.confirmed_at.is_none()).ok_or_else(nothing_to_confirm)?;
+
     let code = two_factor::without_spaces(&body.code);
     let step = two_factor::matching_step(&pending.secret, &code, state.now());
     let step = step.ok_or_else(|| {
@@ -54,11 +55,13 @@ pub(crate) async fn handle(
     let hashes: Vec<TokenHash> = codes.iter().map(RecoveryCode::hash).collect();
     let confirmation =
         TotpConfirmation { user: user.id, secret: &pending.secret, step, recovery_codes: &hashes };
+
     let entry =
         state.audit_entry(&user.actor(), "user.totp", audit::user_target(user.id), json!({ "on": true }));
     if !state.store.confirm_totp(&confirmation, &entry).await? {
         return Err(nothing_to_confirm());
     }
+
     Ok(Json(RecoveryCodes { recovery_codes: codes.iter().map(RecoveryCode::reveal).collect() }))
 }
 

@@ -39,6 +39,7 @@ pub(crate) async fn handle(
         let detail = audit::diff(&before, &audit::user_detail(edited));
         state.audit_entry(&actor, "user.update", audit::user_target(edited.id), detail)
     };
+
     match state.store.edit_user(user.id, &edit).await? {
         UserEditOutcome::Done(edited) => {
             bootstrap::name_owner_phone(&state.store, &*state.clock, &edited).await?;
@@ -46,6 +47,7 @@ pub(crate) async fn handle(
         }
         UserEditOutcome::NotFound | UserEditOutcome::LastAdmin => return Err(no_such_user()),
     }
+
     hint::publish_team_changed(&state.bus);
     Me::read(&state.store, user).await.map(Json)
 }

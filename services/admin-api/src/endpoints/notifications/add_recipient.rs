@@ -67,6 +67,7 @@ pub(crate) async fn handle(
         // Verified recipients get links that open chats without a login.
         admin.require_recent_auth(state.now())?;
     }
+
     let phone = parse_phone(&state, &body.phone).await?;
     let existing = state.store.recipients().await?;
     if existing.len() >= RECIPIENTS_MAX {
@@ -75,6 +76,7 @@ pub(crate) async fn handle(
             format!("you can have up to {RECIPIENTS_MAX} recipients"),
         ));
     }
+
     let last = existing.iter().map(|recipient| recipient.position).max();
     let recipient = Recipient {
         user_id: require_user(&state, body.user_id).await?,
@@ -86,12 +88,14 @@ pub(crate) async fn handle(
         verified_at: body.verified.then(|| state.now()),
         ..Recipient::new(&*state.clock, body.name.trim(), phone, body.role)
     };
+
     let target = format!("recipient:{}", recipient.id);
     let entry =
         state.audit_entry(&admin.actor(), "recipient.create", target, audit::recipient_detail(&recipient));
     if !state.store.add_recipient(&recipient, &entry).await? {
         return Err(number_taken());
     }
+
     Ok(HttpResponse::Created().json(RecipientView::from(recipient)))
 }
 

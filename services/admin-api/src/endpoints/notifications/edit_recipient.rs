@@ -71,17 +71,13 @@ pub(crate) async fn handle(
         None => None,
     };
     require_user(&state, body.user_id.flatten()).await?;
+
     let now = state.now();
     let recipients = state.store.recipients().await?;
-    body.check_email(recipients.iter().find(|existing| existing.id == *id).ok_or_else(no_such_recipient)?)?;
-    let grants_access = |existing: &Recipient| {
-        let has_new_number = phone.as_ref().is_some_and(|phone| *phone != existing.phone);
-        let has_new_address =
-            body.email.as_ref().is_some_and(|email| email.is_some() && *email != existing.email);
-        has_new_number || has_new_address || (body.verified == Some(true) && existing.verified_at.is_none())
-    };
-    let user_id = |existing: &Recipient| body.user_id.unwrap_or(existing.user_id);
-    if let Some(user_id) = recipients.iter().find(|existing| existing.id == *id).and_then(user_id)
+    let existing = recipients.iter().find(|recipient| recipient.id == *id).ok_or_else(no_such_recipient)?;
+    body.check_email(existing)?;
+
+    if let Some(user_id) = body.user_id.unwrap_or(existing.user_id)
         && body.verified == Some(true)
         && state.store.user(user_id).await?.is_some_and(|user| user.disabled_at.is_some())
     {
@@ -89,10 +85,16 @@ pub(crate) async fn handle(
                       Settings > Team.";
         return Err(Problem::conflict("user_disabled", detail));
     }
+
+    let has_new_number = phone.as_ref().is_some_and(|phone| *phone != existing.phone);
+    let has_new_address =
+        body.email.as_ref().is_some_and(|email| email.is_some() && *email != existing.email);
+    let is_newly_verified = body.verified == Some(true) && existing.verified_at.is_none();
     // Recipients get links that open chats without a login.
-    if recipients.iter().any(|existing| existing.id == *id && grants_access(existing)) {
+    if has_new_number || has_new_address || is_newly_verified {
         admin.require_recent_auth(now)?;
     }
+
     let edit = |recipient: &mut Recipient| {
         let before = audit::recipient_detail(recipient);
         body.apply(recipient, phone.as_ref(), now);
@@ -126,16 +128,19 @@ impl EditRecipient {
             recipient.name = name.trim().to_owned();
         }
         recipient.user_id = self.user_id.unwrap_or(recipient.user_id);
+
         if let Some(phone) = phone.filter(|phone| **phone != recipient.phone) {
             recipient.phone = phone.clone();
             recipient.verified_at = None;
             recipient.disabled_reason = None;
             recipient.texts_fail = false;
         }
+
         if let Some(email) = &self.email {
             recipient.email.clone_from(email);
         }
         recipient.email_when = self.email_when.unwrap_or(recipient.email_when);
+
         recipient.role = self.role.unwrap_or(recipient.role);
         recipient.position = self.position.unwrap_or(recipient.position);
         if let Some(types) = &self.types {
@@ -144,6 +149,7 @@ impl EditRecipient {
         if let Some(quiet_hours) = &self.quiet_hours {
             recipient.quiet_hours.clone_from(quiet_hours);
         }
+
         match self.verified {
             Some(true) => recipient.verified_at = recipient.verified_at.or(Some(now)),
             Some(false) => recipient.verified_at = None,

@@ -88,6 +88,7 @@ impl ListDeliveries {
             }
             (status, None) => status.into_iter().collect(),
         };
+
         Ok(DeliveryFilter {
             conversation_id: self.conversation_id,
             recipient_id: self.recipient_id,

@@ -42,6 +42,7 @@ pub(crate) struct Recipients {
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<Recipients>, Problem> {
     let recipients = state.store.recipients().await?;
     let failing = state.store.failing_devices().await?;
+
     let recipients = recipients.into_iter().map(|recipient| {
         let away_until = recipient.away_until(state.now());
         let alerts_fail = failing.iter().any(|(_, owner, _)| *owner == recipient.id);
@@ -53,6 +54,7 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
         view.alerts_fail = alerts_fail;
         view
     });
+
     Ok(Json(Recipients {
         recipients: recipients.collect(),
         staff_reach: Some(staff_reachability::read(&state).await?),

@@ -64,12 +64,12 @@ pub(crate) async fn handle(
     let settings = state.store.settings().await?.settings;
     let kind = request.kind.unwrap_or(NoticeKind::Chat(NoticeType::NewChat));
     let waiting_s = u64::from(settings.unassigned_after_s);
+
+    let body = request.or_example(request.body.as_deref(), EXAMPLE_BODY, kind).unwrap_or_default();
+    let quotes = Quotes::new(&[body.to_owned()]);
     let path = if kind == NoticeKind::Test { "?test=" } else { "r/" };
-    let quotes = Quotes::new(&[request
-        .or_example(request.body.as_deref(), EXAMPLE_BODY, kind)
-        .unwrap_or_default()
-        .to_owned()]);
     let link = format!("{}/{path}{EXAMPLE_TOKEN}", state.site.url);
+
     let text = SmsText::compose(&ComposeInput {
         claimed_by: None,
         business_name: request.business_name.as_deref().unwrap_or(&settings.business_name),
@@ -82,6 +82,7 @@ pub(crate) async fn handle(
         max_length: MaxLength::segments(kind.segments(&NoticeFacts::default())),
         other_scripts: request.other_scripts.unwrap_or(settings.other_scripts),
     });
+
     let size = count(text.body());
     Ok(Json(PreviewResponse {
         encoding: size.encoding,

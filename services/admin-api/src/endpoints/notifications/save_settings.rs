@@ -47,6 +47,7 @@ pub(crate) async fn change_settings(
     if before.version != version {
         return Err(version_conflict(before.version));
     }
+
     let detail = audit::diff(&as_json(&before.settings), &as_json(settings));
     let entry = state.audit_entry(&admin.actor(), action, "settings:notifications", detail);
     let event = outbox_events::settings_changed(&*state.clock, trace);
@@ -55,6 +56,7 @@ pub(crate) async fn change_settings(
     let change = SettingsChange { settings, version, entry: &entry, event: &event, now, lease_until };
     let saved = state.store.update_settings(&change).await?;
     let version = saved.ok_or_else(|| version_conflict(version.saturating_add(1)))?;
+
     state.publish(event);
     hint::publish_settings_changed(&state.bus);
     Ok(version)

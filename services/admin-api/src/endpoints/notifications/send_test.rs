@@ -45,11 +45,13 @@ pub(crate) async fn handle(
         return Err(Problem::invalid_field("/recipient_id", "must be an existing recipient"));
     }
     state.limits.tests.check(&())?;
+
     let event = outbox_events::test_notification(&*state.clock, body.recipient_id, admin.id, trace);
     let event_id = event.id;
     let detail = json!({ "event_id": event_id, "recipient_id": body.recipient_id });
     let entry = state.audit_entry(&admin.actor(), "notifications.test", format!("event:{event_id}"), detail);
     state.store.write_event(&event, &entry, state.lease_until()).await?;
+
     state.publish(event);
     Ok(HttpResponse::Accepted().json(TestSent { event_id }))
 }

@@ -167,6 +167,7 @@ impl TryFrom<SettingsBody> for NotificationSettings {
             })?,
             routing: deskbell_domain::routing::Routing::default(),
         };
+
         match settings.validate() {
             Ok(()) => Ok(settings),
             Err(error) => Err(Problem::invalid_field(

@@ -71,9 +71,11 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Usage>, Problem
     let today = settings.day_at(state.now()).number;
     let month_start = today + 1 - i64::from(date_of(today).map_err(Problem::internal)?.day());
     let listed_from = today + 1 - DAYS;
+
     let sent = state.store.segments_by_day(month_start.min(listed_from), None, &settings).await?;
     let to_customers = state.store.segments_by_day(month_start, Some(&NoticeKind::TO_CUSTOMERS), &settings);
     let to_customers = to_customers.await?;
+
     let segments_on = |day| sent.get(&day).copied().unwrap_or(0);
     let in_month = sent.range(month_start..).map(|(_, segments)| segments).sum();
     let usage_on = |day| -> Result<DayUsage, jiff::Error> {
@@ -83,6 +85,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Usage>, Problem
             cost: Cost::for_segments(segments_on(day), &settings),
         })
     };
+
     Ok(Json(Usage {
         today: TodayUsage {
             segments: segments_on(today),

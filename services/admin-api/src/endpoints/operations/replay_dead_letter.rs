@@ -20,6 +20,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let letter = state.store.dead_letter(*id).await?;
     let letter = letter.ok_or_else(no_such_dead_letter)?;
+
     // The name is the routing key: an unknown one has no binding, so the event would be lost.
     let name = letter.name.parse::<EventName>().map_err(|error| {
         Problem::conflict("not_replayable", format!("unknown event type {:?}: {error}", letter.name))
@@ -29,11 +30,13 @@ pub(crate) async fn handle(
         name: name.as_str().to_owned(),
         payload: letter.payload.clone(),
     };
+
     let detail = json!({ "event_id": event.id, "name": event.name });
     let entry = state.audit_entry(&admin.actor(), "dead_letter.replay", audit_target(*id), detail);
     if !state.store.replay_dead_letter(&letter, &event, &entry).await? {
         return Err(Problem::conflict("already_replayed", "this event has already been retried"));
     }
+
     state.publish(event);
     Ok(HttpResponse::Accepted().finish())
 }

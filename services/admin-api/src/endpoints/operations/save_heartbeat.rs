@@ -27,11 +27,13 @@ pub(crate) async fn handle(
             Some(test(&state, url).await.map_err(|error| Problem::invalid_field("/url", error))?)
         }
     };
+
     let action = if url.is_some() { "heartbeat.set" } else { "heartbeat.remove" };
     let detail = json!({ "host": url.as_ref().and_then(Url::host_str) });
     let entry = state.audit_entry(&admin.actor(), action, "settings:heartbeat", detail);
     let url = url.map(String::from);
     state.store.set_heartbeat_url(url.clone(), &entry).await?;
+
     Ok(Json(Heartbeat { url }))
 }
 

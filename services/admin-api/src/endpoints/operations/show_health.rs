@@ -77,6 +77,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
         },
         health => health?,
     };
+
     if let Some(simulator) = state.site.doctor.check_simulator() {
         include_problem(&mut health.words, HealthItem::from(&simulator));
     }
@@ -88,6 +89,7 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
             include_problem(&mut health.words, item);
         }
     }
+
     Ok(Json(health))
 }
 
@@ -96,20 +98,25 @@ async fn read(state: &AppState) -> Result<Health, Problem> {
     let snapshot = state.snapshot().await?;
     let notices = snapshot.notices;
     let conditions = snapshot.conditions();
+
     let settings_issue = state.site.doctor.first_settings_issue();
     let mut words = items(&snapshot, &conditions, settings_issue.as_ref());
     for check in twilio_checks(state).await? {
-        if conditions.iter().all(|condition| condition.check.title != check.title) {
+        let is_listed = conditions.iter().any(|condition| condition.check.title == check.title);
+        if !is_listed {
             words.push(HealthItem::from(&check));
         }
     }
     let alarm = words.iter().any(HealthItem::is_alarm);
+
     let used = state.store.file_usage(None).await?;
     let files =
         state.file_store_error.borrow().clone().unwrap_or_else(|| state.site.doctor.check_file_quota(used));
     words.extend(optional_items(state, now).await?);
     words.push(HealthItem::from(&files));
-    let offsite_days = state.store.offsite_status().await?.uploaded_at.map_or(0, |_| OFFSITE_BACKUP_DAYS);
+
+    let has_offsite_backup = state.store.offsite_status().await?.uploaded_at.is_some();
+    let offsite_days = if has_offsite_backup { OFFSITE_BACKUP_DAYS } else { 0 };
     Ok(Health {
         status: if alarm { "alarm" } else { "ok" },
         oldest_due_at: notices.oldest_due_at,
@@ -152,6 +159,7 @@ async fn optional_items(state: &AppState, now: Timestamp) -> Result<Vec<HealthIt
     let doctor = &state.site.doctor;
     let push = Some(doctor.check_push(store).await).filter(|check| check.status != Status::Ok);
     let disk = doctor.check_disk().filter(|check| check.status != Status::Ok);
+
     let items = [
         disk.as_ref().map(HealthItem::from),
         push.as_ref().map(HealthItem::from),

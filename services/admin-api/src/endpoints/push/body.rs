@@ -82,15 +82,18 @@ impl DeviceView {
 impl PushSettings {
     pub(crate) async fn read(state: &AppState, user: &CurrentUser) -> StoreResult<Self> {
         let store = &state.store;
-        let key = store.public_push_key().await?.filter(|_| state.site.push_disabled_reason.is_none());
+        let stored_key = store.public_push_key().await?;
+        let key = if state.site.push_disabled_reason.is_none() { stored_key } else { None };
         let no_key = key.is_none().then_some("Start sms-notifier to generate the push notification key.");
+
         let session = store.session(user.session, state.now()).await?;
+        let session_expires_at = session
+            .map(|(session, _)| session.expires_at.min(session.created_at.plus(state.site.session_lifetime)));
+
         Ok(Self {
             features: vec!["native_app", "urgent_test"],
             native_off_because: state.site.native_push_disabled_reason.or(no_key),
-            session_expires_at: session.map(|(session, _)| {
-                session.expires_at.min(session.created_at.plus(state.site.session_lifetime))
-            }),
+            session_expires_at,
             off_because: state.site.push_disabled_reason.or(no_key),
             public_key: key.map(|key| BASE64.encode(key)),
             company_number: store.business_number().await?,

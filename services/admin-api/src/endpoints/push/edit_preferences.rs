@@ -40,6 +40,7 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<EditPushSettings>,
 ) -> Result<Json<PushSettings>, Problem> {
     let id = own_recipient(&state, &user).await?.id;
+
     let edit = |recipient: &mut Recipient| {
         let before = audit::recipient_detail(recipient);
         recipient.text_after_s = body.text_after_s.unwrap_or(recipient.text_after_s);
@@ -50,5 +51,6 @@ pub(crate) async fn handle(
         state.audit_entry(&user.actor(), "recipient.update", format!("recipient:{id}"), detail)
     };
     state.store.edit_recipient(id, &edit, state.now()).await?;
+
     Ok(Json(PushSettings::read(&state, &user).await?))
 }

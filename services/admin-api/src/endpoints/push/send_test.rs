@@ -56,6 +56,7 @@ pub(crate) async fn handle(
         return Err(Problem::conflict("no_device", "turn on push notifications first"));
     }
     state.limits.test_pushes.check(&user.id)?;
+
     let clock = &*state.clock;
     let now = state.now();
     let event_id = EventId::mint(clock);
@@ -65,6 +66,7 @@ pub(crate) async fn handle(
     let facts = NoticeFacts { preview, is_urgent_test: body.urgent, ..NoticeFacts::default() };
     let test = NewDelivery::new(PUSH, NoticeKind::Test, facts, clock);
     let delivery = NewDelivery { event_id, due_at, recipient: Some((&recipient).into()), ..test };
+
     state.store.plan_test_delivery(&Delivery::planned(delivery, now)).await?;
     state.work.announce(Work::Delivery);
     Ok(HttpResponse::Accepted().json(ScheduledTestPush { event_id, due_at }))

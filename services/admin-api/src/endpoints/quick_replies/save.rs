@@ -21,6 +21,7 @@ pub(crate) async fn handle(
 ) -> Result<Json<RepliesBody>, Problem> {
     let version = body.version;
     let replies = QuickReplies::try_from(body)?;
+
     let titles: Vec<&str> = replies.as_slice().iter().map(|reply| reply.title.as_str()).collect();
     let entry = state.audit_entry(
         &admin.actor(),
@@ -35,5 +36,6 @@ pub(crate) async fn handle(
             "Someone else changed the quick replies. Reload and try again.",
         )
     })?;
+
     Ok(Json(VersionedReplies { replies, version }.into()))
 }

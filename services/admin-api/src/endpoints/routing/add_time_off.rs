@@ -67,8 +67,10 @@ pub(crate) async fn handle(
         until,
         created_by: Some(user.id),
     };
+
     let before = store.recipients().await?;
     let view = TimeOffView::new(body.check(&before, from, now)?, &absence, &before);
+
     let entry = state.audit_entry(
         &user.actor(),
         "absence.add",
@@ -81,8 +83,10 @@ pub(crate) async fn handle(
             "Each recipient can have up to 50 upcoming time off entries. Remove one first.",
         ));
     }
+
     hint::publish_team_changed(&state.bus);
     shift_notifications::notify_time_off_change(&state, &before, user.id).await;
+
     let settings = store.settings().await?.settings;
     let unchanged = ShiftView::all(&settings, &before, from, until);
     let mut shifts = ShiftView::all(&settings, &store.recipients().await?, from, until);
@@ -99,6 +103,7 @@ impl NewTimeOff {
         now: Timestamp,
     ) -> Result<&'a Recipient, Problem> {
         let find = |id| recipients.iter().find(|person| person.id == id);
+
         if self.until <= from || self.until > now.plus(SCHEDULING_HORIZON) {
             return Err(Problem::invalid_field(
                 "/until",
@@ -108,6 +113,7 @@ impl NewTimeOff {
         if self.instead_id.is_some_and(|id| id == self.recipient_id || find(id).is_none()) {
             return Err(Problem::invalid_field("/instead_id", "must be another existing recipient"));
         }
+
         find(self.recipient_id)
             .ok_or_else(|| Problem::invalid_field("/recipient_id", "must be an existing recipient"))
     }

@@ -60,10 +60,12 @@ impl StoredRouting {
         let recipients = state.store.recipients().await?;
         let time_zone = stored.settings.known_time_zone();
         let calling = state.store.call_capability().await?;
+
         let Routing { mut groups, urgent, share, incoming_calls } = stored.settings.routing;
         for group in &mut groups {
             group.members = group.members_among(&recipients).iter().map(|member| member.id).collect();
         }
+
         Ok(Self {
             version: stored.version,
             routing: RoutingBody { groups, urgent, share, incoming_calls: Some(incoming_calls) },

@@ -28,6 +28,7 @@ pub(crate) async fn handle(
     let store = &state.store;
     let clock = &*state.clock;
     let now = state.now();
+
     let recipient = store.recipients().await?.into_iter().find(|person| person.id == *id);
     let recipient = recipient.ok_or_else(|| Problem::not_found("recipient not found"))?;
     if store.call_capability().await?.is_none() {
@@ -37,6 +38,7 @@ pub(crate) async fn handle(
         ));
     }
     state.limits.tests.check(&())?;
+
     let event_id = EventId::mint(clock);
     let business_name = store.settings().await?.settings.business_name;
     let test = NewDelivery::new(
@@ -46,11 +48,13 @@ pub(crate) async fn handle(
         clock,
     );
     let call = NewDelivery { event_id, recipient: Some((&recipient).into()), ..test };
+
     let detail = json!({ "event_id": event_id, "recipient_id": recipient.id });
     let entry =
         audit::entry(clock, &admin.actor(), "notifications.test_call", format!("event:{event_id}"), detail);
     store.write_audit(&entry).await?;
     store.plan_test_delivery(&Delivery::planned(call, now)).await?;
+
     state.work.announce(Work::Delivery);
     Ok(HttpResponse::Accepted().json(TestSent { event_id }))
 }

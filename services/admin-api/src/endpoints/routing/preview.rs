@@ -46,10 +46,12 @@ pub(crate) async fn handle(
     if let Some(routing) = body.routing {
         settings.routing = routing.into_validated(&state, "/routing").await?;
     }
+
     let clock = settings.clock(state.site.default_country, state.now());
     let at = body.at.map_or(Some(state.now()), |at| clock.parse_local(&at));
     let at =
         at.ok_or_else(|| Problem::invalid_field("/at", "must be a date and time, such as 2026-12-27T03:00"))?;
+
     let recipients = state.store.recipients().await?;
     let input = PreviewInput {
         at,

@@ -106,6 +106,7 @@ impl RoutingPreviewView {
             country: settings.country.unwrap_or(state.site.default_country),
             calling: state.store.call_capability().await?,
         };
+
         let is_team_notified = can_notify
             && result.rounds[0]
                 .people
@@ -117,6 +118,7 @@ impl RoutingPreviewView {
             is_team_notified,
             locale: None,
         };
+
         let (rules, _) = state.store.auto_reply_rules(state.site.default_country).await?;
         let advice = rules.safety_advice(&[scenario.message.to_owned()], None, None, scenario.at);
         Ok(Self {
@@ -142,6 +144,7 @@ impl StepBuilder<'_> {
         let input = |kind: NoticeKind, at: Timestamp| {
             ComposeInput::new(kind, &facts, at.since(round.at), &self.link, self.settings.other_scripts)
         };
+
         let mut told = Vec::new();
         let mut not_told = Vec::new();
         for outcome in &round.people {
@@ -174,13 +177,17 @@ impl StepBuilder<'_> {
                     not_told.push(SkippedRecipient { recipient: recipient.clone(), reason, explanation });
                 }
             }
-            if let Some(at) = outcome.call_at.filter(|_| self.calling.is_some()) {
+
+            if self.calling.is_some()
+                && let Some(at) = outcome.call_at
+            {
                 let text = CallScript::notice(&input(round.notice.kind, at), self.calling)
                     .to_string()
                     .replace('\n', " ");
                 told.push(NotifiedRecipient { recipient, by: PreviewChannel::Call, at, text, warning: None });
             }
         }
+
         PreviewStep { at: round.at, after_s: round.at.since(self.scenario.at).as_secs(), told, not_told }
     }
 }

@@ -22,8 +22,10 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let recipients = state.store.recipients().await?;
     let found = recipients.iter().find_map(|recipient| {
-        Some((recipient, recipient.time_off.iter().find(|time_off| time_off.id == *id)?))
+        let time_off = recipient.time_off.iter().find(|time_off| time_off.id == *id)?;
+        Some((recipient, time_off))
     });
+
     if let Some((recipient, time_off)) = found {
         let detail = TimeOffView::new(recipient, time_off, &recipients).audit_detail();
         let entry =
@@ -32,5 +34,6 @@ pub(crate) async fn handle(
         hint::publish_team_changed(&state.bus);
         shift_notifications::notify_time_off_change(&state, &recipients, user.id).await;
     }
+
     Ok(HttpResponse::NoContent().finish())
 }

@@ -47,8 +47,10 @@ pub(crate) async fn handle(
             state.now(),
         );
     }
+
     let settings = NotificationSettings { routing, ..before.settings.clone() };
     change_settings(&state, &admin, trace, "routing.update", &before, &settings, body.version).await?;
+
     hint::publish_team_changed(&state.bus);
     shift_notifications::check_now(&state).await;
     Ok(Json(StoredRouting::read(&state).await?))

@@ -38,15 +38,19 @@ pub(crate) async fn handle(
     QueryParams(range): QueryParams<TimeRange>,
 ) -> Result<Json<OnCallSchedule>, Problem> {
     let from = range.from.unwrap_or_else(|| state.now());
-    let until = range.until.unwrap_or(from.plus(SCHEDULE_HORIZON)).min(from.plus(SCHEDULE_HORIZON));
+    let horizon = from.plus(SCHEDULE_HORIZON);
+    let until = range.until.unwrap_or(horizon).min(horizon);
+
     let settings = state.store.settings().await?.settings;
     let recipients = state.store.recipients().await?;
+
     let mut absences: Vec<_> = recipients
         .iter()
         .flat_map(|recipient| recipient.time_off.iter().map(move |time_off| (recipient, time_off)))
         .collect();
     absences.retain(|(_, time_off)| time_off.until > from);
     absences.sort_by_key(|(_, time_off)| time_off.from);
+
     Ok(Json(OnCallSchedule {
         shifts: ShiftView::all(&settings, &recipients, from, until),
         absences: absences

@@ -42,6 +42,7 @@ pub(crate) async fn handle(
 ) -> Result<Json<ConversationView>, Problem> {
     let store = &state.store;
     let clock = &*state.clock;
+
     let chat = store.conversation(*id).await?.ok_or_else(no_such_conversation)?;
     let routing = store.settings().await?.settings.routing;
     let group = routing.groups.iter().find(|group| group.id == body.group_id);
@@ -49,27 +50,19 @@ pub(crate) async fn handle(
     if routing.group(chat.group_id) == Some(group) {
         return load_view(&state, chat).await.map(Json);
     }
-    if !store
-        .messages(*id, 0, MESSAGES_CHECKED)
-        .await?
-        .messages
-        .iter()
-        .any(|message| message.author == Author::Visitor)
-    {
+
+    let messages = store.messages(*id, 0, MESSAGES_CHECKED).await?.messages;
+    let has_customer_written = messages.iter().any(|message| message.author == Author::Visitor);
+    if !has_customer_written {
         return Err(Problem::conflict(
             "no_customer_message",
             "The customer hasn't written yet. Assign the chat to a teammate instead.",
         ));
     }
     state.limits.transfers.check(&user.id)?;
-    let first = store.topic_message(&chat).await?;
-    let event = outbox_events::chat_transferred(
-        clock,
-        &chat,
-        &first.ok_or_else(no_such_conversation)?,
-        group.id,
-        trace,
-    );
+
+    let first = store.topic_message(&chat).await?.ok_or_else(no_such_conversation)?;
+    let event = outbox_events::chat_transferred(clock, &chat, &first, group.id, trace);
     let entry = audit::entry(
         clock,
         &user.actor(),
@@ -80,6 +73,7 @@ pub(crate) async fn handle(
     let transferred = store.transfer_to_group(*id, group.id, &event, &entry, state.lease_until()).await?;
     let transferred = transferred
         .ok_or_else(|| Problem::conflict("conversation_closed", "This chat is closed. Reopen it first."))?;
+
     state.publish(event);
     hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
     load_view(&state, transferred).await.map(Json)

@@ -46,6 +46,7 @@ pub(crate) async fn handle(
         }
         _ => return Err(Problem::invalid("provide either a password or a passkey, but not both")),
     }
+
     state.store.confirm_session(user.session, state.now()).await?;
     Ok(HttpResponse::NoContent().finish())
 }

@@ -44,6 +44,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let email = EmailAddress::parse(&body.email).ok();
     let user = find_active_user(&state, email.as_ref()).await?;
+
     let browser = match &user {
         Some(user) => known_browser::recognize(&state, &request, user.id).await?,
         None => None,
@@ -61,6 +62,7 @@ pub(crate) async fn handle(
             Caller::Anonymous
         }
     };
+
     let hash = user.as_ref().map(|user| user.password_hash.as_str());
     let is_valid = state.credentials.passwords.verify(body.password, hash, caller).await?;
     let Some(user) = user else { return Err(wrong_credentials()) };
@@ -68,6 +70,7 @@ pub(crate) async fn handle(
         sessions::record_failed_login(&state, client, &user, "password");
         return Err(wrong_credentials());
     }
+
     two_factor::check(&state, client, &user, body.code.as_deref()).await?;
     sessions::begin(&state, &request, client, &user, LoginMethod::Password).await
 }

@@ -72,6 +72,7 @@ pub(crate) async fn handle(
     if !state.store.is_valid_setup_code(code.hash(), state.now()).await? {
         return Err(wrong_code());
     }
+
     let before = state.store.settings().await?;
     let settings = NotificationSettings {
         business_name: body.business_name.trim().to_owned(),
@@ -82,6 +83,7 @@ pub(crate) async fn handle(
     settings
         .validate()
         .map_err(|error| Problem::invalid_field("/business_name", format!("must have {}", error.expected)))?;
+
     let user = first_user(&state, body.email, body.name, body.password).await?;
 
     let actor = Actor::user(user.id, &user.email);
@@ -99,6 +101,7 @@ pub(crate) async fn handle(
         now: state.now(),
         lease_until: state.lease_until(),
     };
+
     let setup = Setup { code: code.hash(), user: &user, entry: &entry, settings: change };
     match state.store.set_up(&setup).await? {
         SetupOutcome::Done => {}
@@ -110,9 +113,11 @@ pub(crate) async fn handle(
             ));
         }
     }
+
     state.publish(event);
     hint::publish_settings_changed(&state.bus);
     tracing::info!("created the first user");
+
     bootstrap::link_owner_phone(&state.store, &*state.clock, user.id).await?;
     bootstrap::name_owner_phone(&state.store, &*state.clock, &user).await?;
     sessions::begin(&state, &request, client, &user, LoginMethod::Link).await

@@ -40,6 +40,7 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<AddUser>,
 ) -> Result<HttpResponse, Problem> {
     admin.require_recent_auth(state.now())?;
+
     let user = User {
         id: UserId::mint(&*state.clock),
         email: body.email.into_string(),
@@ -49,11 +50,13 @@ pub(crate) async fn handle(
         created_at: state.now(),
         disabled_at: None,
     };
+
     let target = audit::user_target(user.id);
     let detail = audit::user_detail(&user);
     let entry = state.audit_entry(&admin.actor(), "user.create", target, detail);
     if !state.store.add_user(&user, &entry).await? {
         return Err(email_taken());
     }
+
     Ok(HttpResponse::Created().json(UserView::from(user)))
 }

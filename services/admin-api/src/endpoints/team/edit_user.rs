@@ -49,6 +49,7 @@ pub(crate) async fn handle(
     if body.role.is_some() || body.active.is_some() {
         admin.require_recent_auth(now)?;
     }
+
     let edit = |user: &mut User| {
         let before = audit::user_detail(user);
         if let Some(name) = &body.name {
@@ -65,6 +66,7 @@ pub(crate) async fn handle(
         let detail = audit::diff(&before, &audit::user_detail(user));
         state.audit_entry(&admin.actor(), "user.update", audit::user_target(user.id), detail)
     };
+
     let stop = |recipient: &mut Recipient| {
         let before = audit::recipient_detail(recipient);
         recipient.verified_at = None;
@@ -72,11 +74,14 @@ pub(crate) async fn handle(
         let target = format!("recipient:{}", recipient.id);
         state.audit_entry(&admin.actor(), "recipient.update", target, detail)
     };
-    let edited = if body.stop_texts.unwrap_or(body.active == Some(false)) {
+
+    let stops_texts = body.stop_texts.unwrap_or(body.active == Some(false));
+    let edited = if stops_texts {
         state.store.edit_user_and_recipient(*id, &edit, &stop).await
     } else {
         state.store.edit_user(*id, &edit).await
     };
+
     match edited? {
         UserEditOutcome::Done(user) => {
             hint::publish_team_changed(&state.bus);

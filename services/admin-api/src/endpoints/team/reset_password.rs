@@ -26,10 +26,12 @@ pub(crate) async fn handle(
             "change your own password in your profile, or ask another admin",
         ));
     }
+
     let user = state.store.user(*id).await?.ok_or_else(no_such_user)?;
     if user.disabled_at.is_some() {
         return Err(Problem::conflict("user_disabled", "This teammate is disabled. Enable them first."));
     }
+
     let (token, expires_at) =
         password_reset::begin(&state.store, &*state.clock, user, &admin.actor()).await?;
     Ok(Json(ResetLink::new(&state.site, &token, expires_at)))

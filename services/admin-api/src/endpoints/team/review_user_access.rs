@@ -66,9 +66,11 @@ async fn load_access(store: &Store, user: UserId, login: &str) -> StoreResult<Us
     let has_entered = |address: &String| {
         is_truncated || entries.iter().any(|entry| entry.detail["copies_to"]["to"] == *address)
     };
+
     let tokens = store.api_tokens().await?.into_iter().filter(|token| token.user_id == user);
     let webhooks =
         store.webhooks().await?.into_iter().filter(|webhook| has_edited(format!("hook:{}", webhook.id)));
+
     let mut recipients = store.recipients().await?;
     let notified_at =
         recipients.iter().find(|person| person.user_id == Some(user)).and_then(|person| person.email.clone());
@@ -78,6 +80,7 @@ async fn load_access(store: &Store, user: UserId, login: &str) -> StoreResult<Us
     };
     recipients
         .retain(|person| person.user_id != Some(user) && has_edited(format!("recipient:{}", person.id)));
+
     let has_invited = |email: &str| {
         entries.iter().any(|entry| entry.action == "user.invite" && entry.detail["email"] == email)
     };
@@ -87,16 +90,15 @@ async fn load_access(store: &Store, user: UserId, login: &str) -> StoreResult<Us
             && other.disabled_at.is_none()
             && (has_edited(audit::user_target(other.id)) || has_invited(&other.email))
     });
+
+    let (post_chat, _) = store.post_chat_settings().await?;
+    let copies_to = post_chat.copies_to.filter(|address| has_entered(address) || is_theirs(address));
+
     Ok(UserAccess {
         users: users.into_iter().map(UserView::from).collect(),
         tokens: tokens.map(|token| token.name).collect(),
         webhooks: webhooks.map(|webhook| WebhookHost { id: webhook.id, host: webhook.host() }).collect(),
         recipients: recipients.into_iter().map(RecipientView::from).collect(),
-        copies_to: store
-            .post_chat_settings()
-            .await?
-            .0
-            .copies_to
-            .filter(|address| has_entered(address) || is_theirs(address)),
+        copies_to,
     })
 }

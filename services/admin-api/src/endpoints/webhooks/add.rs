@@ -46,6 +46,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let now = state.now();
     admin.require_recent_auth(now)?;
+
     let url = super::validate_url(&state, &body.url).await?;
     let format = body.format.or_else(|| WebhookFormat::required_by(&url)).unwrap_or_default();
     let webhook = Webhook {
@@ -59,15 +60,18 @@ pub(crate) async fn handle(
         options: RequestOptions { format, auth: super::validate_auth(body.auth)? },
         paused_until: None,
     };
+
     if state.store.webhooks().await?.iter().any(|existing| existing.url == webhook.url) {
         return Err(Problem::conflict(
             "hook_exists",
             "A webhook with this URL already exists. Edit that one instead.",
         ));
     }
+
     let entry = super::audit_entry(&state, &admin.actor(), "hook.add", &webhook);
     if !state.store.add_webhook(&webhook, &entry).await? {
         return Err(Problem::conflict("too_many_hooks", "You can have up to 10 webhooks. Remove one first."));
     }
+
     Ok(HttpResponse::Created().json(WebhookView::new(webhook, now)))
 }

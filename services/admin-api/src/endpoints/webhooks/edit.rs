@@ -45,31 +45,39 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<EditWebhook>,
 ) -> Result<Json<WebhookView>, Problem> {
     let existing = super::find(&state, *id).await?;
+
     let mut url = None;
     if let Some(input) = body.url.as_ref().filter(|input| **input != existing.url) {
         admin.require_recent_auth(state.now())?;
         url = Some(super::validate_url(&state, input).await?);
     }
+
     let auth = body.auth.clone().map(super::validate_auth).transpose()?;
     let origin = |url: &str| Url::parse(url).ok().map(|url| url.origin());
     let is_moving = url.as_ref().is_some_and(|url| origin(url) != origin(&existing.url));
     if is_moving && auth.is_none() && existing.options.auth != WebhookAuth::None {
         return Err(Problem::invalid_field("/auth", "must be entered again for a different host"));
     }
+
     // The summary formats keep customers' details from the endpoint.
     if body.format.is_some_and(|format| format != existing.options.format) {
         admin.require_recent_auth(state.now())?;
     }
     let format = body.format.or_else(|| WebhookFormat::required_by(url.as_ref()?));
+
     let edit = |webhook: &mut Webhook| {
         webhook.options.format = format.unwrap_or(webhook.options.format);
         if let Some(auth) = &auth {
             webhook.options.auth = auth.clone();
         }
-        if url.is_some() || body.on == Some(webhook.off_reason.is_some()) {
+
+        let is_on = webhook.off_reason.is_none();
+        let is_toggled = body.on.is_some_and(|on| on != is_on);
+        if url.is_some() || is_toggled {
             webhook.failing_since = None;
             webhook.paused_until = None;
         }
+
         if let Some(url) = &url {
             webhook.url.clone_from(url);
         }
@@ -77,10 +85,12 @@ pub(crate) async fn handle(
             webhook.events = events.iter().copied().collect();
         }
         if let Some(on) = body.on {
-            webhook.off_reason = (!on).then_some(WebhookDisabledReason::ByHand);
+            webhook.off_reason = if on { None } else { Some(WebhookDisabledReason::ByHand) };
         }
+
         super::audit_entry(&state, &admin.actor(), "hook.update", webhook)
     };
+
     let webhook = state.store.edit_webhook(*id, &edit).await?.ok_or_else(no_such_webhook)?;
     Ok(Json(WebhookView::new(webhook, state.now())))
 }

@@ -54,8 +54,10 @@ pub(crate) async fn handle(
         failed: query.failed == Some(true),
         before: parse_id_cursor(query.cursor.as_deref())?,
     };
+
     let rows = state.store.outbound_jobs(&filter, limit_plus_one(limit).into()).await?;
     let (rows, next_cursor) = split_page(rows, limit, |last| last.id.to_string());
+
     let ids: Vec<_> = rows.iter().filter_map(|row| row.conversation_id).collect();
     let chats = state.store.conversations_by_ids(&ids).await?;
     let views = rows.into_iter().map(|row| {

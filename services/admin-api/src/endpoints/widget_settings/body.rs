@@ -84,6 +84,7 @@ impl From<VersionedWidgetSettings> for WidgetSettingsBody {
             refuses_files,
         } = settings.widget;
         let hidden_on = hidden_on.into_iter().map(String::from).collect();
+
         Self {
             version,
             business_name,
@@ -109,6 +110,7 @@ impl TryFrom<WidgetSettingsBody> for VersionedWidgetSettings {
     fn try_from(body: WidgetSettingsBody) -> Result<Self, Problem> {
         let business_name = body.business_name.trim().to_owned();
         check_business_name(&business_name).map_err(|error| field_error(error.field, &error.expected))?;
+
         let AppearanceBody {
             colour,
             position,
@@ -134,6 +136,7 @@ impl TryFrom<WidgetSettingsBody> for VersionedWidgetSettings {
                 refuses_files: !files_allowed,
             },
         };
+
         settings.validate().map_err(|error| field_error(error.field, &error.expected))?;
         Ok(Self { business_name, settings, version: body.version })
     }

@@ -29,6 +29,7 @@ pub(crate) async fn handle(
     if requested.settings.emergency_phone != before.settings.emergency_phone {
         check_phone(&state, requested.settings.emergency_phone.as_deref()).await?;
     }
+
     let detail = audit::diff(&as_json(&before), &as_json(&requested));
     let entry = state.audit_entry(&admin.actor(), "site.update", "settings:site", detail);
     let event = outbox_events::settings_changed(&*state.clock, trace);
@@ -42,6 +43,7 @@ pub(crate) async fn handle(
     };
     let saved = state.store.update_widget_settings(&change).await?;
     let version = saved.ok_or_else(version_conflict)?;
+
     state.publish(event);
     hint::publish_settings_changed(&state.bus);
     Ok(Json(VersionedWidgetSettings { version, ..requested }.into()))

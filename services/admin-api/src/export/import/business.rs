@@ -74,16 +74,22 @@ impl<'a> BusinessImporter<'a> {
         let email = EmailAddress::parse(&line.email).context("email")?;
         if let Some(existing) = self.store.user(line.id).await?.or(find_user(self.store, &email).await?) {
             self.users.insert(line.id, existing.id);
-            self.active.extend(existing.disabled_at.is_none().then_some(existing.id));
+            if existing.disabled_at.is_none() {
+                self.active.insert(existing.id);
+            }
             return Ok(false);
         }
+
         let is_active = line.active && self.options.with_settings;
         let now = self.clock.now();
         self.users.insert(line.id, line.id);
-        self.active.extend(is_active.then_some(line.id));
+        if is_active {
+            self.active.insert(line.id);
+        }
         if self.options.is_dry_run {
             return Ok(true);
         }
+
         let password = NewPassword::try_from(SecretString::from(generate_password()))?;
         let user = User {
             id: line.id,
@@ -92,8 +98,9 @@ impl<'a> BusinessImporter<'a> {
             role: line.role,
             password_hash: Passwords::new().hash(password, "the password").await?,
             created_at: now,
-            disabled_at: (!is_active).then_some(now),
+            disabled_at: if is_active { None } else { Some(now) },
         };
+
         let entry = audit::entry(
             self.clock,
             &Actor::system("import"),
@@ -111,6 +118,7 @@ impl<'a> BusinessImporter<'a> {
     ) -> anyhow::Result<bool> {
         check_times(line.verified_at.into_iter().chain([exported_at]))?;
         let phone = PhoneNumber::from_e164_stored(&line.phone).context("phone")?;
+
         let existing = self.store.recipients().await?;
         if let Some(existing) =
             existing.iter().find(|existing| existing.id == line.id || existing.phone == phone)
@@ -123,9 +131,11 @@ impl<'a> BusinessImporter<'a> {
             }
             return Ok(false);
         }
+
         if self.options.is_dry_run || !self.options.with_settings {
             return Ok(self.options.with_settings);
         }
+
         let is_free = |user: &UserId| {
             self.is_active(*user) && existing.iter().all(|existing| existing.user_id != Some(*user))
         };
@@ -149,6 +159,7 @@ impl<'a> BusinessImporter<'a> {
             time_off: Vec::new(),
             created_at: self.clock.now(),
         };
+
         let target = format!("recipient:{}", person.id);
         let entry = audit::entry(
             self.clock,
@@ -183,11 +194,13 @@ impl<'a> BusinessImporter<'a> {
         if !self.options.with_settings {
             return Ok(false);
         }
+
         // Groups name their members by id.
         let remap_id = |text: String, (old, new): (&RecipientId, &RecipientId)| {
             text.replace(&old.to_string(), &new.to_string())
         };
         let value: Value = serde_json::from_str(&self.recipients.iter().fold(value.to_string(), remap_id))?;
+
         match name {
             "notifications" => NotificationSettings::deserialize(&value)?.validate()?,
             "site" => drop(WidgetSettings::deserialize(&value)?),
@@ -196,6 +209,7 @@ impl<'a> BusinessImporter<'a> {
             "after_chat" => drop(PostChatSettings::deserialize(&value)?.validated()?),
             _ => bail!("unknown settings section {name:?}"),
         }
+
         let is_new = self.store.export_sections(&[name]).await?.iter().all(|(_, stored)| *stored != value);
         if is_new && !self.options.is_dry_run {
             self.store.import_section(name, &value, self.clock.now()).await?;

@@ -30,17 +30,25 @@ pub(super) fn to_rows(
     now: Timestamp,
 ) -> anyhow::Result<FullConversation> {
     validate(&chat, now)?;
+
     let id = chat.id;
     let is_closed = chat.status == ConversationStatus::Closed;
     let messages = (1..).zip(oldest_first(chat.messages)).map(|(seq, line)| message(id, seq, line, importer));
     let messages: Vec<Message> = messages.collect::<anyhow::Result<_>>()?;
     let (first, last) =
         messages.first().zip(messages.last()).context("a chat must have at least one message")?;
+
     let human_messages = || messages.iter().filter(|message| message.auto.is_none());
     let last_message_at = human_messages().map(|message| message.created_at).fold(first.created_at, Ord::max);
     let reply = messages.iter().find(|message| message.counts_as_reply());
     let waiting_since =
         chat.waiting_since.or((chat.status == ConversationStatus::Waiting).then_some(last_message_at));
+    let is_unread = waiting_since.is_some() && !is_closed;
+    let assignee_id = chat
+        .assignee_id
+        .map(|user| importer.user(user))
+        .filter(|user| is_closed || importer.is_active(*user));
+
     let conversation = Conversation {
         id,
         status: chat.status,
@@ -54,22 +62,20 @@ pub(super) fn to_rows(
         last_message_at,
         waiting_since,
         urgent_since: chat.urgent_since,
-        assignee_id: chat
-            .assignee_id
-            .map(|user| importer.user(user))
-            .filter(|user| is_closed || importer.is_active(*user)),
+        assignee_id,
         assigned_recipient_id: None,
         first_reply_at: reply.map(|reply| reply.created_at),
         closed_at: is_closed.then(|| chat.closed_at.unwrap_or(last_message_at)),
         reminders_sent: 0,
         seen_by_visitor: last.seq,
-        seen_by_agent: if waiting_since.is_some() && !is_closed { 0 } else { last.seq },
+        seen_by_agent: if is_unread { 0 } else { last.seq },
         undelivered_seq: 0,
         is_blocked: chat.is_blocked && is_closed,
         group_id: chat.group_id,
         assignment_id: None,
         assigned_by: None,
     };
+
     let extras = ConversationExtras {
         rating: chat.rating,
         rating_words: chat.rating_words.as_deref().and_then(rating::sanitize_comment),
@@ -80,6 +86,7 @@ pub(super) fn to_rows(
         imported_at: Some(now),
         ..ConversationExtras::default()
     };
+
     let notes = chat.notes.iter().map(|line| note(id, line, importer)).collect();
     Ok(FullConversation {
         conversation,
@@ -114,6 +121,7 @@ fn validate(chat: &Chat, now: Timestamp) -> anyhow::Result<()> {
         written.clone().all(|at| at.utc_day() <= now.utc_day() + 1),
         "a message or note is dated in the future"
     );
+
     check_times(written.chain(
         [chat.waiting_since, chat.urgent_since, chat.closed_at, chat.rated_at].into_iter().flatten(),
     ))?;
@@ -123,6 +131,7 @@ fn validate(chat: &Chat, now: Timestamp) -> anyhow::Result<()> {
         PhoneNumber::from_e164_stored(number).context("chat_numbers")?;
         check_times([*used_at])?;
     }
+
     ensure!(
         chat.customer_id.as_ref().is_none_or(|id| id.len() <= CUSTOMER_ID_BYTES_MAX),
         "customer_id is too long"
@@ -175,6 +184,7 @@ fn message(
 ) -> anyhow::Result<Message> {
     let clock = ManualClock::new(line.at);
     let is_reply = line.author == Author::Agent;
+
     Ok(Message {
         conversation_id: chat,
         seq,

@@ -60,11 +60,13 @@ impl LineReader {
             "line {}: unexpected data after the end of the export; import one file at a time",
             self.number
         );
+
         let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes);
         let line = serde_json::from_slice(bytes);
         if let Ok(line) = &line {
             self.warn_about_unknown_fields(bytes, line)?;
         }
+
         match (self.non_blank, line) {
             (1, Ok(Line::Deskbell { format, .. })) if format > FORMAT => {
                 bail!("this file was exported by a newer version; upgrade Deskbell to import it")

@@ -37,12 +37,15 @@ pub(super) async fn write_chats(
         let text = chats.iter().flat_map(|chat| &chat.messages).map(|message| message.body.len() as u64);
         DiskSpace::at(database)?.require(text.sum())?;
     }
+
     let split =
         |chat: &mut FullConversation| chat.messages.split_off(MESSAGE_BATCH_SIZE.min(chat.messages.len()));
     let remaining: Vec<_> = chats.iter_mut().map(split).collect();
+
     let new = throttled(async || store.import_chats(&chats, now).await).await?;
     for messages in remaining.iter().flat_map(|messages| messages.chunks(MESSAGE_BATCH_SIZE)) {
         throttled(async || store.import_messages(messages).await).await?;
     }
+
     Ok(new)
 }

@@ -9,6 +9,7 @@ impl ChatPage<'_> {
         let calls = self.calls.iter().filter(|call| {
             call.called_at >= message.created_at && next.is_none_or(|next| call.called_at < next.created_at)
         });
+
         html! {
             @for call in calls {
                 li.told {
@@ -32,6 +33,7 @@ impl ChatPage<'_> {
         let chat = &self.conversation;
         let should_call = chat.needs_reply_since().is_some()
             && (self.number().is_some() || self.messages.iter().any(Message::is_call));
+
         html! {
             details id="called" data-live data-expected[should_call] {
                 summary { "Did you call them?" }

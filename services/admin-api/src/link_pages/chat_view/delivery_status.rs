@@ -18,6 +18,7 @@ impl ChatPage<'_> {
             ),
             None => next.by.is_none() && self.conversation.waiting_since.is_none(),
         };
+
         html! {
             div id="away" role="status" data-live data-moving[is_pending] {
                 @match state {
@@ -60,13 +61,18 @@ impl ChatPage<'_> {
         // A chat that began with a text, call, or form has no website to leave.
         let has_no_widget =
             (self.number().is_some() || self.conversation.email.is_some()) && !self.presence.online;
+        let shows_next_step = next.text_only
+            || next.is_opted_out()
+            || self.presence.left_at.is_some()
+            || (has_no_widget && next.by.is_none());
+
         html! {
             @if next.text_only {
                 "Replies are sent by text only. "
             } @else if let Some(left_at) = self.presence.left_at {
                 bdi { (self.customer()) } " left the website (" (self.clock.format_time(left_at)) "). "
             }
-            @if next.text_only || next.is_opted_out() || self.presence.left_at.is_some() || (has_no_widget && next.by.is_none()) {
+            @if shows_next_step {
                 @match (next.by, self.number()) {
                     (Some(_), _) if next.text_only => {},
                     (Some(Via::Text), _) => "We'll text them your reply.",

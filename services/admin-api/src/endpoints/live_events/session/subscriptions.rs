@@ -39,12 +39,14 @@ impl Session {
             self.send_error("invalid_frame", "after_seq must be 0 or greater", Some(id));
             return Ok(());
         }
+
         // Following again restarts from `after_seq`.
         self.followed.remove(&id);
         if self.followed.len() == FOLLOWED_MAX {
             self.send_error("too_many_followed", "a connection can follow up to 20 chats", Some(id));
             return Ok(());
         }
+
         // Subscribe before reading, so that anything committed after the read reaches the mailbox.
         let live = &self.context.state.live;
         let subscription = live.rooms.subscribe(id, self.connection.guard().mailbox());
@@ -60,6 +62,7 @@ impl Session {
             return Ok(());
         };
         let (view, _state) = subscription.settle(view);
+
         // A panel ahead of the database means that a backup was restored: resend everything.
         let sent_seq = if after_seq <= view.last_seq { after_seq } else { 0 };
         let mut cursor = MessageCursor::new(subscription, sent_seq);
@@ -67,6 +70,7 @@ impl Session {
         let sent = cursor.send_up_to(view.last_seq, &mut self.connection, store).await;
         self.followed.insert(id, FollowedConversation { cursor, typed_at: None });
         self.check_sent(id, sent)?;
+
         self.connection.send(seen_frame(id, Author::Visitor, view.seen_by_visitor));
         self.connection.send(seen_frame(id, Author::Agent, view.seen_by_agent));
         Ok(())
@@ -98,11 +102,13 @@ impl Session {
         if !self.followed.contains_key(&id) {
             return self.reject_unfollowed(id);
         }
+
         let state = &self.context.state;
         on_view(state, id, Assignee::User(self.context.user.id), seq).await;
         if !state.live.rooms.is_new_read_receipt(id, Author::Agent, seq) {
             return;
         }
+
         match state.store.mark_seen(id, Author::Agent, seq).await {
             // This process receives the hint too, and forwards it to its other panels.
             Ok(_) => hint::publish_activity(
