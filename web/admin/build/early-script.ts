@@ -7,6 +7,7 @@ const SOURCE = fileURLToPath(new URL("../src/early.ts", import.meta.url));
 
 export function earlyScript(): Plugin {
   let fileName = "";
+
   return {
     name: "deskbell-early-script",
     apply: "build",
@@ -22,6 +23,7 @@ export function earlyScript(): Plugin {
       if (!source) {
         throw new Error("esbuild produced no output");
       }
+
       fileName = this.getFileName(this.emitFile({ type: "asset", name: "early.js", source }));
     },
     transformIndexHtml: () => [{ tag: "script", attrs: { src: `/${fileName}` }, injectTo: "head-prepend" }],

@@ -42,6 +42,7 @@ export function manual(): Plugin {
     async generateBundle() {
       const emit = (name: string, source: string | Uint8Array) =>
         this.emitFile({ type: "asset", fileName: `manual/${name}`, source });
+
       const images = new Set<string>();
       for (const name of await readdir(DOCS)) {
         if (!name.endsWith(".md")) {
@@ -53,6 +54,7 @@ export function manual(): Plugin {
           images.add(path);
         }
       }
+
       for (const path of images) {
         emit(path, await readFile(new URL(path, DOCS)));
       }

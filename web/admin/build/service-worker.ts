@@ -21,10 +21,12 @@ export function serviceWorker(): Plugin {
       if (page?.type !== "asset") {
         throw new Error("index.html is missing from the bundle");
       }
+
       const names = [...Object.keys(bundle), ...(await readdir(PUBLIC))].filter(
         (name) => !PRECACHE_EXCLUDE.test(name),
       );
       const files = names.sort().map((name) => `/${name}`);
+
       const built = await build({
         entryPoints: [SOURCE],
         bundle: true,
@@ -41,6 +43,7 @@ export function serviceWorker(): Plugin {
       if (!source) {
         throw new Error("esbuild produced no output");
       }
+
       this.emitFile({ type: "asset", fileName: "sw.js", source });
     },
   };

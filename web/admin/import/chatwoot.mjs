@@ -234,11 +234,12 @@ async function exportChat(conversation) {
   }
   const assignee = (meta.assignee_type ?? "User") === "User" ? meta.assignee : undefined;
   const isClosed = conversation.status === "resolved";
+  const activeStatus = waiting_since && !assignee ? "waiting" : "open";
   const line = {
     type: "chat",
     // Omit the base URL, because one Chatwoot instance can have several.
     id: uuidV5(`chatwoot:${account}/${conversation.id}/${conversation.uuid}`),
-    status: isClosed ? "closed" : waiting_since && !assignee ? "waiting" : "open",
+    status: isClosed ? "closed" : activeStatus,
     customer_name: meta.sender?.name,
     customer_email: meta.sender?.email,
     customer_phone: meta.sender?.phone_number,

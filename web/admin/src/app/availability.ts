@@ -19,6 +19,7 @@ export function useAvailability() {
   const { id, away_until } = useMe();
   const { data: recipients } = useQuery({ ...recipientsQuery, refetchInterval: POLL_INTERVAL_MS });
   const now = useNow();
+
   const change = useMutation({
     mutationFn: (away_until: string | null) =>
       unwrap<Me>(api.PUT("/api/v1/me/availability", { body: { away_until } })),
@@ -30,6 +31,7 @@ export function useAvailability() {
     onError: (error) => toastError("Couldn't update your availability", error),
   });
   const { mutate } = change;
+
   const away = away_until && Date.parse(away_until) > now ? away_until : null;
   const choices: readonly { icon: IconName; label: string; hint?: string; run: () => void }[] = [
     ...(away ? [{ icon: "check" as const, label: "Available", run: () => mutate(null) }] : []),
@@ -42,6 +44,7 @@ export function useAvailability() {
       run: () => mutate(tomorrowMorning()),
     },
   ];
+
   // "Away for…" is also reported as time off, so only a later end time indicates scheduled time off.
   const timeOff = formatAwayUntil(recipients?.find(({ user_id }) => user_id === id)?.away_until, now, away);
   const state = timeOff ?? (away ? `Back ${formatUpcoming(away, now)}` : "Available");

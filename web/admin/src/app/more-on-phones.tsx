@@ -19,11 +19,13 @@ export function MoreOnPhones({ title, anchors = [], forceOpen = false, children 
   // Decided once, because switching when the phone rotates would reset the fields.
   const [isPhone] = useState(useIsPhone());
   const linked = useLocation({ select: ({ hash }) => anchors.find((anchor) => anchor === hash) });
+
   useEffect(() => {
     if (linked) {
       document.getElementById(linked)?.scrollIntoView();
     }
   }, [linked]);
+
   if (!isPhone) {
     return children;
   }

@@ -34,17 +34,20 @@ async function confirmByPasskey(): Promise<void> {
 function ReauthForm({ request }: { request: ReauthRequest }) {
   const me = useMe();
   const [password, setPassword] = useState("");
+
   const onSuccess = () => request.settle(true);
   const byPassword = useMutation({
     mutationFn: () => api.POST("/api/v1/session/confirm", { body: { password } }),
     onSuccess,
   });
   const byPasskey = useMutation({ mutationFn: confirmByPasskey, onSuccess });
+
   const error = byPasskey.error instanceof PasskeyCanceled ? null : (byPasskey.error ?? byPassword.error);
   const { form, field, formError } = useForm({ password: validateCurrentPassword(password) }, error, () => {
     byPasskey.reset();
     byPassword.mutate();
   });
+
   return (
     <form className="stack" {...form}>
       <CurrentPasswordField {...field("password", password, setPassword)} />

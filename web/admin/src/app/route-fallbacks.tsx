@@ -54,6 +54,7 @@ export function RouteError({ error, reset }: ErrorComponentProps) {
 function RequestError({ problem, reset }: { problem: Problem; reset: () => void }) {
   const router = useRouter();
   const { isTransient } = problem;
+
   useEffect(() => {
     if (!isTransient) {
       return;
@@ -61,10 +62,12 @@ function RequestError({ problem, reset }: { problem: Problem; reset: () => void 
     const timer = setInterval(() => void router.invalidate(), RETRY_INTERVAL_MS);
     return () => clearInterval(timer);
   }, [isTransient, router]);
+
   const retry = () => {
     reset();
     void router.invalidate();
   };
+
   return (
     <ErrorMessage title={errorTitle(problem)} text={problem.message}>
       <Button onClick={retry}>Try again</Button>
@@ -75,6 +78,7 @@ function RequestError({ problem, reset }: { problem: Problem; reset: () => void 
 /** The page's chunk failed to load because the server is unreachable or has been upgraded. */
 function ChunkError() {
   const [networkError, setNetworkError] = useState<Problem | null>(null);
+
   useEffect(() => {
     const check = async () => {
       const response = await api.GET("/api/v1/me").catch((error: unknown) => error);
@@ -84,10 +88,12 @@ function ChunkError() {
       setNetworkError(null);
       throttledReload();
     };
+
     void check();
     const timer = setInterval(() => void check(), RETRY_INTERVAL_MS);
     return () => clearInterval(timer);
   }, []);
+
   if (networkError) {
     return <ErrorMessage title={errorTitle(networkError)} text={networkError.message} />;
   }

@@ -23,6 +23,7 @@ export function watchSessionExpiry(router: AnyRouter, queries: QueryClient): voi
       void redirectToLogin(router, queries);
     }
   };
+
   queries.getQueryCache().subscribe(({ type, query }) => {
     if (type === "updated" && query.state.status === "error") {
       handleError(query.state.error, query.queryKey[0]);

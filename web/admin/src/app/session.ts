@@ -26,6 +26,7 @@ export async function requireSession({ location }: { location: ParsedLocation })
   if (isInstalled() && !queryClient.getQueryData(meQuery.queryKey)) {
     await (await loadOffline()).restoreOfflineSession();
   }
+
   prefetchFirstScreen(location);
   try {
     // Fail fast when offline.

@@ -56,6 +56,7 @@ export function Shell() {
 function NotificationsWarning() {
   const { data: settings } = useQuery(settingsQuery);
   const { data: health } = useQuery({ ...healthQuery, refetchInterval: HEALTH_POLL_INTERVAL_MS });
+
   if (settings?.enabled === false) {
     return (
       <p className={styles.off}>
@@ -64,7 +65,11 @@ function NotificationsWarning() {
       </p>
     );
   }
-  if (!health?.words.some(({ part, status }) => status === "alarm" && (part === "sms" || part === "mail"))) {
+
+  const isDeliveryFailing = health?.words.some(
+    ({ part, status }) => status === "alarm" && (part === "sms" || part === "mail"),
+  );
+  if (!isDeliveryFailing) {
     return null;
   }
   return (

@@ -45,19 +45,18 @@ export const isTypingSuspended = () => mode === "unchosen";
 export function useReplyField(chat: string, add: (text: string) => void): void {
   const current = useRef(add);
   current.current = add;
+
   useEffect(() => {
     replyField = { chat, add: (text) => current.current(text) };
     const typed = buffered.chat === chat ? buffered.text : "";
     buffered = { chat: "", text: "" };
+
     // Don't autofocus on touch screens, where the keyboard would cover the messages.
-    if (
-      typed ||
-      ((mode === "ready" || mode === "writing") &&
-        HAS_KEYBOARD.matches &&
-        !capturesKeys(document.activeElement))
-    ) {
+    const canAutofocus = (mode === "ready" || mode === "writing") && HAS_KEYBOARD.matches;
+    if (typed || (canAutofocus && !capturesKeys(document.activeElement))) {
       replyField.add(typed);
     }
+
     return () => {
       replyField = null;
     };
@@ -100,16 +99,19 @@ function handleKey({ key: typed, timeStamp: at, target }: KeyboardEvent): boolea
   if (isTypingSuspended() && currentChatId()) {
     return false;
   }
+
   const key = typed.toLowerCase();
   const previous = last;
   const isRapid = at - previous.at < TYPING_GAP_MS;
   const isMoving = MOVE_KEYS.includes(key) && MOVE_KEYS.includes(previous.key) && !previous.isInWord;
   last = { key, at, isInWord: isRapid && !isMoving };
+
   if (pending) {
     const first = pending.key;
     cancelPending();
     return typeIntoReply(first + typed);
   }
+
   // Space activates the focused button.
   const isOnButton = target instanceof Element && target.closest("button, summary");
   if (key === " " && mode !== "writing" && (isOnButton || mode === "commanding")) {
@@ -121,6 +123,7 @@ function handleKey({ key: typed, timeStamp: at, target }: KeyboardEvent): boolea
   if (!areShortcutsEnabled()) {
     return false;
   }
+
   const isSequence = previous.key === "g" && !previous.isInWord && at - previous.at < SEQUENCE_TIMEOUT_MS;
   const navigate = isSequence ? findBinding(destinations, key) : undefined;
   const command = navigate ?? findBinding(commands, key);
@@ -130,9 +133,11 @@ function handleKey({ key: typed, timeStamp: at, target }: KeyboardEvent): boolea
   if (!command) {
     return typeIntoReply(typed);
   }
+
   if (MOVE_KEYS.includes(key)) {
     mode = "commanding";
   }
+
   const run = () => {
     pending = null;
     // Look up the command again, because the chat may have changed.
@@ -187,17 +192,20 @@ addEventListener("keydown", (event) => {
   if (!isUnmodified(event)) {
     return;
   }
+
   if (event.key === "Escape") {
     cancelPending();
     last = { ...last, at: Number.NEGATIVE_INFINITY };
     if (event.target instanceof Element && event.target.closest("dialog, [role=menu], [role=dialog]")) {
       return;
     }
+
     // Close the menu here, because its chunk may still be loading.
     const menu = findOpenMenu();
     if (menu) {
       return menu.click();
     }
+
     const wasSuspended = isTypingSuspended();
     mode = "commanding";
     if (!wasSuspended && !capturesKeys(event.target)) {

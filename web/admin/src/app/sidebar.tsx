@@ -16,9 +16,11 @@ export function Sidebar() {
   const groups = getNavGroups(useMe().role === "admin");
   const items = groups.flatMap((group) => group.items);
   const businessName = useQuery(settingsQuery).data?.business_name ?? "Deskbell";
+
   useNavigationShortcuts(
     Object.fromEntries(items.flatMap(({ key, to }) => (key ? [[key, () => void navigate({ to })]] : []))),
   );
+
   return (
     <nav className={styles.nav} aria-label="Main">
       <p className={styles.company}>

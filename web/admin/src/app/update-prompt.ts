@@ -24,6 +24,7 @@ export function watchForUpdates(): void {
 async function registerServiceWorker(): Promise<void> {
   const isFirstInstall = navigator.serviceWorker.controller === null;
   const registration = await navigator.serviceWorker.register(scriptUrl() as string);
+
   if (registration.waiting && !isFirstInstall) {
     promptToReload(registration.waiting);
   }
@@ -35,6 +36,7 @@ async function registerServiceWorker(): Promise<void> {
       }
     });
   });
+
   const checkForUpdate = () => void registration.update().catch(() => undefined);
   setInterval(checkForUpdate, UPDATE_CHECK_INTERVAL_MS);
   document.addEventListener(

@@ -26,6 +26,7 @@ export function UserMenu({ overflowItems }: { overflowItems: readonly NavItem[] 
   const offlineProps = useDisabledWhenOffline();
   const isPhone = useIsPhone();
   const navigate = useNavigate();
+
   const entryFor = ({ to, label, icon }: NavItem) => ({ icon, label, run: () => void navigate({ to }) });
   const logOut = async () => {
     await (await loadOffline()).logOut("/api/v1/session");
@@ -34,6 +35,7 @@ export function UserMenu({ overflowItems }: { overflowItems: readonly NavItem[] 
   // Logging out fails offline, so skip the confirmation.
   const handleLogOut = async () =>
     (await loadOffline()).hasUnsent() && navigator.onLine ? setLogOutOpen(true) : logOut();
+
   return (
     <>
       <MenuButton

@@ -37,6 +37,7 @@ const notifiedKeys = new Set<string>();
 /** Call before updating the cached lists, which hold the chat's previous state. */
 export function notifyChatChange(chat: Conversation, context: NotifyContext): void {
   const { id, waiting_since, seen_by_agent, offer } = chat;
+
   const assignment = unseenAssignment(context.userId, chat);
   if (assignment && !notifiedKeys.has(assignment.id)) {
     notifiedKeys.add(assignment.id);
@@ -48,11 +49,13 @@ export function notifyChatChange(chat: Conversation, context: NotifyContext): vo
     );
     return;
   }
+
   const before = flattenPages(context.queries.getQueryData(waitingQuery.queryKey)).find(
     (other) => other.id === id,
   );
   const waitKey = `${id}:${waiting_since}:${seen_by_agent}`;
   const preview = previewWarning(chat) ?? chat.preview?.body ?? "";
+
   const offerKey = `${id}:${offer?.until}`;
   if (offer?.to.id === context.userId && !notifiedKeys.has(offerKey)) {
     notifiedKeys.add(offerKey);
@@ -61,6 +64,7 @@ export function notifyChatChange(chat: Conversation, context: NotifyContext): vo
     notifyWithToast(chat, isImmediate ? waitKey : offerKey, title, context, preview);
     return;
   }
+
   if (offer && offer.to.id !== context.userId && before?.offer?.to.id === context.userId) {
     toast({ title: `Now offered to ${offer.to.name}`, text: `Chat with ${customerName(chat)}` });
   }

@@ -26,15 +26,20 @@ export async function restoreOfflineSession(): Promise<void> {
 /** Returns a cleanup function. */
 export function startCacheFallback(engine: LiveEngine): () => void {
   const cache = queryClient.getQueryCache();
+
   const update = () => {
     const { account } = currentCache();
     setServerUnreachable(connectivity.isOffline);
     if (!connectivity.isOffline || !account) {
-      return engine.state.asOf ? resumeOnline(engine) : undefined;
+      if (engine.state.asOf) {
+        resumeOnline(engine);
+      }
+      return;
     }
     engine.dispatch({ type: "cut", asOf: formatCacheTime(account.keptAt, Date.now()) });
     cache.getAll().forEach(fillQuery);
   };
+
   const cleanups = [
     connectivity.watch(),
     connectivity.subscribe(update),
@@ -46,6 +51,7 @@ export function startCacheFallback(engine: LiveEngine): () => void {
     }),
   ];
   update();
+
   return () => {
     setServerUnreachable(false);
     for (const cleanup of cleanups) {

@@ -31,19 +31,27 @@ export function startCacheRefresh(engine: LiveEngine, userId: string): () => voi
   let isBusy = false;
   let hasUpdates = true;
   let lastAt = 0;
+
   const run = async () => {
     if (isBusy || connectivity.isOffline) {
       return;
     }
-    [isBusy, hasUpdates] = [true, false];
+    isBusy = true;
+    hasUpdates = false;
     // The next run retries any failures.
     await refresh(currentCache(), { engine, userId, updates, stopped: stopped.signal }).catch(
       () => undefined,
     );
-    [isBusy, lastAt] = [false, Date.now()];
+    isBusy = false;
+    lastAt = Date.now();
   };
-  const runIfDue = () =>
-    Date.now() - lastAt >= REFRESH_INTERVAL_MS[hasUpdates ? "news" : "quiet"] && void run();
+  const runIfDue = () => {
+    const intervalMs = REFRESH_INTERVAL_MS[hasUpdates ? "news" : "quiet"];
+    if (Date.now() - lastAt >= intervalMs) {
+      void run();
+    }
+  };
+
   const lastData = new WeakMap<object, unknown>();
   const unsubscribeQueries = queryClient.getQueryCache().subscribe(({ query }) => {
     if (!/^conversations?$/.test(query.queryKey[0]) || lastData.get(query) === query.state.data) {
@@ -52,6 +60,7 @@ export function startCacheRefresh(engine: LiveEngine, userId: string): () => voi
     lastData.set(query, query.state.data);
     hasUpdates = true;
   });
+
   const unsubscribeUpdates = subscribeToUpdates(engine, (news) => {
     for (const chat of news) {
       updates.set(chat.id, chat);
@@ -62,10 +71,12 @@ export function startCacheRefresh(engine: LiveEngine, userId: string): () => voi
       void cacheChats(cache, mergeConversations(cached, news), engine.state);
     }
   });
+
   // Refresh before the app is suspended.
   document.addEventListener("visibilitychange", () => hasUpdates && void run(), { signal: stopped.signal });
   const timer = setInterval(runIfDue, 1_000);
   void run();
+
   return () => {
     stopped.abort();
     clearInterval(timer);
@@ -85,9 +96,11 @@ async function refresh(
   if (stopped.aborted || me?.id !== userId) {
     return;
   }
+
   const country = queryClient.getQueryData(settingsQuery.queryKey)?.country ?? cache.account?.country ?? null;
   await cache.saveAccount({ me, country, keptAt: cache.account?.keptAt ?? startedAt });
   await cacheChats(cache, mergeConversations(conversations, updates.values()), engine.state);
+
   for (const { conversation } of [...cache.chats.values()].filter(isStale)) {
     stopped.throwIfAborted();
     const messages = await fetchLatestMessages(conversation);
@@ -98,6 +111,7 @@ async function refresh(
       ]);
     }
   }
+
   await cache.saveAccount({ me, country, keptAt: startedAt });
 }
 

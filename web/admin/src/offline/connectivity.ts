@@ -45,6 +45,7 @@ class Connectivity {
       clearTimeout(timers.get(id));
       timers.delete(id);
     };
+
     const middleware: Parameters<typeof api.use>[0] = {
       onRequest: ({ id, schemaPath }) => {
         if (schemaPath !== "/api/v1/me") {
@@ -59,9 +60,11 @@ class Connectivity {
         onSettled({ id });
       },
     };
+
     api.use(middleware);
     addEventListener("online", this.check);
     addEventListener("offline", this.check);
+
     return () => {
       api.eject(middleware);
       removeEventListener("online", this.check);
@@ -84,10 +87,12 @@ class Connectivity {
     if (me === undefined && !currentCache().isExpired) {
       return false;
     }
+
     this.#offlineAfterMs = Math.max(
       OFFLINE_AFTER_MS,
       Math.min(PROBE_TIMEOUT_MS, 2 * (Date.now() - startedAt)),
     );
+
     if (me && me.id === currentCache().account?.me.id) {
       queryClient.setQueryData(meQuery.queryKey, me);
     } else {
@@ -97,6 +102,7 @@ class Connectivity {
         location.reload();
       }
     }
+
     this.#setOffline(false);
     return true;
   }

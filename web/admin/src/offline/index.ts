@@ -23,6 +23,7 @@ export async function startOfflineSupport(
   if (signal.aborted) {
     return;
   }
+
   const cleanups = [syncOutboxToWorker(engine, userId), watchReplyConflicts(engine, openChat)];
   if (isInstalled()) {
     cleanups.push(startCacheFallback(engine), startCacheRefresh(engine, userId));

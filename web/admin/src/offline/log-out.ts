@@ -39,16 +39,19 @@ export async function logOut(path: "/api/v1/session" | "/api/v1/me/sessions"): P
 async function purgeLocalData(): Promise<void> {
   const owners = [...storageFor("file").all().keys()].map((name) => name.replace(/:.*/, ""));
   const users = new Set([...attachmentStores.keys(), ...owners]);
+
   for (const store of attachmentStores.values()) {
     store.close();
   }
   attachmentStores.clear();
   draftStores.clear();
+
   for (const storage of UNSENT_STORES) {
     for (const name of storage.all().keys()) {
       storage.remove(name);
     }
   }
+
   await Promise.allSettled([
     purgeCache(),
     clearStores("answers"),

@@ -18,10 +18,12 @@ export function syncOutboxToWorker(engine: LiveEngine, userId: string): () => vo
       await registerBackgroundSync().catch(() => undefined);
     }
   };
+
   const unsubscribe = engine.subscribe(() => lastOutbox !== engine.state.outbox && void syncOutbox());
   // The worker doesn't send while a page is visible, so sync again when that changes.
   document.addEventListener("visibilitychange", syncOutbox);
   void syncOutbox();
+
   return () => {
     unsubscribe();
     document.removeEventListener("visibilitychange", syncOutbox);
@@ -60,6 +62,7 @@ async function registerBackgroundSync(): Promise<void> {
 export function watchReplyConflicts(engine: LiveEngine, open: (chat: string) => void): () => void {
   const notified = new Set<string>();
   let activeToast: { count: number; dismiss: () => void } | undefined;
+
   const check = () => {
     const { outbox, activeChatId } = engine.state;
     const conflicts = outbox.filter(
@@ -67,12 +70,18 @@ export function watchReplyConflicts(engine: LiveEngine, open: (chat: string) => 
     );
     const newConflict = conflicts.find(({ clientId }) => !notified.has(clientId));
     for (const { clientId, meanwhile } of outbox) {
-      meanwhile ? notified.add(clientId) : notified.delete(clientId);
+      if (meanwhile) {
+        notified.add(clientId);
+      } else {
+        notified.delete(clientId);
+      }
     }
+
     if (newConflict || conflicts.length !== activeToast?.count) {
       activeToast?.dismiss();
       activeToast = undefined;
     }
+
     if (!newConflict?.meanwhile) {
       return;
     }
@@ -88,6 +97,7 @@ export function watchReplyConflicts(engine: LiveEngine, open: (chat: string) => 
     });
     activeToast = { count: conflicts.length, dismiss };
   };
+
   const unsubscribe = engine.subscribe(check);
   return () => {
     unsubscribe();

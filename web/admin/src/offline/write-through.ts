@@ -27,6 +27,7 @@ export function subscribeToUpdates(
 ): () => void {
   let { threads } = engine.state;
   listeners.add(onUpdate);
+
   const cleanups = [
     () => listeners.delete(onUpdate),
     engine.subscribe(() => {
@@ -40,6 +41,7 @@ export function subscribeToUpdates(
       if (event.type !== "updated" || event.action.type !== "success" || event.action.manual) {
         return;
       }
+
       const [kind, filter] = event.query.queryKey as [string, Filter];
       const { data } = event.query.state;
       if (kind === "conversation") {
@@ -50,6 +52,7 @@ export function subscribeToUpdates(
       }
     }),
   ];
+
   return () => {
     for (const cleanup of cleanups) {
       cleanup();
@@ -68,10 +71,10 @@ export function cacheChats(
   const changed = latest.flatMap((conversation) => {
     const cached = cache.chats.get(conversation.id);
     const messages = selectMessagesToCache(cached?.messages ?? [], threads[conversation.id]);
-    return cached?.conversation === conversation && cached.messages === messages
-      ? []
-      : [{ conversation, messages }];
+    const isUnchanged = cached?.conversation === conversation && cached.messages === messages;
+    return isUnchanged ? [] : [{ conversation, messages }];
   });
+
   return Promise.all([
     ...evicted.map((id) => cache.evict(id)),
     changed.length > 0 && cache.saveChats(changed),

@@ -15,6 +15,7 @@ interface Props<Values> {
 export function ConflictDialog<Values>({ model, conflict, onResolve, onClose }: Props<Values>) {
   const format = (field: keyof Values, values: Values) =>
     model.format?.(field, values) ?? formatValue(values[field]);
+
   return (
     <Dialog
       open={conflict !== null}

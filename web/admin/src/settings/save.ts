@@ -56,11 +56,13 @@ async function updateSettings<Stored extends Versioned>(
 ): Promise<Stored> {
   const getCached = () => queryClient.getQueryData<Stored>(query.queryKey);
   const refetch = () => queryClient.fetchQuery({ ...query, staleTime: 0, retry: false });
+
   let current = getCached() ?? (await refetch());
   for (let attempt = 1; ; attempt += 1) {
     try {
       const body = update(current);
       const saved = body === current ? current : await put(body);
+
       const cached = getCached();
       const latest = cached && cached.version > saved.version ? cached : saved;
       queryClient.setQueryData<Stored>(query.queryKey, latest);
@@ -108,6 +110,7 @@ export function useSaveEdit<Stored extends Versioned, Values>({
         written = dropUnchanged(rebaseEdit(edit, theirs, "mine", mergers));
         return fieldsOf(written.change).length > 0 ? write(current, written.change) : current;
       });
+
       const fields = fieldsOf(written.change);
       const reverse: Edit<Values> = { base: pickFields<Values>(read(saved), fields), change: written.base };
       return { saved, reverse: fields.length > 0 ? reverse : undefined };

@@ -35,12 +35,14 @@ export function useVersionedSettings<Stored extends Versioned, Values>(
   const [draft, setDraft] = useState<Edit<Values>>(NO_EDIT);
   const saving = useSaveEdit(model);
   const undoing = useSaveEdit(model);
+
   const lastCallbacks = useRef<SaveCallbacks<Stored>>({});
   useEffect(() => {
     if (saving.error) {
       lastCallbacks.current.onError?.();
     }
   }, [saving.error]);
+
   const current = read(stored);
   const conflict: ConflictError<Values> | null = saving.error instanceof ConflictError ? saving.error : null;
   const error = conflict ? null : saving.error;
@@ -53,14 +55,17 @@ export function useVersionedSettings<Stored extends Versioned, Values>(
       change: pickFields<Values>(normalize({ ...current, ...change }), fieldsOf(change)),
     });
   };
+
   const undoWith =
     (reverse: Edit<Values>): Undo =>
     (errorTitle = "Couldn't undo") =>
       undoing.mutateAsync(reverse).catch((cause) => toastError(errorTitle, cause));
+
   const save = (callbacks: SaveCallbacks<Stored> = {}, edit = normalizeEdit(draft)) => {
     if (saving.isPending) {
       return;
     }
+
     lastCallbacks.current = callbacks;
     setDraft(normalizeEdit);
     saving.mutate(edit, {
@@ -69,6 +74,7 @@ export function useVersionedSettings<Stored extends Versioned, Values>(
         setDraft(({ base, change }) =>
           rebaseEdit({ base: { ...base, ...edit.change }, change }, read(saved), "mine", mergers),
         );
+
         const undo = reverse && undoWith(reverse);
         if (callbacks.onSaved) {
           callbacks.onSaved(undo, saved);
@@ -78,6 +84,7 @@ export function useVersionedSettings<Stored extends Versioned, Values>(
       },
     });
   };
+
   const resolve = (winner: Side) => {
     if (!conflict || !saving.variables) {
       return;
@@ -86,6 +93,7 @@ export function useVersionedSettings<Stored extends Versioned, Values>(
     setDraft(rebase);
     save(lastCallbacks.current, rebase(saving.variables));
   };
+
   const updateDraft: typeof setDraft = (next) => {
     // Server errors refer to the old values.
     if (saving.isError) {

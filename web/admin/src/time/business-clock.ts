@@ -71,7 +71,12 @@ export class BusinessClock {
     if (days <= 0) {
       return this.formatTime(at);
     }
-    return `${days === 1 ? "tomorrow" : days < 7 ? this.formatWeekday(at) : this.formatDay(at)} at ${this.formatTime(at)}`;
+    if (days === 1) {
+      return `tomorrow at ${this.formatTime(at)}`;
+    }
+
+    const day = days < 7 ? this.formatWeekday(at) : this.formatDay(at);
+    return `${day} at ${this.formatTime(at)}`;
   }
 
   /** Returns a suffix like " (New York time)" if the browser's local time differs. */

@@ -18,6 +18,7 @@ function subscribe(listener: () => void): () => void {
       }
     }, TICK_MS);
   }
+
   return () => {
     listeners.delete(listener);
     if (listeners.size === 0) {

@@ -15,6 +15,7 @@ interface CopyButtonProps {
 
 export function CopyButton({ text, subject, label = "Copy" }: CopyButtonProps) {
   const [copied, setCopied] = useState(false);
+
   useEffect(() => {
     if (!copied) {
       return;
@@ -22,6 +23,7 @@ export function CopyButton({ text, subject, label = "Copy" }: CopyButtonProps) {
     const timer = setTimeout(() => setCopied(false), COPIED_TIMEOUT_MS);
     return () => clearTimeout(timer);
   }, [copied]);
+
   const copy = async () => {
     try {
       await navigator.clipboard.writeText(text);
@@ -34,6 +36,7 @@ export function CopyButton({ text, subject, label = "Copy" }: CopyButtonProps) {
       });
     }
   };
+
   return (
     <>
       <Button icon={copied ? "check" : "copy"} onClick={() => void copy()}>

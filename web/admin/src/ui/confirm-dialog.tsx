@@ -31,6 +31,7 @@ export function ConfirmDialog({
     mutation.reset();
     onClose();
   };
+
   return (
     <Dialog open={open} onClose={close} title={title}>
       <div>{children}</div>

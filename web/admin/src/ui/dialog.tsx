@@ -21,6 +21,7 @@ const INITIAL_FOCUS_SELECTOR = "input:not([type=radio], [type=checkbox]), textar
 export function Dialog({ open, onClose, title, description, sticky = false, children }: Props) {
   const popup = useRef<HTMLDivElement>(null);
   const nestedDialog = use(NestedDialogContext);
+
   return (
     <Base.Root
       open={open}

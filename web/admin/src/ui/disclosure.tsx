@@ -26,6 +26,7 @@ export function Disclosure({
 }: Props) {
   const [open, setOpen] = useState(defaultOpen);
   const [previousDefault, setPreviousDefault] = useState(defaultOpen);
+
   if (defaultOpen !== previousDefault) {
     setPreviousDefault(defaultOpen);
     if (defaultOpen) {
@@ -35,6 +36,7 @@ export function Disclosure({
   if (forceOpen && !open) {
     setOpen(true);
   }
+
   return (
     <details
       className={styles.disclosure}

@@ -26,15 +26,18 @@ export function useForm<Name extends string>(
 ) {
   const ref = useRef<HTMLFormElement>(null);
   const [showErrors, setShowErrors] = useState(false);
+
   useEffect(() => {
     if (error && ref.current) {
       focusFirstInvalid(ref.current);
     }
   }, [error]);
+
   const onSubmit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
     // React would bubble a dialog's submit event to the enclosing form.
     event.stopPropagation();
+
     const isInvalid = Object.values(errors).some(Boolean);
     setShowErrors(isInvalid);
     if (isInvalid) {
@@ -43,6 +46,7 @@ export function useForm<Name extends string>(
       submit();
     }
   };
+
   const serverErrors = Problem.is(error) ? error.fields : {};
   const errorOf = (name: Name) => (showErrors ? errors[name] : undefined) ?? serverErrors[name];
   return {

@@ -40,6 +40,7 @@ export function MenuButton({ label, className, entries, side = "bottom", align =
   const button = useRef<HTMLButtonElement>(null);
   const [open, setOpen] = useState(false);
   const [hasOpened, setHasOpened] = useState(false);
+
   const show = (next: boolean) => {
     setHasOpened(true);
     setOpen(next);
@@ -49,6 +50,7 @@ export function MenuButton({ label, className, entries, side = "bottom", align =
     setOpen(false);
     toastChunkLoadError();
   };
+
   return (
     <>
       <button

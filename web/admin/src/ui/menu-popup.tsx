@@ -22,6 +22,7 @@ export function MenuPopup({ anchor, open, onOpenChange, entries, side, align }: 
       return anchor.current?.closest<HTMLElement>("main, nav") ?? document.querySelector("main");
     },
   }));
+
   const selected = useRef<MenuEntry>(null);
   const finalFocus = () => document.getElementById(selected.current?.focusId ?? "") ?? anchor.current;
   useEffect(() => {
@@ -29,6 +30,7 @@ export function MenuPopup({ anchor, open, onOpenChange, entries, side, align }: 
       selected.current = null;
     }
   }, [open]);
+
   return (
     <Menu.Root
       open={open}
@@ -69,6 +71,7 @@ function MenuItem({ entry, selected }: { entry: MenuEntry | null; selected: RefO
   if (!entry) {
     return <Menu.Separator className={styles.line} />;
   }
+
   const { label, icon, avatarName, hint, checked, danger, disabled = false, run } = entry;
   return (
     <Menu.Item

@@ -14,7 +14,8 @@ const WARNING_RATIO = 0.8;
 
 export function Meter({ label, value, max, text }: Props) {
   const ratio = max > 0 ? value / max : 1;
-  const tone = ratio >= 1 ? styles.full : ratio >= WARNING_RATIO ? styles.warning : "";
+  const tone = toneClass(ratio);
+
   return (
     <Base.Root
       className={`${styles.meter} ${tone}`}
@@ -33,4 +34,11 @@ export function Meter({ label, value, max, text }: Props) {
       </Base.Track>
     </Base.Root>
   );
+}
+
+function toneClass(ratio: number) {
+  if (ratio >= 1) {
+    return styles.full;
+  }
+  return ratio >= WARNING_RATIO ? styles.warning : "";
 }

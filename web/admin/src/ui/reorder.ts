@@ -11,6 +11,7 @@ export function dropIndex(from: number, offsetY: number, rows: readonly Row[]): 
   if (!row) {
     return from;
   }
+
   const top = row.top + offsetY;
   const bottom = top + row.height;
   let to = from;

@@ -22,6 +22,7 @@ export function SaveBar({ changed, validationError, saving, onDiscard, saveError
       document.activeElement?.scrollIntoView({ block: "nearest" });
     }
   }, [isDirty]);
+
   if (!isDirty) {
     return null;
   }

@@ -49,6 +49,7 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
     onMove?.(key, to);
     setMoved({ key, announcement: `${name} moved to position ${to + 1} of ${items.length}` });
   };
+
   const startDrag = (key: string, from: number, startY: number) => {
     const rows = [...(list.current?.children ?? [])].map((row) => {
       const { top, height } = row.getBoundingClientRect();
@@ -56,10 +57,12 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
     });
     setDrag({ key, from, to: from, startY, offsetY: 0, rows });
   };
+
   const onKey = (event: KeyboardEvent, key: string, name: string, index: number) => {
     if (event.key === "Escape") {
       setDrag(null);
     }
+
     const to = { ArrowUp: index - 1, ArrowDown: index + 1, Home: 0, End: items.length - 1 }[event.key];
     if (to === undefined) {
       return;
@@ -74,11 +77,12 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
         {items.map((item, index) => {
           const key = keyOf(item);
           const name = nameOf(item);
-          const offsetY = drag ? (drag.key === key ? drag.offsetY : rowOffset(index, drag)) : 0;
+          const { offsetY, className } = dragAppearance(drag, key, index);
+
           return (
             <li
               key={key}
-              className={`${styles.row} ${drag?.key === key ? styles.dragged : drag ? styles.aside : ""}`}
+              className={`${styles.row} ${className}`}
               style={offsetY === 0 ? undefined : { transform: `translateY(${offsetY}px)` }}
             >
               {movable && (
@@ -127,4 +131,14 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
       </p>
     </>
   );
+}
+
+function dragAppearance(drag: Drag | null, key: string, index: number) {
+  if (!drag) {
+    return { offsetY: 0, className: "" };
+  }
+  if (drag.key === key) {
+    return { offsetY: drag.offsetY, className: styles.dragged };
+  }
+  return { offsetY: rowOffset(index, drag), className: styles.aside };
 }

@@ -38,6 +38,7 @@ export function TagInput({
     if (isOnlySymbols) {
       return;
     }
+
     const known = new Set(tags.map((tag) => tag.toLowerCase()));
     const fresh = text
       .split(/[,;\n]/)
@@ -47,11 +48,13 @@ export function TagInput({
         known.add(tag.toLowerCase());
         return isFresh;
       });
+
     if (fresh.length > 0) {
       onChange([...fresh, ...tags]);
     }
     setDraft("");
   };
+
   const onKey = (event: KeyboardEvent) => {
     if (event.key === "Enter" || event.key === ",") {
       event.preventDefault();
@@ -62,6 +65,7 @@ export function TagInput({
       onChange(tags.slice(1));
     }
   };
+
   const onPaste = (event: ClipboardEvent) => {
     const text = event.clipboardData.getData("text");
     if (!/[,;\n]/.test(text)) {
@@ -70,6 +74,7 @@ export function TagInput({
     event.preventDefault();
     add(`${draft}${text}`);
   };
+
   const describedBy = [hint && `${id}-hint`, errorMessage && `${id}-error`].filter(Boolean).join(" ");
 
   return (

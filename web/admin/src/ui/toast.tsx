@@ -94,6 +94,7 @@ export function ToastProvider({ children }: { children: ReactNode }) {
     const timer = setTimeout(() => void load().catch(() => undefined), PRELOAD_DELAY_MS);
     return () => clearTimeout(timer);
   }, []);
+
   return (
     <>
       {children}

@@ -16,15 +16,18 @@ export async function sendQueuedReplies(): Promise<void> {
   if (windows.some(({ visibilityState }) => visibilityState === "visible")) {
     return;
   }
+
   await worker.navigator.locks.request(SEND_LOCK, { ifAvailable: true }, async (lock) => {
     if (!lock) {
       throw new Error("another tab holds the send lock");
     }
+
     const replies = (await getAllRows("answers")).sort((a, b) => a.writtenAt - b.writtenAt);
     const chats = [...new Set(replies.map(({ conversationId }) => conversationId))];
     const results = await Promise.allSettled(
       chats.map((chat) => sendInOrder(replies.filter(({ conversationId }) => conversationId === chat))),
     );
+
     if (results.some(({ status }) => status === "rejected")) {
       throw new Error("some replies are still pending");
     }
@@ -37,6 +40,7 @@ async function sendInOrder(replies: readonly UnsentReply[]): Promise<void> {
     if (reply.meanwhile) {
       return;
     }
+
     try {
       const result = await sendQueuedReply(reply, reply.userId);
       if ("upTo" in result) {

@@ -18,6 +18,7 @@ function describeResult(result: ClaimResult): [words: string, again?: true] {
   if (!result) {
     return ["Couldn't claim this chat while offline. Tap to try again.", true];
   }
+
   const { status } = result;
   const { code, detail } = asRecord(result.body);
   if (status === 200) {

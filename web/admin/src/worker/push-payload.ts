@@ -57,8 +57,12 @@ export function parsePush(
   const push = asRecord(parseJson(text));
   const { title, body, tag, lang, navigate, timestamp, app_badge } = asRecord(push.notification);
   const { kind, own, chat: rawChat } = asRecord(push.deskbell);
+
   const chat = asId(rawChat);
   const isAudible = kind !== "chat_taken";
+  const isActionable = chat && ACTIONABLE_KINDS.includes(kind);
+  const actions = isActionable ? ACTIONS.filter(({ action }) => !own || action !== "take") : [];
+
   return {
     title: asText(title) ?? "New chat message",
     options: {
@@ -69,10 +73,7 @@ export function parsePush(
       timestamp: asCount(timestamp) ?? now,
       renotify: isAudible,
       silent: !isAudible,
-      actions:
-        chat && ACTIONABLE_KINDS.includes(kind)
-          ? ACTIONS.filter(({ action }) => !own || action !== "take")
-          : [],
+      actions,
       data: { path: parsePath(navigate) ?? (chat ? `/inbox/${chat}` : "/inbox"), chat, pushedAt: now },
     },
     badge: asCount(push.app_badge) ?? asCount(app_badge),

@@ -30,31 +30,38 @@ export function CommandPalette() {
     0,
     hits.findIndex(({ key }) => key === selectedKey),
   );
+
   useCtrlK();
+
   const close = () => {
     dialog.current?.close();
     setQuery("");
     setSelectedKey("");
   };
+
   const select = (hit: SearchResult | undefined) => {
     close();
     if (hit) {
       void navigate(hit.link);
     }
   };
+
   const onKeyDown = (event: KeyboardEvent) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (!step && event.key !== "Enter") {
       return;
     }
+
     event.preventDefault();
     if (!step) {
       return select(hits[selectedIndex]);
     }
+
     const next = (selectedIndex + step + hits.length) % hits.length;
     setSelectedKey(hits[next]?.key ?? "");
     document.getElementById(`${ID}-${next}`)?.scrollIntoView({ block: "nearest" });
   };
+
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: a click beside it is Escape for the mouse
     <dialog
@@ -136,6 +143,7 @@ function ResultList({ hits, selectedIndex, query, onSelect }: ResultListProps) {
       </button>
     );
   };
+
   return (
     <div id={`${ID}-hits`} className={styles.results} role="listbox" aria-label="Results">
       {[...new Set(hits.map(({ group }) => group))].map((group) => (
@@ -153,15 +161,18 @@ function useCtrlK(): void {
     const open = (event: globalThis.KeyboardEvent) => {
       // Use the physical key on non-Latin layouts, such as Russian or Greek.
       const isK = /^[a-z]$/i.test(event.key) ? event.key.toLowerCase() === "k" : event.code === "KeyK";
-      if (!isK || !(event.ctrlKey || event.metaKey) || event.shiftKey || event.altKey) {
+      const hasOnlyCtrlOrMeta = (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey;
+      if (!isK || !hasOnlyCtrlOrMeta) {
         return;
       }
+
       event.preventDefault();
       // Don't open on top of another dialog.
       if (!document.activeElement?.closest("[role=dialog]")) {
         openCommandPalette();
       }
     };
+
     addEventListener("keydown", open);
     return () => removeEventListener("keydown", open);
   }, []);

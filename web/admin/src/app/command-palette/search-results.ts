@@ -53,6 +53,7 @@ export function useSearchResults(
   known.sort((item, other) => Number(!item.urgent_since) - Number(!other.urgent_since));
   const matchesName = (chat: Conversation) => matchesQuery(customerName(chat), query);
   const chats = known.filter(matchesName);
+
   const people = [
     ...users
       .filter(({ id, active }) => active && id !== me.id)
@@ -61,6 +62,7 @@ export function useSearchResults(
       personResult(id, name, "Recipient", { to: "/notifications", hash: "people" }),
     ),
   ];
+
   const hits = [
     ...chats.slice(0, MAX_PER_GROUP).map((chat) => chatResult(chat, "Chats")),
     ...people.filter(({ label }) => query && matchesQuery(label, query)).slice(0, MAX_PER_GROUP),
@@ -70,6 +72,7 @@ export function useSearchResults(
       .slice(0, MAX_PER_GROUP)
       .map((chat) => chatResult(chat, IN_MESSAGES)),
   ];
+
   const link = inboxLink({ q: query });
   if (query) {
     hits.push({
@@ -81,12 +84,12 @@ export function useSearchResults(
       link,
     });
   }
-  return {
-    hits,
-    error: error
-      ? `Couldn't search older chats. ${Problem.is(error, NO_NETWORK) ? error.message : "Check your connection and try again."}`
-      : "",
-  };
+
+  if (!error) {
+    return { hits, error: "" };
+  }
+  const advice = Problem.is(error, NO_NETWORK) ? error.message : "Check your connection and try again.";
+  return { hits, error: `Couldn't search older chats. ${advice}` };
 }
 
 const IN_MESSAGES = "Messages and contact details";
@@ -146,6 +149,7 @@ function settingsResults(query: string, isAdmin: boolean): readonly SearchResult
         settings.map(([hash, label, also]) => ({ icon, label, hint: page, also, link: { to, hash } })),
       ),
   ]);
+
   const byLabel = all.filter(({ label }) => matchesQuery(label, query));
   if (query) {
     byLabel.sort((a, b) => Number(a.hint !== "") - Number(b.hint !== "") || a.label.localeCompare(b.label));
@@ -153,5 +157,6 @@ function settingsResults(query: string, isAdmin: boolean): readonly SearchResult
   const others = all.filter(
     (item) => !byLabel.includes(item) && matchesQuery(`${item.label} ${item.also}`, query),
   );
+
   return [...byLabel, ...others].map((item) => ({ ...item, key: item.label, group: "Settings" }));
 }

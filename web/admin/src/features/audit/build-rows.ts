@@ -105,13 +105,13 @@ function buildEntryRows(
   defaultKeywords: unknown,
 ): AuditRow[] {
   const detail = asRecord(entry.detail);
-  const { actor, source = detail.address ? `From ${formatValue(detail.address)}` : undefined } = resolveActor(
-    entry,
-    names,
-  );
+  const addressSource = detail.address ? `From ${formatValue(detail.address)}` : undefined;
+  const { actor, source = addressSource } = resolveActor(entry, names);
+
   const [targetType, id] = entry.target.split(":");
   const defaultPath = lookUp(ACTION_PATHS, entry.action.split(".")[0]) ?? lookUp(ACTION_PATHS, targetType);
   const chat = targetType === "conversation" && typeof entry.customer === "string" ? id : undefined;
+
   // Deduplicate changes that affect several settings, such as the time zone.
   const unique = new Map(
     describeEntry({ entry, detail, previous, names, actor }, defaultKeywords).map((change) => [
@@ -119,6 +119,7 @@ function buildEntryRows(
       change,
     ]),
   );
+
   return [...unique].map(([text, { description, path = defaultPath }]) => ({
     id: `${entry.id} ${text}`,
     at: entry.at,
@@ -142,6 +143,7 @@ function describeEntry(
       path: changesIncomingCalls(detail) ? "/notifications/calls" : undefined,
     }));
   }
+
   const describe = diffFields(
     entry.action === "site.update"
       ? WIDGET_FORMATTERS

@@ -55,12 +55,14 @@ function diffGroups(names: NameIndex): ChangeFormatter {
     pages: diffList("Pages"),
     words: diffList("Keywords", quote),
   });
+
   return ({ from, to }) => {
     const oldGroups = asArray(from).map(asRecord);
     const newGroups = asArray(to).map(asRecord);
     if (newGroups.length === 0) {
       return [phrase`reset routing to notify everyone`];
     }
+
     const findGroup = (all: readonly Fields[], { id }: Fields) => all.find((other) => other.id === id);
     const describeNewGroup = ({ name, members, turns }: Fields) => {
       if (!turns) {
@@ -69,6 +71,7 @@ function diffGroups(names: NameIndex): ChangeFormatter {
       const description = phrase`created a rotation for ${formatMembers(members)}, changing shifts ${formatCadence(turns)}`;
       return newGroups.length > 1 ? phrase`${description}, in the new group ${quote(name)}` : description;
     };
+
     return [
       ...newGroups.flatMap((group) => {
         const before = findGroup(oldGroups, group);

@@ -26,12 +26,14 @@ export function buildNameIndex(
       names.set(passkey ? `passkey:${passkey}` : target, latest);
     }
   }
+
   for (const { id, name, email } of users) {
     names.set(`user:${id}`, name).set(email, name);
   }
   for (const { id, name } of recipients) {
     names.set(`recipient:${id}`, name);
   }
+
   return names;
 }
 

@@ -67,6 +67,7 @@ export function AutoReplyForm({ kind, replies, onClose }: Props) {
     const form = event.currentTarget;
     save({ onSaved: onClose, onError: () => focusFirstInvalid(form) });
   };
+
   return (
     <form className="stack" onSubmit={submit} noValidate>
       {formError && <Notice kind="bad">{formError}</Notice>}

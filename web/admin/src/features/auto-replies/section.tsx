@@ -22,18 +22,21 @@ interface Props {
 
 export function AutoRepliesSection({ settings, canWrite }: Props) {
   const { data: replies, error, refetch } = useQuery(autoRepliesQuery);
+
   // Refetch when settings change, because the previews include the next opening time.
   useEffect(() => {
     if (settings.version > 0) {
       void refetch({ cancelRefetch: false });
     }
   }, [settings.version, refetch]);
+
   const hints: Record<AutoReplyKind, string> = {
     closed: "Sent when a customer messages you outside business hours.",
     urgent: "Sent as soon as your team is notified.",
     late: `Sent after ${replies?.late_after_min} min during business hours, or 5 min for urgent chats.`,
     safety: "Sent when a customer reports gas, carbon monoxide, or fire.",
   };
+
   return (
     <Section
       title="Auto-replies"
@@ -70,13 +73,16 @@ interface AutoReplyRowProps {
 function AutoReplyRow({ kind, hint, replies, canWrite, needsBusinessHours }: AutoReplyRowProps) {
   const [isOpen, setOpen] = useState(false);
   const update = useUpdateSettings(autoRepliesResource);
+
   const { on, texts, reads_now } = replies[kind];
   const [language = "en"] = Object.keys(LANGUAGES).filter((tag) => texts[tag]);
   const defaultLanguages = Object.entries(LANGUAGES).flatMap(([tag, name]) => (texts[tag] ? [] : [name]));
+
   const toggle = (next: boolean) =>
     update.mutate((current) => ({ ...current, [kind]: { ...current[kind], on: next } }), {
       onError: (error) => toastError("Couldn't save", error),
     });
+
   return (
     <div className={styles.autoReply}>
       <Switch label={TITLES[kind]} hint={hint} checked={on} disabled={!canWrite} onChange={toggle} />

@@ -23,15 +23,18 @@ export default function TimeZoneInitializer(): null {
   const isAdmin = useMe().role === "admin";
   const { data: settings } = useQuery(settingsQuery);
   const { mutate, isIdle } = useSaveEdit(settingsModel);
+
   useEffect(() => {
     if (!isAdmin || !settings || !isIdle || getBusinessTimeZone(settings) !== null) {
       return;
     }
+
     const time_zone = browserTimeZone();
     // UTC is already the server's default.
     if (time_zone === "UTC") {
       return;
     }
+
     const showToast = () =>
       toast({
         title: `Texts now use ${zoneLabel(time_zone)}`,
@@ -39,5 +42,6 @@ export default function TimeZoneInitializer(): null {
       });
     mutate({ change: { time_zone }, base: settings }, { onSuccess: showToast });
   }, [isAdmin, settings, isIdle, mutate]);
+
   return null;
 }

@@ -34,12 +34,14 @@ export function DayRow(props: Props) {
   const [previous, setPrevious] = useState<readonly Slot[] | null>(null);
   const name = dayName(day);
   const isOpen = slots.length > 0;
+
   const toggle = (on: boolean) => {
     if (!on) {
       setPrevious(slots);
     }
     onChange(on ? (previous ?? defaultSlots) : []);
   };
+
   return (
     <li className={styles.day}>
       <span className={styles.name}>{name}</span>
@@ -76,6 +78,7 @@ export function DayRow(props: Props) {
 function DayMenu({ day, slots, onChange }: Props) {
   const isFullDay = isOpenAllDay(slots);
   const existing = isFullDay ? [] : slots;
+
   return (
     <MenuButton
       className={`${buttonClass("icon")} ${pageStyles.subtle} ${styles.more}`}

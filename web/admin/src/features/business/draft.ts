@@ -25,6 +25,7 @@ export function useDraft(settings: Settings, afterSave: (undo?: Undo) => void) {
   const [draft, set] = useState(() => toDraft(settings));
   const changed = changedLabels(base, draft);
   const saving = useVersionedSettings(settingsModel, settings);
+
   const onSaved = (undo: Undo | undefined, current: Settings) => {
     setBase(current);
     // Keep edits made while the save was in flight.
@@ -36,9 +37,11 @@ export function useDraft(settings: Settings, afterSave: (undo?: Undo) => void) {
     setBase(settings);
     set(toDraft(settings));
   };
+
   if (!saving.isSaving && changed.length === 0 && settings.version !== base.version) {
     discard();
   }
+
   return { draft, set, changed, discard, save, saving };
 }
 
@@ -46,6 +49,7 @@ function changedLabels(base: Settings, current: Draft): string[] {
   const before = toDraft(base);
   const oldHours = toWire(before.hours);
   const newHours = toWire(current.hours);
+
   const days = current.alwaysOpen
     ? []
     : DAYS.filter((day) => !isEqual(oldHours.weekly[day], newHours.weekly[day]));
@@ -59,10 +63,10 @@ function changedLabels(base: Settings, current: Draft): string[] {
     ...days.map(dayName),
     ...Object.entries(others).flatMap(([label, differs]) => (differs ? [label] : [])),
   ];
+
   const isZoneChanged = oldHours.time_zone !== newHours.time_zone;
-  return isZoneChanged || (labels.length > 0 && !isZoneImplied(base, current))
-    ? [...labels, TIME_ZONE]
-    : labels;
+  const savesZone = isZoneChanged || (labels.length > 0 && !isZoneImplied(base, current));
+  return savesZone ? [...labels, TIME_ZONE] : labels;
 }
 
 export function toDraft(settings: Settings): Draft {
@@ -92,6 +96,7 @@ function toChange(base: Settings, draft: Draft): Partial<SettingsValues> {
       opening_hours: alwaysOpen ? null : toWire(hours),
     },
   });
+
   if (!changedLabels(base, draft).includes(TIME_ZONE)) {
     return change;
   }

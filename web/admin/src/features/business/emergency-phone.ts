@@ -18,6 +18,7 @@ const phoneModel: SettingsModel<Site, { phone: string }> = {
 
 export function useEmergencyPhone() {
   const draft = useVersionedSettings(phoneModel, useSuspenseQuery(siteQuery).data);
+
   /** Runs after the rest of the page is saved, because the number is validated against the country. */
   const save = (undoRest?: Undo) =>
     draft.save({
@@ -30,13 +31,16 @@ export function useEmergencyPhone() {
           await undoPhone?.("Couldn't restore the emergency phone number");
         });
       },
-      onError: () =>
-        undoRest &&
-        toast({
-          title: "Saved everything except the emergency phone number",
-          action: { label: "Undo", run: () => undoRest() },
-        }),
+      onError: () => {
+        if (undoRest) {
+          toast({
+            title: "Saved everything except the emergency phone number",
+            action: { label: "Undo", run: () => undoRest() },
+          });
+        }
+      },
     });
+
   const error = draft.fieldErrors.emergency_phone ?? draft.error?.message;
   return { ...draft, error, isChanged: draft.changed.length > 0, save };
 }

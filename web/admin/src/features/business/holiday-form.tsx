@@ -16,22 +16,27 @@ interface Props {
 export function HolidayForm({ dates, today, onAdd, onClose }: Props) {
   const [{ first, last }, setRange] = useState<DateRange>({ first: "", last: "" });
   const [errors, setErrors] = useState<Partial<DateRange>>({});
+
   const set = (range: DateRange) => {
     setRange(range);
     setErrors({});
   };
+
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
     // React events bubble through portals, so this would also submit the page's form.
     event.stopPropagation();
+
     const result = addRange(dates, { first, last: last || first }, today);
     if ("errors" in result) {
       setErrors(result.errors);
       return focusFirstInvalid(event.currentTarget);
     }
+
     onAdd(result.dates);
     onClose();
   };
+
   return (
     <form className="stack" onSubmit={submit} noValidate>
       <TextField

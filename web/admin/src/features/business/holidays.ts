@@ -41,12 +41,14 @@ export function addRange(dates: readonly string[], range: DateRange, today: stri
   if (last < today) {
     return { errors: { first: "This date is in the past. Check the year." } };
   }
+
   const tooMany = {
     errors: { last: `You can add up to ${HOLIDAYS_MAX} days in total. Choose a shorter range.` },
   };
   if (!(countDays(range) <= HOLIDAYS_MAX)) {
     return tooMany;
   }
+
   const days = Array.from({ length: countDays(range) }, (_, index) => addDays(first, index));
   const all = [...new Set([...dates, ...days])].sort();
   if (all.length === dates.length) {

@@ -95,12 +95,14 @@ export function validateHours({ week }: Hours, saved?: Week): ReadonlyMap<string
       const warning =
         hours &&
         `That's ${hours} hours, ending the next day. Check AM and PM. If it's correct, end at midnight and add the rest to the next day.`;
+
       const error = validateSlot(slot) ?? (warning || findOverlap(week[day], index));
       if (error) {
         errors.set(`${day}.${index}`, error);
       }
     });
   }
+
   if (DAYS.every((day) => week[day].length === 0)) {
     errors.set("week", "Turn on “Always open” or at least one day.");
   }

@@ -26,12 +26,14 @@ export function getOpenStatus(hours: Hours, at: Date): OpenStatus {
   const wall = new BusinessClock(hours.timeZone).toWallClock(at.getTime());
   const date = dateOf(wall);
   const minute = Math.floor((wall % DAY_MS) / MINUTE_MS);
+
   const spans = spansAround(hours, date);
   const current = spans.find(({ begin, end }) => begin <= minute && minute < end);
   if (!current) {
     const later = spans.map(({ begin }) => begin).filter((begin) => begin > minute);
     return { open: false, next: toTransition(Math.min(...later), date) };
   }
+
   let { end } = current;
   for (const { begin, end: nextEnd } of spans) {
     if (begin <= end && nextEnd > end) {

@@ -24,10 +24,12 @@ export function BusinessPage() {
   const canWrite = useMe().role === "admin";
   const phone = useEmergencyPhone();
   const { draft, set, changed, discard, save, saving } = useDraft(settings, phone.save);
+
   const saved = settings.opening_hours ? fromWire(settings.opening_hours) : null;
   const hoursErrors = draft.alwaysOpen ? new Map<string, string>() : validateHours(draft.hours, saved?.week);
   const nameError = draft.name.trim() === "" ? "Enter your business name." : undefined;
   const validationError = firstError(hoursErrors) ?? nameError;
+
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
     if (validationError) {
@@ -38,6 +40,7 @@ export function BusinessPage() {
       phone.save();
     }
   };
+
   const saveError = saving.formError ?? describeFieldError(saving.fieldErrors);
 
   return (

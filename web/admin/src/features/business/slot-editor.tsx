@@ -17,6 +17,7 @@ interface Props {
 export function SlotEditor({ day, slot, error, onChange, onRemove }: Props) {
   const id = useId();
   const message = error ?? (isOvernight(slot) ? "Ends the next day" : undefined);
+
   const renderTimeInput = (field: keyof Slot) => (
     <input
       type="time"
@@ -28,6 +29,7 @@ export function SlotEditor({ day, slot, error, onChange, onRemove }: Props) {
       onChange={({ target }) => onChange({ ...slot, [field]: target.value })}
     />
   );
+
   return (
     <>
       <div className={styles.times}>

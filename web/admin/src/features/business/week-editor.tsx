@@ -18,11 +18,13 @@ export function WeekEditor({ draft, errors, canWrite, onChange }: Props) {
   const { alwaysOpen, hours } = draft;
   const { week } = hours;
   const locked = alwaysOpen || !canWrite;
+
   const setSlots = (slots: readonly Slot[], days: readonly Day[]) => {
     const changed = Object.fromEntries(days.map((day) => [day, slots]));
     onChange({ ...draft, hours: { ...hours, week: { ...week, ...changed } } });
   };
   const defaultSlots = DAYS.map((day) => week[day]).find((slots) => slots.length > 0) ?? [nextSlot([])];
+
   return (
     <Section
       title="Business hours"

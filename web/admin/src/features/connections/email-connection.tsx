@@ -18,6 +18,7 @@ export function EmailConnection({ onSaved }: { onSaved?: () => void }) {
   const { editable, set_by, account } = useSuspenseQuery(connectionsQuery).data.email;
   const canEmail = useQuery(sendersQuery).data?.can_mail;
   const [isEditing, setEditing] = useState(false);
+
   if (isEditing) {
     return <EmailForm saved={account} onSaved={onSaved} onClose={() => setEditing(false)} />;
   }

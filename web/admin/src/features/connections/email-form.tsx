@@ -30,6 +30,7 @@ export function EmailForm({ saved, onSaved, onClose }: Props) {
   const [password, setPassword] = useState("");
   const [from, setFrom] = useState(saved?.from ?? me.email);
   const port = Number(portText);
+
   const connect = useMutation({
     mutationFn: () => {
       const body = { host, port, username, from, ...(password !== "" && { password }) };
@@ -42,18 +43,18 @@ export function EmailForm({ saved, onSaved, onClose }: Props) {
       onClose();
     },
   });
+
   const hasSavedPassword = host === saved?.host && port === saved.port && username === saved.username;
+  const isValidPort = Number.isInteger(port) && port > 0 && port <= PORT_MAX;
   const errors = {
     host: validateRequired(host, "Enter your provider's SMTP server."),
-    port:
-      Number.isInteger(port) && port > 0 && port <= PORT_MAX
-        ? undefined
-        : `Enter a port, such as ${DEFAULT_PORT}.`,
+    port: isValidPort ? undefined : `Enter a port, such as ${DEFAULT_PORT}.`,
     username: validateRequired(username, "Enter the username."),
     password: hasSavedPassword ? undefined : validateRequired(password, "Enter the password."),
     from: validateRequired(from, "Enter the address to send from."),
   };
   const { form, field, formError } = useForm(errors, connect.error, connect.mutate);
+
   const exact = { required: true, autoComplete: "off", autoCapitalize: "none", spellCheck: false };
   return (
     <form className="stack" {...form}>

@@ -47,6 +47,7 @@ export function NumberForm({ credentials, numbers, current, onConnect, onBack }:
     connect.error,
     connect.mutate,
   );
+
   const connectLabel = isChange && blocked ? "Connect anyway" : "Connect number";
   return (
     <form className="stack" {...form}>

@@ -49,6 +49,7 @@ function TestText() {
   const me = useMe();
   const own = useQuery(recipientsQuery).data?.find(({ user_id }) => user_id === me.id);
   const test = useTestNotification();
+
   if (!own) {
     return (
       <p>

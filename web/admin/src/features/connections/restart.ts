@@ -17,6 +17,7 @@ export async function waitForRestart(saving: Promise<Change>): Promise<Change> {
       ? new Error("Couldn't save. The server's disk may be full, so check Settings > Health.")
       : error;
   });
+
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   while (!signal.aborted) {
     await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
@@ -31,6 +32,7 @@ export async function waitForRestart(saving: Promise<Change>): Promise<Change> {
       }
     }
   }
+
   throw new Error("Deskbell didn't restart with the new settings. Reload this page to see which are in use.");
 }
 

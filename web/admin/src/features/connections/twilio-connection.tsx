@@ -20,6 +20,7 @@ export function TwilioConnection() {
   const [isChanging, setChanging] = useState(false);
   const changes = useTwilioChanges();
   const hasForm = twilio.editable && (isChanging || !twilio.phone_number);
+
   return (
     <div className={`stack ${styles.account}`}>
       {changes.warning && <Notice kind="warning">{changes.warning}</Notice>}
@@ -58,9 +59,12 @@ function TwilioStatus({ changes: { fix, revert } }: { changes: ReturnType<typeof
     previous_phone_number: previous,
   } = useSuspenseQuery(connectionsQuery).data.twilio;
   const { data: setup, error: checkError, isFetching, refetch } = useQuery(textingQuery);
+
   const issues = setup?.checks.filter(({ status }) => status !== "ok") ?? [];
   const error = revert.error ?? fix.error ?? checkError;
   const canFix = issues.some(isFixable) || fix.isError || Boolean(previous);
+  const needsAttention = canFix || error || issues.length > 0 || !setup?.connected;
+
   if (!setup && !error) {
     return <Spinner label="Checking Twilio" />;
   }
@@ -80,7 +84,7 @@ function TwilioStatus({ changes: { fix, revert } }: { changes: ReturnType<typeof
       {!editable && <ServerSettings setBy={set_by} missing={setup?.missing_settings ?? []} />}
       {error && <Notice kind="bad">{error.message}</Notice>}
       <TwilioIssues issues={issues} />
-      {(canFix || error || issues.length > 0 || !setup?.connected) && (
+      {needsAttention && (
         <div className="buttons">
           {canFix && (
             <Button variant="primary" busy={fix.isPending} onClick={() => fix.mutate()}>

@@ -19,14 +19,17 @@ interface Props {
 export function TwilioForm({ saved, onConnect, onCancel }: Props) {
   const [sid, setSid] = useState(saved.account_sid ?? "");
   const [token, setToken] = useState("");
+
   const credentials = { account_sid: sid, ...(token !== "" && { auth_token: token }) };
   const list = useMutation({ mutationFn: () => listNumbers(credentials) });
+
   const hasSavedToken = sid.trim() === saved.account_sid;
   const errors = {
     account_sid: validateRequired(sid, "Enter your account SID."),
     auth_token: hasSavedToken ? undefined : validateRequired(token, "Enter your auth token."),
   };
   const { form, field, formError } = useForm(errors, list.error, list.mutate);
+
   if (list.data) {
     return (
       <NumberForm
@@ -38,6 +41,7 @@ export function TwilioForm({ saved, onConnect, onCancel }: Props) {
       />
     );
   }
+
   return (
     <form className="stack" {...form}>
       <p>

@@ -27,10 +27,12 @@ export function DeadLetters({ expected }: { expected: number }) {
   const { data, error } = useQuery(deadLettersQuery);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new count is the reason to read
   useEffect(() => void queryClient.invalidateQueries(deadLettersQuery), [expected]);
+
   const letters = data?.dead_letters ?? [];
   if (letters.length === 0 && !error) {
     return null;
   }
+
   return (
     <Section
       title="Failed events"

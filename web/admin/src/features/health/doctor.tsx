@@ -10,9 +10,12 @@ import { sortedIssues, toFinding } from "./strings.ts";
 
 export function Doctor() {
   const run = useMutation({ mutationFn: () => unwrap(api.GET("/api/v1/doctor")) });
+
   const all = run.data?.checks.map(toFinding) ?? [];
   const issues = sortedIssues(all);
   const passed = all.filter(({ severity }) => severity === "good");
+  const runLabel = run.data ? "Run again" : "Run diagnostics";
+
   return (
     <Section
       title="Diagnostics"
@@ -21,7 +24,7 @@ export function Doctor() {
     >
       <div>
         <Button busy={run.isPending} onClick={() => run.mutate()}>
-          {run.isPending ? "Checking…" : run.data ? "Run again" : "Run diagnostics"}
+          {run.isPending ? "Checking…" : runLabel}
         </Button>
       </div>
       <p role="status">

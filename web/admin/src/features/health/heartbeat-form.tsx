@@ -14,6 +14,7 @@ import { healthQuery, heartbeatQuery } from "./queries.ts";
 
 export function HeartbeatForm({ savedUrl }: { savedUrl: string }) {
   const [url, setUrl] = useState(savedUrl);
+
   const save = useMutation({
     mutationFn: () => unwrap(api.PUT("/api/v1/heartbeat", { body: { url: url.trim() || null } })),
     onSuccess: (saved) => {
@@ -22,9 +23,11 @@ export function HeartbeatForm({ savedUrl }: { savedUrl: string }) {
       return queryClient.invalidateQueries(healthQuery);
     },
   });
+
   const isEmpty = url.trim() === "";
   const errors = { url: isEmpty && !savedUrl ? "Enter your monitor's ping URL." : undefined };
   const { form, field, formError } = useForm(errors, save.error, () => save.mutate());
+
   return (
     <form className={styles.heartbeat} {...form}>
       <TextField

@@ -17,10 +17,12 @@ import { UptimeMonitor } from "./uptime-monitor.tsx";
 export function HealthPage() {
   const isAdmin = useMe().role === "admin";
   const { data: health, dataUpdatedAt, error } = useSuspenseQuery(healthQuery);
+
   const { severity, text } = summarizeHealth(health.words);
   const findings = health.words.map(toFinding);
   const issues = sortedIssues(findings);
   const passed = findings.filter((finding) => finding.severity === "good");
+
   return (
     // Agents have no buttons here, so make the page focusable for keyboard scrolling.
     <main className="page" tabIndex={isAdmin ? undefined : 0}>

@@ -26,8 +26,15 @@ const SUMMARIES: Readonly<Record<Severity, string>> = {
 /** Summarizes overall health using the worst status. */
 export function summarizeHealth(items: readonly HealthItem[]): { severity: Severity; text: string } {
   const severities = items.map(({ status }) => toSeverity(status));
-  const worst = severities.includes("bad") ? "bad" : severities.includes("warning") ? "warning" : "good";
+  const worst = worstSeverity(severities);
   return { severity: worst, text: SUMMARIES[worst] };
+}
+
+function worstSeverity(severities: readonly Severity[]): Severity {
+  if (severities.includes("bad")) {
+    return "bad";
+  }
+  return severities.includes("warning") ? "warning" : "good";
 }
 
 export interface Finding {

@@ -20,6 +20,7 @@ const EXPIRY_WARNING_MS = 14 * 86_400_000;
 export function ApiTokensSection({ tokens }: { tokens: readonly ApiToken[] }) {
   const [isAdding, setAdding] = useState(false);
   const chatPage = useQuery(snippetQuery).data?.page_url;
+
   return (
     <Section
       title="API tokens"
@@ -65,19 +66,21 @@ function TokenRow({
 }) {
   const [isConfirming, setConfirming] = useState(false);
   const now = useNow();
+
   const isExpired = Date.parse(expires_at) <= now;
   const expiresSoon = Date.parse(expires_at) - now < EXPIRY_WARNING_MS;
+  const activeLabel = expiresSoon ? "Expires soon" : "Active";
   const used = last_used_at ? `last used ${formatTimeAgo(last_used_at, now)}` : "never used";
   const expiry = `${isExpired ? "expired" : "expires"} ${formatFullDate(expires_at)}`;
+
   const revoke = () => api.DELETE("/api/v1/tokens/{id}", { params: { path: { id } } }).then(refetchTokens);
+
   return (
     <li className="flush">
       <span className={`row-text ${styles.summary}`}>
         <span className={styles.name}>
           <bdi>{name}</bdi>
-          <Badge tone={works && !expiresSoon ? "good" : "notice"}>
-            {works ? (expiresSoon ? "Expires soon" : "Active") : "Inactive"}
-          </Badge>
+          <Badge tone={works && !expiresSoon ? "good" : "notice"}>{works ? activeLabel : "Inactive"}</Badge>
         </span>
         <small>
           {ROLES[role].name}

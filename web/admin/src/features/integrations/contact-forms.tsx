@@ -17,6 +17,7 @@ import { type ContactForms, contactFormsQuery } from "./queries.ts";
 export function ContactFormsSection({ forms: { enabled, last_submission_at } }: { forms: ContactForms }) {
   const [url, setUrl] = useState<string | null>();
   const [confirming, setConfirming] = useState<"replace" | "turnOff">();
+
   const update = async (request: Promise<{ data?: ContactForms }>) => {
     const { url, ...status } = await unwrap(request);
     setUrl(url);
@@ -28,6 +29,7 @@ export function ContactFormsSection({ forms: { enabled, last_submission_at } }: 
     onError: (error) => toastError("Couldn't create the URL", error),
   });
   const onClose = () => setConfirming(undefined);
+
   return (
     <Section
       title="Contact forms"

@@ -18,6 +18,7 @@ export function ExportSection() {
       links: { "JSON Lines": exportUrl("everything") },
     },
   ];
+
   return (
     <Section
       title="Export data"

@@ -14,6 +14,7 @@ export function FailedTranscripts() {
   if (emails.length === 0) {
     return null;
   }
+
   return (
     <div>
       <h3>Failed transcript emails</h3>

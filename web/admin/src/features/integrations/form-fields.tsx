@@ -36,6 +36,7 @@ export function FormFields({ lastSubmissionAt }: { lastSubmissionAt: string }) {
   const query = formFieldsQuery(lastSubmissionAt);
   const { data, error } = useQuery(query);
   const [confirming, setConfirming] = useState<FormField>();
+
   const save = async (body: Schemas["FormFieldRole"]) => {
     queryClient.setQueryData(
       query.queryKey,
@@ -49,6 +50,7 @@ export function FormFields({ lastSubmissionAt }: { lastSubmissionAt: string }) {
   });
   const choose = (field: FormField, role: Role | null) =>
     role === "consent" ? setConfirming(field) : change.mutate({ key: field.key, role });
+
   return (
     <div>
       {error && <Notice>{error.message}</Notice>}
@@ -85,6 +87,7 @@ export function FormFields({ lastSubmissionAt }: { lastSubmissionAt: string }) {
 function RoleSelect({ field, onChange }: { field: FormField; onChange: (role: Role | null) => void }) {
   const { label, example, role, is_chosen, consent_label } = field;
   const effect = consent_label ? `Recorded as “${consent_label}”` : is_chosen && ROLE_EFFECTS[role];
+
   return (
     <SelectField
       label={label || "No label"}

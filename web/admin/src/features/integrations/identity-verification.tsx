@@ -40,11 +40,13 @@ const remove = () => updateIdentity(api.DELETE("/api/v1/identity"));
 export function IdentityVerification({ identity: { secret, old_secret_until } }: { identity: Identity }) {
   const [isRevealed, setRevealed] = useState(false);
   const [isConfirming, setConfirming] = useState(false);
+
   const create = useMutation({
     mutationFn: rotate,
     onSuccess: () => setRevealed(true),
     onError: (error) => toastError("Couldn't create secret", error),
   });
+
   const toggleLabel = isRevealed ? "Hide secret" : "Show secret";
   return (
     <Section

@@ -27,6 +27,7 @@ export function IntegrationsPage() {
       </main>
     );
   }
+
   return (
     <main className="page narrow">
       <PageHeader title="Integrations" text="Connect Deskbell to other apps and export your data." />
@@ -42,6 +43,7 @@ function Sections() {
   const forms = useQuery(contactFormsQuery);
   const results = [forms, webhooks, tokens, identity];
   useScrollToHash(results.every(({ data }) => data !== undefined));
+
   if (forms.data && webhooks.data && tokens.data && identity.data) {
     return (
       <>
@@ -53,6 +55,7 @@ function Sections() {
       </>
     );
   }
+
   const error = results.find((result) => result.error)?.error;
   if (!error) {
     return <Spinner label="Loading integrations…" />;

@@ -44,6 +44,7 @@ export function RatingsTab() {
     error,
     dialog,
   } = useVersionedSettings(postChatModel, stored);
+
   const { form, errorOf, formError } = useForm(
     {
       review_url: undefined,

@@ -34,6 +34,7 @@ export function TokenDialog({ onClose }: { onClose: () => void }) {
   const [readOnly, setReadOnly] = useState(false);
   const [automaticReplies, setAutomaticReplies] = useState(true);
   const [days, setDays] = useState("365");
+
   const create = useMutation({
     mutationFn: () =>
       unwrap(
@@ -44,9 +45,11 @@ export function TokenDialog({ onClose }: { onClose: () => void }) {
     onSuccess: () => void refetchTokens(),
     gcTime: 0,
   });
+
   const errors = { name: validateRequired(name, "Enter a token name.") };
   const { form, field, formError } = useForm(errors, create.error, () => create.mutate());
   const token = create.data?.token;
+
   return (
     <Dialog
       open

@@ -16,8 +16,13 @@ export interface AuthDraft {
 }
 
 export function toAuthDraft(saved: Webhook["auth"]): AuthDraft {
-  const name = saved?.type === "basic" ? saved.username : saved?.type === "header" ? saved.name : "";
-  return { type: saved?.type ?? "none", name, secret: "" };
+  if (saved?.type === "basic") {
+    return { type: "basic", name: saved.username, secret: "" };
+  }
+  if (saved?.type === "header") {
+    return { type: "header", name: saved.name, secret: "" };
+  }
+  return { type: saved?.type ?? "none", name: "", secret: "" };
 }
 
 export function toAuth({ type, name, secret }: AuthDraft): Auth {

@@ -49,9 +49,11 @@ export function WebhookDialog({ webhook, onSaved, onClose }: Props) {
   const [events, setEvents] = useState<WebhookEvent[]>(webhook?.events ?? ["chat.started", "chat.closed"]);
   const [format, setFormat] = useState<Format>(webhook?.format ?? "automatic");
   const [auth, setAuth] = useState(toAuthDraft(webhook?.auth));
+
   const keepsAuth = isAuthUnchanged(auth, webhook?.auth);
   // Otherwise the server chooses, in case the URL is now an ntfy topic.
   const isFormatChanged = format !== "automatic" && format !== webhook?.format;
+
   const save = useMutation({
     mutationFn: () => {
       const body = {
@@ -73,6 +75,7 @@ export function WebhookDialog({ webhook, onSaved, onClose }: Props) {
       onClose();
     },
   });
+
   const errors = {
     url: validateRequired(url, "Enter the webhook URL from your app."),
     events: events.length === 0 ? "Select at least one event." : undefined,
@@ -81,6 +84,7 @@ export function WebhookDialog({ webhook, onSaved, onClose }: Props) {
   const { form, errorOf, formError } = useForm(errors, save.error, () => save.mutate());
   const isDeleted = Problem.is(save.error, "hook_not_found");
   const isDuplicate = Problem.is(save.error, "hook_exists");
+
   return (
     <Dialog open onClose={onClose} title={webhook ? "Edit webhook" : "Add webhook"}>
       <form className="stack" {...form}>

@@ -22,6 +22,7 @@ export function WebhookLog({ webhookId }: { webhookId: string }) {
   const [onlyFailed, setOnlyFailed] = useState(false);
   const { log, jobs } = useWebhookLog(webhookId, onlyFailed, true);
   const now = useNow();
+
   // A finished attempt can mark the webhook healthy or disable it.
   const attemptsKey = jobs?.map(({ last_at }) => last_at ?? "").join("");
   useEffect(() => {
@@ -29,6 +30,7 @@ export function WebhookLog({ webhookId }: { webhookId: string }) {
       void refetchWebhooks();
     }
   }, [attemptsKey]);
+
   return (
     <div>
       <Checkbox label="Show failed only" checked={onlyFailed} onChange={setOnlyFailed} />
@@ -55,6 +57,7 @@ export function WebhookLog({ webhookId }: { webhookId: string }) {
 function JobRow({ job, now }: { job: OutboundJob; now: number }) {
   const { id, event, created_at, customer_name, state, last_error } = job;
   const label = `${formatDueTime(created_at, now)} ${eventName(event)}`;
+
   return (
     <li className="flush">
       <span className={`row-text ${styles.summary}`}>

@@ -40,6 +40,7 @@ export function WebhookRow({ webhook, isRevealed, onReveal }: Props) {
   const host = webhookHost(webhook);
   const params = { path: { id } };
   const [dialog, setDialog] = useState<"change" | "remove" | null>(null);
+
   const update = (request: Promise<unknown>) => request.catch(ignoreNotFound).then(refetchWebhooks);
   const toggle = useMutation({
     mutationFn: (on: boolean) => update(api.PATCH("/api/v1/webhooks/{id}", { params, body: { on } })),
@@ -53,6 +54,7 @@ export function WebhookRow({ webhook, isRevealed, onReveal }: Props) {
       void refetchWebhooks();
     },
   });
+
   return (
     <li>
       <div className={styles.webhook} role="group" aria-label={host}>

@@ -9,6 +9,7 @@ export function WebhooksSection({ webhooks }: { webhooks: readonly Webhook[] }) 
   const [isAdding, setAdding] = useState(false);
   /** The webhook whose URL and secret are visible. */
   const [revealedId, setRevealedId] = useState<string | null>(null);
+
   return (
     <Section
       title="Webhooks"

@@ -28,6 +28,7 @@ export function InvitePage() {
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: 0,
   });
+
   if (invitation.data) {
     return (
       <main className={styles.page}>
@@ -42,6 +43,7 @@ export function InvitePage() {
       </main>
     );
   }
+
   return (
     <main className={styles.page}>
       {invitation.error && Problem.is(invitation.error) && invitation.error.isTransient ? (
@@ -81,6 +83,7 @@ function AcceptForm({ invitation, token }: { invitation: InvitationDetails; toke
   const [name, setName] = useState(invitation.name);
   const [password, setPassword] = useState("");
   const isReset = invitation.purpose === "reset";
+
   const accept = useMutation({
     mutationFn: () =>
       api.POST("/api/v1/invitations/accept", { body: { token, password, ...(!isReset && { name }) } }),
@@ -89,11 +92,13 @@ function AcceptForm({ invitation, token }: { invitation: InvitationDetails; toke
       await navigate({ to: "/inbox", replace: true });
     },
   });
+
   const errors = {
     name: isReset ? undefined : validateRequired(name, "Enter your name."),
     password: validateNewPassword(password),
   };
   const { form, field, formError } = useForm(errors, accept.error, accept.mutate);
+
   if (isInvalidLink(accept.error)) {
     return <InvalidLink error={accept.error} />;
   }

@@ -48,6 +48,7 @@ function CoverShiftForm({
   const end = onCall.shift.recipient ? onCall.until : onCall.shift.until;
   const [wallTime, setWallTime] = useState(clock.toWallTime(end ?? now + DAY_MS));
   const add = useAddTimeOff();
+
   // The input drops seconds, so use the exact end time to avoid leaving a tiny shift.
   const until = end && wallTime === clock.toWallTime(end) ? Date.parse(end) : clock.toInstant(wallTime);
   const validate = () => {
@@ -59,6 +60,7 @@ function CoverShiftForm({
     }
     return undefined;
   };
+
   const onSuccess = ({ shifts }: Schemas["AbsenceAdded"]) => {
     const message = describeCover(
       shifts.filter(({ group_id }) => group_id === onCall.shift.group_id),
@@ -67,12 +69,14 @@ function CoverShiftForm({
     toast({ ...message, ...(message.text && { timeoutMs: SHIFT_TOAST_MS }) });
     onClose();
   };
+
   const { form, field, formError } = useForm({ until: validate() }, add.error, () =>
     add.mutate(
       { recipient_id: from.id, instead_id: ownRecipient.id, until: new Date(until).toISOString() },
       { onSuccess },
     ),
   );
+
   return (
     <form {...form} className="stack">
       <TextField
@@ -94,6 +98,7 @@ function EndTimeOffPrompt({ schedule, onClose }: Props) {
   const active = absences.filter(
     (timeOff) => timeOff.recipient.id === ownRecipient?.id && hasStarted(timeOff, schedule),
   );
+
   return (
     <>
       <p>This is your shift, but you're on time off.</p>

@@ -14,12 +14,15 @@ export default function OnCallList() {
   const { schedule, error } = useSchedule();
   // Holds a snapshot of the shift to cover, in case shifts change while the dialog is open.
   const [dialog, setDialog] = useState<"weeks" | "away" | OnCall | null>(null);
+
   if (!schedule) {
     return error && <small className={styles.onCall}>Couldn't load the on-call schedule.</small>;
   }
+
   const { groups, shifts, ownRecipient, now } = schedule;
   const isMember = ({ members }: Group) => Number(members.includes(ownRecipient?.id ?? ""));
   const close = () => setDialog(null);
+
   return (
     <>
       <ul className={`plain-list ${styles.onCallList}`} aria-label="On call">
@@ -30,6 +33,7 @@ export default function OnCallList() {
             if (!onCall) {
               return null;
             }
+
             const isMine = ownRecipient !== undefined && onCall.shift.recipient?.id === ownRecipient.id;
             return (
               <li key={group.id} className={`${styles.onCall} flush`}>
@@ -77,6 +81,7 @@ function OnCallLabel({
   const { recipient } = onCall.shift;
   const gap = describeCoverageGap(onCall.shift, schedule);
   const until = onCall.until ? ` until ${clock.formatUpcoming(onCall.until, now)}` : "";
+
   return (
     <>
       <bdi className={styles.name}>{isMine ? "You" : (recipient?.name ?? "No one")}</bdi>

@@ -46,15 +46,18 @@ export function ScheduleDetails({ onAddTimeOff }: { onAddTimeOff: () => void }) 
 function RotationSection({ group, schedule }: { group: Group; schedule: OnCallSchedule }) {
   const { clock, now, groups } = schedule;
   const [showsAll, setShowsAll] = useState(false);
+
   const shifts = remainingShifts(schedule.shifts, group, now).filter(
     ({ from }) => Date.parse(from) < now + HORIZON_MS,
   );
   if (!group.turns || shifts.length === 0) {
     return null;
   }
+
   const { every, since, at } = group.turns;
   const first = clock.toInstant(`${since}T${at}`);
   const isLong = every === "day" && shifts.length > COLLAPSED_DAYS;
+
   return (
     <Section
       title={groups.length > 1 ? `On call: ${group.name}` : "On call"}
@@ -80,10 +83,12 @@ function TimeOffSection({ schedule, onAddTimeOff }: { schedule: OnCallSchedule; 
   const button = useRef<HTMLButtonElement>(null);
   const removing = useRemoveTimeOff(schedule);
   const adding = useAddTimeOff();
+
   const remove = async (timeOff: TimeOff) => {
     const { recipient, instead, from, until } = timeOff;
     await removing.mutateAsync([timeOff]);
     button.current?.focus();
+
     const run = () =>
       void adding
         .mutateAsync({ recipient_id: recipient.id, instead_id: instead?.id ?? null, from, until })
@@ -97,6 +102,7 @@ function TimeOffSection({ schedule, onAddTimeOff }: { schedule: OnCallSchedule; 
       action: { label: "Undo", run },
     });
   };
+
   return (
     <Section
       title="Time off"
@@ -112,7 +118,9 @@ function TimeOffSection({ schedule, onAddTimeOff }: { schedule: OnCallSchedule; 
           {absences.map((timeOff) => {
             const { id, recipient, instead, from, until } = timeOff;
             const isNow = hasStarted(timeOff, schedule);
-            const span = `${isNow ? "Until" : `${clock.formatDateTime(from)} –`} ${clock.formatDateTime(until)}`;
+            const span = isNow
+              ? `Until ${clock.formatDateTime(until)}`
+              : `${clock.formatDateTime(from)} – ${clock.formatDateTime(until)}`;
             return (
               <li key={id} className="flush">
                 <span className={styles.text}>

@@ -17,6 +17,7 @@ export function ShiftRow({ shift, schedule, showGroup = false }: Props) {
     recipient && in_place_of && `covering for ${in_place_of.name}`,
     describeCoverageGap(shift, schedule),
   ].filter(Boolean);
+
   return (
     <li>
       <span className={styles.span}>{formatShiftRange(shift, schedule)}</span>{" "}

@@ -66,9 +66,11 @@ export function findSwapShift(
     const days = groups.find(({ id }) => id === group_id)?.turns?.every === "day" ? 1 : 7;
     return Date.parse(until) - Date.parse(from) >= days * DAY_MS - HOUR_MS;
   };
+
   const covered = changed.find(
     (shift) => instead && shift.recipient?.id === instead.id && isFullShift(shift),
   );
+
   // The first shift has already started, and the last is truncated.
   return shifts
     .filter(({ group_id, until }) => group_id === covered?.group_id && Date.parse(until) > now)

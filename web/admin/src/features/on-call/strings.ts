@@ -12,15 +12,21 @@ export function formatShiftRange(shift: Shift, schedule: OnCallSchedule): string
   const { from, until, group_id } = shift;
   const rotation = groups.find(({ id }) => id === group_id)?.turns;
   const isDaily = rotation?.every === "day";
+
   const isNow = hasStarted(shift, schedule);
   const start = isNow ? now : Date.parse(from);
   const length = Date.parse(until) - start;
   const isHandoffTime = (at: string) => clock.toWallTime(at).endsWith(`T${rotation?.at}`);
   const isOneDay = !isNow && isHandoffTime(from) && isHandoffTime(until) && length < 1.5 * DAY_MS;
   const isShort = !isOneDay && length < DAY_MS;
-  const formatBoundary = (at: string) =>
-    `${isDaily ? `${clock.formatWeekday(at, "short")} ` : ""}${clock.formatDay(at)}${isHandoffTime(at) && !isShort ? "" : `, ${clock.formatTime(at)}`}`;
+
+  const formatBoundary = (at: string) => {
+    const day = isDaily ? `${clock.formatWeekday(at, "short")} ${clock.formatDay(at)}` : clock.formatDay(at);
+    const showsTime = !isHandoffTime(at) || isShort;
+    return showsTime ? `${day}, ${clock.formatTime(at)}` : day;
+  };
   const startLabel = isNow ? "Now" : formatBoundary(from);
+
   // The loaded schedule ends here, so the real end is unknown.
   if (until === shifts.at(-1)?.until) {
     return isNow ? "From now on" : `From ${startLabel}`;
@@ -28,7 +34,10 @@ export function formatShiftRange(shift: Shift, schedule: OnCallSchedule): string
   if (isDaily && isOneDay) {
     return startLabel;
   }
-  return `${startLabel} – ${isShort && clock.formatDay(start) === clock.formatDay(until) ? clock.formatTime(until) : formatBoundary(until)}`;
+
+  const endsSameDay = isShort && clock.formatDay(start) === clock.formatDay(until);
+  const endLabel = endsSameDay ? clock.formatTime(until) : formatBoundary(until);
+  return `${startLabel} – ${endLabel}`;
 }
 
 /** Explains why no one can be reached during a shift, and who's notified instead. */
@@ -43,12 +52,16 @@ export function describeCoverageGap(
   if (reachable.length === 0) {
     return "no one can be texted";
   }
+
   const at = Math.max(now, Date.parse(from));
   const away = absences.filter((item) => Date.parse(item.from) <= at && at < Date.parse(item.until));
   const hasOwner = reachable.some(
     ({ id, role }) => role === "owner" && !away.some((item) => item.recipient.id === id),
   );
-  return `${recipient ? "can't receive texts" : "all members are away"}, so ${hasOwner ? "the owner" : "everyone"} is notified`;
+
+  const reason = recipient ? "can't receive texts" : "all members are away";
+  const fallback = hasOwner ? "the owner" : "everyone";
+  return `${reason}, so ${fallback} is notified`;
 }
 
 /** `shifts` are the group's changed shifts. The user's own time off may cut the coverage short. */
@@ -59,19 +72,20 @@ export function describeCover(
   const other = shifts.findIndex(({ recipient }) => recipient?.id !== ownRecipient?.id);
   const rest = other < 0 ? [] : shifts.slice(other);
   const until = shifts[shifts.length - rest.length - 1]?.until;
+
   const then = rest.map(({ recipient, until }) => {
     const who = recipient?.id === ownRecipient?.id ? "you" : (recipient?.name ?? "no one");
     return `${who} until ${clock.formatUpcoming(until, now)}`;
   });
-  return {
-    title: until
-      ? `You're covering until ${clock.formatUpcoming(until, now)}`
-      : "You're not on call right now",
-    text:
-      rest.length > 0
-        ? `You have time off${until ? " after that" : ""}. On call: ${then.join(", then ")}.`
-        : "",
-  };
+
+  const title = until
+    ? `You're covering until ${clock.formatUpcoming(until, now)}`
+    : "You're not on call right now";
+  if (rest.length === 0) {
+    return { title, text: "" };
+  }
+  const timeOff = until ? "You have time off after that" : "You have time off";
+  return { title, text: `${timeOff}. On call: ${then.join(", then ")}.` };
 }
 
 /** `schedule` is the state before the removal, and `shifts` the state after. */
@@ -82,12 +96,14 @@ export function describeTimeOffRemoval(
 ): string {
   const { absences, groups, clock, now } = schedule;
   const changed = changedShifts(schedule.shifts, shifts);
+
   const labels = changed.slice(0, MAX_LISTED_SHIFTS).map((shift) => {
     const group = groups.length > 1 ? `${groups.find(({ id }) => id === shift.group_id)?.name}, ` : "";
     return `${shift.recipient?.name ?? "no one"} (${group}${formatShiftRange(shift, { ...schedule, shifts })})`;
   });
   const more = changed.length > MAX_LISTED_SHIFTS ? ` and ${changed.length - MAX_LISTED_SHIFTS} more` : "";
   const summary = changed.length > 0 ? `On call: ${labels.join(", ")}${more}.` : "No shifts changed.";
+
   const counterpart = absences.find(
     (other) =>
       other.recipient.id === instead?.id &&

@@ -24,11 +24,13 @@ export function TimeOffForm({ schedule, onAdded, onClose }: Props) {
   const { who, first } = draft;
   const last = draft.last || first;
   const instead = draft.instead === who ? "" : draft.instead;
+
   const bounds = (day: string) => dayBounds(day, who, groups, clock);
   const { from } = bounds(first);
   const { until } = bounds(last);
   // Allow yesterday while its overnight shift is still running, in case someone gets sick at night.
   const earliest = now < bounds(today).from ? addDays(today, -1) : today;
+
   const add = useAddTimeOff();
   const errors = {
     recipient_id: validateRequired(who, "Choose a teammate."),
@@ -39,6 +41,7 @@ export function TimeOffForm({ schedule, onAdded, onClose }: Props) {
   const { form, errorOf, formError } = useForm(errors, add.error, () => {
     add.mutate({ recipient_id: who, instead_id: instead || null, ...span() }, { onSuccess: onAdded });
   });
+
   const field = (name: keyof typeof draft) => ({
     value: draft[name],
     onChange: ({ target }: { target: { value: string } }) => setDraft({ ...draft, [name]: target.value }),
@@ -48,6 +51,7 @@ export function TimeOffForm({ schedule, onAdded, onClose }: Props) {
       {(id === ownRecipient?.id ? `${name} (you)` : name) + suffix}
     </option>
   );
+
   const isAwayToo = (id: string) =>
     !errors.from &&
     !errors.until &&
@@ -56,8 +60,10 @@ export function TimeOffForm({ schedule, onAdded, onClose }: Props) {
       span(),
       absences.filter((timeOff) => Date.parse(timeOff.until) > now),
     );
+
   const startHint = !errors.from && `Starts ${from > now ? clock.formatDateTime(from) : "now"}.`;
   const endHint = errors.until ? "" : `Ends ${clock.formatDateTime(until)}. `;
+
   if (recipients.length === 0) {
     return <UnlinkedAccountNotice onNavigate={onClose} />;
   }

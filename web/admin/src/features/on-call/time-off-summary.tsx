@@ -26,12 +26,15 @@ export function TimeOffSummary({
   const swap = useAddTimeOff();
   const swapShift = swap.data ? undefined : findSwapShift(added, schedule, now);
   const changed = [...added.shifts, ...(swap.data?.shifts ?? [])];
+
   // The clicked button has unmounted, so focus the summary for screen readers.
   const summary = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: again after the swap
   useEffect(() => summary.current?.focus(), [swap.data]);
+
   const accept = ({ from, until }: Shift) =>
     instead && swap.mutate({ recipient_id: instead.id, instead_id: recipient.id, from, until });
+
   return (
     <>
       <div ref={summary} className={`stack ${styles.summary}`} tabIndex={-1}>

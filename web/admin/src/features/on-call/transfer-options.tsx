@@ -22,6 +22,7 @@ export function TransferOptions({
   const queries = useQueryClient();
   const me = useMe();
   const groups = useQuery(routingQuery).data?.routing.groups ?? [];
+
   const { mutate } = useMutation({
     mutationFn: (group: Group) =>
       unwrap<Conversation>(
@@ -37,6 +38,7 @@ export function TransferOptions({
     },
     onError: (error) => toastError("Couldn't transfer the chat", error),
   });
+
   if (!group_id || status === "closed") {
     return null;
   }

@@ -22,6 +22,7 @@ export function useSchedule() {
   const recipients = useQuery(recipientsQuery);
   // Only triggers rerenders. Its value is stale after a phone wakes from sleep.
   useNow();
+
   const schedule = routing.data &&
     onCall.data &&
     recipients.data && {

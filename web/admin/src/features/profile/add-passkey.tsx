@@ -42,6 +42,7 @@ export function AddPasskey({ open, onClose }: Props) {
 function PasskeyForm({ onClose }: { onClose: () => void }) {
   const [name, setName] = useState(() => deviceName(navigator.userAgent));
   const [password, setPassword] = useState("");
+
   const adding = useMutation({
     mutationFn: () => registerPasskey(name, password),
     onSuccess: async () => {
@@ -50,12 +51,14 @@ function PasskeyForm({ onClose }: { onClose: () => void }) {
       await Promise.all([queryClient.invalidateQueries(passkeysQuery), refetchAccount()]);
     },
   });
+
   const isCanceled = adding.error instanceof PasskeyCanceled;
   const errors = {
     name: validateRequired(name, "Enter a name, such as “Work phone”."),
     password: validateCurrentPassword(password),
   };
   const { form, field, formError } = useForm(errors, isCanceled ? null : adding.error, adding.mutate);
+
   return (
     <form className="stack" {...form}>
       <TextField

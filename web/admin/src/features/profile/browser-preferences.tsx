@@ -20,6 +20,7 @@ export function BrowserPreferences() {
   const [selectedTheme, setSelectedTheme] = useState(getTheme);
   const [keys, setKeys] = useState(areShortcutsEnabled);
   const [sound, setSound] = useState(isSoundEnabled);
+
   return (
     <Section
       title="Browser preferences"

@@ -37,6 +37,7 @@ function ChangePasswordForm({ me, onCancel }: { me: Me; onCancel: () => void }) 
   const navigate = useNavigate();
   const [current, setCurrent] = useState("");
   const [next, setNext] = useState("");
+
   const change = useMutation({
     mutationFn: () => api.PUT("/api/v1/me/password", { body: { current, new: next } }),
     onSuccess: async () => {
@@ -45,8 +46,10 @@ function ChangePasswordForm({ me, onCancel }: { me: Me; onCancel: () => void }) 
       await navigate({ to: "/login", search: { next: "/profile" } });
     },
   });
+
   const errors = { current: validateCurrentPassword(current), new: validateNewPassword(next) };
   const { form, field, formError } = useForm(errors, change.error, change.mutate);
+
   return (
     <form className="stack" {...form}>
       <CurrentPasswordField label="Current password" {...field("current", current, setCurrent)} />

@@ -30,6 +30,7 @@ export function ProfilePage() {
       }
     },
   );
+
   return (
     <main className="page">
       <PageHeader title="Profile" text={`Logged in as ${me.email}.`} />
@@ -78,6 +79,7 @@ async function rename(name: string): Promise<void> {
 
 function useName(saved: string) {
   const [input, setInput] = useState<string | null>(null);
+
   const save = useMutation({
     mutationFn: ({ to }: { from: string; to: string }) => rename(to),
     onSuccess: (_, { from, to }) => {
@@ -86,11 +88,13 @@ function useName(saved: string) {
       toastSaved(() => void rename(from).catch((error) => toastError("Couldn't undo the change", error)));
     },
   });
+
   const setName = (name: string | null) => {
     setInput(name);
     if (save.isError) {
       save.reset();
     }
   };
+
   return { name: input ?? saved, isChanged: input !== null && input !== saved, setName, save };
 }

@@ -19,6 +19,7 @@ export function Passkeys() {
   const query = useQuery(passkeysQuery);
   const [adding, setAdding] = useState(false);
   const passkeys = query.data?.passkeys ?? [];
+
   return (
     <Section
       title="Passkeys"
@@ -52,6 +53,7 @@ function PasskeyRow({ passkey: { id, name, created_at, last_used_at } }: { passk
     mutationFn: () => api.DELETE("/api/v1/me/passkeys/{id}", { params: { path: { id } } }),
     onSuccess: () => Promise.all([queryClient.invalidateQueries(passkeysQuery), refetchAccount()]),
   });
+
   return (
     <li className="flush">
       <span className="row-text">

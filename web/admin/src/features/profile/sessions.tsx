@@ -18,6 +18,7 @@ export function Sessions() {
   const query = useQuery(sessionsQuery);
   const navigate = useNavigate();
   const [isConfirming, setConfirming] = useState(false);
+
   const logOutEverywhere = async () => {
     await (await loadOffline()).logOut("/api/v1/me/sessions");
     await navigate({ to: "/login" });
@@ -27,6 +28,7 @@ export function Sessions() {
     onError: (error) => toastError("Couldn't end the session", error),
     onSettled: () => query.refetch(),
   });
+
   return (
     <Section
       title="Active sessions"

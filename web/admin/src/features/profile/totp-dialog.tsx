@@ -28,6 +28,7 @@ export function TotpDialog({ me, open, onClose }: Props) {
     setCodes(null);
     onClose();
   };
+
   return (
     <Dialog
       open={open}
@@ -58,6 +59,7 @@ function TotpSetup({ onCodes, onCancel }: TotpSetupProps) {
     mutationFn: () => unwrap(api.POST("/api/v1/me/totp")),
   });
   useEffect(() => begin(), [begin]);
+
   if (error) {
     return (
       <>
@@ -77,6 +79,7 @@ function TotpSetup({ onCodes, onCancel }: TotpSetupProps) {
 
 function VerifyCodeForm({ secret, onCodes, onCancel }: TotpSetupProps & { secret: TotpSecret }) {
   const [code, setCode] = useState("");
+
   const confirm = useMutation({
     mutationFn: () =>
       unwrap(api.POST("/api/v1/me/totp/confirm", { body: { code: code.replace(/\s/g, "") } })),
@@ -85,8 +88,10 @@ function VerifyCodeForm({ secret, onCodes, onCancel }: TotpSetupProps & { secret
       await refetchAccount();
     },
   });
+
   const errors = { code: validateRequired(code, "Enter the 6-digit code from your app.") };
   const { form, field, formError } = useForm(errors, confirm.error, confirm.mutate);
+
   return (
     <form className="stack" {...form}>
       <ol className={styles.steps}>

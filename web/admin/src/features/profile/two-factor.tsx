@@ -43,6 +43,7 @@ export function TwoFactor({ me }: { me: Me }) {
 
 function DisableForm({ onClose }: { onClose: () => void }) {
   const [password, setPassword] = useState("");
+
   const disable = useMutation({
     mutationFn: () => api.DELETE("/api/v1/me/totp", { body: { password } }),
     onSuccess: async () => {
@@ -51,11 +52,13 @@ function DisableForm({ onClose }: { onClose: () => void }) {
       toast({ title: "Two-factor authentication turned off" });
     },
   });
+
   const { form, field, formError } = useForm(
     { password: validateCurrentPassword(password) },
     disable.error,
     disable.mutate,
   );
+
   return (
     <form className="stack" {...form}>
       <CurrentPasswordField {...field("password", password, setPassword)} />

@@ -31,6 +31,7 @@ export function BackupTextStep({ recipient, isHeard, isTesting }: Props) {
       </SetupStep>
     );
   }
+
   const setDelay = (text_after_s: number) =>
     edit.mutate(
       { text_after_s },
@@ -39,6 +40,7 @@ export function BackupTextStep({ recipient, isHeard, isTesting }: Props) {
         onError: (error) => toastError("Couldn't save", error),
       },
     );
+
   return (
     <SetupStep title={TITLE} state="done">
       <div className={styles.narrow}>

@@ -18,16 +18,14 @@ export function DeviceList({ pushSettings }: { pushSettings: PushSettings }) {
     mutationFn: (device: Device) => (device.current ? disablePush(id, device) : removeDevice(device)),
     onError: (error) => toastError("Couldn't remove device", error),
   });
+
   if (devices.length === 0) {
     return null;
   }
+
   const failing = devices.filter(({ failing_since }) => failing_since).length;
-  const statusText =
-    isSuppressed || failing === devices.length
-      ? "None of your devices are getting push notifications"
-      : failing > 0
-        ? "Some devices aren't getting push notifications"
-        : "Push notifications go to all of these devices";
+  const statusText = describeDelivery(isSuppressed, failing, devices.length);
+
   return (
     <Section
       title="Your devices"
@@ -52,6 +50,16 @@ export function DeviceList({ pushSettings }: { pushSettings: PushSettings }) {
       </ul>
     </Section>
   );
+}
+
+function describeDelivery(isSuppressed: boolean, failing: number, total: number): string {
+  if (isSuppressed || failing === total) {
+    return "None of your devices are getting push notifications";
+  }
+  if (failing > 0) {
+    return "Some devices aren't getting push notifications";
+  }
+  return "Push notifications go to all of these devices";
 }
 
 function DeviceStatus({ device: { failing_since, shown_at } }: { device: Device }) {

@@ -27,12 +27,14 @@ export default function InstallAppCard() {
   const [isDismissed, setDismissed] = useState(
     () => (dismissedUntil.all().get(displayMode) ?? 0) > Date.now(),
   );
+
   const dismiss = (until: number) => {
     dismissedUntil.set(displayMode, until);
     setDismissed(true);
     document.getElementById("content")?.focus();
   };
   const install = useInstallPrompt(() => dismiss(Date.now() + MONTH_MS));
+
   const { status, preference } = usePushStatus(useMe().id);
   const areTextsOff = useAreTextsOff();
   const shouldShow =
@@ -44,12 +46,14 @@ export default function InstallAppCard() {
     ...pushSettingsQuery,
     enabled: shouldShow || preference?.on === true,
   });
+
   if (pushSettings?.public_key && currentDevice(pushSettings)?.failing_since && platform() !== "computer") {
     return <PushFailingCard />;
   }
   if (!shouldShow || !pushSettings?.public_key || currentDevice(pushSettings)) {
     return null;
   }
+
   const isTooOld = platform() === "iphone-too-old";
   const isApp = !isTooOld && (displayMode === "app" || install.isAccepted);
   return (

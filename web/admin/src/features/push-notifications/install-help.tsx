@@ -18,12 +18,14 @@ export interface InstallPrompt {
 export function useInstallPrompt(onDismissed?: () => void): InstallPrompt {
   const [offer, setOffer] = useState(installPrompt.event);
   const [isAccepted, setAccepted] = useState(false);
+
   useEffect(() => {
     const syncOffer = () => setOffer(installPrompt.event);
     syncOffer();
     addEventListener("beforeinstallprompt", syncOffer);
     return () => removeEventListener("beforeinstallprompt", syncOffer);
   }, []);
+
   const showPrompt = async () => {
     installPrompt.event = undefined;
     const result = await offer?.prompt().catch(() => undefined);
@@ -34,6 +36,7 @@ export function useInstallPrompt(onDismissed?: () => void): InstallPrompt {
       onDismissed?.();
     }
   };
+
   return { showPrompt: offer ? () => void showPrompt() : null, isAccepted };
 }
 

@@ -18,21 +18,23 @@ export async function notify(userId: string, chat: Conversation, body: string, o
   if (platform() === "iphone" && getPushPreference(userId)?.told) {
     return;
   }
+
   const title = `${chat.urgent_since ? "Urgent: " : ""}${customerName(chat)}`;
   const options = { body, tag: chatTag(chat.id), icon: ICON, silent: true };
   const registration = await navigator.serviceWorker?.getRegistration();
   if (!registration?.active) {
     return notifyWithoutWorker(title, options, open);
   }
+
   await withNotificationLock(async () => {
     const shown = await registration.getNotifications({ tag: options.tag });
-    if (
-      shown.some(
-        ({ data }) => Date.now() - ((data as NotificationData | null)?.pushedAt ?? 0) < DUPLICATE_WINDOW_MS,
-      )
-    ) {
+    const wasJustPushed = shown.some(
+      ({ data }) => Date.now() - ((data as NotificationData | null)?.pushedAt ?? 0) < DUPLICATE_WINDOW_MS,
+    );
+    if (wasJustPushed) {
       return;
     }
+
     const data: NotificationData = { path: `/inbox/${chat.id}`, chat: chat.id };
     const fullOptions = { ...options, data, actions: chat.waiting_since ? ACTIONS : [] };
     await registration.showNotification(title, fullOptions);

@@ -29,6 +29,7 @@ export function MyQuietHours({
   const { state, choices } = useAvailability();
   const isOffline = useIsOffline();
   const description = useAwayDescription();
+
   return (
     <Section title="My quiet hours" anchor="alone" text={description}>
       <div className={styles.stack}>
@@ -54,11 +55,13 @@ export function AwayDialog() {
   const navigate = useNavigate();
   const description = useAwayDescription();
   const { change } = useAvailability();
+
   const close = () => void navigate({ to: "/phone", replace: true });
   const onSuccess = () => {
     toast({ title: "You're away for 2 hours" });
     close();
   };
+
   return (
     <Dialog open={isOpen} onClose={close} title="Set yourself as away for 2 hours?">
       <p>{description}</p>

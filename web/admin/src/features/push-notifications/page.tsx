@@ -35,11 +35,13 @@ export function MyNotificationsPage() {
     refetchInterval: ({ state }) =>
       state.error || !state.data?.recipient?.verified ? POLL_INTERVAL_MS : false,
   });
+
   const back = useIsPhone() && (
     <Link to="/inbox" className={buttonClass("icon")} aria-label="Back to all chats">
       <Icon name="back" />
     </Link>
   );
+
   return (
     <main className="page">
       <PageHeader title="My notifications" back={back} />
@@ -59,6 +61,7 @@ function Settings({ pushSettings }: { pushSettings: PushSettings }) {
     pushSettings.recipient?.quiet_hours ?? null,
   );
   const areTextsOff = useAreTextsOff();
+
   return (
     <form className="fill" {...form}>
       <PushWarning pushSettings={pushSettings} />
@@ -89,6 +92,7 @@ function useQuietHours(stored: QuietHours | null) {
   const draft = useRecipientQuietHours(stored);
   const [isTouched, setTouched] = useState(false);
   const save = useEditPushSettings();
+
   const shown = isTouched
     ? draft
     : { ...draft, errors: {}, value: stored, schedule: stored && scheduleFromWeekly(stored.weekly) };
@@ -97,6 +101,7 @@ function useQuietHours(stored: QuietHours | null) {
     setTouched(true);
     save.reset();
   };
+
   const onSuccess = () => {
     setTouched(false);
     toast({ title: "Saved" });
@@ -106,6 +111,7 @@ function useQuietHours(stored: QuietHours | null) {
       save.mutate({ quiet_hours: draft.value }, { onSuccess });
     }
   });
+
   return { ...form, hours: { ...shown, set }, isChanged: isTouched, undo: () => setTouched(false), save };
 }
 

@@ -31,24 +31,29 @@ function useSubscriptionSync(userId: string): void {
         // Phones have a persistent card above the chat list instead.
         ...(platform() === "computer" && { timeoutMs: 0 }),
       });
+
     const sync = () => {
       if (document.visibilityState !== "visible") {
         return;
       }
+
       // Failures are retried when the page next becomes visible. Texts still go out meanwhile.
       syncSubscription(userId).then(
         (hasEnded) => hasEnded && showDisabledToast(),
         () => undefined,
       );
+
       // A push may have left a stale count on the app badge.
       const waiting = queryClient.getQueryData(waitingCountQuery.queryKey);
       if (waiting !== undefined) {
         navigator.setAppBadge?.(waiting).catch(() => undefined);
       }
     };
+
     sync();
     // Preload now, before an upgrade removes this release's chunk.
     import("./local-notification.ts").catch(() => undefined);
+
     document.addEventListener("visibilitychange", sync);
     addEventListener("online", sync);
     return () => {
@@ -65,6 +70,7 @@ function useFailureToast(userId: string): void {
   const { data: pushSettings } = useQuery({ ...pushSettingsQuery, enabled });
   const isFailing =
     enabled && Boolean(pushSettings?.public_key && currentDevice(pushSettings)?.failing_since);
+
   useEffect(() => {
     if (!isFailing) {
       return;

@@ -13,20 +13,26 @@ export function PushPrompt() {
   const unsent = useLive(({ outbox }) => outbox.filter(({ phase }) => phase !== "elsewhere").length);
   const previous = useRef(unsent);
   const [isOpen, setOpen] = useState(false);
+
   useEffect(() => {
     if (unsent < previous.current && getPushStatus(id) === "undecided") {
       setOpen(true);
     }
     previous.current = unsent;
   }, [unsent, id]);
+
   // The prompt covers the page, so an outside click dismisses it until the next reply.
   const promptRef = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const dismissIfOutside = ({ target }: Event) =>
-      promptRef.current?.contains(target as Node) || setOpen(false);
+    const dismissIfOutside = ({ target }: Event) => {
+      if (!promptRef.current?.contains(target as Node)) {
+        setOpen(false);
+      }
+    };
     addEventListener("pointerdown", dismissIfOutside);
     return () => removeEventListener("pointerdown", dismissIfOutside);
   }, []);
+
   const respond = (yes: boolean) => {
     setOpen(false);
     if (yes) {
@@ -36,6 +42,7 @@ export function PushPrompt() {
     }
     document.getElementById("content")?.focus();
   };
+
   return (
     <div role="status">
       {isOpen && (

@@ -28,6 +28,7 @@ export function PushWarning({ pushSettings }: { pushSettings: PushSettings }) {
   const { public_key, off_because, recipient } = pushSettings;
   const isAdmin = useMe().role === "admin";
   const getsTexts = useGetsTexts();
+
   if (useAreTextsOff()) {
     return (
       <Notice kind="warning">
@@ -44,6 +45,7 @@ export function PushWarning({ pushSettings }: { pushSettings: PushSettings }) {
       </Notice>
     );
   }
+
   if (!public_key) {
     return (
       <div>
@@ -57,6 +59,7 @@ export function PushWarning({ pushSettings }: { pushSettings: PushSettings }) {
       </div>
     );
   }
+
   if (recipient?.verified && currentDevice(pushSettings)?.failing_since) {
     return (
       <Notice kind="warning">
@@ -67,6 +70,7 @@ export function PushWarning({ pushSettings }: { pushSettings: PushSettings }) {
       </Notice>
     );
   }
+
   if (recipient?.verified) {
     return null;
   }
@@ -81,6 +85,7 @@ export function PushWarning({ pushSettings }: { pushSettings: PushSettings }) {
       </Notice>
     );
   }
+
   return (
     <div>
       <Notice kind="warning">
@@ -102,11 +107,13 @@ function UnlinkedNumbers() {
   const me = useMe();
   const edit = useEditRecipient();
   const unlinked = useQuery(recipientsQuery).data?.filter(({ user_id }) => !user_id) ?? [];
+
   const link = (id: string) =>
     edit.mutate(
       { id, change: { user_id: me.id } },
       { onSuccess: refetchPushSettings, onError: (error) => toastError("Couldn't link number", error) },
     );
+
   if (unlinked.length === 0) {
     return null;
   }

@@ -29,6 +29,7 @@ export function SetupSteps({ pushSettings }: { pushSettings: PushSettings }) {
   const areTextsOff = useAreTextsOff();
   const [isSkipped, skip] = useState(false);
   const [footer, setFooter] = useState<HTMLElement | null>(null);
+
   const { recipient, public_key } = pushSettings;
   const isComputer = platform() === "computer";
   const isOnHomeScreen = platform() !== "iphone-too-old" && (isInstalled() || install.isAccepted);
@@ -36,22 +37,19 @@ export function SetupSteps({ pushSettings }: { pushSettings: PushSettings }) {
   const isPastInstall = isComputer || isOnHomeScreen || isSkipped || device !== undefined;
   const isOn = status === "on" && (device !== undefined || !public_key);
   const container = useRestoreFocus([isPastInstall, isOn, preference?.heard].join());
+
   return (
     <div ref={container} id="alerts" className={styles.container} tabIndex={-1}>
       <FooterContext value={footer}>
         <ol className={`plain-list ${styles.steps}`} aria-label="Setup steps">
           {!isComputer && (
             <InstallStep
-              state={isOnHomeScreen ? "done" : isPastInstall ? "ahead" : "open"}
+              state={installState(isOnHomeScreen, isPastInstall)}
               install={install}
               skip={() => skip(true)}
             />
           )}
-          <EnableStep
-            state={!isPastInstall ? "ahead" : isOn ? "done" : "open"}
-            pushSettings={pushSettings}
-            status={status}
-          />
+          <EnableStep state={enableState(isPastInstall, isOn)} pushSettings={pushSettings} status={status} />
           {public_key && recipient?.verified && device ? (
             <TestStep device={device} recipient={recipient} preference={preference} />
           ) : (
@@ -69,6 +67,20 @@ export function SetupSteps({ pushSettings }: { pushSettings: PushSettings }) {
       <div ref={setFooter} className={`buttons ${styles.foot}`} />
     </div>
   );
+}
+
+function installState(isOnHomeScreen: boolean, isPastInstall: boolean): StepState {
+  if (isOnHomeScreen) {
+    return "done";
+  }
+  return isPastInstall ? "ahead" : "open";
+}
+
+function enableState(isPastInstall: boolean, isOn: boolean): StepState {
+  if (!isPastInstall) {
+    return "ahead";
+  }
+  return isOn ? "done" : "open";
 }
 
 /** Completing a step unmounts its focused button. */
@@ -95,15 +107,18 @@ function InstallStep({
 }) {
   const areTextsOff = useAreTextsOff();
   const getsTexts = useGetsTexts();
+
   if (state === "done") {
     return <SetupStep title="Added to your home screen" state="done" />;
   }
+
   const isOpen = state === "open";
   const action = !isOpen && install.showPrompt && (
     <Button variant="quiet" onClick={install.showPrompt}>
       Install
     </Button>
   );
+
   return (
     <SetupStep title="Add Deskbell to your home screen" state={state} action={action}>
       {isOpen && !areTextsOff && platform() !== "iphone-too-old" && (
@@ -145,15 +160,18 @@ function EnableStep({
   const { id } = useMe();
   const areTextsOff = useAreTextsOff();
   const isSilent = useIsPushSuppressed(pushSettings) || Boolean(currentDevice(pushSettings)?.failing_since);
+
   const enable = useMutation({ mutationFn: (request: Promise<void>) => request });
   const disable = useMutation({
     mutationFn: () => disablePush(id, currentDevice(pushSettings)),
     onSuccess: () => enable.reset(),
     onError: (error) => toastError("Couldn't turn off push notifications", error),
   });
+
   if (state === "ahead") {
     return <SetupStep title="Push notifications" state="ahead" />;
   }
+
   const action = status === "on" && !enable.isPending && (
     <Button variant="gray" busy={disable.isPending} onClick={() => disable.mutate()}>
       {state === "done" ? "Turn off" : "Don't notify me here"}
@@ -165,6 +183,7 @@ function EnableStep({
       pushSettings.public_key || areTextsOff ? label : "Notifications are on while Deskbell is open";
     return <SetupStep title={title} state="done" action={action} />;
   }
+
   return (
     <SetupStep title="Push notifications" state="open" action={action}>
       <p className={styles.soft}>{permissionHint(enable.isPending ? "off" : status, areTextsOff)}</p>
@@ -187,6 +206,7 @@ function permissionHint(status: PushStatus, areTextsOff: boolean): string {
       ? "This browser doesn't support push notifications. Use Chrome, Safari, Firefox, or Edge."
       : "Push notifications require HTTPS. Open the admin panel at its https:// address.";
   }
+
   if (areTextsOff && status !== "blocked") {
     return "Set up this device now so it's ready when notifications are back on.";
   }
@@ -198,6 +218,7 @@ function permissionHint(status: PushStatus, areTextsOff: boolean): string {
       ? "Get notified on this computer while your browser is running. Choose “Allow” when prompted."
       : "Tap “Allow” when your phone asks for permission to send notifications.";
   }
+
   if (kind === "iphone") {
     return "Notifications are blocked. Allow them in your iPhone's Settings > Notifications > Deskbell.";
   }

@@ -14,18 +14,21 @@ export async function enablePush(userId: string): Promise<void> {
   if ((await Notification.requestPermission()) !== "granted") {
     return;
   }
+
   await withLock(async () => {
     setPushPreference(userId, { on: true });
     const { public_key } = await fetchPushSettings();
     if (!public_key) {
       return;
     }
+
     const manager = await getPushManager();
     if (!manager) {
       throw new Error(
         "This browser can only notify you while Deskbell is open. Reload the page or use another browser.",
       );
     }
+
     // The browser would reuse the old subscription, which the server may have dropped.
     await (await manager.getSubscription())?.unsubscribe();
     await registerDevice(userId, manager, public_key);
@@ -56,20 +59,24 @@ export function syncSubscription(userId: string): Promise<boolean> {
     if (!preference?.on) {
       return false;
     }
+
     const pushSettings = await fetchPushSettings();
     const device = currentDevice(pushSettings);
     if (getPushStatus(userId) !== "on") {
       return device ? suspendDevice(userId, device) : false;
     }
+
     const manager = await getPushManager();
     if (!pushSettings.public_key || !manager) {
       return false;
     }
+
     const subscription = await manager.getSubscription();
     const endpoint =
       subscription && matchesServerKey(subscription, pushSettings.public_key) ? subscription.endpoint : null;
     const login = device ? "" : await fetchSessionId();
     const action = getSyncAction({ told: preference.told, endpoint, hasDevice: device !== undefined, login });
+
     if (action === "subscribe") {
       await registerDevice(userId, manager, pushSettings.public_key);
     }
@@ -94,6 +101,7 @@ async function registerDevice(userId: string, manager: PushManager, publicKey: s
       "Couldn't register this browser. Check your connection, turn off private browsing, and try again.",
     );
   });
+
   await api.PUT("/api/v1/me/push/device", { body }).catch((error: unknown) => {
     if (Problem.is(error, "too_many_devices")) {
       throw new Error("You've reached the device limit. Remove one in My notifications and try again.");
@@ -105,6 +113,7 @@ async function registerDevice(userId: string, manager: PushManager, publicKey: s
     }
     throw error;
   });
+
   updatePushPreference(userId, { told: { login, endpoint: body.endpoint } });
   await refetchPushSettings();
 }

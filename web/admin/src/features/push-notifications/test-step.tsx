@@ -36,6 +36,7 @@ export function TestStep({
   const stage = useStage(device, preference?.test);
   const edit = useEditPushSettings();
   const areTextsOff = useAreTextsOff();
+
   const sendTest = useMutation({
     mutationFn: () => unwrap(api.POST("/api/v1/me/push/test", { body: { in_s: TEST_DELAY_S } })),
     onSuccess: ({ due_at }) => {
@@ -43,6 +44,7 @@ export function TestStep({
       setUnheard(false);
     },
   });
+
   const markHeard = () => {
     const done = () => updatePushPreference(id, { heard: true, test: undefined });
     // Don't overwrite a delay that the user already chose.
@@ -56,12 +58,14 @@ export function TestStep({
     updatePushPreference(id, { heard: false, test: undefined });
     setUnheard(true);
   };
+
   const error = sendTest.error ?? edit.error;
   const errorNotice = error && <Notice kind="bad">{error.message}</Notice>;
   const testButtonProps = {
     busy: sendTest.isPending || stage.is === "waiting",
     onClick: () => sendTest.mutate(),
   };
+
   if (preference?.heard && stage.is === "none") {
     const action = (
       <Button variant="gray" {...testButtonProps}>
@@ -74,6 +78,7 @@ export function TestStep({
       </SetupStep>
     );
   }
+
   const { title, body, button } = stageContent(stage, isUnheard, areTextsOff);
   return (
     <SetupStep title={title} state="open">

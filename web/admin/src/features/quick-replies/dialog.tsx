@@ -50,6 +50,7 @@ function ReplyForm({ stored, reply, onClose, onAdded }: FormProps) {
     if (Object.keys(errors).length > 0) {
       return focusFirstInvalid(form);
     }
+
     const onSaved = (undo?: Undo) => {
       onClose();
       if (!reply) {
@@ -60,18 +61,25 @@ function ReplyForm({ stored, reply, onClose, onAdded }: FormProps) {
     };
     save({ onSaved, onError: () => focusFirstInvalid(form) });
   };
+
   const insertName = ({ currentTarget }: MouseEvent<HTMLButtonElement>) => {
     const field = currentTarget.form?.elements.namedItem("body");
     if (!(field instanceof HTMLTextAreaElement)) {
       return;
     }
+
     const { selectionStart: from, selectionEnd: to } = field;
     flushSync(() => set({ body: body.slice(0, from) + NAME_PLACEHOLDER + body.slice(to) }));
     field.focus();
     field.setSelectionRange(from + NAME_PLACEHOLDER.length, from + NAME_PLACEHOLDER.length);
   };
+
   const serverErrors = Problem.is(error) ? getFieldErrors(error) : {};
   const isFormError = error && !serverErrors.title && !serverErrors.body;
+  const showsTitleError = submitted || countChars(title) > TITLE_CHARS_MAX;
+  const showsBodyError = submitted || countChars(body) > BODY_CHARS_MAX;
+  const saveLabel = reply ? "Save" : "Add";
+
   return (
     <form className={styles.form} onSubmit={submit} noValidate>
       {isFormError && <Notice kind="bad">{error.message}</Notice>}
@@ -81,9 +89,7 @@ function ReplyForm({ stored, reply, onClose, onAdded }: FormProps) {
         placeholder="On my way"
         required
         value={title}
-        error={
-          (submitted || countChars(title) > TITLE_CHARS_MAX ? errors.title : undefined) ?? serverErrors.title
-        }
+        error={(showsTitleError ? errors.title : undefined) ?? serverErrors.title}
         onChange={({ target }) => set({ title: target.value })}
       />
       <TextArea
@@ -94,9 +100,7 @@ function ReplyForm({ stored, reply, onClose, onAdded }: FormProps) {
         rows={5}
         required
         value={body}
-        error={
-          (submitted || countChars(body) > BODY_CHARS_MAX ? errors.body : undefined) ?? serverErrors.body
-        }
+        error={(showsBodyError ? errors.body : undefined) ?? serverErrors.body}
         onChange={({ target }) => set({ body: target.value })}
       />
       <div className={`${styles.name} flush`}>
@@ -108,11 +112,7 @@ function ReplyForm({ stored, reply, onClose, onAdded }: FormProps) {
           Insert {NAME_PLACEHOLDER}
         </Button>
       </div>
-      <FormActions
-        submitLabel={isSaving ? "Saving…" : reply ? "Save" : "Add"}
-        busy={isSaving}
-        onCancel={onClose}
-      />
+      <FormActions submitLabel={isSaving ? "Saving…" : saveLabel} busy={isSaving} onCancel={onClose} />
       {dialog}
     </form>
   );

@@ -45,11 +45,13 @@ export function QuickRepliesTab() {
         action: { label: "Undo", run: () => run(restoreReply(reply, at)) },
       }),
     );
+
   const addButton = (
     <Button variant="primary" icon="plus" onClick={() => edit(null)} disabled={replies.length >= REPLIES_MAX}>
       Add quick reply
     </Button>
   );
+
   return (
     <Section
       title="Quick replies"

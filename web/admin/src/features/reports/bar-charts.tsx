@@ -13,6 +13,7 @@ export function ResponseTimeChart({ report }: Props) {
   const buckets = report.waited.filter(({ waited }) => waited !== "never" && waited !== "still");
   const noReply = countByWait(report, "never", "still");
   const max = Math.max(noReply, ...buckets.map(({ chats }) => chats));
+
   return (
     <ReportSection title="Chats by response time" anchor="waits">
       <ul className={`plain-list ${styles.bars}`}>
@@ -55,6 +56,7 @@ export function TopPagesChart({ report: { pages, other_pages } }: Props) {
     const name = pageLabel(page);
     return pages.some((other) => other.page !== page && pageLabel(other.page) === name) ? page : name;
   };
+
   return (
     <ReportSection title="Top pages" anchor="pages">
       <ol className={`plain-list ${styles.bars}`}>

@@ -30,9 +30,11 @@ export function ReportChatsPage() {
   const filter = parseChatsFilter({ ...search });
   const teammate = useTeammateName(filter);
   const zone = useBusinessClock().zoneSuffix(Date.now());
+
   if (!filter) {
     return <Navigate to="/reports" replace />;
   }
+
   const back = (
     <Link
       to="/reports"
@@ -47,6 +49,7 @@ export function ReportChatsPage() {
   );
   const dates = formatDateRange(filter, { year: "numeric" });
   const related = relatedFilter(filter);
+
   return (
     <main ref={scrollToTop} className="page">
       <PageHeader title={filterHeading(filter, teammate)} text={dates + zone} back={back} />
@@ -82,9 +85,11 @@ function ChatList({ filter }: { filter: ReportChatsFilter }) {
   const isOffline = useIsOffline();
   const list = useInfiniteQuery({ ...reportChatsQuery(filter), enabled: !isOffline });
   const clock = useBusinessClock();
+
   if (!list.data) {
     return <LoadStatus error={list.error} onRetry={() => void list.refetch()} />;
   }
+
   const chats = list.data.pages.flatMap((page) => page.conversations);
   if (chats.length === 0) {
     return (
@@ -93,6 +98,7 @@ function ChatList({ filter }: { filter: ReportChatsFilter }) {
       </EmptyState>
     );
   }
+
   return (
     <>
       <ul className="plain-list" aria-label="Chats">
@@ -116,9 +122,18 @@ function ChatList({ filter }: { filter: ReportChatsFilter }) {
   );
 }
 
-function ChatRow({ chat, startedAt }: { chat: Conversation; startedAt: string }) {
-  const { id, created_at, first_reply_at, first_spoke_at, preview, rating } = chat;
+function describeResponse({ created_at, first_reply_at, first_spoke_at }: Conversation): string {
   const respondedAt = first_spoke_at ?? first_reply_at;
+  if (!respondedAt) {
+    return `No reply for ${formatWaitTime(created_at, Date.now())}`;
+  }
+
+  const waitedSeconds = Math.ceil((Date.parse(respondedAt) - Date.parse(created_at)) / 1_000);
+  return `${first_spoke_at ? "Spoke" : "Replied"} after ${formatDuration(waitedSeconds)}`;
+}
+
+function ChatRow({ chat, startedAt }: { chat: Conversation; startedAt: string }) {
+  const { id, created_at, preview, rating } = chat;
   return (
     <Link to="/inbox/$id" params={{ id }} state={{ isFromReports: true }} className={styles.row}>
       <span className={styles.first}>
@@ -129,11 +144,7 @@ function ChatRow({ chat, startedAt }: { chat: Conversation; startedAt: string })
           <time dateTime={created_at}>{startedAt}</time>
         </small>
       </span>
-      <span>
-        {respondedAt
-          ? `${first_spoke_at ? "Spoke" : "Replied"} after ${formatDuration(Math.ceil((Date.parse(respondedAt) - Date.parse(created_at)) / 1_000))}`
-          : `No reply for ${formatWaitTime(created_at, Date.now())}`}
-      </span>
+      <span>{describeResponse(chat)}</span>
       {preview && (
         <span className={styles.preview}>
           {preview.by && <bdi>{preview.by}: </bdi>}

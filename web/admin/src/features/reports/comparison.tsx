@@ -57,6 +57,7 @@ export function Comparison({ report }: { report: Report }) {
 function ComparedFigure({ figure, report: { totals, previous } }: { figure: Figure; report: Report }) {
   const { label, value, format, count, filter, words } = figure;
   const { from, to, stats } = previous;
+
   const current = value(totals);
   const before = stats.chats > 0 ? value(stats) : null;
   const change = current !== null && before !== null ? describeChange(current, before, words) : null;
@@ -64,6 +65,7 @@ function ComparedFigure({ figure, report: { totals, previous } }: { figure: Figu
     count === "chats"
       ? undefined
       : { down: "better", up: "worse", none: undefined }[change?.direction ?? "none"];
+
   return (
     <li>
       <MetricLink count={totals[count]} filter={filter} className={styles.fact}>

@@ -31,6 +31,7 @@ export function DateRangeSelect({ search, shown, onChange }: Props & { shown: Da
   if (search.month && !months.includes(search.month)) {
     months.push(search.month);
   }
+
   const choose = (value: string) => {
     if (value === "custom") {
       onChange({ range: `${shown?.from ?? addDays(today, -29)}..${shown?.to ?? today}` });
@@ -38,6 +39,7 @@ export function DateRangeSelect({ search, shown, onChange }: Props & { shown: Da
       onChange(months.includes(value) ? { month: value } : { days: Number(value) });
     }
   };
+
   return (
     <SelectField
       label={<span className="unseen">Date range</span>}
@@ -69,6 +71,7 @@ export function CustomRangeForm({ range, onChange }: { range: string; onChange: 
   const today = useToday();
   const [dates, setDates] = useState(splitRange(range));
   const [error, setError] = useState<string>();
+
   const apply = (event: FormEvent) => {
     event.preventDefault();
     setError(rangeError(dates));
@@ -76,12 +79,14 @@ export function CustomRangeForm({ range, onChange }: { range: string; onChange: 
       onChange({ range: `${dates.from}..${dates.to}` });
     }
   };
+
   const field = (name: keyof DateRange) => ({
     type: "date",
     max: today,
     value: dates[name],
     onChange: ({ target }: { target: HTMLInputElement }) => setDates({ ...dates, [name]: target.value }),
   });
+
   return (
     <form className={styles.range} onSubmit={apply} noValidate>
       <TextField label="Start date" {...field("from")} />

@@ -63,6 +63,7 @@ function Ratings({ report }: Props) {
   const { good, bad } = report.ratings;
   const rated = good + bad;
   const { data: ratingsEnabled } = useQuery({ ...ratingsEnabledQuery, enabled: rated === 0 });
+
   if (rated === 0) {
     return ratingsEnabled && <EmptyHighlight title="No ratings" text="in this period" />;
   }
@@ -89,6 +90,7 @@ function SlowestHours({ report }: Props) {
     }
     return <EmptyHighlight title="Slowest hours" text="Not enough data yet." />;
   }
+
   const { weekday, hour, chats, slow } = cell;
   return (
     <li>

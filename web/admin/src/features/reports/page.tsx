@@ -32,6 +32,7 @@ export function ReportsPage() {
   const search = parseReportsSearch(route.useSearch());
   const navigate = route.useNavigate();
   const show = (next: ReportsSearch) => void navigate({ search: next, replace: true, resetScroll: false });
+
   const isOffline = useIsOffline();
   const params = toReportParams(search);
   const {
@@ -45,12 +46,14 @@ export function ReportsPage() {
     placeholderData: (shown, query) =>
       !isOffline && hasSameDates(query?.queryKey[1], params) ? shown : undefined,
   });
+
   const actions = (
     <div className={styles.actions}>
       <DateRangeSelect search={search} shown={report} onChange={show} />
       {report && report.chats > 0 && !isOffline && <ExportLink report={report} />}
     </div>
   );
+
   return (
     <main id="numbers" className="page">
       <PageHeader title="Reports" actions={actions} />
@@ -98,9 +101,11 @@ function ReportBody({
   onIntervalChange: (interval: Interval) => void;
 }) {
   useRestoredScroll();
+
   const { chats, previous } = report;
   const quick = countByWait(report, "minute", "five_minutes");
   const earlier = formatDateRange(previous, { year: "numeric" });
+
   return (
     <>
       <p className={styles.headline}>

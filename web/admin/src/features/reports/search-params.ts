@@ -38,7 +38,14 @@ export function parseReportsSearch({ days, month, range, interval }: ReportsSear
 }
 
 export function toReportParams({ days = 30, month, range, interval }: ReportsSearch): ReportParams {
-  return { ...(month ? { month } : range ? splitRange(range) : { days }), ...(interval && { interval }) };
+  const rest = interval && { interval };
+  if (month) {
+    return { month, ...rest };
+  }
+  if (range) {
+    return { ...splitRange(range), ...rest };
+  }
+  return { days, ...rest };
 }
 
 export function splitRange(range: string): DateRange {
@@ -75,6 +82,7 @@ export function parseChatsFilter(search: Record<string, unknown>): ReportChatsFi
   if (!isDate(from) || !isDate(to)) {
     return null;
   }
+
   return {
     from,
     to,

@@ -20,6 +20,7 @@ export function StatsTable({ heading, rows }: { heading: string; rows: readonly 
     "9 in 10",
     "Over 15m",
   ];
+
   return (
     <table className={styles.table}>
       <thead>
@@ -50,6 +51,7 @@ function Row({ row: { name, filter, stats, urgent } }: { row: StatsRow }) {
   );
   const duration = (seconds: number | null, meaning: string) =>
     cell(seconds === null ? "–" : formatDuration(seconds), meaning, stats.replied, { reached: "answered" });
+
   return (
     <tr>
       <th scope="row">

@@ -57,10 +57,12 @@ export function formatDuration(seconds: number): string {
     ["m", 60],
     ["s", 1],
   ] as const;
+
   const first = units.findIndex(([, length]) => seconds >= length);
   if (first < 0) {
     return "0s";
   }
+
   const counts = units.map(([name, length], index) => ({
     name,
     count: Math.floor((seconds % (units[index - 1]?.[1] ?? Number.POSITIVE_INFINITY)) / length),
@@ -118,11 +120,19 @@ export function filterHeading(filter: ReportChatsFilter, teammate = "one teammat
     stopped_at && FUNNEL_LABELS[stopped_at].stopped,
     rating && (rating === "good" || rating === "bad" ? RATING_LABELS[rating] : "with a rating"),
   ].filter(Boolean);
+
   if (was_urgent === undefined && qualifiers.length === 0) {
     return "All chats";
   }
-  const subject = was_urgent === undefined ? "Chats" : was_urgent ? "Urgent chats" : "Non-urgent chats";
-  return [subject, ...qualifiers].join(" ");
+
+  return [describeUrgency(was_urgent), ...qualifiers].join(" ");
+}
+
+function describeUrgency(wasUrgent: boolean | undefined): string {
+  if (wasUrgent === undefined) {
+    return "Chats";
+  }
+  return wasUrgent ? "Urgent chats" : "Non-urgent chats";
 }
 
 function describeWait(waited: string): string {

@@ -24,13 +24,19 @@ export function TrendChart({ kind, label, series, onSelect, onOpen }: Props) {
   const handlePointer = useEffectEvent((point: PeriodStats, event: MouseEvent) => {
     const isMouseClick =
       event.type === "pointerup" && "pointerType" in event && event.pointerType === "mouse";
-    (isMouseClick && event.button === 0 ? onOpen : onSelect)(point);
+    if (isMouseClick && event.button === 0) {
+      onOpen(point);
+    } else {
+      onSelect(point);
+    }
   });
+
   useEffect(() => {
     const element = container.current;
     if (!element) {
       return;
     }
+
     const chart = createChart(element, CHARTS[kind](series), series);
     for (const type of ["mousemove", "pointerup"] as const) {
       chart.over.addEventListener(type, (event) => {
@@ -40,12 +46,14 @@ export function TrendChart({ kind, label, series, onSelect, onOpen }: Props) {
         }
       });
     }
+
     const stopWatching = followSizeAndTheme(chart, element);
     return () => {
       stopWatching();
       chart.destroy();
     };
   }, [kind, series]);
+
   return <div ref={container} className={styles.chart} role="img" aria-label={label} />;
 }
 
@@ -81,10 +89,12 @@ const CHARTS = {
       series.map(({ stats }) => (stats[figure] === null ? null : Math.log10(Math.max(1, stats[figure]))));
     const median = scaled("median_s");
     const p90 = scaled("p90_s");
+
     const ticks = TIME_TICKS.map(Math.log10);
     const known = [...median, ...p90].filter((value) => value !== null);
     const low = ticks.filter((tick) => tick <= Math.min(Math.log10(60), ...known)).at(-1) ?? 0;
     const high = ticks.find((tick) => tick >= Math.max(Math.log10(900), ...known)) ?? Math.max(...known);
+
     const line = (name: string) => ({
       stroke: color(name),
       width: 2,

@@ -22,6 +22,7 @@ export function Trend({ report: { interval, series }, onIntervalChange }: Props)
     filter: { from, to },
     stats,
   }));
+
   const select = (
     <SelectField
       label={<span className="unseen">Group by</span>}
@@ -32,6 +33,7 @@ export function Trend({ report: { interval, series }, onIntervalChange }: Props)
       <option value="week">By week</option>
     </SelectField>
   );
+
   return (
     <ReportSection title="Over time" anchor="trend" actions={select}>
       <Charts series={series} interval={interval} />
@@ -46,11 +48,13 @@ function Charts({ series, interval }: Pick<Report, "series" | "interval">) {
   const navigate = useNavigate();
   const search = use(ChatsSearchContext);
   const [selected, setSelected] = useState<PeriodStats>();
+
   const open = ({ from, to, stats }: PeriodStats) => {
     if (stats.chats > 0) {
       void navigate({ to: "/reports/chats", search: { ...search, from, to } });
     }
   };
+
   const shared = { series, onSelect: setSelected, onOpen: open };
   const table = "The same figures are in the table below.";
   return (

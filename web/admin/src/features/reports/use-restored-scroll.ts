@@ -11,9 +11,11 @@ export function useRestoredScroll(): void {
     if (!scroller) {
       return;
     }
+
     if (saved && saved.entry === history.location.state.__TSR_key) {
       scroller.scrollTop = saved.top;
     }
+
     // Saved before each click takes effect, while this page is still the current history entry.
     const save = () => {
       saved = { entry: history.location.state.__TSR_key, top: scroller.scrollTop };

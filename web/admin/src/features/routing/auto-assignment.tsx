@@ -21,6 +21,7 @@ export function AutoAssignmentSection({
       onChange={(number) => set({ share: { ...share, [name]: number } })}
     />
   );
+
   return (
     <AdvancedSection
       title={`Auto-assignment${share.on ? ": on" : ""}`}

@@ -19,6 +19,7 @@ export function EscalationSection({
   readOnly,
 }: RoutingSectionProps) {
   const { urgent, groups } = value;
+
   // An unavailable option can still be turned off.
   const delayField = (label: string, field: keyof Routing["urgent"], isAvailable = true) => (
     <SelectField
@@ -38,6 +39,7 @@ export function EscalationSection({
       <option value="">Never</option>
     </SelectField>
   );
+
   return (
     <Section
       title="Escalation"

@@ -39,10 +39,12 @@ const routingModel: SettingsModel<StoredRouting, Routing> = {
 export function useRoutingForm(stored: StoredRouting, recipients: readonly Recipient[], readOnly: boolean) {
   const draft = useVersionedSettings(routingModel, stored);
   const { changed, error, set } = draft;
+
   const clientErrors = validateRouting(draft.value);
   const serverErrors = serverFieldErrors(error);
   const errors = { ...serverErrors, ...clientErrors };
   const [firstError] = Object.entries(errors);
+
   const labels: Record<string, string> = {
     ...routingModel.labels,
     groups: draft.value.groups.length > 1 ? "Groups" : "On-call rotation",
@@ -54,6 +56,7 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
     if (event.target !== event.currentTarget) {
       return;
     }
+
     event.preventDefault();
     const form = event.currentTarget;
     if (Object.keys(clientErrors).length > 0) {
@@ -66,6 +69,7 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
       });
     }
   };
+
   const sectionProps: RoutingSectionProps = { stored, value: draft.value, set, errors, recipients, readOnly };
   const saveBar = (
     <>
@@ -79,5 +83,6 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
       {draft.dialog}
     </>
   );
+
   return { sectionProps, isDirty: changed.length > 0, submit, saveBar };
 }

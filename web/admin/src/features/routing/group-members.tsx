@@ -34,12 +34,14 @@ export function GroupMembers({
   const { members, turns } = group;
   const errorId = useId();
   const container = useRef<HTMLDivElement>(null);
+
   const set = (next: string[]) => onChange(updateGroup(group, { members: next }, now));
   // The clicked button unmounts, so move focus first.
   const setAndRefocus = (next: string[]) => {
     container.current?.focus({ preventScroll: true });
     set(next);
   };
+
   const others = recipients.filter(({ id }) => !members.includes(id));
   return (
     <div ref={container} tabIndex={-1} role="group" aria-label="People" className={styles.stack}>

@@ -17,11 +17,13 @@ export function GroupsSection(props: RoutingSectionProps) {
   const { groups } = value;
   const [addedId, setAddedId] = useState<string>();
   const intro = useRef<HTMLParagraphElement>(null);
+
   const add = () => {
     const added = newGroup("", []);
     setAddedId(added.id);
     set({ groups: [...(groups.length > 0 ? groups : [defaultGroup(recipients)]), added] });
   };
+
   const remove = (group: Group) => {
     intro.current?.focus();
     const remaining = groups.filter((other) => other !== group);
@@ -29,6 +31,7 @@ export function GroupsSection(props: RoutingSectionProps) {
     if (!first || remaining.length > 1) {
       return set({ groups: remaining });
     }
+
     const includesEveryone = !first.turns && recipients.every(({ id }) => first.members.includes(id));
     // A sole group's fields are hidden, so they must be valid.
     set({
@@ -37,6 +40,7 @@ export function GroupsSection(props: RoutingSectionProps) {
         : [{ ...first, name: first.name.trim() || "General", pages: [], words: [] }],
     });
   };
+
   return (
     <AdvancedSection
       title={groups.length > 1 ? `Groups: ${groups.length}` : "Groups"}

@@ -7,6 +7,7 @@ export function mergeGroups(base: Group[], mine: Group[], theirs: Group[], winne
   if ([base, mine, theirs].some(({ length }) => length === 0)) {
     return mergeValue(base, mine, theirs, winner);
   }
+
   return [...new Set([...base, ...theirs, ...mine].map(({ id }) => id))].flatMap((id) => {
     const [baseGroup, myGroup, theirGroup] = [base, mine, theirs].map((groups) =>
       groups.find((group) => group.id === id),
@@ -14,6 +15,7 @@ export function mergeGroups(base: Group[], mine: Group[], theirs: Group[], winne
     if (!baseGroup || !myGroup || !theirGroup) {
       return mergeValue(baseGroup, myGroup, theirGroup, winner) ?? [];
     }
+
     const fields = Object.keys({ ...theirGroup, ...myGroup }) as (keyof Group)[];
     const merged = fields.map((field) => [
       field,

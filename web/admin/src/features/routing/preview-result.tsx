@@ -24,6 +24,7 @@ interface Props {
 export function PreviewResultView({ preview, stored, hasGroups, isStale }: Props) {
   const { kind, word, group, customer_reads, steps } = preview;
   const clock = new BusinessClock(stored.time_zone);
+
   const formatWhen = (at: string) => {
     if (clock.toDate(at) === clock.toDate(preview.at)) {
       return clock.formatTime(at);
@@ -32,17 +33,20 @@ export function PreviewResultView({ preview, stored, hasGroups, isStale }: Props
     const day = isWithinWeek ? clock.formatWeekday(at, "short") : formatLongDay(at, clock.zone);
     return `${day} ${clock.formatTime(at)}`;
   };
+
   const moments = buildTimeline(steps);
   const [first] = moments;
   const isImmediate =
     !group &&
     first?.skipped.length === 0 &&
     first.notified.every((notice) => !notice.waitsUntil && !notice.warning);
+
   const notices = steps.flatMap(({ told }) => told);
   const uniqueMessages = notices.filter(
     (notice, index) => notices.findIndex(({ text }) => text === notice.text) === index,
   );
   const canPress = stored.hears_keys && notices.some(({ by }) => by === "call");
+
   return (
     <div className={styles.result}>
       <div className={styles.result} aria-live="polite" aria-busy={isStale}>

@@ -43,6 +43,7 @@ export function ScenarioFields({ scenario, onChange, today, zone, hasGroups }: P
     value: scenario[name],
     onChange: ({ target }: { target: HTMLInputElement }) => onChange({ ...scenario, [name]: target.value }),
   });
+
   return (
     <>
       <SelectField

@@ -30,6 +30,7 @@ export function RoutingPreview({
   const zone = stored.time_zone ?? "UTC";
   const [today] = useState(() => new BusinessClock(zone).toDate(Date.now()));
   const [scenario, setScenario] = useState(() => defaultScenario(today));
+
   const hasGroups = value.groups.length > 1;
   const isComplete = scenario.date !== "" && scenario.time !== "";
   const isInvalid = isDirty && Object.keys(errors).length > 0;
@@ -41,6 +42,7 @@ export function RoutingPreview({
   };
   const canPreview = isComplete && !isInvalid && recipients.length > 0;
   const request = canPreview ? JSON.stringify(body) : "";
+
   const debouncedRequest = useDebounced(request, DEBOUNCE_MS);
   const { data, error, refetch, isPlaceholderData } = useQuery({
     // Nested under the on-call key, so on-call changes invalidate the preview.
@@ -54,6 +56,7 @@ export function RoutingPreview({
     placeholderData: keepPreviousData,
   });
   const [fieldError] = Object.values(serverFieldErrors(error));
+
   return (
     <Section
       title="Routing preview"

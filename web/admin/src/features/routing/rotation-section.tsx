@@ -60,19 +60,23 @@ export function GroupRotation({
   const isOnlyGroup = groups.length <= 1;
   const onChange = (next: Group) => set({ groups: group ? groups.with(index, next) : [next] });
   const turns = group?.turns;
+
   const toggle = () => {
     const reachable = recipients.filter(
       (recipient) => receivesTexts(recipient) || (recipient.verified && recipient.has_device),
     );
     const members = reachable.length > 1 ? reachable : recipients;
+
     if (!turns) {
       onChange(withDefaultRotation(group ?? defaultGroup(members), now));
     } else {
       set({ groups: isOnlyGroup ? [] : groups.with(index, { ...group, turns: null }) });
     }
   };
+
   const saved = stored.routing.groups.find(({ id }) => id === group?.id);
   const editorProps = { recipients, readOnly, now, onChange };
+
   return (
     <>
       <div className={styles.line}>

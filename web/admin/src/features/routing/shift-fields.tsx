@@ -23,9 +23,11 @@ export function ShiftFields(props: Props) {
   if (members.length === 0) {
     return null;
   }
+
   const set = (next: Rotation) => onChange(updateGroup(group, { turns: next }, now));
   const { index, until } = shiftAt(turns, members.length, now);
   const name = (at: number) => <bdi>{recipientName(members[at % members.length], recipients)}</bdi>;
+
   return (
     <>
       <div className={styles.fields}>

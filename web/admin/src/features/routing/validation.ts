@@ -9,6 +9,7 @@ const LIST_MAX = 50;
 export function validateRouting({ groups, share }: Routing): RoutingErrors {
   const errors: Record<string, string> = {};
   const names = groups.map(({ name }) => name.trim().toLowerCase());
+
   groups.forEach((group, index) => {
     const path = `groups/${index}`;
     if (names[index] === "") {
@@ -28,12 +29,14 @@ export function validateRouting({ groups, share }: Routing): RoutingErrors {
       }
     }
   });
+
   if (!(share.most >= 1 && share.most <= 20)) {
     errors["share/most"] = "Enter a number from 1 to 20.";
   }
   if (!(share.back_after_min >= 1 && share.back_after_min <= 30)) {
     errors["share/back_after_min"] = "Enter a number from 1 to 30.";
   }
+
   return errors;
 }
 

@@ -51,6 +51,7 @@ export function AccountStep({ onDone }: { onDone: () => void }) {
     password: "",
   });
   const [region, setRegion] = useState(detectRegion);
+
   const createAccount = useMutation({
     mutationFn: () =>
       api.POST("/api/v1/setup", {
@@ -68,6 +69,7 @@ export function AccountStep({ onDone }: { onDone: () => void }) {
       onDone();
     },
   });
+
   // Opening the setup link from this page only changes the hash, without a reload.
   const { reset } = createAccount;
   useEffect(() => {
@@ -77,6 +79,7 @@ export function AccountStep({ onDone }: { onDone: () => void }) {
     setCode(codeFromUrl);
     reset();
   }, [codeFromUrl, reset]);
+
   const { error } = createAccount;
   const isWrongCode = Problem.is(error, "wrong_setup_code");
   const { form: formProps, errorOf, formError } = useForm(validate(form, code), error, createAccount.mutate);
@@ -86,6 +89,7 @@ export function AccountStep({ onDone }: { onDone: () => void }) {
     required: true,
     onChange: ({ target }: { target: { value: string } }) => setForm({ ...form, [name]: target.value }),
   });
+
   return (
     <form className={styles.step} {...formProps}>
       {formError && !isWrongCode && (

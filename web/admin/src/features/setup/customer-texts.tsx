@@ -18,9 +18,11 @@ export function useCustomerTextsSection() {
   const { data: settings } = useSuspenseQuery(settingsQuery);
   const [typed, setTyped] = useState<Partial<Links>>();
   const { mutate, error, isPending, reset } = useUpdateSettings(settingsModel.resource);
+
   const links = { ...settings.customer_texts, ...typed };
   const errorFor = (field: string) =>
     Problem.is(error) ? error.fields[`customer_texts/${field}`] : undefined;
+
   const save = (callbacks?: { onSuccess: () => void; onError: () => void }) => {
     if (!typed) {
       return callbacks?.onSuccess();
@@ -30,6 +32,7 @@ export function useCustomerTextsSection() {
       return texts ? { ...stored, customer_texts: { ...texts, ...typed } } : stored;
     }, callbacks);
   };
+
   const fields = (
     <>
       {POLICY_FIELDS.map(({ field, label }) => (
@@ -51,6 +54,7 @@ export function useCustomerTextsSection() {
       )}
     </>
   );
+
   const section = settings.needs_text_terms && links.enabled && (
     <Section
       title="Texts to customers"
@@ -65,5 +69,6 @@ export function useCustomerTextsSection() {
       )}
     </Section>
   );
+
   return { section, fields, save, isSaving: isPending };
 }

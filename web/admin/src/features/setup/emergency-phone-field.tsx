@@ -11,6 +11,7 @@ export function useEmergencyPhoneField() {
   const saved = useQuery(siteQuery).data?.emergency_phone ?? "";
   const [typed, setTyped] = useState<string>();
   const { mutateAsync, error, isPending, reset } = useUpdateSettings(siteResource);
+
   /** Resolves to whether the number is saved. */
   const save = async () => {
     if (typed === undefined || typed.trim() === saved) {
@@ -22,6 +23,7 @@ export function useEmergencyPhoneField() {
       () => false,
     );
   };
+
   const field = (
     <TextField
       label="Emergency phone number (optional)"
@@ -36,5 +38,6 @@ export function useEmergencyPhoneField() {
       }}
     />
   );
+
   return { field, save, isSaving: isPending };
 }

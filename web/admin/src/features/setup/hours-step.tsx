@@ -36,6 +36,7 @@ export function HoursStep({ hasPhone, onDone }: { hasPhone: boolean; onDone: () 
   const offeredQuietHours = settings.quiet_hours ?? suggestQuietHours(draft.hours);
   const quiet_hours = isQuiet ? offeredQuietHours : null;
   const call_after_min = shouldCall ? (savedDelay ?? SUGGESTED_CALL_DELAY_MIN) : null;
+
   const updateSettings = useUpdateSettings(settingsModel.resource);
   const updateRouting = useUpdateSettings(routingResource);
   const save = useMutation({
@@ -49,11 +50,13 @@ export function HoursStep({ hasPhone, onDone }: { hasPhone: boolean; onDone: () 
     },
     onSuccess: onDone,
   });
+
   const errors = draft.alwaysOpen
     ? new Map<string, string>()
     : validateHours(draft.hours, toDraft(settings).hours.week);
   const { form, formError } = useForm(Object.fromEntries(errors), save.error, save.mutate);
   const error = errors.get("week") ?? formError;
+
   return (
     <form className="stack" {...form}>
       <WeekEditor draft={draft} errors={errors} canWrite onChange={setDraft} />

@@ -17,6 +17,7 @@ export function OtherChannels({ me, recipients }: { me: Me; recipients: readonly
   const edit = useEditRecipient();
   const emailMe = () =>
     own && edit.mutate({ id: own.id, change: { email: own.email ?? me.email, email_when: "at_once" } });
+
   return (
     <Section title="Get notified in the meantime" text="Push notifications and email work without Twilio.">
       {!own && <p>First add your own number in the Phone step, because both are linked to it.</p>}

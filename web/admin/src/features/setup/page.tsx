@@ -55,6 +55,7 @@ export function SetupPage() {
   const [isChanging, setChanging] = useState(false);
   const progress = useProgress(loggedIn);
   const step = progress && resolveStep(requestedStep, progress);
+
   // Otherwise, completing a resumed step would leave it before the user sees the result.
   useEffect(() => {
     if (loggedIn && step && !requestedStep) {
@@ -69,11 +70,17 @@ export function SetupPage() {
       </main>
     );
   }
+
   const goToStep = (to: Step | null, toChange = false) => {
     setChanging(toChange);
-    void (to ? navigate({ search: { step: to } }) : navigate({ to: "/inbox", replace: true }));
+    if (to) {
+      void navigate({ search: { step: to } });
+    } else {
+      void navigate({ to: "/inbox", replace: true });
+    }
   };
   const next = () => goToStep(nextStep(step));
+
   return (
     <div className={styles.page} key={step}>
       <header className={styles.top}>

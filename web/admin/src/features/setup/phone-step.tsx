@@ -34,28 +34,35 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
   const test = useTestNotification();
   const { setOwn } = useOwnPhone(me.id);
   const emergencyPhone = useEmergencyPhoneField();
+
   const saving = editing ? edit : add;
   const hasRecipients = recipients.length > 0 && !editing;
+
   const startEditing = (recipient: Recipient) => {
     setEditing(recipient);
     setPhone(formatPhone(recipient.phone));
   };
+
   const submit = async (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
     const element = event.currentTarget;
+
     if (!(await emergencyPhone.save())) {
       return focusFirstInvalid(element);
     }
     if (phone.trim() === "" && hasRecipients) {
       return onDone();
     }
+
     setSubmitted(true);
     if (phone.trim() === "") {
       return focusFirstInvalid(element);
     }
+
     const role = hasRecipients ? "manager" : "owner";
     // Users don't need to verify their own number.
     const number = { phone: phone.trim(), verified: true };
+
     const onSuccess = () => {
       // The last test went to a different number.
       test.dismiss();
@@ -68,7 +75,11 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
       add.mutate({ name: me.name, role, ...number, ...(!hasRecipients && { user_id: me.id }) }, callbacks);
     }
   };
+
   const phoneError = Problem.is(saving.error) ? saving.error.fields.phone : undefined;
+  const isPhoneMissing = submitted && phone.trim() === "" && !hasRecipients;
+  const newNumberLabel = hasRecipients ? "Another number (optional)" : "Your mobile number";
+
   return (
     <form className={styles.step} onSubmit={(event) => void submit(event)} noValidate>
       {saving.error && !phoneError && <Notice kind="bad">{saving.error.message}</Notice>}
@@ -101,17 +112,11 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
       )}
       <PhoneField
         key={editing?.id}
-        label={
-          editing
-            ? `Mobile number for ${editing.name}`
-            : hasRecipients
-              ? "Another number (optional)"
-              : "Your mobile number"
-        }
+        label={editing ? `Mobile number for ${editing.name}` : newNumberLabel}
         autoFocus={!hasRecipients}
         value={phone}
         submitted={submitted}
-        error={submitted && phone.trim() === "" && !hasRecipients ? "Enter a phone number." : phoneError}
+        error={isPhoneMissing ? "Enter a phone number." : phoneError}
         onChange={(next) => {
           setPhone(next);
           saving.reset();

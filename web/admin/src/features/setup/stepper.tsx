@@ -19,6 +19,7 @@ export function Stepper({ step, progress, onStep }: Props) {
           const isDone = progress[item] && item !== step;
           const isClickable =
             onStep && item !== "account" && item !== step && (item !== "test" || progress.phone);
+
           const mark = (
             <span className={styles.mark}>{isDone ? <Icon name="check" size={14} /> : index + 1}</span>
           );
@@ -28,6 +29,7 @@ export function Stepper({ step, progress, onStep }: Props) {
               {isDone && <span className="unseen">, done</span>}
             </span>
           );
+
           return (
             <li
               key={item}

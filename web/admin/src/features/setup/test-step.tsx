@@ -22,6 +22,7 @@ export function TestStep({ recipients, onDone, onBack }: Props) {
   const [first] = recipients;
   const target =
     recipients.length === 1 && first ? formatPhone(first.phone) : `all ${recipients.length} numbers`;
+
   return (
     <div className={styles.step}>
       {!test.last && setup && (!setup.connected || setup.awaits_registration) && (

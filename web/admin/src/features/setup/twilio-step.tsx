@@ -42,6 +42,7 @@ function CarrierTerms() {
   if (!settings?.needs_text_terms || (texts?.terms_url && texts.privacy_url)) {
     return null;
   }
+
   return (
     <p>
       US carriers must approve your number before it can text anyone, which can take three weeks. Before you

@@ -18,9 +18,11 @@ export function useProgress(isLoggedIn: boolean): Progress | undefined {
   const websites = useQuery({ ...installationsQuery, ...options }).data?.installations;
   const { last } = useTestNotification();
   const test = useQuery({ ...testQuery(last?.eventId ?? "", last?.startedAt ?? 0), enabled: last !== null });
+
   if (isLoggedIn && !(settings && routing && recipients && senders)) {
     return undefined;
   }
+
   return {
     account: isLoggedIn,
     phone: Boolean(recipients?.length),

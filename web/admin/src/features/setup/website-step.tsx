@@ -16,6 +16,7 @@ export function WebsiteStep({ onDone }: { onDone: () => void }) {
   const customerTexts = useCustomerTextsSection();
   const finish = () =>
     customerTexts.save({ onSuccess: onDone, onError: () => focusFirstInvalid(document.body) });
+
   return (
     <>
       <InstallStatus site={site} allow={allow} />

@@ -47,10 +47,12 @@ export function AddTeammateDialog({ open, invitee, onClose }: Props) {
       onClose();
     },
   });
+
   const close = () => {
     onClose();
     add.reset();
   };
+
   const formTitle = invitee ? `Invite ${invitee.name}` : "Add teammate";
   return (
     <Dialog
@@ -92,6 +94,7 @@ function TeammateForm({ invitee, error, isSaving, onSubmit, onClose }: FormProps
   const [hasLogin, setHasLogin] = useState(invitee !== undefined);
   const [email, setEmail] = useState(invitee?.invitation?.email ?? invitee?.recipient?.email ?? "");
   const [role, setRole] = useState(invitee?.invitation?.role ?? "agent");
+
   const errors = {
     name: validateRequired(name, "Enter their name."),
     phone: hasLogin ? undefined : validateRequired(phone, "Enter their number, or give them a login."),
@@ -105,6 +108,7 @@ function TeammateForm({ invitee, error, isSaving, onSubmit, onClose }: FormProps
       login: hasLogin ? { email: email.trim(), role } : null,
     }),
   );
+
   return (
     <form className="stack" {...form}>
       <TextField

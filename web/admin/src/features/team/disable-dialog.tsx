@@ -27,12 +27,14 @@ export function DisableDialog({ member: { id, name, email }, open, onClose }: Pr
   const { data: access, isError } = useQuery({ ...accessQuery(id), enabled: open });
   const me = useMe();
   const destinations = access ? destinationsOf(access).filter((destination) => destination.id !== me.id) : [];
+
   const [stopsTexts, setStopsTexts] = useState(true);
   const [selected, setSelected] = useState<Record<string, boolean>>({});
   // The business may depend on what they set up, so only transcripts to their own address are selected at first.
   const ownAddresses = [email, phone?.email].map((address) => address?.toLowerCase());
   const isSelected = (destination: string) =>
     selected[destination] ?? ownAddresses.includes(destination.toLowerCase());
+
   const disable = async () => {
     await setActive(id, { active: false, stop_texts: stopsTexts });
     try {
@@ -46,6 +48,7 @@ export function DisableDialog({ member: { id, name, email }, open, onClose }: Pr
     }
     toast({ title: `${name} can no longer log in` });
   };
+
   return (
     <ConfirmDialog
       open={open}

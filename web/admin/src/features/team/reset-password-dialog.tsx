@@ -22,6 +22,7 @@ export function ResetPasswordDialog({ member: { id, name }, open, onClose }: Pro
     onClose();
     createLink.reset();
   };
+
   return (
     <Dialog
       open={open}

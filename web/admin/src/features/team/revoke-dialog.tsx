@@ -19,6 +19,7 @@ interface Props {
 
 export function RevokeDialog({ invitation, recipient, open, onClose }: Props) {
   const [shouldRemove, setShouldRemove] = useState(true);
+
   const revoke = async () => {
     if (recipient && shouldRemove) {
       await removeAndRefresh(recipient);
@@ -26,6 +27,7 @@ export function RevokeDialog({ invitation, recipient, open, onClose }: Props) {
     await revokeInvitation(invitation.id);
     toast({ title: "Invitation revoked" });
   };
+
   return (
     <ConfirmDialog
       open={open}

@@ -39,6 +39,7 @@ export function RoleDialog({ member, open, onClose }: Props) {
 function RoleForm({ member, onClose }: Omit<Props, "open">) {
   const [name, setName] = useState(member.name);
   const [role, setRole] = useState(member.role);
+
   const save = useMutation({
     mutationFn: () =>
       unwrap(
@@ -52,6 +53,7 @@ function RoleForm({ member, onClose }: Omit<Props, "open">) {
       await Promise.all([queryClient.invalidateQueries(teamQuery), queryClient.invalidateQueries(meQuery)]);
     },
   });
+
   const submit = () => (name === member.name && role === member.role ? onClose() : save.mutate());
   const { form, field, formError } = useForm(
     { name: validateRequired(name, "Enter their name.") },
@@ -59,6 +61,7 @@ function RoleForm({ member, onClose }: Omit<Props, "open">) {
     submit,
   );
   const isLastAdmin = Problem.is(save.error, "last_admin");
+
   return (
     <form className={styles.form} {...form}>
       <TextField label="Name" required maxLength={100} autoComplete="off" {...field("name", name, setName)} />

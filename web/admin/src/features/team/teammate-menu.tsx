@@ -26,6 +26,7 @@ interface Props {
 export function TeammateMenu({ teammate: { name, member, invitation, recipient }, isMe, onInvite }: Props) {
   const [dialog, setDialog] = useState<DialogName | null>(null);
   const close = () => setDialog(null);
+
   const phoneEntries: MenuEntry[] = recipient
     ? [
         { icon: "sms", label: "Edit number and notifications", run: () => setDialog("phone") },
@@ -42,6 +43,7 @@ export function TeammateMenu({ teammate: { name, member, invitation, recipient }
   const loginEntries = member
     ? memberEntries(member, isMe, setDialog)
     : invitationEntries(invitation, onInvite, () => setDialog("revoke"));
+
   return (
     <>
       <MenuButton
@@ -94,6 +96,7 @@ function memberEntries(
         }),
       (error) => toastError(`Couldn't enable ${name}`, error),
     );
+
   return [
     { icon: "person", label: "Edit name and role", run: () => open("role") },
     { icon: "key", label: "Reset password", disabled: !active || isMe, run: () => open("reset") },

@@ -15,6 +15,7 @@ export function TeammateRow({ teammate, onInvite }: { teammate: Teammate; onInvi
   const isMe = member?.id === me.id;
   const canManage = me.role === "admin";
   const login = member ?? invitation;
+
   return (
     <li className="flush">
       <Avatar name={name} />

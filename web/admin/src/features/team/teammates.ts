@@ -27,9 +27,11 @@ export function listTeammates(
       return { id: invitation.id, name: recipient?.name ?? invitation.name, invitation, recipient };
     }),
   ];
+
   const phoneOnly = recipients.filter(
     (recipient) => !withLogin.some((person) => person.recipient === recipient),
   );
+
   return [
     ...withLogin,
     ...phoneOnly.map((recipient) => ({ id: recipient.id, name: recipient.name, recipient })),

@@ -18,6 +18,7 @@ export function CustomButtonHelp() {
   if (!data) {
     return null;
   }
+
   return (
     <Disclosure title="Custom chat button">
       <p>

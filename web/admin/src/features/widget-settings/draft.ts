@@ -9,6 +9,7 @@ import { siteResource } from "./queries.ts";
 export function useDraft(site: Site) {
   const settings = useVersionedSettings(widgetModel, site);
   const update = useUpdateSettings(siteResource);
+
   /** Allows a website immediately, without saving other edits. */
   const allow = (origin: string) =>
     void update
@@ -20,6 +21,7 @@ export function useDraft(site: Site) {
         },
         (error: Error) => toast({ title: "Couldn't allow website", text: error.message }),
       );
+
   return {
     ...settings,
     draft: widgetModel.write(site, settings.value),

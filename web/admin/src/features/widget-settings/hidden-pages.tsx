@@ -19,6 +19,7 @@ export function HiddenPages({ pages, errors, onChange }: Props) {
   const list = useRef<HTMLUListElement>(null);
   const addButton = useRef<HTMLButtonElement>(null);
   const isFull = pages.length >= PAGES_MAX;
+
   const add = () => {
     flushSync(() => onChange([...pages, ""]));
     list.current?.querySelector<HTMLElement>("li:last-child input")?.focus();
@@ -27,6 +28,7 @@ export function HiddenPages({ pages, errors, onChange }: Props) {
     flushSync(() => onChange(pages.toSpliced(index, 1)));
     addButton.current?.focus();
   };
+
   return (
     <Section
       title="Hidden pages"

@@ -19,6 +19,13 @@ const STATE_LABELS = {
   refused: "Installed but not allowed. Allow this website if it's yours. Last seen",
 };
 
+function installationState(isAllowed: boolean, isStale: boolean): keyof typeof STATE_LABELS {
+  if (!isAllowed) {
+    return "refused";
+  }
+  return isStale ? "quiet" : "works";
+}
+
 function useInstallations(site: Site) {
   const { data, error } = useQuery(installationsQuery);
   const now = useNow();
@@ -26,7 +33,7 @@ function useInstallations(site: Site) {
     // `allowed` is as of the last visit. The origin may have been allowed since.
     const isAllowed = allowed || site.allowed_origins.includes(origin);
     const isStale = now - Date.parse(at) > STALE_AFTER_MS;
-    const state: keyof typeof STATE_LABELS = !isAllowed ? "refused" : isStale ? "quiet" : "works";
+    const state = installationState(isAllowed, isStale);
     return { origin, name: origin.replace(/^https:\/\//, ""), at, state };
   });
   return { installations, error };
@@ -38,6 +45,7 @@ export function InstallSummary({ site }: { site: Site }) {
   if (!installations) {
     return "Set up chat on your website.";
   }
+
   const working = installations.find(({ state }) => state === "works");
   const refused = installations.find(({ state }) => state === "refused");
   return (
@@ -58,6 +66,7 @@ export function InstallSummary({ site }: { site: Site }) {
 export function InstallStatus({ site, allow }: { site: Site; allow: (origin: string) => void }) {
   const canAllow = useMe().role === "admin";
   const { installations, error } = useInstallations(site);
+
   if (!installations) {
     return error && <Notice kind="bad">{error.message}</Notice>;
   }
@@ -70,6 +79,7 @@ export function InstallStatus({ site, allow }: { site: Site; allow: (origin: str
       </p>
     );
   }
+
   return (
     <ul className="lines" aria-label="Detected websites">
       {installations.map(({ origin, name, at, state }) => (

@@ -19,6 +19,7 @@ export function InstallSteps() {
   if (!data) {
     return error && <Notice kind="bad">{error.message}</Notice>;
   }
+
   const builder = SITE_BUILDERS.find(({ name }) => name === platform);
   return (
     <div className="stack">

@@ -17,6 +17,7 @@ interface Props {
 export function OriginsEditor({ origins, errors, onChange }: Props) {
   const [input, setInput] = useState("");
   const [error, setError] = useState<string | undefined>();
+
   const add = () => {
     const parsed = parseOrigin(input);
     if ("error" in parsed) {
@@ -25,10 +26,12 @@ export function OriginsEditor({ origins, errors, onChange }: Props) {
     if (origins.includes(parsed.origin)) {
       return setError("You've already added this website.");
     }
+
     onChange([...origins, parsed.origin]);
     setInput("");
     setError(undefined);
   };
+
   // Enter adds the website instead of submitting the form.
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== "Enter") {
@@ -37,6 +40,7 @@ export function OriginsEditor({ origins, errors, onChange }: Props) {
     event.preventDefault();
     add();
   };
+
   return (
     <Section
       title="Allowed websites"

@@ -11,6 +11,7 @@ export function parseOrigin(input: string): ParsedOrigin {
   if (text === "*") {
     return { error: "You can't allow all websites. Add each one separately." };
   }
+
   const address = /^[a-z][a-z\d+.-]*:\/\//i.test(text) ? text : `https://${text}`;
   // `*.shop.example` matches all subdomains. Parse the rest as usual.
   const [, scheme, parent] = /^(.*:\/\/)\*\.(.*)$/.exec(address) ?? [];
@@ -18,6 +19,7 @@ export function parseOrigin(input: string): ParsedOrigin {
     const parsed = parseOrigin(`${scheme}${parent}`);
     return "origin" in parsed ? { origin: parsed.origin.replace("://", "://*.") } : parsed;
   }
+
   const url = parseUrl(address);
   if (!url || url.username || url.password) {
     return { error: "Enter a valid URL, such as https://www.shop.example." };
@@ -31,6 +33,7 @@ export function parseOrigin(input: string): ParsedOrigin {
   if (/[*_\s]/.test(url.hostname)) {
     return { error: "Use a wildcard only at the start of the domain, as in https://*.shop.example." };
   }
+
   return { origin: url.origin };
 }
 

@@ -52,6 +52,7 @@ export function SetupTab() {
   const { draft, set, changed, discard, save, allow, isSaving, error, fieldErrors, dialog } = useDraft(site);
   const errors = { ...fieldErrors, ...validateSettings(draft) };
   const firstError = firstFieldError(errors);
+
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
     const form = event.currentTarget;

@@ -15,6 +15,7 @@ export function WidgetPreview({ site: { business_name, widget } }: { site: Site 
       applyAccent(page.current, widget.colour);
     }
   }, [widget.colour]);
+
   return (
     <Section title="Preview" anchor="preview">
       <div

@@ -18,6 +18,7 @@ export function ChatLinkSection() {
   if (!data) {
     return null;
   }
+
   const { page_url: url, local_only } = data;
   return (
     <Section
@@ -60,10 +61,13 @@ function OfflineRepliesWarning() {
   if (!texts) {
     return null;
   }
+
   const lacksTerms = settings.needs_text_terms && !(texts.terms_url && texts.privacy_url);
-  if (settings.enabled && texts.enabled && texts.daily_cap_segments > 0 && !lacksTerms) {
+  const canTextCustomers = settings.enabled && texts.enabled && texts.daily_cap_segments > 0 && !lacksTerms;
+  if (canTextCustomers) {
     return null;
   }
+
   return (
     <Notice kind="warning">
       <p>
