@@ -15,6 +15,7 @@ function refresh() {
   if (document.hidden) {
     return;
   }
+
   const request = new XMLHttpRequest();
   request.open("GET", "/r/chat?unwatched=true");
   request.responseType = "document";
@@ -35,6 +36,7 @@ function render(page) {
   if (!current || !fresh || fresh.outerHTML === serverHtml) {
     return;
   }
+
   serverHtml = fresh.outerHTML;
   const focusedHref = document.activeElement?.getAttribute("href");
   current.replaceWith(fresh);

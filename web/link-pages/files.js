@@ -53,12 +53,14 @@ export class Files {
     const getTarget = (chat, id) => ({ url: `/r/chat/${chat}/files/${id}` });
     this.#uploads = new Uploads("deskbell:link", getTarget, () => this.syncUploads());
     this.#preparing = this.#uploads.loaded.then(() => this.#restoreSelection());
+
     const { chooser } = page;
     chooser.parentElement?.before(this.#tray);
     chooser.onchange = () => {
       this.#choose([...(chooser.files ?? [])]);
       chooser.value = "";
     };
+
     Object.assign(document.getElementById("camera") ?? {}, { hidden: false, onclick: () => chooser.click() });
     const onclick = () => void this.#record();
     Object.assign(document.getElementById("microphone") ?? {}, { hidden: !canRecord(), onclick });
@@ -79,13 +81,16 @@ export class Files {
       if (!upload) {
         continue;
       }
+
       this.#uploads.release(id, this.#page.chat);
       this.#deselect(upload.draft);
+
       const kindLabel = KIND_LABELS[upload.draft.kind];
       const remove = () => {
         this.#uploads.cancel(id);
         placeholder.textContent = `The ${kindLabel} wasn't sent.`;
       };
+
       if (upload.state !== "failed") {
         const status = navigator.onLine
           ? `Sending ${kindLabel}… `
@@ -98,6 +103,7 @@ export class Files {
         placeholder.querySelector("progress")?.setAttribute("value", String(upload.percent ?? 0));
         continue;
       }
+
       placeholder.replaceChildren(
         createElement(
           "span",
@@ -138,6 +144,7 @@ export class Files {
     if (form?.querySelector(".recording")) {
       return;
     }
+
     const time = createElement("span", { role: "timer" }, "● 0:00 of 2:00");
     const bar = createElement("div", { className: "recording" }, time);
     const end = () => {
@@ -150,6 +157,7 @@ export class Files {
         textContent: `● ${minutes(ms)} of 2:00`,
         className: ms < WARN_AFTER_MS ? "" : "urgent",
       });
+
     this.#tray.after(bar);
     say("");
     try {
@@ -163,6 +171,7 @@ export class Files {
         }
         void this.#attach(draft).then(changed);
       });
+
       const cancel = () => {
         recording.cancel();
         end();
@@ -194,17 +203,20 @@ export class Files {
         ? createElement("audio", { src, controls: true })
         : createElement("img", { src, alt: "Photo" });
     };
+
     const remove = () => {
       this.#deselect(draft);
       this.#uploads.remove(draft.id);
       this.#page.changed();
     };
+
     const item = createElement(
       "div",
       { className: draft.kind },
       preview(),
       button("×", remove, `Remove ${KIND_LABELS[draft.kind]}`),
     );
+
     this.#selected.set(draft, item);
     this.#tray.append(item);
     this.#saveSelection();

@@ -65,10 +65,14 @@ function fetchPage(method, url, body) {
     request.open(method, url);
     request.responseType = "document";
     request.timeout = POLL_MS;
-    request.onloadend = () =>
-      request.status >= 200 && request.status < 500 && request.response
-        ? resolve(request.response)
-        : reject(new Error("request failed"));
+    request.onloadend = () => {
+      const hasPage = request.status >= 200 && request.status < 500 && request.response;
+      if (hasPage) {
+        resolve(request.response);
+      } else {
+        reject(new Error("request failed"));
+      }
+    };
     request.send(body);
   });
 }
@@ -86,12 +90,15 @@ function render(page) {
     showNotice(errorLines.join(". ").replaceAll("..", "."), true);
     return false;
   }
+
   document.title = page.title;
+
   const height = thread.scrollHeight;
   const openDetails = [...document.querySelectorAll("details[open]")];
   const startedPlayers = [...thread.querySelectorAll("audio"), ...thread.querySelectorAll("video")].filter(
     ({ played }) => played.length,
   );
+
   for (const [id, before] of serverHtml) {
     const fresh = page.getElementById(id);
     if (!fresh || fresh.outerHTML === before) {
@@ -101,6 +108,7 @@ function render(page) {
     // Chromium fails to load audio in an inert document and doesn't retry when it is moved, so insert a copy.
     document.getElementById(id)?.replaceWith(document.importNode(fresh, true));
   }
+
   for (const { id } of openDetails) {
     document.getElementById(id)?.setAttribute("open", "");
   }
@@ -111,6 +119,7 @@ function render(page) {
     }
   }
   files?.syncUploads();
+
   // `scrollTop` is measured from the bottom. Keep the position if the user has scrolled up.
   if (thread.scrollTop < 0) {
     thread.scrollTop -= thread.scrollHeight - height;
@@ -131,6 +140,7 @@ async function refresh() {
   if (document.hidden && !document.title.startsWith("• ")) {
     document.title = `• ${document.title}`;
   }
+
   if (isStale) {
     return;
   }
@@ -154,6 +164,7 @@ function connect() {
   const url = new URL(`${chat}/live`, location.href);
   url.protocol = url.protocol.replace("http", "ws");
   socket = new WebSocket(url);
+
   socket.onopen = () => {
     reconnectMs = RECONNECT_MIN_MS;
     if (unsent) {
@@ -162,11 +173,13 @@ function connect() {
       void refresh();
     }
   };
+
   socket.onmessage = ({ data }) => {
     const { type, author } = JSON.parse(data);
     if (type !== "typing") {
       void refresh();
     }
+
     if (notice.classList.contains("wrong") || isSending) {
       return;
     }
@@ -177,11 +190,13 @@ function connect() {
       typingTimer = setTimeout(() => showNotice(""), TYPING_TIMEOUT_MS);
     }
   };
+
   socket.onclose = ({ code }) => {
     // Reconnecting won't help. Refresh to show the reason.
     if (code === CLOSE_UNAUTHORIZED) {
       return void refresh();
     }
+
     setTimeout(connect, reconnectMs * (0.5 + Math.random()));
     reconnectMs = Math.min(reconnectMs * 2, RECONNECT_MAX_MS);
   };
@@ -193,9 +208,11 @@ async function send() {
     await filesLoaded;
   }
   const attachments = (await files?.getMetadata()) ?? [];
-  if (isSending || !(field.value.trim() || attachments.length)) {
+  const isEmpty = !field.value.trim() && attachments.length === 0;
+  if (isSending || isEmpty) {
     return;
   }
+
   isSending = true;
   const text = field.value;
   if (!unsent) {
@@ -203,21 +220,25 @@ async function send() {
   }
   unsent = false;
   form.ariaBusy = "true";
+
   try {
     const params = new URLSearchParams({ client_message_id: messageId.value, body: text });
     if (attachments.length) {
       params.set("files", JSON.stringify(attachments));
     }
+
     const page = await fetchPage("POST", `${chat}/reply`, params);
     if (!render(page)) {
       return;
     }
+
     const error = page.querySelector("#notice")?.textContent ?? "";
     showNotice(error, error !== "");
     messageId.value = page.querySelector("#answer [name=client_message_id]")?.getAttribute("value") ?? "";
     if (error) {
       return;
     }
+
     if (field.value === text) {
       field.value = "";
     }
@@ -241,6 +262,7 @@ async function loadFiles() {
   if (!(chooser instanceof HTMLInputElement)) {
     return;
   }
+
   /** @type {typeof import("./files.js")} */
   const { Files } = await import(new URL("/assets/link-pages/files.js", location.href).href);
   files = new Files({ chat: chat.split("/").at(-1) ?? "", chooser, say: showNotice, changed: onDraftChange });
@@ -254,6 +276,7 @@ function saveDraft() {
     } else {
       localStorage.removeItem(draftKey);
     }
+
     if (unsent) {
       localStorage.setItem(unsentKey, messageId.value);
     } else {
@@ -293,9 +316,11 @@ form.addEventListener("submit", (event) => {
   if (new FormData(form).getAll("file").some((file) => file instanceof File && file.size)) {
     return;
   }
+
   event.preventDefault();
   // Keep focus in the field so the phone's keyboard stays open.
   field.focus();
+
   const button = event.submitter;
   if (button instanceof HTMLButtonElement && button.name === "quick_reply") {
     field.value = [field.value.trimEnd(), button.value].filter(Boolean).join(" ");
@@ -310,6 +335,7 @@ field.addEventListener("input", () => {
   if (Date.now() - typedAt < TYPING_THROTTLE_MS || socket?.readyState !== WebSocket.OPEN) {
     return;
   }
+
   typedAt = Date.now();
   socket.send("typing");
 });
@@ -357,5 +383,9 @@ retryUnsent();
 addEventListener("online", retryUnsent);
 setInterval(retryUnsent, FAST_POLL_MS);
 setInterval(() => void refresh(), POLL_MS);
-setInterval(() => !document.hidden && document.querySelector("[data-moving]") && refresh(), FAST_POLL_MS);
+setInterval(() => {
+  if (!document.hidden && document.querySelector("[data-moving]")) {
+    void refresh();
+  }
+}, FAST_POLL_MS);
 connect();
