@@ -238,12 +238,19 @@ function conversationNotFound() {
   return problem(404, "conversation_not_found", "there is no such conversation");
 }
 
+function resolveAssignee(assignee: string | null, ownId: string): string | null {
+  if (assignee === "me") {
+    return ownId;
+  }
+  return assignee === "none" ? null : assignee;
+}
+
 function filterConversations({ db, query }: FakeRequest): StoredConversation[] {
   const status = query.get("status");
   const needsReply = query.get("needs_answer");
   const assignee = query.get("assignee");
   const text = query.get("q")?.toLowerCase();
-  const assigneeId = assignee === "me" ? db.me.id : assignee === "none" ? null : assignee;
+  const assigneeId = resolveAssignee(assignee, db.me.id);
   const rows = [...db.conversations.values()]
     .filter(
       (item) =>

@@ -88,7 +88,8 @@ export const NOTIFICATION_ROUTES = [
     const { business_name = "Deskbell", customer, body: message } = body as Record<string, string>;
     const text = `${business_name}: New chat from ${customer}: ${message} https://desk.harbor.example/r/example`;
     const isAscii = [...text].every((char) => char.charCodeAt(0) < 128);
-    const max_in_segment = isAscii ? (text.length > 160 ? 153 : 160) : text.length > 70 ? 67 : 70;
+    const limits = isAscii ? { single: 160, multipart: 153 } : { single: 70, multipart: 67 };
+    const max_in_segment = text.length > limits.single ? limits.multipart : limits.single;
     const segments = Math.ceil(text.length / max_in_segment);
     return ok({
       text,
