@@ -36,6 +36,7 @@ export async function startDeskbell(send = fetch) {
       }
       return text && JSON.parse(text);
     };
+
   const logIn = async (email: string) => {
     const body = JSON.stringify({ email, password: config.password });
     const { headers } = await send(`${config.admin}/api/v1/session`, {
@@ -50,6 +51,7 @@ export async function startDeskbell(send = fetch) {
         .join("; "),
     });
   };
+
   const admin = await logIn(config.email);
   const simulator = client(`${config.twilio}/control/`);
   const message = (body: string) => ({ client_message_id: randomUUID(), body });
@@ -84,9 +86,11 @@ export async function startDeskbell(send = fetch) {
       const { conversation_id: id, visitor_token: token } = await client(config.chat)<
         Record<"conversation_id" | "visitor_token", string>
       >("POST", "/api/v1/conversations", { name, ...message(body), ...details });
+
       const url = `${config.chat}/api/v1/conversations/${id}/`;
       const headers = { Authorization: `Bearer ${token}` };
       const chat = client(url, headers);
+
       return {
         id,
         write: (body: string) => chat("POST", "messages", message(body)),

@@ -30,15 +30,18 @@ export async function logIn({ address, email, password, code }: Credentials): Pr
   if (!email.trim() || !password) {
     throw new UserError("Enter your email and password.");
   }
+
   const { response } = await new Server(origin, loadCookies(origin)).api.POST("/api/v1/session", {
     body: { email: email.trim(), password, ...(code.trim() && { code: code.trim() }) },
   });
   const cookies = response.headers.get("Set-Cookie")?.match(COOKIE)?.join("; ") ?? "";
+
   const server = new Server(origin, cookies);
   if (!(await supportsApp(server))) {
     await server.api.DELETE("/api/v1/session").catch(() => undefined);
     throw new UserError("This app needs Deskbell 1.1 or later. Ask your server administrator to upgrade.");
   }
+
   const me = await unwrap(server.api.GET("/api/v1/me"));
   saveCookies(origin, cookies);
   return { origin, userId: me.id, email: me.email, name: me.name };

@@ -6,12 +6,14 @@ import { Text } from "../ui/text.tsx";
 
 export function Scanner({ onScan }: { onScan: (text: string) => void }) {
   const [permission] = useCameraPermissions({ request: true });
+
   if (!permission) {
     return null;
   }
   if (!permission.granted) {
     return <ErrorNotice error={new PermissionDenied("camera")} />;
   }
+
   return (
     <View style={{ gap: 8 }}>
       <CameraView

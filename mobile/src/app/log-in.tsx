@@ -24,6 +24,7 @@ export default function LogInScreen() {
   const [isScanning, setScanning] = useState(false);
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState<unknown>();
+
   if (login?.status === "active") {
     return <Redirect href="/" />;
   }
@@ -32,6 +33,7 @@ export default function LogInScreen() {
     if (isBusy) {
       return;
     }
+
     setBusy(true);
     setError(undefined);
     try {
@@ -46,14 +48,17 @@ export default function LogInScreen() {
       setBusy(false);
     }
   };
+
   const bind = (name: keyof Credentials) => ({
     value: form[name],
     onChangeText: (text: string) => setForm((form) => ({ ...form, [name]: text })),
   });
+
   const onScan = (text: string) => {
     setScanning(false);
     bind("address").onChangeText(/^https:\/\/([^/?#]+)/i.exec(text)?.[1] ?? text);
   };
+
   return (
     <Screen>
       <Header title="Deskbell" />

@@ -27,9 +27,12 @@ export function Banners({ chat, actions }: Props) {
   const { calls } = useSession();
   const { run, running, seen } = actions;
   const { reach, phone_uri } = chat;
+
   const isAfterCall = Date.now() - (useRow(calls, chat.id) ?? 0) < CALL_PROMPT_MS;
   const undelivered = undeliveredLabel(chat);
+  const canClaim = chat.status !== "closed" && (!assigneeName(chat) || chat.escalating);
   const logCall = (spoke: boolean) => run({ do: "logCall", seen, spoke });
+
   return (
     <>
       {!!actions.error && (
@@ -63,7 +66,7 @@ export function Banners({ chat, actions }: Props) {
         </Notice>
       )}
       <ReplyWarnings chat={chat} />
-      {chat.status !== "closed" && (!assigneeName(chat) || chat.escalating) && !isAfterCall && (
+      {canClaim && !isAfterCall && (
         <Notice text={assigneeName(chat) ? "This emergency needs a response" : "Unassigned"}>
           <Button label="Claim chat" busy={running === "claim"} onPress={() => run({ do: "claim" })} />
         </Notice>

@@ -22,8 +22,10 @@ export function Chat({ chat }: { chat: Conversation }) {
   const isVisible = useIsFocused() && isActive && mode !== "picking";
   const actions = useChatActions(chat);
   const [hasMore, setHasMore] = useState(false);
+
   useFollow(chat, isVisible);
   useClaimOnView(chat, isVisible, actions);
+
   const { phone_uri } = chat;
   return (
     <Screen>
@@ -73,13 +75,16 @@ function useFollow(chat: Conversation, isVisible: boolean): void {
   const { engine, cache } = useSession();
   const conversationId = chat.id;
   const phase = useLive(({ threads }) => threads[conversationId]?.phase);
+
   useEffect(() => engine.open(chat), [engine, chat]);
+
   useEffect(() => {
     const messages = cache.messages(conversationId);
     if (phase === "failed" || (phase === "loading" && messages.length > 0)) {
       engine.dispatch({ type: "recalled", conversationId, messages });
     }
   }, [engine, cache, conversationId, phase]);
+
   useEffect(() => {
     if (!isVisible) {
       return;

@@ -37,7 +37,9 @@ export function Composer({ chat, mode, setMode }: Props) {
   const files = attachments.inDraft(id);
   const quickReplies = useQuery(inbox.quickRepliesQuery).data?.replies ?? [];
   const [error, setError] = useState<unknown>();
+
   const excess = [...text.trim()].length - LENGTH_MAX;
+  const isEmpty = !text.trim() && files.length === 0;
   const isPicking = mode === "picking";
 
   const write = (next: string) => {
@@ -47,33 +49,40 @@ export function Composer({ chat, mode, setMode }: Props) {
     drafts.set(id, next);
     engine.dispatch({ type: "typed", conversationId: id });
   };
+
   const finish = (error?: unknown) => {
     setMode("typing");
     setError(error);
   };
+
   const attach = (source: "camera" | "library" | "microphone") => {
     if (files.length >= FILES_MAX) {
       return finish(new UserError(TOO_MANY_FILES));
     }
+
     setError(undefined);
     setMode(source === "microphone" ? "recording" : "picking");
     if (source !== "microphone") {
       addPhotos(source).then(finish, finish);
     }
   };
+
   const addPhotos = async (source: "camera" | "library") => {
     for (const uri of await pickPhotos(source, FILES_MAX - files.length)) {
       await attachments.add(id, uri, { kind: "photo" });
     }
   };
+
   const insert = (body: string) => {
     write([text.trimEnd(), interpolateName(body, chat.name)].filter(Boolean).join(" "));
     finish();
   };
+
   const send = () => {
     session.sendDraft(chat);
     finish();
   };
+
   return (
     <View style={styles.composer}>
       <ErrorNotice error={error} />
@@ -148,7 +157,7 @@ export function Composer({ chat, mode, setMode }: Props) {
             variant="primary"
             label="Send"
             busy={isPicking}
-            disabled={excess > 0 || (!text.trim() && files.length === 0)}
+            disabled={excess > 0 || isEmpty}
             onPress={send}
           />
         </View>

@@ -21,6 +21,7 @@ export function MessageFile({ file, sentAt }: { file: ChatFile; sentAt: string }
   const [brokenUrl, setBrokenUrl] = useState<string>();
   const { kind, url, small_url, width = 1, height = 1 } = file;
   const title = fileKindTitle(kind);
+
   if (upload?.stage === "failed") {
     return (
       <Notice tone="error" text={`${title} not sent. ${upload.error}`}>
@@ -38,6 +39,7 @@ export function MessageFile({ file, sentAt }: { file: ChatFile; sentAt: string }
       : !file.refused && isWithinUploadWindow(sentAt, Date.now());
     return <Notice text={isComing ? `Uploading ${FILE_NOUNS[kind]}…` : `${title} wasn't uploaded`} />;
   }
+
   const open = () => Linking.openURL(url);
   if (small_url && small_url !== brokenUrl) {
     const scale = PHOTO_SIDE / Math.max(width, height);
@@ -52,6 +54,7 @@ export function MessageFile({ file, sentAt }: { file: ChatFile; sentAt: string }
       </Pressable>
     );
   }
+
   const isUnplayable = Platform.OS === "ios" && file.media_type?.includes("webm");
   if (kind === "voice" && !isUnplayable) {
     return <VoicePlayer uri={url} durationMs={file.duration_ms ?? 0} />;

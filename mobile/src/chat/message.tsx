@@ -21,6 +21,7 @@ export function MessageRow({ message, chat, thread, onCall }: Props) {
   const { userId } = useSession().account;
   const { body, files = [], seq, created_at } = message;
   const segments = useMemo(() => linkify(body), [body]);
+
   if (message.automatic) {
     return (
       <Text variant="small" style={styles.automatic}>
@@ -28,6 +29,7 @@ export function MessageRow({ message, chat, thread, onCall }: Props) {
       </Text>
     );
   }
+
   const isReply = message.author === "agent";
   const hasStatus = isReply && seq === thread.lastSeq && !files.some(({ state }) => state === "coming");
   // A new reply arrives before the chat updates, so the chat's status may still describe the previous reply.
@@ -38,8 +40,10 @@ export function MessageRow({ message, chat, thread, onCall }: Props) {
     wasTexted(message) && "by text",
     hasStatus && (thread.seenByVisitor >= seq ? "Seen" : status),
   ];
+
   const open = (href: string) =>
     href.startsWith("tel:") ? onCall(href) : Linking.openURL(href).catch(() => undefined);
+
   return (
     <View style={isReply ? styles.reply : styles.incoming}>
       {!!body && (

@@ -35,16 +35,20 @@ export function Messages({ chat, isVisible, onCall }: Props) {
   const thread = useLive(({ threads }) => threads[id]) ?? newThread(chat.last_seq);
   const pending = useLive(({ outbox }) => outbox).filter(({ conversationId }) => conversationId === id);
   const { data: events = [], isPending } = useQuery(eventsQuery(server.api, queries, id));
+
   const list = useRef<FlatList<Row>>(null);
   const [isAtEnd, setAtEnd] = useState(true);
   const scrollToEnd = () => list.current?.scrollToOffset({ offset: 0 });
+
   const newestReply = pending.at(-1)?.clientId;
   useEffect(() => {
     if (newestReply) {
       list.current?.scrollToOffset({ offset: 0 });
     }
   }, [newestReply]);
-  useMarkSeen(id, isVisible && isAtEnd && thread.isCached === false ? thread.upTo : 0);
+
+  const isShowingLatest = isVisible && isAtEnd && thread.isCached === false;
+  useMarkSeen(id, isShowingLatest ? thread.upTo : 0);
 
   const rows = [...withEvents(visibleMessages(thread), events), ...pending].reverse();
   const loadOlder = () => engine.dispatch({ type: "older_wanted", conversationId: id });
@@ -57,6 +61,7 @@ export function Messages({ chat, isVisible, onCall }: Props) {
 
   const typing = thread.isVisitorTyping ? customerName(chat) : thread.typingAgent?.name;
   const isBehind = thread.isCached && thread.upTo < chat.last_seq;
+
   return (
     <>
       <FlatList<Row>
@@ -77,6 +82,7 @@ export function Messages({ chat, isVisible, onCall }: Props) {
           if ("seq" in item) {
             return <MessageRow message={item} chat={chat} thread={thread} onCall={onCall} />;
           }
+
           const time = formatLogTime(item.created_at, Date.now());
           if (item.noteBy) {
             return (

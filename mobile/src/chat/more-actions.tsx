@@ -19,11 +19,13 @@ interface Props {
 export function MoreActions({ chat, actions, onDone }: Props) {
   const { origin } = useSession().account;
   const [isConfirming, setConfirming] = useState(false);
+
   const run = (command: Command) => {
     actions.run(command);
     onDone();
   };
   const close = () => run({ do: "close", seen: actions.seen });
+
   const contact = [chat.name, chat.phone, chat.email].filter(Boolean).join("\n");
   return (
     <ScrollView

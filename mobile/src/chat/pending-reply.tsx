@@ -18,15 +18,14 @@ export function PendingReplyRow({ reply, canEdit = true }: { reply: PendingReply
     (state) => blockedReplies(state, reply.conversationId).at(-1)?.clientId === clientId,
   );
   const canCancel = canEdit && isLast && status === NO_NETWORK;
+
   const dispatch = (type: "retried" | "insisted") => session.engine.dispatch({ type, clientId });
   const edit = canEdit && <Button label="Edit" onPress={() => session.editReply(reply)} />;
   const discard = <Button label="Discard" onPress={() => session.discardReply(reply)} />;
-  return (
-    <View style={{ alignItems: "flex-end", gap: 3 }}>
-      <Bubble isReply>
-        {[body, ...files.map(({ kind }) => `(${fileKindTitle(kind)})`)].filter(Boolean).join("\n")}
-      </Bubble>
-      {meanwhile ? (
+
+  const renderStatus = () => {
+    if (meanwhile) {
+      return (
         <Notice
           tone="warning"
           text={`Not sent. ${describeReplyConflict(meanwhile, reply.to)}${meanwhile.said ? `\n“${meanwhile.said}”` : ""}`}
@@ -35,25 +34,38 @@ export function PendingReplyRow({ reply, canEdit = true }: { reply: PendingReply
           {edit}
           {discard}
         </Notice>
-      ) : phase === "refused" ? (
+      );
+    }
+    if (phase === "refused") {
+      return (
         <Notice tone="error" text={`Not sent: ${reason}`}>
           <Button label="Retry" onPress={() => dispatch("retried")} />
           {edit}
           {discard}
         </Notice>
-      ) : (
-        <>
-          <Text variant="small">{status}</Text>
-          {canCancel && (
-            <Button
-              variant="quiet"
-              label="Cancel send"
-              disabled={phase === "sending"}
-              onPress={() => session.editReply(reply)}
-            />
-          )}
-        </>
-      )}
+      );
+    }
+    return (
+      <>
+        <Text variant="small">{status}</Text>
+        {canCancel && (
+          <Button
+            variant="quiet"
+            label="Cancel send"
+            disabled={phase === "sending"}
+            onPress={() => session.editReply(reply)}
+          />
+        )}
+      </>
+    );
+  };
+
+  return (
+    <View style={{ alignItems: "flex-end", gap: 3 }}>
+      <Bubble isReply>
+        {[body, ...files.map(({ kind }) => `(${fileKindTitle(kind)})`)].filter(Boolean).join("\n")}
+      </Bubble>
+      {renderStatus()}
     </View>
   );
 }

@@ -12,12 +12,14 @@ export type ChatActions = ReturnType<typeof useChatActions>;
 export function useChatActions({ id, last_seq }: Conversation) {
   const { server, queries, account, calls } = useSession();
   const [error, setError] = useState<string | null>(null);
+
   const { mutate, isPending, variables } = useMutation({
     mutationFn: (command: Command) => perform(server.api, id, command),
     onMutate: () => setError(null),
     onSuccess: (chat, command) => {
       cacheConversation(queries, chat, account.userId);
       invalidate(queries, ["timeline", id]);
+
       if (command.do === "logCall") {
         calls.remove(id);
       }
@@ -30,6 +32,7 @@ export function useChatActions({ id, last_seq }: Conversation) {
       setError(`${ERROR_TITLES[command.do]}.\n${errorText(error)}`);
     },
   });
+
   return {
     run: (command: Command) => mutate(command),
     running: isPending ? variables.do : null,

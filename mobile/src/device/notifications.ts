@@ -163,10 +163,12 @@ export function watchNotifications(
       listener(dataOf(notification), true);
     }
   };
+
   const launchedBy = Notifications.getLastNotificationResponse();
   if (launchedBy) {
     onTap(launchedBy);
   }
+
   const subscriptions = [
     Notifications.addNotificationResponseReceivedListener(onTap),
     Notifications.addNotificationReceivedListener((notification) => listener(dataOf(notification), false)),

@@ -20,6 +20,7 @@ export function ChatList({ view, search, header }: Props) {
   const { listQuery } = useSession().inbox;
   const isOffline = useIsOffline();
   const now = useNow();
+
   const definitions = getSections(view, search);
   const options = (index: number) => ({
     ...listQuery(definitions[index]?.filter ?? {}),
@@ -31,6 +32,7 @@ export function ChatList({ view, search, header }: Props) {
     useInfiniteQuery(options(1)),
     useInfiniteQuery(options(2)),
   ].slice(0, definitions.length);
+
   const listed = new Set<string>();
   const sections = lists.map((list, index) => ({
     key: String(index),
@@ -40,6 +42,7 @@ export function ChatList({ view, search, header }: Props) {
   }));
   const names = sections.flatMap(({ data }) => data.map(({ name }) => name));
   const error = lists.find(({ error }) => error)?.error;
+
   return (
     <SectionList
       sections={sections.filter(({ data }) => data.length > 0)}

@@ -22,10 +22,13 @@ export function ChatRow({ chat, now, hasNamesake }: Props) {
   const { line, raised } = useColors();
   const { id, preview, hit, waiting_since, last_message_at } = chat;
   const hasDraft = !!useRow(drafts, id);
+
   const assignee = chat.assignee?.id === account.userId ? "You" : assigneeName(chat);
   const author = preview?.by && `${preview.by === account.name ? "You" : preview.by}: `;
   const undelivered = undeliveredLabel(chat);
   const contact = hasNamesake && chat.name && (chat.phone ?? chat.email);
+  const isUnread = chat.last_seq > chat.seen_by_agent && preview?.author === "visitor";
+
   const open = () => {
     // Lets the chat open without a request.
     queries.setQueryData(inbox.conversationQuery(id).queryKey, (saved) =>
@@ -33,6 +36,7 @@ export function ChatRow({ chat, now, hasNamesake }: Props) {
     );
     router.navigate(hit?.id ? `/chat/${id}?match=${hit.id}` : `/chat/${id}`);
   };
+
   return (
     <Pressable
       role="button"
@@ -52,9 +56,7 @@ export function ChatRow({ chat, now, hasNamesake }: Props) {
       </Text>
       <View style={styles.badges}>
         {hasUrgentBadge(chat) && <Badge tone="error" label="Urgent" />}
-        {chat.last_seq > chat.seen_by_agent && preview?.author === "visitor" && (
-          <Badge tone="good" label="Unread" />
-        )}
+        {isUnread && <Badge tone="good" label="Unread" />}
         {!!contact && <Badge label={contact} />}
         {!!undelivered && <Badge tone="error" label={undelivered} />}
         {chat.offer?.to.id === account.userId && <Badge tone="good" label="Offered to you" />}

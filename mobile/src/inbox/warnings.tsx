@@ -16,7 +16,10 @@ export function InboxWarnings() {
   const { data: push, error } = useQuery(pushStatusQuery(session));
   const outbox = useLive((state) => state.outbox);
   const unsent = unsentChats(outbox, useRows(session.attachments.table));
-  const isPushOff = (push && !isPushOn(push)) || (Problem.is(error) && !error.isTransient);
+
+  const hasLastingError = Problem.is(error) && !error.isTransient;
+  const isPushOff = (push && !isPushOn(push)) || hasLastingError;
+
   return (
     <>
       {useIsOffline() && <Notice tone="warning" text="Not connected. Chats may be out of date." />}
@@ -43,11 +46,13 @@ export function InboxWarnings() {
 function UnsentWarning({ chat }: { chat: string }) {
   const state = useLive((state) => state);
   const files = [...useRows(useSession().attachments.table).values()];
+
   const replies = state.outbox.filter(({ conversationId }) => conversationId === chat);
   const to = replies[0]?.to ?? "a customer";
   const needsReview = replies.some(({ phase }) => phase === "refused" || phase === "overtaken");
   const hasFailedFile = files.some((file) => file.chat === chat && file.stage === "failed");
   const open = <Button label="Review" onPress={() => router.navigate(`/chat/${chat}`)} />;
+
   if (needsReview || hasFailedFile) {
     return (
       <Notice
@@ -70,9 +75,11 @@ function UnsentWarning({ chat }: { chat: string }) {
 function ExpiryWarning({ endsAt }: { endsAt: string }) {
   const session = useSession();
   const renew = useMutation({ mutationFn: () => session.logOut(), onSuccess: () => session.end("expired") });
+
   if (Date.parse(endsAt) - Date.now() > EXPIRY_NOTICE_MS) {
     return null;
   }
+
   return (
     <>
       <Notice

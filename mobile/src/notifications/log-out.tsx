@@ -12,6 +12,7 @@ export function LogOut() {
     mutationFn: () => session.logOut(),
     onSuccess: () => session.erase(),
   });
+
   const logOutOffline = () => {
     revokePushToken();
     session.erase();
@@ -20,6 +21,7 @@ export function LogOut() {
     reset();
     setConfirming(false);
   };
+
   if (isError) {
     return (
       <Notice
@@ -31,6 +33,7 @@ export function LogOut() {
       </Notice>
     );
   }
+
   if (isConfirming) {
     return (
       <Notice tone="warning" text="Logging out deletes your drafts and unsent replies.">
@@ -39,6 +42,7 @@ export function LogOut() {
       </Notice>
     );
   }
+
   return (
     <Button
       label="Log out"

@@ -18,6 +18,7 @@ export function PushSettings() {
   if (!status) {
     return error ? <ErrorNotice error={error}>{retry}</ErrorNotice> : <ActivityIndicator />;
   }
+
   const turnOn = () => requestPermission().finally(() => refetch());
   return (
     <>
@@ -52,12 +53,8 @@ function UrgentChats({ status: { overridesDoNotDisturb } }: { status: PushStatus
   const test = useMutation({
     mutationFn: () => api.POST("/api/v1/me/push/test", { body: { in_s: TEST_DELAY_S, urgent: true } }),
   });
-  const advice =
-    overridesDoNotDisturb === null
-      ? "To hear them during Focus, allow Time Sensitive notifications. Silent mode still mutes them."
-      : overridesDoNotDisturb
-        ? "They override Do Not Disturb. Keep your ringer on, because silent and vibrate modes can mute them."
-        : "To hear them at night, turn on Override Do Not Disturb in your phone's settings.";
+
+  const advice = urgentAdvice(overridesDoNotDisturb);
   return (
     <Section title="Urgent chats" text={`${advice} A phone call is the most reliable way to wake up.`}>
       <ButtonRow>
@@ -79,9 +76,19 @@ function UrgentChats({ status: { overridesDoNotDisturb } }: { status: PushStatus
   );
 }
 
+function urgentAdvice(overridesDoNotDisturb: boolean | null): string {
+  if (overridesDoNotDisturb === null) {
+    return "To hear them during Focus, allow Time Sensitive notifications. Silent mode still mutes them.";
+  }
+  return overridesDoNotDisturb
+    ? "They override Do Not Disturb. Keep your ringer on, because silent and vibrate modes can mute them."
+    : "To hear them at night, turn on Override Do Not Disturb in your phone's settings.";
+}
+
 function Preferences({ status }: { status: PushStatus }) {
   const session = useSession();
   const { queryKey } = pushStatusQuery(session);
+
   const setPreviews = async (isOn: boolean) =>
     session.queries.setQueryData(queryKey, await syncPush(session, isOn));
   const setBackupTexts = async (isOn: boolean) => {
@@ -89,6 +96,7 @@ function Preferences({ status }: { status: PushStatus }) {
     await session.server.api.PATCH("/api/v1/me/push", { body: { text_after_s: textAfterS } });
     session.queries.setQueryData(queryKey, (status) => status && { ...status, textAfterS });
   };
+
   const delay = status.textAfterS || BACKUP_TEXT_DELAY_S;
   return (
     <>

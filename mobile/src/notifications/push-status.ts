@@ -44,9 +44,11 @@ export async function syncPush(
   if (sessionEndsAt) {
     remindBeforeExpiry(Date.parse(sessionEndsAt));
   }
+
   const permission = await getPermission();
   const isWanted = permission === "granted" && !offBecause;
   const token = isWanted && (await getPushToken());
+
   let device = settings.devices.find(({ current }) => current);
   if (token) {
     const platform = Platform.OS === "ios" ? "ios" : "android";
@@ -62,6 +64,7 @@ export async function syncPush(
   } else if (previews !== undefined) {
     throw new UserError(NO_TOKEN);
   }
+
   const problems = [
     offBecause &&
       `This server doesn't send notifications to the app. Tell your server administrator: ${offBecause}`,
@@ -71,6 +74,7 @@ export async function syncPush(
     device?.failing_since &&
       "Recent notifications couldn't be delivered. Ask an admin to check Settings > Health. This warning clears 15 minutes after one gets through.",
   ];
+
   return {
     permission,
     problem: problems.find(Boolean) || null,

@@ -11,15 +11,18 @@ export function useNotificationTaps(): void {
   const { server } = useSession();
   // The global `router` isn't ready when a tap launches the app.
   const router = useRouter();
+
   useEffect(
     () =>
       watchNotifications(({ chat, page, delivery, device }, wasTapped) => {
         if (isId(delivery) && isId(device)) {
           server.api.POST("/api/v1/me/push/shown", { body: { delivery, device } }).catch(() => undefined);
         }
+
         if (!wasTapped) {
           return;
         }
+
         if (router.canDismiss()) {
           router.dismissAll();
         }

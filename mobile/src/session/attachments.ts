@@ -120,6 +120,7 @@ export class Attachments {
       if (Problem.is(error, "broken_body")) {
         return RETRY_MS;
       }
+
       if (entry.stage === "canceled" || Problem.is(error, "conversation_not_found")) {
         this.remove(id);
       } else if (Problem.is(error) && this.table.get(id)) {

@@ -28,6 +28,7 @@ export function remindAboutUnsent({ engine, attachments }: Session): () => void 
         cancelReminder(`unsent-${chat}`);
       }
     }
+
     for (const chat of unsent) {
       if (!reminded.has(chat)) {
         scheduleReminder(`unsent-${chat}`, Date.now() + REMINDER_DELAY_MS, {
@@ -37,8 +38,10 @@ export function remindAboutUnsent({ engine, attachments }: Session): () => void 
         });
       }
     }
+
     reminded = unsent;
   };
+
   const unsubscribes = [engine.subscribe(update), attachments.table.watch(update)];
   return () => {
     for (const unsubscribe of unsubscribes) {

@@ -26,6 +26,7 @@ interface Props {
 export function Button({ label, onPress, icon, iconOnly, busy = false, disabled = false, ...props }: Props) {
   const colors = useColors();
   const { background, text } = VARIANTS[props.variant ?? (iconOnly ? "quiet" : "plain")];
+
   return (
     <Pressable
       role="button"

@@ -19,6 +19,7 @@ export function Notice({ text, tone = "plain", children }: Props) {
       AccessibilityInfo.announceForAccessibility(text);
     }
   }, [text, tone]);
+
   return (
     <View
       aria-live="polite"

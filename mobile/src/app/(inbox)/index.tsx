@@ -18,6 +18,7 @@ export default function InboxScreen() {
   const [search, setSearch] = useState<string | null>(null);
   const query = useDebounced(search?.trim() ?? "");
   useAppBadge();
+
   return (
     <Screen>
       <Header title="Inbox">

@@ -15,15 +15,18 @@ export default function ChatScreen() {
   const session = useSession();
   const { data: chat, error, refetch } = useQuery(session.inbox.conversationQuery(id));
   const outbox = useLive((state) => state.outbox);
+
   const isDeleted = Problem.is(error, "conversation_not_found");
   useEffect(() => {
     if (isDeleted) {
       session.forgetChat(id);
     }
   }, [session, id, isDeleted]);
+
   if (chat && !isDeleted) {
     return <Chat key={id} chat={chat} />;
   }
+
   return (
     <Screen>
       <Header hasBack title="Chat" />
