@@ -60,11 +60,13 @@ export class FakeChatServer {
     this.connections += 1;
     const { later, end } = this.#createPipe();
     let connection: Connection | null = null;
+
     if (this.up && this.acceptsSockets) {
       later(events.onOpen);
     } else {
       later(() => events.onClose(1006));
     }
+
     const open: Connection = {
       deliver: (frame) => {
         if (this.#consumeFault("loseFrames")) {
@@ -81,6 +83,7 @@ export class FakeChatServer {
         this.#clock.after(1, () => events.onClose(code));
       },
     };
+
     return {
       send: (text) => {
         if (!this.up) {
@@ -110,6 +113,7 @@ export class FakeChatServer {
     if (hello.token !== this.token) {
       return connection.close(4401);
     }
+
     const { visitor, agent } = this.#seen;
     const last_seq = this.log.length;
     connection.deliver({
@@ -127,6 +131,7 @@ export class FakeChatServer {
       agent: null,
       closed: false,
     });
+
     for (const message of this.log.slice(hello.after_seq)) {
       connection.deliver(toFrame(message));
     }
@@ -184,12 +189,14 @@ export class FakeChatServer {
     const { up } = this;
     return new Promise((resolve) => {
       const lost = (ms: number) => this.#clock.after(ms, () => resolve({ kind: "unreachable" }));
+
       if (!up) {
         return lost(5);
       }
       if (this.#consumeFault("loseRequests")) {
         return lost(10_000);
       }
+
       this.#clock.after(this.#latency(), () => {
         if (this.#consumeFault("refuseRate")) {
           return resolve({ kind: "unreachable", retryAfterMs: 3_000 });
@@ -241,6 +248,7 @@ export class FakeChatServer {
         }
       });
     };
+
     return {
       later,
       end: () => {

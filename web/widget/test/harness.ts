@@ -33,11 +33,13 @@ export class Harness {
       },
       () => undefined,
     );
+
     this.tabs[index]?.dispatch({ type: "paused" });
     this.tabs[index] = self;
     this.#kill.set(self, () => {
       alive = false;
     });
+
     self.restore();
     return self;
   }

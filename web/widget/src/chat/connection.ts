@@ -139,6 +139,7 @@ export function handleFrame(step: Step, frame: ServerFrame): void {
   if (step.state.connection === "connecting" && frame.type !== "welcome") {
     return;
   }
+
   switch (frame.type) {
     case "welcome":
       return handleWelcome(step, frame);
@@ -179,17 +180,21 @@ function handleWelcome(step: Step, frame: Extract<ServerFrame, { type: "welcome"
       return reconnect(step);
     }
   }
+
   state.epoch = frame.epoch;
   state.connection = "live";
   state.fileNews += 1;
   state.historyUpTo ??= frame.last_seq;
   state.seenByAgent = Math.max(state.seenByAgent, frame.seen_by_agent);
+
   step.effects.push({ type: "cancel", name: "welcome" });
   step.effects.push({ type: "timer", name: "stable", ms: STABLE_AFTER_MS });
+
   if (state.seenByVisitor > frame.seen_by_visitor) {
     sendSeen(step);
   }
   state.seenByVisitor = Math.max(state.seenByVisitor, frame.seen_by_visitor);
+
   requeue(step);
   updatePending(step, () => true, { foreign: false });
   sendNext(step);

@@ -38,10 +38,12 @@ export function handleContactResponse(
 ): void {
   const { state } = step;
   state.contactInFlight = false;
+
   if (outcome.kind === "unreachable") {
     step.effects.push({ type: "timer", name: "contact", ms: outcome.retryAfterMs || RETRY_MS });
     return;
   }
+
   if (outcome.kind === "stored") {
     state.contact = outcome.contact;
   }
@@ -49,5 +51,6 @@ export function handleContactResponse(
     state.identity = { ...state.identity, given: undefined };
     state.contactRefused = outcome.kind !== "stored";
   }
+
   flushContact(step);
 }

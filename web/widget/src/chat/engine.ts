@@ -96,14 +96,17 @@ export class Engine {
     if (event.type === "submitted") {
       this.restore("shared");
     }
+
     const { now, random, token } = this.#ports;
     const before = this.state;
     const { state, effects } = step(before, event, { now: now(), random, token });
     this.state = state;
+
     // Leaving already cleared storage, which may now belong to the next visitor.
     if (event.type !== "left") {
       this.#save(before, state);
     }
+
     for (const effect of effects) {
       this.#run(effect);
     }
@@ -154,6 +157,7 @@ export class Engine {
 
   #connect(conversationId: string): void {
     this.#disconnect();
+
     const dispatchIfCurrent = (event: ChatEvent) => {
       if (this.#socket === socket) {
         this.dispatch(event);
@@ -192,11 +196,13 @@ export class Engine {
     if (before.identity === after.identity && before.outbox === after.outbox) {
       return;
     }
+
     const { storage } = this.#ports;
     let changed = before.identity !== after.identity;
     if (changed) {
       storage.saveIdentity(after.identity);
     }
+
     for (const pending of after.outbox) {
       if (pending.foreign || containsMessage(before.outbox, pending)) {
         continue;
@@ -211,6 +217,7 @@ export class Engine {
       storage.dropPending(pending.clientId);
       changed = true;
     }
+
     if (changed) {
       storage.notifyTabs();
     }

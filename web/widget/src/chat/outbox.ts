@@ -69,8 +69,10 @@ export function sendNext(step: Step): void {
   if (!next || next.foreign) {
     return;
   }
+
   updatePending(step, (pending) => pending.clientId === next.clientId, { phase: "sending" });
   step.effects.push({ type: "cancel", name: "resend" });
+
   const { conversationId, token } = identity;
   if (conversationId === null) {
     step.effects.push({ type: "start", identity, pending: next });
@@ -104,15 +106,18 @@ export function scheduleRetry(step: Step, clientId: string, retryAfterMs = 0): v
   if (pending?.phase !== "sending") {
     return;
   }
+
   const attempts = pending.attempts + 1;
   step.state.busy = retryAfterMs > 0;
   step.effects.push({ type: "cancel", name: "ack" });
+
   if (attempts >= ATTEMPTS_MAX) {
     updatePending(step, (entry) => entry === pending || entry.phase === "queued", { phase: "unsent" });
     const ms = Math.max(retryAfterMs, RESEND_SLOW_MS * (0.75 + step.random() / 2));
     step.effects.push({ type: "timer", name: "resend", ms });
     return;
   }
+
   updatePending(step, (entry) => entry === pending, { phase: "queued", attempts });
   const ms = RESEND_MIN_MS * 2 ** (attempts - 1) * (0.75 + step.random() / 2);
   step.effects.push({
@@ -132,6 +137,7 @@ export function handleRejection(
   if (!pending) {
     return;
   }
+
   step.effects.push({ type: "cancel", name: "ack" });
   if (step.state.identity?.conversationId === null && rejection.fields.length > 0) {
     let body = "";
@@ -143,5 +149,6 @@ export function handleRejection(
   } else {
     updatePending(step, (entry) => entry === pending, { phase: "refused" });
   }
+
   sendNext(step);
 }

@@ -213,6 +213,7 @@ function handleSubmit(current: Step, event: Extract<ChatEvent, { type: "submitte
   const { state } = current;
   state.rejected = null;
   state.gone = false;
+
   if (!state.identity?.conversationId && state.outbox.length === 0) {
     const { agrees_to_texts, ...visitor }: ContactInput = event.visitor ?? state.identity?.visitor ?? {};
     state.identity = { token: state.identity?.token ?? current.token(), conversationId: null, visitor };
@@ -223,10 +224,12 @@ function handleSubmit(current: Step, event: Extract<ChatEvent, { type: "submitte
       state.identity.asked = true;
     }
   }
+
   requeue(current);
   updatePending(current, () => true, { foreign: false });
   const { clientId, body, urgent, files } = event;
   enqueue(current, toPending({ clientId, body, urgent, files, writtenAt: current.now }, false));
+
   if (state.connection === "off") {
     connect(current);
   }

@@ -20,12 +20,14 @@ export class MediaPlayers {
       return null;
     }
     this.#urls.set(file.id, src);
+
     const recover = async () => {
       await this.stored.refresh();
       const { url = "" } = this.stored.get(file);
       this.#urls.set(file.id, url === src ? "" : url);
       this.context.host.redraw();
     };
+
     // Without the video codec, some browsers play only the sound.
     const checkPicture = ({ currentTarget }: TargetedEvent<HTMLVideoElement>) => {
       if (currentTarget.videoWidth !== 0) {
@@ -34,6 +36,7 @@ export class MediaPlayers {
       this.#urls.set(file.id, "");
       this.context.host.redraw();
     };
+
     const Player = file.kind === "video" ? "video" : ("audio" as "video");
     return (
       <Player

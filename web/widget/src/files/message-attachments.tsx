@@ -32,12 +32,14 @@ export function renderAttachments(
   const { strings, snapshot } = context;
   const files = attachments.map((file) => stored.get(file));
   const isUploading = files.some(({ state }) => state === "coming");
+
   return (
     <div class={isUploading && !from ? "files open" : "files"}>
       {files.map((file) => {
         const { id, state } = file;
         const noun = nounOf(file);
         const upload = outgoing.uploads.all.get(id);
+
         if (state === "removed") {
           services.player.stop(id);
           return renderPlaceholder(id, strings[`${noun}Removed`]);
@@ -53,6 +55,7 @@ export function renderAttachments(
             strings[isLost ? (`${noun}Lost` as const) : (`${noun}Coming` as const)],
           );
         }
+
         const description = from ? interpolate(strings[`${noun}From`], from) : strings[`${noun}Own`];
         return (
           <div class="file" key={id}>
@@ -76,10 +79,12 @@ function renderFile(services: FileServices, file: StoredFile, draft: Draft | und
   if (kind === "voice") {
     return services.player.render(file, draft?.blob, label, (text) => renderLink(services, file, "", text));
   }
+
   const preview = (draft?.name ? undefined : draft?.blob) ?? small_url;
   if (kind === "photo" && preview) {
     return renderLink(services, file, "photo", services.pictures.render(id, preview, label));
   }
+
   const isMedia = url && (kind === "video" || kind === "audio");
   const name = isMedia ? services.context.strings.download : (file.name ?? draft?.name);
   return [
@@ -107,6 +112,7 @@ function renderLink(
     if (!tab) {
       return;
     }
+
     event.preventDefault();
     tab.opener = null;
     await stored.refresh();
@@ -117,6 +123,7 @@ function renderLink(
       tab.close();
     }
   };
+
   if (!file.url?.startsWith("http")) {
     return <span class={className}>{children}</span>;
   }
@@ -133,15 +140,18 @@ function renderProgress(services: FileServices, upload: Upload) {
   if (upload.state === "failed") {
     return renderFailure(services, upload);
   }
+
   if (upload.state === "sent") {
     services.stored.requestRefresh();
   }
+
   const isOffline = snapshot.offline || !navigator.onLine;
   const status = strings[isOffline ? (`${noun}Waits` as const) : (`${noun}Sending` as const)];
   const cancel = () => {
     services.outgoing.abandon(upload.draft.id);
     services.focus(".stage .scroll");
   };
+
   return (
     <p class="meta progress">
       {status}
@@ -165,6 +175,7 @@ function renderFailure(
   const noun = nounOf(draft);
   const phone = snapshot.info?.emergency_phone;
   const errorKey = noun === "voice" && code === "unreadable_file" ? "unreadableVoice" : ERROR_KEYS[code];
+
   const [before, after] = strings.offCall.split("%");
   const call = phone && [
     before,
@@ -173,10 +184,12 @@ function renderFailure(
     </a>,
     after,
   ];
+
   const withRefocus = (action: () => void) => () => {
     action();
     focus(".stage .scroll");
   };
+
   return (
     <div class="meta trouble" key="failure">
       <p role="alert">

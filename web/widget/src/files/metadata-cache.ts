@@ -60,6 +60,7 @@ export class MetadataCache {
     this.#version = this.context.snapshot.fileNews;
     this.#triedAt = Date.now();
     this.#needsRefresh = false;
+
     let after = (this.#firstSeq() ?? 1) - 1;
     for (let more = true; more; ) {
       const signal = AbortSignal.timeout?.(TIMEOUT_MS);
@@ -67,6 +68,7 @@ export class MetadataCache {
         signal,
       });
       const { messages, has_more }: MessagePage = await response.json();
+
       for (const { seq, files = [] } of messages) {
         for (const file of files) {
           this.#latest.set(file.id, file);
@@ -75,6 +77,7 @@ export class MetadataCache {
       }
       more = has_more && messages.length > 0;
     }
+
     this.#refreshedAt = Date.now();
     this.refreshCount += 1;
   }

@@ -47,6 +47,7 @@ export class OutgoingFiles {
   sync(): void {
     const { messages, identity } = this.context.snapshot;
     const conversationId = identity?.conversationId;
+
     this.#referencedIds.clear();
     for (const { seq, files = [] } of messages) {
       for (const { id } of files) {
@@ -56,6 +57,7 @@ export class OutgoingFiles {
         }
       }
     }
+
     for (const [id, { chat }] of this.uploads.all) {
       if (chat && chat !== conversationId) {
         this.uploads.remove(id);
@@ -73,6 +75,7 @@ export class OutgoingFiles {
         if (generation !== this.#generation) {
           return;
         }
+
         if (typeof result === "string") {
           this.error = result;
         } else {

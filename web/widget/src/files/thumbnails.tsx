@@ -27,6 +27,7 @@ export class Thumbnails {
     if (shouldLoad && source) {
       void this.#load(id, source);
     }
+
     const paint = (canvas: HTMLCanvasElement | null) => {
       if (!canvas || !bitmap || this.#painted.has(canvas)) {
         return;
@@ -34,6 +35,7 @@ export class Thumbnails {
       this.#painted.add(canvas);
       canvas.getContext("2d")?.drawImage(bitmap, 0, 0);
     };
+
     return (
       <span class="picture" role="img" aria-label={label}>
         {bitmap ? (

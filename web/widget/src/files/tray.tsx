@@ -14,6 +14,7 @@ export function renderTray(services: FileServices) {
   if (recorder.ms !== undefined) {
     return renderRecordingBar(services, recorder.ms);
   }
+
   const interrupted = drafts.filter(({ id, kind }) => kind === "voice" && !recorder.stopped.has(id))[0];
   const tiles = drafts.filter(({ kind }) => kind !== "voice");
   return (
@@ -45,6 +46,7 @@ function renderTile(
     outgoing.discard(draft.id);
     focus(".box > .icon");
   };
+
   return (
     <li key={draft.id}>
       {draft.name === undefined ? (
@@ -72,6 +74,7 @@ function renderVoiceDraft({ context: { strings }, outgoing, player, focus }: Fil
       {text}
     </a>
   );
+
   return (
     <div class="row" key={draft.id}>
       {player.render(draft, draft.blob, strings.voice, link)}
@@ -88,6 +91,7 @@ function renderRecordingBar({ context, recorder, focus }: FileServices, ms: numb
     recorder.cancel();
     focus(".box > .icon + .icon");
   };
+
   // The widget's focus trap relies on its last button, which is hidden while recording.
   const wrapFocus = (event: KeyboardEvent) => {
     const first = context.element("[aria-modal=true] button");
@@ -97,6 +101,7 @@ function renderRecordingBar({ context, recorder, focus }: FileServices, ms: numb
     event.preventDefault();
     first.focus();
   };
+
   return (
     <div class="recording row" role="group" aria-label={strings.recording}>
       <p role="timer" class={ms >= WARN_MS ? "late" : ""}>

@@ -30,6 +30,7 @@ export class VoicePlayer {
     const { strings } = this.context;
     const audio = this.#audio;
     const src = this.stored.get(file).url ?? (blob ? this.getObjectUrl(blob) : "");
+
     if (this.#failed.has(src)) {
       const lacksOpus = !audio.canPlayType("audio/webm;codecs=opus");
       return (
@@ -41,10 +42,12 @@ export class VoicePlayer {
         </p>
       );
     }
+
     const durationMs = file.duration_ms ?? 0;
     const isCurrent = this.#id === file.id;
     const isPlaying = isCurrent && !audio.paused;
     const positionMs = isCurrent && !audio.ended ? audio.currentTime * 1000 : 0;
+
     const toggle = () => {
       if (isPlaying) {
         return audio.pause();
@@ -52,12 +55,14 @@ export class VoicePlayer {
       this.#select(file, src);
       this.#play();
     };
+
     const seek = (event: TargetedEvent<HTMLInputElement>) => {
       // Keep the enclosing form from treating the slider as a field.
       event.stopPropagation();
       this.#select(file, src);
       audio.currentTime = Number(event.currentTarget.value);
     };
+
     return (
       <div class="card voice" role="group" aria-label={label} aria-live="off">
         <button
@@ -114,18 +119,21 @@ export class VoicePlayer {
     const audio = this.#audio;
     const file = this.#file;
     const failed = this.#audio.src;
+
     if (!this.#renewed && !failed.startsWith("blob:")) {
       await this.stored.refresh();
     }
     if (!file || file !== this.#file) {
       return;
     }
+
     const { url } = this.stored.get(file);
     if (url && url !== failed && !this.#renewed) {
       this.#renewed = true;
       audio.src = url;
       return this.#play();
     }
+
     audio.pause();
     this.#failed.add(failed);
     this.context.host.redraw();

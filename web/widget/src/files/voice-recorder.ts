@@ -25,14 +25,17 @@ export class VoiceRecorder {
     if (this.#awaitingPermission || this.#recording) {
       return;
     }
+
     const { outgoing, context } = this;
     outgoing.error = outgoing.isFull ? "too_many" : undefined;
     if (outgoing.error) {
       return context.host.redraw();
     }
+
     this.#awaitingPermission = true;
     this.#canceled = false;
     this.#id = "";
+
     try {
       this.#recording = await record(this.#onTick, this.#onEnd, this.#onProgress);
       this.ms = 0;

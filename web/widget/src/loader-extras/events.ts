@@ -21,11 +21,13 @@ export function emitOnce(launcher: Launcher, event: EventName, id: string): void
   if (!hasListener(launcher, event)) {
     return;
   }
+
   const emitIfNew = () => markIfNew(id) && emit(launcher, event);
   // Web Locks require HTTPS.
   if (!navigator.locks) {
     return void emitIfNew();
   }
+
   navigator.locks
     .request(STORAGE_PREFIX + id, { ifAvailable: true }, async (lock) => {
       if (!lock) {

@@ -48,6 +48,7 @@ function createLabel(launcher: Launcher): Label {
     const content = isReply
       ? REPLY_LABELS[options.locale][answerBy ? 0 : 1].replace("%", () => answerBy)
       : own;
+
     const isButtonHidden = !!(button.hidden || button.style.display);
     const isOpen = button.getAttribute("aria-expanded") === "true";
     wasOpened ||= isOpen;
@@ -55,6 +56,7 @@ function createLabel(launcher: Launcher): Label {
     const shouldShow = isReply
       ? !isOpen && !(isButtonHidden && hasListener(launcher, "unread"))
       : !isButtonHidden && !wasOpened;
+
     text = ensureTag(isButtonHidden ? "button" : "p", text);
     text.dir = "auto";
     if (text.textContent !== content) {
@@ -65,10 +67,12 @@ function createLabel(launcher: Launcher): Label {
     label.toggleAttribute("data-alone", isButtonHidden);
     label.dataset.theme = host.dataset.theme ?? "auto";
   };
+
   const observer = new MutationObserver(render);
   for (const element of [host, button]) {
     observer.observe(element, { attributes: true });
   }
+
   return Object.assign(label, {
     say(content: Parameters<Label["say"]>[0]) {
       Object.assign(state, content);

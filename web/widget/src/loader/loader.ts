@@ -45,14 +45,14 @@ function load(serverSettings: ServerSettings): Api {
     locale: resolveLocale(document.documentElement.lang || navigator.language),
     get fallbackUrl() {
       // Allow any destination, but no scheme that runs code.
-      return /^(https?|mailto|tel):/.test(fallbackLink.protocol)
-        ? fallbackLink.href
-        : isPage
-          ? ""
-          : findContactUrl();
+      if (/^(https?|mailto|tel):/.test(fallbackLink.protocol)) {
+        return fallbackLink.href;
+      }
+      return isPage ? "" : findContactUrl();
     },
     visitor: {},
   };
+
   let widget: ChatWidget | undefined;
   let shouldBeOpen: boolean;
   let retrySuffix = "";
@@ -113,6 +113,7 @@ function load(serverSettings: ServerSettings): Api {
       if (name === "offsetY" && +value >= 0) {
         setCssVariable(host, "offset-y", `${value}px`);
       }
+
       if (!value) {
         continue;
       }
@@ -147,6 +148,7 @@ function load(serverSettings: ServerSettings): Api {
       widget.update();
     }
   };
+
   const setExpanded = (open: boolean) => {
     shouldBeOpen = open;
     setAria(button, "expanded", open);
@@ -162,12 +164,14 @@ function load(serverSettings: ServerSettings): Api {
 
   const open = (openOptions?: OpenOptions) => {
     setExpanded(true);
+
     const showFallback = () => {
       fallbackLink.href = options.fallbackUrl;
       fallbackLink.hidden = false;
     };
     const slowTimer = setTimeout(showFallback, SLOW_MS);
     setAria(button, "busy", true);
+
     loadWidget()
       .then(
         (instance) => {
@@ -186,12 +190,14 @@ function load(serverSettings: ServerSettings): Api {
         setAria(button, "busy", false);
       });
   };
+
   const close = () => {
     setExpanded(false);
     if (widget) {
       widget.close();
     }
   };
+
   const api: PageApi = {
     enter(key) {
       launcher.key = key;
@@ -250,6 +256,7 @@ function load(serverSettings: ServerSettings): Api {
   if (serverSettings.hiddenOn) {
     button.style.display = "none";
   }
+
   // Use the capture phase to run before the host page's focus traps.
   addEventListener(
     "click",
@@ -272,10 +279,12 @@ function load(serverSettings: ServerSettings): Api {
     true,
   );
   button.onpointerenter = button.onfocus = preload;
+
   update(serverSettings);
   update(dataset as Settings);
   avoidControls(host, button);
   keepMounted(host, () => location.hash === "#chat" && extra("#chat"));
+
   // Preload only for visitors with a conversation, so they see new replies.
   const resumeChat = () => {
     try {
@@ -285,6 +294,7 @@ function load(serverSettings: ServerSettings): Api {
     } catch {}
   };
   resumeChat();
+
   addEventListener("pageshow", (event) => {
     if (!event.persisted) {
       return;
@@ -293,6 +303,7 @@ function load(serverSettings: ServerSettings): Api {
     options.visitor = {};
     resumeChat();
   });
+
   return api;
 }
 

@@ -9,6 +9,7 @@ export function keepMounted(host: HTMLElement, onChange: () => void): void {
   const mount = () => {
     frame = 0;
     onChange();
+
     let dialog: Element | null | undefined;
     // Older browsers don't support `:modal` or popovers.
     try {
@@ -17,6 +18,7 @@ export function keepMounted(host: HTMLElement, onChange: () => void): void {
         (document.activeElement as Element).closest("dialog:modal") || document.querySelector("dialog:modal");
     } catch {}
     const parent = dialog || document.documentElement;
+
     if (!document.body) {
       return;
     }
@@ -29,6 +31,7 @@ export function keepMounted(host: HTMLElement, onChange: () => void): void {
       scheduleMount();
       return;
     }
+
     // A popover is positioned against the viewport regardless of its ancestors' styles.
     try {
       host.popover = dialog || isRootTransformed() ? "manual" : null;
@@ -37,6 +40,7 @@ export function keepMounted(host: HTMLElement, onChange: () => void): void {
       }
     } catch {}
   };
+
   // At most once per frame, since the page may keep removing the element.
   const scheduleMount = () => (frame ||= requestAnimationFrame(mount));
   new MutationObserver(scheduleMount).observe(document, {
@@ -49,6 +53,7 @@ export function keepMounted(host: HTMLElement, onChange: () => void): void {
   addEventListener("hashchange", scheduleMount);
   // A router may change the URL without touching the DOM.
   addEventListener("click", scheduleMount, true);
+
   mount();
 }
 

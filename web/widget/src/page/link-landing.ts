@@ -29,6 +29,7 @@ export function showLinkLanding(link: URL, strings: Strings, openChat: (opened?:
       showError(strings.failed);
     }
   };
+
   const open: Choice = [
     strings.open,
     () => request("POST", "", async (response) => openChat(await response.json())),
@@ -38,6 +39,7 @@ export function showLinkLanding(link: URL, strings: Strings, openChat: (opened?:
     const yes: Choice = [strings.yes, () => request("DELETE", `?reason=${OPT_OUT_REASONS[reason]}`, done)];
     return [strings[reason], () => showScreen(strings[`${reason}Sure`], [yes, [strings.back, showMenu]])];
   };
+
   const heading = strings.newReply.replace("%", () => document.title);
   const showMenu = () => showScreen(heading, [open, optOutChoice("notTheirs"), optOutChoice("stopped")]);
   showMenu();

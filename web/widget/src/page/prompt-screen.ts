@@ -15,12 +15,14 @@ export function showScreen(message: string, choices: Choice[]): void {
   const heading = appendElement("h2", message);
   heading.tabIndex = -1;
   heading.focus();
+
   for (const [label, onSelect] of choices) {
     appendElement("button", label).onclick = async ({ detail }) => {
       // Ignore the second click of a double tap, which would land on the next screen.
       if (detail > 1 || container.hasAttribute("aria-busy")) {
         return;
       }
+
       container.querySelector("[role=alert]")?.remove();
       container.setAttribute("aria-busy", "true");
       await onSelect();

@@ -38,6 +38,7 @@ export interface HttpResponse {
 export function createHttpClient(api: URL, locale: () => string, login: Login): Server {
   const call = (path: string, token?: string, body?: Body, method = "POST") =>
     request(new URL(path, api), body ? method : "GET", token, body);
+
   let latestInfo: WidgetInfo | null = null;
   const info = async () => {
     const response = await call("widget");
@@ -47,6 +48,7 @@ export function createHttpClient(api: URL, locale: () => string, login: Login): 
     latestInfo = response.body as WidgetInfo;
     return latestInfo;
   };
+
   return {
     info,
     async start({ token, visitor }, pending) {
@@ -66,6 +68,7 @@ export function createHttpClient(api: URL, locale: () => string, login: Login): 
       if (!isSuccess(response)) {
         return toFailure(response);
       }
+
       const started = response.body as ConversationStarted;
       if (customer_token) {
         login.started = { ...started, customer_token };
@@ -87,6 +90,7 @@ export function createHttpClient(api: URL, locale: () => string, login: Login): 
       if (response?.status === 400) {
         response = await call(page, token);
       }
+
       if (!isSuccess(response)) {
         return null;
       }
@@ -115,9 +119,11 @@ export async function request(
   if (body) {
     headers["Content-Type"] = "application/json";
   }
+
   // Safari 15 lacks `AbortSignal.timeout`, but has its own timeouts.
   const signal = AbortSignal.timeout?.(TIMEOUT_MS);
   const init: RequestInit = { method, headers, body: JSON.stringify(body), credentials: "omit", signal };
+
   try {
     const response = await fetch(url, init);
     const retryAfterMs = Number(response.headers.get("Retry-After")) * 1_000 || 0;

@@ -4,6 +4,7 @@ import type { Socket, SocketEvents } from "../chat/engine.ts";
 export function openSocket(api: URL, conversationId: string, events: SocketEvents): Socket {
   const url = new URL(`conversations/${conversationId}/live?rollover=true`, api);
   url.protocol = url.protocol.replace("http", "ws");
+
   let socket: WebSocket;
   try {
     socket = new WebSocket(url);
@@ -11,9 +12,11 @@ export function openSocket(api: URL, conversationId: string, events: SocketEvent
     setTimeout(() => events.onClose(1006));
     return { send() {}, close() {} };
   }
+
   socket.onopen = events.onOpen;
   socket.onmessage = ({ data }) => events.onFrame(data);
   socket.onclose = ({ code }) => events.onClose(code);
+
   return {
     send(text) {
       if (socket.readyState === WebSocket.OPEN) {

@@ -27,10 +27,12 @@ export function createBrowserStorage(onOtherTabChange: () => void): BrowserStora
       channel.onmessage = onOtherTabChange;
     }
   };
+
   listen();
   // Receiving a message would evict the page from the back/forward cache.
   window.addEventListener("pagehide", () => channel?.close());
   window.addEventListener("pageshow", listen);
+
   return {
     load: () => ({ identity: readIdentity(), outbox: readPending() }),
     saveIdentity: (identity) => writeStorage(IDENTITY_KEY, identity && JSON.stringify(identity)),

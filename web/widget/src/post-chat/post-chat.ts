@@ -9,6 +9,7 @@ import { PostChatSession } from "./session.ts";
 export function start(host: PostChatHost): PostChatPart {
   setJsxFactory(host);
   host.style(css);
+
   let current: PostChatSession | undefined;
   /** Starts a new session when the visitor changes, so typed input doesn't carry over. */
   const getSession = ({ identity, presence, outbox }: PostChatProps["state"]) => {
@@ -20,6 +21,7 @@ export function start(host: PostChatHost): PostChatPart {
     }
     return current;
   };
+
   return {
     After: (props) => PostChatPanel(host, props, getSession(props.state)),
     hasField: (state) => current?.identity?.token === state.identity?.token && getSession(state).hasField,

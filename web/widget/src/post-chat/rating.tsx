@@ -25,6 +25,7 @@ export function renderRating(props: PostChatProps, session: PostChatSession) {
       {strings[rating]}
     </button>
   );
+
   const submit = (event: Event) => {
     event.preventDefault();
     const comment = session.comment.trim();
@@ -34,6 +35,7 @@ export function renderRating(props: PostChatProps, session: PostChatSession) {
       void session.rate({ rating: selected, words: comment });
     }
   };
+
   return (
     <div class="rating" role="group" aria-labelledby="helped">
       <h3 id="helped">{strings.question}</h3>

@@ -57,6 +57,7 @@ export class PostChatSession {
       if (!isActive) {
         return;
       }
+
       if (isSuccess(response)) {
         this.offers = response.body as AfterChat;
       } else if (isUnreachable(response)) {
@@ -64,6 +65,7 @@ export class PostChatSession {
       }
       this.#host.redraw();
     };
+
     void attempt();
     return () => {
       isActive = false;
@@ -83,6 +85,7 @@ export class PostChatSession {
     this.sending = rate;
     this.ratingError = undefined;
     this.#host.redraw();
+
     const response = await this.#call("PUT", "rating", rate);
     if (isSuccess(response)) {
       // The visitor may have sent another message in the meantime.
@@ -92,6 +95,7 @@ export class PostChatSession {
     } else {
       this.ratingError = isUnreachable(response) ? "notSent" : "notSaved";
     }
+
     if (this.sending === rate) {
       this.sending = undefined;
     }

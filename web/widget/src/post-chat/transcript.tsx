@@ -16,10 +16,12 @@ export function renderTranscriptForm(props: PostChatProps, session: PostChatSess
     (currentTarget as HTMLElement).focus();
     session.toggleEmailForm();
   };
+
   const submit = (event: Event) => {
     event.preventDefault();
     void session.emailTranscript((session.address ?? address).trim());
   };
+
   return (
     <div class="transcript">
       <button type="button" class="link" aria-expanded={isEmailFormOpen} onClick={toggle}>

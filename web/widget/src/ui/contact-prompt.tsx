@@ -45,11 +45,13 @@ export function ContactPrompt(
     onDone(given);
   };
   const { form, contact, switchChannel } = useContactFields(props, false, submit, findPhoneInMessages(state));
+
   useLayoutEffect(() => {
     if (autoFocus) {
       form.ref.current?.querySelector<HTMLElement>("#phone,#email")?.focus();
     }
   }, [autoFocus]);
+
   return (
     <form {...form} class="question" aria-label={strings.contactPrompt}>
       <h3>{strings.contactPrompt}</h3>
@@ -70,6 +72,7 @@ export function ContactPrompt(
 function describeReplyChannel(state: ChatState, strings: ViewProps["strings"]) {
   const { contact } = state;
   const address = getContactAddress(state);
+
   if (contact?.text_only) {
     return contact.answers_to ? strings.replyByTextOnly : interpolateLtr(strings.mayContact, address);
   }
@@ -91,9 +94,11 @@ export function ContactStatus({ state, strings, act, onEdit }: ViewProps & { onE
   const { identity, contact, contactRefused, info } = state;
   const isEditable = canUpdateContact(state);
   const address = getContactAddress(state);
+
   /** Announce after the first message and after changes, not every time the widget opens. */
   const shouldAnnounce = useRef(state.historyUpTo === 0 && !contact);
   shouldAnnounce.current ||= !identity?.conversationId || !!identity.given;
+
   // A withheld message can make replies text-only, and any message after it can end that.
   const { messages } = state.timeline;
   const privateUpTo = messages.some(({ body }) => !body) && messages.length;
@@ -107,6 +112,8 @@ export function ContactStatus({ state, strings, act, onEdit }: ViewProps & { onE
   if (state.presence?.closed && !identity?.given && !contactRefused) {
     return null;
   }
+
+  const addLabel = isEmailOnly(info) ? strings.leaveEmail : strings.leavePhone;
   return (
     <div class="reach row">
       <p>
@@ -118,7 +125,7 @@ export function ContactStatus({ state, strings, act, onEdit }: ViewProps & { onE
       </p>
       {isEditable && (
         <button type="button" class="link" onClick={onEdit}>
-          {address ? strings.change : isEmailOnly(info) ? strings.leaveEmail : strings.leavePhone}
+          {address ? strings.change : addLabel}
         </button>
       )}
     </div>

@@ -24,6 +24,7 @@ export function Conversation(view: ViewProps) {
   const composer = useRef<HTMLTextAreaElement>(null);
   const historyLoaded = useRef(false);
   const [atEnd, setAtEnd] = useState(true);
+
   const advice = pinnedAdvice(state);
   const items = buildMessageItems(state).filter(({ key }) => key !== advice?.id);
   const visitorItems = items.filter((item) => item.author === "visitor");
@@ -31,6 +32,7 @@ export function Conversation(view: ViewProps) {
   const { presence, timeline, historyUpTo, agentTyping } = state;
   const agent = presence?.agent ?? state.info?.business_name ?? strings.team;
   const unreadTotal = unreadCount(state);
+
   const [confirmingEnd, setConfirmingEnd] = useState(false);
   const [editingContact, setEditingContact] = useState(false);
   const hasAgentReply = timeline.messages.some(({ author }) => author === "agent");
@@ -40,9 +42,11 @@ export function Conversation(view: ViewProps) {
   // Only right after a number is entered, so a visitor who declined isn't asked each time the widget opens.
   const [isNumberNew, setIsNumberNew] = useState(!state.identity?.conversationId);
   const showTextOffer = isNumberNew && canOfferTexts(state) && !showContactPrompt && !hasPostChatForm;
+
   if (hasAgentReply && !state.paused) {
     void postChat.load();
   }
+
   const find = (selector: string) => scroller.current?.querySelector(selector);
 
   /** If the contact prompt fills the widget, show a new reply or failure first, otherwise the contact field. */
@@ -54,6 +58,7 @@ export function Conversation(view: ViewProps) {
       (priorityItem || find("#phone,#email"))?.scrollIntoView({ block: "nearest" });
     }
   };
+
   const autoScroll = useRef(scrollToEnd);
   autoScroll.current = () => {
     if (atEnd && !find("#name:focus")) {
@@ -67,8 +72,10 @@ export function Conversation(view: ViewProps) {
     showTextOffer,
     newest?.phase,
   ]);
+
   // Always scroll when the visitor sends a message or opens the contact prompt.
   useLayoutEffect(scrollToEnd, [visitorItems.length, editingContact]);
+
   // Stay at the bottom when the keyboard opens, the composer grows, or attachments render late.
   useLayoutEffect(() => {
     const observer = new ResizeObserver(() => autoScroll.current());
@@ -76,6 +83,7 @@ export function Conversation(view: ViewProps) {
     observer.observe(find("[role=log]") as Element);
     return () => observer.disconnect();
   }, []);
+
   useLayoutEffect(() => {
     // Enable announcements from the next render, so screen readers don't read out the history.
     historyLoaded.current = historyUpTo !== null && timeline.upTo >= historyUpTo;
@@ -89,12 +97,14 @@ export function Conversation(view: ViewProps) {
     const { scrollTop, scrollHeight, clientHeight } = scroller.current as HTMLDivElement;
     setAtEnd(scrollHeight - scrollTop - clientHeight < NEAR_END_PX + (find("form")?.clientHeight ?? 0));
   };
+
   const closeContactPrompt = (given?: ContactInput) => {
     // A visitor who was getting texts cleared the checkbox on purpose.
     setIsNumberNew(!!given?.phone && !state.contact?.answers_to);
     setEditingContact(false);
     composer.current?.focus();
   };
+
   return (
     <>
       {advice && (

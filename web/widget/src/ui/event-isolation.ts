@@ -18,11 +18,13 @@ export function isolateEvents(host: HTMLElement): void {
     if (target !== host && !leavesTrap) {
       return;
     }
+
     event.stopImmediatePropagation();
     // Safari ends IME composition before the confirming Enter, which has key code 229.
     if (type !== "keydown" || isComposing || keyCode === 229) {
       return;
     }
+
     // A CustomEvent stays in the shadow root. In Firefox, a KeyboardEvent would escape and loop back here.
     // MooTools replaces the plain `Event` constructor.
     const copy = Object.assign(new CustomEvent(type, { bubbles: true, cancelable: true }), { key, shiftKey });
@@ -30,14 +32,17 @@ export function isolateEvents(host: HTMLElement): void {
       event.preventDefault();
     }
   };
+
   const preventCancel = (event: Event) => {
     if (event.target !== host) {
       return;
     }
+
     const patched = event as unknown as Record<string, unknown>;
     for (const method of CANCEL_METHODS) {
       patched[method] = () => {};
     }
+
     const restore = () => {
       for (const method of CANCEL_METHODS) {
         delete patched[method];
@@ -45,6 +50,7 @@ export function isolateEvents(host: HTMLElement): void {
     };
     host.addEventListener(event.type, restore, { capture: true, once: true });
   };
+
   for (const type of STOPPED_EVENTS) {
     window.addEventListener(type, stop, true);
   }

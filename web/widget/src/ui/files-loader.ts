@@ -47,6 +47,7 @@ export function createFilesLoader(
     },
   });
   frame.append(input);
+
   const handlePasteOrDrop = (event: Event) => {
     const data = (event as ClipboardEvent).clipboardData ?? (event as DragEvent).dataTransfer;
     if (event.target !== host || !allowed || !data) {
@@ -59,10 +60,12 @@ export function createFilesLoader(
     if (event.type === "paste" && data.getData("text/html") && data.getData("text")) {
       return;
     }
+
     event.preventDefault();
     event.stopImmediatePropagation();
     addFiles(data.files);
   };
+
   for (const type of ["paste", "dragover", "drop"]) {
     window.addEventListener(type, handlePasteOrDrop, true);
   }
@@ -81,9 +84,11 @@ export function createFilesLoader(
       const { info, timeline, outbox, paused } = state;
       const messages = [...timeline.messages, ...outbox].filter((message) => message.files);
       allowed = open && info?.files_allowed;
+
       if (!paused && (files.requested || messages.length || readStorage(FILES_KEY))) {
         void files.load();
       }
+
       if (!files.part) {
         return;
       }

@@ -14,16 +14,19 @@ export function createButtonUpdater(launcher: Launcher): UpdateButton {
   const updateBadge = createUnreadBadge(launcher.frame, button);
   let lastCount = 0;
   let lastAuthor: string | false = false;
+
   return (open, count, label, agent) => {
     if (count !== lastCount) {
       emit(launcher, "unread", count);
     }
     lastCount = count;
+
     const author = count > 0 && agent;
     if (author !== lastAuthor) {
       launcher.extra?.("answerBy", author);
     }
     lastAuthor = author;
+
     (button.firstChild as HTMLElement).style.cssText = open ? ARROW_STYLE : "";
     launcher.setUnread(count, count ? label : undefined);
     // The badge announces the accessible name that `setUnread` just set.

@@ -13,6 +13,7 @@ export interface LazyChunk<Part> {
 export function lazyChunk<Part>(file: string, host: ChunkHost): LazyChunk<Part> {
   let loading: Promise<void> | undefined;
   let failures = 0;
+
   const onLoad = ({ start }: { start(host: ChunkHost): Part }) => {
     chunk.part = start(host);
     chunk.loadFailed = false;
@@ -25,6 +26,7 @@ export function lazyChunk<Part>(file: string, host: ChunkHost): LazyChunk<Part> 
       host.redraw();
     }, RETRY_MS);
   };
+
   const chunk: LazyChunk<Part> = {
     // Browsers cache failed imports, so a retry needs a new URL.
     load: () =>

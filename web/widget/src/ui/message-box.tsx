@@ -36,6 +36,7 @@ export function MessageBox({ state, strings, files, urgent, setUrgent, idle, chi
   const { info } = state;
   // The emergency button takes the checkbox's place, unless the customer has already checked it.
   const showsCheckbox = info?.urgent_allowed && (urgent || !offersEmergency(state));
+
   const toggleUrgent = ({ currentTarget }: TargetedEvent<HTMLInputElement>) => {
     setUrgent(!urgent);
     // After a tap, refocus the field so the phone's keyboard stays open.
@@ -43,6 +44,7 @@ export function MessageBox({ state, strings, files, urgent, setUrgent, idle, chi
       currentTarget.form?.querySelector("textarea")?.focus();
     }
   };
+
   return (
     <>
       <p class="hint" role="status">

@@ -19,6 +19,7 @@ export function MessageBubble({ item, newest, strings, options, act, files, agen
   const retryClicked = useRef(false);
   /** If screen readers announced a failure, announce the recovery too. */
   const announceStatus = useRef(false);
+
   const failed = phase === "unsent" || phase === "refused";
   if (failed) {
     showRetry.current = announceStatus.current = true;
@@ -42,8 +43,12 @@ export function MessageBubble({ item, newest, strings, options, act, files, agen
       act.retry(item.key);
     }
   };
-  const state =
-    phase === "stored" ? (seen ? strings.seen : strings.sent) : failed ? undefined : strings.sending;
+
+  const storedState = seen ? strings.seen : strings.sent;
+  const pendingState = failed ? undefined : strings.sending;
+  const state = phase === "stored" ? storedState : pendingState;
+  const formatBody = author === "visitor" ? isolateNumbers : linkify;
+
   return (
     <div class={`item ${author}${failed ? " failed" : ""}`}>
       {author === "auto" ? (
@@ -53,15 +58,7 @@ export function MessageBubble({ item, newest, strings, options, act, files, agen
       )}
       {(body || !item.files) && (
         <p class="bubble" dir="auto">
-          {body ? (
-            author === "visitor" ? (
-              isolateNumbers(body)
-            ) : (
-              linkify(body)
-            )
-          ) : (
-            <i>{author === "visitor" ? strings.byText : strings.textOnly}</i>
-          )}
+          {body ? formatBody(body) : <i>{author === "visitor" ? strings.byText : strings.textOnly}</i>}
         </p>
       )}
       {item.files &&

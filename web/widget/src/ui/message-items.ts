@@ -37,6 +37,7 @@ export function buildMessageItems({ timeline, outbox, seenByAgent }: ChatState):
   for (const { clientId, body, files, writtenAt, phase } of outbox) {
     items.push({ key: clientId, author: "visitor", body, files, at: new Date(writtenAt), phase });
   }
+
   let previous: MessageItem | undefined;
   for (const current of items) {
     current.last = true;
@@ -46,5 +47,6 @@ export function buildMessageItems({ timeline, outbox, seenByAgent }: ChatState):
     }
     previous = current;
   }
+
   return items;
 }

@@ -31,6 +31,7 @@ export interface OpenState {
 export function trackOpenState(onBack: () => void): OpenState {
   let entry = currentEntry();
   let pushTimer: ReturnType<typeof setTimeout> | undefined;
+
   const writeEntry = (open: boolean) => {
     const existing = currentEntry();
     const { state } = history;
@@ -41,12 +42,14 @@ export function trackOpenState(onBack: () => void): OpenState {
     }
     history[existing ? "replaceState" : "pushState"]({ ...state, [OPEN_KEY]: entry }, "");
   };
+
   window.addEventListener("popstate", () => {
     const previous = entry;
     entry = currentEntry();
     if (!previous || entry) {
       return;
     }
+
     if (previous.href === location.href) {
       history.replaceState(previous.below, "");
     }
@@ -54,6 +57,7 @@ export function trackOpenState(onBack: () => void): OpenState {
       onBack();
     }
   });
+
   return {
     opened() {
       tryOrNull(() => sessionStorage.setItem(OPEN_KEY, "1"));
@@ -65,6 +69,7 @@ export function trackOpenState(onBack: () => void): OpenState {
     closed(byVisitor) {
       clearTimeout(pushTimer);
       tryOrNull(() => sessionStorage.removeItem(OPEN_KEY));
+
       if (!currentEntry()) {
         return;
       }

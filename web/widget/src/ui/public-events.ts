@@ -17,6 +17,7 @@ export function createEventWatcher(launcher: Launcher): (state: ChatState) => vo
     }
     emitted.add(id);
   };
+
   return ({ identity, historyUpTo, timeline, seenByVisitor }) => {
     // History is empty only on the page that started the conversation.
     if (historyUpTo === 0 && identity?.conversationId) {

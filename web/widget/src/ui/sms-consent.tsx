@@ -49,10 +49,12 @@ export function TextOffer({ state, strings, act, onDone }: ViewProps & { onDone:
     const timer = setTimeout(() => setIsReady(true), DOUBLE_TAP_MS);
     return () => clearTimeout(timer);
   }, []);
+
   const agree = () => {
     act.give({ phone, sms_consent: true });
     onDone();
   };
+
   return (
     <form class="text-offer" aria-labelledby="text-offer">
       <h3 id="text-offer">{interpolateLtr(strings.textOffer, phone)}</h3>

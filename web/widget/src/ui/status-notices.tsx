@@ -13,16 +13,19 @@ export function StatusNotices(view: ViewProps) {
   const alerted = presence?.alerted;
   const open = alerted || ((presence ?? info)?.open ?? true);
   const name = identity?.visitor.name;
+
   const { messages } = timeline;
   const unanswered = messages.length > 0 && !presence?.closed && !messages.some(isFromTeammate);
   const last = messages[messages.length - 1];
   const isUrgent = alerted && !presence.claimed && presence.can_notify !== false;
+
   // The auto-reply already says the same, and repeating it would push the customer's message out of view.
   const isRedundant =
     (isUrgent || (!alerted && state.contact?.offer_urgent_in_s === 0)) &&
     last?.author === "auto" &&
     last.seq !== presence?.safety_seq &&
     last.body.includes(info?.emergency_phone?.text ?? "");
+
   return (
     <div ref={announceInitialContent} class="notices" role="status">
       {gone && <p class="notice">{strings.gone}</p>}

@@ -27,16 +27,19 @@ export function useContactFields(
   const saved = state.contact ? pickContactFields(state.contact) : state.identity?.visitor;
   const known = { ...toPageVisitor(options.visitor), ...saved, ...typed };
   const ref = useRef<HTMLFormElement>(null);
+
   const smsNumber = state.contact?.answers_to;
   const prefersEmail = (!smsNumber && state.contact?.mails_to) || (!(saved ?? known).phone && known.email);
   const [emailChoice, setByEmail] = useState<boolean | null>(prefersEmail ? true : null);
   // Reply channels may load late. Don't swap out a field the visitor has typed in.
   const byEmail = emailChoice ?? (isEmailOnly(info) && (saved?.phone ?? typed.phone) === undefined);
+
   const [invalidFields, setInvalidFields] = useState<readonly string[]>([]);
   /** Each submit moves focus to the first invalid field. */
   const [submitCount, setSubmitCount] = useState(0);
   /** The last submitted number. One that looks too short is flagged once, then accepted. */
   const [lastPhone, setLastPhone] = useState(saved?.phone);
+
   const contactField = byEmail ? "email" : "phone";
   /** Whether replies will go to this contact field. Visitors who get texts aren't promised email. */
   const receivesReplies = byEmail
@@ -58,10 +61,12 @@ export function useContactFields(
 
   const input = (name: Field | "consent") => ref.current?.querySelector<HTMLInputElement>(`#${name}`);
   const text = (name: Field) => input(name)?.value.trim() ?? "";
+
   const validate = () => {
     const invalid: Field[] = [];
     const phone = text("phone");
     const digitsMin = (phone !== lastPhone && info?.phone_digits_min) || PHONE_DIGITS_MIN;
+
     if (!(text("body") || hasFiles) || charsOverLimit(text("body"))) {
       invalid.push("body");
     }
@@ -76,6 +81,7 @@ export function useContactFields(
     }
     return invalid.filter(input);
   };
+
   const onSubmit = (event: Event) => {
     event.preventDefault();
     const invalid = validate();
@@ -85,6 +91,7 @@ export function useContactFields(
     if (invalid.length > 0) {
       return;
     }
+
     // The pre-chat form has one contact field. Keep an email from `identify` when that field is the phone.
     const email = needsName && toPageVisitor(options.visitor).email;
     const details: ContactInput = pickContactFields({
@@ -97,8 +104,10 @@ export function useContactFields(
     } else if (receivesReplies && !byEmail) {
       details.agrees_to_texts = true;
     }
+
     submit(details, text("body"));
   };
+
   const onInput = ({ target }: Event) => {
     const { name, value } = target as HTMLInputElement;
     if (name === "body") {
@@ -121,6 +130,7 @@ export function useContactFields(
     "aria-invalid": isInvalid(name),
     "aria-describedby": `${name}-problem${receivesReplies && name === contactField ? " terms" : ""}`,
   });
+
   const problem = (name: Field) => (
     <span class="problem" id={`${name}-problem`}>
       {isInvalid(name) &&
@@ -129,6 +139,7 @@ export function useContactFields(
           : strings[`${name}Problem`])}
     </span>
   );
+
   const nameInput = (label: string) => (
     <input
       {...field("name")}
@@ -139,6 +150,7 @@ export function useContactFields(
       defaultValue={known.name}
     />
   );
+
   const contact = () => (
     <>
       {nameInput(strings.name)}
@@ -169,11 +181,13 @@ export function useContactFields(
       )}
     </>
   );
+
   const switchChannel = (
     <button type="button" class="link" onClick={() => setByEmail(!byEmail)}>
       {byEmail ? strings.usePhone : strings.useEmail}
     </button>
   );
+
   return {
     form: { ref, noValidate: true, onSubmit, onInput },
     field,
