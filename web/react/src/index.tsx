@@ -148,11 +148,13 @@ function loadScript(src: string, nonce: string | undefined): void {
   if (script) {
     return;
   }
+
   const element = document.createElement("script");
   element.async = true;
   if (nonce) {
     element.nonce = nonce;
   }
+
   try {
     policy ??= (window as HostWindow).trustedTypes?.createPolicy("deskbell", {
       createScriptURL: (url) => url,
@@ -160,6 +162,7 @@ function loadScript(src: string, nonce: string | undefined): void {
   } catch {
     // The page doesn't allow this policy name, but may accept a plain URL.
   }
+
   try {
     element.src = policy ? policy.createScriptURL(src) : src;
   } catch {
@@ -169,6 +172,7 @@ function loadScript(src: string, nonce: string | undefined): void {
     );
     return;
   }
+
   element.onerror = () => {
     // The next mount tries again.
     element.remove();

@@ -10,6 +10,7 @@ export function describeChange(
   const actorName = names.get(actor) ?? actor;
   const to = (detail as { to?: unknown } | null)?.to;
   const targetName = typeof to === "string" ? (names.get(to) ?? to) : null;
+
   switch (action) {
     case "link.open":
       return `${actorName} opened the chat`;

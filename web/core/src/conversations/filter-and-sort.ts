@@ -49,6 +49,7 @@ export function getSections(view: View, q: string): readonly Section[] {
   if (view === "closed") {
     return [{ title: "Closed", filter: base }];
   }
+
   const waiting = { ...base, needs_answer: true, order: "waiting" } as const;
   if (view === "urgent") {
     return [{ title: NEEDS_REPLY, filter: waiting }];
@@ -109,10 +110,12 @@ export function upsertConversation(
   const { id } = conversation;
   const isListed = pages.pages.some((page) => page.conversations.some((chat) => chat.id === id));
   const isMatch = matchesFilter(filter, conversation, userId);
+
   // Only the server can evaluate a text search, so update search results in place.
   if (filter.q !== undefined || (!isListed && !isMatch)) {
     return isListed ? replaceConversation(pages, conversation) : pages;
   }
+
   const without = pages.pages.map((page) => ({
     ...page,
     conversations: page.conversations.filter((chat) => chat.id !== id),
@@ -191,6 +194,7 @@ export function restoreTail(
   if (!last || !end?.next_cursor) {
     return list;
   }
+
   const fetchedIds = new Set(flattenPages(list).map(({ id }) => id));
   const rest = flattenPages(before).filter(
     (chat) => !fetchedIds.has(chat.id) && !precedes(filter, chat, last),
@@ -198,6 +202,7 @@ export function restoreTail(
   if (rest.length === 0) {
     return list;
   }
+
   const next_cursor = before.pages.at(-1)?.next_cursor ?? null;
   const merged = { conversations: [...end.conversations, ...rest], next_cursor };
   return { ...list, pages: [...list.pages.slice(0, -1), merged] };

@@ -17,6 +17,7 @@ export function replyWarning(conversation: Conversation, draft: string): ReplyWa
         : "This chat is closed. Replying reopens it.",
     };
   }
+
   const { next } = reach;
   if (next?.by === "text" && [...draft.trim()].length > next.max_chars) {
     return { text: `Texts include only the first ${next.max_chars} characters, with a link to the rest.` };
@@ -31,16 +32,20 @@ export function replyWarning(conversation: Conversation, draft: string): ReplyWa
         : `Replies can only go by text, and can't be delivered. ${next.why}`,
     };
   }
+
   const hasContact = !!(phone_uri || email_uri);
   // A chat that began with a text, call, or form has no website to leave.
   const hasNoWidget = hasContact && !conversation.visitor_online && !visitor_left_at;
-  if (!(visitor_left_at || hasNoWidget) || reach.state === "night" || nextReplyChannel(conversation)) {
+  const isAway = visitor_left_at || hasNoWidget;
+  if (!isAway || reach.state === "night" || nextReplyChannel(conversation)) {
     return null;
   }
+
   const { why } = next ?? reach;
   const state = hasNoWidget ? "won't get a reply from here" : "has left the website";
+  const ending = hasContact ? "." : " and will see your reply if they return.";
   return {
-    text: `${state}${hasContact ? "." : " and will see your reply if they return."}${why ? ` ${why}` : ""}`,
+    text: `${state}${ending}${why ? ` ${why}` : ""}`,
     isUnreachable: true,
     mustCall: ["silenced", "no_consent", "not_textable", "bad_number"].includes(next?.reason ?? ""),
   };

@@ -56,6 +56,7 @@ export function nextReplyChannel({ reach }: Conversation): "text" | "mail" | nul
 export function replyStatusLabel({ reach, visitor_left_at, visitor_online }: Conversation): string {
   const at = (reach.at ? ` ${formatTime(reach.at)}` : "") + (reach.shortened ? " (shortened)" : "");
   const channel = CHANNEL_NAMES[reach.by ?? "text"];
+
   switch (reach.state) {
     case "follows":
       if (reach.next && !reach.next.by) {

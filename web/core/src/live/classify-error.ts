@@ -9,6 +9,7 @@ export function classifyError(error: unknown): SendFailure | "expired" {
   if (error.status === 401) {
     return "expired";
   }
+
   // Retrying until storage is available would block later replies.
   if (error.code === "files_off" || error.code === "files_full") {
     return {
@@ -16,6 +17,7 @@ export function classifyError(error: unknown): SendFailure | "expired" {
       reason: "Attachments are unavailable right now. Edit your reply and send it without them.",
     };
   }
+
   if (error.isTransient) {
     return {
       kind: "passing",

@@ -157,6 +157,7 @@ export class LiveEngine {
 
   #connect(): void {
     this.#socket?.close();
+
     const socket = this.ports.openSocket({
       opened: () => this.dispatch({ type: "socket_opened" }),
       frame: (data) => {
@@ -199,6 +200,7 @@ export class LiveEngine {
       if (failure === "expired") {
         this.ports.emit({ type: "expired" });
       }
+
       this.dispatch({
         type: "not_stored",
         clientId,

@@ -68,6 +68,7 @@ export function sendAnyway(step: ReducerStep, clientId: string): void {
   if (upTo === undefined) {
     return;
   }
+
   const lateAt = step.now + LATE_AFTER_MS;
   const replyChange = {
     meanwhile: undefined,
@@ -81,6 +82,7 @@ export function sendAnyway(step: ReducerStep, clientId: string): void {
     seenSeq: Math.max(seenSeq, upTo),
     confirmedAt: step.now,
   }));
+
   sendNext(step);
 }
 
@@ -188,10 +190,12 @@ export function onSendFailed(step: ReducerStep, clientId: string, failure: SendF
   if (pending?.phase !== "sending") {
     return;
   }
+
   if (failure.kind === "refused") {
     updateWhere(step, (entry) => entry === pending, { phase: "refused", reason: failure.reason });
     return sendNext(step);
   }
+
   const attempts = pending.attempts + 1;
   const isExhausted = attempts >= ATTEMPTS_MAX;
   const heldBy = failure.reason ?? "";
@@ -206,6 +210,7 @@ export function onSendFailed(step: ReducerStep, clientId: string, failure: SendF
     phase: isExhausted ? "unsent" : "queued",
     reason: failure.reason ?? null,
   });
+
   const wait = isExhausted ? RESEND_SLOW_MS : RESEND_MIN_MS * 2 ** (attempts - 1);
   const ms = Math.max(failure.retryAfterMs, wait * (0.75 + step.random() / 2));
   step.effects.push({ type: "timer", name: RESEND_TIMER, ms: Math.min(RESEND_MAX_MS, ms) });

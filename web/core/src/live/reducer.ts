@@ -214,6 +214,7 @@ function onWelcome(step: ReducerStep, frame: Extract<ServerFrame, { type: "welco
   const { epoch } = frame;
   step.state.connection = "live";
   step.state.me = frame.me.id;
+
   const wasRestored = step.state.epoch !== null && step.state.epoch !== epoch;
   step.state.epoch = epoch;
   if (wasRestored) {
@@ -221,8 +222,10 @@ function onWelcome(step: ReducerStep, frame: Extract<ServerFrame, { type: "welco
       updateThread(step, id, newThread(0));
     }
   }
+
   step.effects.push({ type: "cancel", name: "hello" }, { type: "reread" });
   step.effects.push({ type: "timer", name: "stable", ms: STABLE_AFTER_MS });
+
   sendFrame(step, { type: "looking", conversation_id: step.state.activeChatId });
   for (const id of step.state.recent) {
     resumeThread(step, id);
@@ -265,6 +268,7 @@ function onTimer(step: ReducerStep, name: string): void {
   if (name.startsWith(TYPING_TIMER)) {
     return updateThread(step, name.slice(TYPING_TIMER.length), { isVisitorTyping: false, typingAgent: null });
   }
+
   switch (name) {
     case "reconnect":
       return connect(step);

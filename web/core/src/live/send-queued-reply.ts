@@ -59,6 +59,7 @@ async function findConflict(
   const chatPath = `conversations/${reply.conversationId}`;
   const messages = await fetchMessagesAfter(request, chatPath, reply.seenSeq ?? 0);
   const others = messages.filter(({ agent, automatic }) => !automatic && agent?.id !== userId);
+
   const last = others.at(-1);
   const teammate = others.findLast(({ author }) => author === "agent");
   if (last && teammate) {
@@ -67,6 +68,7 @@ async function findConflict(
   if (last) {
     return { by: reply.to ?? null, said: last.body, isCustomer: true, upTo: last.seq };
   }
+
   if (reply.wasClosed || (await request<Conversation>(chatPath)).status !== "closed") {
     return undefined;
   }

@@ -51,6 +51,7 @@ function applyUpdates(
   if (query.state.data === undefined) {
     return;
   }
+
   for (const conversation of updates) {
     if (kind === "conversation") {
       queries.setQueryData(query.queryKey, conversation);
@@ -79,6 +80,7 @@ export function reconcileStaleResponses(queries: QueryClient, userId: string): (
     if (event.type !== "updated") {
       return;
     }
+
     const { query, action } = event;
     const [kind, filter] = query.queryKey as [string, Filter];
     if (action.type === "fetch") {
@@ -87,11 +89,13 @@ export function reconcileStaleResponses(queries: QueryClient, userId: string): (
         pendingFetch(query).previousPages = query.state.data;
       }
     }
+
     if (action.type !== "success" || action.manual) {
       return;
     }
     const { updates, needsRefetch, previousPages } = pendingFetch(query);
     pendingFetches.delete(query);
+
     // Reattach a list's tail, merged into only as many pages as the next refetch loads.
     if (kind === "conversations") {
       queries.setQueryData<Pages>(
@@ -99,6 +103,7 @@ export function reconcileStaleResponses(queries: QueryClient, userId: string): (
         (list) => list && collapsePages(previousPages ? restoreTail(list, previousPages, filter) : list),
       );
     }
+
     applyUpdates(queries, query, updates.values(), userId);
     if (needsRefetch) {
       void queries.invalidateQueries({ queryKey: query.queryKey, exact: true });

@@ -67,6 +67,7 @@ export function onLoaded(step: ReducerStep, event: Extract<LiveEvent, { type: "l
   if (!thread) {
     return;
   }
+
   if (thread.phase !== "ready") {
     updateThread(step, id, { ...withFirstPage(thread, messages, afterSeq), isCached: false });
     if (hasMore) {
@@ -74,14 +75,17 @@ export function onLoaded(step: ReducerStep, event: Extract<LiveEvent, { type: "l
     }
     return follow(step, id);
   }
+
   if (wasDatabaseRestored(thread, event)) {
     updateThread(step, id, newThread(0));
     return load(step, id, 0);
   }
+
   updateThread(step, id, { ...withMessages(thread, messages), loadingOlder: false, isCached: false });
   for (const message of messages) {
     settle(step, id, message);
   }
+
   const updated = step.state.threads[id];
   if (updated && hasGap(updated) && (hasMore || thread.isCached)) {
     load(step, id, updated.upTo);

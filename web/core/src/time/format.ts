@@ -119,7 +119,12 @@ export function formatDueTime(at: string, now: number): string {
   if (days === 0) {
     return formatTime(at);
   }
-  return `${days === 1 ? "Tomorrow" : days < 0 ? formatRelativeTime(at, now) : formatDate(at, now)} ${formatTime(at)}`;
+  if (days === 1) {
+    return `Tomorrow ${formatTime(at)}`;
+  }
+
+  const day = days < 0 ? formatRelativeTime(at, now) : formatDate(at, now);
+  return `${day} ${formatTime(at)}`;
 }
 
 /** "2:02 PM" today, "Mon 2:02 PM" within a week, otherwise "Nov 3 2:02 PM". */
@@ -135,6 +140,7 @@ export function formatLogTime(at: string, now: number): string {
 export function formatTimeAgo(at: string, now: number): string {
   const then = Date.parse(at);
   const elapsed = now - then;
+
   if (elapsed < MINUTE_MS) {
     return "just now";
   }
@@ -144,6 +150,7 @@ export function formatTimeAgo(at: string, now: number): string {
   if (elapsed < DAY_MS) {
     return `${Math.floor(elapsed / HOUR_MS)} hr ago`;
   }
+
   const days = Math.floor(elapsed / DAY_MS);
   if (days === 1) {
     return "yesterday";
