@@ -13,6 +13,7 @@ export function ConnectionNotice() {
   // A socket can take minutes to detect that the network is down.
   const offline = useIsOffline();
   const asOf = useLive((state) => state.asOf);
+
   return (
     <div role="status" className={styles.notice}>
       {asOf && <p>You're offline. Last updated {asOf}.</p>}

@@ -29,6 +29,7 @@ export function InboxPage() {
   const inbox = useInbox();
   const [isHelpOpen, setHelpOpen] = useState(false);
   const navigate = useNavigate();
+
   const openAdjacent = (offset: 1 | -1) => {
     const { conversations } = inbox;
     const index = conversations.findIndex((conversation) => conversation.id === id);
@@ -43,9 +44,11 @@ export function InboxPage() {
     "/": openCommandPalette,
     "?": () => setHelpOpen(true),
   });
+
   const chat = useRef<HTMLDivElement>(null);
   useFocusOnOpen(chat, id);
   usePageTitle("Live Chat");
+
   return (
     <main className={styles.inbox} data-pane={id ? "chat" : "list"}>
       <ConnectionNotice />

@@ -45,25 +45,30 @@ export function useChatActions(): ChatActions {
   const queries = useQueryClient();
   const me = useMe();
   const router = useRouter();
+
   const open = (id: string) => void router.navigate({ to: "/inbox/$id", params: { id }, search: true });
   const updateCache = (conversation: Conversation) => {
     queries.setQueryData(["conversation", conversation.id], conversation);
     updateConversation(queries, conversation, me.id);
     void queries.invalidateQueries({ queryKey: ["timeline", conversation.id] });
   };
+
   const { mutate, isPending } = useMutation({
     mutationFn: ({ id, command }: { id: string; command: Command }) => perform(api, id, command),
     // Handled here because the caller may unmount before the response arrives.
     onSuccess: (conversation, { command }) => {
       updateCache(conversation);
+
       const assignee = conversation.assignee?.id === me.id ? null : assigneeName(conversation);
       if (command.do === "assign" && assignee) {
         toast({ title: `Assigned to ${assignee}` });
       }
+
       if (command.do !== "close") {
         return;
       }
       offerUndo(conversation);
+
       const lists = queries.getQueriesData<ConversationPages>({
         queryKey: ["conversations"],
         type: "active",
@@ -75,6 +80,7 @@ export function useChatActions(): ChatActions {
       if (!next || !router.state.location.pathname.endsWith(conversation.id)) {
         return;
       }
+
       suspendTyping();
       open(next.id);
     },
@@ -87,6 +93,7 @@ export function useChatActions(): ChatActions {
       }
     },
   });
+
   const revoking = useMutation({
     mutationFn: (id: string) =>
       unwrap(api.DELETE("/api/v1/conversations/{id}/links", { params: { path: { id } } })),
@@ -96,6 +103,7 @@ export function useChatActions(): ChatActions {
     },
     onError: (error) => toastError("Couldn't revoke the links", error),
   });
+
   const remove = async ({ id }: Conversation, others: readonly Conversation[]) => {
     const query = { same_customer: others.length > 0 };
     await api.DELETE("/api/v1/conversations/{id}", { params: { path: { id }, query } });
@@ -104,6 +112,7 @@ export function useChatActions(): ChatActions {
       purgeConversation(queries, deletedId, me.id);
     }
   };
+
   const reopen = ({ id }: Conversation) => mutate({ id, command: { do: "reopen" } });
   const offerUndo = (conversation: Conversation) =>
     toast({
@@ -117,6 +126,7 @@ export function useChatActions(): ChatActions {
       },
       timeoutMs: UNDO_TIMEOUT_MS,
     });
+
   return {
     claim: ({ id }) => mutate({ id, command: { do: "claim" } }),
     assign: ({ id }, to) => mutate({ id, command: { do: "assign", to } }),

@@ -22,6 +22,7 @@ export function BlockedNumbers() {
   const queries = useQueryClient();
   const { data, error } = useQuery(blockedQuery);
   const [input, setInput] = useState("");
+
   const block = useMutation({
     mutationFn: async (number: string) => {
       if (!/\p{Nd}/u.test(number)) {
@@ -34,12 +35,14 @@ export function BlockedNumbers() {
       return queries.invalidateQueries(blockedQuery);
     },
   });
+
   const unblock = useMutation({
     mutationFn: (number: string) =>
       api.DELETE("/api/v1/blocked-numbers/{number}", { params: { path: { number } } }),
     onSuccess: () => queries.invalidateQueries(blockedQuery),
     onError: (problem) => toastError("Couldn't unblock the number", problem),
   });
+
   const submit = () => block.mutate(input.trim());
   return (
     <Section

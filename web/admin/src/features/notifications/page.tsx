@@ -40,6 +40,7 @@ export function NotificationsPage() {
   const readOnly = useMe().role !== "admin";
   const status = useStatus(settings, recipients);
   const test = useTestNotification();
+
   return (
     <main className="page narrow">
       <PageHeader

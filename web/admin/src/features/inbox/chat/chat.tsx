@@ -35,12 +35,14 @@ const ChatDialogs = lazy(lazyImport(() => import("./dialogs/lazy-dialogs.tsx")))
 export function ChatPage() {
   const { id } = useParams({ from: "/shell/inbox/$id" });
   const { data, error, refetch } = useQuery(conversationQuery(id));
+
   if (data) {
     return <Chat key={id} conversation={data} />;
   }
   if (!error) {
     return <Loading key={id} id={id} />;
   }
+
   const isNotFound = Problem.is(error) && (error.status === 404 || error.status === 400);
   return (
     <div className="centered">
@@ -73,13 +75,16 @@ function Chat({ conversation }: { conversation: Conversation }) {
   const actions = useChatActions();
   const navigate = useNavigate();
   const isWide = useIsWide();
+
   useChatSubscription(conversation);
   useClaimOnView(conversation, actions);
+
   const focusComposer = (next: DraftKind) => {
     setKind(next);
     document.getElementById("composer")?.focus();
   };
   useReplyDeepLink(conversation.id, () => focusComposer("reply"));
+
   const closeOrReopen = () => {
     if (conversation.status === "closed") {
       return actions.reopen(conversation);
@@ -89,6 +94,7 @@ function Chat({ conversation }: { conversation: Conversation }) {
     }
     actions.close(conversation);
   };
+
   const isOffline = useIsOffline();
   const requireOnline = (run: () => void) =>
     isOffline ? () => void toast({ title: "You're offline" }) : run;
@@ -100,6 +106,7 @@ function Chat({ conversation }: { conversation: Conversation }) {
     e: requireOnline(closeOrReopen),
     Escape: () => void navigate({ to: "/inbox", search: true }),
   });
+
   const shared = { conversation, actions, openDialog };
   return (
     <div className={styles.chat}>
@@ -179,14 +186,17 @@ function useClaimOnView(conversation: Conversation, actions: ChatActions): void 
   const assignmentId = conversation.escalating ? undefined : unseenAssignment(me.id, conversation)?.id;
   const thread = useLive((state) => state.threads[conversation.id]);
   const isLoaded = thread?.phase === "ready" && !thread.isCached;
+
   const claim = useEffectEvent(() => actions.claim(conversation));
   useEffect(() => {
     if (!assignmentId || !isLoaded) {
       return;
     }
+
     if (isUserActive() && document.hasFocus()) {
       return claim();
     }
+
     const stop = onUserReturn(claim);
     addEventListener("focus", claim);
     return () => {

@@ -24,6 +24,7 @@ export function AttachmentTray({
   const { all, forReply, aside, preparing } = attachments;
   const warnings = forReply.length > FILES_MAX ? [TOO_MANY_FILES] : attachments.warnings;
   const waiting = isReply ? aside : all;
+
   const remove = (id: string) => {
     attachments.remove(id);
     focusComposer();
@@ -32,6 +33,7 @@ export function AttachmentTray({
     attachments.attachToReply();
     focusComposer();
   };
+
   return (
     <div className={styles.tray}>
       {(all.length > 0 || preparing > 0) && (
@@ -78,6 +80,7 @@ function AttachmentPreview({
   onRemove: () => void;
 }) {
   const url = useFileStore().objectUrl(draft.id);
+
   if (draft.kind === "voice") {
     return (
       <>
@@ -88,6 +91,7 @@ function AttachmentPreview({
       </>
     );
   }
+
   const name = draft.name ?? `Photo ${position}`;
   return (
     <>

@@ -40,12 +40,14 @@ export function Attachments({
   const open = use(OpenOverlayContext);
   const isAdmin = useMe().role === "admin";
   const online = useDisabledWhenOffline();
+
   return (
     <div className={styles.files} data-ours={ours ? "" : undefined}>
       {files.map((file) => {
         const upload = file.state === "coming" ? fileStore.upload(file.id) : undefined;
         const noun = FILE_NOUNS[file.kind];
         const run = () => open({ removing: file });
+
         return (
           <div key={file.id} className={styles.file}>
             <div className={styles.frame} data-kind={upload?.draft.name ? "document" : file.kind}>
@@ -79,6 +81,7 @@ function AttachmentContent({ file, from, stored }: AttachmentSource & { file: Ch
   const refresh = useRefreshFileUrl(stored, file.id);
   const isUploaded = file.state === "here";
   const localUrl = isUploaded ? undefined : fileStore.objectUrl(file.id);
+
   if (file.kind === "voice") {
     return (
       <VoicePlayer
@@ -88,6 +91,7 @@ function AttachmentContent({ file, from, stored }: AttachmentSource & { file: Ch
       />
     );
   }
+
   const draft = isUploaded ? undefined : fileStore.upload(file.id)?.draft;
   if (file.kind === "photo" && !draft?.name) {
     const label = from === "You" ? "Your photo" : `Photo from ${from}`;
@@ -107,10 +111,17 @@ function AttachmentContent({ file, from, stored }: AttachmentSource & { file: Ch
       </button>
     );
   }
+
   const isMedia = isUploaded && (file.kind === "video" || file.kind === "audio");
   const bytes = file.bytes || draft?.blob.size;
   const name = file.name ?? draft?.name;
   const format = name?.match(/\.(\w{2,4})$/)?.[1]?.toUpperCase();
+  const facts = [
+    format,
+    bytes && formatFileSize(bytes),
+    file.media_type?.startsWith("image/") && "Download to view",
+  ];
+
   const download = (
     <button
       type="button"
@@ -122,18 +133,11 @@ function AttachmentContent({ file, from, stored }: AttachmentSource & { file: Ch
       <Icon name="file" size={24} />
       <span>
         <bdi>{isMedia ? `Download ${FILE_NOUNS[file.kind]}` : (name ?? "Document")}</bdi>{" "}
-        <small>
-          {[
-            format,
-            bytes && formatFileSize(bytes),
-            file.media_type?.startsWith("image/") && "Download to view",
-          ]
-            .filter(Boolean)
-            .join(" · ")}
-        </small>
+        <small>{facts.filter(Boolean).join(" · ")}</small>
       </span>
     </button>
   );
+
   const label = from === "You" ? `Your ${FILE_NOUNS[file.kind]}` : `${fileKindTitle(file.kind)} from ${from}`;
   return (
     <>
@@ -151,11 +155,14 @@ function AttachmentPlaceholder({
   const isAbandoned = useFileStore().entries.get(id)?.stage === "given_up";
   const isLate =
     useNowEverySecond((now) => Number(stored !== undefined && !isWithinUploadWindow(stored.at, now))) > 0;
+
   if (state === "removed") {
     return <p className={styles.placeholder}>{fileKindTitle(kind)} removed</p>;
   }
+
   const noun = FILE_NOUNS[kind];
-  if (!(isLate || isAbandoned || refused)) {
+  const isLost = isLate || isAbandoned || refused;
+  if (!isLost) {
     return <p className={styles.placeholder}>A {noun} is uploading…</p>;
   }
   return (
@@ -169,6 +176,7 @@ function UploadProgress({ upload: { draft, state, code, chat, percent = 0 } }: {
   const fileStore = useFileStore();
   const isOffline = useIsOffline();
   const noun = FILE_NOUNS[draft.kind];
+
   if (state === "sent") {
     return null;
   }
@@ -187,10 +195,12 @@ function UploadProgress({ upload: { draft, state, code, chat, percent = 0 } }: {
       </p>
     );
   }
+
   // Before the upload starts, the pending message shows the status.
   if (!chat && !isOffline) {
     return null;
   }
+
   return (
     <p className={styles.progress}>
       {isOffline ? `We'll send the ${noun} when you're back online.` : `Sending ${noun}…`}

@@ -12,14 +12,17 @@ interface Props {
 export function FileInput({ picker, onFiles }: Props) {
   const [isDragOver, setDragOver] = useState(false);
   const addFiles = useEffectEvent(onFiles);
+
   useEffect(() => {
     const isOnChat = (target: EventTarget | null) =>
       target instanceof Node && picker.current?.closest("section")?.contains(target) === true;
+
     const onDrag = (event: DragEvent) => {
       const { type, target, dataTransfer } = event;
       if (!dataTransfer?.types.includes("Files")) {
         return;
       }
+
       // Also applies outside the chat, where the browser would navigate to the dropped file.
       event.preventDefault();
       dataTransfer.dropEffect = isOnChat(target) ? "copy" : "none";
@@ -28,6 +31,7 @@ export function FileInput({ picker, onFiles }: Props) {
         addFiles([...dataTransfer.files]);
       }
     };
+
     const onPaste = (event: ClipboardEvent) => {
       const files = getPastedFiles(event);
       if (files.length === 0) {
@@ -36,6 +40,7 @@ export function FileInput({ picker, onFiles }: Props) {
       event.preventDefault();
       addFiles(files);
     };
+
     const controller = new AbortController();
     const { signal } = controller;
     addEventListener("dragover", onDrag, { signal });
@@ -46,6 +51,7 @@ export function FileInput({ picker, onFiles }: Props) {
     addEventListener("paste", onPaste, { signal });
     return () => controller.abort();
   }, [picker]);
+
   return (
     <>
       <input

@@ -22,6 +22,7 @@ export function FileOverlays({ chat, children }: { chat: string; children: React
     open({});
     toastChunkLoadError();
   };
+
   return (
     <OpenOverlayContext value={open}>
       {children}

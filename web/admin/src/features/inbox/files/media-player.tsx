@@ -16,6 +16,7 @@ export function MediaPlayer({ file, label, refresh }: Props) {
   const [url, setUrl] = useState(file.url);
   const [problem, setProblem] = useState<"unplayable" | "no_picture">();
   const resumeAt = useRef(0);
+
   const recover = async ({ currentTarget }: SyntheticEvent<HTMLMediaElement>) => {
     resumeAt.current = currentTarget.currentTime;
     const fresh = (await refresh().catch(() => undefined))?.url;
@@ -25,6 +26,7 @@ export function MediaPlayer({ file, label, refresh }: Props) {
       setProblem("unplayable");
     }
   };
+
   const onLoadedMetadata = ({ currentTarget: player }: SyntheticEvent<HTMLMediaElement>) => {
     if (resumeAt.current > 0) {
       player.currentTime = resumeAt.current;
@@ -34,6 +36,7 @@ export function MediaPlayer({ file, label, refresh }: Props) {
       setProblem("no_picture");
     }
   };
+
   const Player = file.kind === "video" ? "video" : "audio";
   return (
     <>

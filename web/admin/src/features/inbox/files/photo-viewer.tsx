@@ -28,19 +28,23 @@ export default function PhotoViewer({ chat, id, open }: Props) {
   );
   const index = photos.findIndex(({ file }) => file.id === id);
   const photo = photos[index];
+
   const refresh = useRefreshFileUrl(photo?.stored, id);
   const isAdmin = useMe().role === "admin";
   const isOffline = useIsOffline();
   const popup = useRef<HTMLDivElement>(null);
+
   // Close if someone else removed the photo.
   useEffect(() => {
     if (index < 0) {
       open({});
     }
   }, [index, open]);
+
   if (!photo) {
     return null;
   }
+
   const showAdjacent = (offset: number) =>
     open({ viewing: photos.at((index + offset) % photos.length)?.file.id ?? id });
   const onKey = ({ key }: KeyboardEvent) => {
@@ -48,6 +52,7 @@ export default function PhotoViewer({ chat, id, open }: Props) {
       showAdjacent(key === "ArrowLeft" ? -1 : 1);
     }
   };
+
   return (
     <Dialog.Root open onOpenChange={() => open({})}>
       <Dialog.Portal>

@@ -22,9 +22,11 @@ export default function RemoveFileDialog({ chat, file, onClose }: Props) {
   const engine = useEngine();
   const queries = useQueryClient();
   const storage = useFileStorage();
+
   // The previously focused element is removed along with the file.
   const isRemoved = useRef(false);
   useEffect(() => () => void (isRemoved.current && setTimeout(focusMessages)), []);
+
   const remove = async () => {
     const params = { path: { id: chat, file_id: file.id } };
     await api.DELETE("/api/v1/conversations/{id}/files/{file_id}", { params });
@@ -32,6 +34,7 @@ export default function RemoveFileDialog({ chat, file, onClose }: Props) {
     engine.dispatch({ type: "reread", conversationId: chat });
     void queries.invalidateQueries({ queryKey: ["timeline", chat] });
   };
+
   return (
     <ConfirmDialog
       open

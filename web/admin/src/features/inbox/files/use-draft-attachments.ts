@@ -60,6 +60,7 @@ export function useDraftAttachments(chat: string, isReply: boolean) {
   const storage = useFileStorage();
   const outbox = useLive((state) => state.outbox);
   const preparation = useSyncExternalStore(subscribe, () => stateByChat.get(chat) ?? IDLE);
+
   // Files in the outbox are hidden, and reappear if their reply is canceled for editing.
   const outboxFileIds = outbox.flatMap(({ files = [] }) => files.map(({ id }) => id));
   const draftsInStage = (...stages: string[]) =>
@@ -68,12 +69,15 @@ export function useDraftAttachments(chat: string, isReply: boolean) {
         ([id, place]) => place.chat === chat && stages.includes(place.stage) && !outboxFileIds.includes(id),
       )
       .flatMap(([id]) => fileStore.upload(id)?.draft ?? []);
+
   const all = draftsInStage("chosen", "aside");
   const forReply = draftsInStage("chosen");
   const aside = draftsInStage("aside");
   const freeSlots = Math.max(0, FILES_MAX - all.length - preparation.preparing);
+
   const setWarnings = (...warnings: string[]) => updateState(chat, () => ({ warnings }));
   const ids = (drafts: Draft[]) => drafts.map(({ id }) => id);
+
   return {
     ...preparation,
     all,
@@ -85,6 +89,7 @@ export function useDraftAttachments(chat: string, isReply: boolean) {
       if (storage === null) {
         return setWarnings(STORAGE_NOT_CONFIGURED);
       }
+
       setWarnings(...(files.length > freeSlots ? [TOO_MANY_FILES] : []));
       for (const file of files.slice(0, freeSlots)) {
         enqueue(chat, file.name, async () => {

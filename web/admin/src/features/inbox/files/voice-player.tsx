@@ -33,10 +33,12 @@ export function VoicePlayer({ url, durationMs = 0, refresh }: Props) {
   const { audio, isPlaying, position, error, toggle, seek } = usePlayer(url, refresh);
   const [isFast, setFast] = useState(false);
   const length = durationMs / 1000;
+
   const changeSpeed = () => {
     audio.defaultPlaybackRate = audio.playbackRate = isFast ? 1 : 1.5;
     setFast(!isFast);
   };
+
   const skip = (event: KeyboardEvent) => {
     const seconds = SEEK_SECONDS[event.key];
     if (!seconds) {
@@ -45,6 +47,7 @@ export function VoicePlayer({ url, durationMs = 0, refresh }: Props) {
     event.preventDefault();
     seek(Math.min(length, Math.max(0, position + seconds)));
   };
+
   return (
     <div className={styles.voice}>
       <button
@@ -97,13 +100,13 @@ function usePlayer(url: string | undefined, refresh: RefreshFile | undefined) {
   const [position, setPosition] = useState(0);
   const [error, setError] = useState<keyof typeof ERROR_MESSAGES>();
   const hasRefreshed = useRef(false);
+
   const play = (src: string | undefined) => {
     if (src) {
       audio.src = src;
-    }
-    if (src) {
       audio.currentTime = position;
     }
+
     if (activeAudio !== audio) {
       activeAudio?.pause();
     }
@@ -111,17 +114,20 @@ function usePlayer(url: string | undefined, refresh: RefreshFile | undefined) {
     // The `error` event reports the cause.
     audio.play().catch(() => setPlaying(!audio.paused && !audio.error));
   };
+
   const handleError = async () => {
     setPlaying(false);
     if (hasRefreshed.current || !refresh) {
       return setError(audio.error?.code === MediaError.MEDIA_ERR_NETWORK ? "network" : "format");
     }
+
     hasRefreshed.current = true;
     const file = await refresh().catch(() => setError("network"));
     if (file?.url && activeAudio === audio) {
       play(file.url);
     }
   };
+
   useEffect(() => {
     audio.onplay = () => setPlaying(true);
     audio.onpause = () => setPlaying(false);
@@ -129,6 +135,7 @@ function usePlayer(url: string | undefined, refresh: RefreshFile | undefined) {
     audio.onended = () => setPosition(0);
     audio.onerror = handleError;
   });
+
   useEffect(
     () => () => {
       audio.pause();
@@ -138,17 +145,21 @@ function usePlayer(url: string | undefined, refresh: RefreshFile | undefined) {
     },
     [audio],
   );
+
   const toggle = () => {
     if (isPlaying) {
       return audio.pause();
     }
     hasRefreshed.current = false;
     setError(undefined);
-    play(audio.src && !audio.error ? undefined : url);
+    const isLoaded = audio.src && !audio.error;
+    play(isLoaded ? undefined : url);
   };
+
   const seek = (seconds: number) => {
     audio.currentTime = seconds;
     setPosition(seconds);
   };
+
   return { audio, isPlaying, position, error, toggle, seek };
 }

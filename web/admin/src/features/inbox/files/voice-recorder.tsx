@@ -27,15 +27,18 @@ export default function VoiceRecorder({
   const [ms, setMs] = useState<number | null>(null);
   const recording = useRef<Recording>(null);
   const stop = useRef<HTMLButtonElement>(null);
+
   const begin = useEffectEvent(() => startRecording(attachments, setMs, onEnd, recording));
   useEffect(() => {
     stop.current?.focus();
     return begin();
   }, []);
+
   const cancel = () => {
     recording.current?.cancel();
     onEnd();
   };
+
   return (
     <fieldset className={styles.recorder} aria-label="Recording" data-recorder>
       {ms === null ? (
@@ -69,6 +72,7 @@ function startRecording(
   recording: { current: Recording | null },
 ): () => void {
   let isUnmounted = false;
+
   const onRecorded = (draft: Draft | undefined, reason: Ending) => {
     const wasInterrupted = isUnmounted || reason !== "stopped";
     if (!draft) {
@@ -76,10 +80,12 @@ function startRecording(
     } else {
       attachments.addRecording(draft, wasInterrupted ? interruptionMessage(draft, reason) : undefined);
     }
+
     if (!isUnmounted) {
       onEnd();
     }
   };
+
   record(tick, onRecorded).then(
     (started) => {
       if (isUnmounted) {
@@ -96,6 +102,7 @@ function startRecording(
       onEnd();
     },
   );
+
   return () => {
     isUnmounted = true;
     recording.current?.stop();

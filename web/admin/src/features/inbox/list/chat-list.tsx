@@ -95,6 +95,7 @@ function buildListItems({ sections, waiting }: Inbox): readonly ListItem[] {
     if (part.conversations.length === 0) {
       return [];
     }
+
     const chats = part.conversations.map((conversation): ListItem => {
       return { kind: "chat", key: conversation.id, conversation };
     });
@@ -103,6 +104,7 @@ function buildListItems({ sections, waiting }: Inbox): readonly ListItem[] {
     const items: ListItem[] =
       title === previousTitle ? [] : [{ kind: "title", key: `title:${index}`, title }];
     previousTitle = title;
+
     items.push(...chats);
     if (part.hasMore) {
       items.push({ kind: "more", key: `more:${index}`, part });
@@ -165,6 +167,7 @@ function ListPlaceholder({ inbox }: { inbox: Inbox }) {
       </EmptyState>
     );
   }
+
   if (inbox.q) {
     return (
       <EmptyState title="No results">
@@ -175,6 +178,7 @@ function ListPlaceholder({ inbox }: { inbox: Inbox }) {
   if (inbox.view === "all") {
     return <NoChats />;
   }
+
   const { title, text } = EMPTY_STATES[inbox.view] ?? {
     title: "No chats in this view",
     text: "Select All to see other chats.",

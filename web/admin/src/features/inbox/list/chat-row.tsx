@@ -68,6 +68,7 @@ function Preview({ conversation }: { conversation: Conversation }) {
   const isTyping = useLive((state) => state.threads[conversation.id]?.isVisitorTyping ?? false);
   const me = useMe();
   const { preview, hit } = conversation;
+
   if (hit) {
     return (
       <span className={styles.preview} dir="auto">
@@ -78,13 +79,16 @@ function Preview({ conversation }: { conversation: Conversation }) {
       </span>
     );
   }
+
   if (isTyping) {
     return <span className={styles.preview}>Typing…</span>;
   }
+
   const warning = previewWarning(conversation);
   if (warning) {
     return <span className={styles.undelivered}>{warning}</span>;
   }
+
   return (
     <span className={styles.preview} dir="auto">
       {preview?.by && (
@@ -121,6 +125,7 @@ function Badges({ conversation }: { conversation: Conversation }) {
   const me = useMe();
   const assignment = unseenAssignment(me.id, conversation);
   const assigneeLabel = assignee?.id === me.id ? "You" : assigneeName(conversation)?.split(" ")[0];
+
   const draft = useHasDraft(id);
   const hasFiles = useHasDraftAttachments(id);
   const unsent = useLive((state) =>
@@ -128,6 +133,7 @@ function Badges({ conversation }: { conversation: Conversation }) {
   );
   const waiting = useLive((state) => blockedReplies(state, id).length);
   const warning = !previewWarning(conversation) && undeliveredLabel(conversation)?.split(":")[0];
+
   return (
     <>
       {warning && <Badge tone="bad">{warning}</Badge>}

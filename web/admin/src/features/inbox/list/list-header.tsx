@@ -25,16 +25,17 @@ export function ListHeader({ inbox: { view, q } }: { inbox: Inbox }) {
   const me = useMe();
   const { data: users = [] } = useQuery(usersQuery);
   const teammates = users.filter(({ id, active }) => active && id !== me.id);
+
   const show = (next: View) => void navigate({ to: ".", search: { view: next, ...(q && { q }) } });
   const viewOption = (target: View) => ({
     checked: view === target,
     run: () => show(view === target ? "all" : target),
   });
+
   const assigneeLabel = `Assigned to ${users.find(({ id }) => id === view)?.name ?? "a teammate"}`;
-  const activeFilters = [
-    TABS[view] ? "" : view === "urgent" ? "Urgent only" : assigneeLabel,
-    q && `“${q}”`,
-  ].filter(Boolean);
+  const viewLabel = view === "urgent" ? "Urgent only" : assigneeLabel;
+  const activeFilters = [TABS[view] ? "" : viewLabel, q && `“${q}”`].filter(Boolean);
+
   return (
     <header className={styles.header}>
       <div className={styles.top}>

@@ -17,6 +17,7 @@ export default function SetupWarnings() {
   const reachability = health?.staff_reach;
   const missingTerms = health?.words.find(({ code }) => code === "terms_missing");
   const isSetting = reachability?.obstacle === "turned_off" || reachability?.obstacle === "no_recipients";
+
   return (
     <div className={styles.warnings}>
       {reachability?.why && (
@@ -44,16 +45,20 @@ function LinkPhonePrompt() {
   const me = useMe();
   const { wasAsked, setOwn, decline, isPending } = useOwnPhone(me.id);
   const [isDeclined, setDeclined] = useState(wasAsked);
+
   const shouldAsk = me.role === "admin" && !isDeclined;
   const { data: recipients = [] } = useQuery({ ...recipientsQuery, enabled: shouldAsk });
   const owner = recipients.find(({ role, user_id }) => role === "owner" && !user_id);
-  if (!shouldAsk || !owner || recipients.some(({ user_id }) => user_id === me.id)) {
+  const hasLinkedPhone = recipients.some(({ user_id }) => user_id === me.id);
+  if (!shouldAsk || !owner || hasLinkedPhone) {
     return null;
   }
+
   const handleDecline = () => {
     decline();
     setDeclined(true);
   };
+
   return (
     <Notice>
       <p>

@@ -45,8 +45,10 @@ export function useInbox(): Inbox {
     useInfiniteQuery({ ...listQuery(third?.filter ?? {}), enabled: third !== undefined }),
   ];
   const { data: waitingCount } = useQuery(waitingCountQuery);
+
   const isMainView = !q && (view === "all" || view === "mine");
   const offered = useOfferedChats(isMainView || (!q && view === "nobodys"));
+
   // Deduplicate: a chat that gets a reply between two fetches briefly appears in both lists.
   const seen = new Set(offered.map(({ id }) => id));
   const loaded = definitions.map((definition, index): InboxSection => {
@@ -65,6 +67,7 @@ export function useInbox(): Inbox {
       },
     };
   });
+
   const offers = (isUrgent: boolean): InboxSection => ({
     title: NEEDS_REPLY,
     conversations: offered.filter(({ urgent_since }) => !!urgent_since === isUrgent),
@@ -76,8 +79,9 @@ export function useInbox(): Inbox {
     [offers(true), ...loaded.toSpliced(1, 0, offers(false))],
     isMainView,
   );
+
   const shown = lists.slice(0, definitions.length);
-  const loading = shown.some((list) => list.isPending);
+  const progress = shown.some((list) => list.isPending) ? "loading" : "ready";
   const failed = shown.find((list) => list.isError && !list.data);
   return {
     view,
@@ -85,7 +89,7 @@ export function useInbox(): Inbox {
     sections,
     conversations: sections.flatMap((section) => section.conversations),
     waiting: view === "all" && !q ? waitingCount : undefined,
-    state: failed ? "failed" : loading ? "loading" : "ready",
+    state: failed ? "failed" : progress,
     error: failed?.error ?? null,
   };
 }
@@ -104,6 +108,7 @@ function useSectionsWithFollowUps(
 ): readonly InboxSection[] {
   const { data = [] } = useQuery(followUpsQuery);
   const dueCount = useNowEverySecond((now) => data.filter(({ due_at }) => Date.parse(due_at) <= now).length);
+
   const above = sections.filter(({ title }) => title !== REPLIED);
   const waiting = new Set(above.flatMap((section) => section.conversations).map(({ id }) => id));
   const toSection = (title: string, followUps: readonly FollowUp[]): InboxSection => ({
@@ -114,10 +119,12 @@ function useSectionsWithFollowUps(
     hasMore: false,
     loadMore: () => {},
   });
+
   const answered = sections.find(({ title }) => title === REPLIED);
   if (!enabled || !answered) {
     return sections;
   }
+
   const others = answered.conversations.filter(({ id }) => !data.some((item) => item.conversation.id === id));
   return [
     ...above,

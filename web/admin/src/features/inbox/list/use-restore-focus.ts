@@ -11,19 +11,23 @@ export function useRestoreFocus(
 ): void {
   const previousId = useRef(openId);
   const pendingId = useRef<string | null>(null);
+
   useEffect(() => {
     pendingId.current = openId === null && isFocusLost() ? previousId.current : null;
     previousId.current = openId;
   }, [openId]);
+
   // The row may render after the list does.
   useEffect(() => {
     if (pendingId.current === null) {
       return;
     }
+
     const row = document.getElementById(rowElementId(pendingId.current));
     if (!row && reveal(pendingId.current)) {
       return;
     }
+
     pendingId.current = null;
     (row ?? list.current)?.focus();
   });

@@ -13,10 +13,12 @@ export function useStableOrder<Line extends { key: string }>(
   useEffect(() => {
     shown.current = items;
   });
+
   useEffect(() => {
     const controller = new AbortController();
     let timer: ReturnType<typeof setTimeout> | undefined;
     const release = () => setFrozen(null);
+
     const onPointerMove = ({ pointerType }: PointerEvent) => {
       if (pointerType !== "mouse" || shown.current.length === 0) {
         return;
@@ -25,6 +27,7 @@ export function useStableOrder<Line extends { key: string }>(
       clearTimeout(timer);
       timer = setTimeout(release, FREEZE_MS);
     };
+
     list.current?.addEventListener("pointermove", onPointerMove, { signal: controller.signal });
     for (const event of ["pointerleave", "scroll", "click"]) {
       list.current?.addEventListener(event, release, { signal: controller.signal });
@@ -34,9 +37,11 @@ export function useStableOrder<Line extends { key: string }>(
       clearTimeout(timer);
     };
   }, [list]);
+
   if (!frozen) {
     return items;
   }
+
   const fresh = new Map(items.map((item) => [item.key, item]));
   return frozen.map((item) => fresh.get(item.key) ?? item);
 }

@@ -12,6 +12,7 @@ export function NewTextButton() {
     setOpen(false);
     toastChunkLoadError();
   };
+
   return (
     <>
       <OnlineOnlyButton small onClick={() => setOpen(true)}>

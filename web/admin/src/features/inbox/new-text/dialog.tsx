@@ -44,6 +44,7 @@ function TextForm({ onClose }: { onClose: () => void }) {
   }));
   const [isTyping, setTyping] = useState(true);
   const preview = useTextPreview(text.phone);
+
   const { mutate, error, isPending, reset } = useMutation({
     mutationFn: () => unwrap(api.POST("/api/v1/conversations", { body: text })),
     onSuccess: async ({ conversation: { id } }) => {
@@ -51,13 +52,16 @@ function TextForm({ onClose }: { onClose: () => void }) {
       onClose();
     },
   });
+
   // A retry keeps its ID, so it can't be sent twice.
   const edit = (change: Partial<typeof text>) => {
-    setText({ ...text, ...change, ...((change.phone || change.body) && { client_message_id: newId() }) });
+    const needsNewId = change.phone || change.body;
+    setText({ ...text, ...change, ...(needsNewId && { client_message_id: newId() }) });
     if (error) {
       reset();
     }
   };
+
   const refusal = preview?.why ? toSentence(preview.why) : undefined;
   const errors = {
     phone: validateRequired(text.phone, "Enter a mobile number."),
@@ -65,6 +69,8 @@ function TextForm({ onClose }: { onClose: () => void }) {
     sms_consent: preview?.needs_consent && !refusal && !text.sms_consent ? "Required" : undefined,
   };
   const { form, errorOf, formError } = useForm(errors, error, () => isPending || mutate());
+  const isNumberUnfinished = isTyping && preview?.reason === "no_number";
+
   return (
     <form className="stack" {...form} autoComplete="off">
       <TextField
@@ -73,7 +79,7 @@ function TextForm({ onClose }: { onClose: () => void }) {
         autoFocus
         maxLength={64}
         value={text.phone}
-        error={errorOf("phone") ?? (isTyping && preview?.reason === "no_number" ? undefined : refusal)}
+        error={errorOf("phone") ?? (isNumberUnfinished ? undefined : refusal)}
         onFocus={() => setTyping(true)}
         onBlur={() => setTyping(false)}
         onChange={({ target }) => edit({ phone: target.value })}
@@ -124,6 +130,7 @@ function NumberStatus({ preview, onLeave }: { preview: Schemas["NewTextPreview"]
     reason,
     held_until,
   } = preview;
+
   return (
     <>
       {reason === "customer_texts_off" && <Link to="/replies/offline">Set up texts to customers</Link>}

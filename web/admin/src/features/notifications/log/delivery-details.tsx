@@ -30,6 +30,7 @@ export function DeliveryDetails({ delivery }: { delivery: Delivery }) {
     code && `code ${code}`,
     attempts.length === 0 && "No delivery attempts.",
   ];
+
   return (
     <div className={styles.details}>
       <p>

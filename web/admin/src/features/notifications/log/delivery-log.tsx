@@ -23,12 +23,14 @@ export function DeliveryLog() {
       replace: true,
       resetScroll: false,
     });
+
   const [isSearchOpen, setSearchOpen] = useState(false);
   const isSearching = isSearchOpen || Boolean(search.q || search.step || search.kind || search.recipient_id);
   const closeSearch = (more = {}) => {
     setSearchOpen(false);
     setFilter({ q: "", step: "", kind: "", recipient_id: "", ...more });
   };
+
   return (
     <Section
       title="Delivery log"
@@ -69,6 +71,7 @@ function EventList({ search, onClearFilters }: { search: NotificationsSearch; on
   const { events, error, isLoading, hasMore, showMore, tryAgain } = useLogEvents(search);
   const isEmpty = events.length === 0;
   const isFiltered = Object.keys(search).length > 0;
+
   return (
     <div>
       {!isEmpty && (

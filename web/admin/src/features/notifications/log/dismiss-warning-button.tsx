@@ -25,17 +25,15 @@ export function DismissWarningButton({ delivery }: { delivery: Delivery }) {
         queryClient.invalidateQueries(healthQuery),
       ]),
   });
-  if (
-    isForCustomer(delivery) ||
-    isCall(delivery) ||
-    state !== "unknown" ||
-    !RESOLVABLE_REASONS.includes(reason ?? "")
-  ) {
+
+  const isResolvable = state === "unknown" && RESOLVABLE_REASONS.includes(reason ?? "");
+  if (isForCustomer(delivery) || isCall(delivery) || !isResolvable) {
     return null;
   }
   if (acknowledged_at) {
     return <p>Resolved: {formatTimestamp(acknowledged_at)}</p>;
   }
+
   return (
     <div>
       <Button small busy={acknowledge.isPending} onClick={() => acknowledge.mutate()}>

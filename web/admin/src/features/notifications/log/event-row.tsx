@@ -18,6 +18,7 @@ import { eventTitle, type LogEvent, missedDeliveries, summarizeEvent } from "./e
 export function EventRow({ event }: { event: LogEvent }) {
   const [open, setOpen] = useState(false);
   const [{ created_at }] = event;
+
   return (
     <li className={styles.event}>
       <button type="button" className={styles.head} aria-expanded={open} onClick={() => setOpen(!open)}>
@@ -47,6 +48,7 @@ function EventDeliveries({ event }: { event: LogEvent }) {
     isText(text) &&
     event.some((delivery) => isPush(delivery) && delivery.recipient?.id === text.recipient?.id);
   const chat = event.find(({ conversation_id }) => conversation_id)?.conversation_id;
+
   return (
     <div className={styles.body}>
       <dl className={styles.people}>
@@ -101,6 +103,7 @@ function statusText(delivery: Delivery): string {
   if (scheduledTime) {
     return `Scheduled for ${formatLogTime(scheduledTime, Date.now())}`;
   }
+
   if (isPush(delivery) && step === "delivered") {
     return `Delivered ${formatLogTime(deliveredAt(delivery), Date.now())}`;
   }
@@ -110,6 +113,7 @@ function statusText(delivery: Delivery): string {
   if (step === "not_sent" && !isPush(delivery) && !isCall(delivery)) {
     return isEmail(delivery) ? "Email not sent" : "Text not sent";
   }
+
   const title = stepTitle(delivery);
   return step === "delivered" || step === "sent"
     ? `${title} ${formatLogTime(updated_at, Date.now())}`

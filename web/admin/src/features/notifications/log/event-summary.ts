@@ -108,19 +108,30 @@ function describeMissed(missed: LogEvent, event: LogEvent): string {
   const [first] = missed;
   const people = new Set(missed.map(({ recipient }) => recipient?.id ?? null)).size;
   const verb = missed.every(({ step }) => step === "unknown") ? "may not have reached" : "didn't reach";
+
   const [notified, ...alsoNotified] = bestPerRecipient(event).filter(
     (delivery) =>
       ["sent", "delivered"].includes(delivery.step) &&
       !missed.some((other) => isSameRecipient(delivery, other)),
   );
   const others = notified ? ` · sent to ${formatNames([notified, ...alsoNotified])}` : "";
+
   if (people > 1) {
     return `${verb} ${people} people${others}`;
   }
+
   const hasOtherChannel = event.some(
     (delivery) => countsAsNotified(delivery) && isSameRecipient(delivery, first),
   );
-  return `${hasOtherChannel ? `the ${isCall(first) ? "call" : isEmail(first) ? "email" : "text"} ` : ""}${verb} ${recipientName(first)}${others}`;
+  const subject = hasOtherChannel ? `the ${channelNoun(first)} ` : "";
+  return `${subject}${verb} ${recipientName(first)}${others}`;
+}
+
+function channelNoun(delivery: Delivery): string {
+  if (isCall(delivery)) {
+    return "call";
+  }
+  return isEmail(delivery) ? "email" : "text";
 }
 
 function formatNames([first, ...more]: LogEvent): string {
@@ -161,9 +172,11 @@ function describeNotified(event: LogEvent, now: number): string {
 function describeProgress(event: LogEvent, now: number): string {
   const people = bestPerRecipient(event);
   const [best = event[0]] = people;
+
   const scheduledTime = scheduledSendTime(best);
   if (scheduledTime) {
-    return `${best.reason === "carrier_busy" ? "not delivered, retry scheduled for" : "scheduled for"} ${formatLogTime(scheduledTime, now)}`;
+    const status = best.reason === "carrier_busy" ? "not delivered, retry scheduled for" : "scheduled for";
+    return `${status} ${formatLogTime(scheduledTime, now)}`;
   }
   if (best.step === "not_sent" && event.some(({ reason }) => reason === "overtaken")) {
     return "included in another text";
@@ -171,10 +184,12 @@ function describeProgress(event: LogEvent, now: number): string {
   if (best.step !== "delivered" && best.step !== "sent") {
     return STEP_LABELS[best.step].title.toLowerCase();
   }
+
   const describeSteps = (steps: readonly DeliveryStep[], describe: (group: LogEvent) => string) => {
     const [first, ...more] = people.filter(({ step }) => steps.includes(step));
     return first ? [describe([first, ...more])] : [];
   };
+
   return [
     ...describeSteps(["delivered"], (group) => describeDelivered(group, event)),
     ...describeSteps(

@@ -35,6 +35,7 @@ export function DateRangeMenu({ search: { days, missed }, setFilter }: Props) {
     checked: isSingleDay(days),
     run: () => setFilter({ days: isSingleDay(days) ? days : toDateInputValue(Date.now()) }),
   };
+
   return (
     <MenuButton
       className={buttonClass("quiet")}
@@ -64,6 +65,7 @@ export function DateField({ search: { days }, setFilter }: Props) {
   if (!isSingleDay(days)) {
     return null;
   }
+
   return (
     <div className={styles.choices}>
       <TextField
@@ -88,9 +90,11 @@ const SEARCH_DEBOUNCE_MS = 300;
 export function SearchFields({ search, setFilter, autoFocus }: Props & { autoFocus: boolean }) {
   const { data: recipients = [] } = useQuery(recipientsQuery);
   const [input, setInput] = useState(search.q ?? "");
+
   const debounced = useDebounced(input.trim(), SEARCH_DEBOUNCE_MS);
   const applySearch = useEffectEvent((q: string) => q !== (search.q ?? "") && setFilter({ q }));
   useEffect(() => void applySearch(debounced), [debounced]);
+
   const renderSelect = (
     label: string,
     key: "step" | "kind" | "recipient_id",
@@ -109,6 +113,7 @@ export function SearchFields({ search, setFilter, autoFocus }: Props & { autoFoc
       ))}
     </SelectField>
   );
+
   return (
     <search className={styles.search}>
       <TextField

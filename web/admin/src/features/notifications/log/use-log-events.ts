@@ -21,11 +21,13 @@ export function useLogEvents({ days, missed, ...filter }: NotificationsSearch) {
   );
   const [limits, setLimits] = useState({ rows: INITIAL_ROWS, pages: PAGES_PER_LOAD });
   const { data, error, hasNextPage, isFetching, fetchNextPage } = log;
+
   const pages = data?.pages ?? [];
   const loaded = groupByEvent(pages.flatMap((page) => page.deliveries));
   // The last event may continue on the next page.
   const complete = hasNextPage ? loaded.slice(0, -1) : loaded;
   const events = missed ? complete.filter((event) => missedDeliveries(event).length > 0) : complete;
+
   const needsMore = hasNextPage && events.length < limits.rows && pages.length < limits.pages && !error;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a quick page is there without having been seen on its way
   useEffect(() => {
@@ -33,6 +35,7 @@ export function useLogEvents({ days, missed, ...filter }: NotificationsSearch) {
       void fetchNextPage();
     }
   }, [needsMore, isFetching, fetchNextPage, pages.length]);
+
   const shown = events.slice(0, limits.rows);
   return {
     events: shown,

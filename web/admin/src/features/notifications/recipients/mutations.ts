@@ -54,9 +54,11 @@ export function useReorderRecipients() {
       if (from < 0) {
         return cached;
       }
+
       await queries.cancelQueries({ queryKey });
       const next = moveItem(cached, from, to);
       queries.setQueryData(queryKey, next);
+
       const ids = next.map((recipient) => recipient.id);
       const { recipients } = await unwrap(
         api.PUT("/api/v1/notifications/recipients/order", { body: { ids } }),

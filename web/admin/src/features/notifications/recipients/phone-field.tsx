@@ -42,15 +42,16 @@ export function PhoneField({
     staleTime: Number.POSITIVE_INFINITY,
     retry: false,
   });
+
   const isCurrent = debounced === value.trim();
   // Don't show an error while the user is typing the first few digits.
   const canShowError = submitted || blurred || value.replace(/\D/g, "").length > PARTIAL_DIGITS_MAX;
-  const validationError =
-    isCurrent && canShowError && Problem.is(rejection) && rejection.status === 422
-      ? phoneErrorMessage(rejection)
-      : undefined;
+  const isRejected = Problem.is(rejection) && rejection.status === 422;
+  const validationError = isCurrent && canShowError && isRejected ? phoneErrorMessage(rejection) : undefined;
+
   const country = data && countryName(data.country ?? null);
   const formatted = isCurrent && data ? `${formatPhone(data.e164)}${country ? ` · ${country}` : ""}` : null;
+
   return (
     <TextField
       label={label}

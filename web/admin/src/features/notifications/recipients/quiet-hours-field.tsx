@@ -42,14 +42,11 @@ interface Props {
 
 export function QuietHoursField({ hours, submitted, customLabel = "Custom" }: Props) {
   const { value, schedule, errors, set } = hours;
-  const handleChange = (next: QuietSchedule) =>
-    set(
-      value &&
-        (Object.keys(validateSchedule(next)).length > 0
-          ? value
-          : { ...value, weekly: scheduleToWeekly(next) }),
-      next,
-    );
+  const handleChange = (next: QuietSchedule) => {
+    const canApply = value && Object.keys(validateSchedule(next)).length === 0;
+    set(canApply ? { ...value, weekly: scheduleToWeekly(next) } : value, next);
+  };
+
   return (
     <>
       <RadioGroup

@@ -56,6 +56,7 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
   );
   const address = email.trim() || null;
   const { data: senders } = useQuery(sendersQuery);
+
   const [chosenUser, setUserId] = useState(recipient ? recipient.user_id : member?.id);
   const team = useQuery(teamQuery).data?.users ?? [];
   const others = useQuery(recipientsQuery).data ?? [];
@@ -68,11 +69,13 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
       !others.some(({ user_id }) => user_id === user.id),
   );
   const userId = chosenUser === undefined ? (matchingUser?.id ?? null) : chosenUser;
+
   const [role, setRole] = useState<RecipientRole>(recipient?.role ?? (suggestOwner ? "owner" : "manager"));
   const [types, setTypes] = useState<readonly NoticeType[] | null>(recipient?.types ?? null);
   const [verified, setVerified] = useState(recipient?.verified ?? false);
   const hours = useRecipientQuietHours(recipient?.quiet_hours);
   const [submitted, setSubmitted] = useState(false);
+
   const add = useAddRecipient();
   const edit = useEditRecipient();
   const mutation = recipient ? edit : add;
@@ -85,6 +88,7 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
     if (isInvalid) {
       return focusFirstInvalid(event.currentTarget);
     }
+
     const values = {
       name: name.trim(),
       phone: phone.trim(),
@@ -96,6 +100,7 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
       quiet_hours: hours.value,
       verified,
     };
+
     const done = { onSuccess: onClose };
     if (recipient) {
       return edit.mutate({ id: recipient.id, change: values }, done);
@@ -113,9 +118,15 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
       },
     });
   };
+
   const { error } = mutation;
   const fields = Problem.is(error) ? error.fields : {};
   const isFormError = error !== null && !fields.name && !fields.phone && !fields.email;
+  const unconfirmedHint = isNewNumber
+    ? "Confirm the new number. Links sent to the old number will stop working."
+    : "Unconfirmed numbers only get test texts.";
+  const submitLabel = recipient ? "Save" : "Add";
+
   return (
     <form className="stack" onSubmit={submit} noValidate>
       {isFormError && <Notice kind="bad">{error.message}</Notice>}
@@ -143,13 +154,7 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
       {(!recipient?.verified || isNewNumber) && <TeammateConsentScript />}
       <Checkbox
         label={CONSENT_LABEL}
-        hint={
-          verified
-            ? "They'll get texts about customer chats."
-            : isNewNumber
-              ? "Confirm the new number. Links sent to the old number will stop working."
-              : "Unconfirmed numbers only get test texts."
-        }
+        hint={verified ? "They'll get texts about customer chats." : unconfirmedHint}
         checked={verified}
         onChange={setVerified}
       />
@@ -232,7 +237,7 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
       )}
       <QuietHoursField hours={hours} submitted={submitted} />
       <FormActions
-        submitLabel={mutation.isPending ? "Saving…" : recipient ? "Save" : "Add"}
+        submitLabel={mutation.isPending ? "Saving…" : submitLabel}
         busy={mutation.isPending}
         onCancel={onClose}
       />

@@ -43,12 +43,14 @@ export function RecipientList({ settings, recipients, readOnly, onTest, onCall }
     setOpen(true);
   };
   const close = () => setOpen(false);
+
   const hasOwner = recipients.some(({ role }) => role === "owner");
   const { data: senders } = useQuery(sendersQuery);
   const { data: stored } = useQuery(routingQuery);
   const groups = stored?.routing.groups ?? [];
   const reachability = getReachability(settings, recipients, senders, groups.length > 0);
   const cannotCall = stored?.can_call === false;
+
   const add = () => openDialog({ kind: "edit", recipient: null });
   const menuEntries = (recipient: Recipient, index: number): MenuEntry[][] => {
     const move = (to: number) => ({
@@ -84,6 +86,7 @@ export function RecipientList({ settings, recipients, readOnly, onTest, onCall }
       ],
     ];
   };
+
   return (
     <Section
       title="Recipients"

@@ -24,6 +24,7 @@ interface Props {
 export function RecipientRow({ recipient, isNew, readOnly, onTest, menu }: Props) {
   const { name, role, types, quiet_hours } = recipient;
   const warning = warningBadge(recipient);
+
   return (
     <div ref={isNew ? scrollRowIntoView : undefined} className={`${styles.row} flush`}>
       <Avatar name={name} />

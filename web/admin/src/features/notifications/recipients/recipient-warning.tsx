@@ -41,6 +41,7 @@ export function RecipientWarning({ recipient, readOnly, onTest }: Props) {
   const edit = useEditRecipient();
   const { id, name, verified, disabled_reason } = recipient;
   const disabled = disabled_reason && DISABLED_STRINGS[disabled_reason];
+
   const renderFixButton = (label: string, change: { disabled_reason: null } | { verified: true }) => (
     <Button
       small
@@ -52,6 +53,7 @@ export function RecipientWarning({ recipient, readOnly, onTest }: Props) {
       {label}
     </Button>
   );
+
   return (
     <>
       {disabled && <small>{disabled.remedy}</small>}

@@ -11,11 +11,10 @@ export function NotifiedFirstNote({ groups }: { groups: readonly Group[] }) {
   if (!first) {
     return null;
   }
-  const who = second
-    ? "the chat's group is"
-    : first.turns
-      ? "the person on call is"
-      : "the people you selected are";
+
+  const whoInOnlyGroup = first.turns ? "the person on call is" : "the people you selected are";
+  const who = second ? "the chat's group is" : whoInOnlyGroup;
+
   return (
     <>
       {" "}
@@ -31,6 +30,7 @@ export function RotationImpact({ recipient: { id, name } }: { recipient: Recipie
   const { shifts = [], absences = [] } = data ?? {};
   // The current shift starts at the time of the request, which can be after the last tick.
   const now = Math.max(useNow(), dataUpdatedAt);
+
   const rotations = groups.filter(({ turns, members }) => turns && members.includes(id));
   const isOnCall = shifts.some(
     ({ recipient, from, until }) =>
@@ -39,6 +39,7 @@ export function RotationImpact({ recipient: { id, name } }: { recipient: Recipie
   const coveringFor = new Set(
     absences.flatMap(({ instead, recipient }) => (instead?.id === id ? [recipient.name] : [])),
   );
+
   const list = new Intl.ListFormat("en-US");
   const parts = [
     ...(isOnCall ? ["is on call now"] : []),
@@ -48,6 +49,7 @@ export function RotationImpact({ recipient: { id, name } }: { recipient: Recipie
   if (parts.length === 0) {
     return null;
   }
+
   return (
     <p>
       <bdi>{name}</bdi> {list.format(parts)}.{" "}

@@ -11,10 +11,12 @@ export function SaveContact({ textNumber }: { textNumber: string | null | undefi
   const numbers = [...new Set([textNumber, routing?.call_number])].filter(
     (value) => typeof value === "string",
   );
+
   const save = () => {
     const href = URL.createObjectURL(new Blob([buildContactCard(business, numbers)], { type: "text/vcard" }));
     Object.assign(document.createElement("a"), { href, download: "Deskbell.vcf" }).click();
   };
+
   return (
     <>
       {numbers.length > 0 ? (

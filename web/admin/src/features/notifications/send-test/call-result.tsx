@@ -11,6 +11,7 @@ import styles from "./progress.module.css";
 export function CallResult({ delivery }: { delivery: Delivery }) {
   const { recipient, step, reason } = delivery;
   const lacksKeypressSupport = useQuery(routingQuery).data?.hears_keys === false;
+
   return (
     <section className={styles.result} aria-label={recipientLabel(delivery)}>
       <p className={styles.recipient}>

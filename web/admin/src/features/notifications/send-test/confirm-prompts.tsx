@@ -11,6 +11,7 @@ import styles from "./progress.module.css";
 export function ArrivalPrompt({ recipientId }: { recipientId: string | null }) {
   const [arrived, setArrived] = useState<boolean | null>(null);
   const edit = useEditRecipient();
+
   const respond = (yes: boolean) => {
     setArrived(yes);
     if (!yes || !recipientId) {
@@ -19,6 +20,7 @@ export function ArrivalPrompt({ recipientId }: { recipientId: string | null }) {
     const confirm = { id: recipientId, change: { verified: true } };
     edit.mutate(confirm, { onError: (error) => toastError("Couldn't confirm the number", error) });
   };
+
   if (arrived === true) {
     return <p className={styles.small}>Great! This phone can receive texts.</p>;
   }
@@ -30,6 +32,7 @@ export function ArrivalPrompt({ recipientId }: { recipientId: string | null }) {
       </p>
     );
   }
+
   return (
     <div className={styles.prompt} role="group" aria-label="Did it arrive?">
       <p>Sent. Did it arrive?</p>
@@ -50,6 +53,7 @@ export function ConfirmNumberPrompt({ recipientId }: { recipientId: string | nul
   if (!recipient || recipient.verified) {
     return null;
   }
+
   const onError = (error: Error) => toastError("Couldn't confirm the number", error);
   return (
     <div className={styles.prompt}>

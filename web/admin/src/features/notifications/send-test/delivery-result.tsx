@@ -27,6 +27,7 @@ export function DeliveryResult({ delivery, late }: { delivery: Delivery; late: b
   const at = deliveredAt(delivery);
   const byText = isText(delivery);
   const stages = isEmail(delivery) ? null : deliveryStages(delivery);
+
   return (
     <section className={styles.result} aria-label={recipientLabel(delivery)}>
       <p className={styles.recipient}>

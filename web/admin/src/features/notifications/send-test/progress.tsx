@@ -25,6 +25,7 @@ export function TestProgress({ test: { eventId, startedAt } }: { test: TestRun }
   const { data, error } = useQuery(testQuery(eventId, startedAt));
   const elapsed = useNow() - startedAt;
   const deliveries = sortDeliveries(data?.deliveries ?? []);
+
   return (
     <div className={styles.results}>
       {deliveries.length === 0 && !error && (

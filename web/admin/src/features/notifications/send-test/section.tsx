@@ -42,9 +42,11 @@ export function TestSection({
       document.getElementById("test")?.scrollIntoView({ block: "nearest", behavior: scrollBehavior() });
     }
   }, [requestedAt]);
+
   if (!last && !isStarting && !error) {
     return null;
   }
+
   return (
     <div className={styles.test}>
       <Section

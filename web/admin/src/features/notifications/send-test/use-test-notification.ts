@@ -21,6 +21,7 @@ export function useTestNotification() {
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: Number.POSITIVE_INFINITY,
   });
+
   const start = useMutation({
     mutationFn: async ({
       recipientId,
@@ -37,6 +38,7 @@ export function useTestNotification() {
     },
     onSuccess: (test) => queries.setQueryData(KEY, test),
   });
+
   return {
     last: start.isPending ? null : (last ?? null),
     start: (recipientId: string | null) => start.mutate({ recipientId }),

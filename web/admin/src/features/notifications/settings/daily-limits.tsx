@@ -15,6 +15,7 @@ const CURRENCIES = ["USD", "EUR", "GBP", "CAD", "AUD", "NZD", "CHF", "MXN", "BRL
 export function DailyLimits(props: SettingsSectionProps) {
   const { value, set, errors, readOnly } = props;
   const { daily_cap_segments: cap, customer_texts: texts } = value;
+
   return (
     <Section
       title="Daily limits"

@@ -42,6 +42,7 @@ export function SettingsForm({ children }: { children: (sectionProps: SettingsSe
   const readOnly = useMe().role !== "admin";
   const draft = useVersionedSettings(settingsModel, stored);
   const value = { ...stored, ...draft.value };
+
   const [invalidSchedule, setInvalidSchedule] = useState<QuietSchedule | null>(null);
   const [scheduleError] = Object.values(invalidSchedule ? validateSchedule(invalidSchedule) : {});
   const clientErrors: SettingsErrors = {
@@ -57,6 +58,7 @@ export function SettingsForm({ children }: { children: (sectionProps: SettingsSe
       return;
     }
     event.preventDefault();
+
     const form = event.currentTarget;
     if (Object.keys(clientErrors).length > 0) {
       return focusFirstInvalid(form);
@@ -65,10 +67,12 @@ export function SettingsForm({ children }: { children: (sectionProps: SettingsSe
       draft.save({ onError: () => focusFirstInvalid(form) });
     }
   };
+
   const discard = () => {
     setInvalidSchedule(null);
     draft.discard();
   };
+
   const changed = [...draft.changed, ...(invalidSchedule ? ["quiet_hours"] : [])];
   const sectionProps: SettingsSectionProps = {
     stored,
@@ -79,6 +83,7 @@ export function SettingsForm({ children }: { children: (sectionProps: SettingsSe
     invalidSchedule,
     setInvalidSchedule,
   };
+
   return (
     <form className="fill" noValidate onSubmit={submit}>
       {children(sectionProps)}

@@ -17,6 +17,7 @@ export function IntegerField({ value, onChange, ...rest }: Props) {
   const [input, setInput] = useState("");
   // Undo or another user may have changed the value.
   const matchesInput = Object.is(parseInteger(input), value);
+
   return (
     <TextField
       {...rest}

@@ -12,6 +12,7 @@ export function NotificationTypes(props: SettingsSectionProps) {
   const toggleType = (type: NoticeType, on: boolean) =>
     set({ types: NOTICE_TYPES.filter((other) => (other === type ? on : value.types.includes(other))) });
   const text = "Choose which notifications your team gets. You can narrow these down for each recipient.";
+
   return (
     <Section title="Notification types" anchor="kinds" text={text}>
       <div className={styles.rows}>
@@ -54,6 +55,7 @@ function TypeSetting({ field, value, set, errors, readOnly }: TypeSettingProps) 
       />
     );
   }
+
   const { label, seconds } = DELAYS[field];
   return (
     <div className={styles.delay}>

@@ -30,6 +30,7 @@ export function OfflineReplies(props: SettingsSectionProps) {
   if (!texts) {
     return null;
   }
+
   return (
     <Section title="Offline replies" anchor="customers">
       <div className={styles.rows}>
@@ -95,9 +96,11 @@ function TermsAndCountries({
 }: SettingsSectionProps & { texts: CustomerTexts }) {
   const change = (patch: Partial<CustomerTexts>) => set({ customer_texts: { ...texts, ...patch } });
   const errorFor = (field: string) => findFieldError(errors, `customer_texts/${field}`);
+
   const needsTerms = stored.needs_text_terms === true && texts.enabled;
   const lacksTerms = needsTerms && POLICY_FIELDS.some(({ field }) => !stored.customer_texts?.[field]);
   const hasError = ["terms_url", "privacy_url", "countries"].some(errorFor);
+
   return (
     <Disclosure title="Terms, privacy, and other countries" forceOpen={lacksTerms || hasError}>
       {lacksTerms && (

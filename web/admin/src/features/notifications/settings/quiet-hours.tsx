@@ -29,6 +29,7 @@ export function QuietHoursSection({
   const hours = value.quiet_hours ?? null;
   const schedule = hours && (invalidSchedule ?? scheduleFromWeekly(hours.weekly));
   const serverError = findFieldError(errors, "quiet_hours");
+
   const setHours = (quiet_hours: Hours | null) => {
     setInvalidSchedule(null);
     set({ quiet_hours });
@@ -40,6 +41,7 @@ export function QuietHoursSection({
       setHours({ ...hours, weekly: scheduleToWeekly(next) });
     }
   };
+
   return (
     <Section title="Quiet hours" anchor="quiet-hours">
       <div className="stack">

@@ -18,6 +18,8 @@ interface FormProps {
 export function QuietScheduleForm({ hours, schedule, errors, onScheduleChange, onZoneChange }: FormProps) {
   const set = (change: Partial<QuietSchedule>) => onScheduleChange({ ...schedule, ...change });
   const unusualHours = implausibleDuration(schedule);
+  const overnightHint = isOvernight(schedule) ? "Next day" : undefined;
+
   return (
     <>
       <div className={styles.pair}>
@@ -34,13 +36,7 @@ export function QuietScheduleForm({ hours, schedule, errors, onScheduleChange, o
           type="time"
           required
           value={schedule.to}
-          hint={
-            unusualHours
-              ? `That's ${unusualHours} hours without texts. Check AM and PM.`
-              : isOvernight(schedule)
-                ? "Next day"
-                : undefined
-          }
+          hint={unusualHours ? `That's ${unusualHours} hours without texts. Check AM and PM.` : overnightHint}
           onChange={({ target }) => set({ to: target.value })}
         />
       </div>

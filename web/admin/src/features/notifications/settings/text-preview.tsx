@@ -38,6 +38,7 @@ export function TextPreview({
 }: SettingsSectionProps & { recipients: readonly Recipient[] }) {
   const hasFileStorage = Boolean(useFileStorage());
   const [example, setExample] = useState(EXAMPLE);
+
   const { business_name, other_scripts = "as_written" } = value;
   const input = { business_name, other_scripts, ...example };
   const request = JSON.parse(useDebounced(JSON.stringify(input), DEBOUNCE_MS)) as typeof input;
@@ -48,6 +49,7 @@ export function TextPreview({
     placeholderData: keepPreviousData,
     retry: false,
   });
+
   return (
     <Section title="Text preview" anchor="preview">
       <div className="stack">

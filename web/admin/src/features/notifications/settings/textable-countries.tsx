@@ -20,12 +20,14 @@ export function TextableCountries({ homeCountry, selected, readOnly, error, onCh
   const available = useMemo(listCountries, []).filter(
     ({ id }) => id !== homeCountry && !selected.includes(id),
   );
+
   // Adding needs a button because arrow keys fire a change for every option they pass.
   const [picked, setPicked] = useState("");
   const add = () => {
     onChange([...selected, picked]);
     setPicked("");
   };
+
   const isFull = selected.length >= COUNTRIES_MAX;
   return (
     <>

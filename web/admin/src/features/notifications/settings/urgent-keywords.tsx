@@ -28,6 +28,7 @@ export function UrgentKeywords({ value, set, errors, readOnly }: SettingsSection
     }
     set({ urgent_words: next });
   };
+
   return (
     <Section
       anchor="urgent-words"
@@ -107,6 +108,7 @@ function AddLanguage({
 }) {
   const [open, setOpen] = useState(false);
   const rest = SUGGESTED_LANGUAGES.filter((language) => !existing.includes(language));
+
   if (rest.length === 0) {
     return null;
   }
@@ -119,6 +121,7 @@ function AddLanguage({
       </div>
     );
   }
+
   return (
     <div className={styles.add}>
       <SelectField

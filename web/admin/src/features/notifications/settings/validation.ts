@@ -15,7 +15,9 @@ const formatNumber = (value: number) => value.toLocaleString(locale());
 export function validateSettings(settings: Settings): SettingsErrors {
   const { customer_reply_after_s, unassigned_after_s, customer_texts, price_per_segment: amount } = settings;
   const keywordCount = Object.values(settings.urgent_words).flat().length;
+  const isPriceInvalid = amount && !(PRICE.test(amount) && Number(amount) <= 1_000);
   const capError = `Enter a whole number from 0 to ${formatNumber(CAP_MAX)}.`;
+
   return {
     ...(!isWithin(customer_reply_after_s ?? 0, 0, 3_600) && {
       customer_reply_after_s: `Enter a whole number from 0 to ${formatNumber(3_600)} (1 hour).`,
@@ -30,10 +32,9 @@ export function validateSettings(settings: Settings): SettingsErrors {
       "customer_texts/daily_cap_segments": capError,
     }),
     ...(!isWithin(settings.daily_cap_segments, 0, CAP_MAX) && { daily_cap_segments: capError }),
-    ...(amount &&
-      !(PRICE.test(amount) && Number(amount) <= 1_000) && {
-        price_per_segment: "Enter a price like 0.0083, with up to six decimal places.",
-      }),
+    ...(isPriceInvalid && {
+      price_per_segment: "Enter a price like 0.0083, with up to six decimal places.",
+    }),
   };
 }
 

@@ -34,9 +34,15 @@ export function getReachability(
     (recipient) => recipient.verified && receivesEmail(recipient, senders),
   ).length;
   const hasDevices = recipients.some(({ has_device }) => has_device);
+
   if (!enabled) {
+    const channels = new Intl.ListFormat("en-US", { type: "disjunction" }).format([
+      "texts",
+      ...(hasDevices ? ["push notifications"] : []),
+      ...(emailed > 0 ? ["emails"] : []),
+    ]);
     return unreachable(
-      `No texts${hasDevices ? (emailed > 0 ? ", push notifications," : " or push notifications") : ""}${emailed > 0 ? " or emails" : ""} are sent to your team or customers, even for urgent chats. Chats still appear in Live Chat.`,
+      `No ${channels} are sent to your team or customers, even for urgent chats. Chats still appear in Live Chat.`,
     );
   }
   if (recipients.length === 0) {
@@ -45,11 +51,13 @@ export function getReachability(
   if (types.length === 0) {
     return unreachable("No one gets texts because all notification types are off. Turn one on under Rules.");
   }
+
   const hasPhones = recipients.some(receivesTexts);
   if (emailed > 0 && !(hasPhones && senders?.can_text)) {
     const who = pluralize(emailed, "person gets", "people get");
     return { by: "mail", message: `No one gets texts, but ${who} an email when a customer sends a message.` };
   }
+
   const actual = senders?.staff_reach;
   if (actual?.by_text === 0 && actual.by_push + actual.by_email > 0) {
     return {
@@ -57,8 +65,10 @@ export function getReachability(
       message: `No one gets texts. ${actual.by_push > 0 ? "Push notifications" : "Emails"} still go out.`,
     };
   }
+
   // The settings on this page may be newer than the server's verdict on them.
-  if (hasPhones && actual?.why && actual.obstacle !== "turned_off" && actual.obstacle !== "no_recipients") {
+  const blamesSettings = actual?.obstacle === "turned_off" || actual?.obstacle === "no_recipients";
+  if (hasPhones && actual?.why && !blamesSettings) {
     return { by: "text", message: `No one is notified. ${actual.why}` };
   }
   if (hasPhones) {
@@ -68,6 +78,7 @@ export function getReachability(
       hasGroups,
     );
   }
+
   return unreachable(
     recipients.some(({ verified }) => verified)
       ? "None of your confirmed numbers can receive texts. See Recipients to fix this."
@@ -87,12 +98,14 @@ function textReachability(
       "No one gets texts. Edit a recipient and select a notification type that's turned on.",
     );
   }
+
   const others =
     anyTypeCount > newChatCount ? ` (${anyTypeCount - newChatCount} more for other notification types)` : "";
   const verb = recipients.some(({ has_device }) => has_device) ? "notified" : "texted";
   const who = hasGroups
     ? `${pluralize(newChatCount, "person", "people")} can be ${verb} about new chats`
     : `${formatPeople(newChatCount, verb)} when a customer starts a chat`;
+
   const message =
     newChatCount === 0
       ? `No one gets texts about new chats. ${formatPeople(anyTypeCount)} for other notification types.`

@@ -27,6 +27,7 @@ export function useStatus(settings: Settings, recipients: readonly Recipient[]):
     ({ part, remedy, code }) => part === "sms" && remedy && code !== "terms_missing",
   );
   const { data, error } = useQuery(latestDeliveriesQuery);
+
   if (reachability.by === "nothing") {
     return idleStatus(reachability.message);
   }
@@ -51,6 +52,7 @@ export function useStatus(settings: Settings, recipients: readonly Recipient[]):
   if (reachability.by === "mail") {
     return idleStatus(reachability.message);
   }
+
   if (data) {
     return lastTextStatus(data.deliveries);
   }
@@ -61,12 +63,14 @@ function lastTextStatus(deliveries: readonly Delivery[]): Status {
   if (deliveries.length === 0) {
     return idleStatus("No texts sent yet. Send a test to check delivery.");
   }
+
   // A failed text to a customer's landline doesn't mean staff texts are failing.
   const texts = deliveries.filter((delivery) => !isForCustomer(delivery) && isText(delivery));
   const last = texts.find(({ step }) => step === "delivered" || step === "failed");
   if (!last) {
     return idleStatus("No recent texts are confirmed as delivered. Send a test to check delivery.");
   }
+
   const who = <bdi>{last.recipient?.name ?? "a removed recipient"}</bdi>;
   const at = formatLogTime(last.updated_at, Date.now());
   if (last.step === "failed") {
@@ -85,6 +89,7 @@ function lastTextStatus(deliveries: readonly Delivery[]): Status {
       ),
     };
   }
+
   return {
     line: (
       <>

@@ -14,6 +14,7 @@ export function DailyUsage({ days }: { days: readonly Day[] }) {
   const [hoveredIndex, setHoveredIndex] = useState<number | null>(null);
   const hovered = days[hoveredIndex ?? -1];
   const activeDays = days.filter(({ segments }) => segments > 0);
+
   return (
     <Disclosure title="Daily usage">
       <div>

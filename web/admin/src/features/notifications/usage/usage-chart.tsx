@@ -18,10 +18,12 @@ interface Props {
 export function UsageChart({ days, onHover }: Props) {
   const max = Math.max(AXIS_RANGE_MIN, ...days.map(({ segments }) => segments));
   const step = AXIS_STEPS.find((candidate) => max / candidate <= GRIDLINES_MAX) ?? max;
+  const gridlines = Array.from({ length: Math.floor(max / step) + 1 }, (_, line) => line * step);
   const height = (segments: number) => `${(segments / max) * 100}%`;
+
   return (
     <div className={styles.plot} aria-hidden="true" onPointerLeave={() => onHover(null)}>
-      {Array.from({ length: Math.floor(max / step) + 1 }, (_, line) => line * step).map((segments) => (
+      {gridlines.map((segments) => (
         <span key={segments} className={styles.line} style={{ insetBlockEnd: height(segments) }}>
           <span>{segments}</span>
         </span>

@@ -17,6 +17,7 @@ export function Usage() {
   if (!data) {
     return error ? <Notice>{error.message}</Notice> : <Spinner label="Loading" />;
   }
+
   const { today, month, days, price_per_segment } = data;
   return (
     <div className={styles.spend}>
@@ -45,6 +46,7 @@ const WARNING_RATIO = 0.8;
 function TodayUsage({ today }: Pick<Spend, "today">) {
   const { cap_segments: cap, customer_segments: customers, customer_cap_segments: customerCap } = today;
   const teamTexts = today.segments - customers;
+
   return (
     <>
       <div className={styles.pair}>

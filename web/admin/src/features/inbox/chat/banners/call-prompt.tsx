@@ -9,6 +9,7 @@ import styles from "./status-banners.module.css";
 export function CallPrompt({ conversation }: { conversation: Conversation }) {
   const actions = useChatActions();
   const [calledId, setCalledId] = useState<string>();
+
   useEffect(() => {
     const onClick = ({ target }: MouseEvent) => {
       if (target instanceof Element && target.closest("a[href^='tel:']")) {
@@ -18,9 +19,11 @@ export function CallPrompt({ conversation }: { conversation: Conversation }) {
     document.addEventListener("click", onClick);
     return () => document.removeEventListener("click", onClick);
   }, [conversation.id]);
+
   if (calledId !== conversation.id) {
     return null;
   }
+
   const log = (spoke: boolean) => actions.logCall(conversation, spoke, () => setCalledId(undefined));
   return (
     <div className={styles.call} role="status">

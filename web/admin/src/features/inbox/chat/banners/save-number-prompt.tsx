@@ -45,9 +45,11 @@ export function SaveNumberPrompt({ conversation, onReview }: Props) {
     mutationFn: (phone: string) => editContact(conversation, { phone }),
     onError: (error) => toastError("Couldn't save the number", error),
   });
+
   if (!number || formatPhone(number) === formatPhone(conversation.phone ?? "")) {
     return null;
   }
+
   return (
     <div className={styles.line}>
       <OnlineOnlyButton

@@ -26,6 +26,7 @@ export function StatusBanners({
   const actions = useChatActions();
   const { reach, phone_uri: phoneUri, email_uri: emailUri } = conversation;
   const deliveryError = undeliveredLabel(conversation);
+
   return (
     <>
       <OfflinePreview conversation={conversation} />
@@ -96,9 +97,11 @@ function Reminder({ id }: { id: string }) {
   const isTextedToo = useQuery(recipientsQuery).data?.some(
     (recipient) => recipient.user_id === me.id && receivesTexts(recipient),
   );
+
   if (!dueAt) {
     return null;
   }
+
   const isDue = Date.parse(dueAt) <= now;
   const day = formatUpcoming(dueAt, now);
   return (

@@ -21,6 +21,7 @@ export function ComposerTools({ kind, onKind, onQuickReplies, onPhoto, onVoice }
   const hasPhoto = Boolean(useFileStorage());
   const hasVoice = hasPhoto && canRecord();
   const toggle = () => onKind(isNote ? "reply" : "note");
+
   if (!useIsPhone()) {
     return (
       <div className={styles.tools}>
@@ -33,6 +34,7 @@ export function ComposerTools({ kind, onKind, onQuickReplies, onPhoto, onVoice }
       </div>
     );
   }
+
   const replyOnly = { disabled: isNote, hint: isNote ? "Replies only" : undefined };
   return (
     <MenuButton

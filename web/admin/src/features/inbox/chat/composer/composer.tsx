@@ -61,28 +61,33 @@ export function Composer({ conversation, kind, onKind, onConsent, onSaveNumber }
   const write = (next: string) => {
     setText(next);
     textarea.current?.focus();
+
     if (!isReply || !next || next.startsWith("/")) {
       return;
     }
     engine.dispatch({ type: "typed", conversationId: id });
     acceptOffer();
   };
+
   const replies = useQuickReplies(conversation, isReply ? text : null, write);
   const canSend =
     remaining >= 0 &&
     !replies.isSearching &&
     !isRecording &&
     (isReply ? attachments.isReady : !note.isPending && !isOffline);
+
   const send = () => {
     textarea.current?.focus();
     if (!canSend || (text.trim() === "" && !hasFiles)) {
       return;
     }
+
     if (!isReply) {
       // Stay in note mode and set attachments aside, so nothing meant for the team reaches the customer.
       attachments.setAside();
       return note.mutate(draft);
     }
+
     const files = attachments.prepareToSend();
     engine.queueReply({
       conversationId: id,
@@ -94,6 +99,7 @@ export function Composer({ conversation, kind, onKind, onConsent, onSaveNumber }
     });
     setText("");
   };
+
   const onKeyDown = (event: KeyboardEvent) => {
     if (replies.handleKey(event)) {
       return event.preventDefault();
@@ -101,16 +107,22 @@ export function Composer({ conversation, kind, onKind, onConsent, onSaveNumber }
     if (event.key === "Escape") {
       textarea.current?.blur();
     }
+
     if (event.key !== "Enter") {
       return;
     }
+
+    const hasSendModifier = event.ctrlKey || event.metaKey;
     // On touch keyboards, Enter inserts a newline.
-    if (!(event.ctrlKey || event.metaKey) && (event.shiftKey || !HAS_KEYBOARD.matches)) {
+    const insertsNewline = event.shiftKey || !HAS_KEYBOARD.matches;
+    if (insertsNewline && !hasSendModifier) {
       return;
     }
+
     event.preventDefault();
     send();
   };
+
   useReplyField(id, (typed) => {
     if (typed) {
       write(text + typed);
@@ -118,6 +130,7 @@ export function Composer({ conversation, kind, onKind, onConsent, onSaveNumber }
     textarea.current?.focus();
     textarea.current?.setSelectionRange(MAX_LENGTH, MAX_LENGTH);
   });
+
   const openReplies = () => {
     onKind("reply");
     replies.open();
@@ -126,11 +139,13 @@ export function Composer({ conversation, kind, onKind, onConsent, onSaveNumber }
     flushSync(() => setRecording(false));
     textarea.current?.focus();
   };
+
   const invitation =
     isSuspended && HAS_KEYBOARD.matches
       ? `Click to reply to ${customerName(conversation)}`
       : replyPlaceholder(conversation);
   const prompt = hasFiles ? "Add a message (optional)" : invitation;
+  const isBlank = text === "" && attachments.all.length === 0 && !isRecording;
 
   return (
     <footer className={styles.composer} data-kind={kind}>
@@ -138,11 +153,7 @@ export function Composer({ conversation, kind, onKind, onConsent, onSaveNumber }
       {!conversation.phone_uri && <SaveNumberPrompt conversation={conversation} onReview={onSaveNumber} />}
       {isReply && <DeclinedWarning conversation={conversation} hasDraft={text !== ""} />}
       {isReply && <ReachabilityWarning conversation={conversation} text={text} onConsent={onConsent} />}
-      {isReply &&
-        text === "" &&
-        attachments.all.length === 0 &&
-        !isRecording &&
-        !undeliveredLabel(conversation) && <QuickReplyRow replies={replies} />}
+      {isReply && isBlank && !undeliveredLabel(conversation) && <QuickReplyRow replies={replies} />}
       <FileInput picker={picker} onFiles={attachments.addFiles} />
       <AttachmentTray attachments={attachments} isReply={isReply} />
       {isRecording && (

@@ -9,6 +9,7 @@ export function QuickReplyRow({ replies: { all, matches, insert } }: { replies: 
   if (all.length === 0 || matches) {
     return null;
   }
+
   return (
     <div
       className={styles.row}
@@ -35,17 +36,12 @@ export function QuickReplyList({
   if (!matches) {
     return null;
   }
+
   return (
     <div className={styles.list}>
       <p>
         <small role="status">
-          {matches.length > 0
-            ? "Quick replies"
-            : !isLoaded
-              ? "Quick replies haven't loaded yet."
-              : isSearching
-                ? "No matching quick replies."
-                : "No quick replies yet."}
+          {matches.length > 0 ? "Quick replies" : emptyMessage({ isLoaded, isSearching })}
         </small>
         {isAdmin && (
           <Link to="/replies" aria-label="Edit quick replies">
@@ -73,4 +69,11 @@ export function QuickReplyList({
       )}
     </div>
   );
+}
+
+function emptyMessage({ isLoaded, isSearching }: Pick<QuickReplies, "isLoaded" | "isSearching">): string {
+  if (!isLoaded) {
+    return "Quick replies haven't loaded yet.";
+  }
+  return isSearching ? "No matching quick replies." : "No quick replies yet.";
 }

@@ -18,6 +18,7 @@ export function ReachabilityWarning({ conversation, text, onConsent }: Props) {
   if (!warning?.isUnreachable) {
     return warning && <p className={styles.hint}>{warning.text}</p>;
   }
+
   const { mustCall } = warning;
   const body = text && `?body=${encodeURIComponent(text)}`;
   return (

@@ -15,11 +15,13 @@ export type QuickReplies = ReturnType<typeof useQuickReplies>;
 export function useQuickReplies({ name }: Conversation, text: string | null, write: (text: string) => void) {
   const { data } = useQuery(quickRepliesQuery);
   const all = (data?.replies ?? []).map((reply) => ({ ...reply, body: interpolateName(reply.body, name) }));
+
   /** Opened with the button, so the selected reply is appended to the draft. */
   const [isOpened, setOpened] = useState(false);
   /** Dismissed with Escape, so the leading slash is literal text. */
   const [isDismissed, setDismissed] = useState(false);
   const [selection, setSelection] = useState({ text, activeIndex: 0 });
+
   const hasSlash = text?.startsWith("/") === true;
   if (isDismissed && !hasSlash) {
     setDismissed(false);
@@ -30,6 +32,7 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
       setOpened(false);
     }
   }
+
   const isSearching = hasSlash && !isDismissed;
   const words = isSearching ? text.slice(1).toLowerCase().split(/\s+/) : [];
   const matches = all.filter(({ title, body }) =>
@@ -42,6 +45,7 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
     setOpened(false);
     write(isSearching || !text?.trim() ? body : `${text.trimEnd()} ${body}`);
   };
+
   const shortcutReplies = text === "" ? all.slice(0, 9) : [];
   useShortcuts(
     Object.fromEntries(shortcutReplies.map(({ body }, index) => [`${index + 1}`, () => insert(body)])),
@@ -51,6 +55,7 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
     if (!isListOpen) {
       return false;
     }
+
     const step = { ArrowDown: 1, ArrowUp: -1 }[key];
     if (step && matches.length > 0) {
       const next = (activeIndex + step + matches.length) % matches.length;
@@ -73,6 +78,7 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
     }
     return true;
   };
+
   return {
     all,
     isLoaded: data !== undefined,

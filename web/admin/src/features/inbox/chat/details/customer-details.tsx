@@ -26,6 +26,7 @@ export function CustomerDetails(chat: ChatProps) {
   const { conversation, openDialog } = chat;
   const { name, phone, phone_uri, email, email_uri, page_url, locale, known_customer } = conversation;
   const page = safeHttpUrl(page_url);
+
   return (
     <div className={styles.customer}>
       <section>
@@ -87,6 +88,7 @@ function DetailRow({ icon, href, text, hint }: DetailRowProps) {
   if (!text) {
     return null;
   }
+
   const externalProps = href?.startsWith("http")
     ? { target: "_blank", rel: "noreferrer noopener", title: href }
     : {};
@@ -115,6 +117,7 @@ function OtherChats({ conversation }: { conversation: Conversation }) {
   if (others.length === 0) {
     return null;
   }
+
   const describe = (other: Conversation) =>
     [
       formatDayHeading(other.created_at, Date.now()),
@@ -124,6 +127,7 @@ function OtherChats({ conversation }: { conversation: Conversation }) {
   const isEarlier = others.every(
     ({ created_at }) => Date.parse(created_at) < Date.parse(conversation.created_at),
   );
+
   return (
     <section>
       <h3>{isEarlier ? "Previous chats" : "Other chats"}</h3>
@@ -154,12 +158,14 @@ function AssigneeSection({ conversation, actions, openDialog }: ChatProps) {
   const me = useMe();
   const assignee = assigneeName(conversation);
   const isOpen = conversation.status !== "closed";
+
   const claim = () => {
     actions.claim(conversation);
     openDialog(null);
     // The button is about to unmount, and the user will likely reply next.
     document.getElementById("composer")?.focus();
   };
+
   return (
     <section>
       <h3>Assigned to</h3>

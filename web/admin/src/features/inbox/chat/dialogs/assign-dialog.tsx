@@ -24,6 +24,7 @@ export function AssignDialog({ conversation, actions, onClose }: ChatDialogProps
   const onlineAgents = useLive((state) => state.agents);
   const { assignee, taker } = conversation;
   const now = Date.now();
+
   const describeAvailability = (id: string, away: string | null | undefined) => {
     const live = onlineAgents.find((agent) => agent.id === id);
     const until = live ? live.away_until : away;
@@ -33,6 +34,7 @@ export function AssignDialog({ conversation, actions, onClose }: ChatDialogProps
       now,
       returnsAt,
     );
+
     if (timeOff) {
       return timeOff;
     }
@@ -44,6 +46,7 @@ export function AssignDialog({ conversation, actions, onClose }: ChatDialogProps
     }
     return describeTextStatus(textable.find(({ user_id }) => user_id === id));
   };
+
   const choices: (readonly [name: string, hint: string, to: Assign])[] = [
     ...users
       .filter(({ id, active }) => active && id !== me.id && id !== assignee?.id)
@@ -67,6 +70,7 @@ export function AssignDialog({ conversation, actions, onClose }: ChatDialogProps
   if (assigneeName(conversation)) {
     choices.push(["Unassigned", "Anyone can claim it", { user_id: null }]);
   }
+
   return (
     <Dialog open onClose={onClose} title="Assign chat">
       <div>

@@ -12,6 +12,7 @@ export function CloseDialog({ conversation, actions, onClose }: ChatDialogProps)
   const { urgent_since, preview } = conversation;
   const { willAskForRating } = usePostChat(conversation);
   const [ask, setAsk] = useState(true);
+
   return (
     <ConfirmDialog
       open

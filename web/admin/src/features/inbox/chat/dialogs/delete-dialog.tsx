@@ -23,6 +23,7 @@ export function DeleteDialog({ conversation, actions, onClose }: ChatDialogProps
   const storage = useFileStorage();
   const { data: others = [] } = useQuery(sameCustomerQuery(conversation));
   const [withOthers, setWithOthers] = useState(false);
+
   // Anyone can enter someone else's number, so list possible mismatches first.
   const needsReview = (other: Conversation) =>
     other.status === "waiting" || customerName(other) !== customerName(conversation);
@@ -35,6 +36,9 @@ export function DeleteDialog({ conversation, actions, onClose }: ChatDialogProps
   if (others.length > MAX_LISTED) {
     labels.push(others.length < SERVER_LIMIT ? `${others.length - MAX_LISTED} more` : "many more");
   }
+
+  const whichOthers = others.length < SERVER_LIMIT ? `their ${others.length}` : "all their";
+
   return (
     <ConfirmDialog
       open
@@ -51,9 +55,7 @@ export function DeleteDialog({ conversation, actions, onClose }: ChatDialogProps
       {others.length > 0 && (
         <Checkbox
           label={
-            others.length === 1
-              ? "Delete their other chat too"
-              : `Delete ${others.length < SERVER_LIMIT ? `their ${others.length}` : "all their"} other chats too`
+            others.length === 1 ? "Delete their other chat too" : `Delete ${whichOthers} other chats too`
           }
           hint={`Matched by email or phone number, which anyone can enter. Make sure this is the same person: ${labels.join("; ")}`}
           checked={withOthers}

@@ -13,6 +13,7 @@ export function ReminderDialog({ conversation, onClose }: ChatDialogProps) {
   const { set } = useFollowUp(conversation.id);
   const [date, setDate] = useState(() => toDateInputValue(Date.now() + 7 * DAY_MS));
   const [time, setTime] = useState("08:00");
+
   const dueAt = new Date(`${date}T${time || "23:59"}`);
   const errors = {
     date: dueAt.getTime() > Date.now() ? undefined : "Choose a date and time in the future.",
@@ -22,6 +23,7 @@ export function ReminderDialog({ conversation, onClose }: ChatDialogProps) {
     set(dueAt.toISOString());
     onClose();
   });
+
   return (
     <Dialog open onClose={onClose} title="Remind me">
       <form className={styles.form} {...form}>

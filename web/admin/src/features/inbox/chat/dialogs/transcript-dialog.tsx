@@ -14,6 +14,7 @@ import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 export function TranscriptDialog({ conversation: { id, email }, onClose }: ChatDialogProps) {
   const queries = useQueryClient();
   const [input, setInput] = useState(email ?? "");
+
   const { mutate, error, isPending } = useMutation({
     mutationFn: (address: string) =>
       api.POST("/api/v1/conversations/{id}/transcript", {
@@ -28,8 +29,10 @@ export function TranscriptDialog({ conversation: { id, email }, onClose }: ChatD
       onClose();
     },
   });
+
   const errors = { address: validateEmail(input) };
   const { form, field, formError } = useForm(errors, error, () => mutate(input.trim()));
+
   return (
     <Dialog open onClose={onClose} title="Email transcript">
       <form className={styles.form} {...form}>

@@ -28,13 +28,17 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
   const { phone, phone_uri, status, blocked } = conversation;
   const isPhone = useIsPhone();
   const heading = useRef<HTMLHeadingElement>(null);
+
   useEffect(() => {
     // Opening a chat focuses its container, so move focus to the heading.
     if (document.activeElement?.contains(heading.current) && !isFocusLost()) {
       heading.current?.focus();
     }
   }, []);
+
   const name = <bdi>{customerName(conversation)}</bdi>;
+  const reopenLabel = blocked ? "Unblock" : "Reopen";
+
   return (
     <header className={styles.header}>
       {isPhone && <BackButton />}
@@ -68,7 +72,7 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
       )}
       {!isPhone && (
         <OnlineOnlyButton variant="gray" onClick={closeOrReopen}>
-          {status !== "closed" ? "Close" : blocked ? "Unblock" : "Reopen"}
+          {status === "closed" ? reopenLabel : "Close"}
         </OnlineOnlyButton>
       )}
       <MoreMenu {...props} />
@@ -99,6 +103,7 @@ function StatusLine({ conversation }: { conversation: Conversation }) {
   const isCached = useLive(({ asOf }) => asOf !== null);
   const now = useNowEverySecond();
   const me = useMe();
+
   const { id, assignee, offer, group_id } = conversation;
   const isUrgent = hasUrgentBadge(conversation);
   const groups = useQuery({ ...routingQuery, enabled: !!group_id }).data?.routing.groups;
@@ -108,6 +113,7 @@ function StatusLine({ conversation }: { conversation: Conversation }) {
       .map(({ name }) => name)
       .join(" and "),
   );
+
   const assignedTo = assignee?.id === me.id ? null : assigneeName(conversation);
   const labels = [
     assignedTo && `Assigned to ${assignedTo}`,
@@ -116,6 +122,7 @@ function StatusLine({ conversation }: { conversation: Conversation }) {
     describePresence({ ...conversation, visitor_online: conversation.visitor_online && !isCached }, now),
     viewers && `${viewers} ${viewers.includes(" and ") ? "are" : "is"} also viewing`,
   ];
+
   return (
     <small>
       {isUrgent && <Badge tone="urgent">Urgent</Badge>}

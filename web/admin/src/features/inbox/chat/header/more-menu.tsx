@@ -26,9 +26,11 @@ export function MoreMenu({
   const remind = useFollowUp(chat.id).set;
   const online = useDisabledWhenOffline();
   const { hasEmail, willAskForRating } = usePostChat(chat);
+
   const isOpen = chat.status !== "closed";
   const isUrgent = hasUrgentBadge(chat);
   const reopenLabel = chat.blocked ? "Unblock" : "Reopen chat";
+
   return (
     <MenuButton
       label="More"

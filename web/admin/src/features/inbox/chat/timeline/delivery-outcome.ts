@@ -44,12 +44,13 @@ export function describeDeliveryOutcome(delivery: Delivery): DeliveryOutcome {
     ? formatPhone(recipient?.phone ?? "Customer")
     : recipientLabel(delivery);
   const at = formatTimeWithSeconds(deliveredAt(delivery));
-  const reason = explanation ? `. ${explanation.title}${code ? ` (${code})` : ""}` : code ? ` (${code})` : "";
+
+  const codeSuffix = code ? ` (${code})` : "";
+  const reason = explanation ? `. ${explanation.title}${codeSuffix}` : codeSuffix;
   // Suggested fixes are written for staff phones. A failed customer delivery has its own "Not delivered" warning.
-  const remedy =
-    explanation?.is_routine || (isForCustomer(delivery) && step === "failed")
-      ? null
-      : (explanation?.remedy ?? null);
+  const hidesRemedy = explanation?.is_routine || (isForCustomer(delivery) && step === "failed");
+  const remedy = hidesRemedy ? null : (explanation?.remedy ?? null);
+
   const plain = (text: string): DeliveryOutcome => ({ who, text, remedy: null, tone: "plain" });
   if (
     isUnanswered(delivery) ||
@@ -57,15 +58,14 @@ export function describeDeliveryOutcome(delivery: Delivery): DeliveryOutcome {
   ) {
     return plain(`${stepTitle(delivery).toLowerCase()}${step === "not_sent" ? reason : ` ${at}`}`);
   }
+
   switch (step) {
     case "queued": {
       const scheduledTime = scheduledSendTime(delivery);
-      return {
-        who,
-        text: `${scheduledTime ? `scheduled for ${formatTimeWithSeconds(scheduledTime)} if still needed` : "queued"}${reason}`,
-        remedy,
-        tone: "plain",
-      };
+      const status = scheduledTime
+        ? `scheduled for ${formatTimeWithSeconds(scheduledTime)} if still needed`
+        : "queued";
+      return { who, text: `${status}${reason}`, remedy, tone: "plain" };
     }
     case "sending":
       return plain("sending");

@@ -31,9 +31,11 @@ export function Messages({ conversation }: { conversation: Conversation }) {
   const engine = useEngine();
   const thread = useLive((state) => state.threads[id]);
   const isOffline = useLive((state) => state.asOf !== null);
+
   if (thread?.phase === "ready") {
     return <MessageList conversation={conversation} thread={thread} />;
   }
+
   return (
     <div className={styles.placeholder}>
       {thread?.phase === "failed" ? (
@@ -210,6 +212,7 @@ function Announcer({ messages, name }: { messages: readonly Message[]; name: str
   const last = messages.at(-1);
   const announcedSeq = useRef(last?.seq ?? 0);
   const [announced, setAnnounced] = useState<readonly Message[]>([]);
+
   useEffect(() => {
     const fresh = messages.filter(({ seq, author }) => seq > announcedSeq.current && author === "visitor");
     announcedSeq.current = Math.max(announcedSeq.current, last?.seq ?? 0);
@@ -217,6 +220,7 @@ function Announcer({ messages, name }: { messages: readonly Message[]; name: str
       setAnnounced((before) => [...before.slice(-4), ...fresh]);
     }
   }, [messages, last]);
+
   return (
     <div className="unseen" aria-live="polite" aria-relevant="additions">
       {announced.map((message) => (

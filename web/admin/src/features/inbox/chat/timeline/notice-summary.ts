@@ -48,25 +48,27 @@ export function summarizeNotices(deliveries: readonly Delivery[]): {
   const recipientKey = ({ recipient }: Delivery) => recipient?.id ?? recipient?.name;
   let rest = deliveries.filter((delivery) => recipientKey(delivery) && !isCall(delivery));
   const parts: string[] = [];
+
   for (const [label, applies] of STATUS_LABELS) {
     const people = new Map(
       rest.filter(applies).map((delivery) => [recipientKey(delivery), delivery.recipient?.name ?? ""]),
     );
     rest = rest.filter((delivery) => !people.has(recipientKey(delivery)));
     if (people.size > 0) {
-      parts.push(
-        `${label} ${formatNames([...people.values()])}${label === "Texted" ? formatFirstTextLatency(deliveries, people.size) : ""}`,
-      );
+      const names = formatNames([...people.values()]);
+      const latency = label === "Texted" ? formatFirstTextLatency(deliveries, people.size) : "";
+      parts.push(`${label} ${names}${latency}`);
     }
   }
+
   const called = deliveries.filter(
     (delivery) => isCall(delivery) && (isDispatched(delivery) || isUnanswered(delivery)),
   );
   if (called.length > 0) {
-    parts.push(
-      `Called ${formatNames([...new Set(called.map((delivery) => delivery.recipient?.name ?? ""))])}`,
-    );
+    const names = new Set(called.map((delivery) => delivery.recipient?.name ?? ""));
+    parts.push(`Called ${formatNames([...names])}`);
   }
+
   const count = new Set(rest.map(recipientKey)).size;
   const hasFailed = rest.some((delivery) => delivery.step === "failed" && !isPush(delivery));
   if (parts.length === 0) {

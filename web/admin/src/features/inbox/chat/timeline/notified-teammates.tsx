@@ -10,6 +10,7 @@ import styles from "./timeline-row.module.css";
 export function NotifiedTeammates({ deliveries }: { deliveries: readonly Delivery[] }) {
   const { summary, others, hasFailed } = summarizeDeliveries(deliveries);
   const events = [...new Set(deliveries.map(({ event_id }) => event_id))].reverse();
+
   return (
     <details className={styles.notified} onToggle={({ currentTarget }) => keepSummaryInView(currentTarget)}>
       <summary>

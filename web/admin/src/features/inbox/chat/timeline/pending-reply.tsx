@@ -12,7 +12,7 @@ import { Attachments } from "../../files/attachments.tsx";
 import styles from "./timeline-row.module.css";
 
 export function PendingReplyRow({ pending }: { pending: PendingReply }) {
-  const { body, files, phase, meanwhile } = pending;
+  const { body, files, phase } = pending;
   return (
     <div className={`${styles.message} ${styles.fromTeam}`} data-phase={phase}>
       {body && (
@@ -21,15 +21,16 @@ export function PendingReplyRow({ pending }: { pending: PendingReply }) {
         </div>
       )}
       {files && <Attachments files={files.map((file) => ({ ...file, state: "coming" }))} ours from="You" />}
-      {meanwhile ? (
-        <ConflictPrompt pending={pending} meanwhile={meanwhile} />
-      ) : phase === "refused" ? (
-        <SendFailure pending={pending} />
-      ) : (
-        <Progress pending={pending} />
-      )}
+      <SendStatus pending={pending} />
     </div>
   );
+}
+
+function SendStatus({ pending }: { pending: PendingReply }) {
+  if (pending.meanwhile) {
+    return <ConflictPrompt pending={pending} meanwhile={pending.meanwhile} />;
+  }
+  return pending.phase === "refused" ? <SendFailure pending={pending} /> : <Progress pending={pending} />;
 }
 
 function Progress({ pending }: { pending: PendingReply }) {
@@ -38,6 +39,7 @@ function Progress({ pending }: { pending: PendingReply }) {
   const statusText = useLive((state) => sendStatusText(state, conversationId));
   const isLast = useLive((state) => blockedReplies(state, conversationId).at(-1)?.clientId === clientId);
   const isDisconnected = statusText === NO_NETWORK && isLast;
+
   return (
     <>
       <p className={styles.meta} role={isLast ? "status" : undefined}>
@@ -75,6 +77,7 @@ function SendFailure({ pending }: { pending: PendingReply }) {
 function ConflictPrompt({ pending, meanwhile }: { pending: PendingReply; meanwhile: ReplyConflict }) {
   const { isCustomer, isOld } = meanwhile;
   const { sendAnyway, edit, remove } = usePendingActions(pending);
+
   return (
     <div className={styles.question} role="alert">
       <ConflictReason {...meanwhile} />
@@ -114,11 +117,13 @@ function usePendingActions({ clientId, conversationId, body, files = [] }: Pendi
   const engine = useEngine();
   const fileStore = getAttachmentStore(useMe().id);
   const { draft, write } = useDraft(conversationId, "reply");
+
   /** Moves focus because the clicked button is about to unmount. */
   const dispatchAndFocus = (type: "retried" | "insisted" | "discarded", focus = "[role=log]") => {
     engine.dispatch({ type, clientId });
     document.querySelector<HTMLElement>(focus)?.focus();
   };
+
   return {
     retry: () => dispatchAndFocus("retried"),
     sendAnyway: () => dispatchAndFocus("insisted"),
@@ -129,6 +134,7 @@ function usePendingActions({ clientId, conversationId, body, files = [] }: Pendi
       const waiting = blockedReplies(engine.state, conversationId);
       const blocked = waiting[0]?.clientId === clientId ? waiting.slice(1) : [];
       write([body, ...blocked.map((reply) => reply.body), draft.text].filter(Boolean).join("\n\n"));
+
       for (const reply of blocked) {
         engine.dispatch({ type: "discarded", clientId: reply.clientId });
       }

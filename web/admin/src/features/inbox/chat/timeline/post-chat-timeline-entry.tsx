@@ -16,6 +16,7 @@ export default function PostChatTimelineEntry({ item, conversation }: Props) {
   if (item.kind === "transcript") {
     return <Transcript job={item.transcript} />;
   }
+
   const { rating, words, at } = item.rating;
   return (
     <p className={styles.change}>
@@ -38,6 +39,7 @@ function Transcript({ job }: { job: OutboundJob }) {
   const { event, address, state, next_at, last_at, last_error, created_at } = job;
   const at = last_at ?? created_at;
   const retryText = next_at ? ` yet, retrying ${formatUpcoming(next_at, now)}` : "";
+
   return (
     <p className={styles.change}>
       Transcript to <bdi>{address}</bdi>

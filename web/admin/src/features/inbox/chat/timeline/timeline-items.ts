@@ -35,17 +35,20 @@ const GROUPING_WINDOW_MS = 300_000;
 export function buildTimelineItems(parts: TimelineSources): readonly TimelineItem[] {
   const { messages, hasOlder, entries, transcripts = [], rating, pending } = parts;
   const items: TimelineItem[] = [];
+
   const from = hasOlder ? (messages[0]?.created_at ?? "") : "";
   const isShown = ({ at }: { at: string }) => !from || Date.parse(at) >= Date.parse(from);
   const others = [
     ...groupEntries(entries.filter((entry) => isShown(entry) && !hasTranscript(entry, transcripts))),
     ...postChatItems(transcripts, rating).filter(isShown),
   ].sort((entry, other) => Date.parse(entry.at) - Date.parse(other.at));
+
   let next = 0;
   // Skip the first date divider while older messages remain, so the first item doesn't shift when they load.
   let last = from ? { at: from } : null;
   /** Staff notifications since the last message or note, merged because unanswered urgent chats notify repeatedly. */
   let noticeGroup: { deliveries: readonly Delivery[] } | null = null;
+
   const append = (at: string, item: TimelineItem) => {
     if ((item.kind === "message" && !item.message.automatic) || item.kind === "note") {
       noticeGroup = null;
@@ -53,6 +56,7 @@ export function buildTimelineItems(parts: TimelineSources): readonly TimelineIte
     if (isRepeatedEdit(items.at(-1), item)) {
       return;
     }
+
     if (item.kind === "notices" && !item.deliveries.some(isStandalone)) {
       if (noticeGroup) {
         noticeGroup.deliveries = [...noticeGroup.deliveries, ...item.deliveries];
@@ -60,18 +64,21 @@ export function buildTimelineItems(parts: TimelineSources): readonly TimelineIte
       }
       noticeGroup = item;
     }
+
     if (!last || !isSameDay(last.at, at)) {
       items.push({ kind: "day", key: `day:${at}`, at });
     }
     items.push(item);
     last = { at };
   };
+
   const appendUntil = (at: number) => {
     for (let other = others[next]; other && Date.parse(other.at) < at; other = others[next]) {
       append(other.at, other.item);
       next += 1;
     }
   };
+
   for (const message of messages) {
     appendUntil(Date.parse(message.created_at));
     append(message.created_at, {
@@ -82,6 +89,7 @@ export function buildTimelineItems(parts: TimelineSources): readonly TimelineIte
     });
   }
   appendUntil(Number.POSITIVE_INFINITY);
+
   // After reconnecting, a reply can be in the history before the outbox learns that it was stored.
   const stored = new Set(messages.map((message) => message.client_message_id));
   for (const entry of pending) {
@@ -89,6 +97,7 @@ export function buildTimelineItems(parts: TimelineSources): readonly TimelineIte
       items.push({ kind: "pending", key: entry.clientId, pending: entry });
     }
   }
+
   return items;
 }
 
@@ -133,6 +142,7 @@ interface TimedItem {
 function groupEntries(entries: readonly TimelineEntry[]): readonly TimedItem[] {
   const timedItems: TimedItem[] = [];
   const byEvent = new Map<string, Delivery[]>();
+
   for (const [index, entry] of entries.entries()) {
     const { at } = entry;
     if (entry.type === "note") {
@@ -145,9 +155,11 @@ function groupEntries(entries: readonly TimelineEntry[]): readonly TimedItem[] {
         item: { kind: "change", key: `change:${at}:${index}`, at, actor, action, detail },
       });
     }
+
     if (entry.type !== "notice") {
       continue;
     }
+
     const { id, event_id } = entry.delivery;
     const key = isForCustomer(entry.delivery) ? `text:${id}` : `event:${event_id}`;
     const existing = byEvent.get(key);
@@ -159,6 +171,7 @@ function groupEntries(entries: readonly TimelineEntry[]): readonly TimedItem[] {
       timedItems.push({ at, item: { kind: "notices", key, deliveries } });
     }
   }
+
   return timedItems;
 }
 

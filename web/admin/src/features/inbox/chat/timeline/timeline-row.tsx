@@ -78,6 +78,7 @@ function FoldedUpdates({ items, ...chat }: FoldedUpdatesProps) {
   const [isOpen, setOpen] = useState(false);
   const latest = items.findLast(({ kind }) => kind !== "message");
   const notices = latest?.kind === "notices" && summarizeDeliveries(latest.deliveries);
+
   return (
     <details
       className={styles.notified}
@@ -132,10 +133,12 @@ function MessageBubble({ message, isContinued, conversation, thread }: MessageBu
   const { author, agent, body, created_at, files, seq, via } = message;
   const isOutgoing = author === "agent";
   const senderName = isOutgoing ? replyAuthor(message, me.id) : customerName(conversation);
+
   // Don't show a delivery status until all files have uploaded.
   const hasProgress = seq === thread.lastSeq && !files?.some(({ state }) => state === "coming");
   // A new reply arrives before the conversation updates, so the status may still describe the previous reply.
   const progress = conversation.last_seq >= seq ? replyStatusLabel(conversation) : "Sent";
+
   return (
     <div className={`${styles.message} ${isOutgoing ? styles.fromTeam : ""}`}>
       <p className="unseen">

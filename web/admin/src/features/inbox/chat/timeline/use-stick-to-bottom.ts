@@ -19,19 +19,23 @@ export function useStickToBottom(
   const scrollToEndRef = useRef(scrollToEnd);
   // Updated only on scroll, because a shrinking viewport would look like the user had scrolled up.
   const atEnd = useRef(true);
+
   useEffect(() => {
     scrollToEndRef.current = scrollToEnd;
   });
+
   useLayoutEffect(() => {
     if (rowCount > 0 && atEnd.current) {
       scrollToEndRef.current();
     }
   }, [rowCount]);
+
   useEffect(() => {
     const element = scroller.current;
     if (!element) {
       return;
     }
+
     let height = element.clientHeight;
     const onScroll = () => {
       if (element.clientHeight !== height) {
@@ -45,6 +49,7 @@ export function useStickToBottom(
         scrollToEndRef.current();
       }
     });
+
     element.addEventListener("scroll", onScroll, { passive: true });
     observer.observe(element);
     return () => {
