@@ -83,8 +83,8 @@ pub struct PresentUser {
 pub enum Work {
     /// A text, call, or keypress from a customer or a teammate.
     IncomingText,
-    /// A reply or an automatic text that a customer may need by text or email.
-    OfflineReply,
+    /// A customer's text that may need a receipt or safety advice.
+    AutomaticText,
     /// A delivery that was queued without an event.
     Delivery,
 }

@@ -66,7 +66,7 @@ impl WorkHints {
     const fn sender(&self, work: Work) -> &WakeupSender {
         match work {
             Work::IncomingText => &self.incoming_texts,
-            Work::OfflineReply => &self.offline_replies,
+            Work::AutomaticText => &self.offline_replies,
             Work::Delivery => &self.deliveries,
         }
     }
@@ -105,9 +105,9 @@ mod tests {
     #[tokio::test]
     async fn own_jobs_wake_without_the_broker() {
         let hints = WorkHints::new(bus());
-        let mut replies = hints.wakeup_for(Work::OfflineReply);
+        let mut replies = hints.wakeup_for(Work::AutomaticText);
 
-        hints.announce(Work::OfflineReply);
+        hints.announce(Work::AutomaticText);
 
         assert!(replies.wait().now_or_never().is_some());
     }

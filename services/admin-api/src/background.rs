@@ -34,8 +34,14 @@ pub(crate) fn start(tasks: &mut Tasks, state: &Arc<AppState>, settings: &Setting
     state.work.listen(tasks, stop);
     let text_arrives = state.work.wakeup_for(Work::IncomingText);
     tasks.every_or_when("SMS replies", Schedule::POLL, text_arrives, state, staff_texts::settle_all);
-    let reply_is_due = state.work.wakeup_for(Work::OfflineReply);
-    tasks.every_or_when("offline replies", Schedule::POLL, reply_is_due, state, offline_replies::process_due);
+    let receipt_is_due = state.work.wakeup_for(Work::AutomaticText);
+    tasks.every_or_when(
+        "offline replies",
+        Schedule::POLL,
+        receipt_is_due,
+        state,
+        offline_replies::process_due,
+    );
 
     tasks.every("auto-replies", Schedule::POLL, state, auto_replies::send_due);
     tasks.every("all-clear notifications", Schedule::POLL, state, urgency::send_all_clears);

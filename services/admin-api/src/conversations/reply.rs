@@ -69,7 +69,10 @@ pub(crate) async fn broadcast(state: &AppState, id: ConversationId, replies: &[M
     follow_up::settle(state, id, by).await;
 }
 
-/// Shows a committed reply in open chats, and starts the check of whether it must also be texted or emailed.
+/// Shows a committed reply in open chats.
+///
+/// This doesn't wake the job that texts the reply. Its next poll combines replies that arrive together, which would
+/// otherwise use up the few texts that an unconfirmed number may get.
 pub(crate) fn publish(state: &AppState, message: &Message) {
     state.live.rooms.publish(message);
     hint::publish_activity(
@@ -77,7 +80,6 @@ pub(crate) fn publish(state: &AppState, message: &Message) {
         message.conversation_id,
         ConversationActivity::Message { seq: message.seq },
     );
-    state.work.announce(Work::OfflineReply);
 }
 
 /// Sends a chat's unseen replies immediately, skipping the grace period and any overnight hold.

@@ -101,8 +101,7 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
     };
 
     run_query(state.store.settle_text(text, &stored.message, state.clock.now())).await?;
-    // The customer may need a receipt or safety advice.
-    state.work.announce(Work::OfflineReply);
+    state.work.announce(Work::AutomaticText);
     if !text.files.is_empty() {
         state.files.publish_update(stored.message.conversation_id, stored.message.seq);
     }
