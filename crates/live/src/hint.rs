@@ -111,7 +111,8 @@ pub fn publish_settings_changed(bus: &Bus) {
     bus.send_hint(Hint { topic: SETTINGS.to_owned(), body: r#"{"section":"notifications"}"#.into() });
 }
 
-pub(crate) fn publish_work(bus: &Bus, work: Work) {
+/// Call after the commit, or the job may look too early.
+pub fn publish_work(bus: &Bus, work: Work) {
     send(bus, WORK, &work);
 }
 

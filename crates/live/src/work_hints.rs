@@ -9,39 +9,24 @@ use tokio::sync::broadcast::error::RecvError;
 
 use crate::hint::{self, Work};
 
-/// Cheap to clone.
-#[derive(Clone, Debug)]
+/// Receives the hints from [`hint::publish_work`].
+#[derive(Clone, Debug, Default)]
 pub struct WorkHints {
-    bus: Bus,
     incoming_texts: WakeupSender,
-    offline_replies: WakeupSender,
+    automatic_texts: WakeupSender,
     deliveries: WakeupSender,
 }
 
 impl WorkHints {
-    pub fn new(bus: Bus) -> Self {
-        Self {
-            bus,
-            incoming_texts: WakeupSender::default(),
-            offline_replies: WakeupSender::default(),
-            deliveries: WakeupSender::default(),
-        }
-    }
-
-    /// Starts waking this service's jobs for other services' hints.
-    pub fn listen(&self, tasks: &mut Tasks, stop: &CancellationToken) {
-        let listener = self.clone().wake_jobs(self.bus.hints());
+    /// One task reads all hints, so that chat traffic doesn't wake each job just to be ignored.
+    pub fn listen(tasks: &mut Tasks, bus: &Bus, stop: &CancellationToken) -> Self {
+        let work = Self::default();
+        let listener = work.clone().wake_jobs(bus.hints());
         let stop = stop.clone();
         tasks.spawn("waking jobs", async move {
             stop.run_until_cancelled(listener).await;
         });
-    }
-
-    /// Call after the commit, or the job may look too early. Never blocks.
-    pub fn announce(&self, work: Work) {
-        // This service's own jobs don't have to depend on the broker.
-        self.sender(work).wake();
-        hint::publish_work(&self.bus, work);
+        work
     }
 
     pub fn wakeup_for(&self, work: Work) -> Wakeup {
@@ -66,7 +51,7 @@ impl WorkHints {
     const fn sender(&self, work: Work) -> &WakeupSender {
         match work {
             Work::IncomingText => &self.incoming_texts,
-            Work::AutomaticText => &self.offline_replies,
+            Work::AutomaticText => &self.automatic_texts,
             Work::Delivery => &self.deliveries,
         }
     }
@@ -81,34 +66,19 @@ mod tests {
     use super::*;
     use crate::hint::ConversationActivity;
 
-    fn bus() -> Bus {
-        Bus::open(&BusSettings::new("memory:", "test")).unwrap()
-    }
-
     #[tokio::test]
-    async fn hint_from_another_service_wakes_only_its_jobs() {
-        let bus = bus();
+    async fn hint_wakes_only_the_jobs_that_name_it() {
+        let bus = Bus::open(&BusSettings::new("memory:", "test")).unwrap();
         let stop = CancellationToken::new();
-        let hints = WorkHints::new(bus.clone());
-        hints.listen(&mut Tasks::new(stop.clone()), &stop);
+        let hints = WorkHints::listen(&mut Tasks::new(stop.clone()), &bus, &stop);
         let mut texts = hints.wakeup_for(Work::IncomingText);
         let mut deliveries = hints.wakeup_for(Work::Delivery);
 
         let chat = ConversationId::mint(&SystemClock);
         hint::publish_activity(&bus, chat, ConversationActivity::Message { seq: 1 });
-        WorkHints::new(bus).announce(Work::Delivery);
+        hint::publish_work(&bus, Work::Delivery);
 
         tokio::time::timeout(std::time::Duration::from_secs(10), deliveries.wait()).await.unwrap();
         assert!(texts.wait().now_or_never().is_none());
-    }
-
-    #[tokio::test]
-    async fn own_jobs_wake_without_the_broker() {
-        let hints = WorkHints::new(bus());
-        let mut replies = hints.wakeup_for(Work::AutomaticText);
-
-        hints.announce(Work::AutomaticText);
-
-        assert!(replies.wait().now_or_never().is_some());
     }
 }

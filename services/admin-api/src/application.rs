@@ -9,7 +9,6 @@ use deskbell_bus::Bus;
 use deskbell_domain::Clock;
 use deskbell_files::Files;
 use deskbell_http::{BoundServer, Listener, Probes, StrictTransport, bind};
-use deskbell_live::WorkHints;
 use deskbell_relay::{Relay, RelaySettings};
 use deskbell_runtime::shutdown::drain;
 use deskbell_runtime::{CancellationToken, Settings, Tasks};
@@ -80,7 +79,6 @@ impl Application {
             files,
             file_store_error: Default::default(),
             is_recheck_requested: false.into(),
-            work: WorkHints::new(bus.clone()),
             bus,
             clock,
             outbox: relay.events,

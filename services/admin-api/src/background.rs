@@ -19,6 +19,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_files::Files;
+use deskbell_live::WorkHints;
 use deskbell_live::hint::Work;
 use deskbell_relay::start_heartbeat;
 use deskbell_runtime::{CancellationToken, Schedule, Settings, Tasks};
@@ -31,10 +32,10 @@ use crate::state::AppState;
 pub(crate) fn start(tasks: &mut Tasks, state: &Arc<AppState>, settings: &Settings, stop: &CancellationToken) {
     start_heartbeat(tasks, &state.store, &state.clock, "admin-api");
 
-    state.work.listen(tasks, stop);
-    let text_arrives = state.work.wakeup_for(Work::IncomingText);
+    let work = WorkHints::listen(tasks, &state.bus, stop);
+    let text_arrives = work.wakeup_for(Work::IncomingText);
     tasks.every_or_when("SMS replies", Schedule::POLL, text_arrives, state, staff_texts::settle_all);
-    let receipt_is_due = state.work.wakeup_for(Work::AutomaticText);
+    let receipt_is_due = work.wakeup_for(Work::AutomaticText);
     tasks.every_or_when(
         "offline replies",
         Schedule::POLL,

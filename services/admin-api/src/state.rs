@@ -8,7 +8,6 @@ use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_files::Files;
 use deskbell_http::Problem;
-use deskbell_live::WorkHints;
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_store::{Store, StoreError, StoreResult};
@@ -34,7 +33,6 @@ pub(crate) struct AppState {
     /// Makes the next self-check refresh its findings.
     pub(crate) is_recheck_requested: AtomicBool,
     pub(crate) bus: Bus,
-    pub(crate) work: WorkHints,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) outbox: mpsc::Sender<OutboxEvent>,
     pub(crate) credentials: Credentials,

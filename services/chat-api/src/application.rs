@@ -6,7 +6,6 @@ use deskbell_bus::Bus;
 use deskbell_domain::Clock;
 use deskbell_files::Files;
 use deskbell_http::{BoundServer, Listener, Origins, Probes, StrictTransport, bind};
-use deskbell_live::WorkHints;
 use deskbell_runtime::{CancellationToken, Settings};
 use deskbell_store::Store;
 
@@ -85,7 +84,6 @@ impl Application {
             store,
             ingest,
             files,
-            work: WorkHints::new(bus.clone()),
             bus,
             default_country: settings.notifications.default_country(),
             settings: watch,

@@ -9,8 +9,8 @@ use std::time::Duration;
 
 use deskbell_bus::Bus;
 use deskbell_domain::Clock;
-use deskbell_live::RoomUpdater;
 use deskbell_live::hint::Work;
+use deskbell_live::{RoomUpdater, WorkHints};
 use deskbell_relay::{Relay, RelaySettings, start_heartbeat};
 use deskbell_runtime::shutdown::drain;
 use deskbell_runtime::{CancellationToken, Schedule, Settings, Tasks};
@@ -87,8 +87,8 @@ impl Background {
     }
 
     pub(crate) fn spawn_customer_texts(&mut self, state: &Arc<AppState>, stop: &CancellationToken) {
-        state.work.listen(&mut self.tasks, stop);
-        let text_arrives = state.work.wakeup_for(Work::IncomingText);
+        let work = WorkHints::listen(&mut self.tasks, &state.bus, stop);
+        let text_arrives = work.wakeup_for(Work::IncomingText);
         self.tasks.every_or_when(
             "customer texts",
             Schedule::POLL,

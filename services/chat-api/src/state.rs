@@ -6,7 +6,6 @@ use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{Clock, ConversationId};
 use deskbell_files::Files;
-use deskbell_live::WorkHints;
 use deskbell_store::{IngestWriter, Store};
 
 use crate::background::settings_watch::{SendCapabilities, SettingsWatch};
@@ -23,7 +22,6 @@ pub(crate) struct AppState {
     pub(crate) files: Files,
     /// For hints to live connections, never for events.
     pub(crate) bus: Bus,
-    pub(crate) work: WorkHints,
     /// For phone numbers without a country code, unless the owner has set a country.
     pub(crate) default_country: Country,
     pub(crate) settings: SettingsWatch,

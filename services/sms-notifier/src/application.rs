@@ -36,7 +36,6 @@ pub struct Application {
     mms: Option<MmsFetcher>,
     native_push: Option<Arc<NativePush>>,
     bus: Bus,
-    work: WorkHints,
     clock: Arc<dyn Clock>,
     claim_poll: Duration,
     oldest_due_alarm: Duration,
@@ -63,9 +62,8 @@ impl Application {
         let options = EngineOptions::from(settings);
         let email_timeout = options.clone().for_channel(Channel::Email).policy.request_timeout;
         let native_push = native_push(settings, &store, &clock)?;
-        let work = WorkHints::new(bus.clone());
         let engine = Engine::new(store, Arc::clone(&clock), provider, options, faults, rand::random())
-            .with_hints(bus.clone(), work.clone());
+            .with_hints(bus.clone());
 
         let mut engines =
             vec![engine.clone(), engine.for_pushes(push_service(settings)?, native_push.clone())];
@@ -120,7 +118,6 @@ impl Application {
             mms,
             native_push,
             bus,
-            work,
             clock,
             claim_poll: settings.notifier.claim_poll(),
             oldest_due_alarm,
@@ -141,12 +138,12 @@ impl Application {
     pub async fn run_until_stopped(self) -> anyhow::Result<()> {
         let last_change = self.engines[0].store().last_change();
         let mut tasks = Tasks::new(self.shutdown.clone()).slower_while_idle(last_change);
-        self.work.listen(&mut tasks, &self.shutdown);
+        let work = WorkHints::listen(&mut tasks, &self.bus, &self.shutdown);
         let wake = Arc::new(Notify::new());
         for engine in &self.engines {
-            self.start_engine(&mut tasks, engine, &wake);
+            self.start_engine(&mut tasks, engine, &wake, &work);
         }
-        background::start_provider_jobs(&mut tasks, &self.work, self.mms, self.native_push);
+        background::start_provider_jobs(&mut tasks, &work, self.mms, self.native_push);
         let served = self.bound.run_until_stopped().await;
         self.shutdown.cancel();
         let mut finished = Ok(());
@@ -154,14 +151,20 @@ impl Application {
         served.map_err(Into::into).and(finished)
     }
 
-    fn start_engine(&self, tasks: &mut Tasks, engine: &Engine, event_consumed: &Arc<Notify>) {
+    fn start_engine(
+        &self,
+        tasks: &mut Tasks,
+        engine: &Engine,
+        event_consumed: &Arc<Notify>,
+        work: &WorkHints,
+    ) {
         let channel = engine.channel();
         let stop = || self.shutdown.clone();
         let wake = || match channel {
             Channel::Sms | Channel::Email => Arc::clone(event_consumed),
             Channel::Push | Channel::Voice => Arc::clone(&engine.push_or_call_planned),
         };
-        let queued = || self.work.wakeup_for(Work::Delivery);
+        let queued = || work.wakeup_for(Work::Delivery);
         let ([lane, urgent_lane], recorder) = dispatcher::open_lanes(engine, self.claim_poll);
 
         if channel == Channel::Sms {

@@ -28,7 +28,6 @@ use deskbell_domain::delivery::{Backoff, DeliveryPolicy, Jitter};
 use deskbell_domain::notices::bundling::FloodRules;
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, Timestamp};
-use deskbell_live::WorkHints;
 use deskbell_live::hint::{NoticeHint, Work};
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::Reachability;
@@ -160,7 +159,6 @@ pub struct Engine {
     faults: Faults,
     rng: Arc<Mutex<StdRng>>,
     hints: Option<Arc<HintSender>>,
-    work: Option<WorkHints>,
     /// Whether this notifier or another has a mail server.
     is_email_enabled: Arc<AtomicBool>,
     /// Wakes the push and call lanes.
@@ -199,7 +197,6 @@ impl Engine {
             faults,
             rng,
             hints: None,
-            work: None,
             is_email_enabled,
             push_or_call_planned: Arc::default(),
         }
@@ -207,14 +204,13 @@ impl Engine {
 
     /// Enables the hints that refresh connected admin panels and wake background jobs.
     #[must_use]
-    pub fn with_hints(mut self, bus: Bus, work: WorkHints) -> Self {
+    pub fn with_hints(mut self, bus: Bus) -> Self {
         self.hints = Some(Arc::new(HintSender::new(bus)));
-        self.work = Some(work);
         self
     }
 
     pub(crate) fn announce(&self, work: Work) {
-        if let Some(hints) = &self.work {
+        if let Some(hints) = &self.hints {
             hints.announce(work);
         }
     }

@@ -1,6 +1,6 @@
 //! Texts users when their follow-up reminders are due. An open admin panel uses its own timer.
 
-use deskbell_live::hint::Work;
+use deskbell_live::hint::{self, Work};
 use deskbell_store::StoreResult;
 
 use crate::state::AppState;
@@ -17,7 +17,7 @@ pub(super) async fn send_due(state: &AppState) -> StoreResult<()> {
             .plan_follow_up_reminder(due, is_online, &*state.clock, state.site.default_country)
             .await
             .and(result);
-        state.work.announce(Work::Delivery);
+        hint::publish_work(&state.bus, Work::Delivery);
     }
     result
 }

@@ -24,12 +24,12 @@ pub(super) async fn process_due(state: &AppState) -> StoreResult<()> {
             Ok(_) => publish_change(id),
             Err(error) => result = Err(error),
         }
-        state.work.announce(Work::Delivery);
+        hint::publish_work(&state.bus, Work::Delivery);
     }
 
     for text in store.undelivered_replies(BATCH).await? {
         result = store.follow_up_undelivered(&text, clock, country).await.and(result);
-        state.work.announce(Work::Delivery);
+        hint::publish_work(&state.bus, Work::Delivery);
         if let Some(id) = text.conversation_id {
             publish_change(id);
         }

@@ -2,7 +2,7 @@
 
 use deskbell_domain::UserId;
 use deskbell_domain::team::recipient::Recipient;
-use deskbell_live::hint::Work;
+use deskbell_live::hint::{self, Work};
 use deskbell_store::StoreResult;
 
 use crate::state::AppState;
@@ -20,7 +20,7 @@ pub(crate) async fn notify_time_off_change(state: &AppState, before: &[Recipient
     let result =
         state.store.notify_substitutes(before, author, &*state.clock, state.site.default_country).await;
     match result {
-        Ok(()) => state.work.announce(Work::Delivery),
+        Ok(()) => hint::publish_work(&state.bus, Work::Delivery),
         Err(error) => {
             tracing::warn!(error = %error, "failed to notify covering recipient; deferring to shift start");
         }
@@ -30,7 +30,7 @@ pub(crate) async fn notify_time_off_change(state: &AppState, before: &[Recipient
 pub(super) async fn check_shift_change(state: &AppState) -> StoreResult<()> {
     if state.store.has_on_call_changed(state.now()).await? {
         state.store.notify_on_call(&*state.clock, state.site.default_country).await?;
-        state.work.announce(Work::Delivery);
+        hint::publish_work(&state.bus, Work::Delivery);
     }
     Ok(())
 }

@@ -86,7 +86,7 @@ pub(crate) fn publish(state: &AppState, message: &Message) {
 pub(crate) async fn send_now(state: &AppState, actor: &Actor, id: ConversationId) -> StoreResult<()> {
     let entry = state.audit_entry(actor, "conversation.send_now", audit::conversation_target(id), json!({}));
     state.store.check_unseen_replies(id, &*state.clock, state.site.default_country, Some(&entry)).await?;
-    state.work.announce(Work::Delivery);
+    hint::publish_work(&state.bus, Work::Delivery);
     hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
     Ok(())
 }

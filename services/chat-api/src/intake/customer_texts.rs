@@ -101,7 +101,7 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
     };
 
     run_query(state.store.settle_text(text, &stored.message, state.clock.now())).await?;
-    state.work.announce(Work::AutomaticText);
+    hint::publish_work(&state.bus, Work::AutomaticText);
     if !text.files.is_empty() {
         state.files.publish_update(stored.message.conversation_id, stored.message.seq);
     }

@@ -1,5 +1,5 @@
-//! Tells connected admin panels that notices changed. Hints are sent after the commit and are non-blocking,
-//! rate-limited, and lossy; panels also poll.
+//! Tells connected admin panels that notices changed, and background jobs that they have work. Hints are sent after
+//! the commit, never block, and may be lost, so both also poll.
 
 use std::collections::HashSet;
 use std::sync::{Mutex, PoisonError};
@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use deskbell_bus::Bus;
 use deskbell_domain::Timestamp;
-use deskbell_live::hint::{self, NoticeHint};
+use deskbell_live::hint::{self, NoticeHint, Work};
 use deskbell_store::{AppliedChange, ClaimedAttempt};
 
 /// High enough to look live, and low enough not to slow down sending.
@@ -29,6 +29,11 @@ struct Budget {
 impl HintSender {
     pub(super) fn new(bus: Bus) -> Self {
         Self { bus, budget: Mutex::default() }
+    }
+
+    /// Has no rate limit, because a person is waiting for the work.
+    pub(super) fn announce(&self, work: Work) {
+        hint::publish_work(&self.bus, work);
     }
 
     /// Skips duplicates and drops hints over the limit.

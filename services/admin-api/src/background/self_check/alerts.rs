@@ -3,7 +3,7 @@
 use deskbell_doctor::{Cause, Subject};
 use deskbell_domain::delivery::{PUSH, TWILIO};
 use deskbell_domain::self_check::{Alert, AlertLog, SelfCheckState, Situation};
-use deskbell_live::hint::Work;
+use deskbell_live::hint::{self, Work};
 
 use super::bounded;
 use super::contacts::Contacts;
@@ -60,7 +60,7 @@ impl Channels<'_> {
         let to: Vec<_> = self.contacts.recipients.iter().map(|person| person.id).collect();
         let is_queued =
             bounded(self.app.store.enqueue_alert(&alert, provider, &to, &*self.app.clock)).await?;
-        self.app.work.announce(Work::Delivery);
+        hint::publish_work(&self.app.bus, Work::Delivery);
         // A recovery that reaches no one must not keep the problem's next alert from being sent.
         if is_queued || matches!(alert, Alert::Recovered(_)) {
             log.record(&alert, situation.now);

@@ -1,7 +1,7 @@
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::{ConversationId, RecipientId, UserId};
 use deskbell_http::{JsonBody, Problem};
-use deskbell_live::hint::Work;
+use deskbell_live::hint::{self, Work};
 use deskbell_store::model::conversation::{Assignee, Assignment, ConversationChange};
 use serde::{Deserialize, Deserializer};
 use serde_json::json;
@@ -69,7 +69,7 @@ pub(crate) async fn handle(
         .await;
     let conversation = result?.ok_or_else(no_such_conversation)?;
 
-    state.work.announce(Work::Delivery);
+    hint::publish_work(&state.bus, Work::Delivery);
     change_state::broadcast(&state, id, change, me).await;
     // An emergency's calls continue until the assignee claims it.
     if !conversation.is_urgent(state.now()) {

@@ -7,7 +7,7 @@ use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::{EventId, Timestamp};
 use deskbell_http::{JsonBody, Problem};
-use deskbell_live::hint::Work;
+use deskbell_live::hint::{self, Work};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use validator::Validate;
@@ -68,6 +68,6 @@ pub(crate) async fn handle(
     let delivery = NewDelivery { event_id, due_at, recipient: Some((&recipient).into()), ..test };
 
     state.store.plan_test_delivery(&Delivery::planned(delivery, now)).await?;
-    state.work.announce(Work::Delivery);
+    hint::publish_work(&state.bus, Work::Delivery);
     Ok(HttpResponse::Accepted().json(ScheduledTestPush { event_id, due_at }))
 }

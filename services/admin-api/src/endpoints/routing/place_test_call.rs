@@ -5,7 +5,7 @@ use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::{EventId, RecipientId};
 use deskbell_http::Problem;
-use deskbell_live::hint::Work;
+use deskbell_live::hint::{self, Work};
 use serde_json::json;
 
 use crate::audit;
@@ -55,6 +55,6 @@ pub(crate) async fn handle(
     store.write_audit(&entry).await?;
     store.plan_test_delivery(&Delivery::planned(call, now)).await?;
 
-    state.work.announce(Work::Delivery);
+    hint::publish_work(&state.bus, Work::Delivery);
     Ok(HttpResponse::Accepted().json(TestSent { event_id }))
 }
