@@ -1,6 +1,6 @@
 //! Texts that form a conversation reach Twilio in order, even if the first one has to be retried.
 
-use deskbell_e2e::{Deployment, FirstMessage, OWNER, e2e_tests};
+use deskbell_e2e::{Deployment, FirstMessage, OWNER, SOON, e2e_tests, eventually};
 use deskbell_twilio_sim::{FaultKind, FaultSpec};
 use serde_json::json;
 
@@ -12,6 +12,7 @@ const BORIS: &str = "+14155550101";
 e2e_tests! {
     replies_reach_a_customer_in_order,
     questions_reach_the_owner_in_order,
+    safety_advice_does_not_wait,
 }
 
 /// Long enough for the next text to pass, if it didn't wait.
@@ -50,4 +51,26 @@ async fn questions_reach_the_owner_in_order(deskbell: &mut Deployment) {
 
     let texts = deskbell.wait_for_texts(OWNER, 4).await;
     assert!(texts[2].body.contains("1 yes") && texts[3].body.contains("discarded"), "{texts:?}");
+}
+
+/// Returns once the receipt for Boris's first text has been refused, and is waiting for its retry.
+async fn delay_receipt(deskbell: &Deployment) {
+    enable_offline_replies(deskbell, json!(["text"])).await;
+    delay_next_text(deskbell, BORIS);
+    deliver_sms(deskbell, sms(BORIS, "I need a quote")).await;
+
+    let retries = "deliveries WHERE kind = 'customer_receipt' AND state = 'ready' AND attempts = 1";
+    eventually("the receipt is refused", SOON, async || {
+        (deskbell.database().count(retries).await == 1).then_some(())
+    })
+    .await;
+}
+
+async fn safety_advice_does_not_wait(deskbell: &mut Deployment) {
+    delay_receipt(deskbell).await;
+
+    deliver_sms(deskbell, sms(BORIS, "I smell gas in the kitchen")).await;
+
+    let first = deskbell.first_text(BORIS).await.body;
+    assert!(first.contains("911"), "{first}");
 }

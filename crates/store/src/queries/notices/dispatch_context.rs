@@ -385,7 +385,7 @@ pub(crate) async fn unfinished_texts(
         attempts::started_at.between(request.now.minus(ORDER_WAIT_MAX), request.now.plus(ORDER_WAIT_MAX));
     attempts::table
         .inner_join(deliveries::table)
-        .filter(is_recent)
+        .filter(is_recent.and(attempts::number.eq(1)))
         .filter(deliveries::phone.eq_any(phones))
         .filter(deliveries::state.eq_any([DeliveryState::Sending, DeliveryState::Ready]))
         .filter(has_known_kind())
