@@ -13,6 +13,7 @@ e2e_tests! {
     replies_reach_a_customer_in_order,
     questions_reach_the_owner_in_order,
     safety_advice_does_not_wait,
+    opt_out_is_confirmed_while_another_text_is_due,
 }
 
 /// Long enough for the next text to pass, if it didn't wait.
@@ -73,4 +74,13 @@ async fn safety_advice_does_not_wait(deskbell: &mut Deployment) {
 
     let first = deskbell.first_text(BORIS).await.body;
     assert!(first.contains("911"), "{first}");
+}
+
+async fn opt_out_is_confirmed_while_another_text_is_due(deskbell: &mut Deployment) {
+    delay_receipt(deskbell).await;
+
+    deliver_sms(deskbell, sms(BORIS, "Don't text this number again")).await;
+
+    let first = deskbell.first_text(BORIS).await.body;
+    assert!(first.contains("We won't text you again"), "{first}");
 }

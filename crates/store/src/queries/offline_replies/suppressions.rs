@@ -48,11 +48,15 @@ pub(crate) async fn opted_out_at(conn: &mut Conn, phone: &str) -> QueryResult<Op
 /// The addresses that are opted out or blocked, each with the reason.
 pub(crate) async fn find_suppressed(
     conn: &mut Conn,
-    addresses: Vec<String>,
+    mut addresses: Vec<String>,
 ) -> QueryResult<Vec<(String, DeliveryReason)>> {
     if addresses.is_empty() {
         return Ok(Vec::new());
     }
+
+    // Several texts may be for one address, and each reason must be listed only once.
+    addresses.sort_unstable();
+    addresses.dedup();
 
     let blocked = blocked_numbers::table.filter(blocked_numbers::phone.eq_any(addresses.clone()));
     let blocked: Vec<String> = blocked.select(blocked_numbers::phone).load(conn).await?;
