@@ -24,10 +24,12 @@ pub enum DeliveryReason {
     /// Suppressed: someone replied or closed the chat while the notification was queued.
     Answered,
     /// Suppressed: a later text or a summary to the same recipient covers this chat.
-    Overtaken,
+    #[serde(rename = "overtaken")]
+    Superseded,
     /// Suppressed: the recipient viewed the chat after its push notification or claimed it, or it's assigned
     /// to a teammate or marked not urgent.
-    TakenUp,
+    #[serde(rename = "taken_up")]
+    AlreadyHandled,
     /// Ready: the number was texted recently, so the next text will summarize all waiting chats.
     ManyChats,
     /// Ready: the business reached its daily limit, so the notification waits until the next day. Suppressed:
@@ -114,7 +116,8 @@ pub enum DeliveryReason {
     /// Failed: the push service rejected the notification.
     PushRefused,
     /// Suppressed: a teammate or another group is notified first.
-    NotInTurn,
+    #[serde(rename = "not_in_turn")]
+    RoutedToOthers,
     /// Suppressed: the recipient has time off, so a teammate is notified instead.
     Away,
     /// Suppressed: the hourly or daily call limit was reached.
@@ -138,8 +141,8 @@ crate::stable_names!(DeliveryReason {
     TypeOff = "type_off",
     RecipientRemoved = "recipient_removed",
     Answered = "answered",
-    Overtaken = "overtaken",
-    TakenUp = "taken_up",
+    Superseded = "overtaken",
+    AlreadyHandled = "taken_up",
     ManyChats = "many_chats",
     DailyCap = "daily_cap",
     TooOld = "too_old",
@@ -182,7 +185,7 @@ crate::stable_names!(DeliveryReason {
     ChatNumberFailed = "chat_number_failed",
     NoDevice = "no_device",
     PushRefused = "push_refused",
-    NotInTurn = "not_in_turn",
+    RoutedToOthers = "not_in_turn",
     Away = "away",
     CallLimit = "call_limit",
     NoCaller = "no_caller",
@@ -233,8 +236,8 @@ impl DeliveryReason {
             ),
             Self::RecipientRemoved => ("The recipient was removed.", NOTHING),
             Self::Answered => ("Someone had already replied, or the chat was closed.", NOTHING),
-            Self::Overtaken => ("This chat is included in another notification.", NOTHING),
-            Self::TakenUp => (
+            Self::Superseded => ("This chat is included in another notification.", NOTHING),
+            Self::AlreadyHandled => (
                 "The recipient had already seen or claimed the chat, or it was reassigned or marked not urgent.",
                 NOTHING,
             ),
@@ -343,7 +346,7 @@ impl DeliveryReason {
                 "The push service rejected the notification.",
                 "If this happens again, check Settings > Health.",
             ),
-            Self::NotInTurn => {
+            Self::RoutedToOthers => {
                 ("The recipient isn't on call, or another teammate or group has the chat.", NOTHING)
             }
             Self::Away => ("The recipient is taking time off.", NOTHING),

@@ -356,7 +356,7 @@ impl<'a> Dispatch<'a> {
             Admission::Granted => {
                 text.delivery.apply(&begin_attempt(request.policy, now), now);
                 for other in &mut text.others {
-                    other.apply(&suppress(DeliveryReason::Overtaken), now);
+                    other.apply(&suppress(DeliveryReason::Superseded), now);
                     other.bundled_with = Some(text.delivery.id);
                 }
                 self.granted.push((text, attempt));

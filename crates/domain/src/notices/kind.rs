@@ -220,7 +220,7 @@ kinds! {
         /// A teammate assigned a chat to the recipient.
         Assigned = "handed_over" => KindRules {
             can_wait: true,
-            when_settled: Some(DeliveryReason::TakenUp),
+            when_settled: Some(DeliveryReason::AlreadyHandled),
             opens_thread: true,
             ..plain("Chat", " with ")
         },

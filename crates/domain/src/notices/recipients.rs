@@ -96,7 +96,7 @@ pub fn plan<'a>(
         };
         let is_urgent = matches!(by_call, Disposition::Send { kind, .. } if kind.is_urgent());
 
-        let is_off_call = skip_reason == Some(DeliveryReason::NotInTurn);
+        let is_off_call = skip_reason == Some(DeliveryReason::RoutedToOthers);
         let on_call = if is_off_call { steps.on_call } else { None };
         RecipientPlan {
             recipient: Some(recipient),
@@ -165,7 +165,7 @@ pub fn recheck<'a>(
     }
     match kind {
         NoticeKind::Chat(_) | NoticeKind::RecipientUnreachable if chat.is_superseded => {
-            Err(DeliveryReason::Overtaken)
+            Err(DeliveryReason::Superseded)
         }
         _ => Ok((recipient, not_before)),
     }

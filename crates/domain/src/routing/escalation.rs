@@ -104,7 +104,8 @@ impl<'a> EscalationSteps<'a> {
 
     /// Why `person` isn't notified at this step.
     pub(crate) fn skip_reason(&self, person: &Recipient) -> Option<DeliveryReason> {
-        let reason = if person.is_away(self.now) { DeliveryReason::Away } else { DeliveryReason::NotInTurn };
+        let reason =
+            if person.is_away(self.now) { DeliveryReason::Away } else { DeliveryReason::RoutedToOthers };
         (!self.includes(self.notify_step, person)).then_some(reason)
     }
 

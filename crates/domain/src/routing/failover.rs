@@ -2,7 +2,9 @@
 
 use std::collections::HashSet;
 
-use crate::delivery::DeliveryReason::{Answered, Away, CarrierBusy, NotInTurn, Overtaken, TakenUp};
+use crate::delivery::DeliveryReason::{
+    AlreadyHandled, Answered, Away, CarrierBusy, RoutedToOthers, Superseded,
+};
 use crate::delivery::{Delivery, DeliveryState};
 use crate::notices::dispatch::BusinessSnapshot;
 use crate::notices::kind::NoticeKind;
@@ -31,7 +33,7 @@ pub fn failover_deliveries<'a>(
                 .is_some_and(|person| quiet_hours::next_allowed_at(person, &business.settings, now) > now)
     };
     let rank = |delivery: &Delivery| match delivery.reason? {
-        NotInTurn => {
+        RoutedToOthers => {
             Some((false, would_wait(delivery), delivery.recipient_role != RecipientRole::Owner.as_str()))
         }
         Away => Some((true, false, false)),
@@ -46,7 +48,7 @@ pub fn failover_deliveries<'a>(
 const fn did_not_notify(delivery: &Delivery) -> bool {
     match delivery.state {
         DeliveryState::Failed | DeliveryState::Undelivered => true,
-        DeliveryState::Suppressed => !matches!(delivery.reason, Some(Answered | Overtaken | TakenUp)),
+        DeliveryState::Suppressed => !matches!(delivery.reason, Some(Answered | Superseded | AlreadyHandled)),
         // The phone may be off, and the second try is a minute or more away.
         DeliveryState::Ready => matches!(delivery.reason, Some(CarrierBusy)),
         _ => false,
@@ -65,7 +67,7 @@ mod tests {
     use crate::time::ManualClock;
 
     type Outcome = (DeliveryState, Option<DeliveryReason>);
-    const SKIPPED: Outcome = (Suppressed, Some(NotInTurn));
+    const SKIPPED: Outcome = (Suppressed, Some(RoutedToOthers));
     const AWAY: Outcome = (Suppressed, Some(Away));
     const FAILED: Outcome = (Failed, None);
 
@@ -135,9 +137,12 @@ mod tests {
 
     #[test]
     fn no_failover_while_delivery_is_pending_or_handled() {
-        for outcome in
-            [(Ready, None), (Accepted, None), (Suppressed, Some(TakenUp)), (Suppressed, Some(Overtaken))]
-        {
+        for outcome in [
+            (Ready, None),
+            (Accepted, None),
+            (Suppressed, Some(AlreadyHandled)),
+            (Suppressed, Some(Superseded)),
+        ] {
             let notice = [SKIPPED, FAILED, outcome, SKIPPED];
             assert_eq!(next(&[notice]), "", "{outcome:?}");
             assert_eq!(next(&[[SKIPPED, FAILED, SKIPPED, SKIPPED], notice]), "", "{outcome:?}");

@@ -147,7 +147,7 @@ fn claim_texts(
         .and_then(|(_, at)| {
             let is_superseded =
                 outcomes[index + 1..].iter().any(|later| later.text.is_ok_and(|(_, due_at)| due_at <= at));
-            if is_superseded { Err(DeliveryReason::Overtaken) } else { Ok((kind, at)) }
+            if is_superseded { Err(DeliveryReason::Superseded) } else { Ok((kind, at)) }
         });
 
         if let Ok((_, at)) = checked {

@@ -147,7 +147,7 @@ async fn latest_notice_supersedes_earlier_ones(db: Db) {
     db.advance_s(60);
     let sent: Vec<_> = claim_due(&db).await.iter().map(|attempt| attempt.delivery.kind).collect();
     assert_eq!(sent, [URGENT_CHAT, NEW_CHAT], "urgent notice isn't superseded");
-    assert_eq!(suppression_reasons(&db, chat.conversation_id).await, [Some(DeliveryReason::Overtaken)]);
+    assert_eq!(suppression_reasons(&db, chat.conversation_id).await, [Some(DeliveryReason::Superseded)]);
 }
 
 fn always_quiet() -> Option<QuietHours> {
@@ -228,7 +228,7 @@ async fn sent_notice_supersedes_deferred_one(db: Db) {
     db.store.apply_delivery_changes(SENDER, &[accepted(&db, sent.attempt_id)]).await.unwrap();
     db.advance_s(60);
     assert_eq!(claim_due(&db).await, [], "recipient was already notified");
-    assert_eq!(suppression_reasons(&db, chat.conversation_id).await, [Some(DeliveryReason::Overtaken)]);
+    assert_eq!(suppression_reasons(&db, chat.conversation_id).await, [Some(DeliveryReason::Superseded)]);
 }
 
 async fn deferred_notices_are_bundled(db: Db) {

@@ -233,8 +233,8 @@ fn explanation(reason: DeliveryReason, code: Option<i32>) -> Explanation {
 }
 
 fn explain_not_on_call(text: &Delivery) -> Option<Explanation> {
-    let name = text.facts.on_duty.as_ref().filter(|_| text.reason == Some(DeliveryReason::NotInTurn))?;
-    Some(Explanation::new(format!("{name} is on call."), DeliveryReason::NotInTurn.remedy()))
+    let name = text.facts.on_duty.as_ref().filter(|_| text.reason == Some(DeliveryReason::RoutedToOthers))?;
+    Some(Explanation::new(format!("{name} is on call."), DeliveryReason::RoutedToOthers.remedy()))
 }
 
 fn explain_away(notice: &Delivery) -> Option<Explanation> {
@@ -243,13 +243,13 @@ fn explain_away(notice: &Delivery) -> Option<Explanation> {
     let title =
         "The recipient was away when the message came in. This is on hold until they're back.".to_owned();
     (is_waiting && notice.facts.waits_for_return)
-        .then(|| Explanation::new(title, DeliveryReason::TakenUp.remedy()))
+        .then(|| Explanation::new(title, DeliveryReason::AlreadyHandled.remedy()))
 }
 
 /// Explains a text that is delayed after a push notification, or was canceled during that delay.
 fn explain_push_delay(text: &Delivery) -> Option<Explanation> {
     let is_waiting = text.state == DeliveryState::Ready && text.reason.is_none();
-    if text.text_after_s == 0 || !(is_waiting || text.reason == Some(DeliveryReason::TakenUp)) {
+    if text.text_after_s == 0 || !(is_waiting || text.reason == Some(DeliveryReason::AlreadyHandled)) {
         return None;
     }
     let title = match (&text.taken_by, text.seen_at) {
@@ -257,7 +257,7 @@ fn explain_push_delay(text: &Delivery) -> Option<Explanation> {
         (None, Some(_)) => "The recipient already viewed the chat in the app.".to_owned(),
         (None, None) => "We'll send this unless the recipient views the chat in the app.".to_owned(),
     };
-    Some(Explanation::new(title, DeliveryReason::TakenUp.remedy()))
+    Some(Explanation::new(title, DeliveryReason::AlreadyHandled.remedy()))
 }
 
 impl DeliveryRecipient {
@@ -338,7 +338,7 @@ mod tests {
             provider: TWILIO,
             kind: NoticeKind::Chat(NoticeType::NewChat),
             facts: NoticeFacts { on_duty: Some("Ann".to_owned()), ..NoticeFacts::default() },
-            suppressed: Some(DeliveryReason::NotInTurn),
+            suppressed: Some(DeliveryReason::RoutedToOthers),
             due_at: SystemClock.now(),
             text_after_s: 0,
         };

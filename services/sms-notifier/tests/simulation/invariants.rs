@@ -42,7 +42,7 @@ impl StateTracker {
             return Ok(());
         };
         let may_regress = delivery.resend.is_some()
-            || matches!(reason, Some(DeliveryReason::Overtaken | DeliveryReason::NotInTurn));
+            || matches!(reason, Some(DeliveryReason::Superseded | DeliveryReason::RoutedToOthers));
         if rank(delivery.state) < rank(before) && !may_regress {
             return Err(format!("delivery regressed from {before:?} to {:?}", delivery.state));
         }

@@ -124,7 +124,7 @@ impl RecheckContext {
 
         if delivery.kind.is_urgent() {
             if delivery.is_call() || delivery.facts.occasion.is_some_and(Occasion::is_reminder) {
-                return Err(DeliveryReason::TakenUp);
+                return Err(DeliveryReason::AlreadyHandled);
             }
             let is_first = delivery.facts.occasion.is_none();
             delivery.kind =
@@ -168,7 +168,7 @@ impl RecheckContext {
 
         let was_seen = (delivery.text_after_s > 0 || delivery.is_call()) && delivery.seen_at.is_some();
         if was_seen || self.is_reminder_before_claim(delivery) {
-            return Err(DeliveryReason::TakenUp);
+            return Err(DeliveryReason::AlreadyHandled);
         }
         if self.delivered_by_text.contains(&delivery.id) && to.uses_email_as_fallback(delivery.kind) {
             return Err(DeliveryReason::TextArrived);

@@ -182,7 +182,7 @@ fn text_after_push_is_sent_unbundled_unless_chat_was_seen() {
     fixture.due[1].seen_at = Some(NOW);
     assert_eq!(
         fixture.dispatch(),
-        (vec![1, 1], vec![(UnsentOutcome::Canceled, Some(DeliveryReason::TakenUp))])
+        (vec![1, 1], vec![(UnsentOutcome::Canceled, Some(DeliveryReason::AlreadyHandled))])
     );
 }
 

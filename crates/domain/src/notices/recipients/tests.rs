@@ -189,7 +189,7 @@ fn delayed_notice_is_rechecked() {
     assert_eq!(run_recheck(kind, &settings, Some(&owner), waits), to_owner);
     assert_eq!(run_recheck(kind, &settings, None, waits), Err(DeliveryReason::RecipientRemoved));
     assert_eq!(run_recheck(kind, &settings, Some(&owner), settled), Err(DeliveryReason::Answered));
-    assert_eq!(run_recheck(kind, &settings, Some(&owner), superseded), Err(DeliveryReason::Overtaken));
+    assert_eq!(run_recheck(kind, &settings, Some(&owner), superseded), Err(DeliveryReason::Superseded));
     let urgent = NoticeKind::Chat(NoticeType::UrgentChat);
     let at_night = Recipient { types: Some([NoticeType::OfflineHours].into()), ..owner.clone() };
     assert_eq!(run_recheck(urgent, &settings, Some(&at_night), waits), to_owner);

@@ -91,7 +91,7 @@ pub(crate) async fn schedule_failover(
 ) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
         let mut due = lock_deliveries(conn, ids.to_vec()).await?;
-        due.retain(|text| matches!(text.reason, Some(DeliveryReason::NotInTurn | DeliveryReason::Away)));
+        due.retain(|text| matches!(text.reason, Some(DeliveryReason::RoutedToOthers | DeliveryReason::Away)));
 
         for text in &mut due {
             text.state = DeliveryState::Ready;

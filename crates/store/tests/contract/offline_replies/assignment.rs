@@ -126,7 +126,7 @@ async fn online_assignee_is_texted_unless_chat_is_handled(db: Db) {
     for id in handled {
         let notices = fixture.services.admin.conversation_deliveries(id, 10).await.unwrap();
         let reasons: Vec<_> = notices.iter().map(|notice| notice.reason).collect();
-        assert_eq!(reasons, [Some(DeliveryReason::TakenUp)]);
+        assert_eq!(reasons, [Some(DeliveryReason::AlreadyHandled)]);
     }
 }
 

@@ -22,7 +22,7 @@ pub fn check_fallback_deadline(world: &World, text: &Delivery) -> Result<(), Str
 /// Whether a text was canceled. That's only valid if its recipient viewed its chat, or if it's a reminder and
 /// someone has replied.
 pub fn is_canceled(world: &World, text: &Delivery) -> Result<bool, String> {
-    if text.reason != Some(DeliveryReason::TakenUp) {
+    if text.reason != Some(DeliveryReason::AlreadyHandled) {
         return Ok(false);
     }
     let has_viewed = world.views.iter().any(|(chat, person, at)| {

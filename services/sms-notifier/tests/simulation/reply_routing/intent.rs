@@ -50,7 +50,7 @@ enum Step {
         from_habit: bool,
     },
     /// He answers the question and writes another text, which arrives first.
-    AnswerOvertakenBy(Person),
+    AnswerInterruptedBy(Person),
     Claim,
     /// He texts 0 about the alert that he's reading.
     FalseAlarm,
@@ -117,7 +117,7 @@ impl<'a> Day<'a> {
         match (rng.random_range(0..28), prompted, self.owner.texts.last()) {
             (0..12, ..) if self.owner.has_question() && rng.random() => Answer { from_habit: rng.random() },
             (0..5, Some(who), _) => Plain(who),
-            (5, Some(who), _) if self.owner.has_question() => AnswerOvertakenBy(who),
+            (5, Some(who), _) if self.owner.has_question() => AnswerInterruptedBy(who),
             (6, _, Some(last)) if idle_s < 60 && last.intended_for.is_some() && self.owner.has_question() => {
                 Plain(last.intended_for)
             }
@@ -188,7 +188,7 @@ impl<'a> Day<'a> {
                 typed.push(self.owner.write(who, &format!("{number}: ")));
             }
             Answer { from_habit } => typed.extend(self.owner.answer(from_habit)),
-            AnswerOvertakenBy(who) => {
+            AnswerInterruptedBy(who) => {
                 typed.extend(self.owner.answer(false));
                 typed.insert(0, self.owner.write(who, ""));
             }
@@ -418,7 +418,7 @@ async fn response_to_new_notification_does_not_join_held_text() {
 
 #[tokio::test]
 async fn answer_does_not_send_text_that_overtook_it() {
-    assert_eq!(run_script(&[BOTH_WRITE, &[Plain(ADA), AnswerOvertakenBy(BOB)]]).await.0, 0);
+    assert_eq!(run_script(&[BOTH_WRITE, &[Plain(ADA), AnswerInterruptedBy(BOB)]]).await.0, 0);
 }
 
 #[tokio::test]
