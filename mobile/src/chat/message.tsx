@@ -50,7 +50,6 @@ export function MessageRow({ message, chat, thread, onCall }: Props) {
         <Bubble isReply={isReply}>
           {segments.map(({ text, href }, index) =>
             href ? (
-              // biome-ignore lint/suspicious/noArrayIndexKey: a message's text never changes.
               <Text key={index} role="link" color="accentInk" style={styles.link} onPress={() => open(href)}>
                 {text}
               </Text>
