@@ -28,7 +28,9 @@ async function sendOnce(eventId, body) {
     text: "INSERT INTO sms_attempts (event_id, recipient) VALUES ($1, $2) ON CONFLICT DO NOTHING RETURNING id",
     values: [eventId, OWNER_PHONE],
   });
-  if (rows.length === 0) return;
+  if (rows.length === 0) {
+    return;
+  }
   const { sid } = await client.messages.create({ from: BUSINESS_PHONE, to: OWNER_PHONE, body });
   await pool.query({
     name: "end_sms",
@@ -46,7 +48,9 @@ process.once("SIGTERM", async () => {
 await migrate();
 await channel.prefetch(10);
 await channel.consume(QUEUE, async (delivery) => {
-  if (!delivery) return;
+  if (!delivery) {
+    return;
+  }
   try {
     await sendOnce(delivery.properties.messageId, smsText(JSON.parse(delivery.content.toString())));
     channel.ack(delivery);

@@ -15,8 +15,9 @@ const io = new Server(server, { serveClient: false, perMessageDeflate: false });
  * @returns {import("./db.js").Draft}
  */
 function parseDraft({ visitorId, name = "Visitor", body, urgent = false }) {
-  if (isText(visitorId, 64) && isText(name, 80) && isText(body, 4_000) && typeof urgent === "boolean")
+  if (isText(visitorId, 64) && isText(name, 80) && isText(body, 4_000) && typeof urgent === "boolean") {
     return { visitorId, name, body, urgent };
+  }
   throw new Error("invalid message");
 }
 
@@ -41,8 +42,9 @@ async function acceptMessage(input) {
   const { name, body, urgent } = draft;
   const { isNew, ...stored } = await storeMessage(draft);
   const { conversationId } = stored;
-  if (urgent || isNew)
+  if (urgent || isNew) {
     await publish({ type: urgent ? "urgent_chat" : "new_chat", conversationId, name, body });
+  }
   io.to(room(conversationId)).emit("chat:message", { ...stored, sender: "visitor", body, urgent });
   return stored;
 }
@@ -63,7 +65,9 @@ io.on("connection", async (socket) => {
     );
   });
   const conversationId = await findConversation(visitorId);
-  if (conversationId) socket.join(room(conversationId));
+  if (conversationId) {
+    socket.join(room(conversationId));
+  }
 });
 
 process.once("SIGTERM", async () => {
