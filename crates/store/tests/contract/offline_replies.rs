@@ -116,6 +116,11 @@ impl Services {
         ClaimOptions::default().claim(&self.db, &self.notifier).await.attempts
     }
 
+    /// These tests never finish a request, so the next text to its number has to outwait it.
+    fn outwait_previous_text(&self) {
+        self.db.advance_s(11);
+    }
+
     async fn claim_emails(&self) -> Vec<ClaimedAttempt> {
         ClaimOptions { sender: "mail", providers: &["mail"], ..ClaimOptions::default() }
             .claim(&self.db, &self.notifier)
@@ -379,6 +384,7 @@ async fn customer_link_works_until_reported_as_wrong_number(db: Db) {
 async fn inbound_text_routes_to_last_texted_chat(db: Db) {
     let services = Services::new(db).await;
     services.replied_chat(BORIS).await;
+    services.claim_texts().await;
     let latest = services.replied_chat(BORIS).await.conversation_id;
     services.claim_texts().await;
     services.replied_chat(BORIS).await;

@@ -81,6 +81,7 @@ async fn chat_with_only_a_typed_number_gives_neither_its_thread_nor_its_name(db:
 
     let own = services.text_first("Is the key still under the mat?").await;
     assert_ne!(own, typed);
+    services.outwait_previous_text();
     services.claim_texts().await;
     assert_eq!(services.receive_text(BORIS, "Yes", own).await, Some(own));
     assert_eq!(services.chat.name_for_number(BORIS).await.unwrap(), "Boris");
@@ -127,6 +128,7 @@ async fn new_texts_exceed_three_a_day_but_leave_room_for_replies(db: Db) {
     for body in ["Booked", "On my way", "Running late", "At your door"] {
         services.text_first(body).await;
         assert_eq!(previews(&services.claim_texts().await), [(BORIS, body)]);
+        services.outwait_previous_text();
     }
     assert_eq!(services.try_text("Done").await, NewTextOutcome::Refused(DeliveryReason::KeptForAnswers));
     services.replied_chat(OTHER).await;
