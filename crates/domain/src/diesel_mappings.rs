@@ -7,7 +7,7 @@
 use std::io::Write as _;
 
 use diesel::backend::Backend;
-use diesel::deserialize::{self, FromSql, FromSqlRow};
+use diesel::deserialize::{self, FromSql, FromSqlRow, FromStaticSqlRow, Queryable};
 use diesel::expression::AsExpression;
 use diesel::pg::{Pg, PgValue};
 use diesel::query_builder::QueryId;
@@ -194,14 +194,15 @@ impl ToSql<Json, Sqlite> for SqlJson {
     }
 }
 
-column!(NoticeFacts as Json);
-
-impl<DB: Backend> FromSql<Json, DB> for NoticeFacts
+/// Reads a delivery's `kind` and `facts` columns.
+impl<DB: Backend> Queryable<(Text, Json), DB> for NoticeFacts
 where
-    SqlJson: FromSql<Json, DB>,
+    (String, SqlJson): FromStaticSqlRow<(Text, Json), DB>,
 {
-    fn from_sql(value: DB::RawValue<'_>) -> deserialize::Result<Self> {
-        Ok(serde_json::from_value(SqlJson::from_sql(value)?.0)?)
+    type Row = (String, SqlJson);
+
+    fn build((kind, json): Self::Row) -> deserialize::Result<Self> {
+        Ok(Self::from_stored(kind.parse().ok(), json.0)?)
     }
 }
 

@@ -3,6 +3,7 @@
 //! Only text written by the business is sent, so the form can't be used for spam. If a reply can't be
 //! delivered, staff are asked to call.
 
+pub mod automatic_texts;
 mod channel_choice;
 pub mod chat_matching;
 mod consent;

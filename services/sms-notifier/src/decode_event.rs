@@ -12,7 +12,9 @@ use deskbell_domain::notices::network_hash::{NetworkHash, UrgentQuotaUsage};
 use deskbell_domain::notices::planner::Notification;
 use deskbell_domain::notices::policy::Occasion;
 use deskbell_domain::notices::recipients::Notice;
-use deskbell_domain::notices::template_facts::{Callback, NoticeFacts, QuotedMessage};
+use deskbell_domain::notices::template_facts::{
+    Callback, ChatFacts, ClaimStatus, Content, Customer, EmergencyFacts, NoticeFacts, QuotedMessage,
+};
 use deskbell_domain::urgency::is_hazard;
 use deskbell_domain::{EventId, Timestamp};
 use deskbell_events::DecodeError;
@@ -80,7 +82,6 @@ fn notification(event: &Event) -> Result<Option<Notification>, InvalidField> {
         conversation_id,
         facts,
     };
-    let with_preview = |preview| NoticeFacts { preview, ..NoticeFacts::default() };
 
     Ok(Some(match event {
         Event::SettingsChanged(_) => return Ok(None),
@@ -90,35 +91,27 @@ fn notification(event: &Event) -> Result<Option<Notification>, InvalidField> {
         Event::CustomerReply(chat) => chat_notification(NoticeType::CustomerReply, chat)?,
         Event::UnassignedChat(chat) => chat_notification(NoticeType::UnassignedChat, chat)?,
         Event::TestNotification(test) => {
-            let facts = with_preview("It works! You'll be notified of new chats like this.".to_owned());
+            let words = "It works! You'll be notified of new chats like this.";
+            let facts = NoticeFacts::new(Content::Test { is_urgent: false }, words);
             build(NoticeKind::Test, parse_optional_id(&test.recipient_id, "recipient_id")?, None, facts)
         }
         Event::LinkRequested(request) => {
             let chat = Some(parse_id(&request.conversation_id, "conversation_id")?);
-            let facts = NoticeFacts {
-                customer_name: optional_text(&request.customer_name),
-                opening: optional_text(&request.opening),
-                ..NoticeFacts::default()
-            };
+            let facts =
+                NoticeFacts::new(Content::ChatUpdate(customer(&request.customer_name, &request.opening)), "");
             build(NoticeKind::NewLink, Some(parse_id(&request.recipient_id, "recipient_id")?), chat, facts)
         }
         Event::ChatTaken(taken) => {
             let chat = Some(parse_id(&taken.conversation_id, "conversation_id")?);
-            let preview = describe_taken(taken);
-            let facts = NoticeFacts {
-                customer_name: optional_text(&taken.customer_name),
-                opening: optional_text(&taken.opening),
-                ..with_preview(preview)
-            };
+            let content = Content::ChatUpdate(customer(&taken.customer_name, &taken.opening));
+            let facts = NoticeFacts::new(content, describe_taken(taken));
             build(NoticeKind::ChatClaimed, Some(parse_id(&taken.recipient_id, "recipient_id")?), chat, facts)
         }
         Event::AnswerReceipt(receipt) => {
             let recipient = Some(parse_id(&receipt.recipient_id, "recipient_id")?);
             let chat = parse_optional_id(&receipt.conversation_id, "conversation_id")?;
-            let facts = NoticeFacts {
-                is_in_thread: receipt.in_thread,
-                ..with_preview(truncate(&receipt.receipt, RECEIPT_CHARS_MAX))
-            };
+            let content = Content::ReplyReceipt { is_from_chat_number: receipt.in_thread };
+            let facts = NoticeFacts::new(content, truncate(&receipt.receipt, RECEIPT_CHARS_MAX));
             build(NoticeKind::ReplyReceipt, recipient, chat, facts)
         }
     }))
@@ -142,32 +135,23 @@ fn chat_notification(kind: NoticeType, chat: &ChatEvent) -> Result<Notification,
     let only = parse_optional_id(&chat.only_recipient_id, "only_recipient_id")?;
     let occasion = occasion(chat);
     let fallback_type = (kind == NoticeType::UrgentChat).then(|| non_urgent_type(chat));
-    let locale = if kind == NoticeType::UrgentChat { optional_text(&chat.locale) } else { None };
 
-    let facts = NoticeFacts {
-        customer_name: optional_text(&chat.customer_name),
-        preview: labeled_preview(chat),
-        opening: optional_text(&chat.opening),
+    let content = ChatFacts {
+        customer: customer(&chat.customer_name, &chat.opening),
         recap: recap(&chat.recap),
-        urgent_preview: optional_text(&chat.urgent_preview),
-        waiting_s: chat.waiting_seconds,
         occasion,
-        is_hazard: chat.hazard,
+        // An event names one recipient only if their phone just replied.
+        is_talking_to_customer: only.is_some(),
         callback: chat
             .callback
             .as_ref()
             .map(|to| Callback { phone: truncate_for_storage(&to.phone), can_text: to.can_text }),
-        is_in_conversation: only.is_some(),
-        hook_event: hook_event(kind, occasion, chat),
-        locale,
         network: (chat.network != 0).then(|| NetworkHash::from_number(chat.network)),
-        emergency_share: match chat.emergency_share() {
-            v1::EmergencyShare::Unspecified => UrgentQuotaUsage::Untouched,
-            v1::EmergencyShare::Begun => UrgentQuotaUsage::Begun,
-            v1::EmergencyShare::UsedUp => UrgentQuotaUsage::UsedUp,
-        },
-        ..NoticeFacts::default()
+        emergency: emergency(kind, chat),
+        webhook_event: webhook_event(kind, occasion, chat),
     };
+    let facts =
+        NoticeFacts { waiting_s: chat.waiting_seconds, ..NoticeFacts::new(content, labeled_preview(chat)) };
 
     let waited_s = if chat.urgent_seconds > 0 { chat.urgent_seconds } else { chat.waiting_seconds };
     Ok(Notification {
@@ -186,7 +170,28 @@ fn chat_notification(kind: NoticeType, chat: &ChatEvent) -> Result<Notification,
     })
 }
 
-fn hook_event(kind: NoticeType, occasion: Option<Occasion>, chat: &ChatEvent) -> Option<WebhookEvent> {
+fn customer(name: &str, opening: &str) -> Customer {
+    Customer { name: optional_text(name), opening: optional_text(opening) }
+}
+
+fn emergency(kind: NoticeType, chat: &ChatEvent) -> EmergencyFacts {
+    let quota_usage = match chat.emergency_share() {
+        v1::EmergencyShare::Unspecified => UrgentQuotaUsage::Untouched,
+        v1::EmergencyShare::Begun => UrgentQuotaUsage::Begun,
+        v1::EmergencyShare::UsedUp => UrgentQuotaUsage::UsedUp,
+    };
+
+    EmergencyFacts {
+        is_hazard: chat.hazard,
+        cause: optional_text(&chat.urgent_preview),
+        // The planner sets this for each recipient.
+        claim: ClaimStatus::Unclaimed,
+        quota_usage,
+        locale: if kind == NoticeType::UrgentChat { optional_text(&chat.locale) } else { None },
+    }
+}
+
+fn webhook_event(kind: NoticeType, occasion: Option<Occasion>, chat: &ChatEvent) -> Option<WebhookEvent> {
     if occasion.is_some_and(|occasion| !occasion.is_reminder()) {
         return None;
     }

@@ -51,7 +51,7 @@ fn read(input: &[u8]) {
 
     let messages = [text];
     let preview = Quotes::new(&messages).longest().to_owned();
-    let facts = NoticeFacts { customer_name: Some(start), preview, ..NoticeFacts::default() };
+    let facts = NoticeFacts::first_message(Some(&start), &preview);
     let kind = NoticeKind::Chat(NoticeType::NewChat);
     let notice = ComposeInput::new(kind, &facts, Duration::ZERO, "https://a.example", SETTINGS.other_scripts);
     black_box(SmsText::compose(&notice));

@@ -7,7 +7,7 @@ use crate::ids::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId};
 use crate::notices::bundling::BATCH_DELAY;
 use crate::notices::kind::NoticeKind;
 use crate::notices::priority::Priority;
-use crate::notices::template_facts::NoticeFacts;
+use crate::notices::template_facts::{Content, NoticeFacts};
 use crate::offline_replies::SEND_DEADLINE;
 use crate::team::recipient::{Recipient, RecipientRole};
 use crate::time::{Clock, Timestamp};
@@ -146,7 +146,7 @@ impl Delivery {
         };
         // Carriers pace segments, so the order of recipients is worth seconds.
         let goes_first =
-            self.facts.goes_first.unwrap_or(self.recipient_role == RecipientRole::Owner.as_str());
+            self.facts.routing.goes_first.unwrap_or(self.recipient_role == RecipientRole::Owner.as_str());
         urgent + i32::from(!goes_first)
     }
 
@@ -206,7 +206,11 @@ impl Delivery {
 
     /// Sequence number of the last reply included or referenced; 0 for other notice kinds.
     pub fn reply_seq(&self) -> i64 {
-        self.facts.answer.as_ref().map_or(0, |answer| answer.seq)
+        match &self.facts.content {
+            Content::OfflineReply(reply) => reply.seq,
+            Content::UndeliveredReply(reply) => reply.seq,
+            _ => 0,
+        }
     }
 
     pub fn progress(&self) -> Progress {

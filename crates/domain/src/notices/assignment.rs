@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::notices::kind::NoticeKind;
-use crate::notices::template_facts::NoticeFacts;
+use crate::notices::template_facts::{Content, Customer, NoticeFacts};
 use crate::settings::NotificationSettings;
 use crate::text::labels::quote_excerpt;
 use crate::time::Timestamp;
@@ -52,13 +52,10 @@ impl AssignmentNotice<'_> {
             Self::FollowUp => format!("Reminder to follow up.{topic}"),
         };
 
-        NoticeFacts {
-            business_name: settings.business_name.clone(),
-            customer_name: Some(customer.map_or_else(|| quote_excerpt(first_message), str::to_owned)),
-            preview,
-            is_in_conversation: self.is_urgent(),
-            ..NoticeFacts::default()
-        }
+        let name = customer.map_or_else(|| quote_excerpt(first_message), str::to_owned);
+        let content =
+            Content::Assignment { customer: Customer::named(Some(name)), is_urgent: self.is_urgent() };
+        NoticeFacts { business_name: settings.business_name.clone(), ..NoticeFacts::new(content, preview) }
     }
 }
 

@@ -53,16 +53,16 @@ pub struct FloodFingerprint {
 impl FloodFingerprint {
     /// `None` for kinds that are exempt from flood control.
     pub fn for_notice(kind: NoticeKind, facts: &NoticeFacts) -> Option<Self> {
-        if facts.is_in_conversation && !kind.is_urgent() {
+        if facts.is_talking_to_customer() && !kind.is_urgent() {
             return None;
         }
 
         let lane = kind.rules().lane?;
-        let is_over_quota = lane == FloodLane::Urgent && facts.emergency_share == UrgentQuotaUsage::UsedUp;
+        let is_over_quota = lane == FloodLane::Urgent && facts.quota_usage() == UrgentQuotaUsage::UsedUp;
         Some(Self {
             lane,
             text: simplify_phrase(&facts.preview),
-            network: facts.network,
+            network: facts.chat().and_then(|chat| chat.network),
             is_over_quota,
             rank: kind.reserve(facts),
         })
@@ -287,11 +287,13 @@ mod tests {
 
     #[test]
     fn flood_does_not_delay_or_hide_a_chat_that_outranks_it() {
-        for (is_hazard, emergency_share) in
+        for (is_hazard, quota_usage) in
             [(false, UrgentQuotaUsage::Begun), (true, UrgentQuotaUsage::Untouched)]
         {
-            let leak = NoticeFacts { preview: "Leak".into(), is_hazard, ..NoticeFacts::default() };
-            let spam = NoticeFacts { emergency_share, ..NoticeFacts::default() };
+            let mut leak = NoticeFacts::first_message(None, "Leak");
+            leak.chat_mut().unwrap().emergency.is_hazard = is_hazard;
+            let mut spam = NoticeFacts::default();
+            spam.chat_mut().unwrap().emergency.quota_usage = quota_usage;
             let fingerprint = |facts| {
                 FloodFingerprint::for_notice(NoticeKind::Chat(NoticeType::UrgentChat), facts).unwrap()
             };

@@ -7,7 +7,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use super::policy::Occasion;
 use super::priority::{Priority, Reserve};
-use super::template_facts::{Callback, NoticeFacts, TextLength};
+use super::template_facts::{NoticeFacts, TextLength};
 use crate::delivery::DeliveryReason;
 use crate::enum_names::NameError;
 
@@ -263,30 +263,40 @@ impl NoticeKind {
         matches!(self, Self::Chat(NoticeType::UrgentChat))
     }
 
-    pub const fn priority(self, facts: &NoticeFacts) -> Priority {
-        if self.is_urgent() { Priority::urgent(facts.is_hazard) } else { Priority::Normal }
+    pub fn priority(self, facts: &NoticeFacts) -> Priority {
+        if self.is_urgent() { Priority::urgent(facts.is_hazard()) } else { Priority::Normal }
     }
 
     /// How much of the emergency reserve the notice may use.
-    pub const fn reserve(self, facts: &NoticeFacts) -> Reserve {
-        match self.priority(facts) {
-            Priority::Normal => self.rules().reserve,
-            _ if matches!(facts.occasion, Some(Occasion::HourlyRepeat)) => Reserve::NOTHING,
-            urgent => urgent.reserve(facts.emergency_share.is_untouched()),
+    pub fn reserve(self, facts: &NoticeFacts) -> Reserve {
+        if !self.is_urgent() {
+            return self.rules().reserve;
         }
+        // An emergency that was ignored for an hour mustn't use up what's kept for the next one.
+        if facts.occasion() == Some(Occasion::HourlyRepeat) {
+            return Reserve::NOTHING;
+        }
+
+        self.priority(facts).reserve(facts.quota_usage().is_untouched())
     }
 
     /// The segment limit.
-    pub const fn segments(self, facts: &NoticeFacts) -> u32 {
-        match (self, facts.length) {
-            (Self::Chat(_), TextLength::Full) => FULL_TEXT_SEGMENTS,
-            _ if matches!(facts.callback, Some(Callback { can_text: false, .. })) => 2,
-            _ if facts.needs_label() => 2,
-            (_, TextLength::Repeat) if !facts.asks_to_confirm => 1,
-            _ if facts.callback.is_some() => 2,
-            (Self::Assigned, _) if facts.is_in_conversation => 2,
-            _ => self.rules().segments,
+    pub fn segments(self, facts: &NoticeFacts) -> u32 {
+        if matches!(self, Self::Chat(_)) && facts.length == TextLength::Full {
+            return FULL_TEXT_SEGMENTS;
         }
+
+        // Even a repeat needs room to say who the customer is, and how to reach one who can't be texted.
+        let must_be_called = facts.callback().is_some_and(|callback| !callback.can_text);
+        if must_be_called || facts.needs_label() {
+            return 2;
+        }
+        if facts.length == TextLength::Repeat && !facts.asks_to_confirm() {
+            return 1;
+        }
+
+        let has_instructions = facts.callback().is_some() || facts.is_urgent_assignment();
+        if has_instructions { 2 } else { self.rules().segments }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::kind::{NoticeKind, NoticeType};
 use super::policy::Occasion;
-use super::template_facts::NoticeFacts;
+use super::template_facts::{ClaimStatus, Content, NoticeFacts};
 use crate::conversations::owner::Owner;
 use crate::ids::{GroupId, RecipientId};
 use crate::team::recipient::Recipient;
@@ -47,30 +47,40 @@ impl Notice {
 impl NoticeFacts {
     /// Adds what made the chat urgent and who claimed it, unless the recipient is the one talking to the customer.
     pub fn recap_for(&mut self, to: &Recipient, notice: &Notice, recipients: &[Recipient]) {
+        let Content::Chat(chat) = &mut self.content else { return };
         let is_claimant = notice.owner.is_claimed() && notice.is_handled_by(to);
         let is_only_recipient = notice.only == Some(to.id);
 
         // A teammate who stands in for an unreachable phone keeps their quiet hours.
-        self.is_in_conversation &= is_only_recipient;
-        self.is_claimant = is_claimant && notice.kind.is_urgent();
-        self.asks_to_confirm = is_claimant
-            && matches!(
-                notice.occasion,
-                Some(Occasion::ClaimCheck | Occasion::MarkedUrgent | Occasion::Escalation)
-            );
+        if !is_only_recipient {
+            chat.is_talking_to_customer = false;
+        }
 
-        if is_claimant || is_only_recipient {
-            self.urgent_preview = None;
+        let emergency = &mut chat.emergency;
+        let may_escalate = matches!(
+            notice.occasion,
+            Some(Occasion::ClaimCheck | Occasion::MarkedUrgent | Occasion::Escalation)
+        );
+        if is_claimant && may_escalate {
+            emergency.claim = ClaimStatus::NeedsConfirmation;
+        } else if is_claimant && notice.kind.is_urgent() {
+            emergency.claim = ClaimStatus::Theirs;
+        }
+
+        let knows_the_chat = is_claimant || is_only_recipient;
+        if knows_the_chat {
+            emergency.cause = None;
             return;
         }
 
-        if let Some(cause) = &self.urgent_preview {
+        if let Some(cause) = &emergency.cause {
             self.preview = format!("{cause} / {}", self.preview);
         }
-        let is_about_emergency = notice.kind.is_urgent() || self.urgent_preview.is_some();
+        let is_about_emergency = notice.kind.is_urgent() || emergency.cause.is_some();
         if notice.owner.is_claimed() && is_about_emergency {
             let claimant = recipients.iter().find(|person| notice.is_handled_by(person));
-            self.claimed_by = Some(claimant.map_or("a teammate", |person| &person.name).to_owned());
+            let name = claimant.map_or("a teammate", |person| &person.name);
+            emergency.claim = ClaimStatus::Teammate(name.to_owned());
         }
     }
 }

@@ -168,10 +168,11 @@ impl Planner<'_> {
             due_at = due_at.max(now.plus(BATCH_DELAY));
         }
 
-        facts.goes_first = to.goes_first;
-        facts.on_duty = to.on_call.map(|person| person.name.clone());
+        facts.routing.goes_first = to.goes_first;
+        facts.routing.on_call_name = to.on_call.map(|person| person.name.clone());
         if let Some(person) = to.recipient {
-            facts.waits_for_return = person.away_until(now).is_some_and(|at| now < at && at <= due_at);
+            facts.routing.waits_for_return =
+                person.away_until(now).is_some_and(|at| now < at && at <= due_at);
             facts.recap_for(person, &notice, self.recipients);
         }
 

@@ -39,7 +39,7 @@ pub struct RecipientPlan<'a> {
     pub disposition: Disposition,
     /// Whether the recipient also gets a phone call.
     pub is_called: bool,
-    /// See [`NoticeFacts::goes_first`].
+    /// See [`RoutingFacts::goes_first`](super::template_facts::RoutingFacts::goes_first).
     pub goes_first: Option<bool>,
     /// Who is on call, if that's why this recipient is skipped.
     pub on_call: Option<&'a Recipient>,

@@ -111,15 +111,15 @@ impl<'a> ComposeInput<'a> {
     ) -> Self {
         let waiting_s = facts.waiting_s_after(held_back);
         // The recipient who is talking with the customer needs no second "URGENT".
-        let knows_it_is_urgent = kind.is_urgent() && facts.is_in_conversation && waiting_s == 0;
+        let knows_it_is_urgent = kind.is_urgent() && facts.is_talking_to_customer() && waiting_s == 0;
 
         Self {
             business_name: &facts.business_name,
             kind: if knows_it_is_urgent { NoticeKind::Chat(NoticeType::CustomerReply) } else { kind },
             waiting_s,
             bundle: None,
-            customer_name: facts.customer_name.as_deref(),
-            claimed_by: facts.claimed_by.as_deref(),
+            customer_name: facts.headline_name(),
+            claimed_by: facts.claimed_by(),
             preview: &facts.preview,
             link,
             max_length: MaxLength::segments(kind.segments(facts)),

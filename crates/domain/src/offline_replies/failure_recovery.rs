@@ -22,7 +22,7 @@ impl ChatAfterFailure {
         let is_worth_reopening = self.has_contact_details && !needs_no_reply(&failed.facts.preview);
         // The person using the widget may not be the one who texted.
         let needs_text_reply = self.last_seq == failed.reply_seq()
-            && failed.facts.answer.as_ref().is_some_and(|reply| reply.answers_a_text);
+            && failed.facts.reply().is_some_and(|reply| reply.is_reply_to_text);
         let is_unseen = self.seen_by_visitor < failed.reply_seq() || needs_text_reply;
         is_unseen && (!self.is_closed || is_worth_reopening)
     }

@@ -7,8 +7,7 @@ use super::limits::{check_email_limits, check_limits, check_receipt_limit};
 use super::{OfflineReplyPolicy, SEND_DEADLINE, SentText};
 use crate::delivery::{Delivery, DeliveryReason};
 use crate::ids::ConversationId;
-use crate::notices::kind::NoticeKind;
-use crate::notices::template_facts::ReplyFacts;
+use crate::notices::template_facts::{Content, TextPurpose};
 use crate::time::Timestamp;
 
 /// US rules presume that a confirmation is welcome for this long after an opt-out (47 CFR 64.1200).
@@ -36,9 +35,7 @@ impl CustomerChecks<'_> {
     /// The error says why the text must no longer be sent.
     pub(crate) fn check(&self, text: &Delivery, segments: u32) -> Result<(), DeliveryReason> {
         let chat = text.conversation_id.ok_or(DeliveryReason::WrongNumber)?;
-        let replies_to_text = text.facts.answer.as_ref().is_some_and(|reply| reply.answers_a_text);
-        let was_seen = self.seen.get(&chat).is_some_and(|seen| *seen >= text.reply_seq());
-        if was_seen && !replies_to_text {
+        if self.was_seen_in_widget(text, chat) {
             return Err(DeliveryReason::Seen);
         }
 
@@ -66,29 +63,49 @@ impl CustomerChecks<'_> {
             return Err(DeliveryReason::NoConsent);
         }
 
-        let has = |flag: fn(&ReplyFacts) -> bool| text.facts.answer.as_ref().is_some_and(flag);
-        if text.kind == NoticeKind::CustomerReceipt && !has(|reply| reply.is_safety_advice) {
-            let is_needed_after_reply = has(|reply| reply.is_file_refusal || reply.opted_out_at.is_some());
-            if self.settled.contains(&chat) && !is_needed_after_reply {
-                return Err(DeliveryReason::Answered);
-            }
-
-            let gets_emergency_share =
-                has(|reply| reply.is_urgent_offer || reply.is_urgent_receipt || reply.opted_out_at.is_some());
+        if let Some(purpose) = text.facts.purpose() {
+            self.check_automatic_text(purpose, chat, &candidate)?;
+        } else if text.facts.reply().is_some_and(|reply| reply.is_unprompted) {
+            let gets_emergency_share = false;
             check_receipt_limit(&candidate, gets_emergency_share, &self.sent, self.texting.settings)?;
-        } else if has(|reply| reply.is_unprompted) {
-            check_receipt_limit(&candidate, false, &self.sent, self.texting.settings)?;
         }
 
         self.texting.textable_number(Some(&text.phone))?;
         check_limits(&candidate, &self.sent, self.texting.settings)
     }
 
+    /// A reply to a text never counts as seen there, because the person using the widget may be someone else.
+    fn was_seen_in_widget(&self, text: &Delivery, chat: ConversationId) -> bool {
+        let Some(reply) = text.facts.reply() else { return false };
+        !reply.is_reply_to_text && self.seen.get(&chat).is_some_and(|seen| *seen >= reply.seq)
+    }
+
+    /// Automatic texts give way to replies, both in a chat and under the daily limit. Safety advice doesn't.
+    fn check_automatic_text(
+        &self,
+        purpose: TextPurpose,
+        chat: ConversationId,
+        candidate: &SentText,
+    ) -> Result<(), DeliveryReason> {
+        if purpose.is_safety_advice() {
+            return Ok(());
+        }
+
+        let is_needed_after_reply =
+            matches!(purpose, TextPurpose::FileRefusal | TextPurpose::OptOutConfirmation { .. });
+        if self.settled.contains(&chat) && !is_needed_after_reply {
+            return Err(DeliveryReason::Answered);
+        }
+
+        let gets_emergency_share = !matches!(purpose, TextPurpose::Receipt | TextPurpose::FileRefusal);
+        check_receipt_limit(candidate, gets_emergency_share, &self.sent, self.texting.settings)
+    }
+
     /// Someone who opted out gets only the confirmation: once, in time, and unless they've opted in again.
     fn check_suppressions(&self, text: &Delivery) -> Result<(), DeliveryReason> {
         let reasons = self.suppressed.iter().filter(|(address, _)| *address == text.phone);
         let reasons: Vec<_> = reasons.map(|(_, reason)| *reason).collect();
-        let opted_out_at = text.facts.answer.as_ref().and_then(|reply| reply.opted_out_at);
+        let opted_out_at = text.facts.purpose().and_then(TextPurpose::opted_out_at);
 
         match (&reasons[..], opted_out_at) {
             ([DeliveryReason::Silenced], Some(at))
@@ -117,8 +134,11 @@ impl CustomerChecks<'_> {
 
 impl SentText {
     pub fn from_delivery(text: &Delivery, segments: u32, at: Timestamp) -> Self {
-        let is_confirmed =
-            text.facts.answer.as_ref().is_some_and(|reply| reply.is_confirmed || reply.has_staff_consent);
+        let is_confirmed = match &text.facts.content {
+            Content::OfflineReply(reply) => reply.is_confirmed || reply.has_staff_consent,
+            Content::AutomaticText { is_confirmed, .. } => *is_confirmed,
+            _ => false,
+        };
         Self { phone: text.phone.clone(), is_confirmed, segments, at }
     }
 }

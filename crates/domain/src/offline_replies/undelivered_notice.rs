@@ -8,7 +8,7 @@ use crate::delivery::DeliveryReason;
 use crate::ids::RecipientId;
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::recipients::{ChatChanges, recheck};
-use crate::notices::template_facts::{NoticeFacts, ReplyFacts};
+use crate::notices::template_facts::{Content, Customer, NoticeFacts, UndeliveredFacts};
 use crate::phone::{PhoneNumber, extract_number};
 use crate::team::recipient::Recipient;
 use crate::text::labels::quote_excerpt;
@@ -55,20 +55,25 @@ impl UndeliveredReply<'_> {
 
         let urgent_message = if author.is_none() { self.urgent_message } else { None };
         let cause = urgent_message.map(|message| format!(". Urgent: {}", quote_excerpt(message)));
+        let preview = format!(
+            "{}. {}{}",
+            short_reason(self.reason),
+            remedy.as_deref().unwrap_or("They'll see it if they return to the website."),
+            cause.unwrap_or_default()
+        );
+
+        let name =
+            nameless_label(self.name, self.opening, OPENING_CHARS).or_else(|| self.name.map(str::to_owned));
         let is_author_awake = author.is_some() && now.since(self.replied_at) < AWAKE_WINDOW;
+        let content = Content::UndeliveredReply(UndeliveredFacts {
+            customer: Customer::named(name),
+            seq: self.seq,
+            ignores_quiet_hours: self.is_urgent || is_author_awake,
+            withholds_link: false,
+        });
         let facts = NoticeFacts {
             business_name: settings.business_name.clone(),
-            customer_name: nameless_label(self.name, self.opening, OPENING_CHARS)
-                .or_else(|| self.name.map(str::to_owned)),
-            preview: format!(
-                "{}. {}{}",
-                short_reason(self.reason),
-                remedy.as_deref().unwrap_or("They'll see it if they return to the website."),
-                cause.unwrap_or_default()
-            ),
-            is_in_conversation: self.is_urgent || is_author_awake,
-            answer: Some(ReplyFacts { seq: self.seq, ..ReplyFacts::default() }),
-            ..NoticeFacts::default()
+            ..NoticeFacts::new(content, preview)
         };
 
         let (people, at) = match author {

@@ -6,6 +6,9 @@ use diesel::prelude::*;
 use crate::schema::{attempts, deliveries};
 use crate::sql::coalesce_nullable;
 
+/// The columns of `NoticeFacts`. The kind says how to read the JSON.
+pub(crate) const FACTS_COLUMNS: (deliveries::kind, deliveries::facts) = (deliveries::kind, deliveries::facts);
+
 /// The columns of a `Delivery`, in field order.
 #[diesel::dsl::auto_type(no_type_alias)]
 pub(crate) fn delivery_columns() -> _ {
@@ -19,7 +22,7 @@ pub(crate) fn delivery_columns() -> _ {
         deliveries::phone,
         deliveries::provider,
         deliveries::kind,
-        deliveries::facts,
+        (deliveries::kind, deliveries::facts),
         deliveries::state,
         coalesce_nullable(deliveries::new_reason, deliveries::reason),
         deliveries::code,

@@ -167,9 +167,7 @@ pub fn delivery(db: &Db, event_id: EventId, to: &Recipient, kind: NoticeKind) ->
         kind,
         facts: NoticeFacts {
             business_name: "Bücher & Söhne".to_owned(),
-            customer_name: Some("Ann \"Bee\"".to_owned()),
-            preview: format!("Where is my order {event_id}? 📦"),
-            ..NoticeFacts::default()
+            ..NoticeFacts::first_message(Some("Ann \"Bee\""), &format!("Where is my order {event_id}? 📦"))
         },
         suppressed: None,
         due_at: db.now(),

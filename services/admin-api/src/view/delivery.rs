@@ -233,7 +233,12 @@ fn explanation(reason: DeliveryReason, code: Option<i32>) -> Explanation {
 }
 
 fn explain_not_on_call(text: &Delivery) -> Option<Explanation> {
-    let name = text.facts.on_duty.as_ref().filter(|_| text.reason == Some(DeliveryReason::RoutedToOthers))?;
+    let name = text
+        .facts
+        .routing
+        .on_call_name
+        .as_ref()
+        .filter(|_| text.reason == Some(DeliveryReason::RoutedToOthers))?;
     Some(Explanation::new(format!("{name} is on call."), DeliveryReason::RoutedToOthers.remedy()))
 }
 
@@ -242,7 +247,7 @@ fn explain_away(notice: &Delivery) -> Option<Explanation> {
         notice.state == DeliveryState::Ready && notice.reason.is_none() && notice.seen_at.is_none();
     let title =
         "The recipient was away when the message came in. This is on hold until they're back.".to_owned();
-    (is_waiting && notice.facts.waits_for_return)
+    (is_waiting && notice.facts.routing.waits_for_return)
         .then(|| Explanation::new(title, DeliveryReason::AlreadyHandled.remedy()))
 }
 
@@ -306,7 +311,7 @@ impl AttemptView {
 mod tests {
     use deskbell_domain::delivery::{NewDelivery, TWILIO};
     use deskbell_domain::notices::kind::NoticeType;
-    use deskbell_domain::notices::template_facts::NoticeFacts;
+    use deskbell_domain::notices::template_facts::{NoticeFacts, RoutingFacts};
     use deskbell_domain::time::{Clock, SystemClock};
 
     use super::*;
@@ -337,7 +342,10 @@ mod tests {
             recipient: None,
             provider: TWILIO,
             kind: NoticeKind::Chat(NoticeType::NewChat),
-            facts: NoticeFacts { on_duty: Some("Ann".to_owned()), ..NoticeFacts::default() },
+            facts: NoticeFacts {
+                routing: RoutingFacts { on_call_name: Some("Ann".to_owned()), ..RoutingFacts::default() },
+                ..NoticeFacts::default()
+            },
             suppressed: Some(DeliveryReason::RoutedToOthers),
             due_at: SystemClock.now(),
             text_after_s: 0,

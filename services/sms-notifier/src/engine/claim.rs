@@ -102,7 +102,7 @@ impl Engine {
 
         let opens_chat = delivery.conversation_id.is_some()
             && delivery.recipient_id.is_some()
-            && !delivery.facts.withholds_link
+            && !delivery.facts.withholds_link()
             && (delivery.is_text() || delivery.is_email());
         let link = format!("{}/{}", self.options.admin_url, self.link_path(delivery, summary, &token));
         let offers_commands = delivery.kind.is_urgent() && self.sms.kind() != SenderKind::OneWay;
@@ -168,7 +168,7 @@ impl Engine {
             (true, None, Some(chat)) if summary.is_none() => format!("inbox/{chat}"),
             (true, None, _) => if is_test { "phone" } else { "inbox" }.to_owned(),
             (false, Some((path, anchor)), _) => format!("{path}{secret}{anchor}"),
-            (false, None, Some(_)) if delivery.recipient_id.is_some() && !delivery.facts.withholds_link => {
+            (false, None, Some(_)) if delivery.recipient_id.is_some() && !delivery.facts.withholds_link() => {
                 format!("r/{secret}")
             }
             (false, None, _) => format!("?{}{secret}", if is_test { "test=" } else { "" }),

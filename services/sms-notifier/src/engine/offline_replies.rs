@@ -23,7 +23,7 @@ impl Engine {
             return NewAttempt { reference: facts.preview.clone(), ..attempt };
         }
 
-        let reply = facts.answer.as_ref();
+        let reply = facts.reply();
         let text = CustomerText {
             business_name: &facts.business_name,
             replies: &facts.preview,

@@ -106,7 +106,8 @@ impl Provider for CallProvider {
 /// Builds TwiML that reads `body` aloud. Twilio posts keypresses to `action`.
 pub(crate) fn call_twiml(call: &Delivery, body: &str, action: Option<&Url>) -> String {
     let CallScript { opening, message, closing } = CallScript::parse(body);
-    let parts = [(&opening, None), (&message, call.facts.locale.as_deref()), (&closing, None)];
+    let customer_locale = call.facts.chat().and_then(|chat| chat.emergency.locale.as_deref());
+    let parts = [(&opening, None), (&message, customer_locale), (&closing, None)];
     announce(&parts.map(|(message, locale)| Speech { text: message, locale }), action)
 }
 

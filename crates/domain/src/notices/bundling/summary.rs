@@ -55,7 +55,7 @@ impl BundleSummary {
         let mut waiting = notices.to_vec();
         waiting.sort_by_key(since);
         let quoted = waiting.iter().max_by_key(|(facts, _)| {
-            (Priority::urgent(facts.is_hazard), facts.emergency_share.is_untouched())
+            (Priority::urgent(facts.is_hazard()), facts.quota_usage().is_untouched())
         });
 
         // In a flood, every chat may start with the same words.
@@ -70,7 +70,7 @@ impl BundleSummary {
         }
 
         let latest = quoted.map_or_else(Default::default, |(facts, _)| {
-            let is_opening_quoted = facts.opening.is_none();
+            let is_opening_quoted = facts.opening().is_none();
             let name = if is_opening_quoted { name_with_number(facts, clock) } else { quoted_name };
             (name, facts.preview.clone())
         });
@@ -104,7 +104,7 @@ impl BundleSummary {
 
 /// How much of each nameless customer's words to quote. `None` if there are none, or too many.
 fn quote_chars(notices: &[(&NoticeFacts, Timestamp)]) -> Option<usize> {
-    let nameless = notices.iter().filter(|(facts, _)| is_nameless(facts.customer_name.as_deref())).count();
+    let nameless = notices.iter().filter(|(facts, _)| is_nameless(facts.customer_name())).count();
     let is_rationed = notices.iter().any(|(facts, _)| facts.length == TextLength::Rationed);
     let total = if is_rationed { RATIONED_QUOTES_CHARS } else { ALL_QUOTES_CHARS };
     let share = total.checked_div(nameless)?;
@@ -112,8 +112,8 @@ fn quote_chars(notices: &[(&NoticeFacts, Timestamp)]) -> Option<usize> {
 }
 
 fn by_opening(facts: &NoticeFacts, chars_max: usize, clock: &BusinessClock) -> Option<String> {
-    let name = facts.customer_name.as_deref();
-    let opening = facts.opening.as_deref().or_else(|| facts.preview.split(SEPARATOR).next())?;
+    let name = facts.customer_name();
+    let opening = facts.opening().or_else(|| facts.preview.split(SEPARATOR).next())?;
     match number_to_call(facts, clock) {
         Some(number) if is_nameless(name) => Some(format!("{number} {}", quote_opening(opening, chars_max)?)),
         _ => nameless_label(name, opening, chars_max),
@@ -121,14 +121,14 @@ fn by_opening(facts: &NoticeFacts, chars_max: usize, clock: &BusinessClock) -> O
 }
 
 fn number_to_call(facts: &NoticeFacts, clock: &BusinessClock) -> Option<String> {
-    facts.callback.as_ref().filter(|to| !to.can_text)?.number(clock.country())
+    facts.callback().filter(|to| !to.can_text)?.number(clock.country())
 }
 
 /// Adds the number of a customer who can't be texted.
 fn name_with_number(facts: &NoticeFacts, clock: &BusinessClock) -> Option<String> {
-    match (facts.customer_name.clone(), number_to_call(facts, clock)) {
+    match (facts.customer_name(), number_to_call(facts, clock)) {
         (Some(name), Some(number)) => Some(format!("{name} at {number}")),
-        (name, number) => number.or(name),
+        (name, number) => number.or_else(|| name.map(str::to_owned)),
     }
 }
 
@@ -140,11 +140,8 @@ mod tests {
     #[test]
     fn summary_lists_longest_wait_first() {
         let facts = |name: Option<&str>, waiting_s| NoticeFacts {
-            business_name: "Acme".to_owned(),
-            customer_name: name.map(str::to_owned),
-            preview: "Hello".to_owned(),
             waiting_s,
-            ..NoticeFacts::default()
+            ..NoticeFacts::first_message(name, "Hello")
         };
         let at = |time: &str| format!("2026-03-01T{time}Z").parse::<Timestamp>().unwrap();
         let ada = facts(Some("Ada"), 0);
@@ -165,12 +162,8 @@ mod tests {
 
     #[test]
     fn nameless_customers_are_quoted_until_there_are_too_many() {
-        let facts = NoticeFacts {
-            customer_name: Some("Phone 0199".to_owned()),
-            opening: Some("My kitchen sink drips all night".to_owned()),
-            preview: "That works".to_owned(),
-            ..NoticeFacts::default()
-        };
+        let mut facts = NoticeFacts::first_message(Some("Phone 0199"), "That works");
+        facts.chat_mut().unwrap().customer.opening = Some("My kitchen sink drips all night".to_owned());
         let now = Timestamp::default();
         let clock = NotificationSettings::default().clock(crate::phone::Country::US, now);
         let first_of =

@@ -3,7 +3,7 @@
 use crate::delivery::Delivery;
 use crate::notices::assignment::without_topic;
 use crate::notices::excerpt::SEPARATOR;
-use crate::notices::kind::NoticeKind;
+use crate::notices::template_facts::{Content, Customer};
 use crate::phone::{Country, PhoneNumber};
 
 /// Texts shorten a message differently, so it's recognized by its start.
@@ -21,24 +21,29 @@ pub struct FilteredChat {
 impl FilteredChat {
     /// The name may have been the cause, so the customer's number replaces it. Only a new message is still quoted.
     pub(super) fn redact(&self, text: &mut Delivery, country: Country) {
-        let facts = &mut text.facts;
-        match text.kind {
-            NoticeKind::Chat(_) if facts.is_overdue() => facts.preview.clear(),
-            NoticeKind::Chat(_) => {
-                let new: Vec<_> =
-                    facts.preview.split(SEPARATOR).filter(|message| !self.quoted(message)).collect();
-                facts.preview = new.join(SEPARATOR);
-            }
-            NoticeKind::Assigned | NoticeKind::FollowUp => {
-                facts.preview = without_topic(&facts.preview).to_owned();
-            }
-            NoticeKind::ChatClaimed | NoticeKind::NewLink | NoticeKind::ReplyUndelivered => {}
-            _ => return,
-        }
-
         let number = self.phone.as_deref().and_then(|typed| PhoneNumber::parse(typed, country).ok());
-        facts.customer_name = number.map(|number| number.format_for(country));
-        facts.opening = None;
+        let by_number = Customer::named(number.map(|number| number.format_for(country)));
+
+        let is_reminder = text.facts.is_overdue();
+        let preview = &mut text.facts.preview;
+        match &mut text.facts.content {
+            Content::Chat(chat) => {
+                chat.customer = by_number;
+                *preview = if is_reminder { String::new() } else { self.new_messages(preview) };
+            }
+            Content::Assignment { customer, .. } => {
+                *customer = by_number;
+                *preview = without_topic(preview).to_owned();
+            }
+            Content::ChatUpdate(customer) => *customer = by_number,
+            Content::UndeliveredReply(reply) => reply.customer = by_number,
+            _ => {}
+        }
+    }
+
+    fn new_messages(&self, preview: &str) -> String {
+        let new: Vec<_> = preview.split(SEPARATOR).filter(|message| !self.quoted(message)).collect();
+        new.join(SEPARATOR)
     }
 
     /// Whether a filtered text quoted this message.

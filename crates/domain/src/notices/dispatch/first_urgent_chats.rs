@@ -22,7 +22,7 @@ pub struct FirstUrgentChats {
 impl FirstUrgentChats {
     /// Takes the chats' recent urgent deliveries, in any state and on any channel.
     pub fn from_deliveries(urgent: &[Delivery], request: &ClaimRequest<'_>) -> Self {
-        let first = urgent.iter().filter(|delivery| delivery.facts.emergency_share.is_untouched());
+        let first = urgent.iter().filter(|delivery| delivery.facts.quota_usage().is_untouched());
         let sent = urgent.iter().filter(|delivery| {
             request.is_same_channel(delivery) && (delivery.attempts > 0 || delivery.bundled_with.is_some())
         });
@@ -34,16 +34,17 @@ impl FirstUrgentChats {
 
     /// Treats a reminder like the chat's first notification if it's the first that this recipient gets.
     pub(super) fn restore_quota(&self, delivery: &mut Delivery) {
-        if let Some(key @ (chat, _)) = key(delivery).zip(delivery.recipient_id)
-            && self.chats.contains(&chat)
-            && !self.notified.contains(&key)
-        {
-            delivery.facts.emergency_share = UrgentQuotaUsage::Untouched;
+        let Some(key) = key(delivery) else { return };
+        let Some(recipient) = delivery.recipient_id else { return };
+
+        let is_first_to_recipient = self.chats.contains(&key) && !self.notified.contains(&(key, recipient));
+        if is_first_to_recipient && let Some(chat) = delivery.facts.chat_mut() {
+            chat.emergency.quota_usage = UrgentQuotaUsage::Untouched;
         }
     }
 
     pub(super) fn contains(&self, delivery: &Delivery) -> bool {
-        delivery.facts.emergency_share.is_untouched()
+        delivery.facts.quota_usage().is_untouched()
             || key(delivery).is_some_and(|key| self.chats.contains(&key))
     }
 }

@@ -21,7 +21,8 @@ pub(super) fn omit_shown_messages(notice: &mut Delivery, sent: &[SentText]) {
     if !notice.is_text() {
         return;
     }
-    let Some((latest, earlier)) = notice.facts.recap.split_last() else { return };
+    let Some(chat) = notice.facts.chat() else { return };
+    let Some((latest, earlier)) = chat.recap.split_last() else { return };
 
     // In "Tuesday / No, Wednesday / Tuesday", the text about the first "Tuesday" didn't show the second.
     let was_shown = |words: &str, written_at: Timestamp| {
@@ -30,7 +31,7 @@ pub(super) fn omit_shown_messages(notice: &mut Delivery, sent: &[SentText]) {
             .any(|text| text.at >= written_at && shows(&text.body, words))
     };
 
-    let cause = notice.facts.urgent_preview.iter().filter(|cause| !was_shown(cause, Timestamp::default()));
+    let cause = chat.emergency.cause.iter().filter(|cause| !was_shown(cause, Timestamp::default()));
     let messages =
         earlier.iter().filter(|message| !was_shown(&message.excerpt, message.written_at)).chain([latest]);
     let kept: Vec<_> = cause.chain(messages.map(|message| &message.excerpt)).cloned().collect();

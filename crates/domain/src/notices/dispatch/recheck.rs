@@ -11,6 +11,7 @@ use crate::notices::excerpt::SEPARATOR;
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::policy::Occasion;
 use crate::notices::recipients::{ChatChanges, recheck};
+use crate::notices::template_facts::Content;
 use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
 
@@ -92,7 +93,7 @@ impl LatestNotices {
         let is_newer = |other: &KnownNotice| {
             other.order > sort_key(notice) && (other.is_urgent || !notice.kind.is_urgent())
         };
-        match notice.facts.occasion {
+        match notice.facts.occasion() {
             Some(Occasion::Message) => self.is_quoted(notice, is_newer),
             _ => self.alongside(notice).any(is_newer),
         }
@@ -113,7 +114,7 @@ impl RecheckContext {
     fn is_reminder_before_claim(&self, delivery: &Delivery) -> bool {
         let claimed_at = delivery.conversation_id.and_then(|chat| self.claimed_at.get(&chat));
         let was_claimed_since = claimed_at.is_some_and(|at| *at > delivery.created_at);
-        delivery.facts.occasion.is_some_and(Occasion::is_reminder) && was_claimed_since
+        delivery.facts.occasion().is_some_and(Occasion::is_reminder) && was_claimed_since
     }
 
     /// A false alarm's calls and repeats are dropped. Its other notices become ordinary ones, which quiet hours hold.
@@ -123,15 +124,18 @@ impl RecheckContext {
         };
 
         if delivery.kind.is_urgent() {
-            if delivery.is_call() || delivery.facts.occasion.is_some_and(Occasion::is_reminder) {
+            if delivery.is_call() || delivery.facts.occasion().is_some_and(Occasion::is_reminder) {
                 return Err(DeliveryReason::AlreadyHandled);
             }
-            let is_first = delivery.facts.occasion.is_none();
+            let is_first = delivery.facts.occasion().is_none();
             delivery.kind =
                 NoticeKind::Chat(if is_first { NoticeType::NewChat } else { NoticeType::CustomerReply });
         }
 
-        delivery.facts.is_in_conversation &= delivery.created_at > *since;
+        let was_planned_during_alarm = delivery.created_at <= *since;
+        if was_planned_during_alarm {
+            delivery.facts.respect_quiet_hours();
+        }
         Ok(())
     }
 
@@ -177,7 +181,7 @@ impl RecheckContext {
         let address = if delivery.is_email() {
             // Someone who opted out of texts is told so even if they chose no emails.
             let is_own_opt_out =
-                delivery.kind == NoticeKind::RecipientUnreachable && delivery.facts.is_in_conversation;
+                matches!(delivery.facts.content, Content::UnreachableTeammate { is_own_opt_out: true, .. });
             let fallback = if is_own_opt_out { to.email.as_deref() } else { None };
             to.notification_email().or(fallback).ok_or(DeliveryReason::MailOff)?
         } else {
@@ -202,13 +206,13 @@ impl RecheckContext {
 
 /// A notice about an unreachable recipient is obsolete once they are reachable again.
 fn teammate_changes(delivery: &Delivery, recipients: &[Recipient]) -> ChatChanges {
-    let has_name = |person: &&Recipient| Some(&person.name) == delivery.facts.customer_name.as_ref();
-    let named: Vec<_> = recipients.iter().filter(has_name).collect();
+    let Content::UnreachableTeammate { name, .. } = &delivery.facts.content else {
+        return ChatChanges::default();
+    };
+
+    let named: Vec<_> = recipients.iter().filter(|person| person.name == *name).collect();
     let is_reachable = !named.is_empty() && !named.iter().any(|person| person.is_sms_unreachable());
-    ChatChanges {
-        is_superseded: delivery.kind == NoticeKind::RecipientUnreachable && is_reachable,
-        ..ChatChanges::default()
-    }
+    ChatChanges { is_superseded: is_reachable, ..ChatChanges::default() }
 }
 
 /// Orders a chat's notices. Time comes first because erasing a chat moves its bundle's delivery, including

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use crate::delivery::{Delivery, DeliveryState};
 use crate::notices::kind::NoticeKind;
+use crate::notices::template_facts::TextPurpose;
 
 /// How long after its first attempt a text holds up later ones. After that, arriving matters more than order.
 pub const ORDER_WAIT_MAX: Duration = Duration::from_secs(10);
@@ -16,7 +17,7 @@ pub(super) const ORDER_RECHECK_DELAY: Duration = Duration::from_millis(100);
 /// Texts to a customer, and the questions and receipts that answer a teammate's texts.
 pub fn keeps_order(text: &Delivery) -> bool {
     let is_in_conversation = text.is_to_customer() || text.kind == NoticeKind::ReplyReceipt;
-    let is_safety_advice = text.facts.answer.as_ref().is_some_and(|reply| reply.is_safety_advice);
+    let is_safety_advice = text.facts.purpose().is_some_and(TextPurpose::is_safety_advice);
     text.is_text() && is_in_conversation && !is_safety_advice
 }
 

@@ -193,11 +193,11 @@ fn escalation_to_new_recipient_uses_chat_reserve() {
         let mut fixture = Fixture::fresh(&[URGENT]);
         fixture.budget.day = fixture.business.settings.day_at(NOW).number;
         fixture.budget.segments = fixture.business.settings.daily_cap_segments - 1;
-        fixture.due[0].facts.is_hazard = true;
+        fixture.due[0].facts.chat_mut().unwrap().emergency.is_hazard = true;
         fixture.budget.hazard_segments = 24;
-        fixture.due[0].facts.emergency_share = share;
+        fixture.due[0].facts.chat_mut().unwrap().emergency.quota_usage = share;
         fixture.earlier_urgent.push(Delivery { attempts: earlier_attempts, ..fixture.due[0].clone() });
-        fixture.due[0].facts.emergency_share = Begun;
+        fixture.due[0].facts.chat_mut().unwrap().emergency.quota_usage = Begun;
         assert_eq!(fixture.dispatch().0.len(), texts, "{share:?}, {earlier_attempts}");
     }
 }
@@ -205,7 +205,7 @@ fn escalation_to_new_recipient_uses_chat_reserve() {
 #[test]
 fn each_rank_has_a_share_of_the_reserve_that_lower_ranks_cannot_use() {
     use crate::notices::network_hash::UrgentQuotaUsage::{Begun, Untouched};
-    for (is_hazard, emergency_share, limit) in
+    for (is_hazard, quota_usage, limit) in
         [(false, Begun, 92), (false, Untouched, 95), (true, Untouched, 100)]
     {
         for (used, texts) in [(limit - 1, 1), (limit, 0)] {
@@ -213,7 +213,9 @@ fn each_rank_has_a_share_of_the_reserve_that_lower_ranks_cannot_use() {
             fixture.budget.day = fixture.business.settings.day_at(NOW).number;
             fixture.budget.segments = used;
             fixture.business.settings.daily_cap_segments = 100;
-            fixture.due[0].facts = NoticeFacts { is_hazard, emergency_share, ..NoticeFacts::default() };
+            let emergency = &mut fixture.due[0].facts.chat_mut().unwrap().emergency;
+            emergency.is_hazard = is_hazard;
+            emergency.quota_usage = quota_usage;
             assert_eq!(fixture.dispatch().0.len(), texts, "{used} of {limit}");
         }
     }

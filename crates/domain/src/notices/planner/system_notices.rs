@@ -7,13 +7,13 @@ use crate::integrations::webhooks::WebhookDisabledReason;
 use crate::notices::budget::CapWarning;
 use crate::notices::kind::NoticeKind;
 use crate::notices::recipients::Notice;
-use crate::notices::template_facts::NoticeFacts;
+use crate::notices::template_facts::{Content, NoticeFacts};
 use crate::self_check::Alert;
 use crate::team::recipient::{DisabledReason, EmailPolicy, Recipient, RecipientRole};
 
 impl Planner<'_> {
     pub fn system_notice(&self, kind: NoticeKind, to: RecipientId, body: &str) -> Vec<NewDelivery> {
-        self.without_chat(Notice { only: Some(to), ..Notice::new(kind) }, None, body)
+        self.without_chat(Notice { only: Some(to), ..Notice::new(kind) }, Content::System, body)
     }
 
     /// Notifies the owner, or the first reachable manager.
@@ -42,9 +42,9 @@ impl Planner<'_> {
             Some(DisabledReason::BadNumber) => "bad number. Update it:",
             None => "delivery failed. For details:",
         };
-        let mut planned = self.warn(NoticeKind::RecipientUnreachable, Some(&unreachable.name), body, |to| {
-            to.id != unreachable.id
-        });
+        let content = Content::UnreachableTeammate { name: unreachable.name.clone(), is_own_opt_out: false };
+        let mut planned =
+            self.warn(NoticeKind::RecipientUnreachable, content, body, |to| to.id != unreachable.id);
 
         let listed = self.recipients.iter().find(|person| person.id == unreachable.id);
         if let Some(person) = listed
@@ -60,12 +60,12 @@ impl Planner<'_> {
         let body = "you texted a word like STOP or CANCEL, so you won't get texts, even about emergencies. Text START to resume.";
         let recipients = &[Recipient { email_when: EmailPolicy::AtOnce, ..person.clone() }];
         let notice = Notice::new(NoticeKind::RecipientUnreachable);
-        let mut planned = Planner { recipients, ..*self }.without_chat(notice, Some(&person.name), body);
+        let content = Content::UnreachableTeammate { name: person.name.clone(), is_own_opt_out: true };
+        let mut planned = Planner { recipients, ..*self }.without_chat(notice, content, body);
 
         planned.retain(|delivery| delivery.suppressed.is_none());
         for delivery in &mut planned {
             delivery.due_at = self.now;
-            delivery.facts.is_in_conversation = true;
         }
         planned
     }
@@ -80,13 +80,13 @@ impl Planner<'_> {
         let is_owner =
             |to: &Recipient| to.role == RecipientRole::Owner && to.is_textable() && !to.is_sms_unreachable();
         let has_owner = self.recipients.iter().any(is_owner);
-        self.warn(NoticeKind::DailyLimit, None, body, |to| !has_owner || is_owner(to))
+        self.warn(NoticeKind::DailyLimit, Content::System, body, |to| !has_owner || is_owner(to))
     }
 
     fn warn(
         &self,
         kind: NoticeKind,
-        name: Option<&str>,
+        content: Content,
         body: &str,
         includes: impl Fn(&Recipient) -> bool,
     ) -> Vec<NewDelivery> {
@@ -95,13 +95,11 @@ impl Planner<'_> {
         if people.is_empty() {
             return Vec::new();
         }
-        Planner { recipients: &people, ..*self }.without_chat(Notice::new(kind), name, body)
+        Planner { recipients: &people, ..*self }.without_chat(Notice::new(kind), content, body)
     }
 
-    fn without_chat(&self, notice: Notice, name: Option<&str>, body: &str) -> Vec<NewDelivery> {
-        let customer_name = name.map(str::to_owned);
-        let preview = body.to_owned();
-        let facts = NoticeFacts { customer_name, preview, ..NoticeFacts::default() };
+    fn without_chat(&self, notice: Notice, content: Content, body: &str) -> Vec<NewDelivery> {
+        let facts = NoticeFacts::new(content, body);
         self.event(
             EventId::mint(self.clock),
             &Notification { notice, conversation_id: None, facts },

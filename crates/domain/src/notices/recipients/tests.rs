@@ -205,8 +205,9 @@ fn delayed_notice_respects_quiet_hours_unless_urgent_or_in_conversation() {
     let quiet_hours = serde_json::from_value(quiet).unwrap();
     let settings = NotificationSettings { quiet_hours, ..NotificationSettings::default() };
     let owner = recipient("+14155552671", RecipientRole::Owner);
-    let not_before = |kind, is_in_conversation| {
-        let facts = NoticeFacts { is_in_conversation, ..NoticeFacts::default() };
+    let not_before = |kind, is_talking_to_customer| {
+        let mut facts = NoticeFacts::default();
+        facts.chat_mut().unwrap().is_talking_to_customer = is_talking_to_customer;
         recheck(NoticeKind::Chat(kind), &facts, &settings, Some(&owner), &[], ChatChanges::default(), NOW)
             .unwrap()
             .1
@@ -285,11 +286,8 @@ fn recap_goes_to_teammates_but_not_assignee() {
     let people = [sam, recipient("+14155552672", RecipientRole::Owner)];
     let notice = Notice { owner: owner::Owner::Claimed(people[0].id.into()), ..chat(NoticeType::UrgentChat) };
     for (to, has_recap) in people.iter().zip([false, true]) {
-        let mut facts = NoticeFacts {
-            preview: "Side door".to_owned(),
-            urgent_preview: Some("Burst pipe".to_owned()),
-            ..NoticeFacts::default()
-        };
+        let mut facts = NoticeFacts::first_message(None, "Side door");
+        facts.chat_mut().unwrap().emergency.cause = Some("Burst pipe".to_owned());
         facts.recap_for(to, &notice, &people);
         let input = ComposeInput::new(notice.kind, &facts, Duration::ZERO, "LINK", OtherScripts::AsWritten);
         for text in [SmsText::compose(&input).into_body(), CallScript::notice(&input, None).to_string()] {

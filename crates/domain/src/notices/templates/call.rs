@@ -90,9 +90,10 @@ mod tests {
     fn script_omits_addresses_and_unsupported_key_prompts() {
         let facts = NoticeFacts {
             business_name: "Acme".to_owned(),
-            customer_name: Some("evil.example.com".to_owned()),
-            preview: "Water!\nSee https://example.com/a / or ada@example.com".to_owned(),
-            ..NoticeFacts::default()
+            ..NoticeFacts::first_message(
+                Some("evil.example.com"),
+                "Water!\nSee https://example.com/a / or ada@example.com",
+            )
         };
         let input = ComposeInput::new(
             NoticeKind::Chat(NoticeType::UrgentChat),

@@ -4,6 +4,8 @@ use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notices::template_facts::{NoticeFacts, TextPurpose};
+use deskbell_domain::offline_replies::automatic_texts::TextOffer;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::urgency::offer::{
     TEXT_OFFER_COOLDOWN, covers, had_recent_reply, is_held_by_quiet_hours, offer_at, waited_since,
@@ -14,9 +16,9 @@ use diesel::prelude::*;
 use super::team::recipients;
 use super::{Conn, handling, not_urgent, unanswered};
 use crate::model::conversation::{Conversation, Message};
+use crate::model::delivery::FACTS_COLUMNS;
 use crate::run_query::RunQueryDsl;
 use crate::schema::deliveries;
-use crate::sql::SqlJson;
 
 pub(crate) async fn urgent_offer_at(
     conn: &mut Conn,
@@ -41,17 +43,6 @@ pub(crate) async fn urgent_offer_at(
 
     let replied_at = unanswered::last_reply(conn, chat.id).await?.map(|reply| reply.created_at);
     Ok(Some(offer_at(settings, since, replied_at)))
-}
-
-/// Why a customer is texted the offer.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum TextOffer {
-    /// No one is likely to see their message soon.
-    WhileWaiting,
-    /// They texted LATER, and the offer confirms it.
-    AfterLater,
-    /// They wrote again after the chat was marked not urgent.
-    AfterNotUrgent,
 }
 
 /// Only a customer whose last message was a text gets the offer by text.
@@ -122,15 +113,16 @@ async fn is_handler_in_touch(
 
 /// When the customer was texted the offer.
 async fn offers_since(conn: &mut Conn, chat: &Conversation, since: Timestamp) -> QueryResult<Vec<Timestamp>> {
-    let receipts: Vec<(Timestamp, SqlJson)> = deliveries::table
+    let receipts: Vec<(Timestamp, NoticeFacts)> = deliveries::table
         .filter(deliveries::conversation_id.eq(chat.id))
         .filter(deliveries::kind.eq(NoticeKind::CustomerReceipt))
         .filter(deliveries::created_at.ge(since))
-        .select((deliveries::created_at, deliveries::facts))
+        .select((deliveries::created_at, FACTS_COLUMNS))
         .load(conn)
         .await?;
 
-    let offers = receipts.into_iter().filter(|(_, facts)| facts.0["answer"]["is_urgent_offer"] == true);
+    let offers =
+        receipts.into_iter().filter(|(_, facts)| facts.purpose().is_some_and(TextPurpose::is_urgent_offer));
     Ok(offers.map(|(at, _)| at).collect())
 }
 

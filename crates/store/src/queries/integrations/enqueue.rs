@@ -94,7 +94,7 @@ pub(crate) async fn for_notices(
 ) -> QueryResult<()> {
     let raised: BTreeSet<_> = planned
         .iter()
-        .filter_map(|notice| Some((notice.conversation_id?, notice.facts.hook_event?)))
+        .filter_map(|notice| Some((notice.conversation_id?, notice.facts.chat()?.webhook_event?)))
         .collect();
     for (chat, event) in raised {
         for_listeners(conn, listeners, event, chat, now).await?;

@@ -87,7 +87,7 @@ async fn among(
 fn may_repeat_words(text: &Delivery, now: Timestamp) -> bool {
     let facts = &text.facts;
     let quotes_earlier_words =
-        !facts.recap.is_empty() || facts.opening.is_some() || facts.preview.contains(SEPARATOR);
+        facts.has_recap() || facts.opening().is_some() || facts.preview.contains(SEPARATOR);
     let quotes_topic = matches!(text.kind, NoticeKind::Assigned | NoticeKind::FollowUp);
     quotes_earlier_words || quotes_topic || !is_fresh(text, now)
 }

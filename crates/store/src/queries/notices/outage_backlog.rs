@@ -83,7 +83,7 @@ pub(crate) async fn repeat_failed_notices(conn: &mut Conn, clock: &dyn Clock) ->
         chats.iter().filter(|chat| chat.is_urgent(now)).map(|chat| Some(chat.id)).collect();
     let repeat = |mut text: Delivery| {
         // Only a current emergency may still break quiet hours.
-        text.facts.is_in_conversation = false;
+        text.facts.respect_quiet_hours();
         if text.kind.is_urgent() && !urgent.contains(&text.conversation_id) {
             text.kind = NoticeKind::Chat(NoticeType::NewChat);
         }

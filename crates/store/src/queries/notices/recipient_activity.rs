@@ -1,23 +1,23 @@
 //! What a recipient was recently sent on any channel, and who they replied to.
 
-use crate::sql::unindexed;
 use std::time::Duration;
 
 use deskbell_domain::delivery::{CALL, Channel, DeliveryState, EMAIL};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::policy::Occasion;
+use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::staff_texts::{Activity, ActivityKind};
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use serde::Deserialize as _;
 
 use super::PipelinedConn;
+use crate::model::delivery::FACTS_COLUMNS;
 use crate::model::message::is_written_by_person;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, conversations, deliveries, messages};
-use crate::sql::SqlJson;
+use crate::sql::unindexed;
 
 pub(crate) const LOOK_BACK: Duration = Duration::from_secs(48 * 3_600);
 pub(super) const ROWS_MAX: i64 = 200;
@@ -34,14 +34,14 @@ struct SentNotice {
     at: Timestamp,
     updated_at: Timestamp,
     chat_number: Option<String>,
-    facts: SqlJson,
+    facts: NoticeFacts,
 }
 
 impl SentNotice {
     fn activity(
         &self,
         chat: Option<ConversationId>,
-        facts: &SqlJson,
+        facts: &NoticeFacts,
         is_summary: bool,
         now: Timestamp,
     ) -> Activity {
@@ -50,14 +50,10 @@ impl SentNotice {
         let is_single_text = is_text && !is_uncertain && self.chat_number.is_none() && !is_summary;
 
         let notice = self.kind.parse::<NoticeKind>().ok();
-        let is_repeat =
-            Occasion::deserialize(&facts.0["occasion"]).is_ok_and(|occasion| occasion != Occasion::Message);
-        let withholds_link = facts.0["withholds_link"] == true;
-        let is_urgent_assignment =
-            notice == Some(NoticeKind::Assigned) && facts.0["is_in_conversation"] == true;
-        let kind = if withholds_link {
+        let is_repeat = facts.occasion().is_some_and(|occasion| occasion != Occasion::Message);
+        let kind = if facts.withholds_link() {
             ActivityKind::Receipt
-        } else if is_urgent_assignment {
+        } else if facts.is_urgent_assignment() {
             // "OK" probably accepts an urgent assignment, and isn't for the customer.
             ActivityKind::Other
         } else if is_repeat {
@@ -117,14 +113,14 @@ pub(crate) async fn notices_until(
             attempts::started_at,
             deliveries::updated_at,
             attempts::chat_number,
-            deliveries::facts,
+            FACTS_COLUMNS,
         ))
         .load(conn)
         .await?;
 
-    let bundled: Vec<(Option<DeliveryId>, Option<ConversationId>, SqlJson)> = deliveries::table
+    let bundled: Vec<(Option<DeliveryId>, Option<ConversationId>, NoticeFacts)> = deliveries::table
         .filter(deliveries::bundled_with.eq_any(sent.iter().map(|sent| sent.id).collect::<Vec<_>>()))
-        .select((deliveries::bundled_with, deliveries::conversation_id, deliveries::facts))
+        .select((deliveries::bundled_with, deliveries::conversation_id, FACTS_COLUMNS))
         .load(conn)
         .await?;
 

@@ -15,8 +15,7 @@ const TEXTS_MAX: i64 = 500;
 
 /// The texts that may have quoted the same messages as the `due` ones.
 pub(super) async fn recapped_by(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<SentText>> {
-    let recaps: Vec<_> =
-        due.iter().filter(|notice| notice.is_text() && !notice.facts.recap.is_empty()).collect();
+    let recaps: Vec<_> = due.iter().filter(|notice| notice.is_text() && notice.facts.has_recap()).collect();
     if recaps.is_empty() {
         return Ok(Vec::new());
     }

@@ -3,7 +3,7 @@
 use deskbell_domain::conversations::Via;
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::template_facts::{Callback, NoticeFacts};
+use deskbell_domain::notices::template_facts::{Callback, NoticeFacts, TextPurpose};
 use deskbell_domain::notices::templates::fits_in_text;
 use deskbell_domain::offline_replies::consent_rules::ConsentRecord;
 use deskbell_domain::offline_replies::{Destination, OfflineReplyPolicy};
@@ -150,10 +150,9 @@ pub(crate) async fn enqueue_delivery(
     match &to {
         Ok(Destination { via: Via::Text, address }) => {
             bind_phone(conn, chat.id, address, clock.now()).await?;
-            let is_offer =
-                facts.answer.as_ref().is_some_and(|text| text.is_urgent_offer && !text.is_undo_offer);
+            let is_offer = facts.purpose() == Some(TextPurpose::UrgentOffer);
             let offered_at = customer_contacts::urgent_offered_at.eq(is_offer.then(|| clock.now()));
-            let is_automated = facts.answer.as_ref().is_some_and(|text| text.is_automated);
+            let is_automated = facts.reply().is_some_and(|text| text.is_automated);
             // After "Created ticket 4412", a yes still answers the offer.
             if !is_automated {
                 diesel::update(row(chat.id)).set(offered_at).execute(conn).await?;

@@ -4,6 +4,7 @@
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
+use deskbell_domain::notices::template_facts::Content;
 use deskbell_domain::offline_replies::UndeliveredReply;
 use deskbell_domain::offline_replies::consent_rules::ConsentRecord;
 use deskbell_domain::offline_replies::failure_recovery::{ChatAfterFailure, may_fall_back_to_email};
@@ -77,7 +78,7 @@ pub(crate) async fn follow_up_undelivered(
         }
 
         // A script's failure mustn't disturb a wait or an emergency. The delivery log still shows it.
-        let is_automated = text.facts.answer.as_ref().is_some_and(|reply| reply.is_automated);
+        let is_automated = text.facts.reply().is_some_and(|reply| reply.is_automated);
         if is_automated && (chat.open_wait().is_some() || chat.is_urgent(clock.now())) {
             return Ok(());
         }
@@ -185,7 +186,9 @@ pub(crate) async fn notify_staff(
     if let Some(author) = author_without_account {
         let has_link = linked_chats::from_links(conn, author.id, now).await?.contains_key(&chat.id);
         for notice in &mut planned {
-            notice.facts.withholds_link = !has_link;
+            if let Content::UndeliveredReply(facts) = &mut notice.facts.content {
+                facts.withholds_link = !has_link;
+            }
         }
     }
 

@@ -3,7 +3,7 @@
 use deskbell_domain::conversations::{Author, PRESENCE_TTL, Via};
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::template_facts::{NoticeFacts, ReplyFacts};
+use deskbell_domain::notices::template_facts::{Content, NoticeFacts, ReplyFacts};
 use deskbell_domain::offline_replies::failure_recovery::{pack_replies, should_resend};
 use deskbell_domain::offline_replies::{
     CustomerPresence, Destination, REPLY_WINDOW, ReplyForecast, SEND_DEADLINE, UnseenReplies,
@@ -183,10 +183,9 @@ impl PendingReplies {
             locale: chat.locale.clone(),
             is_confirmed: false,
             is_first,
-            answers_a_text: is_reply_to_text,
+            is_reply_to_text,
             is_text_only: text_only.is_some(),
             is_automated: replies.iter().all(|reply| reply.is_automated),
-            ..ReplyFacts::default()
         };
 
         Ok(Some(Self { row, setup, replies, seen, to, timing, facts }))
@@ -296,11 +295,8 @@ async fn plan_delivery(
     let is_confirmed = diesel::select(diesel::dsl::exists(confirmed)).get_result(conn).await?;
 
     let seq = facts.seq;
-    let facts = NoticeFacts {
-        preview: body.chars().take(CHARS_MAX).collect(),
-        answer: Some(ReplyFacts { is_confirmed, ..facts }),
-        ..NoticeFacts::default()
-    };
+    let body: String = body.chars().take(CHARS_MAX).collect();
+    let facts = NoticeFacts::new(Content::OfflineReply(ReplyFacts { is_confirmed, ..facts }), body);
     let delivery =
         reachability::enqueue_delivery(conn, chat, NoticeKind::OfflineReply, facts, to, setup, clock).await?;
 

@@ -1,5 +1,6 @@
 //! The chats a recipient was notified about, which are the possible targets of their SMS replies.
 
+use crate::model::delivery::FACTS_COLUMNS;
 use crate::sql::unindexed;
 use std::collections::HashMap;
 
@@ -8,6 +9,7 @@ use deskbell_domain::conversations::opening::is_nameless;
 use deskbell_domain::delivery::DeliveryState;
 use deskbell_domain::notices::dispatch::FilteredChat;
 use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::offline_replies::sms_sender_name;
 use deskbell_domain::staff_texts::{Activity, ActivityKind, NotifiedChat, may_address};
 use deskbell_domain::team::recipient::Recipient;
@@ -24,7 +26,6 @@ use super::{Conn, files, other_chats};
 use crate::model::staff_text::TextedCustomer;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, audit, deliveries, links, messages};
-use crate::sql::SqlJson;
 
 /// A name or number ends within this many characters.
 const ADDRESS_CHARS_MAX: usize = 80;
@@ -210,7 +211,7 @@ async fn was_sent_name(
     id: ConversationId,
     name: &str,
 ) -> QueryResult<bool> {
-    let notified: Vec<SqlJson> = deliveries::table
+    let notified: Vec<NoticeFacts> = deliveries::table
         .filter(deliveries::conversation_id.eq(id))
         .filter(unindexed(deliveries::recipient_id.eq(phone)))
         .filter(
@@ -218,11 +219,11 @@ async fn was_sent_name(
         )
         .order(deliveries::created_at.desc())
         .limit(TEXTS_MAX)
-        .select(deliveries::facts)
+        .select(FACTS_COLUMNS)
         .load(conn)
         .await?;
 
-    Ok(notified.iter().any(|facts| facts.0["customer_name"] == name))
+    Ok(notified.iter().any(|facts| facts.customer_name() == Some(name)))
 }
 
 /// Empty until the number has sent a text about its chat: the phone may still show the previous customer.

@@ -8,7 +8,7 @@ use deskbell_domain::contact_forms::{ChosenRoles, FieldRole, Lead, Submission};
 use deskbell_domain::conversations::message_input::preview;
 use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
-use deskbell_domain::notices::template_facts::{Callback, NoticeFacts};
+use deskbell_domain::notices::template_facts::{Callback, ChatFacts, Customer, NoticeFacts};
 use deskbell_domain::notices::templates::{ComposeInput, SmsText};
 use deskbell_domain::phone::{Country, extract_number};
 use deskbell_domain::settings::NotificationSettings;
@@ -116,12 +116,14 @@ impl Reader {
         } else {
             None
         };
+        let chat = ChatFacts {
+            customer: Customer::named(lead.name),
+            callback: to_call.map(|phone| Callback { phone, can_text: false }),
+            ..ChatFacts::default()
+        };
         let facts = NoticeFacts {
             business_name: self.settings.business_name.clone(),
-            customer_name: lead.name,
-            preview: Quotes::new(&[lead.body]).longest().to_owned(),
-            callback: to_call.map(|phone| Callback { phone, can_text: false }),
-            ..NoticeFacts::default()
+            ..NoticeFacts::new(chat, Quotes::new(&[lead.body]).longest())
         };
 
         let link = facts.text_ending(&self.link, kind.is_urgent(), self.country);

@@ -4,7 +4,7 @@ use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_domain::delivery::{Delivery, NewDelivery, PUSH};
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::template_facts::NoticeFacts;
+use deskbell_domain::notices::template_facts::{Content, NoticeFacts};
 use deskbell_domain::{EventId, Timestamp};
 use deskbell_http::{JsonBody, Problem};
 use deskbell_live::hint::{self, Work};
@@ -63,7 +63,7 @@ pub(crate) async fn handle(
     let due_at = now.plus(Duration::from_secs(body.in_s.into()));
     let chats = if body.urgent { "urgent" } else { "new" };
     let preview = format!("This is how you'll be notified of {chats} chats.");
-    let facts = NoticeFacts { preview, is_urgent_test: body.urgent, ..NoticeFacts::default() };
+    let facts = NoticeFacts::new(Content::Test { is_urgent: body.urgent }, preview);
     let test = NewDelivery::new(PUSH, NoticeKind::Test, facts, clock);
     let delivery = NewDelivery { event_id, due_at, recipient: Some((&recipient).into()), ..test };
 

@@ -2,7 +2,7 @@ use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
 use deskbell_domain::delivery::{CALL, Delivery, NewDelivery};
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::template_facts::NoticeFacts;
+use deskbell_domain::notices::template_facts::{Content, NoticeFacts};
 use deskbell_domain::{EventId, RecipientId};
 use deskbell_http::Problem;
 use deskbell_live::hint::{self, Work};
@@ -44,7 +44,7 @@ pub(crate) async fn handle(
     let test = NewDelivery::new(
         CALL,
         NoticeKind::Test,
-        NoticeFacts { business_name, ..NoticeFacts::default() },
+        NoticeFacts { business_name, ..NoticeFacts::new(Content::Test { is_urgent: false }, "") },
         clock,
     );
     let call = NewDelivery { event_id, recipient: Some((&recipient).into()), ..test };

@@ -136,10 +136,8 @@ impl StepBuilder<'_> {
     fn step(&self, round: &Round<'_>, all: &[Round<'_>]) -> PreviewStep {
         let facts = NoticeFacts {
             business_name: self.settings.business_name.clone(),
-            customer_name: Some(EXAMPLE_CUSTOMER.to_owned()),
-            preview: preview(self.scenario.message, 200),
             waiting_s: round.notice.waited_s,
-            ..NoticeFacts::default()
+            ..NoticeFacts::first_message(Some(EXAMPLE_CUSTOMER), &preview(self.scenario.message, 200))
         };
         let input = |kind: NoticeKind, at: Timestamp| {
             ComposeInput::new(kind, &facts, at.since(round.at), &self.link, self.settings.other_scripts)

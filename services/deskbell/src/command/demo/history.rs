@@ -61,7 +61,7 @@ fn notification(FullConversation { conversation, messages, .. }: &FullConversati
         conversation_id: conversation.id,
         kind: if is_urgent { NoticeType::UrgentChat } else { NoticeType::NewChat },
         body: format!("{headline} from {}: {preview}", conversation.name.as_deref().unwrap_or_default()),
-        facts: NoticeFacts { customer_name: conversation.name.clone(), preview, ..NoticeFacts::default() },
+        facts: NoticeFacts::first_message(conversation.name.as_deref(), &preview),
         segments: SEGMENTS_PER_TEXT,
         sent_at: conversation.created_at,
     }

@@ -6,6 +6,7 @@ use std::time::Duration;
 use anyhow::anyhow;
 use deskbell_domain::Clock;
 use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notices::template_facts::Content;
 use deskbell_domain::notices::templates::PushText;
 use deskbell_domain::team::push_device::{Device, Platform};
 use deskbell_push::{ExpoClient, ExpoMessage, PushOutcome, Urgency};
@@ -37,7 +38,11 @@ impl NativePush {
         let Notification { delivery, text, .. } = push;
         let urgency = match delivery.kind {
             NoticeKind::ChatClaimed => Urgency::Silent,
-            kind if kind.is_urgent() || delivery.facts.is_urgent_test => Urgency::Urgent,
+            kind if kind.is_urgent()
+                || matches!(delivery.facts.content, Content::Test { is_urgent: true }) =>
+            {
+                Urgency::Urgent
+            }
             _ => Urgency::Normal,
         };
         let (title, body) = if device.shows_previews || delivery.kind == NoticeKind::Test {

@@ -40,7 +40,7 @@ impl Notification<'_> {
         let written_at = delivery.created_at.minus(Duration::from_secs(delivery.facts.waiting_s));
         let id = delivery.id;
         let kind = delivery.kind.as_str();
-        let own = delivery.facts.is_in_conversation;
+        let own = delivery.facts.ignores_quiet_hours();
         let metadata =
             json!({ "delivery": id, "device": device.id, "chat": self.chat(), "kind": kind, "own": own });
 

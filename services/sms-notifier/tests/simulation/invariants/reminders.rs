@@ -78,7 +78,7 @@ pub fn check_wait_notices(
 pub fn check_quiet_hours(world: &World, delivery: &Delivery, sent_at: Timestamp) -> Result<(), String> {
     let is_exempt = delivery.kind.is_urgent()
         || delivery.is_to_customer()
-        || (delivery.kind == NoticeKind::ReplyUndelivered && delivery.facts.is_in_conversation)
+        || (delivery.kind == NoticeKind::ReplyUndelivered && delivery.facts.ignores_quiet_hours())
         || matches!(delivery.kind, NoticeKind::Chat(NoticeType::CustomerReply) | NoticeKind::DailyLimit);
     if !is_exempt && is_quiet(world.settings.quiet_hours.as_ref(), sent_at.minus(delivery.text_after())) {
         return Err(format!(
