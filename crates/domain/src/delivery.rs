@@ -17,7 +17,7 @@
 
 mod backoff;
 mod channel;
-mod claim_transitions;
+mod lease_transitions;
 mod reason;
 mod reconcile;
 mod record;
@@ -27,7 +27,7 @@ mod status_report;
 
 pub use backoff::{Backoff, Jitter};
 pub use channel::{CALL, Channel, DRY_RUN, EMAIL, NON_SMS_PROVIDERS, PUSH, TWILIO};
-pub use claim_transitions::{begin_attempt, cancel_obsolete, fail_if_expired, hold_back, postpone, suppress};
+pub use lease_transitions::{begin_attempt, cancel_obsolete, fail_if_expired, hold_back, postpone, suppress};
 pub use reason::DeliveryReason;
 pub use reconcile::{Lookup, after_crash, after_lookup, next_poll_at};
 pub use record::{Delivery, DeliveryRecipient, NewAttempt, NewDelivery, URGENT_PRIORITY_LIMIT};

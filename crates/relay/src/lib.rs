@@ -43,7 +43,7 @@ pub struct RelaySettings {
     pub sweep_interval: Duration,
     /// How long a published event may stay unrecorded before it is published again; doubles each time.
     pub republish_after: Duration,
-    /// How long a sweeper's claim on an event lasts.
+    /// How long a sweeper's lease on an event lasts.
     pub lease: Duration,
     /// How long recorded events are kept.
     pub retention: Duration,

@@ -33,7 +33,7 @@ impl Sweeper {
         loop {
             let now = clock.now();
             let page = i64::try_from(limit).unwrap_or(i64::MAX);
-            let batch = store.claim_outbox(now, now.plus(self.settings.lease), page).await?;
+            let batch = store.lease_outbox(now, now.plus(self.settings.lease), page).await?;
             let found = batch.len();
             let confirmed = publish_batch(store, clock, batch, &publish).await;
 

@@ -25,8 +25,8 @@ pub use ingest::{
     StartConversation, Visitor,
 };
 pub use model::conversation::NewUrgentMark;
-pub use model::delivery_claim::{
-    AppliedChange, AttemptEnd, Claim, ClaimedAttempt, DeliveryChange, RecordedEvent,
+pub use model::delivery_lease::{
+    AppliedChange, AttemptEnd, DeliveryChange, LeasedAttempt, LeasedBatch, RecordedEvent,
 };
 pub use model::link::DescribeLinkOpened;
 pub use model::recipient::{EditRecipient, RecipientEditOutcome};

@@ -7,7 +7,7 @@ pub(crate) mod chat_update;
 pub mod conversation;
 pub mod credential;
 pub mod delivery;
-pub mod delivery_claim;
+pub mod delivery_lease;
 pub mod event;
 pub mod export;
 pub mod file;

@@ -243,7 +243,7 @@ pub fn memory_bus() -> Bus {
 async fn unpublished(store: &Store, now: Timestamp) -> Vec<String> {
     // An already expired lease leaves the events available to the sweeper.
     let remaining =
-        store.claim_outbox(now.plus(DAY), Timestamp::default(), 100).await.expect("outbox query failed");
+        store.lease_outbox(now.plus(DAY), Timestamp::default(), 100).await.expect("outbox query failed");
     remaining.into_iter().map(|event| event.name).collect()
 }
 

@@ -37,7 +37,7 @@ pub struct Application {
     native_push: Option<Arc<NativePush>>,
     bus: Bus,
     clock: Arc<dyn Clock>,
-    claim_poll: Duration,
+    poll_interval: Duration,
     oldest_due_alarm: Duration,
     drain: Duration,
     shutdown: CancellationToken,
@@ -119,7 +119,7 @@ impl Application {
             native_push,
             bus,
             clock,
-            claim_poll: settings.notifier.claim_poll(),
+            poll_interval: settings.notifier.poll_interval(),
             oldest_due_alarm,
             drain,
             shutdown,
@@ -165,7 +165,7 @@ impl Application {
             Channel::Push | Channel::Voice => Arc::clone(&engine.push_or_call_planned),
         };
         let queued = || work.wakeup_for(Work::Delivery);
-        let ([lane, urgent_lane], recorder) = dispatcher::open_lanes(engine, self.claim_poll);
+        let ([lane, urgent_lane], recorder) = dispatcher::open_lanes(engine, self.poll_interval);
 
         if channel == Channel::Sms {
             let sms = || engine.clone();

@@ -45,7 +45,7 @@ pub(crate) async fn run(
                 name: "retry", error = %error, events = batch.len(),
                 "failed to record events; retrying"
             );
-            // Retry without claiming, so a failing claim neither blocks recording nor holds slots.
+            // Retry without leasing, so a failing lease neither blocks recording nor holds slots.
             slots = lane.no_slots();
             if shutdown.run_until_cancelled(tokio::time::sleep(RETRY_DELAY)).await.is_none() {
                 return;
@@ -53,7 +53,7 @@ pub(crate) async fn run(
         };
 
         lane.start(consumed.attempts, slots);
-        if consumed.has_unclaimed {
+        if consumed.has_unleased {
             wake.notify_waiters();
         }
         acknowledge(batch).await;
@@ -71,7 +71,7 @@ pub fn collect_batch(first: ReceivedEvent, events: &mut EventConsumer, limit: us
     batch
 }
 
-/// Records a batch and claims up to `slots` due notices. Acknowledge only after this succeeds.
+/// Records a batch and leases up to `slots` due notices. Acknowledge only after this succeeds.
 pub async fn consume_batch(
     engine: &Engine,
     batch: &[ReceivedEvent],

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use deskbell_domain::Timestamp;
 use deskbell_runtime::{Wakeup, poll_delay};
-use deskbell_store::{Claim, ClaimedAttempt};
+use deskbell_store::{LeasedAttempt, LeasedBatch};
 use tokio::sync::{Notify, OwnedSemaphorePermit, mpsc};
 use tokio_util::sync::CancellationToken;
 
@@ -17,7 +17,7 @@ const SETTLE_QUEUE_MAX: usize = 256;
 const SETTLE_BATCH_MAX: usize = 64;
 /// The pause after a partial batch of outcomes. During a backlog, it saves two of every three transactions.
 const SETTLE_PAUSE: Duration = Duration::from_millis(10);
-/// How long events wait for slots before being recorded unclaimed. The urgent lane then picks up urgent
+/// How long events wait for slots before being recorded unleased. The urgent lane then picks up urgent
 /// notices.
 const SLOT_WAIT_TIMEOUT: Duration = Duration::from_millis(20);
 const RETRY_DELAY: Duration = Duration::from_millis(500);
@@ -66,9 +66,9 @@ impl Lane {
         mut queued: Wakeup,
         shutdown: CancellationToken,
     ) {
-        // Always claim once: it registers the sender, so notifiers without an account leave notices to it.
+        // Always lease once: it registers the sender, so notifiers without an account leave notices to it.
         let mut expects_work = true;
-        while let Some(slots) = shutdown.run_until_cancelled(self.slots.claim()).await {
+        while let Some(slots) = shutdown.run_until_cancelled(self.slots.lease()).await {
             // Register for the wake-up before checking, so nothing planned in between is missed.
             let woken = wake.notified();
             let Some(pause) = self.dispatch(slots, expects_work).await else {
@@ -87,7 +87,7 @@ impl Lane {
 
     /// Slots for newly arrived events; empty while requests are slow.
     pub(crate) async fn slots_for_events(&self) -> OwnedSemaphorePermit {
-        tokio::time::timeout(SLOT_WAIT_TIMEOUT, self.slots.claim())
+        tokio::time::timeout(SLOT_WAIT_TIMEOUT, self.slots.lease())
             .await
             .unwrap_or_else(|_elapsed| self.no_slots())
     }
@@ -97,24 +97,24 @@ impl Lane {
     }
 
     /// Starts the requests in order, each in one of the slots.
-    pub(crate) fn start(self: &Arc<Self>, claimed: Vec<ClaimedAttempt>, mut slots: OwnedSemaphorePermit) {
+    pub(crate) fn start(self: &Arc<Self>, leased: Vec<LeasedAttempt>, mut slots: OwnedSemaphorePermit) {
         let lane = Arc::clone(self);
-        drop(slots.split(slots.num_permits().saturating_sub(claimed.len())));
+        drop(slots.split(slots.num_permits().saturating_sub(leased.len())));
         tokio::spawn(async move {
-            for claimed in claimed {
+            for leased in leased {
                 let in_flight = lane.slots.request().await;
-                tokio::spawn(Arc::clone(&lane).send(claimed, in_flight, slots.split(1)));
+                tokio::spawn(Arc::clone(&lane).send(leased, in_flight, slots.split(1)));
             }
         });
     }
 
     async fn send(
         self: Arc<Self>,
-        claimed: ClaimedAttempt,
+        leased: LeasedAttempt,
         in_flight: OwnedSemaphorePermit,
         slot: Option<OwnedSemaphorePermit>,
     ) {
-        match self.engine.send(&claimed).await {
+        match self.engine.send(&leased).await {
             Ok(attempt) => {
                 // Release before recording the outcome: slots only limit requests in flight.
                 drop(in_flight);
@@ -127,13 +127,13 @@ impl Lane {
 
     /// Starts requests for due notices. Returns the longest to wait, or `None` if more may be due now.
     async fn dispatch(self: &Arc<Self>, slots: OwnedSemaphorePermit, expects_work: bool) -> Option<Duration> {
-        let claim = match self.claim(slots.num_permits(), expects_work).await {
-            Ok(claim) => claim,
+        let lease = match self.lease(slots.num_permits(), expects_work).await {
+            Ok(lease) => lease,
             Err(pause) => return Some(pause),
         };
-        let is_full = claim.attempts.len() + claim.abandoned + claim.deferred >= slots.num_permits();
-        self.start(claim.attempts, slots);
-        match claim.wait_until {
+        let is_full = lease.attempts.len() + lease.abandoned + lease.deferred >= slots.num_permits();
+        self.start(lease.attempts, slots);
+        match lease.wait_until {
             Some(until) => Some(self.until(until)),
             None if is_full => None,
             None => Some(Duration::MAX),
@@ -142,19 +142,19 @@ impl Lane {
 
     /// Checks for due notices first, as that takes no lock, but skips the check when work is expected. The
     /// urgent lane always checks, because most wake-ups are not for it.
-    async fn claim(&self, limit: usize, expects_work: bool) -> Result<Claim, Duration> {
+    async fn lease(&self, limit: usize, expects_work: bool) -> Result<LeasedBatch, Duration> {
         let urgent_only = self.options.urgent_only;
         if urgent_only || !expects_work {
             self.check_due(urgent_only).await?;
         }
-        self.engine.claim(limit, urgent_only).await.map_err(|error| log_claim_error(&error))
+        self.engine.lease(limit, urgent_only).await.map_err(|error| log_lease_error(&error))
     }
 
     /// `Err` holds the longest to wait when nothing is due.
     async fn check_due(&self, urgent_only: bool) -> Result<(), Duration> {
         let now = self.engine.clock().now();
         let next = self.engine.store().next_due_at(urgent_only).await;
-        match next.map_err(|error| log_claim_error(&error))? {
+        match next.map_err(|error| log_lease_error(&error))? {
             Some(at) if at <= now => Ok(()),
             Some(at) => Err(self.until(at)),
             None => Err(Duration::MAX),
@@ -166,8 +166,8 @@ impl Lane {
     }
 }
 
-fn log_claim_error(error: &dyn std::fmt::Display) -> Duration {
-    tracing::error!(name: "retry", error = %error, "failed to claim due notifications; retrying");
+fn log_lease_error(error: &dyn std::fmt::Display) -> Duration {
+    tracing::error!(name: "retry", error = %error, "failed to lease due notifications; retrying");
     RETRY_DELAY
 }
 

@@ -2,12 +2,12 @@
 //! looping.
 
 mod channel_limits;
-mod claim;
 mod consume;
 mod expire_leases;
 mod hints;
 mod inbound;
 mod inbound_recovery;
+mod lease;
 mod offline_replies;
 mod opt_out_replay;
 mod poll_status;

@@ -2,7 +2,7 @@
 //!
 //! - `consumer` records events, deliveries, budget use, and first attempts in one transaction, then
 //!   acknowledges the events. It wakes the dispatcher if more notices are due.
-//! - `dispatcher` claims due notices, sends them through a provider, and settles the outcomes.
+//! - `dispatcher` leases due notices, sends them through a provider, and settles the outcomes.
 //! - `background` expires leases and reconciles ambiguous attempts.
 //! - `routes` handles Twilio's signed status callbacks and inbound texts.
 //! - `inbound_sms` recovers inbound texts whose webhooks were missed.

@@ -89,7 +89,7 @@ async fn permanent_rejection_is_not_retried(deskbell: &mut Deployment) {
     assert_eq!(deskbell.send_requests().len(), 1);
 }
 
-/// More than two notices are claimed ahead, so that the next is ready when a request completes.
+/// More than two notices are leased ahead, so that the next is ready when a request completes.
 fn two_in_flight() -> Setup {
     Setup::standard()
         .with("DESKBELL__NOTIFIER__IN_FLIGHT", "2")

@@ -52,12 +52,12 @@ pub type PrepareText<'a> =
 pub type PlanCapWarning<'a> =
     dyn Fn(CapWarning, &NotificationSettings, &[Recipient]) -> Vec<NewDelivery> + Send + Sync + 'a;
 
-pub struct ClaimRequest<'a> {
+pub struct LeaseRequest<'a> {
     /// The sender whose budget is charged.
     pub sender: &'a str,
     /// The sender's per-chat numbers. Each represents one chat on a recipient's phone.
     pub chat_numbers: &'a [String],
-    /// Only these providers' notices are claimed; the rest are left to notifiers with credentials for them.
+    /// Only these providers' notices are leased; the rest are left to notifiers with credentials for them.
     pub providers: &'a [&'a str],
     pub limit: usize,
     pub urgent_only: bool,
@@ -74,12 +74,12 @@ pub struct ClaimRequest<'a> {
     pub plan_cap_warning: &'a PlanCapWarning<'a>,
 }
 
-impl ClaimRequest<'_> {
+impl LeaseRequest<'_> {
     pub fn is_email(&self) -> bool {
         Channel::of(self.sender) == Channel::Email
     }
 
-    /// Whether the delivery uses the channel being claimed: text, email, push, or call.
+    /// Whether the delivery uses the channel being leased: text, email, push, or call.
     pub fn is_same_channel(&self, delivery: &Delivery) -> bool {
         delivery.channel() == Channel::of(self.sender)
     }
@@ -111,7 +111,7 @@ pub enum UnsentOutcome {
     Canceled,
     /// Expired, or over the cap and useless by tomorrow.
     Dropped,
-    /// Stays due for a later claim.
+    /// Stays due for a later batch.
     StillDue,
 }
 
@@ -119,7 +119,7 @@ pub enum UnsentOutcome {
 pub fn merge_due(
     due: &mut Vec<Delivery>,
     planned: Vec<Delivery>,
-    request: &ClaimRequest<'_>,
+    request: &LeaseRequest<'_>,
 ) -> Vec<Delivery> {
     let is_due = |delivery: &Delivery| {
         delivery.next_at.is_some_and(|at| at <= request.now)
@@ -142,13 +142,13 @@ pub fn merge_due(
     later
 }
 
-/// The decisions of one claim. A stored notice that appears in neither list is unchanged, and stays due.
+/// The decisions of one batch. A stored notice that appears in neither list is unchanged, and stays due.
 pub struct Dispatch<'a> {
-    request: &'a ClaimRequest<'a>,
+    request: &'a LeaseRequest<'a>,
     business: &'a BusinessSnapshot,
     /// Candidates that are not stored yet.
     unsaved: &'a HashSet<DeliveryId>,
-    /// Texts from earlier claims that are being sent or are about to be retried.
+    /// Texts from earlier batches that are being sent or are about to be retried.
     unfinished: &'a [Delivery],
     pub budget: SenderBudget,
     pub granted: Vec<(Bundle, NewAttempt)>,
@@ -163,7 +163,7 @@ pub struct Dispatch<'a> {
 
 impl<'a> Dispatch<'a> {
     pub fn new(
-        request: &'a ClaimRequest<'a>,
+        request: &'a LeaseRequest<'a>,
         business: &'a BusinessSnapshot,
         budget: SenderBudget,
         unsaved: &'a HashSet<DeliveryId>,
@@ -206,10 +206,10 @@ impl<'a> Dispatch<'a> {
             // Notices loaded along with a bundle can push the number of texts over the limit.
             let is_full = self.granted.len() >= self.request.limit;
             if let Some(until) = self.wait_until.or(is_full.then_some(now)) {
-                self.leave_for_next_claim(text, until);
+                self.leave_for_next_batch(text, until);
             } else if self.is_behind_another_text(&text.delivery) {
                 self.is_keeping_order = true;
-                self.leave_for_next_claim(text, now);
+                self.leave_for_next_batch(text, now);
             } else if let Some(until) = recent.held_until(&text, now) {
                 for delivery in text.into_deliveries() {
                     self.record_unsent(
@@ -269,7 +269,7 @@ impl<'a> Dispatch<'a> {
             .filter(|_| Channel::of(self.request.sender) == Channel::Sms)
     }
 
-    /// When to claim again, if a due notice was left waiting.
+    /// When to lease again, if a due notice was left waiting.
     pub fn resume_at(&self) -> Option<Timestamp> {
         let recheck_at = self.is_keeping_order.then(|| self.request.now.plus(ORDER_RECHECK_DELAY));
         self.wait_until.or(recheck_at)
@@ -378,7 +378,7 @@ impl<'a> Dispatch<'a> {
             }
             Admission::Wait(until) => {
                 self.wait_until = Some(until);
-                self.leave_for_next_claim(text, until);
+                self.leave_for_next_batch(text, until);
             }
         }
     }
@@ -388,8 +388,8 @@ impl<'a> Dispatch<'a> {
         self.unsent.push((delivery, outcome));
     }
 
-    /// New notices, and those in a bundle being resent, must be saved so a later claim can find them.
-    fn leave_for_next_claim(&mut self, text: Bundle, until: Timestamp) {
+    /// New notices, and those in a bundle being resent, must be saved so a later batch can find them.
+    fn leave_for_next_batch(&mut self, text: Bundle, until: Timestamp) {
         for mut delivery in text.into_deliveries() {
             if delivery.next_at.is_none() || self.unsaved.contains(&delivery.id) {
                 delivery.next_at.get_or_insert(until);

@@ -3,7 +3,7 @@
 //! | Case | Hours used | Also exempt |
 //! |---|---|---|
 //! | Planning a notice | the recipient's, else the business's | a customer reply to whoever is in the chat |
-//! | Claiming a delayed notice | the same | see [`NoticeFacts::ignores_quiet_hours`] |
+//! | Leasing a delayed notice | the same | see [`NoticeFacts::ignores_quiet_hours`] |
 //! | Reminders | the business's, plus closed hours | nothing |
 //!
 //! Texts to customers wait overnight instead; see `offline_replies/timing.rs`.
@@ -31,7 +31,7 @@ pub(super) fn is_exempt_at_planning(kind: NoticeKind, is_targeted: bool) -> bool
     kind.is_urgent() || (kind == NoticeKind::Chat(NoticeType::CustomerReply) && is_targeted)
 }
 
-pub(crate) fn is_exempt_at_claim(kind: NoticeKind, facts: &NoticeFacts) -> bool {
+pub(crate) fn is_exempt_at_sending(kind: NoticeKind, facts: &NoticeFacts) -> bool {
     kind.is_urgent() || facts.ignores_quiet_hours()
 }
 

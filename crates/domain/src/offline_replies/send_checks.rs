@@ -1,4 +1,4 @@
-//! Final checks on a text or email to a customer, run in the transaction that claims it.
+//! Final checks on a text or email to a customer, run in the transaction that leases it.
 
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;
@@ -20,7 +20,7 @@ pub struct CustomerChecks<'a> {
     pub seen: HashMap<ConversationId, i64>,
     /// Conversations where the customer is no longer waiting.
     pub settled: HashSet<ConversationId>,
-    /// Each customer's current number, or email address when claiming emails.
+    /// Each customer's current number, or email address when leasing emails.
     pub addresses: HashMap<ConversationId, Option<String>>,
     pub suppressed: Vec<(String, DeliveryReason)>,
     /// Conversations whose customer has declined texts.

@@ -28,7 +28,7 @@ pub fn failover_deliveries<'a>(
 
     let would_wait = |delivery: &Delivery| {
         let person = business.recipients.iter().find(|person| Some(person.id) == delivery.recipient_id);
-        !quiet_hours::is_exempt_at_claim(delivery.kind, &delivery.facts)
+        !quiet_hours::is_exempt_at_sending(delivery.kind, &delivery.facts)
             && person
                 .is_some_and(|person| quiet_hours::next_allowed_at(person, &business.settings, now) > now)
     };

@@ -69,8 +69,8 @@ pub fn preview_routing<'a>(
 
     for index in 0..recipients.len() {
         let mut outcomes: Vec<_> = rounds.iter_mut().map(|round| &mut round.people[index]).collect();
-        claim_texts(&mut outcomes, settings, recipients);
-        claim_calls(&mut outcomes);
+        lease_texts(&mut outcomes, settings, recipients);
+        lease_calls(&mut outcomes);
     }
     RoutingPreview { first, group, rounds }
 }
@@ -120,9 +120,9 @@ fn outcome<'a>(planned: RecipientPlan<'a>, notice: &Notice, at: Timestamp) -> Op
     Some(RecipientOutcome { recipient: planned.recipient?, on_call: planned.on_call, text, call_at })
 }
 
-/// Simulates claiming one person's texts: reminders are spaced out, and a later notice supersedes a queued
+/// Simulates sending one person's texts: reminders are spaced out, and a later notice supersedes a queued
 /// one.
-fn claim_texts(
+fn lease_texts(
     outcomes: &mut [&mut RecipientOutcome<'_>],
     settings: &NotificationSettings,
     recipients: &[Recipient],
@@ -157,7 +157,7 @@ fn claim_texts(
     }
 }
 
-fn claim_calls(outcomes: &mut [&mut RecipientOutcome<'_>]) {
+fn lease_calls(outcomes: &mut [&mut RecipientOutcome<'_>]) {
     let mut earlier = RecentCalls::default();
     for outcome in outcomes {
         let call = UrgentCall { to: outcome.recipient.id, chat: None, priority: Priority::Emergency };

@@ -13,7 +13,7 @@ pub struct NotifierSettings {
     pub in_flight: usize,
     /// Concurrent requests to Twilio in the lane reserved for urgent notices.
     pub urgent_in_flight: usize,
-    /// How long one process may hold a delivery before another may claim it.
+    /// How long one process may hold a delivery before another may lease it.
     pub lease_ms: u64,
     /// How often the sender polls for due deliveries when nothing wakes it.
     pub claim_poll_ms: u64,
@@ -42,7 +42,7 @@ impl NotifierSettings {
         Duration::from_millis(self.lease_ms)
     }
 
-    pub fn claim_poll(&self) -> Duration {
+    pub fn poll_interval(&self) -> Duration {
         Duration::from_millis(self.claim_poll_ms)
     }
 

@@ -80,7 +80,7 @@ pub struct OutboxSettings {
     pub sweep_interval_ms: u64,
     /// When a published event that no consumer has recorded is published again.
     pub republish_after_ms: u64,
-    /// How long one process may hold an event before another may claim it.
+    /// How long one process may hold an event before another may lease it.
     pub lease_ms: u64,
 }
 

@@ -1,10 +1,10 @@
-//! Plans the deliveries for events, and claims those that are due.
+//! Plans the deliveries for events, and leases those that are due.
 
-use deskbell_domain::notices::dispatch::ClaimRequest;
+use deskbell_domain::notices::dispatch::LeaseRequest;
 use deskbell_domain::{EventId, Timestamp};
 
 use crate::backend::methods;
-use crate::model::delivery_claim::{Claim, PlanEvent, RecordedEvent};
+use crate::model::delivery_lease::{LeasedBatch, PlanEvent, RecordedEvent};
 
 methods! {
     in dispatch:
@@ -13,8 +13,8 @@ methods! {
         consumer: &str, events: &[EventId], now: Timestamp, plan: &PlanEvent<'_>,
     ) -> Vec<RecordedEvent>;
 
-    pub change claim(request: &ClaimRequest<'_>) -> Claim;
-    pub change record_and_claim(
-        consumer: &str, events: &[EventId], plan: &PlanEvent<'_>, request: &ClaimRequest<'_>,
-    ) -> (Vec<RecordedEvent>, Claim);
+    pub change lease(request: &LeaseRequest<'_>) -> LeasedBatch;
+    pub change record_and_lease(
+        consumer: &str, events: &[EventId], plan: &PlanEvent<'_>, request: &LeaseRequest<'_>,
+    ) -> (Vec<RecordedEvent>, LeasedBatch);
 }

@@ -12,7 +12,7 @@ use crate::model::settings_and_audit::AuditEntry;
 methods! {
     in events:
 
-    pub change claim_outbox(now: Timestamp, lease_until: Timestamp, limit: i64) -> Vec<OutboxEvent>;
+    pub change lease_outbox(now: Timestamp, lease_until: Timestamp, limit: i64) -> Vec<OutboxEvent>;
     /// Returns false if the dead letter was already replayed.
     pub change replay_dead_letter(message: &DeadLetter, event: &OutboxEvent, entry: &AuditEntry) -> bool;
     /// Deletes a dead letter. Returns false if it is gone or was replayed.
@@ -28,7 +28,7 @@ methods! {
     /// bus. Only for a process that has the database to itself.
     pub change reclaim(now: Timestamp) -> ();
     pub change mark_published(ids: &[EventId], now: Timestamp) -> ();
-    /// Lets sweepers claim these events after `lease_until`.
+    /// Lets sweepers lease these events after `lease_until`.
     pub change release_outbox(ids: &[EventId], lease_until: Timestamp) -> ();
     pub change republish_unrecorded(republish_after: Duration, now: Timestamp) -> usize;
     pub read oldest_unrecorded(before: Timestamp) -> Option<Timestamp>;

@@ -53,7 +53,7 @@ methods! {
     /// The webhooks that have due jobs; `None` means transcripts.
     pub read due_outbound_targets(now: Timestamp) -> Vec<Option<WebhookId>> => outbound_jobs;
     /// Counts an attempt for each job. Jobs not settled by `lease_until` become due again.
-    pub change claim_outbound_jobs(webhook: Option<WebhookId>, now: Timestamp, lease_until: Timestamp, limit: i64) -> Vec<OutboundJob> => outbound_jobs;
+    pub change lease_outbound_jobs(webhook: Option<WebhookId>, now: Timestamp, lease_until: Timestamp, limit: i64) -> Vec<OutboundJob> => outbound_jobs;
     /// Returns the body that was stored first; `None` if the row is gone.
     pub change init_outbound_job_body(id: OutboundJobId, body: &str) -> Option<String> => outbound_jobs;
     /// Also disables a webhook whose endpoint is gone or keeps failing, and notifies the owner.

@@ -11,7 +11,7 @@ use crate::backend::{Store, methods};
 use crate::error::StoreResult;
 use crate::model::conversation::Conversation;
 use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth};
-use crate::model::delivery_claim::{AppliedChange, DeliveryChange, PlanUnreachable};
+use crate::model::delivery_lease::{AppliedChange, DeliveryChange, PlanUnreachable};
 use crate::model::settings_and_audit::AuditEntry;
 
 methods! {
@@ -94,12 +94,12 @@ methods! {
 
     /// Ambiguous deliveries due for a lookup, with their latest attempts. Leased until `lease_until`, so that
     /// only one process looks each up.
-    pub change claim_ambiguous(
+    pub change lease_ambiguous(
         providers: &[&str], now: Timestamp, lease_until: Timestamp, limit: i64,
     ) -> Vec<(Delivery, Attempt)> => status_lookups;
     /// Latest attempts of deliveries that the provider accepted but whose final status is overdue. Schedules
     /// each one's next poll, with backoff.
-    pub change claim_unconfirmed(
+    pub change lease_unconfirmed(
         providers: &[&str], now: Timestamp, policy: &DeliveryPolicy, limit: i64,
     ) -> Vec<Attempt> => status_lookups;
 

@@ -1,10 +1,10 @@
-//! Plans events' deliveries and claims due ones. The budget is reserved and the attempt committed before any request.
+//! Plans events' deliveries and leases due ones. The budget is reserved and the attempt committed before any request.
 
 use std::collections::HashSet;
 
 use deskbell_domain::delivery::{Delivery, NewAttempt};
 use deskbell_domain::notices::budget::SenderBudget;
-use deskbell_domain::notices::dispatch::{Bundle, BusinessSnapshot, ClaimRequest, Dispatch, merge_due};
+use deskbell_domain::notices::dispatch::{Bundle, BusinessSnapshot, Dispatch, LeaseRequest, merge_due};
 use deskbell_domain::{AttemptId, ConversationId, EventId, Timestamp};
 use diesel::QueryResult;
 
@@ -18,11 +18,11 @@ use super::offline_replies::{customer_links, send_checks};
 use super::team::recipients;
 use super::{Conn, PipelinedConn};
 use crate::model::bulk_rows::{AttemptInsert, LinkChatInsert, LinkInsert};
-use crate::model::delivery_claim::{Claim, PlanEvent, RecordedEvent, plan_events};
+use crate::model::delivery_lease::{LeasedBatch, PlanEvent, RecordedEvent, plan_events};
 use crate::schema::{attempts, link_chats, links};
 
 /// Commits attempts for the due deliveries that fit the budget, highest priority first.
-pub(crate) async fn claim(conn: &mut Conn, request: &ClaimRequest<'_>) -> QueryResult<Claim> {
+pub(crate) async fn lease(conn: &mut Conn, request: &LeaseRequest<'_>) -> QueryResult<LeasedBatch> {
     in_transaction!(conn, async |conn| {
         let (budget, due, stored, people) = run_all!(
             conn,
@@ -38,14 +38,14 @@ pub(crate) async fn claim(conn: &mut Conn, request: &ClaimRequest<'_>) -> QueryR
     .await
 }
 
-/// The fast path: records events, plans their notices and claims what is due, all in one transaction.
-pub(crate) async fn record_and_claim(
+/// The fast path: records events, plans their notices and leases what is due, all in one transaction.
+pub(crate) async fn record_and_lease(
     conn: &mut Conn,
     consumer: &str,
     events: &[EventId],
     plan: &PlanEvent<'_>,
-    request: &ClaimRequest<'_>,
-) -> QueryResult<(Vec<RecordedEvent>, Claim)> {
+    request: &LeaseRequest<'_>,
+) -> QueryResult<(Vec<RecordedEvent>, LeasedBatch)> {
     in_transaction!(conn, async |conn| {
         let (budget, new_events, due, stored, people, listeners) = run_all!(
             conn,
@@ -61,8 +61,8 @@ pub(crate) async fn record_and_claim(
         let (recorded, planned) = plan_events(&business, new_events, plan, request.now);
 
         enqueue::for_notices(conn, &listeners, &planned, request.now).await?;
-        let claim = grant(conn, request, budget, business, due, planned).await?;
-        Ok((recorded, claim))
+        let lease = grant(conn, request, budget, business, due, planned).await?;
+        Ok((recorded, lease))
     })
     .await
 }
@@ -70,17 +70,17 @@ pub(crate) async fn record_and_claim(
 /// Rechecks the due deliveries and starts those that fit the budget. Inserts `planned` in its resulting state.
 async fn grant(
     conn: &mut Conn,
-    request: &ClaimRequest<'_>,
+    request: &LeaseRequest<'_>,
     budget: SenderBudget,
     business: BusinessSnapshot,
     mut due: Vec<Delivery>,
     planned: Vec<Delivery>,
-) -> QueryResult<Claim> {
+) -> QueryResult<LeasedBatch> {
     let new: HashSet<_> = planned.iter().map(|delivery| delivery.id).collect();
     let later = merge_due(&mut due, planned.clone(), request);
     if due.is_empty() {
         insert_deliveries(conn, &later).await?;
-        return Ok(Claim::default());
+        return Ok(LeasedBatch::default());
     }
 
     let unfinished = dispatch_context::unfinished_texts(conn, &due, request).await?;
@@ -123,7 +123,7 @@ async fn grant(
         enqueue(conn, planned, request.now).await?;
     }
 
-    Ok(Claim::from_dispatch(dispatch, request.now.plus(request.policy.lease)))
+    Ok(LeasedBatch::from_dispatch(dispatch, request.now.plus(request.policy.lease)))
 }
 
 async fn insert_attempts(

@@ -308,7 +308,7 @@ pub(crate) async fn write_event_once(
 }
 
 /// Leases unpublished events whose lease has expired. A lease ending later than a new one would counts as expired.
-pub(crate) async fn claim_outbox(
+pub(crate) async fn lease_outbox(
     conn: &mut Conn,
     now: Timestamp,
     lease_until: Timestamp,

@@ -8,7 +8,7 @@ use deskbell_store::model::conversation::ReplyOutcome;
 use futures_util::poll;
 
 use crate::cancel_after::cancel_after;
-use crate::delivery_claims::{ClaimOptions, SENDER};
+use crate::delivery_leases::{LeaseOptions, SENDER};
 use crate::fixtures::{NEW_CHAT, append, create_chat, expect_created, plan_notices, recipient, reply, start};
 use crate::test_database::Db;
 
@@ -16,7 +16,7 @@ on_both_databases![
     in one thread:
     canceled_reply_is_atomic,
     canceled_first_message_is_atomic,
-    canceled_claim_is_atomic,
+    canceled_lease_is_atomic,
     canceled_read_leaves_pool_usable,
     request_canceled_during_lock_wait_does_not_block_others,
 ];
@@ -60,22 +60,22 @@ async fn canceled_first_message_is_atomic(db: Db) {
     }
 }
 
-async fn canceled_claim_is_atomic(db: Db) {
+async fn canceled_lease_is_atomic(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let mut finished = false;
     for polls in 1..POLLS_MAX {
         plan_notices(&db, &owner, NEW_CHAT, 1).await;
-        // Use a small limit: canceled claims are retried, so each round would otherwise take longer.
+        // Use a small limit: canceled leases are retried, so each round would otherwise take longer.
         finished =
-            cancel_after(polls, ClaimOptions { limit: 2, ..ClaimOptions::default() }.claim(&db, &db.store))
+            cancel_after(polls, LeaseOptions { limit: 2, ..LeaseOptions::default() }.lease(&db, &db.store))
                 .await
                 .is_some();
         if finished {
             break;
         }
     }
-    assert!(finished, "a claim takes more than {POLLS_MAX} polls");
-    ClaimOptions::default().claim(&db, &db.store).await;
+    assert!(finished, "a lease takes more than {POLLS_MAX} polls");
+    LeaseOptions::default().lease(&db, &db.store).await;
     let spent = i64::from(db.store.budget(SENDER).await.unwrap().segments);
     assert_eq!(db.count("attempts").await, spent);
     assert_eq!(db.count("links").await, spent);

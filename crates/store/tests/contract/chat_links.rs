@@ -3,10 +3,10 @@
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_store::model::link::OpenLinkOutcome;
-use deskbell_store::{ClaimedAttempt, Store};
+use deskbell_store::{LeasedAttempt, Store};
 use futures_util::future::join_all;
 
-use crate::delivery_claims::{claim_due, link_hash};
+use crate::delivery_leases::{lease_due, link_hash};
 use crate::fixtures::{NEW_CHAT, plan_notices, random_hash, recipient};
 use crate::test_database::Db;
 
@@ -18,14 +18,14 @@ on_both_databases![
     browser_keeps_access_to_opened_chats,
 ];
 
-async fn send_links(db: &Db, count: usize) -> Vec<ClaimedAttempt> {
+async fn send_links(db: &Db, count: usize) -> Vec<LeasedAttempt> {
     let person = recipient(db, Owner, 1);
     db.store.add_recipient(&person, &db.audit_entry("recipient.add")).await.unwrap();
     plan_notices(db, &person, NEW_CHAT, count).await;
-    claim_due(db).await
+    lease_due(db).await
 }
 
-fn token(attempt: &ClaimedAttempt) -> TokenHash {
+fn token(attempt: &LeasedAttempt) -> TokenHash {
     TokenHash::from_bytes(link_hash(&attempt.delivery))
 }
 

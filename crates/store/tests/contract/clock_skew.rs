@@ -6,7 +6,7 @@ use deskbell_domain::delivery::{DeliveryReason, SendOutcome};
 use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_store::StartConversation;
 
-use crate::delivery_claims::{ClaimOptions, SENDER};
+use crate::delivery_leases::{LeaseOptions, SENDER};
 use crate::delivery_transitions::send_result;
 use crate::fixtures::{
     NEW_CHAT, URGENT_CHAT, event, expect_created, plan_notices, recipient, start, urgent_append,
@@ -27,14 +27,14 @@ const AHEAD_S: [u64; 3] = [20, 5 * HOUR_S, 72 * HOUR_S];
 async fn clock_correction_does_not_delay_texts(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let request =
-        ClaimOptions { texts_max: 2, segment_time: Duration::from_secs(1), ..ClaimOptions::default() };
+        LeaseOptions { texts_max: 2, segment_time: Duration::from_secs(1), ..LeaseOptions::default() };
     for (number, ahead_s) in (0..).zip(AHEAD_S) {
         let correct_time = START.plus(Duration::from_secs(number * HOUR_S));
         db.clock.set(correct_time.plus(Duration::from_secs(ahead_s)));
         for _ in 0..4 {
             plan_notices(&db, &owner, NEW_CHAT, 1).await;
-            let claim = request.claim(&db, &db.store).await;
-            if let Some(rejected) = claim.attempts.first() {
+            let lease = request.lease(&db, &db.store).await;
+            if let Some(rejected) = lease.attempts.first() {
                 let later = SendOutcome::RateLimited { retry_after: Some(Duration::from_secs(HOUR_S)) };
                 db.store
                     .apply_delivery_changes(SENDER, &[send_result(&db, rejected.attempt_id, later)])
@@ -47,13 +47,13 @@ async fn clock_correction_does_not_delay_texts(db: Db) {
 
         db.clock.set(correct_time);
         plan_notices(&db, &owner, URGENT_CHAT, 1).await;
-        let claim = request.claim(&db, &db.store).await;
-        assert_eq!(claim.attempts[0].delivery.kind, URGENT_CHAT, "{ahead_s} s ahead");
+        let lease = request.lease(&db, &db.store).await;
+        assert_eq!(lease.attempts[0].delivery.kind, URGENT_CHAT, "{ahead_s} s ahead");
         assert!(db.store.reschedule(db.now()).await.unwrap() > 0);
         assert_eq!(db.store.reschedule(db.now()).await.unwrap(), 0, "rescheduling is idempotent");
         for _ in 0..20 {
             db.advance_s(60);
-            request.claim(&db, &db.store).await;
+            request.lease(&db, &db.store).await;
         }
         assert_eq!(db.count("deliveries WHERE state = 'ready'").await, 0, "{ahead_s} s ahead");
     }
@@ -97,7 +97,7 @@ async fn clock_correction_does_not_delay_events(db: Db) {
     db.store.mark_published(&[published.id], db.now()).await.unwrap();
     db.clock.set(START);
     let lease_events = async || {
-        let events = db.store.claim_outbox(db.now(), db.in_s(30), 10).await.unwrap();
+        let events = db.store.lease_outbox(db.now(), db.in_s(30), 10).await.unwrap();
         events.into_iter().map(|event| event.id).collect::<Vec<_>>()
     };
     assert_eq!(lease_events().await, [leased.id]);

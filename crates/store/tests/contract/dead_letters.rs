@@ -57,7 +57,7 @@ async fn concurrent_replays_have_one_winner(db: Db) {
     let replayed = join_all((0..8).map(replay)).await.into_iter().filter(|replayed| *replayed).count();
     assert_eq!(replayed, 1);
     assert_eq!(db.store.dead_letters(10).await.unwrap(), []);
-    let due = db.store.claim_outbox(db.now(), db.in_s(30), 10).await.unwrap();
+    let due = db.store.lease_outbox(db.now(), db.in_s(30), 10).await.unwrap();
     assert_eq!(due.into_iter().map(|event| event.payload).collect::<Vec<_>>(), [message.payload]);
 }
 
@@ -70,7 +70,7 @@ async fn replayed_event_is_consumed_again(db: Db) {
     assert!(
         db.store.replay_dead_letter(&message, &event, &db.audit_entry("dead_letter.replay")).await.unwrap()
     );
-    let due = db.store.claim_outbox(db.now(), db.in_s(30), 10).await.unwrap();
+    let due = db.store.lease_outbox(db.now(), db.in_s(30), 10).await.unwrap();
     assert_eq!(due, std::slice::from_ref(&event));
     assert!(!was_already_recorded(&db, event.id).await);
     assert!(was_already_recorded(&db, event.id).await);

@@ -17,7 +17,7 @@ use deskbell_store::model::delivery::DeliveryFilter;
 use deskbell_store::model::link::OpenLinkOutcome;
 use serde_json::json;
 
-use crate::delivery_claims::{ClaimOptions, SENDER, claim_due, link_hash, stored_delivery};
+use crate::delivery_leases::{LeaseOptions, SENDER, lease_due, link_hash, stored_delivery};
 use crate::delivery_transitions::{accepted, apply_change, send_result};
 use crate::fixtures::{
     NEW_CHAT, URGENT_CHAT, create_chat, delivery, plan_deliveries, plan_notices, random_hash, recipient,
@@ -79,7 +79,7 @@ async fn notice_is_suppressed_after_reply(db: Db) {
     }
     db.store.create_reply(&reply(&db, &answered, None, "On our way")).await.unwrap();
     db.advance_s(60);
-    let sent: Vec<_> = claim_due(&db).await.iter().map(|attempt| attempt.delivery.conversation_id).collect();
+    let sent: Vec<_> = lease_due(&db).await.iter().map(|attempt| attempt.delivery.conversation_id).collect();
     assert_eq!(sent, [Some(waiting.conversation_id)]);
     assert_eq!(suppression_reasons(&db, answered.conversation_id).await, [Some(DeliveryReason::Answered)]);
 }
@@ -89,12 +89,12 @@ async fn ambiguous_text_ends_as_unknown_after_reply(db: Db) {
     let chat = create_chat(&db, "Hello").await;
     plan_deferred(&db, &owner, &chat, &[URGENT_CHAT]).await;
     db.advance_s(60);
-    let [first] = <[_; 1]>::try_from(claim_due(&db).await).unwrap();
+    let [first] = <[_; 1]>::try_from(lease_due(&db).await).unwrap();
     apply_change(&db, send_result(&db, first.attempt_id, SendOutcome::Ambiguous)).await;
     assert_eq!(apply_change(&db, not_found(&db, first.attempt_id)).await, DeliveryState::Ready);
     db.store.create_reply(&reply(&db, &chat, None, "On our way")).await.unwrap();
 
-    assert!(claim_due(&db).await.is_empty(), "customer is no longer waiting");
+    assert!(lease_due(&db).await.is_empty(), "customer is no longer waiting");
     let ended = stored_delivery(&db, &first).await;
     assert_eq!((ended.state, ended.reason), (DeliveryState::Unknown, Some(DeliveryReason::Answered)));
     assert_eq!(db.store.notice_health(db.now()).await.unwrap().unknown, 0, "delivery needs no review");
@@ -110,7 +110,7 @@ async fn notice_uses_current_phone_number(db: Db) {
     };
     db.store.edit_recipient(owner.id, &correct, db.now()).await.unwrap();
     db.advance_s(60);
-    let [attempt] = <[_; 1]>::try_from(claim_due(&db).await).unwrap();
+    let [attempt] = <[_; 1]>::try_from(lease_due(&db).await).unwrap();
     assert_eq!(attempt.delivery.phone, "+14155559999");
     let (_, stored) = db.store.attempt(attempt.attempt_id).await.unwrap().unwrap();
     assert_eq!(stored.phone, "+14155559999", "delivery log shows the new number");
@@ -122,7 +122,7 @@ async fn removed_recipient_is_not_texted(db: Db) {
     plan_deferred(&db, &owner, &chat, &[URGENT_CHAT]).await;
     db.store.remove_recipient(owner.id, &db.audit_entry("recipient.remove")).await.unwrap();
     db.advance_s(60);
-    assert_eq!(claim_due(&db).await, []);
+    assert_eq!(lease_due(&db).await, []);
     assert_eq!(
         suppression_reasons(&db, chat.conversation_id).await,
         [Some(DeliveryReason::RecipientRemoved)]
@@ -136,7 +136,7 @@ async fn disabling_texts_suppresses_notices(db: Db) {
     let off = NotificationSettings { enabled: false, ..NotificationSettings::default() };
     db.save_settings(&off, 0).await.unwrap();
     db.advance_s(60);
-    assert_eq!(claim_due(&db).await, []);
+    assert_eq!(lease_due(&db).await, []);
     assert_eq!(suppression_reasons(&db, chat.conversation_id).await, [Some(DeliveryReason::SwitchedOff)]);
 }
 
@@ -145,7 +145,7 @@ async fn latest_notice_supersedes_earlier_ones(db: Db) {
     let chat = create_chat(&db, "Hello").await;
     plan_deferred(&db, &owner, &chat, &[URGENT_CHAT, NEW_CHAT, NEW_CHAT]).await;
     db.advance_s(60);
-    let sent: Vec<_> = claim_due(&db).await.iter().map(|attempt| attempt.delivery.kind).collect();
+    let sent: Vec<_> = lease_due(&db).await.iter().map(|attempt| attempt.delivery.kind).collect();
     assert_eq!(sent, [URGENT_CHAT, NEW_CHAT], "urgent notice isn't superseded");
     assert_eq!(suppression_reasons(&db, chat.conversation_id).await, [Some(DeliveryReason::Superseded)]);
 }
@@ -163,15 +163,15 @@ async fn lifting_quiet_hours_releases_notices(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let chat = create_chat(&db, "Hello").await;
     plan_deferred(&db, &owner, &chat, &[NEW_CHAT]).await;
-    let reschedule_and_claim = async || {
+    let reschedule_and_lease = async || {
         db.advance_s(1);
         db.store.reschedule(db.now()).await.unwrap();
-        claim_due(&db).await.len()
+        lease_due(&db).await.len()
     };
-    assert_eq!(reschedule_and_claim().await, 0);
+    assert_eq!(reschedule_and_lease().await, 0);
 
     db.save_settings(&NotificationSettings { daily_cap_segments: 400, ..quiet }, 1).await.unwrap();
-    assert_eq!(reschedule_and_claim().await, 0, "quiet hours still apply");
+    assert_eq!(reschedule_and_lease().await, 0, "quiet hours still apply");
 
     let sleeps_on_sundays = |person: &mut Recipient| {
         let weekly = json!({ "sunday": [{ "from": "08:00", "to": "12:00" }] });
@@ -179,7 +179,7 @@ async fn lifting_quiet_hours_releases_notices(db: Db) {
         db.audit_entry("recipient.update")
     };
     db.store.edit_recipient(owner.id, &sleeps_on_sundays, db.now()).await.unwrap();
-    assert_eq!(reschedule_and_claim().await, 1);
+    assert_eq!(reschedule_and_lease().await, 1);
 }
 
 async fn removing_recipient_suppresses_notice_during_quiet_hours(db: Db) {
@@ -189,11 +189,11 @@ async fn removing_recipient_suppresses_notice_during_quiet_hours(db: Db) {
     let chat = create_chat(&db, "Hello").await;
     plan_deferred(&db, &owner, &chat, &[NEW_CHAT]).await;
     db.advance_s(600);
-    assert_eq!(claim_due(&db).await, []);
+    assert_eq!(lease_due(&db).await, []);
 
     db.store.remove_recipient(owner.id, &db.audit_entry("recipient.remove")).await.unwrap();
     db.store.reschedule(db.now()).await.unwrap();
-    assert_eq!(claim_due(&db).await, []);
+    assert_eq!(lease_due(&db).await, []);
     assert_eq!(
         suppression_reasons(&db, chat.conversation_id).await,
         [Some(DeliveryReason::RecipientRemoved)]
@@ -224,21 +224,21 @@ async fn sent_notice_supersedes_deferred_one(db: Db) {
         ..delivery(&db, EventId::mint(&db.clock), &owner, NEW_CHAT)
     };
     plan_deliveries(&db, vec![immediate]).await;
-    let [sent] = <[_; 1]>::try_from(claim_due(&db).await).unwrap();
+    let [sent] = <[_; 1]>::try_from(lease_due(&db).await).unwrap();
     db.store.apply_delivery_changes(SENDER, &[accepted(&db, sent.attempt_id)]).await.unwrap();
     db.advance_s(60);
-    assert_eq!(claim_due(&db).await, [], "recipient was already notified");
+    assert_eq!(lease_due(&db).await, [], "recipient was already notified");
     assert_eq!(suppression_reasons(&db, chat.conversation_id).await, [Some(DeliveryReason::Superseded)]);
 }
 
 async fn deferred_notices_are_bundled(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let chats = three_deferred_chats(&db, &owner).await;
-    // One at a time, since a claim's limit may fall anywhere.
-    let claim = ClaimOptions { limit: 1, ..ClaimOptions::default() }.claim(&db, &db.store).await;
-    let [attempt] = <[_; 1]>::try_from(claim.attempts).unwrap();
+    // One at a time, since a lease's limit may fall anywhere.
+    let lease = LeaseOptions { limit: 1, ..LeaseOptions::default() }.lease(&db, &db.store).await;
+    let [attempt] = <[_; 1]>::try_from(lease.attempts).unwrap();
     assert_eq!(attempt.body, "To Person 1 of 3");
-    assert_eq!(claim_due(&db).await, [], "nothing is left for a second text");
+    assert_eq!(lease_due(&db).await, [], "nothing is left for a second text");
     let bundled: i64 = db.count("deliveries WHERE state = 'suppressed' AND reason = 'overtaken'").await;
     assert_eq!(bundled, 2);
 
@@ -256,14 +256,14 @@ async fn deferred_notices_are_bundled(db: Db) {
 async fn retried_bundle_covers_only_waiting_chats(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let chats = three_deferred_chats(&db, &owner).await;
-    let [attempt] = <[_; 1]>::try_from(claim_due(&db).await).unwrap();
+    let [attempt] = <[_; 1]>::try_from(lease_due(&db).await).unwrap();
     let not_sent = send_result(&db, attempt.attempt_id, SendOutcome::NotSent);
     db.store.apply_delivery_changes(SENDER, &[not_sent]).await.unwrap();
     let first = attempt.delivery.conversation_id;
     let answered = chats.iter().find(|chat| Some(chat.conversation_id) == first).unwrap();
     db.store.create_reply(&reply(&db, answered, None, "On our way")).await.unwrap();
     db.advance_s(600);
-    let [again] = <[_; 1]>::try_from(claim_due(&db).await).unwrap();
+    let [again] = <[_; 1]>::try_from(lease_due(&db).await).unwrap();
     assert_eq!(again.body, "To Person 1 of 2");
     assert_ne!(again.delivery.conversation_id, first);
 }
@@ -273,7 +273,7 @@ async fn failed_bundle_is_retried_despite_rate_limit(db: Db) {
     for owner in &owners {
         three_deferred_chats(&db, owner).await;
     }
-    let failed = claim_due(&db).await;
+    let failed = lease_due(&db).await;
     assert_eq!(failed.len(), 2);
     for attempt in failed {
         let not_sent = send_result(&db, attempt.attempt_id, SendOutcome::NotSent);
@@ -286,8 +286,8 @@ async fn failed_bundle_is_retried_despite_rate_limit(db: Db) {
     db.advance_s(600);
     let mut sent = Vec::new();
     for _ in 0..3 {
-        let request = ClaimOptions { segment_time: Duration::from_secs(1), ..ClaimOptions::default() };
-        sent.extend(request.claim(&db, &db.store).await.attempts.into_iter().map(|attempt| attempt.body));
+        let request = LeaseOptions { segment_time: Duration::from_secs(1), ..LeaseOptions::default() };
+        sent.extend(request.lease(&db, &db.store).await.attempts.into_iter().map(|attempt| attempt.body));
         db.advance_s(5);
     }
     sent.sort_unstable();
@@ -303,14 +303,14 @@ async fn urgent_notice_is_not_bundled(db: Db) {
         ..delivery(&db, EventId::mint(&db.clock), &owner, URGENT_CHAT)
     };
     plan_deliveries(&db, vec![urgent]).await;
-    let bodies: Vec<String> = claim_due(&db).await.into_iter().map(|attempt| attempt.body).collect();
+    let bodies: Vec<String> = lease_due(&db).await.into_iter().map(|attempt| attempt.body).collect();
     assert_eq!(bodies, ["To Person 1", "To Person 1 of 3"]);
 }
 
-/// Claims what is due, with a flood limit of three texts per phone.
+/// Leases what is due, with a flood limit of three texts per phone.
 async fn bodies(db: &Db) -> Vec<String> {
-    let claim = ClaimOptions { texts_max: 3, ..ClaimOptions::default() }.claim(db, &db.store).await;
-    claim.attempts.into_iter().map(|attempt| attempt.body).collect()
+    let lease = LeaseOptions { texts_max: 3, ..LeaseOptions::default() }.lease(db, &db.store).await;
+    lease.attempts.into_iter().map(|attempt| attempt.body).collect()
 }
 
 async fn flood_is_limited_to_one_text_every_two_minutes(db: Db) {
@@ -376,16 +376,16 @@ async fn throttled_notices_respect_quiet_hours(db: Db) {
     let quiet_hours = Some(serde_json::from_value(night).unwrap());
     let settings = NotificationSettings { quiet_hours, ..NotificationSettings::default() };
     db.save_settings(&settings, 0).await.unwrap();
-    let request = ClaimOptions { texts_max: 1, ..ClaimOptions::default() };
+    let request = LeaseOptions { texts_max: 1, ..LeaseOptions::default() };
     let owner = recipient(&db, Owner, 1);
     for held_back in [0, 1, 1] {
         plan_notices(&db, &owner, NEW_CHAT, 1).await;
-        assert_eq!(request.claim(&db, &db.store).await.deferred, held_back);
+        assert_eq!(request.lease(&db, &db.store).await.deferred, held_back);
         db.advance_s(1);
-        request.claim(&db, &db.store).await;
+        request.lease(&db, &db.store).await;
     }
     db.advance_s(120);
-    assert_eq!(request.claim(&db, &db.store).await.attempts, []);
+    assert_eq!(request.lease(&db, &db.store).await.attempts, []);
     db.advance_s(11 * 3_600);
-    assert_eq!(request.claim(&db, &db.store).await.attempts.len(), 1);
+    assert_eq!(request.lease(&db, &db.store).await.attempts.len(), 1);
 }

@@ -10,10 +10,10 @@ use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_domain::team::recipient::{DisabledReason, Recipient};
 use deskbell_domain::{AttemptId, EventId};
-use deskbell_store::{AttemptEnd, ClaimedAttempt, DeliveryChange};
+use deskbell_store::{AttemptEnd, DeliveryChange, LeasedAttempt};
 use futures_util::future::join_all;
 
-use crate::delivery_claims::{ClaimOptions, SENDER, claim_due, in_flight, stored_delivery};
+use crate::delivery_leases::{LeaseOptions, SENDER, in_flight, lease_due, stored_delivery};
 use crate::fixtures::{NEW_CHAT, delivery, plan_deliveries, plan_notices, recipient};
 use crate::test_database::Db;
 
@@ -33,7 +33,7 @@ on_both_databases![
     unknown_attempt_is_ignored,
     concurrent_response_and_callback_are_both_recorded,
     changes_in_batch_apply_in_order,
-    concurrent_claims_and_changes_do_not_deadlock,
+    concurrent_leases_and_changes_do_not_deadlock,
     batches_disabling_same_recipients_do_not_deadlock,
 ];
 
@@ -109,8 +109,8 @@ async fn accepted_outcome_is_recorded(db: Db) {
 
 async fn rate_limited_attempt_refunds_segments_once(db: Db) {
     plan_notices(&db, &recipient(&db, Owner, 1), NEW_CHAT, 2).await;
-    let request = ClaimOptions { segments: 3, ..ClaimOptions::default() };
-    let attempts = request.claim(&db, &db.store).await.attempts;
+    let request = LeaseOptions { segments: 3, ..LeaseOptions::default() };
+    let attempts = request.lease(&db, &db.store).await.attempts;
     assert_eq!(db.store.budget(SENDER).await.unwrap().segments, 6);
 
     let limited = || {
@@ -131,7 +131,7 @@ async fn rate_limited_attempt_refunds_segments_once(db: Db) {
     assert_eq!(delivery.reason, Some(DeliveryReason::RateLimited));
 
     db.advance_s(5);
-    let [again] = <[_; 1]>::try_from(request.claim(&db, &db.store).await.attempts).unwrap();
+    let [again] = <[_; 1]>::try_from(request.lease(&db, &db.store).await.attempts).unwrap();
     assert_eq!((again.delivery.id, again.delivery.attempts), (delivery.id, 2));
     let (row, delivery) = db.store.attempt(again.attempt_id).await.unwrap().unwrap();
     assert_eq!((row.number, delivery.attempts), (2, 2));
@@ -142,13 +142,13 @@ async fn ambiguous_attempt_is_not_refunded(db: Db) {
     let change = send_result(&db, attempt.attempt_id, SendOutcome::Ambiguous);
     assert_eq!(apply_change(&db, change).await, DeliveryState::Ambiguous);
     assert_eq!(db.store.budget(SENDER).await.unwrap().segments, 1);
-    assert_eq!(claim_due(&db).await, [], "an ambiguous attempt isn't blindly retried");
+    assert_eq!(lease_due(&db).await, [], "an ambiguous attempt isn't blindly retried");
 }
 
-async fn start_attempt_for(db: &Db, owner: &Recipient) -> ClaimedAttempt {
+async fn start_attempt_for(db: &Db, owner: &Recipient) -> LeasedAttempt {
     assert!(db.store.add_recipient(owner, &db.audit_entry("recipient.add")).await.unwrap());
     plan_deliveries(db, vec![delivery(db, EventId::mint(&db.clock), owner, NEW_CHAT)]).await;
-    let [attempt] = <[_; 1]>::try_from(claim_due(db).await).unwrap();
+    let [attempt] = <[_; 1]>::try_from(lease_due(db).await).unwrap();
     attempt
 }
 
@@ -170,7 +170,7 @@ async fn number_is_disabled_after_third_failure(db: Db) {
     for expected in [None, None, Some(DisabledReason::BadNumber)] {
         db.advance_s(1);
         plan_notices(&db, &owner, NEW_CHAT, 1).await;
-        let [attempt] = <[_; 1]>::try_from(claim_due(&db).await).unwrap();
+        let [attempt] = <[_; 1]>::try_from(lease_due(&db).await).unwrap();
         apply_change(&db, rejected(&db, attempt.attempt_id, 21_614, Rejection::Recipient)).await;
         assert_eq!(reason().await, expected);
     }
@@ -182,7 +182,7 @@ async fn repeated_failures_flag_recipient_until_next_delivery(db: Db) {
     let arrived = ProviderStatus::Delivered;
     for (status, texts_fail) in [(failed, false), (failed, false), (failed, true), (arrived, false)] {
         plan_notices(&db, &owner, NEW_CHAT, 1).await;
-        let [attempt] = <[_; 1]>::try_from(claim_due(&db).await).unwrap();
+        let [attempt] = <[_; 1]>::try_from(lease_due(&db).await).unwrap();
         apply_change(&db, callback(&db, attempt.attempt_id, "any", status, None)).await;
         let known = db.store.recipients().await.unwrap().remove(0);
         assert_eq!((known.texts_fail, known.disabled_reason), (texts_fail, None));
@@ -197,7 +197,7 @@ async fn carrier_failure_is_retried_despite_late_callbacks(db: Db) {
         assert_eq!(apply_change(&db, change).await, DeliveryState::Ready);
     }
     db.advance_s(60);
-    assert_eq!(claim_due(&db).await.len(), 1);
+    assert_eq!(lease_due(&db).await.len(), 1);
     assert_eq!(apply_change(&db, late()).await, DeliveryState::Sending);
 }
 
@@ -221,15 +221,15 @@ async fn configuration_error_opens_circuit(db: Db) {
     assert_eq!(apply_change(&db, change).await, DeliveryState::Ready);
     let until = Some(db.in_s(60));
     assert_eq!(db.store.notice_health(db.now()).await.unwrap().circuit_until, until);
-    let claim = ClaimOptions::default().claim(&db, &db.store).await;
-    assert_eq!((claim.attempts.len(), claim.wait_until), (0, until));
+    let lease = LeaseOptions::default().lease(&db, &db.store).await;
+    assert_eq!((lease.attempts.len(), lease.wait_until), (0, until));
     assert_eq!(db.count("sender_budgets WHERE circuit_code = 20003").await, 1, "the error code is kept");
     plan_notices(&db, &recipient(&db, Owner, 3), crate::fixtures::URGENT_CHAT, 1).await;
-    assert_eq!(claim_due(&db).await.len(), 1, "urgent chats bypass the open circuit");
+    assert_eq!(lease_due(&db).await.len(), 1, "urgent chats bypass the open circuit");
 
     db.advance_s(60);
     assert_eq!(db.store.notice_health(db.now()).await.unwrap().circuit_until, None);
-    assert_eq!(claim_due(&db).await.len(), 2);
+    assert_eq!(lease_due(&db).await.len(), 2);
 }
 
 async fn a_status_only_rises(db: Db) {
@@ -250,7 +250,7 @@ async fn earlier_attempt_failure_does_not_end_retry(db: Db) {
         callback(&db, first.attempt_id, "undelivered", ProviderStatus::Undelivered, TRANSIENT_RETRY);
     assert_eq!(apply_change(&db, failure).await, DeliveryState::Ready);
     db.advance_s(60);
-    let [second] = <[_; 1]>::try_from(claim_due(&db).await).unwrap();
+    let [second] = <[_; 1]>::try_from(lease_due(&db).await).unwrap();
     assert_eq!(second.delivery.id, first.delivery.id);
 
     let stale_failure = callback(&db, first.attempt_id, "failed", ProviderStatus::Failed, None);
@@ -279,7 +279,7 @@ async fn successful_retry_clears_failure_reason(db: Db) {
     let failed = stored_delivery(&db, &first).await;
     assert_eq!((failed.reason, failed.code), (Some(DeliveryReason::CarrierBusy), Some(30_003)));
     db.advance_s(60);
-    let [second] = <[_; 1]>::try_from(claim_due(&db).await).unwrap();
+    let [second] = <[_; 1]>::try_from(lease_due(&db).await).unwrap();
     assert_eq!((second.delivery.reason, second.delivery.code), (None, None));
     assert_eq!(apply_change(&db, delivered(&db, second.attempt_id)).await, DeliveryState::Delivered);
     let arrived = stored_delivery(&db, &second).await;
@@ -305,9 +305,9 @@ async fn unknown_attempt_is_ignored(db: Db) {
 
 async fn concurrent_response_and_callback_are_both_recorded(db: Db) {
     plan_notices(&db, &recipient(&db, Owner, 1), NEW_CHAT, 40).await;
-    let attempts = claim_due(&db).await;
+    let attempts = lease_due(&db).await;
     let other = db.open_second_store();
-    let both = async |attempt: &ClaimedAttempt| {
+    let both = async |attempt: &LeasedAttempt| {
         let response = [accepted(&db, attempt.attempt_id)];
         let callback = [delivered(&db, attempt.attempt_id)];
         let (one, two) = tokio::join!(
@@ -344,8 +344,8 @@ async fn add_eight_recipients(db: &Db) -> Vec<Recipient> {
     recipients
 }
 
-/// Batches touch the same deliveries, recipients and budget in opposite orders, concurrently with claims.
-async fn concurrent_claims_and_changes_do_not_deadlock(db: Db) {
+/// Batches touch the same deliveries, recipients and budget in opposite orders, concurrently with leases.
+async fn concurrent_leases_and_changes_do_not_deadlock(db: Db) {
     let recipients = add_eight_recipients(&db).await;
     for _ in 0..8 {
         let event_id = EventId::mint(&db.clock);
@@ -355,7 +355,7 @@ async fn concurrent_claims_and_changes_do_not_deadlock(db: Db) {
         )
         .await;
     }
-    let attempts = claim_due(&db).await;
+    let attempts = lease_due(&db).await;
     assert_eq!(attempts.len(), 64);
     let other = db.open_second_store();
     let work = async |number: usize| {
@@ -371,7 +371,7 @@ async fn concurrent_claims_and_changes_do_not_deadlock(db: Db) {
         }
         for batch in changes.chunks(20) {
             store.apply_delivery_changes(SENDER, batch).await.unwrap();
-            let mine = ClaimOptions { limit: 2, ..ClaimOptions::default() }.claim(&db, store).await.attempts;
+            let mine = LeaseOptions { limit: 2, ..LeaseOptions::default() }.lease(&db, store).await.attempts;
             let not_sent: Vec<_> = mine
                 .iter()
                 .map(|attempt| send_result(&db, attempt.attempt_id, SendOutcome::NotSent))
@@ -397,7 +397,7 @@ async fn batches_disabling_same_recipients_do_not_deadlock(db: Db) {
                 recipients.iter().map(|person| delivery(&db, event_id, person, NEW_CHAT)).collect(),
             )
             .await;
-            let mut attempts = claim_due(&db).await;
+            let mut attempts = lease_due(&db).await;
             attempts.sort_by_key(|attempt| attempt.delivery.recipient_id);
             if number % 2 == 0 {
                 attempts.reverse();

@@ -6,12 +6,12 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_domain::{DeadLetterId, EventId};
-use deskbell_store::model::delivery_claim::NOTIFIER;
+use deskbell_store::model::delivery_lease::NOTIFIER;
 use deskbell_store::model::event::{DeadLetter, OutboxEvent};
 use deskbell_store::model::link::OpenLinkOutcome;
-use deskbell_store::{ClaimedAttempt, StartConversation};
+use deskbell_store::{LeasedAttempt, StartConversation};
 
-use crate::delivery_claims::{SENDER, claim_due, link_hash, stored_delivery};
+use crate::delivery_leases::{SENDER, lease_due, link_hash, stored_delivery};
 use crate::delivery_transitions::{accepted, send_result};
 use crate::fixtures::{
     NEW_CHAT, append, create_chat, delivery, event, expect_created, plan_deliveries, random_hash, recipient,
@@ -107,9 +107,9 @@ async fn two_deferred_chats(db: &Db, owner: &Recipient) -> [StartConversation; 2
 }
 
 /// Returns a bundle for two chats, the chat that owns its delivery, and the other chat.
-async fn claim_bundle(db: &Db, owner: &Recipient) -> (ClaimedAttempt, StartConversation, StartConversation) {
+async fn lease_bundle(db: &Db, owner: &Recipient) -> (LeasedAttempt, StartConversation, StartConversation) {
     let [ada, ben] = two_deferred_chats(db, owner).await;
-    let [text] = <[_; 1]>::try_from(claim_due(db).await).unwrap();
+    let [text] = <[_; 1]>::try_from(lease_due(db).await).unwrap();
     let is_adas = text.delivery.conversation_id == Some(ada.conversation_id);
     if is_adas { (text, ada, ben) } else { (text, ben, ada) }
 }
@@ -117,7 +117,7 @@ async fn claim_bundle(db: &Db, owner: &Recipient) -> (ClaimedAttempt, StartConve
 async fn bundle_retry_covers_remaining_customer(db: Db) {
     let owner = recipient(&db, Owner, 1);
     for outcome in [SendOutcome::NotSent, SendOutcome::Ambiguous] {
-        let (text, first, other) = claim_bundle(&db, &owner).await;
+        let (text, first, other) = lease_bundle(&db, &owner).await;
         erase(&db, &[&first]).await;
         db.store
             .apply_delivery_changes(SENDER, &[send_result(&db, text.attempt_id, outcome.clone())])
@@ -127,7 +127,7 @@ async fn bundle_retry_covers_remaining_customer(db: Db) {
         assert_eq!(stored.conversation_id, Some(other.conversation_id), "after {outcome:?}");
         if outcome == SendOutcome::NotSent {
             db.advance_s(3_600);
-            let [again] = <[_; 1]>::try_from(claim_due(&db).await).unwrap();
+            let [again] = <[_; 1]>::try_from(lease_due(&db).await).unwrap();
             assert_eq!(again.delivery.conversation_id, Some(other.conversation_id));
             assert_eq!(again.body, "To Person 1", "retry mentions only the remaining customer");
             db.store.apply_delivery_changes(SENDER, &[accepted(&db, again.attempt_id)]).await.unwrap();
@@ -141,13 +141,13 @@ async fn bundle_retry_covers_remaining_customer(db: Db) {
 async fn sent_bundle_is_reassigned_and_its_body_cleared(db: Db) {
     let owner = recipient(&db, Owner, 1);
     for erased_first in [true, false] {
-        let (text, first, other) = claim_bundle(&db, &owner).await;
+        let (text, first, other) = lease_bundle(&db, &owner).await;
         db.store.apply_delivery_changes(SENDER, &[accepted(&db, text.attempt_id)]).await.unwrap();
         let (erased, remaining) = if erased_first { (&first, &other) } else { (&other, &first) };
         erase(&db, &[erased]).await;
         let (attempt, delivery) = db.store.attempt(text.attempt_id).await.unwrap().unwrap();
         assert_eq!((&*attempt.body, delivery.conversation_id), ("", Some(remaining.conversation_id)));
-        assert_eq!(claim_due(&db).await, [], "erasing sends no texts");
+        assert_eq!(lease_due(&db).await, [], "erasing sends no texts");
 
         let token = TokenHash::from_bytes(link_hash(&text.delivery));
         let browser = random_hash();
@@ -165,7 +165,7 @@ async fn sent_bundle_is_reassigned_and_its_body_cleared(db: Db) {
 async fn retention_clears_a_bundle_like_a_deletion(db: Db) {
     let owner = recipient(&db, Owner, 1);
     for is_first_expired in [true, false] {
-        let (text, first, other) = claim_bundle(&db, &owner).await;
+        let (text, first, other) = lease_bundle(&db, &owner).await;
         db.store.apply_delivery_changes(SENDER, &[accepted(&db, text.attempt_id)]).await.unwrap();
         let remaining = if is_first_expired { &other } else { &first };
         expect_created(db.store.append_message(append(&db, remaining, "Still here")).await);
@@ -198,7 +198,7 @@ async fn prompts_naming_customer_are_deleted(db: Db) {
         let mut question = delivery(&db, EventId::mint(&db.clock), &owner, NoticeKind::ReplyReceipt);
         question.facts.preview = preview.to_owned();
         plan_deliveries(&db, vec![question]).await;
-        for attempt in claim_due(&db).await {
+        for attempt in lease_due(&db).await {
             db.store.apply_delivery_changes(SENDER, &[accepted(&db, attempt.attempt_id)]).await.unwrap();
         }
         db.advance_s(60);
@@ -220,7 +220,7 @@ async fn queued_question_is_sent_without_the_customer(db: Db) {
     plan_deliveries(&db, vec![question]).await;
     erase(&db, &[&ann]).await;
     assert_eq!(
-        claim_due(&db).await[0].delivery.facts.preview,
+        lease_due(&db).await[0].delivery.facts.preview,
         r#"who gets "Hi (deleted)"? Text 1 Anna, 2 (deleted), 0 to discard"#
     );
     assert_eq!(db.count("outbox WHERE name = 'answer_receipt'").await, 0);
@@ -241,7 +241,7 @@ async fn queued_question_loses_quotes_of_any_length(db: Db) {
         asked.clone_into(&mut question.facts.preview);
         plan_deliveries(&db, vec![question]).await;
         erase(&db, &[&ann]).await;
-        let attempt = claim_due(&db).await.remove(0);
+        let attempt = lease_due(&db).await.remove(0);
         assert_eq!(attempt.delivery.facts.preview, expected);
         db.store.apply_delivery_changes(SENDER, &[accepted(&db, attempt.attempt_id)]).await.unwrap();
         db.advance_s(60);

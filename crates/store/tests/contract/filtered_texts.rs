@@ -9,7 +9,7 @@ use deskbell_domain::{ConversationId, EventId};
 use deskbell_store::model::staff_text::StaffTextOutcome;
 use deskbell_testkit::postgres_roles::apply_roles;
 
-use crate::delivery_claims::{ClaimOptions, claim_due};
+use crate::delivery_leases::{LeaseOptions, lease_due};
 use crate::fixtures::{NEW_CHAT, create_chat, delivery, plan_deliveries, recipient};
 use crate::roles::store_as;
 use crate::staff_texts::{receive_reply, settle};
@@ -32,7 +32,7 @@ async fn assignment_and_question_leave_out_filtered_words() {
     let mut first = notice(&db, &owner, chat, NEW_CHAT);
     first.facts.preview = FILTERED_WORDS.to_owned();
     plan_deliveries(&db, vec![first]).await;
-    claim_due(&db).await;
+    lease_due(&db).await;
     db.execute("UPDATE deliveries SET state = 'undelivered', code = 30007, next_at = NULL").await;
 
     let assigned = AssignmentNotice::Assigned { assigner: "Sam", is_urgent: false };
@@ -41,8 +41,8 @@ async fn assignment_and_question_leave_out_filtered_words() {
         let facts = assigned.facts(name, FILTERED_WORDS, &NotificationSettings::default());
         plan_deliveries(&db, vec![NewDelivery { facts, ..notice(&db, &owner, chat, assigned.kind()) }]).await;
 
-        let claim = ClaimOptions::default().claim(&db, &store_as("sms_notifier", &db)).await;
-        let facts = &claim.attempts[0].delivery.facts;
+        let lease = LeaseOptions::default().lease(&db, &store_as("sms_notifier", &db)).await;
+        let facts = &lease.attempts[0].delivery.facts;
         assert_eq!(facts.preview, "Sam assigned it to you.");
         assert!(facts.customer_name().unwrap().ends_with("0199"), "{facts:?}");
         db.execute("UPDATE deliveries SET state = 'sent', next_at = NULL WHERE state = 'sending'").await;

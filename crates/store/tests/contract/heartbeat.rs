@@ -16,7 +16,7 @@ async fn heartbeats_and_empty_polls_do_not_count_as_changes() {
     let db = Db::sqlite();
     let last_change = db.store.last_change().unwrap();
     db.store.heartbeat("chat-api", db.now()).await.unwrap();
-    assert!(db.store.claim_outbox(db.now(), db.now(), 1).await.unwrap().is_empty());
+    assert!(db.store.lease_outbox(db.now(), db.now(), 1).await.unwrap().is_empty());
     assert!(!last_change.has_changed().unwrap());
     db.store.set_can_notify(false, db.now()).await.unwrap();
     assert!(last_change.has_changed().unwrap());

@@ -187,8 +187,8 @@ async fn only_new_events_are_forwarded(db: Db) {
     assert_eq!(found, expected);
 
     // They are also in the outbox, leased to the first publisher.
-    assert_eq!(db.store.claim_outbox(db.in_s(29), db.in_s(60), 10).await.unwrap(), []);
-    let mut left = db.store.claim_outbox(db.in_s(30), db.in_s(60), 10).await.unwrap();
+    assert_eq!(db.store.lease_outbox(db.in_s(29), db.in_s(60), 10).await.unwrap(), []);
+    let mut left = db.store.lease_outbox(db.in_s(30), db.in_s(60), 10).await.unwrap();
     left.sort_by_key(|event| event.id != forwarded[0].id);
     assert_eq!(left, forwarded);
 }
@@ -201,7 +201,7 @@ async fn events_stay_in_outbox_when_channel_is_full(db: Db) {
     drop(handle);
     task.await.unwrap();
     assert!(committed.recv().await.is_some() && committed.recv().await.is_none());
-    assert_eq!(db.store.claim_outbox(db.in_s(60), db.in_s(90), 100).await.unwrap().len(), 20);
+    assert_eq!(db.store.lease_outbox(db.in_s(60), db.in_s(90), 100).await.unwrap().len(), 20);
 }
 
 async fn full_queue_rejects_immediately(db: Db) {

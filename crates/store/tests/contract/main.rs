@@ -39,7 +39,7 @@ mod conversation_list;
 mod customer_matching;
 mod dead_letters;
 mod deferred_notices;
-mod delivery_claims;
+mod delivery_leases;
 mod erase;
 mod filtered_texts;
 mod fixtures;

@@ -23,10 +23,10 @@ use deskbell_store::model::offline_reply::{
     ContactAuthor, ContactChange, ContactChangeOutcome, OfflineReplyProgress, OptOutReason,
 };
 use deskbell_store::model::staff_text::InboundSms;
-use deskbell_store::{ClaimedAttempt, StartConversation, Store};
+use deskbell_store::{LeasedAttempt, StartConversation, Store};
 use deskbell_testkit::postgres_roles::{ROLES, apply_roles};
 
-use crate::delivery_claims::{ClaimOptions, SENDER, link_hash};
+use crate::delivery_leases::{LeaseOptions, SENDER, link_hash};
 use crate::delivery_transitions::rejected;
 use crate::fixtures::{NEW_CHAT, create_chat, plan_notices, random_hash, recipient, reply};
 use crate::roles::store_as;
@@ -37,7 +37,7 @@ on_both_databases![
     undelivered_reply_is_included_with_next_reply,
     handled_or_long_reply_is_not_included_with_next_reply,
     email_stays_sent_after_number_is_corrected,
-    eligibility_is_rechecked_at_claim_time,
+    eligibility_is_rechecked_at_lease_time,
     customer_texts_do_not_block_staff_notifications,
     undelivered_chat_needs_reply_until_handled,
     customer_link_works_until_reported_as_wrong_number,
@@ -112,8 +112,8 @@ impl Services {
         }
     }
 
-    async fn claim_texts(&self) -> Vec<ClaimedAttempt> {
-        ClaimOptions::default().claim(&self.db, &self.notifier).await.attempts
+    async fn lease_texts(&self) -> Vec<LeasedAttempt> {
+        LeaseOptions::default().lease(&self.db, &self.notifier).await.attempts
     }
 
     /// These tests never finish a request, so the next text to its number has to outwait it.
@@ -121,9 +121,9 @@ impl Services {
         self.db.advance_s(11);
     }
 
-    async fn claim_emails(&self) -> Vec<ClaimedAttempt> {
-        ClaimOptions { sender: "mail", providers: &["mail"], ..ClaimOptions::default() }
-            .claim(&self.db, &self.notifier)
+    async fn lease_emails(&self) -> Vec<LeasedAttempt> {
+        LeaseOptions { sender: "mail", providers: &["mail"], ..LeaseOptions::default() }
+            .lease(&self.db, &self.notifier)
             .await
             .attempts
     }
@@ -155,14 +155,14 @@ fn phone_change(phone: &str) -> ContactChange {
     ContactChange { phone: Some(Some(phone.to_owned())), ..ContactChange::default() }
 }
 
-fn previews(sent: &[ClaimedAttempt]) -> Vec<(&str, &str)> {
+fn previews(sent: &[LeasedAttempt]) -> Vec<(&str, &str)> {
     sent.iter().map(|text| (&*text.delivery.phone, &*text.delivery.facts.preview)).collect()
 }
 
 async fn reply_is_texted_once_to_one_number(db: Db) {
     let services = Services::new(db).await;
     let chat = services.replied_chat(BORIS).await;
-    assert_eq!(previews(&services.claim_texts().await), [(BORIS, "At ten")]);
+    assert_eq!(previews(&services.lease_texts().await), [(BORIS, "At ten")]);
 
     services.set_phone(chat.conversation_id, OTHER).await;
     let entry = services.db.audit_entry("conversation.send_now");
@@ -171,9 +171,9 @@ async fn reply_is_texted_once_to_one_number(db: Db) {
         .check_unseen_replies(chat.conversation_id, &services.db.clock, Country::US, Some(&entry))
         .await
         .unwrap();
-    assert_eq!(services.claim_texts().await, []);
+    assert_eq!(services.lease_texts().await, []);
     services.send_reply(&chat, "Bring the key").await;
-    assert_eq!(previews(&services.claim_texts().await), [(OTHER, "Bring the key")]);
+    assert_eq!(previews(&services.lease_texts().await), [(OTHER, "Bring the key")]);
 
     for (phone, is_rejected) in [(BORIS, false), (OTHER, false), ("+44 7400 123457", false), (BORIS, true)] {
         assert_eq!(
@@ -205,7 +205,7 @@ async fn undelivered_reply_is_included_with_next_reply(db: Db) {
             .unwrap();
         services.set_phone(chat.conversation_id, BORIS).await;
         services.send_reply(&chat, next).await;
-        assert_eq!(previews(&services.claim_texts().await), [(BORIS, texted)]);
+        assert_eq!(previews(&services.lease_texts().await), [(BORIS, texted)]);
     }
 }
 
@@ -223,7 +223,7 @@ async fn handled_or_long_reply_is_not_included_with_next_reply(db: Db) {
     for chat in [called, long] {
         services.set_phone(chat.conversation_id, BORIS).await;
         services.send_reply(&chat, "At eleven").await;
-        assert_eq!(previews(&services.claim_texts().await), [(BORIS, "At eleven")]);
+        assert_eq!(previews(&services.lease_texts().await), [(BORIS, "At eleven")]);
     }
 }
 
@@ -232,7 +232,7 @@ async fn email_stays_sent_after_number_is_corrected(db: Db) {
     services.notifier.announce_email(Some(EmailAudience::Everyone), services.db.now()).await.unwrap();
     let id = services.replied_chat(BORIS).await.conversation_id;
     let rejection =
-        rejected(&services.db, services.claim_texts().await[0].attempt_id, 21_602, Rejection::Request);
+        rejected(&services.db, services.lease_texts().await[0].attempt_id, 21_602, Rejection::Request);
     let address =
         ContactChange { email: Some(Some("boris@example.com".to_owned())), ..ContactChange::default() };
     services
@@ -243,13 +243,13 @@ async fn email_stays_sent_after_number_is_corrected(db: Db) {
     services.notifier.apply_delivery_changes(SENDER, &[rejection]).await.unwrap();
     services.db.advance_s(1);
     services.poll().await;
-    assert_eq!(previews(&services.claim_emails().await), [("boris@example.com", "At ten")]);
+    assert_eq!(previews(&services.lease_emails().await), [("boris@example.com", "At ten")]);
 
     services.set_phone(id, OTHER).await;
     assert_eq!(services.undelivered_reason(id).await, None);
 }
 
-async fn eligibility_is_rechecked_at_claim_time(db: Db) {
+async fn eligibility_is_rechecked_at_lease_time(db: Db) {
     let services = Services::new(db).await;
     let late = services.replied_chat(BORIS).await.conversation_id;
     services.db.advance_s(3_600);
@@ -272,7 +272,7 @@ async fn eligibility_is_rechecked_at_claim_time(db: Db) {
 
     services.notifier.apply_sms_keyword(&delayed_start, SmsKeyword::Start).await.unwrap();
 
-    assert_eq!(services.claim_texts().await, []);
+    assert_eq!(services.lease_texts().await, []);
     assert_eq!(services.undelivered_reason(late).await, Some(DeliveryReason::TooOld));
     assert_eq!(services.undelivered_reason(seen).await, None);
     assert_eq!(services.undelivered_reason(corrected).await, Some(DeliveryReason::WrongNumber));
@@ -287,12 +287,12 @@ async fn customer_texts_do_not_block_staff_notifications(db: Db) {
     let third = services.replied_chat(BORIS).await.conversation_id;
     plan_notices(&services.db, &owner, NEW_CHAT, 1).await;
 
-    let first = ClaimOptions { limit: 1, ..ClaimOptions::default() }
-        .claim(&services.db, &services.notifier)
+    let first = LeaseOptions { limit: 1, ..LeaseOptions::default() }
+        .lease(&services.db, &services.notifier)
         .await
         .attempts;
     assert_eq!(first[0].delivery.kind, NEW_CHAT);
-    let sent = services.claim_texts().await;
+    let sent = services.lease_texts().await;
     assert_eq!(
         (sent.len(), services.undelivered_reason(third).await),
         (2, Some(DeliveryReason::CustomerCap))
@@ -344,10 +344,10 @@ async fn undelivered_chat_needs_reply_until_handled(db: Db) {
     let stored = services.admin.settings().await.unwrap();
     services.db.save_settings(&stored.settings, stored.version).await.unwrap();
     assert_eq!(services.notifier.reschedule(services.db.now()).await.unwrap(), 0);
-    assert_eq!(services.claim_texts().await, [], "saving settings doesn't shorten the grace period");
+    assert_eq!(services.lease_texts().await, [], "saving settings doesn't shorten the grace period");
     services.db.advance_s(15 * 60);
     assert_eq!(
-        previews(&services.claim_texts().await),
+        previews(&services.lease_texts().await),
         [(owner.phone.as_e164(), "not a mobile number. Call 020 7946 0003")]
     );
 }
@@ -355,7 +355,7 @@ async fn undelivered_chat_needs_reply_until_handled(db: Db) {
 async fn customer_link_works_until_reported_as_wrong_number(db: Db) {
     let services = Services::new(db).await;
     let id = services.replied_chat(BORIS).await.conversation_id;
-    let link = TokenHash::from_bytes(link_hash(&services.claim_texts().await[0].delivery));
+    let link = TokenHash::from_bytes(link_hash(&services.lease_texts().await[0].delivery));
     let key = random_hash();
     let now = services.db.now();
     let another = services.replied_chat(BORIS).await.conversation_id;
@@ -378,17 +378,17 @@ async fn customer_link_works_until_reported_as_wrong_number(db: Db) {
     assert!(!services.chat.visitor_may_read(id, key).await.unwrap());
     assert_eq!(services.chat.open_customer_link(link, key, now).await.unwrap(), None);
     assert_eq!(services.undelivered_reason(id).await, Some(DeliveryReason::WrongNumber));
-    assert_eq!(services.claim_texts().await, [], "texts about the other chat stop too");
+    assert_eq!(services.lease_texts().await, [], "texts about the other chat stop too");
 }
 
 async fn inbound_text_routes_to_last_texted_chat(db: Db) {
     let services = Services::new(db).await;
     services.replied_chat(BORIS).await;
-    services.claim_texts().await;
+    services.lease_texts().await;
     let latest = services.replied_chat(BORIS).await.conversation_id;
-    services.claim_texts().await;
+    services.lease_texts().await;
     services.replied_chat(BORIS).await;
-    assert_eq!(services.claim_texts().await, [], "over the limit");
+    assert_eq!(services.lease_texts().await, [], "over the limit");
 
     services
         .set_phone(create_chat(&services.db, "I only type his number").await.conversation_id, BORIS)
@@ -411,7 +411,7 @@ async fn number_change_with_unseen_reply_notifies_staff_once(db: Db) {
     let owner = recipient(&services.db, Owner, 1);
     services.admin.add_recipient(&owner, &services.db.audit_entry("recipient.add")).await.unwrap();
     let mistyped = services.replied_chat(BORIS).await;
-    services.claim_texts().await;
+    services.lease_texts().await;
     let no_phone = create_chat(&services.db, "Hello").await;
     services.send_reply(&no_phone, "At ten").await;
 
@@ -420,7 +420,7 @@ async fn number_change_with_unseen_reply_notifies_staff_once(db: Db) {
         assert_eq!(services.undelivered_reason(id).await, Some(DeliveryReason::WrongNumber));
         services.db.advance_s(15 * 60);
         assert_eq!(
-            previews(&services.claim_texts().await),
+            previews(&services.lease_texts().await),
             [(owner.phone.as_e164(), "the number was missing or wrong. Call 07400 123457")]
         );
     }
@@ -437,7 +437,7 @@ async fn opt_out_is_confirmed_within_five_minutes_or_never(db: Db) {
         services.chat.start_conversation(chat.clone()).await.unwrap();
         services.receive_text(phone, &body, chat.conversation_id).await;
         services.db.advance_s(delay_s);
-        assert_eq!(services.claim_texts().await.len(), confirmations);
+        assert_eq!(services.lease_texts().await.len(), confirmations);
     }
 }
 
@@ -448,7 +448,7 @@ async fn stale_reply_is_not_texted_after_outage(db: Db) {
     services.admin.create_reply(&reply(&services.db, &chat, None, "I am at the door")).await.unwrap();
     services.db.advance_s(2 * 86_400);
     assert_eq!(services.undelivered_reason(chat.conversation_id).await, Some(DeliveryReason::TooOld));
-    assert_eq!(services.claim_texts().await, []);
+    assert_eq!(services.lease_texts().await, []);
 }
 
 async fn emails_stop_when_unsubscribed_or_disabled(db: Db) {
@@ -472,13 +472,13 @@ async fn emails_stop_when_unsubscribed_or_disabled(db: Db) {
     };
 
     let mistyped = replied_chat("Boris@example.com").await;
-    assert_eq!(services.claim_texts().await, [], "the SMS sender doesn't claim emails");
-    let sent = services.claim_emails().await;
+    assert_eq!(services.lease_texts().await, [], "the SMS sender doesn't lease emails");
+    let sent = services.lease_emails().await;
     assert_eq!(previews(&sent), [("boris@example.com", "At ten")]);
     let again = replied_chat("boris@example.com").await;
     let link = TokenHash::from_bytes(link_hash(&sent[0].delivery));
     services.chat.decline_customer_link(link, OptOutReason::WrongPerson, services.db.now()).await.unwrap();
-    assert_eq!(services.claim_emails().await, []);
+    assert_eq!(services.lease_emails().await, []);
     assert_eq!(services.undelivered_reason(mistyped).await, Some(DeliveryReason::WrongAddress));
     assert_eq!(services.undelivered_reason(again).await, Some(DeliveryReason::Unsubscribed));
 

@@ -11,10 +11,10 @@ use crate::fixtures::event;
 use crate::test_database::Db;
 
 on_both_databases![
-    concurrent_claims_do_not_overlap,
-    lease_blocks_claims_until_expiry,
-    events_are_claimed_oldest_first_with_payload_intact,
-    published_events_are_not_claimed,
+    concurrent_leases_do_not_overlap,
+    lease_blocks_leases_until_expiry,
+    events_are_leased_oldest_first_with_payload_intact,
+    published_events_are_not_leased,
     unconsumed_events_are_republished,
     only_consumed_events_are_purged,
 ];
@@ -31,42 +31,42 @@ fn ids(events: &[OutboxEvent]) -> HashSet<EventId> {
     events.iter().map(|event| event.id).collect()
 }
 
-async fn claim_all(db: &Db) -> HashSet<EventId> {
-    ids(&db.store.claim_outbox(db.now(), db.in_s(30), 1_000).await.unwrap())
+async fn lease_all(db: &Db) -> HashSet<EventId> {
+    ids(&db.store.lease_outbox(db.now(), db.in_s(30), 1_000).await.unwrap())
 }
 
-async fn concurrent_claims_do_not_overlap(db: Db) {
+async fn concurrent_leases_do_not_overlap(db: Db) {
     let events = write_events(&db, 60).await;
     let other = db.open_second_store();
-    let claim = async |number: usize| {
+    let lease = async |number: usize| {
         let store = if number.is_multiple_of(2) { &db.store } else { &other };
-        store.claim_outbox(db.now(), db.in_s(30), 7).await.unwrap()
+        store.lease_outbox(db.now(), db.in_s(30), 7).await.unwrap()
     };
-    // On PostgreSQL a caller may get fewer rows while others hold row locks, so claim twice.
-    let mut claimed = Vec::new();
+    // On PostgreSQL a caller may get fewer rows while others hold row locks, so lease twice.
+    let mut leased = Vec::new();
     for _ in 0..2 {
-        claimed.extend(join_all((0..12).map(claim)).await.into_iter().flatten());
+        leased.extend(join_all((0..12).map(lease)).await.into_iter().flatten());
     }
-    assert_eq!(claimed.len(), events.len(), "no event is claimed twice");
-    assert_eq!(ids(&claimed), ids(&events), "every event is claimed");
+    assert_eq!(leased.len(), events.len(), "no event is leased twice");
+    assert_eq!(ids(&leased), ids(&events), "every event is leased");
 }
 
-async fn lease_blocks_claims_until_expiry(db: Db) {
+async fn lease_blocks_leases_until_expiry(db: Db) {
     let events = write_events(&db, 3).await;
-    assert_eq!(claim_all(&db).await, ids(&events));
-    assert!(claim_all(&db).await.is_empty());
+    assert_eq!(lease_all(&db).await, ids(&events));
+    assert!(lease_all(&db).await.is_empty());
     db.advance_s(30);
-    assert_eq!(claim_all(&db).await, ids(&events));
+    assert_eq!(lease_all(&db).await, ids(&events));
 
     let leased_by_its_writer = event(&db, "new_chat");
     db.store.write_event(&leased_by_its_writer, &db.audit_entry("event"), db.in_s(10)).await.unwrap();
     db.advance_s(9);
-    assert!(claim_all(&db).await.is_empty());
+    assert!(lease_all(&db).await.is_empty());
     db.advance_s(1);
-    assert_eq!(claim_all(&db).await, HashSet::from([leased_by_its_writer.id]));
+    assert_eq!(lease_all(&db).await, HashSet::from([leased_by_its_writer.id]));
 }
 
-async fn events_are_claimed_oldest_first_with_payload_intact(db: Db) {
+async fn events_are_leased_oldest_first_with_payload_intact(db: Db) {
     let mut events = Vec::new();
     for name in ["new_chat", "urgent_chat", "settings_changed"] {
         let event = OutboxEvent { payload: (0..=255).collect(), ..event(&db, name) };
@@ -74,17 +74,17 @@ async fn events_are_claimed_oldest_first_with_payload_intact(db: Db) {
         db.advance_s(1);
         events.push(event);
     }
-    let first = db.store.claim_outbox(db.now(), db.in_s(30), 2).await.unwrap();
+    let first = db.store.lease_outbox(db.now(), db.in_s(30), 2).await.unwrap();
     assert_eq!(ids(&first), ids(&events[..2]));
     assert!(first.iter().all(|event| events.contains(event)));
-    assert_eq!(db.store.claim_outbox(db.now(), db.in_s(30), 2).await.unwrap(), events[2..]);
+    assert_eq!(db.store.lease_outbox(db.now(), db.in_s(30), 2).await.unwrap(), events[2..]);
 }
 
-async fn published_events_are_not_claimed(db: Db) {
+async fn published_events_are_not_leased(db: Db) {
     let events = write_events(&db, 3).await;
     db.store.mark_published(&[events[0].id, events[2].id], db.now()).await.unwrap();
     assert_eq!(db.store.notice_health(db.now()).await.unwrap().unpublished, 1);
-    assert_eq!(claim_all(&db).await, HashSet::from([events[1].id]));
+    assert_eq!(lease_all(&db).await, HashSet::from([events[1].id]));
     db.store.mark_published(&[], db.now()).await.unwrap();
 }
 
@@ -95,7 +95,7 @@ async fn unconsumed_events_are_republished(db: Db) {
     let unpublished = events[2].id;
     db.store.mark_published(&[recorded, lost], db.now()).await.unwrap();
     db.store.record_events("notifier", &[recorded], db.now(), &|_, _, _| Vec::new()).await.unwrap();
-    assert_eq!(claim_all(&db).await, HashSet::from([unpublished]));
+    assert_eq!(lease_all(&db).await, HashSet::from([unpublished]));
 
     let republish = async || db.store.republish_unrecorded(Duration::from_secs(10), db.now()).await.unwrap();
     db.advance_s(10);
@@ -106,7 +106,7 @@ async fn unconsumed_events_are_republished(db: Db) {
     assert_eq!(oldest(db.now().minus(Duration::from_secs(11))).await, None, "not old enough");
     assert_eq!(republish().await, 1);
     assert_eq!(republish().await, 0, "already requeued");
-    assert_eq!(claim_all(&db).await, HashSet::from([lost]));
+    assert_eq!(lease_all(&db).await, HashSet::from([lost]));
 
     // The backoff equals the event's age when last published (11 seconds), so a slow queue isn't flooded.
     db.store.mark_published(&[lost], db.now()).await.unwrap();

@@ -8,7 +8,7 @@ use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_store::{AttemptEnd, DeliveryChange};
 use futures_util::future::join_all;
 
-use crate::delivery_claims::{SENDER, TWILIO, claim_due, in_flight, stored_delivery};
+use crate::delivery_leases::{SENDER, TWILIO, in_flight, lease_due, stored_delivery};
 use crate::delivery_transitions::{accepted, apply_change, send_result};
 use crate::fixtures::{NEW_CHAT, plan_notices, recipient};
 use crate::test_database::Db;
@@ -39,19 +39,19 @@ async fn abandoned_attempt_is_found_after_lease_expires(db: Db) {
 
 async fn ambiguous_delivery_is_leased_to_one_process(db: Db) {
     plan_notices(&db, &recipient(&db, Owner, 1), NEW_CHAT, 30).await;
-    let attempts = claim_due(&db).await;
+    let attempts = lease_due(&db).await;
     let ambiguous: Vec<_> =
         attempts.iter().map(|attempt| send_result(&db, attempt.attempt_id, SendOutcome::Ambiguous)).collect();
     db.store.apply_delivery_changes(SENDER, &ambiguous).await.unwrap();
 
     let other = db.open_second_store();
-    let claim = async |number: usize| {
+    let lease = async |number: usize| {
         let store = if number.is_multiple_of(2) { &db.store } else { &other };
-        store.claim_ambiguous(TWILIO, db.now(), db.in_s(10), 7).await.unwrap()
+        store.lease_ambiguous(TWILIO, db.now(), db.in_s(10), 7).await.unwrap()
     };
     let mut leased = Vec::new();
     for _ in 0..6 {
-        leased.extend(join_all((0..4).map(claim)).await.into_iter().flatten());
+        leased.extend(join_all((0..4).map(lease)).await.into_iter().flatten());
     }
     leased.sort_by_key(|(_, attempt)| attempt.id);
     let mut expected: Vec<_> = attempts.iter().map(|attempt| attempt.attempt_id).collect();
@@ -59,16 +59,16 @@ async fn ambiguous_delivery_is_leased_to_one_process(db: Db) {
     assert_eq!(
         leased.iter().map(|(_, attempt)| attempt.id).collect::<Vec<_>>(),
         expected,
-        "each attempt is claimed once"
+        "each attempt is leased once"
     );
     for (delivery, attempt) in &leased {
         assert_eq!((delivery.state, delivery.id), (DeliveryState::Ambiguous, attempt.delivery_id));
     }
 
-    assert_eq!(claim(0).await, []);
+    assert_eq!(lease(0).await, []);
     db.advance_s(10);
     assert_eq!(apply_change(&db, accepted(&db, expected[0])).await, DeliveryState::Accepted);
-    let rest = db.store.claim_ambiguous(TWILIO, db.now(), db.in_s(10), 100).await.unwrap();
+    let rest = db.store.lease_ambiguous(TWILIO, db.now(), db.in_s(10), 100).await.unwrap();
     assert_eq!(rest.len(), 29, "the settled delivery is no longer due");
 }
 
@@ -78,12 +78,12 @@ async fn reconciliation_uses_latest_attempt(db: Db) {
     let change = send_result(&db, first.attempt_id, SendOutcome::NotSent);
     assert_eq!(apply_change(&db, change).await, DeliveryState::Ready);
     db.advance_s(60);
-    let [second] = <[_; 1]>::try_from(claim_due(&db).await).unwrap();
+    let [second] = <[_; 1]>::try_from(lease_due(&db).await).unwrap();
     assert_eq!(db.store.lost_attempts(db.in_s(30), 10).await.unwrap(), [second.attempt_id]);
     let change = send_result(&db, second.attempt_id, SendOutcome::Ambiguous);
     assert_eq!(apply_change(&db, change).await, DeliveryState::Ambiguous);
     let [(delivery, attempt)] =
-        <[_; 1]>::try_from(db.store.claim_ambiguous(TWILIO, db.now(), db.in_s(10), 10).await.unwrap())
+        <[_; 1]>::try_from(db.store.lease_ambiguous(TWILIO, db.now(), db.in_s(10), 10).await.unwrap())
             .unwrap();
     assert_eq!((attempt.id, attempt.number), (second.attempt_id, 2));
     assert_eq!(db.store.delivery_attempts(&[delivery]).await.unwrap().len(), 2);
@@ -112,7 +112,7 @@ async fn unconfirmed_delivery_is_polled_with_backoff(db: Db) {
     let mut poll_minutes = Vec::new();
     for minute in 1..1_000 {
         db.advance_s(60);
-        let due = db.store.claim_unconfirmed(TWILIO, db.now(), &policy, 10).await.unwrap();
+        let due = db.store.lease_unconfirmed(TWILIO, db.now(), &policy, 10).await.unwrap();
         poll_minutes.extend(due.iter().map(|_| minute));
     }
     assert_eq!(poll_minutes, [5, 10, 20, 40, 80, 160, 320, 640]);

@@ -62,9 +62,9 @@ async fn reminder_fires_when_due(db: Db) {
     let (events, repeats) = poll().await;
     assert_eq!(repeats, REMINDER);
     // The event is leased to the caller; the sweeper gets it only after the lease.
-    let free = db.store.claim_outbox(db.now(), db.in_s(30), 10).await.unwrap();
+    let free = db.store.lease_outbox(db.now(), db.in_s(30), 10).await.unwrap();
     assert!(!free.contains(&events[0]));
-    let in_the_outbox = db.store.claim_outbox(db.in_s(30), db.in_s(60), 10).await.unwrap();
+    let in_the_outbox = db.store.lease_outbox(db.in_s(30), db.in_s(60), 10).await.unwrap();
     assert!(in_the_outbox.contains(&events[0]));
 
     assert!(due_after_s(&db, 29 * 60).await.is_empty());

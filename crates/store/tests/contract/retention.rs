@@ -7,7 +7,7 @@ use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_store::model::conversation::FollowUp;
 use deskbell_testkit::wait_until;
 
-use crate::delivery_claims::{SENDER, claim_due};
+use crate::delivery_leases::{SENDER, lease_due};
 use crate::delivery_transitions::accepted;
 use crate::fixtures::{
     NEW_CHAT, append, create_chat, delivery, event, expect_created, plan_deliveries, plan_notices, recipient,
@@ -30,7 +30,7 @@ async fn purging_conversation_deletes_dependents(db: Db) {
         ..delivery(&db, event(&db, "new_chat").id, &recipient(&db, Owner, 1), NEW_CHAT)
     };
     plan_deliveries(&db, vec![notice]).await;
-    assert_eq!(claim_due(&db).await.len(), 1);
+    assert_eq!(lease_due(&db).await.len(), 1);
     db.advance_s(10);
     let recent = create_chat(&db, "Hello").await;
     assert_eq!(db.store.purge_conversations(db.now(), db.now()).await.unwrap(), 1);
@@ -76,7 +76,7 @@ async fn concurrently_updated_conversation_is_kept(db: Db) {
 
 async fn an_unsettled_delivery_stays(db: Db) {
     plan_notices(&db, &recipient(&db, Owner, 1), NEW_CHAT, 2).await;
-    let attempts = claim_due(&db).await;
+    let attempts = lease_due(&db).await;
     db.store.apply_delivery_changes(SENDER, &[accepted(&db, attempts[0].attempt_id)]).await.unwrap();
     assert_eq!(db.store.purge_deliveries(db.in_s(1)).await.unwrap(), 1);
     assert!(db.store.attempt(attempts[0].attempt_id).await.unwrap().is_none());

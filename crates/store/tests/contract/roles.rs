@@ -6,7 +6,7 @@ use deskbell_store::{Store, StoreOptions};
 use deskbell_testkit::postgres_roles::{ROLES, apply_roles, url_as};
 use diesel_async::{AsyncConnection as _, AsyncPgConnection, SimpleAsyncConnection as _};
 
-use crate::delivery_claims::{SENDER, claim_due};
+use crate::delivery_leases::{SENDER, lease_due};
 use crate::delivery_transitions::accepted;
 use crate::fixtures::{NEW_CHAT, create_chat, plan_notices, recipient};
 use crate::test_database::Db;
@@ -223,7 +223,7 @@ async fn admin_api_can_purge_old_rows() {
     db.store.add_recipient(&owner, &db.audit_entry("recipient.add")).await.unwrap();
     plan_notices(&db, &owner, NEW_CHAT, 1).await;
     db.store
-        .apply_delivery_changes(SENDER, &[accepted(&db, claim_due(&db).await[0].attempt_id)])
+        .apply_delivery_changes(SENDER, &[accepted(&db, lease_due(&db).await[0].attempt_id)])
         .await
         .unwrap();
     let store = store_as("admin_api", &db);

@@ -7,16 +7,16 @@ use deskbell_domain::delivery::{DeliveryReason, DeliveryState};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
-use deskbell_store::Claim;
+use deskbell_store::LeasedBatch;
 use deskbell_store::model::delivery::DeliveryFilter;
 use futures_util::future::join_all;
 
-use crate::delivery_claims::{ClaimOptions, SENDER, claim_due};
+use crate::delivery_leases::{LeaseOptions, SENDER, lease_due};
 use crate::fixtures::{NEW_CHAT, URGENT_CHAT, plan_notices, recipient};
 use crate::test_database::Db;
 
 on_both_databases![
-    only_one_concurrent_claim_gets_last_segment,
+    only_one_concurrent_lease_gets_last_segment,
     sender_is_limited_to_one_message_at_a_time,
     cap_defers_notices_and_reserves_urgent_budget,
     capped_notices_are_bundled_next_day,
@@ -37,40 +37,40 @@ async fn update_cap(db: &Db, daily_cap_segments: u32) {
     db.save_settings(&settings, current.version).await.expect("settings version should be current");
 }
 
-async fn only_one_concurrent_claim_gets_last_segment(db: Db) {
+async fn only_one_concurrent_lease_gets_last_segment(db: Db) {
     set_cap(&db, 20).await;
     let owner = recipient(&db, Owner, 1);
     plan_notices(&db, &owner, NEW_CHAT, 1).await;
-    let most = ClaimOptions { segments: 14, ..ClaimOptions::default() }.claim(&db, &db.store).await;
+    let most = LeaseOptions { segments: 14, ..LeaseOptions::default() }.lease(&db, &db.store).await;
     assert_eq!(most.attempts.len(), 1);
     plan_notices(&db, &owner, NEW_CHAT, 100).await;
 
     let other = db.open_second_store();
     let store = |number: usize| if number.is_multiple_of(2) { &db.store } else { &other };
-    // Open all connections first, so that the claims start together.
+    // Open all connections first, so that the leases start together.
     join_all((0..100).map(|number| store(number).ping())).await;
-    let claim = async |number: usize| {
-        ClaimOptions { limit: 1, ..ClaimOptions::default() }.claim(&db, store(number)).await
+    let lease = async |number: usize| {
+        LeaseOptions { limit: 1, ..LeaseOptions::default() }.lease(&db, store(number)).await
     };
-    let claims: Vec<Claim> = join_all((0..100).map(claim)).await;
-    assert_eq!(claims.iter().map(|claim| claim.attempts.len()).sum::<usize>(), 1);
-    assert_eq!(claims.iter().map(|claim| claim.deferred).sum::<usize>(), 99);
+    let leases: Vec<LeasedBatch> = join_all((0..100).map(lease)).await;
+    assert_eq!(leases.iter().map(|lease| lease.attempts.len()).sum::<usize>(), 1);
+    assert_eq!(leases.iter().map(|lease| lease.deferred).sum::<usize>(), 99);
     assert_eq!(db.store.budget(SENDER).await.unwrap().segments, 15);
 }
 
 async fn sender_is_limited_to_one_message_at_a_time(db: Db) {
     let second = Duration::from_secs(1);
     plan_notices(&db, &recipient(&db, Owner, 1), NEW_CHAT, 20).await;
-    let request = ClaimOptions { segments: 2, segment_time: second, ..ClaimOptions::default() };
-    let claims = join_all((0..10).map(|_| request.claim(&db, &db.store))).await;
-    assert_eq!(claims.iter().map(|claim| claim.attempts.len()).sum::<usize>(), 1);
-    for claim in &claims {
-        assert_eq!((claim.wait_until, claim.abandoned), (Some(db.in_s(2)), 0));
+    let request = LeaseOptions { segments: 2, segment_time: second, ..LeaseOptions::default() };
+    let leases = join_all((0..10).map(|_| request.lease(&db, &db.store))).await;
+    assert_eq!(leases.iter().map(|lease| lease.attempts.len()).sum::<usize>(), 1);
+    for lease in &leases {
+        assert_eq!((lease.wait_until, lease.abandoned), (Some(db.in_s(2)), 0));
     }
     db.advance_s(1);
-    assert_eq!(request.claim(&db, &db.store).await.attempts.len(), 0);
+    assert_eq!(request.lease(&db, &db.store).await.attempts.len(), 0);
     db.advance_s(1);
-    assert_eq!(request.claim(&db, &db.store).await.attempts.len(), 1);
+    assert_eq!(request.lease(&db, &db.store).await.attempts.len(), 1);
     assert_eq!(
         db.count("deliveries WHERE state = 'ready' AND attempts = 0").await,
         18,
@@ -82,28 +82,28 @@ async fn cap_defers_notices_and_reserves_urgent_budget(db: Db) {
     set_cap(&db, 20).await;
     let owner = recipient(&db, Owner, 1);
     plan_notices(&db, &owner, NEW_CHAT, 16).await;
-    let claim = ClaimOptions::default().claim(&db, &db.store).await;
-    assert_eq!((claim.attempts.len(), claim.deferred, claim.wait_until), (15, 1, None));
+    let lease = LeaseOptions::default().lease(&db, &db.store).await;
+    assert_eq!((lease.attempts.len(), lease.deferred, lease.wait_until), (15, 1, None));
     let ready = DeliveryFilter { states: vec![DeliveryState::Ready], ..Default::default() };
     let [delivery] = <[_; 1]>::try_from(db.store.deliveries(&ready, 10).await.unwrap()).unwrap();
     assert_eq!(delivery.reason, Some(DeliveryReason::DailyCap));
     assert_eq!(db.store.notice_health(db.now()).await.unwrap().over_cap, 1);
 
     plan_notices(&db, &owner, URGENT_CHAT, 6).await;
-    let claim = ClaimOptions::default().claim(&db, &db.store).await;
-    assert_eq!((claim.attempts.len(), claim.deferred), (3, 3), "the rest is kept for safety hazards");
+    let lease = LeaseOptions::default().lease(&db, &db.store).await;
+    assert_eq!((lease.attempts.len(), lease.deferred), (3, 3), "the rest is kept for safety hazards");
 }
 
 async fn capped_notices_are_bundled_next_day(db: Db) {
     set_cap(&db, 2).await;
     plan_notices(&db, &recipient(&db, Owner, 1), NEW_CHAT, 4).await;
-    let claim = ClaimOptions::default().claim(&db, &db.store).await;
-    assert_eq!((claim.attempts.len(), claim.deferred), (1, 3));
+    let lease = LeaseOptions::default().lease(&db, &db.store).await;
+    assert_eq!((lease.attempts.len(), lease.deferred), (1, 3));
     let midnight = Timestamp::from_utc_day(db.now().utc_day() + 1);
     db.clock.set(midnight.minus(Duration::from_secs(1)));
-    assert_eq!(claim_due(&db).await, []);
+    assert_eq!(lease_due(&db).await, []);
     db.advance_s(601);
-    let bodies: Vec<String> = claim_due(&db).await.into_iter().map(|attempt| attempt.body).collect();
+    let bodies: Vec<String> = lease_due(&db).await.into_iter().map(|attempt| attempt.body).collect();
     assert_eq!(bodies, ["To Person 1 of 3"]);
 }
 
@@ -111,12 +111,12 @@ async fn raising_cap_releases_deferred_notices(db: Db) {
     set_cap(&db, 2).await;
     db.advance_s(60);
     plan_notices(&db, &recipient(&db, Owner, 1), NEW_CHAT, 3).await;
-    assert_eq!(ClaimOptions::default().claim(&db, &db.store).await.deferred, 2);
+    assert_eq!(LeaseOptions::default().lease(&db, &db.store).await.deferred, 2);
     assert_eq!(db.store.reschedule(db.now()).await.unwrap(), 0, "nothing has changed");
     update_cap(&db, 100).await;
     db.advance_s(1);
     assert_eq!(db.store.reschedule(db.now()).await.unwrap(), 2);
-    let bodies: Vec<String> = claim_due(&db).await.into_iter().map(|attempt| attempt.body).collect();
+    let bodies: Vec<String> = lease_due(&db).await.into_iter().map(|attempt| attempt.body).collect();
     assert_eq!(bodies, ["To Person 1 of 2"]);
 }
 
@@ -124,18 +124,18 @@ async fn zero_cap_defers_notices_and_shows_in_health(db: Db) {
     set_cap(&db, 0).await;
     let owner = recipient(&db, Owner, 1);
     plan_notices(&db, &owner, URGENT_CHAT, 1).await;
-    assert_eq!(ClaimOptions::default().claim(&db, &db.store).await.deferred, 1);
+    assert_eq!(LeaseOptions::default().lease(&db, &db.store).await.deferred, 1);
     assert_eq!(db.store.notice_health(db.now()).await.unwrap().over_cap, 1);
     update_cap(&db, 100).await;
     db.advance_s(600);
-    assert_eq!(claim_due(&db).await.len(), 1);
+    assert_eq!(lease_due(&db).await.len(), 1);
 
     update_cap(&db, 0).await;
     plan_notices(&db, &owner, URGENT_CHAT, 1).await;
-    assert_eq!(ClaimOptions::default().claim(&db, &db.store).await.deferred, 1);
+    assert_eq!(LeaseOptions::default().lease(&db, &db.store).await.deferred, 1);
     db.advance_s(3 * 86_400);
     assert_eq!(
-        ClaimOptions::default().claim(&db, &db.store).await.abandoned,
+        LeaseOptions::default().lease(&db, &db.store).await.abandoned,
         1,
         "deferred notices eventually expire"
     );
@@ -143,18 +143,18 @@ async fn zero_cap_defers_notices_and_shows_in_health(db: Db) {
 
 async fn owner_is_notified_once_when_cap_is_reached(db: Db) {
     set_cap(&db, 20).await;
-    let request = ClaimOptions { warns_about_cap: true, ..ClaimOptions::default() };
+    let request = LeaseOptions { warns_about_cap: true, ..LeaseOptions::default() };
     let warning_count = async || db.count("deliveries WHERE kind = 'daily_limit'").await;
     let owner = recipient(&db, Owner, 1);
     plan_notices(&db, &owner, NEW_CHAT, 15).await;
-    request.claim(&db, &db.store).await;
+    request.lease(&db, &db.store).await;
     assert_eq!(warning_count().await, 0);
     plan_notices(&db, &owner, NEW_CHAT, 1).await;
-    request.claim(&db, &db.store).await;
+    request.lease(&db, &db.store).await;
     assert_eq!(warning_count().await, 1);
     plan_notices(&db, &owner, NEW_CHAT, 1).await;
-    let claim = request.claim(&db, &db.store).await;
-    let sent: Vec<_> = claim.attempts.iter().map(|attempt| attempt.delivery.kind).collect();
+    let lease = request.lease(&db, &db.store).await;
+    let sent: Vec<_> = lease.attempts.iter().map(|attempt| attempt.delivery.kind).collect();
     assert_eq!(sent, [NoticeKind::DailyLimit], "the warning fits within the cap");
     assert_eq!(warning_count().await, 1);
 }

@@ -13,7 +13,7 @@ use deskbell_store::model::staff_text::{InboundSms, SettleStaffText, StaffText, 
 use deskbell_store::{StartConversation, Store};
 use futures_util::future::join_all;
 
-use crate::delivery_claims::claim_due;
+use crate::delivery_leases::lease_due;
 use crate::fixtures::{
     NEW_CHAT, append, create_chat, delivery, event, expect_created, plan_deliveries, recipient,
 };
@@ -52,7 +52,7 @@ pub async fn notify_of_new_chat(db: &Db, person: &Recipient) -> StartConversatio
 async fn notify(db: &Db, to: &Recipient, chat: &StartConversation, kind: NoticeKind) {
     let notice = delivery(db, EventId::mint(&db.clock), to, kind);
     plan_deliveries(db, vec![NewDelivery { conversation_id: Some(chat.conversation_id), ..notice }]).await;
-    assert_eq!(claim_due(db).await.len(), 1);
+    assert_eq!(lease_due(db).await.len(), 1);
     db.execute("UPDATE deliveries SET state = 'sent', next_at = NULL WHERE state = 'sending'").await;
     // An immediate reply would be treated as an auto-reply.
     db.advance_s(60);

@@ -10,7 +10,7 @@ use deskbell_store::model::delivery::DeliveryFilter;
 use deskbell_store::model::widget_settings::{VersionedWidgetSettings, WidgetLoad, WidgetSettingsChange};
 use futures_util::future::join_all;
 
-use crate::delivery_claims::{ClaimOptions, SENDER};
+use crate::delivery_leases::{LeaseOptions, SENDER};
 use crate::delivery_transitions::{accepted, send_result};
 use crate::fixtures::{NEW_CHAT, URGENT_CHAT, event, plan_notices, recipient};
 use crate::test_database::Db;
@@ -143,13 +143,13 @@ async fn reordering_requires_each_recipient_exactly_once(db: Db) {
 
 async fn daily_usage_counts_sent_and_possibly_sent_segments(db: Db) {
     let owner = recipient(&db, Owner, 1);
-    let request = ClaimOptions { segments: 2, ..ClaimOptions::default() };
+    let request = LeaseOptions { segments: 2, ..LeaseOptions::default() };
     plan_notices(&db, &owner, NEW_CHAT, 1).await;
-    let yesterday = request.claim(&db, &db.store).await.attempts.remove(0);
+    let yesterday = request.lease(&db, &db.store).await.attempts.remove(0);
     db.store.apply_delivery_changes(SENDER, &[accepted(&db, yesterday.attempt_id)]).await.unwrap();
     db.advance_s(86_400);
     plan_notices(&db, &owner, NEW_CHAT, 3).await;
-    let today = request.claim(&db, &db.store).await.attempts;
+    let today = request.lease(&db, &db.store).await.attempts;
     assert_eq!(today.len(), 3);
     // One is ambiguous, one was not sent, and one is in flight.
     let ambiguous = send_result(&db, today[0].attempt_id, SendOutcome::Ambiguous);

@@ -63,12 +63,12 @@ async fn run_worker(
 ) -> StoreResult<()> {
     while !stop.is_cancelled() {
         let now = state.now();
-        let claimed = state.store.claim_outbound_jobs(webhook, now, now.plus(LEASE), CONCURRENCY).await?;
-        if claimed.is_empty() {
+        let leased = state.store.lease_outbound_jobs(webhook, now, now.plus(LEASE), CONCURRENCY).await?;
+        if leased.is_empty() {
             break;
         }
 
-        let results = join_all(claimed.iter().map(|job| send(state, job))).await;
+        let results = join_all(leased.iter().map(|job| send(state, job))).await;
         results.into_iter().collect::<StoreResult<()>>()?;
     }
 

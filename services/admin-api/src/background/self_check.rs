@@ -77,7 +77,7 @@ impl SelfCheck {
     /// No step's failure stops the others.
     async fn run(&mut self) -> anyhow::Result<()> {
         let refreshed = self.refresh_contacts().await;
-        let claim = bounded(self.shared.claim(&self.app)).await;
+        let lease = bounded(self.shared.lease(&self.app)).await;
 
         if self.app.store.check_writes().is_err() {
             let _read_by_find_outage = self.app.store.heartbeat("admin-api", self.app.now()).await;
@@ -89,7 +89,7 @@ impl SelfCheck {
         self.count_run(reportable);
 
         // Without the database, every replica sends alerts, because duplicates are better than silence.
-        let is_standby = matches!(claim, Ok(false));
+        let is_standby = matches!(lease, Ok(false));
         let emailed = self.waiting_chats.email(&self.app, &self.contacts, cause, is_standby).await;
         if is_standby {
             return emailed.and(refreshed);
@@ -107,7 +107,7 @@ impl SelfCheck {
             now: self.app.now(),
         };
         let channels =
-            Channels { app: &self.app, contacts: &self.contacts, outage: cause, has_queue: claim.is_ok() };
+            Channels { app: &self.app, contacts: &self.contacts, outage: cause, has_queue: lease.is_ok() };
         let alerted = channels.send_due(situation, &mut self.shared.state).await;
 
         let saved = bounded(self.shared.save(&self.app)).await.map(drop);

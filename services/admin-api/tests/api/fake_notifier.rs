@@ -8,7 +8,7 @@ use deskbell_domain::delivery::{
     NewDelivery, ProviderStatus, SendOutcome, StatusReport,
 };
 use deskbell_domain::notices::bundling::{BundleSummary, FloodRules};
-use deskbell_domain::notices::dispatch::ClaimRequest;
+use deskbell_domain::notices::dispatch::LeaseRequest;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::settings::NotificationSettings;
@@ -114,7 +114,7 @@ async fn send_due(app: &TestApp) -> Vec<SentNotice> {
         sent.lock().unwrap().push(SentNotice { recipient_name, attempt_id: id, link });
         attempt
     };
-    let request = ClaimRequest {
+    let request = LeaseRequest {
         chat_numbers: &[],
         sender: SENDER,
         providers: &["twilio"],
@@ -128,7 +128,7 @@ async fn send_due(app: &TestApp) -> Vec<SentNotice> {
         prepare: &prepare,
         plan_cap_warning: &|_, _, _| Vec::new(),
     };
-    app.store.claim(&request).await.unwrap();
+    app.store.lease(&request).await.unwrap();
     sent.into_inner().unwrap()
 }
 

@@ -135,7 +135,7 @@ async fn events_are_marked_published_before_shutdown(app: TestApp) {
     app.start_chat(&message("Hello")).await;
     let later = app.clock.now().plus(Duration::from_secs(3_600));
     wait_until("the event is marked as published", Duration::from_secs(10), || async {
-        app.store.claim_outbox(later, later, 10).await.unwrap().is_empty()
+        app.store.lease_outbox(later, later, 10).await.unwrap().is_empty()
     })
     .await;
 }

@@ -77,7 +77,7 @@ impl Engine {
 
     /// The stored provider names of the deliveries that this engine sends. A dry run never takes texts that
     /// another notifier can really send.
-    pub(super) fn claims_for(&self) -> Vec<&'static str> {
+    pub(super) fn served_providers(&self) -> Vec<&'static str> {
         if self.channel() == Channel::Sms && self.sms.kind() != SenderKind::Simulated {
             SMS_PROVIDER_NAMES.to_vec()
         } else {

@@ -10,12 +10,12 @@ use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{DeadLetterId, EventId, Timestamp};
 use deskbell_live::hint::NoticeHint;
-use deskbell_store::model::delivery_claim::{NOTIFIER, PlanEvent};
+use deskbell_store::model::delivery_lease::{NOTIFIER, PlanEvent};
 use deskbell_store::model::event::DeadLetter;
-use deskbell_store::{Claim, ClaimedAttempt};
+use deskbell_store::{LeasedAttempt, LeasedBatch};
 
-use super::claim::{self, claim_request};
-use super::hints::hint_for_claimed;
+use super::hints::hint_for_leased;
+use super::lease::{self, lease_request};
 use super::{Engine, StepError};
 use crate::decode_event::{DecodedEvent, InvalidEvent, decode_event};
 use crate::fault_injection::FaultPoint;
@@ -30,12 +30,12 @@ pub struct RawEvent<'a> {
 #[derive(Clone, Debug, Default)]
 pub struct ConsumedBatch {
     /// Attempts whose requests may start.
-    pub attempts: Vec<ClaimedAttempt>,
-    pub has_unclaimed: bool,
+    pub attempts: Vec<LeasedAttempt>,
+    pub has_unleased: bool,
 }
 
 impl Engine {
-    /// Records a batch of events with their deliveries and claims at most `slots` due notices. Unreadable events
+    /// Records a batch of events with their deliveries and leases at most `slots` due notices. Unreadable events
     /// become dead letters. Acknowledge only on success; on error, retry the whole batch.
     pub async fn consume(&self, batch: &[RawEvent<'_>], slots: usize) -> Result<ConsumedBatch, StepError> {
         self.faults.check(FaultPoint::Received)?;
@@ -115,11 +115,11 @@ impl Engine {
             planned
         };
 
-        let (recorded, claim) = if slots == 0 || notifications.is_empty() {
-            (self.store.record_events(NOTIFIER, &ids, now, plan).await?, Claim::default())
+        let (recorded, lease) = if slots == 0 || notifications.is_empty() {
+            (self.store.record_events(NOTIFIER, &ids, now, plan).await?, LeasedBatch::default())
         } else {
-            let request = claim_request!(self, slots, false);
-            self.store.record_and_claim(NOTIFIER, &ids, plan, &request).await?
+            let request = lease_request!(self, slots, false);
+            self.store.record_and_lease(NOTIFIER, &ids, plan, &request).await?
         };
         if has_push_or_call.load(Ordering::Relaxed) {
             self.push_or_call_planned.notify_waiters();
@@ -130,17 +130,16 @@ impl Engine {
                 notifications.get(&event.event_id).and_then(|(notification, _)| notification.conversation_id);
             NoticeHint { conversation_id, event_id: event.event_id }
         });
-        self.send_hints(planned_hints.chain(claim.attempts.iter().map(hint_for_claimed)));
+        self.send_hints(planned_hints.chain(lease.attempts.iter().map(hint_for_leased)));
 
-        claim::log_unsent(&claim);
+        lease::log_unsent(&lease);
         let fresh = u64::try_from(recorded.len()).unwrap_or(u64::MAX);
         metrics::counter!("events_recorded_total").increment(fresh);
 
         let planned: usize = recorded.iter().map(|event| event.deliveries).sum();
-        let is_from_batch =
-            |claimed: &&ClaimedAttempt| notifications.contains_key(&claimed.delivery.event_id);
-        let started = claim.attempts.iter().filter(is_from_batch).count();
-        Ok(ConsumedBatch { has_unclaimed: started < planned, attempts: claim.attempts })
+        let is_from_batch = |leased: &&LeasedAttempt| notifications.contains_key(&leased.delivery.event_id);
+        let started = lease.attempts.iter().filter(is_from_batch).count();
+        Ok(ConsumedBatch { has_unleased: started < planned, attempts: lease.attempts })
     }
 
     /// The provider to plan deliveries for: this notifier's, unless it cannot send and others can.

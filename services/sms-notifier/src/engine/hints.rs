@@ -8,7 +8,7 @@ use std::time::Duration;
 use deskbell_bus::Bus;
 use deskbell_domain::Timestamp;
 use deskbell_live::hint::{self, NoticeHint, Work};
-use deskbell_store::{AppliedChange, ClaimedAttempt};
+use deskbell_store::{AppliedChange, LeasedAttempt};
 
 /// High enough to look live, and low enough not to slow down sending.
 const HINTS_PER_SECOND_MAX: u32 = 50;
@@ -63,8 +63,8 @@ impl Budget {
     }
 }
 
-pub(super) fn hint_for_claimed(claimed: &ClaimedAttempt) -> NoticeHint {
-    let delivery = &claimed.delivery;
+pub(super) fn hint_for_leased(leased: &LeasedAttempt) -> NoticeHint {
+    let delivery = &leased.delivery;
     NoticeHint { conversation_id: delivery.conversation_id, event_id: delivery.event_id }
 }
 

@@ -12,7 +12,8 @@ impl Engine {
     /// Polls the provider for accepted messages without a final status; returns how many.
     pub async fn poll_statuses(&self) -> Result<usize, StepError> {
         let now = self.clock().now();
-        let due = self.store.claim_unconfirmed(&self.claims_for(), now, self.policy(), BATCH_MAX).await?;
+        let due =
+            self.store.lease_unconfirmed(&self.served_providers(), now, self.policy(), BATCH_MAX).await?;
         let results = join_all(due.iter().map(|attempt| self.poll_status(attempt))).await;
         let changes: Vec<DeliveryChange> = results.into_iter().flatten().collect();
         self.apply(&changes).await?;

@@ -22,7 +22,7 @@ impl Engine {
     pub async fn reconcile(&self) -> Result<usize, StepError> {
         let now = self.clock().now();
         let lease_until = now.plus(LOOKUP_LEASE);
-        let due = self.store.claim_ambiguous(&self.claims_for(), now, lease_until, BATCH_MAX).await?;
+        let due = self.store.lease_ambiguous(&self.served_providers(), now, lease_until, BATCH_MAX).await?;
 
         let mut by_phone: BTreeMap<&str, Vec<&Attempt>> = BTreeMap::new();
         for (delivery, attempt) in &due {

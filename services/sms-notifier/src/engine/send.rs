@@ -4,7 +4,7 @@ use std::task::Poll;
 
 use deskbell_domain::delivery::SendOutcome;
 use deskbell_domain::offline_replies::TEXT_VALIDITY;
-use deskbell_store::ClaimedAttempt;
+use deskbell_store::LeasedAttempt;
 
 use super::Engine;
 use crate::fault_injection::{Crash, FaultPoint};
@@ -17,26 +17,26 @@ pub struct CompletedAttempt {
 }
 
 impl Engine {
-    /// Sends a claimed attempt. Returns `Err` only at a fault point; other failures are reported in the
+    /// Sends a leased attempt. Returns `Err` only at a fault point; other failures are reported in the
     /// outcome.
-    pub async fn send(&self, claimed: &ClaimedAttempt) -> Result<CompletedAttempt, Crash> {
+    pub async fn send(&self, leased: &LeasedAttempt) -> Result<CompletedAttempt, Crash> {
         self.faults.check(FaultPoint::AttemptCommitted)?;
 
         let could_outlast_lease =
-            self.clock().now().plus(self.policy().request_timeout) >= claimed.lease_until;
+            self.clock().now().plus(self.policy().request_timeout) >= leased.lease_until;
         if could_outlast_lease {
             // This process stalled: the lease could expire before the request ends.
             let result = SendResult { outcome: SendOutcome::NotSent, status: None, code: None };
-            return Ok(CompletedAttempt { attempt_id: claimed.attempt_id, result });
+            return Ok(CompletedAttempt { attempt_id: leased.attempt_id, result });
         }
 
         let message = SendRequest {
-            attempt_id: claimed.attempt_id,
-            delivery: &claimed.delivery,
-            to: &claimed.delivery.phone,
-            chat_number: claimed.chat_number.as_deref(),
-            body: &claimed.body,
-            validity: claimed.delivery.is_to_customer().then_some(TEXT_VALIDITY),
+            attempt_id: leased.attempt_id,
+            delivery: &leased.delivery,
+            to: &leased.delivery.phone,
+            chat_number: leased.chat_number.as_deref(),
+            body: &leased.body,
+            validity: leased.delivery.is_to_customer().then_some(TEXT_VALIDITY),
         };
 
         let mut request = self.provider.send(&message);
@@ -49,6 +49,6 @@ impl Engine {
         };
 
         self.faults.check(FaultPoint::ResponseRead)?;
-        Ok(CompletedAttempt { attempt_id: claimed.attempt_id, result })
+        Ok(CompletedAttempt { attempt_id: leased.attempt_id, result })
     }
 }

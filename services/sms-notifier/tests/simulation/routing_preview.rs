@@ -209,7 +209,7 @@ async fn simulate_notices(
 
 pub async fn send_due(engine: &Engine) {
     let mut completed = Vec::new();
-    for attempt in engine.claim(100, false).await.unwrap().attempts {
+    for attempt in engine.lease(100, false).await.unwrap().attempts {
         completed.push(engine.send(&attempt).await.unwrap());
     }
     if !completed.is_empty() {

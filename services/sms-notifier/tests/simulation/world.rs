@@ -20,7 +20,7 @@ use deskbell_sms_notifier::engine::{CompletedAttempt, Engine, EngineOptions};
 use deskbell_sms_notifier::fault_injection::{Crash, FaultPoint, Faults};
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::model::settings_and_audit::AuditEntry;
-use deskbell_store::{ClaimedAttempt, SettingsChange, Store, StoreOptions};
+use deskbell_store::{LeasedAttempt, SettingsChange, Store, StoreOptions};
 use rand::rngs::StdRng;
 use rand::seq::SliceRandom as _;
 use rand::{RngExt as _, SeedableRng as _};
@@ -90,7 +90,7 @@ pub struct World {
     crashes: Arc<Mutex<[usize; FaultPoint::ALL.len()]>>,
     crash_rate: Arc<Mutex<u32>>,
     relay_queue: Vec<OutboxEvent>,
-    claimed: Vec<ClaimedAttempt>,
+    leased: Vec<LeasedAttempt>,
     completed: Vec<CompletedAttempt>,
 }
 
@@ -144,7 +144,7 @@ impl World {
             crashes,
             crash_rate,
             relay_queue: Vec::new(),
-            claimed: Vec::new(),
+            leased: Vec::new(),
             completed: Vec::new(),
         }
     }
@@ -202,7 +202,7 @@ impl World {
 
     fn nothing_in_flight(&self) -> bool {
         self.provider.records.lock().unwrap().receipts.is_empty()
-            && self.claimed.is_empty()
+            && self.leased.is_empty()
             && self.completed.is_empty()
     }
 
@@ -268,7 +268,7 @@ impl World {
                 }
                 3 if self.roll(2) == 0 => self.sweep().await,
                 4 => self.consume().await,
-                5 | 6 => self.claim().await,
+                5 | 6 => self.lease().await,
                 7 | 8 => self.send().await,
                 9 => self.settle().await,
                 10 => self.deliver_receipt().await?,
@@ -301,11 +301,11 @@ impl World {
         self.consume().await;
         self.run_maintenance().await;
         if self.is_multi_day {
-            self.claim_all().await;
+            self.lease_all().await;
         } else {
-            self.claim().await;
+            self.lease().await;
         }
-        while !self.claimed.is_empty() {
+        while !self.leased.is_empty() {
             self.send().await;
         }
         self.settle().await;

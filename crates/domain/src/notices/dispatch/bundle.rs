@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use super::recap::{SentText, omit_shown_messages};
-use super::{ClaimRequest, FilteredChat};
+use super::{FilteredChat, LeaseRequest};
 use crate::delivery::Delivery;
 use crate::ids::ConversationId;
 use crate::notices::bundling::{BundleSummary, should_bundle};
@@ -80,7 +80,7 @@ impl Bundle {
     pub(super) fn summary(
         &self,
         settings: &NotificationSettings,
-        request: &ClaimRequest<'_>,
+        request: &LeaseRequest<'_>,
     ) -> Option<BundleSummary> {
         // A resent bundle may hold both a notice and its reminder; count each chat once.
         let mut chats = HashSet::new();

@@ -3,7 +3,7 @@
 
 use std::collections::HashSet;
 
-use super::ClaimRequest;
+use super::LeaseRequest;
 use crate::delivery::Delivery;
 use crate::ids::{ConversationId, RecipientId};
 use crate::notices::network_hash::UrgentQuotaUsage;
@@ -15,13 +15,13 @@ type Key = (ConversationId, Priority);
 #[derive(Debug, Default)]
 pub struct FirstUrgentChats {
     chats: HashSet<Key>,
-    /// Who has already been notified on the channel being claimed.
+    /// Who has already been notified on the channel being leased.
     notified: HashSet<(Key, RecipientId)>,
 }
 
 impl FirstUrgentChats {
     /// Takes the chats' recent urgent deliveries, in any state and on any channel.
-    pub fn from_deliveries(urgent: &[Delivery], request: &ClaimRequest<'_>) -> Self {
+    pub fn from_deliveries(urgent: &[Delivery], request: &LeaseRequest<'_>) -> Self {
         let first = urgent.iter().filter(|delivery| delivery.facts.quota_usage().is_untouched());
         let sent = urgent.iter().filter(|delivery| {
             request.is_same_channel(delivery) && (delivery.attempts > 0 || delivery.bundled_with.is_some())

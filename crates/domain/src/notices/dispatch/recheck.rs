@@ -1,4 +1,4 @@
-//! Rechecks a notice against changes since it was planned, as read in the transaction that claims it.
+//! Rechecks a notice against changes since it was planned, as read in the transaction that leases it.
 
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;
@@ -41,7 +41,7 @@ pub struct RecheckContext {
     /// Loaded only for texts that may repeat earlier words, even fresh ones.
     pub filtered: HashMap<ConversationId, FilteredChat>,
     pub first_urgent: FirstUrgentChats,
-    /// Loaded only when claiming calls.
+    /// Loaded only when leasing calls.
     pub calls: RecentCalls,
 }
 

@@ -66,7 +66,7 @@ impl Fixture {
     /// Returns the number of notices in each text and the outcomes of the unsent notices.
     fn dispatch(mut self) -> (Vec<usize>, Vec<(UnsentOutcome, Option<DeliveryReason>)>) {
         let flood = FloodRules { texts_max: self.texts_max };
-        let request = ClaimRequest {
+        let request = LeaseRequest {
             sender: "+15005550006",
             chat_numbers: &[],
             providers: &[TWILIO],
@@ -170,8 +170,8 @@ fn receipt_waits_only_for_an_earlier_receipt_to_its_phone() {
     assert!(!waits_behind(RECEIPT, NEW, |_| {}));
     assert!(!waits_behind(URGENT, RECEIPT, |_| {}));
 
-    let in_one_claim = Fixture::fresh(&[RECEIPT, RECEIPT, NEW]).dispatch();
-    assert_eq!(in_one_claim, (vec![1, 1], vec![(UnsentOutcome::StillDue, None)]));
+    let in_one_lease = Fixture::fresh(&[RECEIPT, RECEIPT, NEW]).dispatch();
+    assert_eq!(in_one_lease, (vec![1, 1], vec![(UnsentOutcome::StillDue, None)]));
 }
 
 #[test]

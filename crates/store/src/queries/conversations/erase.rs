@@ -12,7 +12,7 @@ use super::erase_older_receipts::OlderReceipts;
 use super::notices::lock_due::lock_deliveries;
 use super::notices::reply_topics;
 use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, erase_staff_texts, events};
-use crate::model::delivery_claim::NOTIFIER;
+use crate::model::delivery_lease::NOTIFIER;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{

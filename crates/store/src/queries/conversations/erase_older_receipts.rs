@@ -19,7 +19,7 @@ use diesel::prelude::*;
 use super::erase_staff_texts::reword;
 use super::{Conn, events, files};
 use crate::model::delivery::delivery_columns;
-use crate::model::delivery_claim::NOTIFIER;
+use crate::model::delivery_lease::NOTIFIER;
 use crate::model::staff_text::ERASED;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, deliveries, messages, outbox, receipt_chats};

@@ -9,7 +9,7 @@ use serde_json::json;
 
 use super::{Conn, events};
 use crate::model::delivery::delivery_columns;
-use crate::model::delivery_claim::NOTIFIER;
+use crate::model::delivery_lease::NOTIFIER;
 use crate::model::staff_text::ERASED;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, dead_letters, deliveries, outbox, receipt_chats, staff_texts};

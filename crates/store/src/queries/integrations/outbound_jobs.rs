@@ -55,7 +55,7 @@ pub(crate) async fn due_outbound_targets(
     table::table.filter(is_due(now)).select(table::hook_id).distinct().load(conn).await
 }
 
-pub(crate) async fn claim_outbound_jobs(
+pub(crate) async fn lease_outbound_jobs(
     conn: &mut Conn,
     webhook: Option<WebhookId>,
     now: Timestamp,
@@ -84,7 +84,7 @@ pub(crate) async fn claim_outbound_jobs(
     };
 
     let ids: Vec<OutboundJobId> = due.load(conn).await?;
-    // Recheck `is_due` so that only one process claims each job.
+    // Recheck `is_due` so that only one process leases each job.
     diesel::update(table::table.filter(table::id.eq_any(ids)).filter(is_due(now)))
         .set((table::attempts.eq(table::attempts + 1), table::next_at.eq(lease_until)))
         .returning(OutboundJob::as_returning())

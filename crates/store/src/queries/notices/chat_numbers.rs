@@ -4,7 +4,7 @@ use crate::sql::unindexed;
 use std::time::Duration;
 
 use deskbell_domain::delivery::DeliveryState;
-use deskbell_domain::notices::dispatch::{Bundle, ClaimRequest};
+use deskbell_domain::notices::dispatch::{Bundle, LeaseRequest};
 use deskbell_domain::notices::template_facts::Content;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
@@ -23,7 +23,7 @@ const FAILURES_MAX: i64 = 100;
 pub(crate) async fn assign(
     conn: &mut Conn,
     text: &Bundle,
-    request: &ClaimRequest<'_>,
+    request: &LeaseRequest<'_>,
 ) -> QueryResult<Option<String>> {
     let delivery = &text.delivery;
     let (Some(phone), Some(chat)) = (delivery.recipient_id, delivery.conversation_id) else {

@@ -8,7 +8,7 @@ use deskbell_domain::delivery::{AttemptOutcome, Channel, Delivery, DeliveryReaso
 use deskbell_domain::notices::bundling::{LOOK_BACK_MAX, WINDOW};
 use deskbell_domain::notices::call_limits::{CALL_LIMIT_WINDOW, RecentCalls};
 use deskbell_domain::notices::dispatch::{
-    ClaimRequest, FirstUrgentChats, LatestNotices, ORDER_WAIT_MAX, RecentTexts, RecheckContext,
+    FirstUrgentChats, LatestNotices, LeaseRequest, ORDER_WAIT_MAX, RecentTexts, RecheckContext,
     can_be_bundled, is_fresh, keeps_order,
 };
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
@@ -23,7 +23,7 @@ use crate::model::delivery::delivery_columns;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, chat_handling, conversations, deliveries, follow_ups};
 
-/// Maximum notices added to the claimed ones.
+/// Maximum notices added to the due ones.
 const BUNDLED_MAX: i64 = 1_000;
 
 /// Reasons a notice is deferred for bundling.
@@ -46,7 +46,7 @@ const ACTIVE_STATES: [DeliveryState; 7] = [
 pub(crate) async fn add_bundle_members(
     conn: &mut Conn,
     candidates: &mut Vec<Delivery>,
-    request: &ClaimRequest<'_>,
+    request: &LeaseRequest<'_>,
 ) -> QueryResult<()> {
     let bundleable: Vec<&Delivery> = candidates.iter().filter(|delivery| can_be_bundled(delivery)).collect();
     if bundleable.is_empty() {
@@ -87,7 +87,7 @@ pub(crate) async fn conversation_states(
     conn: &mut Conn,
     due: &[Delivery],
     planned: &[Delivery],
-    request: &ClaimRequest<'_>,
+    request: &LeaseRequest<'_>,
 ) -> QueryResult<RecheckContext> {
     let sent_texts = sent_texts::recapped_by(conn, due).await?;
     let filtered = filtered_texts::filtered_chats(conn, due, request.now).await?;
@@ -172,7 +172,7 @@ fn chat_ids_for(kind: NoticeKind, due: &[Delivery]) -> Vec<ConversationId> {
 async fn first_urgent(
     conn: &mut Conn,
     due: &[Delivery],
-    request: &ClaimRequest<'_>,
+    request: &LeaseRequest<'_>,
 ) -> QueryResult<FirstUrgentChats> {
     let kind = NoticeKind::Chat(NoticeType::UrgentChat);
     let chats = chat_ids_for(kind, due);
@@ -259,7 +259,7 @@ async fn latest(
     conn: &mut Conn,
     chats: &[ConversationId],
     planned: &[Delivery],
-    request: &ClaimRequest<'_>,
+    request: &LeaseRequest<'_>,
 ) -> QueryResult<LatestNotices> {
     let now = request.now;
     // A sent notice isn't deferred, even if a status lookup is still scheduled.
@@ -284,9 +284,9 @@ async fn latest(
 pub(crate) async fn recent_texts(
     conn: &mut Conn,
     due: &[Delivery],
-    request: &ClaimRequest<'_>,
+    request: &LeaseRequest<'_>,
 ) -> QueryResult<RecentTexts> {
-    let ClaimRequest { flood, providers, now, .. } = *request;
+    let LeaseRequest { flood, providers, now, .. } = *request;
     let rate_limited = due.iter().filter(|delivery| delivery.kind.rules().lane.is_some());
     let people: BTreeSet<_> = rate_limited.filter_map(|delivery| delivery.recipient_id).collect();
     let people = Vec::from_iter(people);
@@ -303,7 +303,7 @@ pub(crate) async fn recent_texts(
     Ok(recent)
 }
 
-/// The latest rate-limited notices to these recipients, except those still awaiting their first claim.
+/// The latest rate-limited notices to these recipients, except those still awaiting their first dispatch.
 async fn recent_notices(
     conn: &mut impl PipelinedConn,
     people: &[RecipientId],
@@ -373,7 +373,7 @@ async fn record_notified_chats(conn: &mut Conn, recent: &mut RecentTexts) -> Que
 pub(crate) async fn unfinished_texts(
     conn: &mut Conn,
     due: &[Delivery],
-    request: &ClaimRequest<'_>,
+    request: &LeaseRequest<'_>,
 ) -> QueryResult<Vec<Delivery>> {
     let phones: Vec<_> = due.iter().filter(|text| keeps_order(text)).map(|text| text.phone.clone()).collect();
     if phones.is_empty() {

@@ -1,7 +1,7 @@
 //! Locks due work without blocking on other workers, by skipping locked rows.
 
 use deskbell_domain::delivery::{Delivery, DeliveryState, URGENT_PRIORITY_LIMIT};
-use deskbell_domain::notices::dispatch::ClaimRequest;
+use deskbell_domain::notices::dispatch::LeaseRequest;
 use deskbell_domain::notices::policy::BATCHING_MAX;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
@@ -26,7 +26,7 @@ pub(crate) async fn lock_deliveries(conn: &mut Conn, ids: Vec<DeliveryId>) -> Qu
 /// Due deliveries, highest priority first. Unknown kinds are left to the later release that wrote them.
 pub(crate) async fn notices(
     conn: &mut impl PipelinedConn,
-    request: &ClaimRequest<'_>,
+    request: &LeaseRequest<'_>,
 ) -> QueryResult<Vec<Delivery>> {
     let priority_limit = if request.urgent_only { URGENT_PRIORITY_LIMIT } else { i32::MAX };
     let due = deliveries::table

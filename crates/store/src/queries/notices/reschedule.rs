@@ -1,5 +1,5 @@
 //! Makes deferred notices due when the delay no longer applies: the clock was corrected, the settings
-//! changed, or the push device was removed. The next claim reevaluates them.
+//! changed, or the push device was removed. The next dispatch reevaluates them.
 
 use super::deliveries::is_unsettled;
 use std::time::Duration;

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use super::business::settings;
 use super::enqueue::enqueue;
 use super::{Conn, budgets, deliveries, team};
-use crate::model::delivery_claim::PlanUnreachable;
+use crate::model::delivery_lease::PlanUnreachable;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{push_devices, recipients};
 

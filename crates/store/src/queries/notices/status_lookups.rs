@@ -14,7 +14,7 @@ use crate::model::delivery::Attempt;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries, recipients};
 
-pub(crate) async fn claim_ambiguous(
+pub(crate) async fn lease_ambiguous(
     conn: &mut Conn,
     providers: &[&str],
     now: Timestamp,
@@ -24,7 +24,7 @@ pub(crate) async fn claim_ambiguous(
     lease_due(conn, &[DeliveryState::Ambiguous], providers, now, &|_| Some(lease_until), limit).await
 }
 
-pub(crate) async fn claim_unconfirmed(
+pub(crate) async fn lease_unconfirmed(
     conn: &mut Conn,
     providers: &[&str],
     now: Timestamp,

@@ -17,7 +17,7 @@ use super::filtered_texts::FILTERED;
 use super::{Conn, PipelinedConn, budgets};
 use crate::model::bulk_rows::{AttemptUpdate, DeliveryUpdate};
 use crate::model::delivery::{Attempt, delivery_columns};
-use crate::model::delivery_claim::{AppliedChange, DeliveryChange};
+use crate::model::delivery_lease::{AppliedChange, DeliveryChange};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries, recipients};
 

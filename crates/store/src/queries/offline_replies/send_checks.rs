@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, EMAIL, TWILIO};
-use deskbell_domain::notices::dispatch::ClaimRequest;
+use deskbell_domain::notices::dispatch::LeaseRequest;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::offline_replies::{
     ContactHistory, CustomerChecks, LIMITS_WINDOW, OfflineReplyPolicy, SentText, TextConsent,
@@ -26,7 +26,7 @@ pub(crate) async fn load<'a>(
     conn: &mut Conn,
     texts: &[Delivery],
     texting: OfflineReplyPolicy<'a>,
-    request: &ClaimRequest<'_>,
+    request: &LeaseRequest<'_>,
 ) -> QueryResult<CustomerChecks<'a>> {
     let chats: Vec<ConversationId> = texts.iter().filter_map(|text| text.conversation_id).collect();
     let numbers: Vec<String> = texts.iter().map(|text| text.phone.clone()).collect();
@@ -74,7 +74,7 @@ pub(crate) async fn load<'a>(
 async fn recently_sent(
     conn: &mut Conn,
     numbers: Vec<String>,
-    request: &ClaimRequest<'_>,
+    request: &LeaseRequest<'_>,
 ) -> QueryResult<Vec<SentText>> {
     let free = AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free());
     let within = |time| attempts::started_at.gt(request.now.minus(time));

@@ -113,7 +113,7 @@ async fn recipient_id_for(conn: &mut Conn, person: Assignee) -> QueryResult<Opti
     }
 }
 
-/// Flags the delivery so the next claim drops it. Updates one row at a time to avoid holding a lock while
+/// Flags the delivery so the next dispatch drops it. Updates one row at a time to avoid holding a lock while
 /// waiting for another.
 async fn cancel_fallback(
     conn: &mut Conn,

@@ -83,7 +83,7 @@ pub(crate) async fn failover_texts(conn: &mut Conn, now: Timestamp) -> QueryResu
         .collect())
 }
 
-/// The next claim rechecks the chat and quiet hours, as it does for any deferred notice.
+/// The next dispatch rechecks the chat and quiet hours, as it does for any deferred notice.
 pub(crate) async fn schedule_failover(
     conn: &mut Conn,
     ids: &[DeliveryId],

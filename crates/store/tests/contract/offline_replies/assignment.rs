@@ -69,7 +69,7 @@ impl Fixture {
     }
 
     async fn texted_chats(&self) -> Vec<Option<ConversationId>> {
-        self.services.claim_texts().await.iter().map(|text| text.delivery.conversation_id).collect()
+        self.services.lease_texts().await.iter().map(|text| text.delivery.conversation_id).collect()
     }
 }
 
@@ -78,7 +78,7 @@ async fn offline_assignee_is_texted_once_per_assignment(db: Db) {
     let id = fixture.assign_new_chat_to_ana(false).await;
     fixture.assign(id, Assignee::User(fixture.ana), false).await;
     assert_eq!(
-        previews(&fixture.services.claim_texts().await),
+        previews(&fixture.services.lease_texts().await),
         [(fixture.anas_phone.phone.as_e164(), "Ben assigned it to you.")]
     );
 
@@ -95,7 +95,7 @@ async fn offline_assignee_is_texted_once_per_assignment(db: Db) {
         fixture.services.db.advance_s(10);
         fixture.assign(id, to, false).await;
         assert_eq!(
-            previews(&fixture.services.claim_texts().await),
+            previews(&fixture.services.lease_texts().await),
             [(phone.phone.as_e164(), "Ben assigned it to you.")]
         );
     }

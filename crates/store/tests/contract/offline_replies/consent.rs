@@ -41,7 +41,7 @@ async fn declined_customer_is_not_texted_until_they_agree(db: Db) {
     let id = chat.conversation_id;
     services.change_as_staff(id, &phone_change(OTHER)).await;
     services.send_reply(&chat, "At ten").await;
-    assert_eq!(previews(&services.claim_texts().await), []);
+    assert_eq!(previews(&services.lease_texts().await), []);
     assert_eq!(services.undelivered_reason(id).await, Some(DeliveryReason::NoConsent));
     let stored = "SELECT unreached_reason AS value FROM customer_reach \
                   UNION SELECT reason FROM deliveries WHERE kind = 'customer_answer'";
@@ -54,7 +54,7 @@ async fn declined_customer_is_not_texted_until_they_agree(db: Db) {
     services.chat.start_conversation(retried_start(&services.db.clock, &chat)).await.unwrap();
     services.change_as_staff(id, &phone_change(OTHER)).await;
     services.send_reply(&chat, "At eleven").await;
-    assert_eq!(services.claim_texts().await[0].delivery.phone, OTHER);
+    assert_eq!(services.lease_texts().await[0].delivery.phone, OTHER);
 }
 
 async fn declined_customer_is_emailed_instead(db: Db) {
@@ -65,8 +65,8 @@ async fn declined_customer_is_emailed_instead(db: Db) {
         ContactChange { email: Some(Some("boris@example.com".to_owned())), ..ContactChange::default() };
     services.change_as_staff(chat.conversation_id, &email).await;
     services.send_reply(&chat, "At ten").await;
-    assert_eq!(previews(&services.claim_texts().await), []);
-    assert_eq!(previews(&services.claim_emails().await), [("boris@example.com", "At ten")]);
+    assert_eq!(previews(&services.lease_texts().await), []);
+    assert_eq!(previews(&services.lease_emails().await), [("boris@example.com", "At ten")]);
 }
 
 async fn declined_customer_who_texts_first_gets_a_reply(db: Db) {
@@ -75,7 +75,7 @@ async fn declined_customer_who_texts_first_gets_a_reply(db: Db) {
     let id = chat.conversation_id;
     assert_eq!(services.receive_text(BORIS, "Any news?", id).await, Some(id));
     services.send_reply(&chat, "At ten").await;
-    assert_eq!(previews(&services.claim_texts().await), [(BORIS, "At ten")]);
+    assert_eq!(previews(&services.lease_texts().await), [(BORIS, "At ten")]);
 }
 
 async fn visitor_cannot_decline_for_a_number_that_has_texted(db: Db) {
@@ -83,13 +83,13 @@ async fn visitor_cannot_decline_for_a_number_that_has_texted(db: Db) {
     let chat = services.chat_continued_by_text().await;
     services.submit_checkbox(chat.conversation_id, false).await;
     services.send_reply(&chat, "The plumber").await;
-    assert_eq!(previews(&services.claim_texts().await), [(BORIS, "The plumber")]);
+    assert_eq!(previews(&services.lease_texts().await), [(BORIS, "The plumber")]);
 }
 
 async fn queued_text_is_dropped_when_customer_declines(db: Db) {
     let services = Services::new(db).await;
     let id = services.replied_chat(BORIS).await.conversation_id;
     services.submit_checkbox(id, false).await;
-    assert_eq!(previews(&services.claim_texts().await), []);
+    assert_eq!(previews(&services.lease_texts().await), []);
     assert_eq!(services.undelivered_reason(id).await, Some(DeliveryReason::NoConsent));
 }

@@ -63,9 +63,9 @@ async fn not_urgent_cancels_calls_and_leaves_an_ordinary_text(db: Db) {
     services.change(id, ConversationChange::NotUrgent { seen: 1 }).await;
     db.advance_s(10);
 
-    let calls = ClaimOptions { sender: CALL, providers: &[CALL], ..ClaimOptions::default() };
-    assert_eq!(calls.claim(db, &services.notifier).await.attempts, []);
-    services.claim_texts().await;
+    let calls = LeaseOptions { sender: CALL, providers: &[CALL], ..LeaseOptions::default() };
+    assert_eq!(calls.lease(db, &services.notifier).await.attempts, []);
+    services.lease_texts().await;
     assert_eq!(
         db.query_strings("SELECT kind || ' ' || state AS value FROM deliveries ORDER BY kind").await,
         ["new_chat sending", "urgent_chat suppressed"]
@@ -150,5 +150,5 @@ async fn failed_automatic_reply_changes_nothing(db: Db) {
         assert_eq!(services.undelivered_reason(chat.conversation_id).await, None);
         assert_eq!(services.load(chat.conversation_id).await.open_wait(), Some(chat.now));
     }
-    assert_eq!(previews(&services.claim_texts().await), [(BORIS, "Ticket 4412")]);
+    assert_eq!(previews(&services.lease_texts().await), [(BORIS, "Ticket 4412")]);
 }

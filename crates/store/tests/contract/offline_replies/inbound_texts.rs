@@ -49,7 +49,7 @@ impl Services {
     /// Boris's number is entered in the widget, he gets an offline reply, and he texts back.
     pub(super) async fn chat_continued_by_text(&self) -> StartConversation {
         let chat = self.replied_chat(BORIS).await;
-        self.claim_texts().await;
+        self.lease_texts().await;
         let message = crate::fixtures::append(&self.db, &chat, "Who is this?");
         let message = AppendMessage { privacy: Some(TextPrivacy::Withheld), ..message };
         self.db.store.append_message(message).await.unwrap();
@@ -74,7 +74,7 @@ async fn receipt_is_sent_once_daily_to_waiting_customers(db: Db) {
     let services = Services::new(db).await;
     let handled = services.start_chat_by_text("+447400123458").await.conversation_id;
     services.change(handled, ConversationChange::EndWait { seen: 1 }).await;
-    assert_eq!(services.claim_texts().await, []);
+    assert_eq!(services.lease_texts().await, []);
 
     let id = services.start_chat_by_text(BORIS).await.conversation_id;
     services.receive_text(BORIS, "Hello?", id).await;
@@ -83,17 +83,17 @@ async fn receipt_is_sent_once_daily_to_waiting_customers(db: Db) {
         [BORIS]
     );
     assert_eq!(
-        previews(&services.claim_texts().await),
+        previews(&services.lease_texts().await),
         [(BORIS, "Deskbell: Thanks! We'll text you back. Reply STOP to opt out.")]
     );
 
     let over_half_the_limit = services.start_chat_by_text(OTHER).await.conversation_id;
     assert_eq!(
-        (services.claim_texts().await, services.undelivered_reason(over_half_the_limit).await),
+        (services.lease_texts().await, services.undelivered_reason(over_half_the_limit).await),
         (vec![], None)
     );
     services.replied_chat(OTHER).await;
-    assert_eq!(previews(&services.claim_texts().await), [(OTHER, "At ten")]);
+    assert_eq!(previews(&services.lease_texts().await), [(OTHER, "At ten")]);
 }
 
 async fn blocking_sms_chat_blocks_its_number(db: Db) {
@@ -103,7 +103,7 @@ async fn blocking_sms_chat_blocks_its_number(db: Db) {
     let entry = || services.db.audit_entry("number.block");
     services.change(id, ConversationChange::Block).await;
     services.notifier.apply_sms_keyword(&services.sms(BORIS, "START"), SmsKeyword::Start).await.unwrap();
-    assert_eq!((services.block_status(id).await, services.claim_texts().await), ((true, true), vec![]));
+    assert_eq!((services.block_status(id).await, services.lease_texts().await), ((true, true), vec![]));
     assert_eq!(services.receive_text(BORIS, "Cheap watches", id).await, Some(id));
     assert_eq!(
         services.undelivered_reason(services.replied_chat(BORIS).await.conversation_id).await,
@@ -126,7 +126,7 @@ async fn blocking_widget_chat_does_not_block_number(db: Db) {
     let services = Services::new(db).await;
     let id = services.replied_chat(BORIS).await.conversation_id;
     let rejection =
-        rejected(&services.db, services.claim_texts().await[0].attempt_id, 21_602, Rejection::Request);
+        rejected(&services.db, services.lease_texts().await[0].attempt_id, 21_602, Rejection::Request);
     services.change(id, ConversationChange::Block).await;
     services.notifier.apply_delivery_changes(SENDER, &[rejection]).await.unwrap();
     assert_eq!(
@@ -158,7 +158,7 @@ async fn texts_route_to_new_chat_only_after_staff_reply(db: Db) {
     assert_eq!(services.receive_text(BORIS, "12 Elm Street", own).await, Some(own));
 
     services.send_reply(&other, "At ten").await;
-    assert_eq!(previews(&services.claim_texts().await), [(BORIS, "At ten")]);
+    assert_eq!(previews(&services.lease_texts().await), [(BORIS, "At ten")]);
     assert_eq!(services.receive_text(BORIS, "Now about the tap", typed).await, Some(typed));
 }
 
@@ -177,13 +177,13 @@ async fn failed_sms_reply_is_undelivered_even_if_seen_in_widget(db: Db) {
     services.send_reply(&chat, "The plumber").await;
     services.chat.mark_seen(chat.conversation_id, Author::Visitor, 4).await.unwrap();
     let rejection =
-        rejected(&services.db, services.claim_texts().await[0].attempt_id, 21_602, Rejection::Request);
+        rejected(&services.db, services.lease_texts().await[0].attempt_id, 21_602, Rejection::Request);
     services.notifier.apply_delivery_changes(SENDER, &[rejection]).await.unwrap();
 
     assert!(services.undelivered_reason(chat.conversation_id).await.is_some());
     services.db.advance_s(15 * 60);
     assert_eq!(
-        previews(&services.claim_texts().await),
+        previews(&services.lease_texts().await),
         [(owner.phone.as_e164(), "sending failed. Call 07400 123456")]
     );
 }
@@ -196,7 +196,7 @@ async fn blocking_chat_cancels_pending_reply(db: Db) {
     services.change(chat.conversation_id, ConversationChange::Block).await;
     services.db.advance_s(30);
     services.poll().await;
-    assert_eq!(services.claim_texts().await, []);
+    assert_eq!(services.lease_texts().await, []);
 }
 
 async fn forecast_accounts_for_landlines_and_limits(db: Db) {
@@ -209,12 +209,12 @@ async fn forecast_accounts_for_landlines_and_limits(db: Db) {
     };
     let landline = services.replied_chat(OTHER).await.conversation_id;
     let rejection =
-        rejected(&services.db, services.claim_texts().await[0].attempt_id, 21_614, Rejection::Recipient);
+        rejected(&services.db, services.lease_texts().await[0].attempt_id, 21_614, Rejection::Recipient);
     services.notifier.apply_delivery_changes(SENDER, &[rejection]).await.unwrap();
     assert_eq!(forecast_error(landline).await, Some(DeliveryReason::BadNumber));
     for expected in [None, Some(DeliveryReason::CustomerCap)] {
         let id = services.replied_chat(BORIS).await.conversation_id;
-        services.claim_texts().await;
+        services.lease_texts().await;
         assert_eq!(forecast_error(id).await, expected);
     }
 }
@@ -234,6 +234,6 @@ async fn health_distinguishes_in_flight_from_queued_text(db: Db) {
     let is_started =
         async || services.admin.notice_health(services.db.now()).await.unwrap().is_oldest_started;
     assert!(!is_started().await);
-    services.claim_texts().await;
+    services.lease_texts().await;
     assert!(is_started().await);
 }

@@ -161,7 +161,7 @@ async fn call_gets_a_receipt_only_with_the_key_and_confirms_nothing(db: Db) {
 
     services.call(CALL, &[AGREED]).await;
     services.post_call().await;
-    let [receipt] = &services.claim_texts().await[..] else { panic!("one receipt is sent") };
+    let [receipt] = &services.lease_texts().await[..] else { panic!("one receipt is sent") };
     assert_eq!(receipt.delivery.phone, BORIS);
     assert!(matches!(receipt.delivery.facts.content, Content::AutomaticText { is_confirmed: false, .. }));
 
@@ -173,13 +173,13 @@ async fn call_gets_a_receipt_only_with_the_key_and_confirms_nothing(db: Db) {
     }
     services.call(Call { sid: "CA2", from: stopped, ..CALL }, &[AGREED]).await;
     services.post_call().await;
-    assert_eq!(previews(&services.claim_texts().await), []);
+    assert_eq!(previews(&services.lease_texts().await), []);
 }
 
 async fn call_without_the_key_leaves_a_declined_chat_alone(db: Db) {
     let services = Services::new(db).await;
     services.replied_chat(BORIS).await;
-    services.claim_texts().await;
+    services.lease_texts().await;
     services.db.advance_s(3 * 86_400);
     let id = services.declined_chat().await.conversation_id;
     services.call(CALL, &[AGREED]).await;
@@ -225,7 +225,7 @@ async fn replies_stay_in_the_widget_once_the_caller_is_a_known_landline(db: Db) 
     let id = chat.conversation_id;
     let is_text_only = async || services.chat.visitor_reachability(id).await.unwrap().is_text_only;
     services.send_reply(&chat, "At ten").await;
-    let text = services.claim_texts().await.remove(0);
+    let text = services.lease_texts().await.remove(0);
     let rejection = rejected(&services.db, text.attempt_id, 21_614, Rejection::Recipient);
     services.notifier.apply_delivery_changes(SENDER, &[rejection]).await.unwrap();
     services.poll().await;

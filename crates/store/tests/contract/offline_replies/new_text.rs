@@ -75,14 +75,14 @@ async fn concurrent_texts_share_one_chat_and_retries_are_ignored(db: Db) {
 async fn chat_with_only_a_typed_number_gives_neither_its_thread_nor_its_name(db: Db) {
     let services = Services::with_daily_cap(db, 100).await;
     let typed = services.replied_chat(BORIS).await.conversation_id;
-    services.claim_texts().await;
+    services.lease_texts().await;
     services.db.execute("UPDATE conversations SET name = 'Stranger'").await;
     assert_eq!(services.chat.name_for_number(BORIS).await.unwrap(), "Phone 3456");
 
     let own = services.text_first("Is the key still under the mat?").await;
     assert_ne!(own, typed);
     services.outwait_previous_text();
-    services.claim_texts().await;
+    services.lease_texts().await;
     assert_eq!(services.receive_text(BORIS, "Yes", own).await, Some(own));
     assert_eq!(services.chat.name_for_number(BORIS).await.unwrap(), "Boris");
 }
@@ -115,7 +115,7 @@ async fn staff_consent_replaces_a_declined_box_but_not_stop_or_a_block(db: Db) {
         services.admin.record_staff_consent(&chat, BORIS, &services.db.audit_entry("consent")).await.unwrap()
     );
     services.send_reply(&declined, "At ten").await;
-    assert_eq!(previews(&services.claim_texts().await), [(BORIS, "At ten")]);
+    assert_eq!(previews(&services.lease_texts().await), [(BORIS, "At ten")]);
 
     services.change(services.text_first("Hello").await, ConversationChange::Block).await;
     assert_eq!(services.try_text("Hello").await, NewTextOutcome::Refused(DeliveryReason::Blocked));
@@ -127,12 +127,12 @@ async fn new_texts_exceed_three_a_day_but_leave_room_for_replies(db: Db) {
     let services = Services::with_daily_cap(db, 10).await;
     for body in ["Booked", "On my way", "Running late", "At your door"] {
         services.text_first(body).await;
-        assert_eq!(previews(&services.claim_texts().await), [(BORIS, body)]);
+        assert_eq!(previews(&services.lease_texts().await), [(BORIS, body)]);
         services.outwait_previous_text();
     }
     assert_eq!(services.try_text("Done").await, NewTextOutcome::Refused(DeliveryReason::KeptForAnswers));
     services.replied_chat(OTHER).await;
-    assert_eq!(previews(&services.claim_texts().await), [(OTHER, "At ten")]);
+    assert_eq!(previews(&services.lease_texts().await), [(OTHER, "At ten")]);
 }
 
 async fn new_text_waits_for_morning(db: Db) {
@@ -141,8 +141,8 @@ async fn new_text_waits_for_morning(db: Db) {
     let preview = services.admin.preview_new_text(BORIS, Country::US, services.db.now()).await.unwrap();
     assert_eq!(preview.held_until, "2027-03-02T08:00:00Z".parse().ok());
     services.text_first("See you at ten").await;
-    assert_eq!(services.claim_texts().await, []);
+    assert_eq!(services.lease_texts().await, []);
     services.db.advance_s(9 * 3_600);
     services.poll().await;
-    assert_eq!(previews(&services.claim_texts().await), [(BORIS, "See you at ten")]);
+    assert_eq!(previews(&services.lease_texts().await), [(BORIS, "See you at ten")]);
 }

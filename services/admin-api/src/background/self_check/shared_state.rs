@@ -21,7 +21,7 @@ impl SharedState {
     }
 
     /// Returns whether this process holds the lease.
-    pub(super) async fn claim(&mut self, app: &AppState) -> StoreResult<bool> {
+    pub(super) async fn lease(&mut self, app: &AppState) -> StoreResult<bool> {
         let (stored, version) = app.store.self_check_state().await?;
         let lease = stored.lease;
         let is_ours = lease.is_some_and(|lease| lease.holder == self.process);

@@ -147,7 +147,7 @@ impl World {
             let slots = usize::try_from(self.roll(4)).unwrap();
             match consume_batch(&self.engine, &batch, slots).await {
                 Ok(consumed) => {
-                    self.claimed.extend(consumed.attempts);
+                    self.leased.extend(consumed.attempts);
                     acknowledge(batch).await;
                 }
                 Err(_crash) => {
@@ -159,32 +159,31 @@ impl World {
         }
     }
 
-    pub(super) async fn claim(&mut self) {
+    pub(super) async fn lease(&mut self) {
         let urgent_only = self.roll(5) == 0;
         let limit = 1 + usize::try_from(self.roll(6)).unwrap();
-        let claim = self.engine.claim(limit, urgent_only).await.unwrap();
-        self.claimed.extend(claim.attempts);
+        let lease = self.engine.lease(limit, urgent_only).await.unwrap();
+        self.leased.extend(lease.attempts);
         if self.has_push_devices {
-            self.claimed.extend(self.push_engine.claim(limit, urgent_only).await.unwrap().attempts);
+            self.leased.extend(self.push_engine.lease(limit, urgent_only).await.unwrap().attempts);
         }
         if self.is_multi_day {
-            self.claimed.extend(self.email_engine.claim(limit, urgent_only).await.unwrap().attempts);
+            self.leased.extend(self.email_engine.lease(limit, urgent_only).await.unwrap().attempts);
         }
     }
 
     pub(super) async fn send(&mut self) {
-        if self.claimed.is_empty() {
+        if self.leased.is_empty() {
             return;
         }
-        let claimed =
-            self.claimed.swap_remove(usize::try_from(self.roll(1_000)).unwrap() % self.claimed.len());
-        let engine = match &*claimed.delivery.provider {
+        let leased = self.leased.swap_remove(usize::try_from(self.roll(1_000)).unwrap() % self.leased.len());
+        let engine = match &*leased.delivery.provider {
             EMAIL => &self.email_engine,
             PUSH => &self.push_engine,
             _ => &self.engine,
         };
-        match engine.send(&claimed).await {
-            Ok(completed) if !claimed.delivery.is_text() => engine.settle(&[completed]).await.unwrap(),
+        match engine.send(&leased).await {
+            Ok(completed) if !leased.delivery.is_text() => engine.settle(&[completed]).await.unwrap(),
             Ok(completed) => self.completed.push(completed),
             Err(_crash) => self.crash(),
         }
@@ -226,7 +225,7 @@ impl World {
 
     /// Simulates a crash: in-memory state is lost, and leases expire.
     pub(super) fn crash(&mut self) {
-        self.claimed.clear();
+        self.leased.clear();
         self.completed.clear();
         self.relay_queue.clear();
     }

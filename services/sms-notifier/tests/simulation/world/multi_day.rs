@@ -140,13 +140,13 @@ impl World {
         }
     }
 
-    /// Claims all due notices as fast as the rate limit allows.
-    pub(super) async fn claim_all(&mut self) {
+    /// Leases all due notices as fast as the rate limit allows.
+    pub(super) async fn lease_all(&mut self) {
         for engine in [&self.engine, &self.email_engine, &self.push_engine] {
             loop {
-                let claim = engine.claim(100, false).await.unwrap();
-                self.claimed.extend(claim.attempts);
-                let Some(until) = claim.wait_until else { break };
+                let lease = engine.lease(100, false).await.unwrap();
+                self.leased.extend(lease.attempts);
+                let Some(until) = lease.wait_until else { break };
                 self.clock.set(until);
             }
         }

@@ -27,7 +27,7 @@ pub struct RecordedEvent {
 
 /// A delivery whose attempt is committed: the request may start.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ClaimedAttempt {
+pub struct LeasedAttempt {
     pub delivery: Delivery,
     pub attempt_id: AttemptId,
     pub body: String,
@@ -38,9 +38,9 @@ pub struct ClaimedAttempt {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Claim {
-    pub attempts: Vec<ClaimedAttempt>,
-    /// When to claim again, if a notice is waiting for the budget or for an earlier text to its number.
+pub struct LeasedBatch {
+    pub attempts: Vec<LeasedAttempt>,
+    /// When to lease again, if a notice is waiting for the budget or for an earlier text to its number.
     pub wait_until: Option<Timestamp>,
     /// Deliveries that were too old, or too long for the cap.
     pub abandoned: usize,
@@ -76,9 +76,9 @@ pub struct AppliedChange {
     pub transitioned: bool,
 }
 
-impl Claim {
+impl LeasedBatch {
     pub(crate) fn from_dispatch(dispatch: Dispatch<'_>, lease_until: Timestamp) -> Self {
-        let claimed = |(text, attempt): (Bundle, NewAttempt)| ClaimedAttempt {
+        let leased = |(text, attempt): (Bundle, NewAttempt)| LeasedAttempt {
             delivery: text.delivery,
             attempt_id: attempt.id,
             body: attempt.body,
@@ -89,7 +89,7 @@ impl Claim {
             abandoned: dispatch.count(UnsentOutcome::Dropped),
             deferred: dispatch.count(UnsentOutcome::HeldBack),
             wait_until: dispatch.resume_at(),
-            attempts: dispatch.granted.into_iter().map(claimed).collect(),
+            attempts: dispatch.granted.into_iter().map(leased).collect(),
         }
     }
 }

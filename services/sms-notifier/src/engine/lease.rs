@@ -1,4 +1,4 @@
-//! Claiming: each due notice within budget gets an attempt, committed before its request starts.
+//! Leasing: each due notice within budget gets an attempt, committed before its request starts.
 
 use std::time::Duration;
 
@@ -12,20 +12,20 @@ use deskbell_domain::notices::templates::{
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::LinkToken;
-use deskbell_store::Claim;
+use deskbell_store::LeasedBatch;
 
-use super::hints::hint_for_claimed;
+use super::hints::hint_for_leased;
 use super::{Engine, StepError};
 
 const SUMMARY_SEGMENTS: u32 = 2;
 
-/// Builds the store's claim request. Its closures borrow the engine, so it's only valid for one call.
-macro_rules! claim_request {
+/// Builds the store's lease request. Its closures borrow the engine, so it's only valid for one call.
+macro_rules! lease_request {
     ($engine:expr, $limit:expr, $urgent_only:expr) => {
-        deskbell_domain::notices::dispatch::ClaimRequest {
+        deskbell_domain::notices::dispatch::LeaseRequest {
             sender: $engine.sender(),
             chat_numbers: $engine.chat_numbers(),
-            providers: &$engine.claims_for(),
+            providers: &$engine.served_providers(),
             limit: $limit,
             urgent_only: $urgent_only,
             segment_time: $engine.options.segment_time,
@@ -40,7 +40,7 @@ macro_rules! claim_request {
         }
     };
 }
-pub(super) use claim_request;
+pub(super) use lease_request;
 
 /// A message body and its cost against the daily limit.
 pub(super) struct RenderedBody {
@@ -68,14 +68,14 @@ impl From<PushText> for RenderedBody {
 
 impl Engine {
     /// Commits attempts for at most `limit` due notices, in order of priority. After an error, either
-    /// nothing was claimed or the leases will expire.
-    pub async fn claim(&self, limit: usize, urgent_only: bool) -> Result<Claim, StepError> {
-        let claim = self.store.claim(&claim_request!(self, limit, urgent_only)).await?;
-        self.send_hints(claim.attempts.iter().map(hint_for_claimed));
+    /// nothing was leased or the leases will expire.
+    pub async fn lease(&self, limit: usize, urgent_only: bool) -> Result<LeasedBatch, StepError> {
+        let lease = self.store.lease(&lease_request!(self, limit, urgent_only)).await?;
+        self.send_hints(lease.attempts.iter().map(hint_for_leased));
         if self.channel() != Channel::Push {
-            log_unsent(&claim);
+            log_unsent(&lease);
         }
-        Ok(claim)
+        Ok(lease)
     }
 
     /// Requeues notices that were postponed or skipped for a reason that no longer applies. Returns the
@@ -195,16 +195,16 @@ impl Engine {
     }
 }
 
-pub(super) fn log_unsent(claim: &Claim) {
-    if claim.abandoned > 0 {
+pub(super) fn log_unsent(lease: &LeasedBatch) {
+    if lease.abandoned > 0 {
         tracing::error!(
-            notices = claim.abandoned,
+            notices = lease.abandoned,
             "notifications not sent: expired or too long for the daily limit; see the delivery log"
         );
     }
-    if claim.deferred > 0 {
+    if lease.deferred > 0 {
         tracing::info!(
-            notices = claim.deferred,
+            notices = lease.deferred,
             "notifications delayed by other texts to the same phone, quiet hours, or the daily limit; see \
              the delivery log"
         );

@@ -1,4 +1,4 @@
-//! Due deliveries are claimed by priority, and the attempt is committed before any request.
+//! Due deliveries are leased by priority, and the attempt is committed before any request.
 
 use std::time::Duration;
 
@@ -7,34 +7,34 @@ use deskbell_domain::delivery::{
 };
 use deskbell_domain::notices::budget::CapWarning;
 use deskbell_domain::notices::bundling::{BundleSummary, FloodRules};
-use deskbell_domain::notices::dispatch::ClaimRequest;
+use deskbell_domain::notices::dispatch::LeaseRequest;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::recipient::RecipientRole::{Manager, Owner};
 use deskbell_domain::{AttemptId, DeliveryId, EventId};
 use deskbell_store::model::delivery::DeliveryFilter;
-use deskbell_store::{Claim, ClaimedAttempt, Store};
+use deskbell_store::{LeasedAttempt, LeasedBatch, Store};
 use futures_util::future::join_all;
 
 use crate::fixtures::{NEW_CHAT, URGENT_CHAT, delivery, plan_deliveries, plan_notices, recipient};
 use crate::test_database::Db;
 
 on_both_databases![
-    highest_priority_is_claimed_first,
-    urgent_lane_claims_only_urgent_notices,
-    delivery_is_not_claimed_until_due,
+    highest_priority_is_leased_first,
+    urgent_lane_leases_only_urgent_notices,
+    delivery_is_not_leased_until_due,
     attempt_is_committed_before_sending,
-    no_delivery_is_claimed_twice,
+    no_delivery_is_leased_twice,
     expired_notice_fails_as_too_old,
-    claim_skips_other_providers,
+    lease_skips_other_providers,
 ];
 
 pub const SENDER: &str = "+15005550006";
 pub const TWILIO: &[&str] = &["twilio"];
 
-/// A claim request with defaults.
-pub struct ClaimOptions {
+/// A lease request with defaults.
+pub struct LeaseOptions {
     pub providers: &'static [&'static str],
     pub limit: usize,
     pub urgent_only: bool,
@@ -48,7 +48,7 @@ pub struct ClaimOptions {
     pub warns_about_cap: bool,
 }
 
-impl Default for ClaimOptions {
+impl Default for LeaseOptions {
     fn default() -> Self {
         Self {
             sender: SENDER,
@@ -64,8 +64,8 @@ impl Default for ClaimOptions {
     }
 }
 
-impl ClaimOptions {
-    pub async fn claim(&self, db: &Db, store: &Store) -> Claim {
+impl LeaseOptions {
+    pub async fn lease(&self, db: &Db, store: &Store) -> LeasedBatch {
         let prepare =
             |delivery: &Delivery, summary: Option<&BundleSummary>, _: &NotificationSettings| NewAttempt {
                 id: AttemptId::mint(&db.clock),
@@ -90,7 +90,7 @@ impl ClaimOptions {
                 })
                 .collect()
         };
-        let request = ClaimRequest {
+        let request = LeaseRequest {
             chat_numbers: &[],
             sender: self.sender,
             providers: self.providers,
@@ -104,7 +104,7 @@ impl ClaimOptions {
             prepare: &prepare,
             plan_cap_warning: &plan_cap_warning,
         };
-        store.claim(&request).await.unwrap()
+        store.lease(&request).await.unwrap()
     }
 }
 
@@ -120,22 +120,22 @@ fn link_hash_for(id: DeliveryId, attempt: i32) -> [u8; 32] {
     hash
 }
 
-pub async fn claim_due(db: &Db) -> Vec<ClaimedAttempt> {
-    ClaimOptions::default().claim(db, &db.store).await.attempts
+pub async fn lease_due(db: &Db) -> Vec<LeasedAttempt> {
+    LeaseOptions::default().lease(db, &db.store).await.attempts
 }
 
-/// Plans one notice to the owner and claims it.
-pub async fn in_flight(db: &Db) -> ClaimedAttempt {
+/// Plans one notice to the owner and leases it.
+pub async fn in_flight(db: &Db) -> LeasedAttempt {
     plan_notices(db, &recipient(db, Owner, 1), NEW_CHAT, 1).await;
-    let [attempt] = <[_; 1]>::try_from(claim_due(db).await).unwrap();
+    let [attempt] = <[_; 1]>::try_from(lease_due(db).await).unwrap();
     attempt
 }
 
-pub async fn stored_delivery(db: &Db, attempt: &ClaimedAttempt) -> Delivery {
+pub async fn stored_delivery(db: &Db, attempt: &LeasedAttempt) -> Delivery {
     db.store.attempt(attempt.attempt_id).await.unwrap().expect("attempt should exist").1
 }
 
-async fn highest_priority_is_claimed_first(db: Db) {
+async fn highest_priority_is_leased_first(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let manager = recipient(&db, Manager, 2);
     for (person, kind) in
@@ -147,8 +147,8 @@ async fn highest_priority_is_claimed_first(db: Db) {
     }
     let mut order = Vec::new();
     for _ in 0..8 {
-        let claim = ClaimOptions { limit: 1, ..ClaimOptions::default() }.claim(&db, &db.store).await;
-        let [attempt] = <[_; 1]>::try_from(claim.attempts).unwrap();
+        let lease = LeaseOptions { limit: 1, ..LeaseOptions::default() }.lease(&db, &db.store).await;
+        let [attempt] = <[_; 1]>::try_from(lease.attempts).unwrap();
         order.push((
             attempt.delivery.kind == URGENT_CHAT,
             attempt.delivery.recipient_role,
@@ -161,38 +161,38 @@ async fn highest_priority_is_claimed_first(db: Db) {
     assert!(order.chunks(2).all(|pair| pair[0].2 < pair[1].2), "oldest first within a priority");
 }
 
-async fn urgent_lane_claims_only_urgent_notices(db: Db) {
+async fn urgent_lane_leases_only_urgent_notices(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let manager = recipient(&db, Manager, 2);
     plan_notices(&db, &owner, NEW_CHAT, 3).await;
     plan_notices(&db, &manager, URGENT_CHAT, 2).await;
-    let urgent = ClaimOptions { urgent_only: true, ..ClaimOptions::default() };
+    let urgent = LeaseOptions { urgent_only: true, ..LeaseOptions::default() };
     let kinds: Vec<_> =
-        urgent.claim(&db, &db.store).await.attempts.iter().map(|attempt| attempt.delivery.kind).collect();
+        urgent.lease(&db, &db.store).await.attempts.iter().map(|attempt| attempt.delivery.kind).collect();
     assert_eq!(kinds, [URGENT_CHAT; 2]);
-    assert_eq!(urgent.claim(&db, &db.store).await, Claim::default());
-    assert_eq!(claim_due(&db).await.len(), 3);
+    assert_eq!(urgent.lease(&db, &db.store).await, LeasedBatch::default());
+    assert_eq!(lease_due(&db).await.len(), 3);
 }
 
-async fn delivery_is_not_claimed_until_due(db: Db) {
+async fn delivery_is_not_leased_until_due(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let later =
         NewDelivery { due_at: db.in_s(60), ..delivery(&db, EventId::mint(&db.clock), &owner, NEW_CHAT) };
     plan_deliveries(&db, vec![later]).await;
-    assert_eq!(claim_due(&db).await, []);
+    assert_eq!(lease_due(&db).await, []);
     db.advance_s(60);
-    assert_eq!(claim_due(&db).await.len(), 1);
+    assert_eq!(lease_due(&db).await.len(), 1);
     assert_eq!(db.store.next_due_at(false).await.unwrap(), None);
 }
 
 async fn attempt_is_committed_before_sending(db: Db) {
-    let claimed = in_flight(&db).await;
-    let (attempt, delivery) = db.store.attempt(claimed.attempt_id).await.unwrap().unwrap();
+    let leased = in_flight(&db).await;
+    let (attempt, delivery) = db.store.attempt(leased.attempt_id).await.unwrap().unwrap();
     assert_eq!((delivery.state, delivery.attempts), (DeliveryState::Sending, 1));
     assert_eq!(delivery.next_at, Some(db.in_s(30)), "next_at is the lease expiry");
-    assert_eq!((attempt.id, attempt.delivery_id, attempt.number), (claimed.attempt_id, delivery.id, 1));
+    assert_eq!((attempt.id, attempt.delivery_id, attempt.number), (leased.attempt_id, delivery.id, 1));
     assert_eq!(
-        (attempt.body.as_str(), claimed.body.as_str()),
+        (attempt.body.as_str(), leased.body.as_str()),
         ("To Person 1, without the link", "To Person 1")
     );
     assert_eq!((attempt.segments, attempt.started_at, attempt.ended_at), (1, db.now(), None));
@@ -201,24 +201,24 @@ async fn attempt_is_committed_before_sending(db: Db) {
 
     let link = db
         .store
-        .peek_link(deskbell_domain::team::bearer_token::TokenHash::from_bytes(link_hash(&claimed.delivery)))
+        .peek_link(deskbell_domain::team::bearer_token::TokenHash::from_bytes(link_hash(&leased.delivery)))
         .await
         .unwrap()
         .expect("link should exist");
-    assert_eq!((link.attempt_id, Some(link.conversation_id)), (claimed.attempt_id, delivery.conversation_id));
+    assert_eq!((link.attempt_id, Some(link.conversation_id)), (leased.attempt_id, delivery.conversation_id));
     assert_eq!((Some(link.recipient_id), link.expires_at), (delivery.recipient_id, db.in_s(3_600)));
     assert_eq!(db.store.delivery_attempts(&[delivery]).await.unwrap().len(), 1);
 }
 
-async fn no_delivery_is_claimed_twice(db: Db) {
+async fn no_delivery_is_leased_twice(db: Db) {
     const NOTICES: usize = 60;
     plan_notices(&db, &recipient(&db, Owner, 1), NEW_CHAT, NOTICES).await;
     let other = db.open_second_store();
-    let claim = async |number: usize| {
+    let lease = async |number: usize| {
         let store = if number.is_multiple_of(2) { &db.store } else { &other };
-        ClaimOptions { limit: 7, ..ClaimOptions::default() }.claim(&db, store).await.attempts
+        LeaseOptions { limit: 7, ..LeaseOptions::default() }.lease(&db, store).await.attempts
     };
-    let attempts: Vec<_> = join_all((0..20).map(claim)).await.into_iter().flatten().collect();
+    let attempts: Vec<_> = join_all((0..20).map(lease)).await.into_iter().flatten().collect();
     assert_eq!(attempts.len(), NOTICES);
     assert_eq!(db.count("attempts").await, i64::try_from(NOTICES).unwrap());
     assert_eq!(db.count("deliveries WHERE state = 'sending' AND attempts = 1").await, 60);
@@ -229,10 +229,10 @@ async fn expired_notice_fails_as_too_old(db: Db) {
     plan_notices(&db, &owner, NEW_CHAT, 2).await;
     db.advance_s(10);
     plan_notices(&db, &owner, NEW_CHAT, 1).await;
-    let claim = ClaimOptions { expire_after: Duration::from_secs(10), ..ClaimOptions::default() }
-        .claim(&db, &db.store)
+    let lease = LeaseOptions { expire_after: Duration::from_secs(10), ..LeaseOptions::default() }
+        .lease(&db, &db.store)
         .await;
-    assert_eq!((claim.attempts.len(), claim.abandoned), (1, 2));
+    assert_eq!((lease.attempts.len(), lease.abandoned), (1, 2));
     let failed = DeliveryFilter { states: vec![DeliveryState::Failed], ..Default::default() };
     let expired = db.store.deliveries(&failed, 10).await.unwrap();
     assert_eq!(expired.len(), 2);
@@ -242,9 +242,9 @@ async fn expired_notice_fails_as_too_old(db: Db) {
     }
 }
 
-async fn claim_skips_other_providers(db: Db) {
+async fn lease_skips_other_providers(db: Db) {
     plan_notices(&db, &recipient(&db, Owner, 1), NEW_CHAT, 2).await;
-    let without_credentials = ClaimOptions { providers: &["dry_run"], ..ClaimOptions::default() };
-    assert_eq!(without_credentials.claim(&db, &db.store).await, Claim::default());
-    assert_eq!(claim_due(&db).await.len(), 2);
+    let without_credentials = LeaseOptions { providers: &["dry_run"], ..LeaseOptions::default() };
+    assert_eq!(without_credentials.lease(&db, &db.store).await, LeasedBatch::default());
+    assert_eq!(lease_due(&db).await.len(), 2);
 }

@@ -1,4 +1,4 @@
-//! Transitions of a delivery that a worker has claimed.
+//! Transitions of a delivery that a worker has leased.
 
 use std::time::Duration;
 
