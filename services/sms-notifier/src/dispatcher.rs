@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use deskbell_domain::Timestamp;
 use deskbell_runtime::{Wakeup, poll_delay};
-use deskbell_store::{LeasedAttempt, LeasedBatch};
+use deskbell_store::LeasedAttempt;
 use tokio::sync::{Notify, OwnedSemaphorePermit, mpsc};
 use tokio_util::sync::CancellationToken;
 
 use crate::concurrency_slots::Slots;
-use crate::engine::{CompletedAttempt, Engine};
+use crate::engine::{CompletedAttempt, Engine, StepError};
 
 /// Maximum completed requests waiting to be recorded. Senders block when the queue is full.
 const SETTLE_QUEUE_MAX: usize = 256;
@@ -29,6 +29,14 @@ pub(crate) struct LaneOptions {
     pub(crate) urgent_only: bool,
     /// How often to poll for due notices when nothing wakes the lane.
     pub(crate) poll: Duration,
+}
+
+/// When a lane looks for due notices again. A wake-up or a poll ends any wait early.
+enum NextRound {
+    /// The batch was full, so more may be due.
+    Now,
+    After(Duration),
+    WhenWoken,
 }
 
 pub(crate) struct Lane {
@@ -71,10 +79,19 @@ impl Lane {
         while let Some(slots) = shutdown.run_until_cancelled(self.slots.lease()).await {
             // Register for the wake-up before checking, so nothing planned in between is missed.
             let woken = wake.notified();
-            let Some(pause) = self.dispatch(slots, expects_work).await else {
-                expects_work = true;
-                continue;
+            let pause = match self.dispatch(slots, expects_work).await {
+                Ok(NextRound::Now) => {
+                    expects_work = true;
+                    continue;
+                }
+                Ok(NextRound::After(pause)) => pause,
+                Ok(NextRound::WhenWoken) => Duration::MAX,
+                Err(error) => {
+                    tracing::error!(name: "retry", error = %error, "failed to lease due notifications; retrying");
+                    RETRY_DELAY
+                }
             };
+
             tokio::select! {
                 () = woken => expects_work = true,
                 () = queued.wait() => expects_work = false,
@@ -98,8 +115,10 @@ impl Lane {
 
     /// Starts the requests in order, each in one of the slots.
     pub(crate) fn start(self: &Arc<Self>, leased: Vec<LeasedAttempt>, mut slots: OwnedSemaphorePermit) {
+        let unused = slots.num_permits().saturating_sub(leased.len());
+        drop(slots.split(unused));
+
         let lane = Arc::clone(self);
-        drop(slots.split(slots.num_permits().saturating_sub(leased.len())));
         tokio::spawn(async move {
             for leased in leased {
                 let in_flight = lane.slots.request().await;
@@ -125,50 +144,41 @@ impl Lane {
         }
     }
 
-    /// Starts requests for due notices. Returns the longest to wait, or `None` if more may be due now.
-    async fn dispatch(self: &Arc<Self>, slots: OwnedSemaphorePermit, expects_work: bool) -> Option<Duration> {
-        let lease = match self.lease(slots.num_permits(), expects_work).await {
-            Ok(lease) => lease,
-            Err(pause) => return Some(pause),
-        };
-        let is_full = lease.attempts.len() + lease.abandoned + lease.deferred >= slots.num_permits();
-        self.start(lease.attempts, slots);
-        match lease.wait_until {
-            Some(until) => Some(self.until(until)),
-            None if is_full => None,
-            None => Some(Duration::MAX),
-        }
-    }
-
-    /// Checks for due notices first, as that takes no lock, but skips the check when work is expected. The
-    /// urgent lane always checks, because most wake-ups are not for it.
-    async fn lease(&self, limit: usize, expects_work: bool) -> Result<LeasedBatch, Duration> {
+    /// Leases as many due notices as there are slots, and starts their requests.
+    async fn dispatch(
+        self: &Arc<Self>,
+        slots: OwnedSemaphorePermit,
+        expects_work: bool,
+    ) -> Result<NextRound, StepError> {
+        // Leasing takes a lock, so first check that something is due, unless that's likely. The urgent lane always
+        // checks, because most wake-ups aren't for it.
         let urgent_only = self.options.urgent_only;
         if urgent_only || !expects_work {
-            self.check_due(urgent_only).await?;
+            let now = self.engine.clock().now();
+            let Some(due_at) = self.engine.store().next_due_at(urgent_only).await? else {
+                return Ok(NextRound::WhenWoken);
+            };
+            if due_at > now {
+                return Ok(self.wait_until(due_at));
+            }
         }
-        self.engine.lease(limit, urgent_only).await.map_err(|error| log_lease_error(&error))
+
+        let limit = slots.num_permits();
+        let batch = self.engine.lease(limit, urgent_only).await?;
+        let is_full = batch.attempts.len() + batch.abandoned + batch.deferred >= limit;
+        self.start(batch.attempts, slots);
+
+        Ok(match batch.wait_until {
+            Some(at) => self.wait_until(at),
+            None if is_full => NextRound::Now,
+            None => NextRound::WhenWoken,
+        })
     }
 
-    /// `Err` holds the longest to wait when nothing is due.
-    async fn check_due(&self, urgent_only: bool) -> Result<(), Duration> {
-        let now = self.engine.clock().now();
-        let next = self.engine.store().next_due_at(urgent_only).await;
-        match next.map_err(|error| log_lease_error(&error))? {
-            Some(at) if at <= now => Ok(()),
-            Some(at) => Err(self.until(at)),
-            None => Err(Duration::MAX),
-        }
+    /// Waits at least a moment, so that a time in the past can't cause a busy loop.
+    fn wait_until(&self, at: Timestamp) -> NextRound {
+        NextRound::After(at.since(self.engine.clock().now()).max(Duration::from_millis(1)))
     }
-
-    fn until(&self, at: Timestamp) -> Duration {
-        at.since(self.engine.clock().now()).max(Duration::from_millis(1))
-    }
-}
-
-fn log_lease_error(error: &dyn std::fmt::Display) -> Duration {
-    tracing::error!(name: "retry", error = %error, "failed to lease due notifications; retrying");
-    RETRY_DELAY
 }
 
 /// Records outcomes in batches, retrying until it succeeds. If the process dies first, the leases expire and
@@ -185,7 +195,9 @@ async fn settle(engine: Engine, mut queue: mpsc::Receiver<CompletedAttempt>) {
             );
             tokio::time::sleep(RETRY_DELAY).await;
         }
-        if batch.len() < SETTLE_BATCH_MAX && queue.len() < SETTLE_BATCH_MAX {
+
+        let is_keeping_up = batch.len() < SETTLE_BATCH_MAX && queue.len() < SETTLE_BATCH_MAX;
+        if is_keeping_up {
             tokio::time::sleep(SETTLE_PAUSE).await;
         }
         batch.clear();

@@ -123,9 +123,10 @@ impl Delivery {
         self.reason = transition.reason;
         self.resend = transition.resend.or(self.resend);
         self.code = transition.code.and_then(|code| i32::try_from(code).ok());
-        self.next_at = transition
-            .next_at
-            .filter(|_| self.channel().has_status_lookup() || transition.state.is_unsettled());
+
+        // Once it's sent, there's nothing more to do unless the provider can be asked whether it arrived.
+        let needs_worker = transition.state.is_unsettled() || self.channel().has_status_lookup();
+        self.next_at = if needs_worker { transition.next_at } else { None };
         if self.is_to_customer() && transition.state == DeliveryState::Ready {
             // Cap the backoff so the delivery fails in time for someone to call the customer.
             self.next_at = self.next_at.min(Some(self.created_at.plus(SEND_DEADLINE)));

@@ -115,6 +115,26 @@ pub enum UnsentOutcome {
     StillDue,
 }
 
+/// What to do with a due notice instead of sending it.
+struct Unsent {
+    transition: Transition,
+    outcome: UnsentOutcome,
+}
+
+impl Unsent {
+    const fn held_back(transition: Transition) -> Self {
+        Self { transition, outcome: UnsentOutcome::HeldBack }
+    }
+
+    const fn dropped(transition: Transition) -> Self {
+        Self { transition, outcome: UnsentOutcome::Dropped }
+    }
+
+    fn canceled(delivery: &Delivery, reason: DeliveryReason) -> Self {
+        Self { transition: cancel_obsolete(&delivery.progress(), reason), outcome: UnsentOutcome::Canceled }
+    }
+}
+
 /// Merges newly planned deliveries that are due into `due`, by priority and up to the limit. Returns the rest.
 pub fn merge_due(
     due: &mut Vec<Delivery>,
@@ -126,12 +146,16 @@ pub fn merge_due(
             && request.providers.contains(&&*delivery.provider)
     };
     let (due_now, mut later): (Vec<_>, Vec<_>) = planned.into_iter().partition(is_due);
-    let stored_count = due.len();
+
+    // The stored deliveries are already in order.
+    let needs_sorting = !due_now.is_empty();
     let mut candidates: Vec<(bool, Delivery)> = due.drain(..).map(|delivery| (false, delivery)).collect();
     candidates.extend(due_now.into_iter().map(|delivery| (true, delivery)));
-    if candidates.len() > stored_count {
+    if needs_sorting {
         candidates.sort_by_key(|(_, delivery)| (delivery.priority(), delivery.next_at));
     }
+
+    // A stored delivery that doesn't fit stays due in the database, but a new one has yet to be saved.
     for (is_new, delivery) in candidates {
         if due.len() < request.limit {
             due.push(delivery);
@@ -191,35 +215,63 @@ impl<'a> Dispatch<'a> {
         context: &RecheckContext,
         mut recent: RecentTexts,
     ) {
+        // Set aside the notices that are obsolete or early, and combine the rest into texts.
         let mut texts = Vec::new();
         let mut calls = context.calls.clone();
         for mut delivery in due {
             context.first_urgent.restore_quota(&mut delivery);
-            let blocker = self.blocker(&mut delivery, context, &recent);
-            match blocker.or_else(|| self.call_blocker(&delivery, &context.first_urgent, &mut calls)) {
-                Some((transition, outcome)) => self.record_unsent(delivery, &transition, outcome),
-                None => Bundle::add(&mut texts, delivery),
+            let checked = self
+                .recheck(&mut delivery, context, &recent)
+                .and_then(|()| self.check_call_limits(&delivery, &context.first_urgent, &mut calls));
+            match checked {
+                Ok(()) => Bundle::add(&mut texts, delivery),
+                Err(unsent) => self.record_unsent(delivery, &unsent),
             }
         }
-        let now = self.request.now;
+
         for text in texts {
-            // Notices loaded along with a bundle can push the number of texts over the limit.
-            let is_full = self.granted.len() >= self.request.limit;
-            if let Some(until) = self.wait_until.or(is_full.then_some(now)) {
+            self.dispatch_staff_text(text, context, &mut recent);
+        }
+    }
+
+    fn dispatch_staff_text(&mut self, mut text: Bundle, context: &RecheckContext, recent: &mut RecentTexts) {
+        let now = self.request.now;
+
+        // Texts come in order of priority, so none may pass one that's waiting for the budget.
+        if let Some(until) = self.wait_until {
+            self.leave_for_next_batch(text, until);
+            return;
+        }
+
+        // Notices loaded along with a bundle can push the number of texts over the limit.
+        if self.is_full() {
+            self.leave_for_next_batch(text, now);
+            return;
+        }
+
+        if self.is_behind_another_text(&text.delivery) {
+            self.is_keeping_order = true;
+            self.leave_for_next_batch(text, now);
+            return;
+        }
+
+        // A phone that's being flooded gets one summary later.
+        if let Some(until) = recent.held_until(&text, now) {
+            let unsent = Unsent::held_back(hold_back(DeliveryReason::ManyChats, until, now));
+            for delivery in text.into_deliveries() {
+                self.record_unsent(delivery, &unsent);
+            }
+            return;
+        }
+
+        // The cost depends on the wording, so the text is composed before it's known to fit the budget.
+        let attempt = self.compose(&mut text, context);
+        match self.reserve_budget(&text, attempt.segments) {
+            Admission::Granted => self.grant(text, attempt),
+            Admission::CapReached => self.hold_for_daily_cap(text),
+            Admission::Wait(until) => {
+                self.wait_until = Some(until);
                 self.leave_for_next_batch(text, until);
-            } else if self.is_behind_another_text(&text.delivery) {
-                self.is_keeping_order = true;
-                self.leave_for_next_batch(text, now);
-            } else if let Some(until) = recent.held_until(&text, now) {
-                for delivery in text.into_deliveries() {
-                    self.record_unsent(
-                        delivery,
-                        &hold_back(DeliveryReason::ManyChats, until, now),
-                        UnsentOutcome::HeldBack,
-                    );
-                }
-            } else {
-                self.admit(text, context);
             }
         }
     }
@@ -230,31 +282,42 @@ impl<'a> Dispatch<'a> {
         let settings = checks.texting.settings;
         let rules = request.rules(settings);
         let now = request.now;
-        for mut delivery in due {
-            if self.granted.len() >= request.limit {
+
+        for delivery in due {
+            if self.is_full() {
                 break;
             }
+
             let attempt = (request.prepare)(&delivery, None, settings);
             if let Err(reason) = checks.check(&delivery, attempt.segments) {
-                let end = cancel_obsolete(&delivery.progress(), reason);
-                self.record_unsent(delivery, &end, UnsentOutcome::Canceled);
-            } else if checks.awaits_opt_outs {
-                self.record_unsent(
-                    delivery,
-                    &postpone(now.plus(OPT_OUT_REPLAY_WAIT)),
-                    UnsentOutcome::HeldBack,
-                );
-            } else if self.is_behind_another_text(&delivery) {
-                self.is_keeping_order = true;
-            } else if let Admission::Wait(until) = self.budget.admit_uncapped(attempt.segments, &rules, now) {
-                self.wait_until = Some(until);
-            } else {
-                let was_near = checks.is_near_cap();
-                checks.record_sent(&delivery, attempt.segments);
-                self.has_neared_customer_cap |= !was_near && checks.is_near_cap();
-                delivery.apply(&begin_attempt(request.policy, now), now);
-                self.granted.push((Bundle { delivery, others: Vec::new() }, attempt));
+                let unsent = Unsent::canceled(&delivery, reason);
+                self.record_unsent(delivery, &unsent);
+                continue;
             }
+
+            // After a restore, we don't yet know who has opted out since the backup.
+            if checks.awaits_opt_outs {
+                self.record_unsent(delivery, &Unsent::held_back(postpone(now.plus(OPT_OUT_REPLAY_WAIT))));
+                continue;
+            }
+
+            // Texts to customers are already stored, so skipping one leaves it due.
+            if self.is_behind_another_text(&delivery) {
+                self.is_keeping_order = true;
+                continue;
+            }
+
+            // They share the sender's rate with staff texts, but `checks` enforces their own daily cap.
+            if let Admission::Wait(until) = self.budget.admit_uncapped(attempt.segments, &rules, now) {
+                self.wait_until = Some(until);
+                continue;
+            }
+
+            let was_near_cap = checks.is_near_cap();
+            checks.record_sent(&delivery, attempt.segments);
+            self.has_neared_customer_cap |= !was_near_cap && checks.is_near_cap();
+
+            self.grant(Bundle { delivery, others: Vec::new() }, attempt);
         }
     }
 
@@ -263,10 +326,11 @@ impl<'a> Dispatch<'a> {
         if self.has_neared_customer_cap && !self.request.is_email() {
             return Some(CapWarning::CustomersNear);
         }
+
         let rules = self.request.rules(&self.business.settings);
-        self.budget
-            .cap_warning(self.is_cap_reached, &rules)
-            .filter(|_| Channel::of(self.request.sender) == Channel::Sms)
+        let warning = self.budget.cap_warning(self.is_cap_reached, &rules);
+        let is_about_texts = Channel::of(self.request.sender) == Channel::Sms;
+        if is_about_texts { warning } else { None }
     }
 
     /// When to lease again, if a due notice was left waiting.
@@ -291,101 +355,119 @@ impl<'a> Dispatch<'a> {
             && self.unfinished.iter().chain(starting_now).any(|other| must_wait_for(text, other))
     }
 
-    /// Returns the transition that delays or cancels a notice regardless of budget; `None` if it can be sent.
-    fn blocker(
+    const fn is_full(&self) -> bool {
+        self.granted.len() >= self.request.limit
+    }
+
+    /// Checks that the notice is still needed, and that its recipient may get it now.
+    fn recheck(
         &self,
         delivery: &mut Delivery,
         context: &RecheckContext,
         recent: &RecentTexts,
-    ) -> Option<(Transition, UnsentOutcome)> {
+    ) -> Result<(), Unsent> {
         let now = self.request.now;
-        if let Some(end) = fail_if_expired(&delivery.progress(), self.request.policy, now) {
-            return Some((end, UnsentOutcome::Dropped));
+        if let Some(failure) = fail_if_expired(&delivery.progress(), self.request.policy, now) {
+            return Err(Unsent::dropped(failure));
         }
-        let wait = match context.recheck(delivery, self.business, now) {
-            Err(reason) => {
-                return Some((cancel_obsolete(&delivery.progress(), reason), UnsentOutcome::Canceled));
-            }
-            Ok(not_before) if not_before > now => {
-                match delivery.reason.filter(|reason| reason.is_held_back()) {
-                    Some(reason) => hold_back(reason, not_before, now),
-                    None => postpone(not_before),
-                }
-            }
-            Ok(_) => {
-                let until = recent.reminder_waits_until(delivery, &self.business.settings, now)?;
-                hold_back(DeliveryReason::ManyChats, until, now)
-            }
-        };
-        Some((wait, UnsentOutcome::HeldBack))
+
+        let not_before = context
+            .recheck(delivery, self.business, now)
+            .map_err(|reason| Unsent::canceled(delivery, reason))?;
+        if not_before > now {
+            // A notice that was already held back keeps its reason in the delivery log.
+            let wait = match delivery.reason {
+                Some(reason) if reason.is_held_back() => hold_back(reason, not_before, now),
+                _ => postpone(not_before),
+            };
+            return Err(Unsent::held_back(wait));
+        }
+
+        if let Some(until) = recent.reminder_waits_until(delivery, &self.business.settings, now) {
+            return Err(Unsent::held_back(hold_back(DeliveryReason::ManyChats, until, now)));
+        }
+        Ok(())
     }
 
-    fn call_blocker(
+    /// Anything other than an urgent call passes.
+    fn check_call_limits(
         &self,
-        call: &Delivery,
+        delivery: &Delivery,
         first: &FirstUrgentChats,
         recent: &mut RecentCalls,
-    ) -> Option<(Transition, UnsentOutcome)> {
-        match recent.admit(UrgentCall::from_delivery(call)?, first.contains(call), self.request.now) {
-            Ok(at) => (at > self.request.now).then(|| (postpone(at), UnsentOutcome::HeldBack)),
-            Err(reason) => Some((cancel_obsolete(&call.progress(), reason), UnsentOutcome::Canceled)),
+    ) -> Result<(), Unsent> {
+        let Some(call) = UrgentCall::from_delivery(delivery) else { return Ok(()) };
+
+        let now = self.request.now;
+        match recent.admit(call, first.contains(delivery), now) {
+            Ok(at) if at <= now => Ok(()),
+            Ok(later) => Err(Unsent::held_back(postpone(later))),
+            Err(reason) => Err(Unsent::canceled(delivery, reason)),
         }
     }
 
-    /// Reserves budget for a text and, if granted, starts its attempt.
-    fn admit(&mut self, mut text: Bundle, context: &RecheckContext) {
+    fn compose(&self, text: &mut Bundle, context: &RecheckContext) -> NewAttempt {
         let request = self.request;
         let settings = &self.business.settings;
-        let rules = request.rules(settings);
-        let now = request.now;
-        let kind = text.delivery.kind;
         text.merge_quotes(&context.sent_texts);
-        if text.others.is_empty() && context.latest.is_repeated_by(&text.delivery) {
+
+        let is_repeat = text.others.is_empty() && context.latest.is_repeated_by(&text.delivery);
+        if is_repeat {
             text.delivery.facts.length = TextLength::Repeat;
-        } else if self.budget.would_pass_half(FULL_TEXT_SEGMENTS, &rules) {
+        } else if self.budget.would_pass_half(FULL_TEXT_SEGMENTS, &request.rules(settings)) {
             text.delivery.facts.length = TextLength::Rationed;
         }
+
         text.redact_filtered(&context.filtered, settings.country.unwrap_or(request.default_country));
-        let attempt = (request.prepare)(&text.delivery, text.summary(settings, request).as_ref(), settings);
-        // An urgent notice's first attempt bypasses an open circuit, in case the problem has been fixed.
-        let bypasses_circuit = kind.is_urgent() && text.delivery.attempts == 0;
-        let circuit = self.budget.circuit_until.take_if(|_| bypasses_circuit);
-        let admission = self.budget.admit(attempt.segments, text.reserve(), &rules, now);
-        self.budget.circuit_until = self.budget.circuit_until.or(circuit);
-        match admission {
-            Admission::Granted => {
-                text.delivery.apply(&begin_attempt(request.policy, now), now);
-                for other in &mut text.others {
-                    other.apply(&suppress(DeliveryReason::Superseded), now);
-                    other.bundled_with = Some(text.delivery.id);
-                }
-                self.granted.push((text, attempt));
-            }
-            Admission::CapReached => {
-                self.is_cap_reached = true;
-                for delivery in text.into_deliveries() {
-                    if kind.rules().can_wait && now.since(delivery.created_at) < MAX_CAP_WAIT {
-                        let wait = hold_back(DeliveryReason::DailyCap, rules.today.ends_at, now);
-                        self.record_unsent(delivery, &wait, UnsentOutcome::HeldBack);
-                    } else {
-                        self.record_unsent(
-                            delivery,
-                            &suppress(DeliveryReason::DailyCap),
-                            UnsentOutcome::Dropped,
-                        );
-                    }
-                }
-            }
-            Admission::Wait(until) => {
-                self.wait_until = Some(until);
-                self.leave_for_next_batch(text, until);
-            }
+        (request.prepare)(&text.delivery, text.summary(settings, request).as_ref(), settings)
+    }
+
+    /// A configuration error pauses sending, by opening the budget's circuit breaker. An urgent notice's first attempt
+    /// ignores the pause, in case the problem has been fixed.
+    fn reserve_budget(&mut self, text: &Bundle, segments: u32) -> Admission {
+        let ignores_pause = text.delivery.kind.is_urgent() && text.delivery.attempts == 0;
+        let lifted_pause = if ignores_pause { self.budget.circuit_until.take() } else { None };
+
+        let rules = self.request.rules(&self.business.settings);
+        let admission = self.budget.admit(segments, text.reserve(), &rules, self.request.now);
+
+        // The pause still applies to other notices.
+        self.budget.circuit_until = self.budget.circuit_until.or(lifted_pause);
+        admission
+    }
+
+    /// Starts the attempt. The bundle's other notices end here, and point to the one that carries them.
+    fn grant(&mut self, mut text: Bundle, attempt: NewAttempt) {
+        let now = self.request.now;
+        text.delivery.apply(&begin_attempt(self.request.policy, now), now);
+
+        for other in &mut text.others {
+            other.apply(&suppress(DeliveryReason::Superseded), now);
+            other.bundled_with = Some(text.delivery.id);
+        }
+        self.granted.push((text, attempt));
+    }
+
+    fn hold_for_daily_cap(&mut self, text: Bundle) {
+        self.is_cap_reached = true;
+
+        let now = self.request.now;
+        let tomorrow = self.business.settings.day_at(now).ends_at;
+        let can_wait = text.delivery.kind.rules().can_wait;
+        for delivery in text.into_deliveries() {
+            let is_useful_tomorrow = can_wait && now.since(delivery.created_at) < MAX_CAP_WAIT;
+            let unsent = if is_useful_tomorrow {
+                Unsent::held_back(hold_back(DeliveryReason::DailyCap, tomorrow, now))
+            } else {
+                Unsent::dropped(suppress(DeliveryReason::DailyCap))
+            };
+            self.record_unsent(delivery, &unsent);
         }
     }
 
-    fn record_unsent(&mut self, mut delivery: Delivery, transition: &Transition, outcome: UnsentOutcome) {
-        delivery.apply(transition, self.request.now);
-        self.unsent.push((delivery, outcome));
+    fn record_unsent(&mut self, mut delivery: Delivery, unsent: &Unsent) {
+        delivery.apply(&unsent.transition, self.request.now);
+        self.unsent.push((delivery, unsent.outcome));
     }
 
     /// New notices, and those in a bundle being resent, must be saved so a later batch can find them.

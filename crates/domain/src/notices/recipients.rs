@@ -73,7 +73,8 @@ pub fn plan<'a>(
 
     let mut phones = HashSet::new();
     let planned = listed.into_iter().map(|recipient| {
-        let skip_reason = steps.skip_reason(recipient).filter(|_| is_texted(recipient));
+        // For someone who wouldn't be texted anyway, the log gives that reason instead of routing.
+        let skip_reason = if is_texted(recipient) { steps.skip_reason(recipient) } else { None };
         // They may have left the business, so even a test has to be addressed to them.
         let is_stopped_teammate = recipient.user_id.is_some() && !recipient.may_be_notified();
         let disposition = match skip_reason {

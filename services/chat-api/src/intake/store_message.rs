@@ -170,11 +170,13 @@ async fn correction(state: &AppState, message: &IncomingMessage) -> Result<Optio
     if message.is_silent || !message.files.is_empty() || !says_it_can_wait(message.body.as_str()) {
         return Ok(None);
     }
+
     let now = state.clock.now();
     let chat = run_query(state.store.conversation(message.conversation_id)).await?;
     let Some(chat) = chat.filter(|chat| chat.is_urgent(now) || chat.open_wait().is_some()) else {
         return Ok(None);
     };
+
     let from = MessageChannel::decode(chat.last_seq + 1, message.privacy, message.body.as_str());
     let may_correct =
         run_query(state.store.may_customer_correct(&chat, from, &state.settings.current(), now)).await?;
@@ -244,8 +246,9 @@ async fn build_urgent_event(
     );
 
     let chat = outbox_events::chat_event(&conversation, message_id, quotes?);
+    let owner = owner?;
     // No one has claimed a new emergency, and a chat that it reopens has no handler.
-    let handler = owner?.handler().filter(|_| !is_closed);
+    let handler = if is_closed { None } else { owner.handler() };
     let chat = ChatEvent {
         handler: Some(Handler {
             id: handler.map(|id| id.to_string()).unwrap_or_default(),

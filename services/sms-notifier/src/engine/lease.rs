@@ -100,10 +100,7 @@ impl Engine {
             return self.prepare_for_customer(delivery, &token);
         }
 
-        let opens_chat = delivery.conversation_id.is_some()
-            && delivery.recipient_id.is_some()
-            && !delivery.facts.withholds_link()
-            && (delivery.is_text() || delivery.is_email());
+        let opens_chat = links_to_chat(delivery) && (delivery.is_text() || delivery.is_email());
         let link = format!("{}/{}", self.options.admin_url, self.link_path(delivery, summary, &token));
         let offers_commands = delivery.kind.is_urgent() && self.sms.kind() != SenderKind::OneWay;
         let country = settings.country.unwrap_or(self.options.default_country);
@@ -159,19 +156,31 @@ impl Engine {
 
     /// The admin panel path that a notice links to. Push devices are logged in, so their links need no token.
     fn link_path(&self, delivery: &Delivery, summary: Option<&BundleSummary>, token: &LinkToken) -> String {
-        let secret = token.reveal();
         let is_test = delivery.kind == NoticeKind::Test;
-        let chat = delivery.conversation_id;
+        let admin_page = delivery.kind.rules().admin_page;
 
-        match (delivery.is_push(), delivery.kind.rules().admin_page, chat) {
-            (true, Some((path, anchor)), _) => format!("{}{anchor}", path.trim_end_matches('?')),
-            (true, None, Some(chat)) if summary.is_none() => format!("inbox/{chat}"),
-            (true, None, _) => if is_test { "phone" } else { "inbox" }.to_owned(),
-            (false, Some((path, anchor)), _) => format!("{path}{secret}{anchor}"),
-            (false, None, Some(_)) if delivery.recipient_id.is_some() && !delivery.facts.withholds_link() => {
-                format!("r/{secret}")
+        if delivery.is_push() {
+            if let Some((path, anchor)) = admin_page {
+                return format!("{}{anchor}", path.trim_end_matches('?'));
             }
-            (false, None, _) => format!("?{}{secret}", if is_test { "test=" } else { "" }),
+            if let Some(chat) = delivery.conversation_id
+                && summary.is_none()
+            {
+                return format!("inbox/{chat}");
+            }
+            return if is_test { "phone" } else { "inbox" }.to_owned();
+        }
+
+        // Even a link that opens no chat has the token, because that identifies the text at the provider.
+        let secret = token.reveal();
+        if let Some((path, anchor)) = admin_page {
+            format!("{path}{secret}{anchor}")
+        } else if links_to_chat(delivery) {
+            format!("r/{secret}")
+        } else if is_test {
+            format!("?test={secret}")
+        } else {
+            format!("?{secret}")
         }
     }
 
@@ -193,6 +202,10 @@ impl Engine {
             chat_number: None,
         }
     }
+}
+
+const fn links_to_chat(delivery: &Delivery) -> bool {
+    delivery.conversation_id.is_some() && delivery.recipient_id.is_some() && !delivery.facts.withholds_link()
 }
 
 pub(super) fn log_unsent(lease: &LeasedBatch) {

@@ -14,10 +14,11 @@ impl Engine {
         if delivery.kind == NoticeKind::CustomerReceipt {
             // Receipts have no link. A number gets only one per day, so the body identifies it in the
             // provider's list.
+            let opens_chat = false;
             let attempt = self.new_attempt(
                 SmsText::new(facts.preview.clone()).into(),
                 token,
-                false,
+                opens_chat,
                 self.options.customer_link_ttl,
             );
             return NewAttempt { reference: facts.preview.clone(), ..attempt };
@@ -34,6 +35,7 @@ impl Engine {
         };
 
         let body = if delivery.is_email() { EmailText::reply(&text).into() } else { text.compose().into() };
-        self.new_attempt(body, token, true, self.options.customer_link_ttl)
+        let opens_chat = true;
+        self.new_attempt(body, token, opens_chat, self.options.customer_link_ttl)
     }
 }
