@@ -180,33 +180,39 @@ impl Wait {
 
     pub fn check(&self, settings: &NotificationSettings, now: Timestamp) -> WaitCheck {
         let repeats = self.remaining_repeats(settings, now);
-        let (due, later) = repeats.split_at(repeats.partition_point(|repeat| repeat.at <= now));
+        let announcement = self.announcement(settings, now);
 
-        match self.announcement(settings, now) {
-            Some(notice) if notice.at <= now => WaitCheck {
-                notice: Some(notice),
-                announce_at: None,
-                repeat_at: repeats.first().map(|repeat| repeat.at.max(now)),
-            },
-            pending => WaitCheck {
-                // After an outage, one notice stands for all that were missed.
-                notice: due.iter().copied().max_by_key(|repeat| repeat.occasion),
-                announce_at: pending.map(|notice| notice.at),
-                repeat_at: later.first().map(|repeat| repeat.at),
-            },
+        // A check sends one notice, and a new message goes first. A repeat that's also due stays due.
+        if announcement.is_some_and(|notice| notice.at <= now) {
+            let repeat_at = repeats.first().map(|repeat| repeat.at.max(now));
+            return WaitCheck { notice: announcement, announce_at: None, repeat_at };
+        }
+
+        let (due, later) = repeats.split_at(repeats.partition_point(|repeat| repeat.at <= now));
+        WaitCheck {
+            // After an outage, one notice stands for all that were missed.
+            notice: due.iter().copied().max_by_key(|repeat| repeat.occasion),
+            announce_at: announcement.map(|notice| notice.at),
+            repeat_at: later.first().map(|repeat| repeat.at),
         }
     }
 
-    /// A **New text** leaves earlier messages waiting, but the response to it is its sender's.
+    /// Sending a **New text** doesn't claim a chat. But once the customer responds to it, an ordinary chat belongs to
+    /// whoever sent it.
     pub fn owner(&self, at: Timestamp) -> Owner {
+        let stored = self.handling.owner(self.status, at);
+        let Some(reply) = self.phone_reply else { return stored };
+
+        // Any other reply would have updated `handled_at`.
+        let is_new_text = reply.at > self.handling.handled_at;
+        let is_recent = at.since(reply.at) < OWNERSHIP;
         let last_message = self.unannounced.or(self.requests.last().copied());
-        let new_text = self.phone_reply.filter(|reply| {
-            let has_response = last_message.is_some_and(|message| reply.at < message.at.min(at));
-            reply.at > self.handling.handled_at && has_response && at.since(reply.at) < OWNERSHIP
-        });
-        match new_text {
-            Some(reply) if !self.is_urgent(at) => Owner::Assigned(reply.by.into()),
-            _ => self.handling.owner(self.status, at),
+        let has_response = last_message.is_some_and(|message| reply.at < message.at.min(at));
+
+        if is_new_text && is_recent && has_response && !self.is_urgent(at) {
+            Owner::Assigned(reply.by.into())
+        } else {
+            stored
         }
     }
 
@@ -255,7 +261,7 @@ impl Wait {
         Some(WaitNotice { is_urgent, ..WaitNotice::new(at, Occasion::Message, audience) })
     }
 
-    /// In order.
+    /// The reminders, escalation steps, and digests that haven't been sent, earliest first.
     fn remaining_repeats(&self, settings: &NotificationSettings, now: Timestamp) -> Vec<WaitNotice> {
         let Some(since) = self.since else { return Vec::new() };
         let mut repeats = if self.is_emergency(settings, now) {

@@ -14,17 +14,20 @@ enum Step {
     Handler,
     OnCall,
     Owner,
+    /// Everyone who isn't away.
     Everyone,
+    /// Routing leaves no one out, because there are no groups or no other step reaches anyone.
+    Unrouted,
 }
 
 pub(crate) struct EscalationSteps<'a> {
     handler: Option<&'a Recipient>,
-    /// Empty if there are no groups.
+    /// Whoever is on call, or the whole group if it has no rotation. Empty if there are no groups.
     first: Vec<&'a Recipient>,
-    /// How far the notice has escalated; `None` notifies everyone, including people who are away.
-    notify_step: Option<Step>,
+    /// How far the notice has escalated.
+    notify_step: Step,
     /// How far calls have escalated, if any are made.
-    call_step: Option<Option<Step>>,
+    call_step: Option<Step>,
     pub(crate) on_call: Option<&'a Recipient>,
     now: Timestamp,
 }
@@ -39,15 +42,20 @@ impl<'a> EscalationSteps<'a> {
         now: Timestamp,
     ) -> Self {
         let handler = recipients.iter().find(|person| notice.is_handled_by(person));
-        let mut steps =
-            Self { handler, first: Vec::new(), notify_step: None, call_step: None, on_call: None, now };
+        let mut steps = Self {
+            handler,
+            first: Vec::new(),
+            notify_step: Step::Unrouted,
+            call_step: None,
+            on_call: None,
+            now,
+        };
         let NoticeKind::Chat(kind) = notice.kind else { return steps };
         if notice.only.is_some() {
             return steps;
         }
 
         let group = settings.routing.group(notice.group);
-        let urgent = settings.routing.urgent;
         if let Some(group) = group {
             let rotation = Rotation::for_group(group, recipients, settings.local_time_zone());
             steps.on_call = rotation.as_ref().and_then(|rotation| rotation.at(now).recipient);
@@ -55,48 +63,39 @@ impl<'a> EscalationSteps<'a> {
                 rotation.map_or_else(|| group.members_among(recipients), |_| Vec::from_iter(steps.on_call));
         }
 
-        let is_reached = |minutes: Option<u8>, round| minutes.is_some_and(|minutes| minutes <= round);
-        let wanted = |round| match kind {
-            _ if notice.is_for_handler => Step::Handler,
-            NoticeType::UrgentChat if is_reached(urgent.everybody_after_min, round) => Step::Everyone,
-            NoticeType::UrgentChat if is_reached(urgent.owner_after_min, round) => Step::Owner,
-            NoticeType::UnassignedChat => Step::Everyone,
-            _ => Step::OnCall,
+        // Skip steps that reach no one. Without groups, only the handler's step applies.
+        let all_steps: &[Step] = if group.is_some() {
+            &[Step::Handler, Step::OnCall, Step::Owner, Step::Everyone]
+        } else {
+            &[Step::Handler]
         };
-
-        // Skip steps that reach no one.
-        let reaches = |step: &Step| {
+        let reaches_someone = |step: Step| {
             recipients.iter().any(|person| {
-                steps.includes(Some(*step), person) && !person.is_sms_unreachable() && is_texted(person)
+                steps.includes(step, person) && !person.is_sms_unreachable() && is_texted(person)
             })
         };
-        let step_for = |round| {
-            let from_here = [Step::Handler, Step::OnCall, Step::Owner, Step::Everyone]
-                .into_iter()
-                .filter(|step| *step >= wanted(round));
-            from_here.filter(|step| group.is_some() || *step == Step::Handler).find(reaches)
+        let step_at = |minute: u8| {
+            let scheduled = scheduled_step(notice, settings, minute);
+            all_steps
+                .iter()
+                .copied()
+                .find(|step| *step >= scheduled && reaches_someone(*step))
+                .unwrap_or(Step::Unrouted)
         };
 
-        let (round, before) = rounds(notice.waited_s);
-        let is_call_due = match notice.occasion {
-            None | Some(Occasion::MarkedUrgent | Occasion::Escalation) => {
-                is_reached(urgent.call_after_min, round)
-            }
-            Some(Occasion::HandlerCall) => urgent.call_after_min.is_some(),
-            Some(_) => false,
-        };
-        let calls = kind == NoticeType::UrgentChat && is_call_due;
+        let round = Round::after(notice.waited_s);
+        let notify_step = step_at(round.minute);
 
-        let notify_step = step_for(round);
-        steps.call_step = calls.then(|| match step_for(before) {
+        // Calls go to the previous round's people, so someone that this round adds gets only a text for now.
+        if kind == NoticeType::UrgentChat && is_call_due(notice, settings, round.minute) {
+            let step = step_at(round.previous_minute);
             // Someone stands in for a handler who can't be reached, but never the whole team.
-            None | Some(Step::Everyone) if notice.occasion == Some(Occasion::HandlerCall) => {
-                Some(Step::Owner)
-            }
-            step => step,
-        });
+            let is_handler_call = notice.occasion == Some(Occasion::HandlerCall);
+            steps.call_step = Some(if is_handler_call { step.min(Step::Owner) } else { step });
+        }
+
         steps.notify_step = notify_step;
-        if notify_step == Some(Step::Handler) {
+        if notify_step == Step::Handler {
             steps.on_call = None;
         }
         steps
@@ -118,8 +117,11 @@ impl<'a> EscalationSteps<'a> {
         self.call_step.is_some_and(|step| self.includes(step, person))
     }
 
-    fn includes(&self, step: Option<Step>, person: &Recipient) -> bool {
-        let Some(step) = step else { return true };
+    fn includes(&self, step: Step, person: &Recipient) -> bool {
+        if step == Step::Unrouted {
+            return true;
+        }
+
         let is_handler = self.handler.is_some_and(|handler| handler.id == person.id);
         let is_first = step >= Step::OnCall && self.first.iter().any(|first| first.id == person.id);
         let is_owner = step >= Step::Owner && person.role == RecipientRole::Owner;
@@ -127,14 +129,51 @@ impl<'a> EscalationSteps<'a> {
     }
 }
 
-/// The nominal minute of the current and previous urgent repeat. Repeats fire up to a minute early for
-/// bundling; the first can be earlier still if the reminder interval is shorter.
-const fn rounds(waited_s: u64) -> (u8, u8) {
-    match waited_s / 60 {
-        _ if waited_s == 0 => (0, 0),
-        ..9 => (3, 0),
-        9..29 => (10, 3),
-        29..31 => (30, 10),
-        31.. => (30, 30),
+/// The step that the settings ask for, `minute` minutes into the wait.
+fn scheduled_step(notice: &Notice, settings: &NotificationSettings, minute: u8) -> Step {
+    if notice.is_for_handler {
+        return Step::Handler;
+    }
+
+    let urgent = settings.routing.urgent;
+    let has_passed = |threshold: Option<u8>| threshold.is_some_and(|threshold| threshold <= minute);
+    match notice.kind {
+        NoticeKind::Chat(NoticeType::UrgentChat) if has_passed(urgent.everybody_after_min) => Step::Everyone,
+        NoticeKind::Chat(NoticeType::UrgentChat) if has_passed(urgent.owner_after_min) => Step::Owner,
+        NoticeKind::Chat(NoticeType::UnassignedChat) => Step::Everyone,
+        _ => Step::OnCall,
+    }
+}
+
+fn is_call_due(notice: &Notice, settings: &NotificationSettings, minute: u8) -> bool {
+    let Some(call_after) = settings.routing.urgent.call_after_min else { return false };
+
+    match notice.occasion {
+        None | Some(Occasion::MarkedUrgent | Occasion::Escalation) => call_after <= minute,
+        Some(Occasion::HandlerCall) => true,
+        Some(_) => false,
+    }
+}
+
+/// An urgent notice's place in the schedule, which has rounds at 0, 3, 10, and 30 minutes.
+struct Round {
+    minute: u8,
+    previous_minute: u8,
+}
+
+impl Round {
+    /// Repeats fire up to a minute early for bundling. The first can be earlier still if the reminder interval is
+    /// shorter.
+    const fn after(waited_s: u64) -> Self {
+        if waited_s == 0 {
+            return Self { minute: 0, previous_minute: 0 };
+        }
+
+        match waited_s / 60 {
+            ..9 => Self { minute: 3, previous_minute: 0 },
+            9..29 => Self { minute: 10, previous_minute: 3 },
+            29..31 => Self { minute: 30, previous_minute: 10 },
+            31.. => Self { minute: 30, previous_minute: 30 },
+        }
     }
 }

@@ -48,6 +48,7 @@ pub(crate) async fn check_waits(
                 break;
             }
 
+            // A clock that ran ahead may have stored times that are still in the future.
             let stored = chat.state();
             let corrected = stored.as_of(now);
             chat.waiting_since = corrected.waiting_since;
@@ -57,8 +58,9 @@ pub(crate) async fn check_waits(
             loaded.find_unannounced(conn, has_new_messages).await?;
             bytes += loaded.requests.iter().map(|message| message.body.len()).sum::<usize>();
 
-            let (event, next_at) = loaded.check(conn, stored, default_country, build_event).await?;
-            checked.next_at = checked.next_at.into_iter().chain(next_at).min();
+            let CheckedChat { event, next_at } =
+                loaded.check(conn, stored, default_country, build_event).await?;
+            checked.next_at = earliest(checked.next_at, next_at);
             if let Some(event) = event {
                 events::insert_outbox(conn, &event, now, lease_until).await?;
                 checked.events.push(event);
@@ -68,6 +70,17 @@ pub(crate) async fn check_waits(
         Ok(checked)
     })
     .await
+}
+
+fn earliest(one: Option<Timestamp>, other: Option<Timestamp>) -> Option<Timestamp> {
+    one.into_iter().chain(other).min()
+}
+
+struct CheckedChat {
+    /// The notification that's due now.
+    event: Option<OutboxEvent>,
+    /// When the chat is due again.
+    next_at: Option<Timestamp>,
 }
 
 /// A chat as the policy sees it, with the messages to quote.
@@ -98,7 +111,7 @@ impl<'a> LoadedWait<'a> {
         // Without contact details, there's nothing to do about an ordinary reply that didn't arrive.
         let can_follow_up = chat.phone.is_some() || chat.email.is_some() || chat.is_urgent(now);
         let failed = if chat.has_undelivered_reply() && can_follow_up { reply.as_ref() } else { None };
-        let since = chat.open_wait().into_iter().chain(failed.map(|reply| reply.created_at.min(now))).min();
+        let since = earliest(chat.open_wait(), failed.map(|reply| reply.created_at.min(now)));
         let requests = match since {
             Some(since) => messages.requests(conn, since).await?,
             None => Vec::new(),
@@ -131,6 +144,7 @@ impl<'a> LoadedWait<'a> {
     /// Only ingest knows whether a message was automatic, so it sets `has_new_messages` for those that weren't.
     async fn find_unannounced(&mut self, conn: &mut Conn, has_new_messages: bool) -> QueryResult<()> {
         let chat = self.chat;
+        // The first message is announced when the chat starts.
         let seen = chat.seen_by_agent.max(1);
         if chat.is_blocked || seen >= chat.last_seq {
             return Ok(());
@@ -157,6 +171,11 @@ impl<'a> LoadedWait<'a> {
                 Some(CustomerMessage { seq: message.seq, at: message.created_at, intent: message.intent()? })
             });
 
+        self.count_ignored(conn, seen, announced).await
+    }
+
+    /// Counts the messages that were announced but are still unread. The more there are, the longer the next one waits.
+    async fn count_ignored(&mut self, conn: &mut Conn, seen: i64, announced: i64) -> QueryResult<()> {
         let last_ignored = self.unread.iter().rfind(|message| message.seq <= announced);
         // In a long run of messages, that one may not be loaded.
         let is_complete = self.unread.len() < usize::from(unanswered::EACH_END);
@@ -165,25 +184,27 @@ impl<'a> LoadedWait<'a> {
             _ => self.now,
         };
 
-        let from =
-            self.unread.as_slice().first().map_or(seen, |first| seen.max(first.seq - 1)).min(announced);
-        let automatic = auto_replies::seqs_between(conn, chat.id, from, announced).await?.len();
-        self.wait.ignored =
-            u32::try_from((from..announced).count().saturating_sub(automatic)).unwrap_or(u32::MAX);
+        // For the same reason, count by sequence number. Auto-replies have those too, so they're subtracted.
+        let before_unread = self.unread.as_slice().first().map_or(seen, |first| seen.max(first.seq - 1));
+        let from = before_unread.min(announced);
+        let automatic = auto_replies::seqs_between(conn, self.chat.id, from, announced).await?.len();
+        let ignored = (from..announced).count().saturating_sub(automatic);
+        self.wait.ignored = u32::try_from(ignored).unwrap_or(u32::MAX);
         Ok(())
     }
 
-    /// Returns the event that's due, and when the chat is due again.
+    /// Asks the policy what's due, and saves the chat's new timers.
     async fn check(
         &self,
         conn: &mut Conn,
         stored: Chat,
         default_country: Country,
         build_event: &BuildWaitEvent<'_>,
-    ) -> QueryResult<(Option<OutboxEvent>, Option<Timestamp>)> {
+    ) -> QueryResult<CheckedChat> {
         let Self { chat, now, .. } = *self;
         let mut check = self.wait.check(self.settings, now);
-        check.repeat_at = check.repeat_at.into_iter().chain(self.request_urgent_offer(conn).await?).min();
+        let offer_at = self.request_urgent_offer(conn).await?;
+        check.repeat_at = earliest(check.repeat_at, offer_at);
         lifecycle::apply_loaded(conn, chat.id, stored, self.wait.handling, Event::Checked(check), now)
             .await?;
 
@@ -191,15 +212,17 @@ impl<'a> LoadedWait<'a> {
             Some(notice) => self.event(conn, notice, default_country, build_event).await?,
             None => None,
         };
-        Ok((event, check.repeat_at.into_iter().chain(check.announce_at).min()))
+        Ok(CheckedChat { event, next_at: earliest(check.repeat_at, check.announce_at) })
     }
 
     /// A customer who texts is offered a way to make the chat urgent. Returns when to ask again.
     async fn request_urgent_offer(&self, conn: &mut Conn) -> QueryResult<Option<Timestamp>> {
-        let is_text = |message: &&Message| message.channel() == MessageChannel::Sms;
-        let Some(since) = self.requests.last().filter(is_text).and(self.chat.open_wait()) else {
+        let Some(since) = self.chat.open_wait() else { return Ok(None) };
+        let is_texting = self.requests.last().is_some_and(|message| message.channel() == MessageChannel::Sms);
+        if !is_texting {
             return Ok(None);
-        };
+        }
+
         automatic_texts::request(conn, self.chat.id).await?;
 
         let requested_at: Vec<_> =
@@ -216,7 +239,8 @@ impl<'a> LoadedWait<'a> {
         build_event: &BuildWaitEvent<'_>,
     ) -> QueryResult<Option<OutboxEvent>> {
         let Self { chat, settings, now, .. } = *self;
-        let urgent_message = conversation::urgent_message(conn, chat).await?.filter(|_| chat.is_urgent(now));
+        let urgent_message =
+            if chat.is_urgent(now) { conversation::urgent_message(conn, chat).await? } else { None };
         let subject = match self.subject(notice, urgent_message.as_ref()) {
             [] => urgent_message.as_slice(),
             messages => messages,
@@ -229,9 +253,11 @@ impl<'a> LoadedWait<'a> {
             && !matches!(notice.audience, Audience::ActivePhone(_));
         let quoted = if may_be_held { &self.unread } else { subject };
 
+        // Staff get the number to return a call, or with a reminder about someone who can't be texted.
         let has_called = quoted.iter().any(Message::is_call);
         let callback = if has_called || notice.occasion != Occasion::Message {
-            reachability::callback(conn, chat, settings, default_country).await?
+            let callback = reachability::callback(conn, chat, settings, default_country).await?;
+            callback.filter(|to| has_called || !to.can_text)
         } else {
             None
         };
@@ -245,7 +271,7 @@ impl<'a> LoadedWait<'a> {
             quoted,
             opening: choose_opening(&introduction),
             urgent_message: urgent_message.as_ref(),
-            callback: callback.filter(|callback| has_called || !callback.can_text),
+            callback,
             settings,
             now,
         })))
@@ -253,16 +279,26 @@ impl<'a> LoadedWait<'a> {
 
     /// The messages that the notice is about.
     fn subject(&self, notice: WaitNotice, urgent_message: Option<&Message>) -> &[Message] {
-        if let Some(first) = self.wait.unannounced.filter(|_| notice.occasion == Occasion::Message) {
+        if notice.occasion == Occasion::Message
+            && let Some(first) = self.wait.unannounced
+        {
             return &self.unread[self.unread.partition_point(|message| message.seq < first.seq)..];
         }
         let Some(last) = self.requests.last() else { return &[] };
-        let claimed = self.wait.handling.claimed_seq.filter(|seq| notice.is_urgent && *seq < last.seq);
+
         // A short repeat shows only its first words, so older small talk mustn't come before an emergency.
-        let from = urgent_message
-            .map_or(last.created_at.minus(QUOTED_WITHIN), |cause| cause.created_at.minus(ACTIVE_CHAT_WINDOW));
-        let is_old = |message: &Message| Some(message.seq) <= claimed || message.created_at < from;
+        let from = match urgent_message {
+            Some(cause) => cause.created_at.minus(ACTIVE_CHAT_WINDOW),
+            None => last.created_at.minus(QUOTED_WITHIN),
+        };
+
+        // If the customer wrote again after an emergency was claimed, only those messages are news.
+        let known_up_to = self.wait.handling.claimed_seq.filter(|seq| notice.is_urgent && *seq < last.seq);
+        let is_old = |message: &Message| {
+            message.created_at < from || known_up_to.is_some_and(|seq| message.seq <= seq)
+        };
         let current = &self.requests[self.requests.partition_point(is_old)..];
+
         // An ordinary reminder leaves new messages to their own announcement.
         let is_announced = |message: &Message| self.wait.unannounced.is_none_or(|new| message.seq < new.seq);
         let announced = &current[..current.partition_point(is_announced)];

@@ -82,6 +82,7 @@ impl Wait {
             .filter_map(|(at, occasion)| Some(urgent(at?, occasion, Audience::Handler)))
             .collect();
 
+        // The earliest cause starts a full escalation, which replaces the handler's later steps.
         let pressing_at =
             self.first_pressing_request(since, call_at).map(|message| message.at.max(claimed_at));
         if let Some(cause_at) = [pressing_at, marked_at, check_at].into_iter().flatten().min() {

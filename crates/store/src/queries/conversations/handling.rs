@@ -58,10 +58,14 @@ pub(crate) async fn is_escalating(conn: &mut Conn, chat: &Conversation, now: Tim
     if !chat.is_urgent(now) || chat.needs_reply_since().is_none() {
         return Ok(false);
     }
+
     let handling = load(conn, chat, now).await?;
-    if !handling.owner(chat.status, now).is_claimed() || handling.repeated_at > Some(handling.handled_at) {
+    let is_claimed = handling.owner(chat.status, now).is_claimed();
+    let has_repeated_since_claim = handling.repeated_at.is_some_and(|at| at > handling.handled_at);
+    if !is_claimed || has_repeated_since_claim {
         return Ok(true);
     }
+
     // If the claimant can't be reached, a later message wakes someone else.
     let woken =
         urgent_notice_recipients(conn, chat.id, handling.handled_at.plus(Duration::from_micros(1))).await?;

@@ -26,10 +26,12 @@ pub(crate) async fn urgent_offer_at(
     settings: &NotificationSettings,
     now: Timestamp,
 ) -> QueryResult<Option<Timestamp>> {
-    let Some(since) = chat.open_wait().filter(|_| settings.visitor_may_mark_urgent && !chat.is_urgent(now))
-    else {
+    if !settings.visitor_may_mark_urgent || chat.is_urgent(now) {
         return Ok(None);
-    };
+    }
+    let Some(since) = chat.open_wait() else { return Ok(None) };
+
+    // After "not urgent", the customer can object right away.
     if let Some(lowered_at) = not_urgent::recently_lowered_at(conn, chat.id, now).await?
         && lowered_at >= since
     {
