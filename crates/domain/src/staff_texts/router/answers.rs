@@ -86,7 +86,8 @@ fn by_name(situation: &Situation<'_>, question: &Question, name: &str) -> Decisi
         return situation.repeat(question.clone(), Doubt::NoMatch(TypedName::new(name)));
     }
 
-    // If Cyd wrote after the held text did, "Cyd?" may be a new message to her.
+    // A customer who wasn't a choice must have been known when the held text was written. If Cyd's notification came
+    // later, "Cyd?" may be a new message to her.
     let is_certain = |chat: &NotifiedChat| {
         let was_known = !chat.is_unannounced && chat.notified_at <= question.written_at;
         question.offers(chat.id) || (was_known && !chat.is_closed && guesses.is_empty())
@@ -99,12 +100,15 @@ fn by_name(situation: &Situation<'_>, question: &Question, name: &str) -> Decisi
         }
     };
 
-    // Only a number dismisses a chat.
-    if question.kind == QuestionKind::Dismissal || !has_arrived(thread, question, question.is_revised) {
+    let needs_number = question.kind == QuestionKind::Dismissal;
+    let needs_reading = question.is_revised;
+    let crossed_question = !has_arrived(thread, question, needs_reading);
+    if needs_number || crossed_question {
         return situation.repeat(question.clone(), Doubt::CrossedAnswer);
     }
 
-    situation.select(chat.id, false)
+    let saves_name = false;
+    situation.select(chat.id, saves_name)
 }
 
 /// Only the digit for yes confirms, because a half-asleep `0`, `1`, or "OK" mustn't silence an emergency.
@@ -117,7 +121,8 @@ fn about_urgency<'t>(situation: &Situation<'_>, question: &Question, typed: &Sho
 
     let is_timely_yes =
         typed.digit == Some(question.yes_number()) && thread.now.since(question.asked_at) < RECENT;
-    let is_unmistakable = has_arrived(thread, question, false)
+    let needs_reading = false;
+    let is_unmistakable = has_arrived(thread, question, needs_reading)
         && thread.has_only_reminders_since(question.asked_at)
         && typed.words_yes_no != Some(false);
     if is_timely_yes && is_unmistakable {

@@ -74,23 +74,10 @@ pub(crate) async fn check_unseen_replies(
             automatic_texts::plan(conn, &chat, &row, clock, default_country).await?;
         }
 
-        let mut next_check_at = None;
-        if let Some(pending) = PendingReplies::load(conn, &chat, row, now, default_country).await? {
-            let is_stale =
-                send_now.is_none() && pending.row.check_at.is_some_and(|due| now.since(due) >= SEND_DEADLINE);
-            match send_now {
-                Some(entry) => audit::write_audit(conn, entry).await?,
-                None if is_stale => {}
-                None => next_check_at = pending.timing.wait_until(&pending.setup.settings, now),
-            }
-
-            if next_check_at.is_none() {
-                let to =
-                    pending.to.and_then(|to| if is_stale { Err(DeliveryReason::TooOld) } else { Ok(to) });
-                PendingReplies { to, ..pending }.send(conn, &chat, clock).await?;
-            }
-        }
-
+        let next_check_at = match PendingReplies::load(conn, &chat, row, now, default_country).await? {
+            Some(pending) => pending.send_if_due(conn, &chat, send_now, clock, now).await?,
+            None => None,
+        };
         reachability::schedule_check(conn, id, next_check_at, now).await?;
         Ok(next_check_at)
     })
@@ -146,12 +133,15 @@ impl PendingReplies {
             visitor_location(conn, chat.id, now).await?;
         let is_from_former_number = (1..=row.phone_since_seq).contains(&asked_seq);
         let is_reply_to_text = presence == CustomerPresence::Texting && !is_from_former_number;
+
+        // The widget may be open on someone else's screen, so it doesn't prove that a texter saw the reply.
         let seen = if is_reply_to_text { chat.seen_by_visitor.min(asked_seq) } else { chat.seen_by_visitor };
         let replies = replies_after(conn, chat.id, row.planned_seq.max(seen)).await?;
         if chat.is_blocked {
             return Ok(None);
         }
-        let ([first, ..], [.., last]) = (&replies[..], &replies[..]) else { return Ok(None) };
+        let [first, ..] = &replies[..] else { return Ok(None) };
+        let last = replies.last().unwrap_or(first);
 
         let setup = planning_context(conn, default_country).await?;
         let text_only = replies.iter().find(|reply| reply.is_text_only_reply());
@@ -191,14 +181,46 @@ impl PendingReplies {
         Ok(Some(Self { row, setup, replies, seen, to, timing, facts }))
     }
 
+    /// Returns when to check again, if the replies have to wait. `send_now` records a teammate's request to skip that.
+    async fn send_if_due(
+        self,
+        conn: &mut Conn,
+        chat: &Conversation,
+        send_now: Option<&AuditEntry>,
+        clock: &dyn Clock,
+        now: Timestamp,
+    ) -> QueryResult<Option<Timestamp>> {
+        if let Some(entry) = send_now {
+            audit::write_audit(conn, entry).await?;
+            self.send(conn, chat, clock).await?;
+            return Ok(None);
+        }
+
+        // After a long outage, "On my way" would mislead. It's recorded as undelivered, so that staff follow up.
+        let is_stale = self.row.check_at.is_some_and(|due| now.since(due) >= SEND_DEADLINE);
+        if is_stale {
+            let reason = self.to.err().unwrap_or(DeliveryReason::TooOld);
+            Self { to: Err(reason), ..self }.send(conn, chat, clock).await?;
+            return Ok(None);
+        }
+
+        let wait_until = self.timing.wait_until(&self.setup.settings, now);
+        if wait_until.is_none() {
+            self.send(conn, chat, clock).await?;
+        }
+        Ok(wait_until)
+    }
+
     async fn send(self, conn: &mut Conn, chat: &Conversation, clock: &dyn Clock) -> QueryResult<()> {
         let undelivered = latest_if_undelivered(conn, &self.row)
             .await?
             .filter(|text| should_resend(text, &self.facts, self.seen, self.row.phone_since_seq, clock.now()))
             .map(|text| text.facts.preview);
+
         let locale = self.facts.locale.as_deref().unwrap_or_default();
         let label = |reply: &Message| (reply.seq, reply.files.with_localized_label(locale, &reply.body));
         let parts = pack_replies(self.replies.iter().map(label), undelivered, self.timing.can_be_texted);
+
         for (index, (seq, body)) in parts.into_iter().enumerate() {
             let facts = ReplyFacts { seq, is_first: self.facts.is_first && index == 0, ..self.facts.clone() };
             plan_delivery(conn, chat, &body, facts, self.to.clone(), &self.setup, clock).await?;

@@ -62,9 +62,10 @@ async fn mark_read(
 ) -> QueryResult<()> {
     let seq = shown_seq(conn, known, chat).await?;
     // The claim doesn't cover an emergency that began after the sender's last notification.
-    if known.iter().any(|known| known.id == chat.id && Some(known.notified_at) < chat.urgent_since)
-        && seq < chat.last_seq
-    {
+    let missed_emergency = chat
+        .urgent_since
+        .is_some_and(|since| known.iter().any(|known| known.id == chat.id && known.notified_at < since));
+    if missed_emergency && seq < chat.last_seq {
         lifecycle::apply(conn, chat, Event::ClaimMissed { seen: seq }, now).await?;
     }
     read_marks::mark_seen(conn, chat.id, Author::Agent, seq).await.map(drop)

@@ -226,26 +226,33 @@ async fn apply(
                 Prepared(diesel::update(staff_texts::table.find(&sms.sid)).set(hold)).execute(conn).await?;
                 quoted.push(sms.files.with_localized_label("en", text));
             }
+
             let mut question = describe_question(conn, thread, sender, &state, quoted, doubt).await?;
-            let is_addressed =
-                chats.iter().any(|chat| may_address(&sms.body, chat.name.as_deref(), chat.phone.as_deref()));
-            let can_teach = text.is_some()
-                && !is_addressed
-                && question.name_offer.is_none()
-                && question.claim_offer.is_none()
-                && !matches!(question.doubt, Doubt::NoMatch(_))
-                && sms.chat_number.is_none();
-            question.has_tip = can_teach && take_daily_tip(conn, sms, options.clock.now()).await?;
+            question.has_tip = text.is_some()
+                && would_tip_help(thread, sms, &question)
+                && take_daily_tip(conn, sms, options.clock.now()).await?;
             StaffTextOutcome::Question(question)
         }
         ReplyAction::Decline(reason) => {
             let is_command = reason == Reason::Discarded;
-            reply.unsent.extend((!is_command && !sms.is_held()).then(|| sms.label()));
+            if !is_command && !sms.is_held() {
+                reply.unsent.push(sms.label());
+            }
             reply.is_rate_limit_reached = reason != Reason::TooLate && state.is_last_dead_end();
             StaffTextOutcome::Declined(reason)
         }
     };
     Ok(reply)
+}
+
+/// The tip says to start with the customer's name. A per-chat number needs none.
+fn would_tip_help(thread: &Thread, sms: &StaffTextRow, question: &SmsQuestion) -> bool {
+    let names_a_customer =
+        thread.chats.iter().any(|chat| may_address(&sms.body, chat.name.as_deref(), chat.phone.as_deref()));
+    let has_tried_a_name = names_a_customer || matches!(question.doubt, Doubt::NoMatch(_));
+    let has_other_offer = question.name_offer.is_some() || question.claim_offer.is_some();
+
+    !has_tried_a_name && !has_other_offer && sms.chat_number.is_none()
 }
 
 /// Sends the texts that the open question is about.
@@ -296,8 +303,10 @@ async fn describe_question(
         None => notified_chats::latest(conn, chats, sender).await?,
     };
 
-    let name_offer = state.name_offer().filter(|_| !options.is_empty()).cloned();
-    if let Some(first) = held.first_mut().filter(|_| name_offer.is_some()) {
+    let name_offer = if options.is_empty() { None } else { state.name_offer().cloned() };
+    if name_offer.is_some()
+        && let Some(first) = held.first_mut()
+    {
         *first = without_addressee(first).to_owned();
     }
     Ok(SmsQuestion {
