@@ -29,6 +29,8 @@ pub fn init(settings: &TelemetrySettings) {
         filter.add_directive(directive.parse().expect("built-in directives are valid"))
     });
     let builder = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr);
+    // By default, a failed write is reported with `eprintln!`, which panics. A full log disk mustn't stop texts.
+    let builder = builder.log_internal_errors(false);
     // On a terminal the library enables colors, unless NO_COLOR is set.
     let builder = if std::io::stderr().is_terminal() { builder } else { builder.with_ansi(false) };
     // Fails if a subscriber is already set; that one stays.

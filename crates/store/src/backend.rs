@@ -198,7 +198,9 @@ macro_rules! methods {
         )+}
     };
     (@read $($call:tt)+) => { methods!(@on Read $($call)+) };
-    (@change $($call:tt)+) => { methods!(@on Change $($call)+) };
+    (@change $($call:tt)+) => {
+        $crate::decision_log::write_on_success(Box::pin(async move { methods!(@on Change $($call)+) })).await
+    };
     (@heartbeat $($call:tt)+) => { methods!(@on Heartbeat $($call)+) };
     (@purge $($call:tt)+) => {{
         let mut deleted = 0;

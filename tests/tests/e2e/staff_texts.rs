@@ -1,7 +1,7 @@
 //! The owner replies to customers by text.
 
 use deskbell_e2e::{
-    Chat, Deployment, FirstMessage, MANAGER, OWNER, SENDER, SOON, Setup, e2e_tests, eventually,
+    Chat, Deployment, FirstMessage, MANAGER, OWNER, SENDER, SOON, Service, Setup, e2e_tests, eventually,
 };
 use deskbell_twilio_sim::NewInbound;
 
@@ -10,6 +10,7 @@ use crate::mms::media;
 e2e_tests! {
     rate_limited_sender_is_notified,
     staff_text_reaches_customer_once,
+    log_follows_a_chat_without_personal_data,
     non_replies_are_not_forwarded,
     ambiguous_reply_prompts_for_customer,
     texting_one_claims_chat with with_manager(),
@@ -65,6 +66,23 @@ async fn staff_text_reaches_customer_once(deskbell: &mut Deployment) {
     let details = admin.get(&path).await;
     assert_eq!((&details["status"], &details["waiting_since"]), (&"open".into(), &serde_json::Value::Null));
     assert_eq!(deskbell.texts_to(OWNER).len(), 2, "no receipt is sent");
+}
+
+async fn log_follows_a_chat_without_personal_data(deskbell: &mut Deployment) {
+    let chat = deskbell.website.start_chat(FirstMessage::new("My faucet drips").with_name("Zelda")).await;
+    deskbell.first_text(OWNER).await;
+    deliver_sms(deskbell, sms(OWNER, "Zelda: Bringing a wrench")).await;
+    wait_for_replies(&chat, &["Bringing a wrench"]).await;
+
+    let log =
+        [Service::SmsNotifier, Service::AdminApi].map(|service| deskbell.process(service).log()).concat();
+    let about_chat: Vec<_> = log.lines().filter(|line| line.contains(&chat.id.to_string())).collect();
+    for decision in ["delivery sending", "staff text added to the chat"] {
+        assert!(about_chat.iter().any(|line| line.contains(decision)), "{decision} is missing:\n{log}");
+    }
+    for personal in ["Zelda", "faucet", "wrench", OWNER] {
+        assert!(!log.contains(personal), "{personal} is logged:\n{log}");
+    }
 }
 
 async fn non_replies_are_not_forwarded(deskbell: &mut Deployment) {

@@ -17,6 +17,7 @@ use super::notices::{budgets, chat_numbers, dispatch_context, lock_due};
 use super::offline_replies::{customer_links, send_checks};
 use super::team::recipients;
 use super::{Conn, PipelinedConn};
+use crate::decision_log;
 use crate::model::bulk_rows::{AttemptInsert, LinkChatInsert, LinkInsert};
 use crate::model::delivery_lease::{LeasedBatch, PlanEvent, RecordedEvent, plan_events};
 use crate::schema::{attempts, link_chats, links};
@@ -109,6 +110,9 @@ async fn grant(
     let warning = dispatch.cap_warning();
     let (inserted, updated): (Vec<_>, Vec<_>) =
         dispatch.decided().partition(|delivery| new.contains(&delivery.id));
+    for delivery in &updated {
+        decision_log::delivery(delivery);
+    }
     run_all!(
         conn,
         insert_deliveries(conn, inserted.into_iter().chain(&later)),

@@ -18,6 +18,7 @@ use super::conversations::{auto_replies, conversation, handling, lifecycle};
 use super::notices::lock_due;
 use super::offline_replies::{automatic_texts, reachability};
 use super::{Conn, events};
+use crate::decision_log;
 use crate::model::conversation::{Conversation, Message};
 use crate::model::event::OutboxEvent;
 use crate::model::wait::{BuildWaitEvent, CheckedWaits, DueNotice};
@@ -263,7 +264,7 @@ impl<'a> LoadedWait<'a> {
         };
 
         let introduction = conversation::introduction(conn, chat).await?;
-        Ok(Some(build_event(&DueNotice {
+        let event = build_event(&DueNotice {
             conversation: chat,
             notice,
             owner: self.wait.owner(now),
@@ -274,7 +275,10 @@ impl<'a> LoadedWait<'a> {
             callback,
             settings,
             now,
-        })))
+        });
+
+        decision_log::due_notice(chat.id, event.id, notice);
+        Ok(Some(event))
     }
 
     /// The messages that the notice is about.

@@ -9,6 +9,7 @@ use diesel::QueryResult;
 use super::business::settings;
 use super::team::recipients;
 use super::{Conn, PipelinedConn, budgets};
+use crate::decision_log;
 use crate::model::bulk_rows::DeliveryInsert;
 use crate::model::offline_reply::PlanningContext;
 use crate::schema::deliveries;
@@ -36,7 +37,12 @@ pub(crate) async fn insert_deliveries<'a>(
     conn: &mut impl PipelinedConn,
     planned: impl IntoIterator<Item = &'a Delivery>,
 ) -> QueryResult<()> {
-    let rows: Vec<_> = planned.into_iter().map(DeliveryInsert::new).collect();
+    let mut rows = Vec::new();
+    for delivery in planned {
+        decision_log::delivery(delivery);
+        rows.push(DeliveryInsert::new(delivery));
+    }
+
     if !rows.is_empty() {
         insert_rows!(conn, deliveries::table, rows, deliveries::id as DeliveryId)?;
     }

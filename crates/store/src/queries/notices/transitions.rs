@@ -15,6 +15,7 @@ use diesel::prelude::*;
 use super::business::settings;
 use super::filtered_texts::FILTERED;
 use super::{Conn, PipelinedConn, budgets};
+use crate::decision_log;
 use crate::model::bulk_rows::{AttemptUpdate, DeliveryUpdate};
 use crate::model::delivery::{Attempt, delivery_columns};
 use crate::model::delivery_lease::{AppliedChange, DeliveryChange};
@@ -68,6 +69,7 @@ pub(crate) async fn apply_transitions(
             ended.insert(attempt.id);
             if let Some(transition) = &transition {
                 delivery.apply(transition, change.now);
+                decision_log::delivery(delivery);
                 changed.insert(delivery.id);
                 side_effects.record(transition, delivery, attempt);
             }
@@ -281,6 +283,7 @@ pub(crate) async fn write_deliveries(
     if changed.is_empty() {
         return Ok(());
     }
+
     let rows: Vec<_> = changed.iter().map(|delivery| DeliveryUpdate::new(delivery)).collect();
     update_rows!(conn, deliveries::table, rows)
 }

@@ -17,6 +17,7 @@ use super::notices::deliveries::has_known_kind;
 use super::notices::lock_due::lock_deliveries;
 use super::notices::transitions::write_deliveries;
 use super::team::recipients;
+use crate::decision_log;
 use crate::model::delivery::delivery_columns;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, deliveries};
@@ -99,6 +100,7 @@ pub(crate) async fn schedule_failover(
             text.due_at = now;
             text.next_at = Some(now);
             text.updated_at = now;
+            decision_log::delivery(text);
         }
 
         write_deliveries(conn, &due.iter().collect::<Vec<_>>()).await.map(|()| due.len())

@@ -20,6 +20,7 @@ use super::notices::recipient_activity;
 use super::sms_threads::{Thread, save_state, take_daily_tip};
 use super::team::recipients;
 use super::{Conn, audit, events, mentions, notified_chats, stale_replies};
+use crate::decision_log;
 use crate::model::event::OutboxEvent;
 use crate::model::staff_text::{SettleStaffText, SmsQuestion, StaffText, StaffTextOutcome, StaffTextRow};
 use crate::run_query::RunQueryDsl;
@@ -75,6 +76,7 @@ pub(crate) async fn settle_staff_text(
         };
         let mut reply = process(conn, sender, &sms, options).await?;
         reply.is_rate_limit_reached |= recent == RECEIPTS_MAX;
+        decision_log::staff_text(sid, &reply);
 
         let (event, entry) = (options.describe)(&reply);
         let is_within_limit = recent <= RECEIPTS_MAX;

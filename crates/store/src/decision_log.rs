@@ -1,0 +1,121 @@
+//! Logs what was decided about each chat, so that an operator can follow one by its `conversation.id`.
+//!
+//! Lines hold IDs and reasons, never names, numbers, or words. Queries note their decisions inside a transaction, but
+//! the lines are written only once it commits. Otherwise, each retry on a full disk would log texts that weren't sent.
+
+use std::cell::RefCell;
+
+use deskbell_domain::delivery::{Delivery, DeliveryReason};
+use deskbell_domain::notices::policy::WaitNotice;
+use deskbell_domain::{ConversationId, EventId};
+use futures_util::future::BoxFuture;
+
+use crate::StoreResult;
+use crate::model::staff_text::{StaffText, StaffTextOutcome};
+
+/// The name to use in `RUST_LOG`.
+const TARGET: &str = "deskbell_decisions";
+
+type WriteLine = Box<dyn FnOnce() + Send>;
+
+tokio::task_local! {
+    /// The lines that the running `Store` method has noted.
+    static PENDING: RefCell<Vec<WriteLine>>;
+}
+
+/// Runs a `Store` method that changes data, and logs its decisions unless it fails.
+pub(crate) async fn write_on_success<T>(change: BoxFuture<'_, StoreResult<T>>) -> StoreResult<T> {
+    let run = async {
+        let result = change.await?;
+        for write_line in PENDING.with(RefCell::take) {
+            write_line();
+        }
+        Ok(result)
+    };
+    PENDING.scope(RefCell::default(), run).await
+}
+
+fn defer(write_line: impl FnOnce() + Send + 'static) {
+    let _outside_a_change = PENDING.try_with(|pending| pending.borrow_mut().push(Box::new(write_line)));
+}
+
+/// A delivery was planned or postponed, or its state changed.
+pub(crate) fn delivery(delivery: &Delivery) {
+    let delivery = delivery.clone();
+    defer(move || write_delivery(&delivery));
+}
+
+fn write_delivery(delivery: &Delivery) {
+    tracing::info!(
+        target: TARGET,
+        {
+            conversation.id = delivery.conversation_id.map(display),
+            event.id = %delivery.event_id,
+            delivery.id = %delivery.id,
+            recipient.id = delivery.recipient_id.map(display),
+            kind = delivery.kind.as_str(),
+            provider = delivery.provider,
+            reason = delivery.reason.map(DeliveryReason::as_str),
+            code = delivery.code,
+            bundled_with = delivery.bundled_with.map(display),
+            next_at = delivery.next_at.map(display),
+        },
+        "delivery {}",
+        delivery.state.as_str()
+    );
+}
+
+/// A later message, a reminder, or an escalation step came due.
+pub(crate) fn due_notice(chat: ConversationId, event: EventId, notice: WaitNotice) {
+    defer(move || {
+        tracing::info!(
+            target: TARGET,
+            {
+                conversation.id = %chat,
+                event.id = %event,
+                occasion = ?notice.occasion,
+                audience = ?notice.audience,
+                urgent = notice.is_urgent,
+            },
+            "notification due"
+        );
+    });
+}
+
+/// A question is logged once for each chat that it offers.
+pub(crate) fn staff_text(sid: &str, text: &StaffText) {
+    let (outcome, reason) = match &text.outcome {
+        StaffTextOutcome::Quiet => return,
+        StaffTextOutcome::Sent { .. } => ("added to the chat", None),
+        StaffTextOutcome::Claimed { by: None, .. } => ("claimed the chat", None),
+        StaffTextOutcome::Claimed { .. } => ("couldn't claim a teammate's chat", None),
+        StaffTextOutcome::Closed(_) => ("couldn't claim a closed chat", None),
+        StaffTextOutcome::Dismissed(_) => ("ended the wait", None),
+        StaffTextOutcome::MarkedNotUrgent { .. } => ("marked the chat not urgent", None),
+        StaffTextOutcome::UrgencyQuestion { .. } => ("needs confirmation", None),
+        StaffTextOutcome::Question(question) => ("needs confirmation", Some(format!("{:?}", question.doubt))),
+        StaffTextOutcome::Declined(reason) => ("not sent", Some(format!("{reason:?}"))),
+        StaffTextOutcome::UnsupportedAttachment(_) => ("had an unsupported attachment", None),
+    };
+
+    let sender = text.sender.id;
+    let log = |chat: Option<ConversationId>| {
+        let sid = sid.to_owned();
+        let reason = reason.clone();
+        defer(move || {
+            tracing::info!(
+                target: TARGET,
+                { conversation.id = chat.map(display), recipient.id = %sender, sms.sid = %sid, reason },
+                "staff text {outcome}"
+            );
+        });
+    };
+
+    let chats = text.outcome.chats();
+    if chats.is_empty() {
+        log(None);
+    }
+    for chat in chats {
+        log(Some(chat));
+    }
+}
