@@ -148,7 +148,9 @@ impl AutoReplyRules {
         context: &AutoReplyContext,
         now: Timestamp,
     ) -> Option<(AutoReplyKind, Timestamp)> {
-        if let Some(urgent_at) = self.urgent_at(context).filter(|_| self.replies.urgent.on) {
+        if self.replies.urgent.on
+            && let Some(urgent_at) = self.urgent_at(context)
+        {
             let after = if context.is_team_notified { POLL_INTERVAL } else { NOTIFY_TIMEOUT };
             return Some((AutoReplyKind::Urgent, urgent_at.plus(after)));
         }

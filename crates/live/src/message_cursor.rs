@@ -74,7 +74,7 @@ impl MessageCursor {
         Ok(())
     }
 
-    /// Sends the client's missing messages up to `seq`, as fast as it reads them.
+    /// Sends the client's missing messages, as fast as it reads them, until it has `seq`. It may get later ones too.
     pub async fn send_up_to<I: AsyncRead + AsyncWrite + Unpin>(
         &mut self,
         seq: i64,
@@ -83,7 +83,12 @@ impl MessageCursor {
     ) -> Result<(), Interrupted> {
         while self.sent_seq < seq {
             let mut page = self.next_page(store).await.map_err(Interrupted::Store)?;
-            page.messages.retain(|message| self.proven_after.is_none() || message.seq <= seq);
+
+            // The right to read text-only replies can be revoked, and the caller checked it only as of `seq`.
+            let reads_text_only_replies = self.proven_after.is_some();
+            if reads_text_only_replies {
+                page.messages.retain(|message| message.seq <= seq);
+            }
             page.messages.iter_mut().for_each(|message| message.reveal(self.proven_after));
 
             let Some(last) = page.messages.last() else { return Ok(()) };

@@ -58,7 +58,12 @@ pub(super) fn services(
 }
 
 pub(super) fn unconsumed_events(snapshot: &Snapshot) -> Option<Condition> {
-    let age = snapshot.now.since(snapshot.oldest_unconsumed_at.filter(|_| snapshot.broker.is_ready())?);
+    // A broker that's down is reported by its own condition.
+    if !snapshot.broker.is_ready() {
+        return None;
+    }
+
+    let age = snapshot.now.since(snapshot.oldest_unconsumed_at?);
     let title = format!(
         "no one has been texted about a customer message from {} ago. {STILL_SAVED}",
         format_duration(age)
@@ -115,7 +120,9 @@ pub(crate) fn broker_problem(health: &deskbell_bus::Health) -> Option<Check> {
     if !health.connected {
         return Some(broker_unreachable(health.last_error.as_deref().unwrap_or("timed out")));
     }
-    if let Some(error) = health.last_error.as_ref().filter(|_| health.is_ready()) {
+    if health.is_ready()
+        && let Some(error) = &health.last_error
+    {
         let check = Check::warning(Subject::Broker, "new messages take a few seconds to appear");
         return Some(check.with_remedy(format!(
             "Import the output of deploy/rabbitmq/with-passwords.sh again. RabbitMQ reported: {error}."

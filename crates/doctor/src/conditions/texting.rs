@@ -34,7 +34,10 @@ fn outage_if_texting(snapshot: &Snapshot, cause: Cause, check: Check) -> Conditi
 }
 
 pub(super) fn are_credentials_missing(snapshot: &Snapshot) -> bool {
-    let Some(used_at) = snapshot.marker(Marker::TwilioInUse).filter(|_| relies_on_texts(snapshot)) else {
+    if !relies_on_texts(snapshot) {
+        return false;
+    }
+    let Some(used_at) = snapshot.marker(Marker::TwilioInUse) else {
         return false;
     };
     if !snapshot.doctor.needs_broker {
@@ -67,7 +70,11 @@ fn error_code(snapshot: &Snapshot) -> Option<u32> {
     if let Some(code) = snapshot.notices.circuit_code {
         return code.try_into().ok();
     }
-    let failure = snapshot.notices.failure.filter(|_| !snapshot.notices.is_dry_run)?;
+    if snapshot.notices.is_dry_run {
+        return None;
+    }
+
+    let failure = snapshot.notices.failure?;
     let check = if is_account_error(failure.code) { Marker::TwilioAccepted } else { Marker::SenderRepaired };
     let is_fixed = snapshot.marker(check).is_some_and(|at| failure.at < at && !at.is_ahead_of(snapshot.now));
     (failure.is_queued || !is_fixed).then_some(failure.code)

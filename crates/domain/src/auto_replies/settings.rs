@@ -10,7 +10,7 @@ use super::default_texts::language_tags;
 use super::templates::{EMERGENCY, OPENS, PHONE};
 
 const TEXT_CHARS_MAX: usize = 500;
-const LATE_AFTER_MIN: RangeInclusive<u32> = 2..=120;
+const LATE_AFTER_MINUTES: RangeInclusive<u32> = 2..=120;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
@@ -72,9 +72,9 @@ impl AutoReplySettings {
 
     pub fn validate(&self) -> Result<(), InvalidAutoReply> {
         let reject = |field, expected| Err(InvalidAutoReply { field, expected });
-        if !LATE_AFTER_MIN.contains(&self.late_after_min) {
-            let min = LATE_AFTER_MIN.start();
-            let max = LATE_AFTER_MIN.end();
+        if !LATE_AFTER_MINUTES.contains(&self.late_after_min) {
+            let min = LATE_AFTER_MINUTES.start();
+            let max = LATE_AFTER_MINUTES.end();
             return reject("late_after_min".to_owned(), format!("must be {min} to {max} minutes"));
         }
 

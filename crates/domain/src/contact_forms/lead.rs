@@ -155,7 +155,11 @@ fn agrees(entry: &Entry<'_>) -> bool {
 /// If a form asks twice, both answers must agree.
 fn consent_label(entries: &[Entry<'_>]) -> Option<String> {
     let checkboxes = || with_role(entries, FieldRole::Consent);
-    let entry = checkboxes().next().filter(|_| checkboxes().all(agrees))?;
+    if !checkboxes().all(agrees) {
+        return None;
+    }
+
+    let entry = checkboxes().next()?;
     let sent = if entry.field.is_yes() { &entry.field.label } else { &entry.field.value };
     Some(preview(confirmed_label(entry).unwrap_or(sent), CONSENT_LABEL_CHARS_MAX))
 }

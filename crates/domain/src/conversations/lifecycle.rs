@@ -284,7 +284,7 @@ impl Change {
     fn rival(&self, by: Claimant) -> Option<Assignee> {
         let is_open_to_others =
             by.is_assignee_disabled || by.is_escalating || self.owner().handler().is_none();
-        self.chat.assignee().filter(|_| !by.is_assignee && !is_open_to_others)
+        if by.is_assignee || is_open_to_others { None } else { self.chat.assignee() }
     }
 
     fn assign(&mut self, to: Teammate, customer_wrote_at: Option<Timestamp>) {

@@ -42,7 +42,11 @@ pub fn choose_detail(first_messages: &[String]) -> Option<&str> {
 
 /// `None` if the customer has a name, or `opening` has no words.
 pub fn nameless_label(name: Option<&str>, opening: &str, chars_max: usize) -> Option<String> {
-    let words = quote_opening(opening, chars_max).filter(|_| is_nameless(name))?;
+    if !is_nameless(name) {
+        return None;
+    }
+
+    let words = quote_opening(opening, chars_max)?;
     let Some(placeholder) = name else { return Some(words) };
     let digits = placeholder.find(|c: char| c.is_ascii_digit()).map_or(placeholder, |at| &placeholder[at..]);
     Some(format!("{digits} {words}"))

@@ -74,8 +74,8 @@ impl Handling {
     pub fn claimed(self, by: TeammateId, seq: i64, now: Timestamp) -> Self {
         let is_claimant = self.handler_id == Some(by) && self.claimed_seq.is_some();
         // The check comes up to a minute early, for bundling.
-        let was_asked =
-            self.repeated_at > Some(self.handled_at.plus(CLAIM_CHECK).minus(Duration::from_mins(1)));
+        let earliest_check_at = self.handled_at.plus(CLAIM_CHECK).minus(Duration::from_mins(1));
+        let was_asked = self.repeated_at.is_some_and(|at| at > earliest_check_at);
         Self { is_confirmed: is_claimant && (self.is_confirmed || was_asked), ..self.reached(by, seq, now) }
     }
 

@@ -27,7 +27,7 @@ pub enum Staleness {
 
 impl Staleness {
     pub fn of(received_at: Timestamp, restored_at: Option<Timestamp>, now: Timestamp) -> Option<Self> {
-        if Some(received_at) < restored_at {
+        if restored_at.is_some_and(|at| received_at < at) {
             Some(Self::BeforeRestore)
         } else {
             (now.since(received_at) > STALE_AFTER).then_some(Self::Outage)

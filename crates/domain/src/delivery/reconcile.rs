@@ -50,7 +50,10 @@ pub fn after_lookup(
     let window = policy.reconcile_window.min(longest);
 
     match lookup {
-        Lookup::Found(report) => after_status(progress, true, &report, policy, now),
+        Lookup::Found(report) => {
+            let is_latest_attempt = true;
+            after_status(progress, is_latest_attempt, &report, policy, now)
+        }
         Lookup::Failed if expired => unknown(DeliveryReason::ProviderSilent),
         Lookup::Failed => Some(schedule_lookup(age, window, now)),
         Lookup::Missing if age < window => Some(schedule_lookup(age, window, now)),

@@ -171,9 +171,14 @@ impl TryFrom<Vec<String>> for GroupKeywords {
         if words.is_empty() {
             return Ok(Self(None));
         }
-        let is_short = words.len() <= LIST_MAX;
-        let list = UrgentKeywords::new([("en".to_owned(), words)].into()).ok().filter(|_| is_short);
-        list.map(|list| Self(Some(list))).ok_or("expected up to 50 keywords of 1 to 60 characters each")
+
+        let expected = "expected up to 50 keywords of 1 to 60 characters each";
+        if words.len() > LIST_MAX {
+            return Err(expected);
+        }
+
+        let list = UrgentKeywords::new([("en".to_owned(), words)].into()).map_err(|_invalid| expected)?;
+        Ok(Self(Some(list)))
     }
 }
 

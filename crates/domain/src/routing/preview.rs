@@ -158,10 +158,13 @@ fn lease_texts(
 }
 
 fn lease_calls(outcomes: &mut [&mut RecipientOutcome<'_>]) {
+    // The preview assumes that the customer's network has had no other urgent chat today.
+    let is_first_chat = true;
     let mut earlier = RecentCalls::default();
     for outcome in outcomes {
         let call = UrgentCall { to: outcome.recipient.id, chat: None, priority: Priority::Emergency };
-        outcome.call_at = outcome.call_at.and_then(|due_at| earlier.next_at(call, true, due_at).ok());
+        outcome.call_at =
+            outcome.call_at.and_then(|due_at| earlier.next_at(call, is_first_chat, due_at).ok());
         earlier.0.extend(outcome.call_at.map(|at| (call, at)));
     }
 }

@@ -60,8 +60,9 @@ pub fn is_automatic(text: &str, settings: &NotificationSettings, elapsed: Durati
         let unquoted = text_outside_quotes(text);
         // Phones quote our whole text or mark the cut; people quote only the part they mean.
         let is_whole = ["/c/", "STOP", "…", "..."].iter().any(|end| text.contains(end));
+        let is_marked_urgent = false;
         return is_whole
-            && detect_urgency(&unquoted, false, settings).is_none()
+            && detect_urgency(&unquoted, is_marked_urgent, settings).is_none()
             && !unquoted.trim_end_matches('.').contains(['.', ',', '!', ':', '?', '؟'])
             && unquoted.split_whitespace().count() <= REACTION_WORDS_MAX
             && !unquoted.contains('👎');

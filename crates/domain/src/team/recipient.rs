@@ -168,7 +168,10 @@ impl Recipient {
 
     /// How long an email waits for the text to arrive; `None` if this kind isn't emailed.
     pub fn email_delay(&self, kind: NoticeKind, are_texts_sent: bool) -> Option<Duration> {
-        self.notification_email().filter(|_| kind != NoticeKind::ReplyReceipt)?;
+        if self.notification_email().is_none() || kind == NoticeKind::ReplyReceipt {
+            return None;
+        }
+
         let waits = self.uses_email_as_fallback(kind) && are_texts_sent && !self.is_sms_unreachable();
         Some(match (waits, kind.is_urgent()) {
             (false, _) => Duration::ZERO,

@@ -120,8 +120,9 @@ fn is_figure_of_speech(before: &str, after: &str) -> bool {
 
 /// Whether the message that made a chat urgent leaves it to an earlier one to say what's wrong.
 pub fn says_only_urgent(text: &str) -> bool {
-    is_acceptance(text)
-        || (text.len() <= ACCEPTANCE_BYTES_MAX / 2 && accepts_offer(text, false) && !is_hazard(text))
+    let is_short = text.len() <= ACCEPTANCE_BYTES_MAX / 2;
+    let allows_longer_yes = false;
+    is_acceptance(text) || (is_short && accepts_offer(text, allows_longer_yes) && !is_hazard(text))
 }
 
 fn words(text: &str) -> Vec<String> {

@@ -52,7 +52,9 @@ impl BackupSettings {
 impl Section for BackupSettings {
     fn check(&self, check: &mut Validator<'_>) {
         check.in_range("days", self.days, 0, 366);
-        if let Some(url) = self.store.as_ref().filter(|_| !self.declines_offsite()) {
+        if !self.declines_offsite()
+            && let Some(url) = &self.store
+        {
             self.bucket_fields(url).check(check, "expected s3://bucket, s3://bucket/prefix, or none");
         }
     }

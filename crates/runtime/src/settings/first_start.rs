@@ -69,7 +69,8 @@ impl FirstStartSettings {
         if problems.is_empty() { Ok(recipients) } else { Err(SettingsError::invalid(problems)) }
     }
 
-    /// Also returns the key and problem of each invalid number, unless its shape was already reported.
+    /// Returns the valid numbers, and the key and problem of each invalid one. Text that doesn't look like a number at
+    /// all is left out of both, because [`Section::check`] reports it.
     pub(super) fn parse_numbers(&self) -> (SeedRecipients, Vec<(&'static str, String)>) {
         let country = self.default_country();
         let mut problems = Vec::new();

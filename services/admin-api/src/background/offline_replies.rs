@@ -20,6 +20,7 @@ pub(super) async fn process_due(state: &AppState) -> StoreResult<()> {
     let mut result = Ok(());
     for id in store.unseen_replies_due(state.now(), BATCH).await? {
         match store.check_unseen_replies(id, clock, country, None).await {
+            // The reply is still in its grace period, so the admin panel has nothing new to show.
             Ok(Some(next_check_at)) if next_check_at.since(state.now()) <= GRACE_MAX => {}
             Ok(_) => publish_change(id),
             Err(error) => result = Err(error),

@@ -139,7 +139,7 @@ impl SelfCheck {
 
     fn findings(&self, outage: Option<&Condition>) -> Vec<Finding> {
         let outage = outage.map(|Condition { check, .. }| Finding {
-            is_confirmed: self.failing_runs.get(check.subject.id()) >= Some(&CONFIRM_RUNS),
+            is_confirmed: self.failing_runs.get(check.subject.id()).is_some_and(|runs| *runs >= CONFIRM_RUNS),
             ..check.to_finding(Severity::Outage)
         });
         outage.into_iter().chain(self.shared.state.findings.iter().cloned()).collect()

@@ -40,11 +40,19 @@ pub(super) async fn submit(
     holder: LinkHolder,
     input: ReplyForm,
 ) -> Result<HttpResponse, Problem> {
+    // They just submitted the form, so they're looking at the page.
+    let is_visible = true;
     let text = parse_form::normalize_newlines(&input.body);
     if let Some(quick_reply) = input.quick_reply {
         let text = format!("{} {}", text.trim_end(), parse_form::normalize_newlines(&quick_reply));
-        return show(state, holder, StatusCode::OK, Draft { text: text.trim_start(), error: None }, true)
-            .await;
+        return show(
+            state,
+            holder,
+            StatusCode::OK,
+            Draft { text: text.trim_start(), error: None },
+            is_visible,
+        )
+        .await;
     }
 
     let files = input.files.as_deref().map_or(Ok(Vec::new()), serde_json::from_str);
@@ -55,7 +63,7 @@ pub(super) async fn submit(
         Err(error) => {
             let error_message = error.to_string();
             let draft = Draft { text: &text, error: Some(&error_message) };
-            return show(state, holder, StatusCode::UNPROCESSABLE_ENTITY, draft, true).await;
+            return show(state, holder, StatusCode::UNPROCESSABLE_ENTITY, draft, is_visible).await;
         }
     };
 
@@ -69,8 +77,14 @@ pub(super) async fn submit(
         ReplyOutcome::Conflict | ReplyOutcome::Stale => {
             let error_message =
                 "You already sent a different reply from this page. Tap Send to send this one too.";
-            show(state, holder, StatusCode::CONFLICT, Draft { text: &text, error: Some(error_message) }, true)
-                .await
+            show(
+                state,
+                holder,
+                StatusCode::CONFLICT,
+                Draft { text: &text, error: Some(error_message) },
+                is_visible,
+            )
+            .await
         }
         ReplyOutcome::NotFound => Err(no_such_conversation()),
     }

@@ -73,7 +73,8 @@ impl ReachabilityView {
         OfflineReplyStatus { channel, next, is_text_only, was_shortened, progress }: OfflineReplyStatus,
         now: Timestamp,
     ) -> Self {
-        let by =
+        // The view describes the latest reply, and `next` says how another one would be sent.
+        let latest_channel =
             if let Some(OfflineReplyProgress::Sent(via, ..)) = progress { Some(via) } else { channel.ok() };
         let reason = next.err();
         let next = NextReply {
@@ -87,7 +88,7 @@ impl ReachabilityView {
         let shortened = was_shortened && matches!(progress, Some(OfflineReplyProgress::Sent(..)));
         let view = Self {
             can_text: channel == Ok(Via::Text),
-            by,
+            by: latest_channel,
             state: None,
             at: None,
             why: channel.err().map(explain_undelivered),
@@ -105,6 +106,7 @@ impl ReachabilityView {
                 };
             }
             Some(OfflineReplyProgress::Waiting(_)) if channel.is_err() => return view,
+            // Only the overnight pause holds a reply for longer than its grace period.
             Some(OfflineReplyProgress::Waiting(until)) if until.since(now) > GRACE_MAX => {
                 (OfflineReplyState::Night, Some(until))
             }

@@ -33,7 +33,8 @@ impl IncomingCalls {
             return twiml::say_all(&[voice.say(&voice.prompts.hidden_number(business))]);
         }
         let is_open = is_open(rules.settings.opening_hours.as_ref(), self.engine.clock().now());
-        let phone = emergency_phone(rules, call).filter(|_| !is_open || !context.can_notify);
+        let can_respond_soon = is_open && context.can_notify;
+        let phone = if can_respond_soon { None } else { emergency_phone(rules, call) };
         let greeting = voice.prompts.greeting(business, is_open, voicemail.key.is_some(), phone.as_deref());
         twiml::ask_for_key(
             voice.say(&greeting),

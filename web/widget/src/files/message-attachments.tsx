@@ -176,7 +176,7 @@ function renderFailure(
   const phone = snapshot.info?.emergency_phone;
   const errorKey = noun === "voice" && code === "unreadable_file" ? "unreadableVoice" : ERROR_KEYS[code];
 
-  const [before, after] = strings.offCall.split("%");
+  const [before, after] = strings.callUs.split("%");
   const call = phone && [
     before,
     <a href={phone.uri} dir="ltr">

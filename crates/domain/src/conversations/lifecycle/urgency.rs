@@ -47,7 +47,8 @@ impl Change {
         let is_marked_already = self.handling.marked_urgent_at.is_some_and(|at| {
             let is_in_this_wait = waited_since.is_some_and(|since| at >= since);
             let was_claimed_since = is_claimed && at <= self.handling.handled_at;
-            is_in_this_wait && Some(at) >= self.chat.urgent_since && !was_claimed_since
+            let is_in_this_emergency = self.chat.urgent_since.is_none_or(|since| at >= since);
+            is_in_this_wait && is_in_this_emergency && !was_claimed_since
         });
         if !is_marked_already {
             self.set_handling(Handling { marked_urgent_at: Some(self.now), ..self.handling });

@@ -63,7 +63,8 @@ pub(crate) async fn preview_new_text(
         reachability::destination(conn, &setup, Some(phone), None, ConsentRecord::default()).await?.err();
     let forecast_refusal = setup.rules().forecast(Some(phone), None, &history, text.at).err();
     let limit_refusal = if is_unprompted {
-        check_receipt_limit(&text, false, &history.sent, &setup.settings).err()
+        let gets_emergency_share = false;
+        check_receipt_limit(&text, gets_emergency_share, &history.sent, &setup.settings).err()
     } else {
         None
     };
@@ -118,7 +119,8 @@ pub(crate) async fn send_new_text(conn: &mut Conn, text: &NewText) -> QueryResul
 
 /// The chat that the number's texts would go to, among those whose replies only its owner can read.
 async fn own_chat(conn: &mut Conn, phone: &str, now: Timestamp) -> QueryResult<Option<Conversation>> {
-    let mut candidates = chats_bound_to(conn, phone, false, now).await?;
+    let is_sender_blocked = false;
+    let mut candidates = chats_bound_to(conn, phone, is_sender_blocked, now).await?;
     let rows = reachability::rows(conn, candidates.iter().map(|chat| chat.id).collect()).await?;
     let mut private = reply_visibility::text_only_chats(conn, &rows).await?;
     for row in rows.iter().filter(|row| row.corrections == 0) {

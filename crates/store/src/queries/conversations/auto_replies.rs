@@ -5,6 +5,7 @@ use std::time::Duration;
 use deskbell_domain::auto_replies::{
     AutoReply, AutoReplyContext, AutoReplyDecision, AutoReplyKind, AutoReplyRules, MAX_PER_DAY,
 };
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::{DRY_RUN, DeliveryState, EMAIL};
 use deskbell_domain::notices::kind::NoticeType;
@@ -77,7 +78,7 @@ async fn send_safety_advice(
     rules: &AutoReplyRules,
     clock: &dyn Clock,
 ) -> QueryResult<Option<Message>> {
-    let recent = recent_visitor_messages(conn, chat, false, clock.now()).await?;
+    let recent = recent_visitor_messages(conn, chat, MessageChannel::Widget, clock.now()).await?;
     let advised_at = messages::table
         .find((chat.id, safety_seq))
         .select(messages::created_at)
@@ -98,17 +99,17 @@ async fn send_safety_advice(
     Ok(Some(message))
 }
 
-/// The customer's latest unanswered messages, either by text or in the widget.
+/// The customer's latest unanswered messages, by phone or from the website. Calls count as texts.
 pub(crate) async fn recent_visitor_messages(
     conn: &mut Conn,
     chat: &Conversation,
-    by_text: bool,
+    channel: MessageChannel,
     now: Timestamp,
 ) -> QueryResult<Vec<String>> {
     let Some(since) = chat.needs_reply_since() else { return Ok(Vec::new()) };
     messages::table
         .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor)))
-        .filter(is_by_phone().eq(by_text))
+        .filter(is_by_phone().eq(channel.is_phone()))
         .filter(messages::created_at.ge(since.max(now.minus(SAFETY_ADVICE_WINDOW))))
         .order(messages::seq.desc())
         .limit(RECENT_MESSAGES_MAX)

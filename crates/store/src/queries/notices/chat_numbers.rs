@@ -50,7 +50,7 @@ pub(crate) async fn assign(
         .first()
         .filter(|(.., at)| request.now.since(*at) >= REUSE_COOLDOWN)
         .map(|(reusable, ..)| reusable);
-    let free = unused.or(reusable).filter(|_| delivery.kind.rules().opens_thread);
+    let free = if delivery.kind.rules().opens_thread { unused.or(reusable) } else { None };
     let Some(chosen) = own.or(free) else { return Ok(None) };
 
     let in_use = (conversation_id.eq(chat), used_at.eq(request.now));

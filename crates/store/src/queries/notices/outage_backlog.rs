@@ -127,7 +127,7 @@ async fn notices_about(
         .select(delivery_columns())
         .load(conn)
         .await?;
-    texts.retain(|text| Some(text.created_at) >= waiting_since[&text.conversation_id]);
+    texts.retain(|text| waiting_since[&text.conversation_id].is_none_or(|since| text.created_at >= since));
 
     let bundle_ids: HashSet<_> = texts.iter().filter_map(|text| text.bundled_with).collect();
     let bundles: Vec<(DeliveryId, DeliveryState)> = deliveries::table

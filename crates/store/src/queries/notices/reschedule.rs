@@ -23,7 +23,7 @@ use crate::schema::{attempts, deliveries, push_devices, recipients};
 const BATCH_SIZE: i64 = 1_000;
 /// The longest possible grace period: an email waits for its text, and an undelivered-reply notice waits for
 /// a user to call.
-const GRACE_MAX: Duration = Duration::from_secs((15 + 5) * 60);
+const STAFF_GRACE_MAX: Duration = Duration::from_secs((15 + 5) * 60);
 
 pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
     let ahead = now.plus(CLOCK_SKEW_MAX);
@@ -40,7 +40,7 @@ pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<u
     let depends_on_settings = deliveries::reason.is_null().or(deliveries::reason.eq_any(DEFERRED_REASONS));
     let grace_kinds = [NoticeKind::ReplyUndelivered, NoticeKind::Assigned, NoticeKind::FollowUp];
     let has_grace = deliveries::provider.eq(EMAIL).or(deliveries::kind.eq_any(grace_kinds));
-    let is_in_grace = has_grace.and(deliveries::due_at.le(now.plus(GRACE_MAX)));
+    let is_in_grace = has_grace.and(deliveries::due_at.le(now.plus(STAFF_GRACE_MAX)));
     let needs_replanning = deliveries::state
         .eq(DeliveryState::Ready)
         .and(depends_on_settings)

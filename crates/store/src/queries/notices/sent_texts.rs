@@ -10,10 +10,10 @@ use super::Conn;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries};
 
-/// Beyond this, a message is merely quoted again.
+/// Missing an older text does little harm: its message is quoted a second time.
 const TEXTS_MAX: i64 = 500;
 
-/// The texts that may have quoted the same messages as the `due` ones.
+/// Loads the earlier texts about these chats, so that the `due` ones can leave out messages that a phone has shown.
 pub(super) async fn recapped_by(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<SentText>> {
     let recaps: Vec<_> = due.iter().filter(|notice| notice.is_text() && notice.facts.has_recap()).collect();
     if recaps.is_empty() {

@@ -74,7 +74,7 @@ pub(crate) async fn plan(
         earlier: earlier_texts(conn, chat.id, now).await?,
         is_waiting,
         expects_text: expects_text(conn, chat.id, row).await?,
-        messages: auto_replies::recent_visitor_messages(conn, chat, true, now).await?,
+        messages: auto_replies::recent_visitor_messages(conn, chat, MessageChannel::Sms, now).await?,
         opt_out: latest.iter().rev().filter(|text| !is_stale(text)).find_map(opt_out),
         file_refused_at: if chat.is_blocked { None } else { file_refused_at(&latest) },
         emergency,

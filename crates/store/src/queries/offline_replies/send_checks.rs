@@ -133,7 +133,10 @@ pub(crate) async fn history(
     for row in chats {
         let phone = row.phone.clone().unwrap_or_default();
         let confirmed_at = row.confirmed_at;
-        let last = attempted.iter().rfind(|(text, _, at, _)| text.phone == phone && Some(*at) > confirmed_at);
+        // A number that was confirmed after a failure isn't a bad one.
+        let last = attempted.iter().rfind(|(text, _, at, _)| {
+            text.phone == phone && confirmed_at.is_none_or(|confirmed_at| *at > confirmed_at)
+        });
         if last.is_some_and(|(text, ..)| text.reason == Some(DeliveryReason::BadNumber)) {
             history.suppressed.push((phone.clone(), DeliveryReason::BadNumber));
         }

@@ -93,7 +93,8 @@ pub(super) async fn unannounced(
     }
 
     let named = without_revoked(conn, phone, named).await?;
-    let chats = describe(conn, phone, &named, false, now).await?.into_iter();
+    let is_dedicated = false;
+    let chats = describe(conn, phone, &named, is_dedicated, now).await?.into_iter();
     Ok(chats
         .map(|chat| NotifiedChat {
             is_unannounced: true,

@@ -75,7 +75,7 @@ impl Thread {
         history.extend(recent_restore.map(|at| Activity::new(ActivityKind::Restore, None, at)));
         if number.is_some() {
             // The number may have gone to another chat since the backup.
-            chats.retain(|chat| Some(chat.notified_at) >= restored_at);
+            chats.retain(|chat| restored_at.is_none_or(|at| chat.notified_at >= at));
             let is_own = |activity: &Activity| chats.iter().any(|chat| activity.chat == Some(chat.id));
             history.retain(|activity| activity.kind == ActivityKind::Receipt || is_own(activity));
         }

@@ -10,18 +10,20 @@ import { enablePush } from "./subscription.ts";
 
 export function PushPrompt() {
   const { id } = useMe();
+  // A reply that's "elsewhere" is being sent by another tab.
   const unsent = useLive(({ outbox }) => outbox.filter(({ phase }) => phase !== "elsewhere").length);
   const previous = useRef(unsent);
   const [isOpen, setOpen] = useState(false);
 
   useEffect(() => {
-    if (unsent < previous.current && getPushStatus(id) === "undecided") {
+    const hasJustReplied = unsent < previous.current;
+    if (hasJustReplied && getPushStatus(id) === "undecided") {
       setOpen(true);
     }
     previous.current = unsent;
   }, [unsent, id]);
 
-  // The prompt covers the page, so an outside click dismisses it until the next reply.
+  // The prompt covers a corner of the page, so an outside click dismisses it until the next reply.
   const promptRef = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const dismissIfOutside = ({ target }: Event) => {

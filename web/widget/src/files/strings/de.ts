@@ -41,7 +41,7 @@ export const strings = {
   too_many: "Sie können bis zu 10 Dateien auf einmal senden.",
   chat_files_full: "Das Dateilimit für diesen Chat ist erreicht. Bitte schreiben Sie uns.",
   off: "Wir können gerade keine Dateien empfangen. Bitte schreiben Sie uns.",
-  offCall: "Wir können gerade keine Dateien empfangen. Bitte schreiben Sie uns oder rufen Sie an: %.",
+  callUs: "Wir können gerade keine Dateien empfangen. Bitte schreiben Sie uns oder rufen Sie an: %.",
   unreadableVoice: "Die Aufnahme ist fehlerhaft. Bitte nehmen Sie sie neu auf oder schreiben Sie uns.",
   denied:
     "Der Mikrofonzugriff ist blockiert. Erlauben Sie ihn in den Browsereinstellungen oder schreiben Sie uns.",

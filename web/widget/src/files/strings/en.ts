@@ -39,7 +39,7 @@ export const strings = {
   too_many: "You can send up to 10 files at a time.",
   chat_files_full: "This chat has reached its file limit. Type a message instead.",
   off: "We can't accept files right now. Type a message instead.",
-  offCall: "We can't accept files right now. Type a message or call %.",
+  callUs: "We can't accept files right now. Type a message or call %.",
   unreadableVoice: "We can't open the recording. Record it again or type a message.",
   denied: "Microphone access is blocked. Allow it in your browser settings or type a message.",
   noMicrophone: "No microphone is available. Type a message instead.",

@@ -40,7 +40,7 @@ export const strings = {
   too_many: "Puedes enviar hasta 10 archivos a la vez.",
   chat_files_full: "Este chat alcanzó el límite de archivos. Escríbenos un mensaje.",
   off: "No podemos recibir archivos ahora. Escríbenos un mensaje.",
-  offCall: "No podemos recibir archivos ahora. Escríbenos un mensaje o llama al %.",
+  callUs: "No podemos recibir archivos ahora. Escríbenos un mensaje o llama al %.",
   unreadableVoice: "No podemos abrir la grabación. Vuelve a grabar o escríbenos un mensaje.",
   denied:
     "El acceso al micrófono está bloqueado. Permítelo en los ajustes del navegador o escríbenos un mensaje.",

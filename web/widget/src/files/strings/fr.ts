@@ -41,7 +41,7 @@ export const strings = {
   too_many: "Vous pouvez envoyer jusqu'à 10 fichiers à la fois.",
   chat_files_full: "Ce chat a atteint sa limite de fichiers. Écrivez-nous un message.",
   off: "L'envoi de fichiers est indisponible pour le moment. Écrivez-nous un message.",
-  offCall: "L'envoi de fichiers est indisponible pour le moment. Écrivez-nous un message ou appelez le %.",
+  callUs: "L'envoi de fichiers est indisponible pour le moment. Écrivez-nous un message ou appelez le %.",
   unreadableVoice: "L'enregistrement est illisible. Recommencez ou écrivez-nous un message.",
   denied:
     "L'accès au micro est bloqué. Autorisez-le dans les réglages du navigateur ou écrivez-nous un message.",

@@ -40,7 +40,7 @@ export const strings = {
   too_many: "Você pode enviar até 10 arquivos por vez.",
   chat_files_full: "Este chat atingiu o limite de arquivos. Digite uma mensagem.",
   off: "Não podemos receber arquivos agora. Digite uma mensagem.",
-  offCall: "Não podemos receber arquivos agora. Digite uma mensagem ou ligue para %.",
+  callUs: "Não podemos receber arquivos agora. Digite uma mensagem ou ligue para %.",
   unreadableVoice: "Não foi possível abrir a gravação. Grave de novo ou digite uma mensagem.",
   denied:
     "O acesso ao microfone está bloqueado. Libere nas configurações do navegador ou digite uma mensagem.",
