@@ -31,7 +31,8 @@ const STEP_MINUTES: [u8; 4] = [0, 3, 10, 30];
 pub struct Routing {
     pub groups: Vec<Group>,
     pub urgent: EscalationSettings,
-    pub share: AutoAssignment,
+    #[serde(rename = "share")]
+    pub auto_assignment: AutoAssignment,
     pub incoming_calls: CallHandling,
 }
 
@@ -60,14 +61,16 @@ impl Default for EscalationSettings {
 pub struct AutoAssignment {
     pub on: bool,
     /// The maximum number of chats per teammate at one time, from 1 to 20.
-    pub most: u8,
+    #[serde(rename = "most")]
+    pub max_chats: u8,
     /// Minutes before a chat is reassigned if the teammate hasn't acted on it, from 1 to 30.
-    pub back_after_min: u8,
+    #[serde(rename = "back_after_min")]
+    pub reassign_after_min: u8,
 }
 
 impl Default for AutoAssignment {
     fn default() -> Self {
-        Self { on: false, most: 4, back_after_min: 2 }
+        Self { on: false, max_chats: 4, reassign_after_min: 2 }
     }
 }
 
@@ -142,13 +145,13 @@ impl Routing {
         for (name, minutes) in
             [("owner", owner_after_min), ("everybody", everybody_after_min), ("call", call_after_min)]
         {
-            let is_step = minutes.is_none_or(|minutes| STEP_MINUTES.contains(&minutes));
-            require(is_step, format!("/urgent/{name}_after_min"), "be 0, 3, 10, 30 or null")?;
+            let is_allowed_delay = minutes.is_none_or(|minutes| STEP_MINUTES.contains(&minutes));
+            require(is_allowed_delay, format!("/urgent/{name}_after_min"), "be 0, 3, 10, 30 or null")?;
         }
 
-        require((1..=20).contains(&self.share.most), "/share/most", "be between 1 and 20")?;
+        require((1..=20).contains(&self.auto_assignment.max_chats), "/share/most", "be between 1 and 20")?;
         require(
-            (1..=30).contains(&self.share.back_after_min),
+            (1..=30).contains(&self.auto_assignment.reassign_after_min),
             "/share/back_after_min",
             "be between 1 and 30",
         )?;

@@ -164,8 +164,8 @@ fn consent_label(entries: &[Entry<'_>]) -> Option<String> {
     Some(preview(confirmed_label(entry).unwrap_or(sent), CONSENT_LABEL_CHARS_MAX))
 }
 
-/// Whether a field follows the message, given the `details` that are saved separately.
-fn is_listed(entry: &Entry<'_>, details: [Option<&str>; 2]) -> bool {
+/// Whether to append this field to the message. Contact details are left out if the chat saves them whole.
+fn is_listed(entry: &Entry<'_>, saved_phone_and_email: [Option<&str>; 2]) -> bool {
     let field = entry.field;
     if field.value.is_empty() {
         return false;
@@ -177,7 +177,7 @@ fn is_listed(entry: &Entry<'_>, details: [Option<&str>; 2]) -> bool {
         FieldRole::Name => is_cut,
         // Staff can see from the label whose number or address it is.
         FieldRole::Phone | FieldRole::Email => {
-            is_cut || entry.is_uncertain || !details.contains(&Some(&field.value))
+            is_cut || entry.is_uncertain || !saved_phone_and_email.contains(&Some(&field.value))
         }
         // "Emergency: No" would look alarming in a notification.
         FieldRole::Emergency => !field.is_only_no(),

@@ -166,7 +166,7 @@ pub fn merge_due(
     later
 }
 
-/// The decisions of one batch. A stored notice that appears in neither list is unchanged, and stays due.
+/// The decisions of one batch. A stored notice that is in neither `granted` nor `unsent` is unchanged, and stays due.
 pub struct Dispatch<'a> {
     request: &'a LeaseRequest<'a>,
     business: &'a BusinessSnapshot,

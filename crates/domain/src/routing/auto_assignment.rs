@@ -29,7 +29,7 @@ pub struct UnclaimedChat {
 
 impl AutoAssignment {
     pub fn offer_ends_at(self, offered_at: Timestamp) -> Timestamp {
-        offered_at.plus(Duration::from_secs(u64::from(self.back_after_min) * 60))
+        offered_at.plus(Duration::from_secs(u64::from(self.reassign_after_min) * 60))
     }
 
     /// Returns each chat whose offer changes, with its new agent.
@@ -50,7 +50,7 @@ impl AutoAssignment {
 
         let changes = waiting.iter().filter_map(|chat| {
             let is_free = |agent: &&mut AvailableAgent| {
-                agent.chats < self.most.into() && !chat.excluded.contains(&agent.user)
+                agent.chats < self.max_chats.into() && !chat.excluded.contains(&agent.user)
             };
             let next = agents
                 .iter_mut()

@@ -271,7 +271,7 @@ fn chat_is_offered_to_least_busy_agent_and_never_reoffered() {
         UnclaimedChat { id, is_urgent: index == 4, since, offer: None, excluded: Vec::new() }
     };
     let mut chats: Vec<_> = (0..5).map(chat).collect();
-    let rule = AutoAssignment { on: true, most: 2, back_after_min: 2 };
+    let rule = AutoAssignment { on: true, max_chats: 2, reassign_after_min: 2 };
     let mut after = |minutes, agents: &[UserId]| {
         let now = NOW.plus(MINUTE * minutes);
         for (id, to) in rule.update_offers(chats.clone(), agents.iter().copied().map(agent).collect(), now) {

@@ -80,24 +80,29 @@ fn separate_line_ends(cluster: &str) -> impl Iterator<Item = &str> {
 ///
 /// The first segment is larger until a second one is needed: then it needs a header as well, and what no longer fits
 /// moves to the second.
-fn tally(encoding: Encoding, costs: impl Iterator<Item = u32>, single: u32, part: u32) -> SegmentCount {
+fn tally(
+    encoding: Encoding,
+    costs: impl Iterator<Item = u32>,
+    single_capacity: u32,
+    multipart_capacity: u32,
+) -> SegmentCount {
     let mut segments = 1_u32;
     let mut units = 0_u32;
     let mut used = 0_u32;
-    let mut fits_with_header = 0;
+    let mut units_kept_in_first = 0;
 
     for cost in costs {
         units = units.saturating_add(cost);
-        let room = if segments == 1 { single } else { part };
+        let room = if segments == 1 { single_capacity } else { multipart_capacity };
         if used.saturating_add(cost) <= room {
             used += cost;
         } else {
-            let moved = if segments == 1 { used - fits_with_header } else { 0 };
+            let moved = if segments == 1 { used - units_kept_in_first } else { 0 };
             segments = segments.saturating_add(1);
             used = moved.saturating_add(cost);
         }
-        if segments == 1 && used <= part {
-            fits_with_header = used;
+        if segments == 1 && used <= multipart_capacity {
+            units_kept_in_first = used;
         }
     }
 

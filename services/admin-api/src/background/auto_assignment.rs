@@ -28,7 +28,7 @@ pub(super) async fn assign_waiting_chats(
 ) -> StoreResult<()> {
     let routing = state.store.settings().await?.settings.routing;
     let now = state.now();
-    if !routing.share.on || (*started_at..started_at.plus(STARTUP_DELAY)).contains(&now) {
+    if !routing.auto_assignment.on || (*started_at..started_at.plus(STARTUP_DELAY)).contains(&now) {
         return Ok(());
     }
     let mut last_seen = last_seen.lock().await;

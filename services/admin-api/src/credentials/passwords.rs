@@ -183,23 +183,24 @@ fn verify_hash(password: &SecretString, hash: &str, memory: &mut Vec<Block>) -> 
         bail!("the stored hash is incomplete")
     };
 
-    let work = || {
+    let build_hasher = || {
         let version = hash.version.map(Version::try_from).transpose()?.unwrap_or_default();
         let params = Params::try_from(&hash)?;
         Ok(Argon2::new(Algorithm::try_from(hash.algorithm.as_str())?, version, params))
     };
-    let work = work()
+    let hasher = build_hasher()
         .map_err(|error: argon2::password_hash::Error| anyhow!("the stored hash is unsupported: {error}"))?;
 
-    memory.resize(work.params().block_count(), Block::new());
+    memory.resize(hasher.params().block_count(), Block::new());
     let mut found = vec![0; expected.len()];
-    work.hash_password_into_with_memory(
-        password.expose_secret().as_bytes(),
-        salt,
-        &mut found,
-        &mut memory[..],
-    )
-    .map_err(|error| anyhow!("couldn't verify the password: {error}"))?;
+    hasher
+        .hash_password_into_with_memory(
+            password.expose_secret().as_bytes(),
+            salt,
+            &mut found,
+            &mut memory[..],
+        )
+        .map_err(|error| anyhow!("couldn't verify the password: {error}"))?;
 
     Ok(Output::new(&found).is_ok_and(|found| found == *expected))
 }

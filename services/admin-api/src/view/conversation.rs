@@ -174,7 +174,7 @@ impl ConversationView {
     ) -> StoreResult<Vec<Self>> {
         let NotificationSettings { country, routing, .. } = store.settings().await?.settings;
         let country = country.unwrap_or(default_country);
-        let offers = if routing.share.on { store.open_offers().await? } else { HashMap::new() };
+        let offers = if routing.auto_assignment.on { store.open_offers().await? } else { HashMap::new() };
 
         let ids: Vec<ConversationId> = conversations.iter().map(|conversation| conversation.id).collect();
         let mut previews = store.previews(&ids).await?;
@@ -219,8 +219,10 @@ impl ConversationView {
                 still_urgent,
                 escalating: escalating.contains(&conversation.id),
                 was_asked: extras.asked_at.is_some(),
-                offer: offer
-                    .map(|(to, at)| Offer { to: names.person(*to), until: routing.share.offer_ends_at(*at) }),
+                offer: offer.map(|(to, at)| Offer {
+                    to: names.person(*to),
+                    until: routing.auto_assignment.offer_ends_at(*at),
+                }),
                 group_id: group.map(|group| group.id),
                 ..Self::new(
                     conversation,

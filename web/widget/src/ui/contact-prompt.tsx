@@ -44,7 +44,15 @@ export function ContactPrompt(
     act.give(given);
     onDone(given);
   };
-  const { form, contact, switchChannel } = useContactFields(props, false, submit, findPhoneInMessages(state));
+  const dismiss = () => submit();
+
+  const needsName = false;
+  const { form, contact, switchChannel } = useContactFields(
+    props,
+    needsName,
+    submit,
+    findPhoneInMessages(state),
+  );
 
   useLayoutEffect(() => {
     if (autoFocus) {
@@ -58,7 +66,7 @@ export function ContactPrompt(
       {contact()}
       <div class="row actions">
         {switchChannel}
-        <button type="button" class="link" onClick={() => submit()}>
+        <button type="button" class="link" onClick={dismiss}>
           {getContactAddress(state) ? strings.cancel : strings.waitHere}
         </button>
         <button type="submit" class="primary">

@@ -23,6 +23,7 @@ export function UrgentOffer({ state, strings, act }: ViewProps) {
   // Only the server knows whether a message needs a reply, and whether anyone can be notified.
   useLayoutEffect(() => {
     if (isSupported && timeline.messages.length > 0) {
+      // The contact response also says which button to offer.
       act.readContact();
     }
   }, [timeline.upTo, isSupported, presence?.can_notify, presence?.claimed, presence?.alerted]);

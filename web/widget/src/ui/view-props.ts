@@ -33,7 +33,9 @@ export interface Actions {
   /** Sends a button's message, leaving the draft and its attachments alone. */
   sendPreset(body: string, urgent: boolean): void;
   /** Submits contact details. With no argument, dismisses the prompt. */
+  /** Saves the customer's contact details. Without any, it dismisses the prompt. */
   give(given?: ContactInput): void;
+  /** Refetches the contact details. The response also says which urgency button to offer. */
   readContact(): void;
   retry(clientId: string): void;
   typed(text: string): void;

@@ -26,15 +26,16 @@ const BATCH_SIZE: i64 = 1_000;
 const STAFF_GRACE_MAX: Duration = Duration::from_secs((15 + 5) * 60);
 
 pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
-    let ahead = now.plus(CLOCK_SKEW_MAX);
-    let texted: Vec<DeliveryId> = attempts::table
-        .filter(attempts::started_at.gt(ahead))
+    // Three things make a schedule wrong. First, the clock moved back, and left stored times in the future.
+    let future_cutoff = now.plus(CLOCK_SKEW_MAX);
+    let with_future_attempts: Vec<DeliveryId> = attempts::table
+        .filter(attempts::started_at.gt(future_cutoff))
         .limit(BATCH_SIZE)
         .select(attempts::delivery_id)
         .load(conn)
         .await?;
 
-    // A concurrent planner may have missed the change.
+    // Second, the settings changed. A delivery that was planned just afterward may still have read the old ones.
     let changed_at = settings::changed_at(conn).await?.filter(|at| !at.is_ahead_of(now)).unwrap_or_default();
     let is_outdated = deliveries::updated_at.lt(changed_at.plus(CLOCK_SKEW_MAX));
     let depends_on_settings = deliveries::reason.is_null().or(deliveries::reason.eq_any(DEFERRED_REASONS));
@@ -47,6 +48,7 @@ pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<u
         .and(is_outdated)
         .and(diesel::dsl::not(is_in_grace));
 
+    // Third, a text is waiting for a push to a device that has been removed.
     let devices = push_devices::table.on(push_devices::user_id.nullable().eq(recipients::user_id));
     let with_device = recipients::table.inner_join(devices).select(recipients::id.nullable());
     let is_push_fallback = deliveries::text_after_s.gt(0).and(deliveries::reason.is_null());
@@ -54,25 +56,25 @@ pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<u
 
     let deferred: Vec<DeliveryId> = deliveries::table
         .filter(is_unsettled())
-        .filter(deliveries::next_at.gt(ahead))
-        .filter(deliveries::updated_at.gt(ahead).or(needs_replanning).or(is_orphaned_fallback))
+        .filter(deliveries::next_at.gt(future_cutoff))
+        .filter(deliveries::updated_at.gt(future_cutoff).or(needs_replanning).or(is_orphaned_fallback))
         .order(deliveries::due_at)
         .limit(BATCH_SIZE)
         .select(deliveries::id)
         .load(conn)
         .await?;
 
-    let ids: Vec<DeliveryId> = texted.iter().chain(&deferred).copied().collect();
+    let ids: Vec<DeliveryId> = with_future_attempts.iter().chain(&deferred).copied().collect();
     if ids.is_empty() {
         return Ok(0);
     }
 
     in_transaction!(conn, async |conn| {
         let locked = lock_deliveries(conn, ids.clone()).await?;
-        let has_future_timestamps =
-            !texted.is_empty() || locked.iter().any(|delivery| delivery.created_at.is_ahead_of(now));
+        let has_future_timestamps = !with_future_attempts.is_empty()
+            || locked.iter().any(|delivery| delivery.created_at.is_ahead_of(now));
         if has_future_timestamps {
-            clamp_future_timestamps(conn, ids, ahead, now).await?;
+            clamp_future_timestamps(conn, ids, future_cutoff, now).await?;
         }
 
         let people = team::recipients::recipients(conn).await?;
@@ -80,17 +82,17 @@ pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<u
             .into_iter()
             .filter(|delivery| deferred.contains(&delivery.id))
             .filter(|delivery| delivery.next_at.is_some_and(|at| at.is_ahead_of(now)))
-            .map(|mut deferred| {
+            .map(|mut delivery| {
                 let has_device =
-                    people.iter().any(|person| Some(person.id) == deferred.recipient_id && person.has_device);
+                    people.iter().any(|person| Some(person.id) == delivery.recipient_id && person.has_device);
                 if !has_device {
-                    deferred.stop_waiting_for_push(now);
+                    delivery.stop_waiting_for_push(now);
                 }
 
                 // The push is due now, and its fallback text keeps its delay.
-                let delay = if deferred.reason.is_none() { deferred.text_after() } else { Duration::ZERO };
-                let due_at = deferred.due_at.min(now.plus(delay));
-                Delivery { due_at, next_at: Some(due_at.max(now)), updated_at: now, ..deferred }
+                let delay = if delivery.reason.is_none() { delivery.text_after() } else { Duration::ZERO };
+                let due_at = delivery.due_at.min(now.plus(delay));
+                Delivery { due_at, next_at: Some(due_at.max(now)), updated_at: now, ..delivery }
             })
             .collect();
 
@@ -104,18 +106,18 @@ pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<u
 async fn clamp_future_timestamps(
     conn: &mut Conn,
     ids: Vec<DeliveryId>,
-    ahead: Timestamp,
+    future_cutoff: Timestamp,
     now: Timestamp,
 ) -> QueryResult<()> {
     let a_moment_ago = now.minus(CLOCK_SKEW_MAX);
     let planned = deliveries::table.filter(deliveries::id.eq_any(ids.clone()));
-    diesel::update(planned.filter(deliveries::created_at.gt(ahead)))
+    diesel::update(planned.filter(deliveries::created_at.gt(future_cutoff)))
         .set(deliveries::created_at.eq(a_moment_ago))
         .execute(conn)
         .await?;
 
-    let texted = attempts::table.filter(attempts::delivery_id.eq_any(ids));
-    diesel::update(texted.filter(attempts::started_at.gt(ahead)))
+    let own_attempts = attempts::table.filter(attempts::delivery_id.eq_any(ids));
+    diesel::update(own_attempts.filter(attempts::started_at.gt(future_cutoff)))
         .set(attempts::started_at.eq(a_moment_ago))
         .execute(conn)
         .await

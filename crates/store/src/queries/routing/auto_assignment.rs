@@ -80,7 +80,7 @@ pub(crate) async fn auto_assign(
             recent_offers.iter().filter(is_obsolete).map(|offer| (offer.conversation_id, None)).collect();
 
         let agents = workloads(conn, online_users, &recent_offers, now).await?;
-        changes.extend(routing.share.update_offers(waiting, agents, now));
+        changes.extend(routing.auto_assignment.update_offers(waiting, agents, now));
 
         for (id, to) in &changes {
             revoke_offers(conn, *id).await?;

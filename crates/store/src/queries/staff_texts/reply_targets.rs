@@ -133,7 +133,7 @@ async fn our_names(
     Ok(names)
 }
 
-/// The first words of each nameless customer whose chat is open.
+/// The first words of each nameless customer whose chat isn't closed.
 async fn introductions(
     conn: &mut Conn,
     chats: &[Conversation],

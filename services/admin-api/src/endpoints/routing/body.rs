@@ -16,7 +16,8 @@ use crate::state::AppState;
 pub(crate) struct RoutingBody {
     groups: Vec<Group>,
     urgent: EscalationSettings,
-    share: AutoAssignment,
+    #[serde(rename = "share")]
+    auto_assignment: AutoAssignment,
     /// Unchanged if omitted.
     #[schema(nullable = false)]
     incoming_calls: Option<CallHandling>,
@@ -26,14 +27,14 @@ impl RoutingBody {
     /// `pointer` is the JSON pointer to this object in the request body.
     pub(crate) async fn into_validated(self, state: &AppState, pointer: &str) -> Result<Routing, Problem> {
         let recipients = state.store.recipients().await?;
-        let Self { groups, urgent, share, incoming_calls } = self;
+        let Self { groups, urgent, auto_assignment, incoming_calls } = self;
         let incoming_calls = match incoming_calls {
             Some(handling) => handling,
             None => state.store.settings().await?.settings.routing.incoming_calls,
         };
         let invalid =
             |InvalidRouting { field, message }| Problem::invalid_field(format!("{pointer}{field}"), message);
-        Routing { groups, urgent, share, incoming_calls }.validated(&recipients).map_err(invalid)
+        Routing { groups, urgent, auto_assignment, incoming_calls }.validated(&recipients).map_err(invalid)
     }
 }
 
@@ -61,14 +62,14 @@ impl StoredRouting {
         let time_zone = stored.settings.known_time_zone();
         let calling = state.store.call_capability().await?;
 
-        let Routing { mut groups, urgent, share, incoming_calls } = stored.settings.routing;
+        let Routing { mut groups, urgent, auto_assignment, incoming_calls } = stored.settings.routing;
         for group in &mut groups {
             group.members = group.members_among(&recipients).iter().map(|member| member.id).collect();
         }
 
         Ok(Self {
             version: stored.version,
-            routing: RoutingBody { groups, urgent, share, incoming_calls: Some(incoming_calls) },
+            routing: RoutingBody { groups, urgent, auto_assignment, incoming_calls: Some(incoming_calls) },
             time_zone: time_zone.map(String::from),
             can_call: calling.is_some(),
             hears_keys: calling == Some(CallCapability::WithKeypad),

@@ -35,14 +35,14 @@ export function QuickRepliesTab() {
     setOpen(true);
   };
 
-  const run = (update: RepliesUpdate, done?: () => void) =>
+  const applyChange = (update: RepliesUpdate, done?: () => void) =>
     void change(update).then(done, (error) => toastError("Couldn't update quick replies", error));
   const remove = (reply: QuickReply, at: number) =>
-    run(removeReply(reply.id), () =>
+    applyChange(removeReply(reply.id), () =>
       toast({
         title: `“${reply.title}” removed`,
         timeoutMs: UNDO_MS,
-        action: { label: "Undo", run: () => run(restoreReply(reply, at)) },
+        action: { label: "Undo", run: () => applyChange(restoreReply(reply, at)) },
       }),
     );
 
@@ -81,7 +81,7 @@ export function QuickRepliesTab() {
             items={replies}
             keyOf={({ id }) => id}
             nameOf={({ title }) => title}
-            onMove={readOnly ? undefined : (id, to) => run(moveReply(id, to))}
+            onMove={readOnly ? undefined : (id, to) => applyChange(moveReply(id, to))}
           >
             {(reply, index) => (
               <div ref={reply.id === addedId ? scrollRowIntoView : undefined} className={styles.reply}>
@@ -106,13 +106,13 @@ export function QuickRepliesTab() {
                             icon: "up",
                             label: "Move up",
                             disabled: index === 0,
-                            run: () => run(moveReply(reply.id, index - 1)),
+                            run: () => applyChange(moveReply(reply.id, index - 1)),
                           },
                           {
                             icon: "down",
                             label: "Move down",
                             disabled: index === replies.length - 1,
-                            run: () => run(moveReply(reply.id, index + 1)),
+                            run: () => applyChange(moveReply(reply.id, index + 1)),
                           },
                         ],
                         [{ icon: "trash", label: "Remove", run: () => remove(reply, index) }],
