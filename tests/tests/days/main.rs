@@ -1,6 +1,7 @@
 //! Minute-by-minute scripts of a business's day: who writes, who replies, and which texts are sent. The
 //! `.txt` files show the effect of any change to notification or SMS reply routing.
 
+mod manual;
 mod old_history;
 mod runner;
 mod self_check;
