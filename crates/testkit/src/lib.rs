@@ -28,7 +28,7 @@ mod wait;
 mod web_socket;
 mod webhook_receiver;
 
-pub use openapi::check_openapi;
+pub use openapi::{check_generated_file, check_openapi};
 pub use photo::{PHOTO_LOCATION, photo};
 pub use postgres::{Postgres, PostgresServer, TestDatabase};
 pub use process::{Process, free_port, workspace_binary};

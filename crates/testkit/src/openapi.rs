@@ -16,8 +16,13 @@ pub fn check_openapi(file: &Path, document: &str) {
     let undescribed = undescribed_values(&parsed);
     assert!(undescribed.is_empty(), "add doc comments, and call `describe_values`, for: {undescribed:?}");
 
+    check_generated_file(file, document);
+}
+
+/// Panics unless `file` holds `document`. With `UPDATE_OPENAPI` set, writes it first.
+pub fn check_generated_file(file: &Path, document: &str) {
     if std::env::var_os("UPDATE_OPENAPI").is_some() {
-        std::fs::write(file, document).expect("failed to write the OpenAPI file");
+        std::fs::write(file, document).expect("failed to write the file");
     }
     let on_disk = std::fs::read_to_string(file).unwrap_or_default();
     assert!(

@@ -92,7 +92,7 @@ test("reply keeps its photo while offline and across a reload", async ({ page, c
   await expect(draftAttachments(page)).toHaveCount(1);
   await replyBox(page).fill("Like this one?");
   const path = `POST /api/v1/conversations/${id}/messages`;
-  server.stubs.set(path, problem(503, "unavailable"));
+  server.stubs.set(path, problem("unavailable"));
   await context.setOffline(true);
   await send(page);
   await expect(page.getByText("We'll send the photo when you're back online.")).toBeVisible();
@@ -113,13 +113,13 @@ test("failed files can be retried or removed individually", async ({ page, serve
   await page.goto(`${server.url}/inbox/${id}`);
   await chooseFiles(page, sink, PDF, sink);
   await expect(draftAttachments(page)).toHaveCount(3);
-  server.stubs.set(`POST /api/v1/conversations/${id}/messages`, problem(503, "files_off"));
+  server.stubs.set(`POST /api/v1/conversations/${id}/messages`, problem("files_off"));
   await send(page);
   await page.getByRole("button", { name: "Edit", exact: true }).click();
   await expect(draftAttachments(page)).toHaveCount(3);
 
   server.stubs.clear();
-  db.files.rejections.push(problem(503, "files_full"), problem(415, "unreadable_file"));
+  db.files.rejections.push(problem("files_full"), problem("unreadable_file"));
   await send(page);
   await expect.poll(() => fileStates(db, id)).toEqual(["photo coming", "document coming", "photo here"]);
   await expect(page.getByRole("log")).not.toContainText("· Sent");

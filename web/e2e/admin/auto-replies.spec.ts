@@ -28,9 +28,7 @@ test("auto-replies can be disabled, edited, and reset to the default", { tag: "@
   await editButton.click();
   await dialog.getByLabel("English").fill("Hello {name}");
   await save.click();
-  await expect(
-    dialog.getByText("Can fill in only {phone}: write the rest without curly brackets"),
-  ).toBeVisible();
+  await expect(dialog.getByText("Can't include placeholders or braces other than {phone}")).toBeVisible();
   await expectAccessibleEverywhere(page);
   await dialog.getByLabel("English").fill("We are woken. Turn off the valve.");
   await save.click();

@@ -27,7 +27,7 @@ test("agent blocks a loosely formatted number and unblocks it", async ({ page, s
   const card = page.getByRole("region", { name: "Blocked numbers" });
   for (const [input, expected] of [
     ["", "Enter a phone number."],
-    ["415", "not a valid phone number"],
+    ["415", "Enter the full phone number"],
     ["(415) 555/0199", "(415) 555-0199"],
   ] as const) {
     await card.getByLabel("Number to block").fill(input);

@@ -72,10 +72,10 @@ test("rejected reply can be edited and resent", async ({ page, server, db }) => 
   await expect(bubbles(page)).toHaveCount(1);
   // Replying also claims the chat, and either request may come first.
   const reply = `POST /api/v1/conversations/${id}/messages`;
-  server.stubs.set(reply, problem(422, "invalid_body", "must not be rude", "/body"));
+  server.stubs.set(reply, problem("long_reply"));
   await replyBox(page).fill("Go away");
   await page.keyboard.press("Control+Enter");
-  await expect(page.getByText("Not sent: Must not be rude.")).toBeVisible();
+  await expect(page.getByText("Not sent: A message can't be longer than 4,000 characters.")).toBeVisible();
   server.stubs.delete(reply);
   await page.getByRole("button", { name: "Edit", exact: true }).click();
   await expect(replyBox(page)).toHaveValue("Go away");

@@ -22,7 +22,7 @@ test("email address can be added as a fallback for texts, and removed", async ({
   await expect(dialog.getByLabel("Only if the text isn't delivered")).toBeChecked();
   await save.click();
   await expect(dialog.getByRole("textbox", { name: "Email" })).toHaveAccessibleDescription(
-    /Must be one address/,
+    /Must be a single email address/,
   );
   await expectAccessible(page);
   await dialog.getByRole("textbox", { name: "Email" }).fill(EMAIL_SETTINGS.email);

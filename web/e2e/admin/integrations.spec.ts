@@ -42,10 +42,10 @@ test("webhook can be added, tested, disabled, and removed", async ({ page, serve
   await page.goto(`${server.url}/integrations`);
   await page.getByRole("button", { name: "Add webhook" }).click();
   const urlField = page.getByRole("dialog").getByLabel("Endpoint URL");
-  server.rejections.push(problem(422, "address_not_allowed", "The URL must begin with https://.", "/url"));
+  server.rejections.push(problem("address_not_allowed"));
   await urlField.fill("http://hooks.slack.com/services/hush");
   await urlField.press("Enter");
-  await expect(urlField).toHaveAccessibleDescription(/must begin with https/);
+  await expect(urlField).toHaveAccessibleDescription(/starting with https/);
   integrations.summaryOnly = true;
   await urlField.fill("https://hooks.slack.com/services/hush");
   await urlField.press("Enter");

@@ -42,12 +42,12 @@ test("failed save shows an error, reverts the switch, and keeps edits", async ({
   noticesOf(db).seed();
   await page.goto(`${server.url}/notifications/rules`);
   await expect(page.getByText("of 160 characters")).toBeVisible();
-  server.rejections.push(problem(503, "unavailable"));
+  server.rejections.push(problem("unavailable"));
   await page.getByRole("switch", { name: "Notifications on" }).click();
   await expect(page.getByText("Couldn't turn off notifications").first()).toBeVisible();
   await expect(page.getByRole("switch", { name: "Notifications on" })).toBeChecked();
   await page.getByRole("switch", { name: "New chat" }).click();
-  server.rejections.push(problem(503, "unavailable"));
+  server.rejections.push(problem("unavailable"));
   await page.getByLabel("Remind after (minutes)").press("Enter");
   await expect(page.getByRole("group", { name: "Unsaved changes" })).toContainText(
     "Something went wrong on the server",

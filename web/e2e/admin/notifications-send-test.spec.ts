@@ -171,10 +171,10 @@ test.describe("test notification", () => {
     noticesOf(db).addRecipient("Dana", "+14155552671");
     await page.goto(`${server.url}/notifications`);
     await expect(page.getByText("No texts sent yet")).toBeVisible();
-    server.rejections.push(problem(422, "invalid_body", "names no recipient", "/recipient_id"));
+    server.rejections.push(problem("unknown_test_recipient"));
     await sendTest(page, "Dana");
     await expect(page.getByRole("region", { name: "Send test" }).getByRole("alert")).toContainText(
-      "Names no recipient.",
+      "Must be an existing recipient.",
     );
   });
 });

@@ -53,11 +53,9 @@ test("out-of-range numbers show client and server errors inline", async ({ page,
   await expect(page.getByLabel("Price per text")).toHaveAccessibleDescription(/like 0.0083/);
   await page.getByLabel("Price per text").fill("0.02");
   await expect(page.getByText("Up to $1.00 per day.")).toBeVisible();
-  server.rejections.push(
-    problem(422, "invalid_body", "must be at most 40 for a trial account", "/daily_cap_segments"),
-  );
+  server.rejections.push(problem("invalid_daily_limit"));
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(cap).toHaveAccessibleDescription(/Must be at most 40 for a trial account/);
+  await expect(cap).toHaveAccessibleDescription(/Must be at most 100000/);
   await expect(cap).toBeFocused();
   await expect(cap).toHaveAttribute("aria-invalid", "true");
   await cap.fill("40");

@@ -237,7 +237,7 @@ test("rejected reply shows an error and doesn't block later replies", async ({ p
     }),
   );
   await restoreNetwork(page, server);
-  await expect(page.getByText("Not sent: Must have 1 to 4000 characters.")).toBeVisible();
+  await expect(page.getByText("Not sent: A message can't be longer than 4,000 characters.")).toBeVisible();
   await expect(chatRow(page, "Ada")).toContainText("Not sent");
   await expect.poll(() => messageBodies(db, id)).toEqual(["Hello?", "short"]);
 });

@@ -109,9 +109,9 @@ for (const width of [360, 1440]) {
     await page.getByRole("button", { name: "Edit customer details" }).click();
     const dialog = page.getByRole("dialog", { name: "Edit customer details" });
     await dialog.getByLabel("Phone number").fill("(415) 555-0102");
-    await dialog.getByLabel("Email").fill("boris");
+    await dialog.getByLabel("Email").fill("boris".repeat(60));
     await dialog.getByRole("button", { name: "Save" }).click();
-    await expect(dialog).toContainText("This is not an email address.");
+    await expect(dialog).toContainText("Must have at most 254 characters");
     db.update(id, { name: "Boris B." });
     await dialog.getByLabel("Email").clear();
     await dialog.getByRole("button", { name: "Save" }).click();

@@ -48,7 +48,7 @@ test("password change requires the current password and a new login", async ({ p
   await current.fill("wrong");
   await page.getByLabel("New password", { exact: true }).fill("a longer password");
   await page.keyboard.press("Enter");
-  await expect(current).toHaveAccessibleDescription(/Is not your password\./);
+  await expect(current).toHaveAccessibleDescription(/Must match your current password\./);
   await current.fill(db.password);
   await page.keyboard.press("Enter");
   await expect(page).toHaveURL(/\/login/);
@@ -81,7 +81,7 @@ test("2FA setup verifies a code and shows recovery codes once", async ({ page, s
   const code = dialog.getByLabel("Enter the code from your app");
   await code.fill("000000");
   await page.keyboard.press("Enter");
-  await expect(code).toHaveAccessibleDescription(/Is not the code that the app shows now\./);
+  await expect(code).toHaveAccessibleDescription(/Must be the current code from your authenticator app\./);
   await code.fill("123 456");
   await page.keyboard.press("Enter");
 
@@ -101,7 +101,7 @@ test("2FA setup verifies a code and shows recovery codes once", async ({ page, s
   await page.getByRole("button", { name: "Turn off" }).click();
   await dialog.getByLabel("Your password", { exact: true }).fill("wrong");
   await page.keyboard.press("Enter");
-  await expect(dialog.getByText("Is not your password.")).toBeVisible();
+  await expect(dialog.getByText("Must match your current password.")).toBeVisible();
   await dialog.getByLabel("Your password", { exact: true }).fill(db.password);
   await page.keyboard.press("Enter");
   await expect(page.getByRole("button", { name: "Set up" })).toBeVisible();
@@ -149,7 +149,7 @@ for (const [how, prepare] of [
     const password = dialog.getByLabel("Your password", { exact: true });
     await password.fill("wrong");
     await page.keyboard.press("Enter");
-    await expect(password).toHaveAccessibleDescription(/Is not your password\./);
+    await expect(password).toHaveAccessibleDescription(/Must match your current password\./);
     await password.fill(db.password);
     await page.keyboard.press("Enter");
     await expect(page.getByRole("listitem").filter({ hasText: "Work laptop" })).toContainText("never used");

@@ -22,7 +22,7 @@ test("empty state prompts for a number, which is validated while typing", {
   await dialog.getByLabel("Name").fill("Dana");
   const phone = dialog.getByLabel("Mobile number");
   await phone.fill("415 555");
-  await expect(dialog.getByText("not a valid phone number")).toBeVisible();
+  await expect(dialog.getByText("Enter a valid phone number")).toBeVisible();
   await expectAccessibleEverywhere(page);
   await phone.fill("(415) 555-2671");
   await expect(dialog.getByText("+1 415 555 2671 · United States")).toBeVisible();
@@ -169,7 +169,7 @@ test("order reverts when saving fails", async ({ page, server, db }) => {
   await page.goto(`${server.url}/notifications`);
   await expect(page.getByText("Texts are working")).toBeVisible();
   const names = page.getByRole("list", { name: "Recipients" }).locator("bdi");
-  server.rejections.push(problem(500, "internal"));
+  server.rejections.push(problem("internal"));
   await page.getByRole("button", { name: "Move Dana Whitfield" }).press("End");
   await expect(page.getByText("Couldn't save the order").first()).toBeVisible();
   await expect(names).toHaveText(["Dana Whitfield", "Luis Ortega", "Workshop phone"]);

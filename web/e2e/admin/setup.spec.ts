@@ -48,9 +48,7 @@ test("setup completes the account, phone, Twilio, test, and website steps", { ta
   await expectAccessibleEverywhere(page);
   await fillAccount(page, "password1");
   await page.getByRole("button", { name: "Continue" }).click();
-  await expect(
-    page.getByText("Is one of the first that are guessed, a few words in a row are better."),
-  ).toBeVisible();
+  await expect(page.getByText("Must be harder to guess; try a few unrelated words.")).toBeVisible();
   await page.getByLabel("Password", { exact: true }).fill("four words in a row");
   await page.getByRole("button", { name: "Continue" }).click();
 
@@ -146,7 +144,7 @@ test("setup resumes where it left off, and steps can be skipped", async ({ page,
   await page.getByRole("button", { name: "Phone" }).click();
   await page.getByLabel("Your mobile number").fill("not a number");
   await page.getByRole("button", { name: "Continue" }).click();
-  await expect(page.getByText("Enter digits only").first()).toBeVisible();
+  await expect(page.getByText("Enter the phone number without letters").first()).toBeVisible();
   await page.getByLabel("Your mobile number").fill("415 555 2671");
   await page.getByRole("button", { name: "Continue" }).click();
   await expect(page.getByRole("heading", { name: "When are you open?" })).toBeVisible();
@@ -176,9 +174,9 @@ test("setup links to login if someone else finished it first", async ({ page, se
   requireSetup(db, CODE);
   await page.goto(`${server.url}/setup#${CODE}`);
   await fillAccount(page);
-  server.rejections.push(problem(409, "setup_done", "there is a user already: log in"));
+  server.rejections.push(problem("setup_done"));
   await page.getByRole("button", { name: "Continue" }).click();
-  await expect(page.getByRole("alert")).toContainText("There is a user already");
+  await expect(page.getByRole("alert")).toContainText("Setup is already complete");
   await expect(page.getByRole("link", { name: "Go to the login page" })).toBeVisible();
 });
 

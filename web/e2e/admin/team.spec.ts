@@ -67,7 +67,7 @@ test("inviting from an unattended session requires the password", async ({ page,
   await identityDialog.getByLabel("Your password", { exact: true }).fill("a browser left open");
   await page.keyboard.press("Enter");
   await expect(identityDialog.getByLabel("Your password", { exact: true })).toHaveAccessibleDescription(
-    "Is not your password.",
+    "Must match your current password.",
   );
   expect(orgOf(db).invitations).toHaveLength(0);
   await expectAccessibleEverywhere(page);

@@ -86,7 +86,7 @@ test("hidden pages are normalized, and invalid ones show a field error", async (
   }
   await page.getByRole("button", { name: "Save" }).click();
   const second = page.getByLabel("Page 2");
-  await expect(second).toHaveAccessibleDescription(/cannot be told from the home page/);
+  await expect(second).toHaveAccessibleDescription(/would match the home page/);
   await expect(second).toHaveValue("/?page_id=12");
   await expect(second).toBeFocused();
   await page.getByRole("button", { name: "Remove /?page_id=12" }).click();

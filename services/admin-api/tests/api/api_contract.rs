@@ -1,55 +1,8 @@
 //! The client contract: problem responses, the OpenAPI document, and health probes.
 
-use serde_json::{Value, json};
-use uuid::Uuid;
+mod problems;
 
-use crate::harness::{ADMIN_EMAIL, TestApp};
-
-const ID: &str = "01919191-9191-7191-9191-919191919191";
-
-#[tokio::test]
-async fn problem_responses_match_snapshot() {
-    let app = TestApp::on_sqlite().await;
-    let anonymous = app.anonymous();
-    let agent = app.agent("Ada").await;
-    let admin = app.admin().await;
-    let chat = app.chat("Maria", "Hello").await;
-    agent.post(&chat.path("/claim"), json!({})).await.ok(200);
-    let recipient = |phone: &str| json!({ "name": "Mo", "phone": phone, "role": "owner" });
-    let recipients = "/api/v1/notifications/recipients";
-    admin.post(recipients, recipient("+14155552671")).await.ok(201);
-    let mut settings = admin.get("/api/v1/notifications/settings").await.ok(200);
-    settings["unassigned_after_s"] = 1.into();
-    let wrong = json!({ "email": ADMIN_EMAIL, "password": "wrong password" });
-    let reply = json!({ "client_message_id": Uuid::new_v4(), "body": "" });
-    let cross_origin = app.admin().await.with_header("origin", "https://evil.example");
-
-    let responses = [
-        ("not logged in", anonymous.get("/api/v1/me").await),
-        ("wrong credentials", anonymous.post("/api/v1/session", wrong).await),
-        ("agent on an admin-only route", agent.get("/api/v1/audit").await),
-        ("cross-site request", cross_origin.post("/api/v1/users", json!({})).await),
-        ("already claimed", admin.post(&chat.path("/claim"), json!({})).await),
-        ("no such conversation", admin.get(&format!("/api/v1/conversations/{ID}")).await),
-        ("empty reply", admin.post(&chat.path("/messages"), reply).await),
-        ("invalid phone number", admin.post(recipients, recipient("+1234567890")).await),
-        ("duplicate phone number", admin.post(recipients, recipient("+14155552671")).await),
-        ("setting out of range", admin.put("/api/v1/notifications/settings", settings.clone()).await),
-        ("stale version", {
-            settings["unassigned_after_s"] = 300.into();
-            settings["version"] = 0.into();
-            admin.put("/api/v1/notifications/settings", settings).await
-        }),
-        ("invalid query", admin.get("/api/v1/conversations?limit=0").await),
-        ("unknown path", admin.get("/api/v1/nowhere").await),
-    ];
-    let mut snapshot = String::new();
-    for (label, response) in &responses {
-        let body: Value = response.json();
-        snapshot.push_str(&format!("{label}: {}\n{body:#}\n\n", response.status));
-    }
-    insta::assert_snapshot!(snapshot);
-}
+use crate::harness::TestApp;
 
 #[test]
 fn openapi_document_matches_checked_in_copy() {

@@ -13,7 +13,7 @@ use crate::access::add_recipient;
 use crate::fake_notifier;
 use crate::harness::TestApp;
 
-async fn add_dead_letter(
+pub(crate) async fn add_dead_letter(
     app: &TestApp,
     name: &str,
     payload: Vec<u8>,

@@ -35,7 +35,7 @@ fn challenge_response(challenge: &Value, credential: &Value, name: Option<&str>)
     body
 }
 
-async fn log_in(app: &TestApp, device: &mut Authenticator) -> TestResponse {
+pub(crate) async fn log_in(app: &TestApp, device: &mut Authenticator) -> TestResponse {
     let challenge = app.anonymous().post(BEGIN_LOG_IN, json!({})).await.ok(200);
     let credential = device.get(&challenge["options"]);
     app.anonymous().post(LOG_IN, challenge_response(&challenge, &credential, None)).await

@@ -11,16 +11,16 @@ use crate::harness::TestApp;
 use crate::team::audit_entries;
 
 const PATH: &str = "/api/v1/setup";
-const NO_ADMIN_ENV: [(&str, &str); 3] =
+pub(crate) const NO_ADMIN_ENV: [(&str, &str); 3] =
     [("ADMIN_EMAIL", ""), ("ADMIN_PASSWORD", ""), ("BUSINESS_NAME", "Acme")];
 
-async fn create_setup_code(app: &TestApp) -> String {
+pub(crate) async fn create_setup_code(app: &TestApp) -> String {
     let code = SetupCode::generate(&mut rand::rng());
     app.store.add_setup_code(code.hash(), app.clock.now()).await.unwrap();
     code.reveal()
 }
 
-fn setup_body(code: &str) -> Value {
+pub(crate) fn setup_body(code: &str) -> Value {
     json!({
         "code": code,
         "business_name": " Acme Plumbing ",

@@ -40,7 +40,7 @@ pub(crate) async fn enable_totp(app: &TestApp, client: &Client<'_>) -> TotpApp {
     phone
 }
 
-async fn log_in(app: &TestApp, password: &str, code: Option<&str>) -> TestResponse {
+pub(crate) async fn log_in(app: &TestApp, password: &str, code: Option<&str>) -> TestResponse {
     let mut body = json!({ "email": ADMIN_EMAIL, "password": password });
     if let Some(code) = code {
         body["code"] = code.into();

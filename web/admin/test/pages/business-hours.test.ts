@@ -124,7 +124,7 @@ test("invalid business name shows a field error", async ({ server }) => {
   await pressEnter();
   await expectFieldError("Business name", /Enter your business name\./);
   await fill("Business name", "Harbor");
-  server.rejections.push(problem(422, "invalid_body", "must be 1 to 60 characters", "/business_name"));
+  server.rejections.push(problem("empty_business_name"));
   await pressEnter();
-  await expectFieldError("Business name", /Must be 1 to 60 characters\./);
+  await expectFieldError("Business name", /Must be 1 to 60 characters on one line\./);
 });

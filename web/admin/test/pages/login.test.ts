@@ -43,9 +43,9 @@ test("short or weak password shows a field error", async ({ server, db }) => {
   await press(/^Join/);
   await expectFieldError("Password", /Use 8 characters or more/);
   await fill("Password", "long enough");
-  server.rejections.push(problem(422, "invalid_body", "is too easy to guess", "/password"));
+  server.rejections.push(problem("common_password"));
   await press(/^Join/);
-  await expectFieldError("Password", /Is too easy to guess\./);
+  await expectFieldError("Password", /Must be harder to guess/);
 });
 
 test.for([

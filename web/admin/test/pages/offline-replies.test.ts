@@ -22,7 +22,7 @@ test("warns about required terms until both URLs are saved", async ({ db }) => {
   await fill(/^Terms of service URL/, "terms");
   await fill(/^Privacy policy URL/, "https://harbor.example/privacy");
   await press("Save");
-  await expectFieldError(/^Terms of service URL/, "Must be a web address.");
+  await expectFieldError(/^Terms of service URL/, "Must be a URL starting with https://.");
   await expectText("Customers won't get texts until", card);
   await fill(/^Terms of service URL/, "https://harbor.example/terms");
   await press("Save");

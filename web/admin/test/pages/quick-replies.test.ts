@@ -19,12 +19,12 @@ test("removing a reply keeps a teammate's concurrent change", async ({ db }) => 
 test("server errors are shown at their field or in the dialog", async ({ server, db }) => {
   await open("/replies");
   await press("Edit Please send a photo");
-  server.rejections.push(problem(422, "invalid_body", "must have 1 to 1000 characters", "/replies/1/body"));
+  server.rejections.push(problem("empty_quick_reply"));
   await fill("Message", "Zero\u0000");
   await press("Save");
-  await expectFieldError("Message", /Must have 1 to 1000 characters\./);
+  await expectFieldError("Message", /Must be 1 to 1000 characters\./);
   expect(db.quickReplies.version).toBe(1);
-  server.rejections.push(problem(503, "unavailable"));
+  server.rejections.push(problem("unavailable"));
   await press("Save");
   await expect
     .poll(() => within(screen.getByRole("dialog")).getByRole("alert").textContent)

@@ -148,11 +148,9 @@ test("Keep theirs saves the other edits, and Undo reverts only those", async () 
 test("saving stops after four version conflicts and keeps the edit", async ({ server }) => {
   await open(WIDGET.page);
   await fill("Button label", "Mine");
-  server.rejections.push(
-    ...Array.from({ length: 5 }, () => problem(409, "settings_changed", "changed again")),
-  );
+  server.rejections.push(...Array.from({ length: 5 }, () => problem("settings_changed")));
   await press("Save");
-  await expectText("Changed again.");
+  await expectText(/Someone else changed these settings/);
   expect(server.requests.filter((request) => request.startsWith("PUT"))).toHaveLength(4);
   expect(await field("Button label")).toHaveValue("Mine");
 });

@@ -36,15 +36,10 @@ export const AUTO_REPLY_ROUTES = [
   route("PUT", "/auto-replies", ({ db, body }) => {
     const replies = body as AutoReplies;
     if (replies.version !== autoRepliesOf(db).version) {
-      return problem(409, "auto_answers_changed", "someone else changed the auto-replies");
+      return problem("auto_answers_changed");
     }
     if (replies.urgent.texts.en?.includes("{name}")) {
-      return problem(
-        422,
-        "invalid_body",
-        "can fill in only {phone}: write the rest without curly brackets",
-        "/urgent/texts/en",
-      );
+      return problem("unknown_placeholder");
     }
     STATES.set(db, { ...replies, version: replies.version + 1 });
     return ok(autoRepliesOf(db));

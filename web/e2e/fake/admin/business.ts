@@ -19,14 +19,14 @@ export const BUSINESS_ROUTES = [
   route("PUT", "/notifications/settings", ({ db, body }) => {
     const org = orgOf(db);
     if (body.version !== org.settings.version) {
-      return problem(409, "settings_changed", "somebody has changed the settings meanwhile");
+      return problem("settings_changed");
     }
     if (!String(body.business_name).trim()) {
-      return problem(422, "invalid_body", "must be 1 to 60 characters", "/business_name");
+      return problem("empty_business_name");
     }
     const terms = (body as typeof org.settings).customer_texts?.terms_url;
     if (terms && !URL.canParse(terms)) {
-      return problem(422, "invalid_body", "must be a web address", "/customer_texts/terms_url");
+      return problem("invalid_terms_url");
     }
     org.settings = { ...(body as typeof org.settings), version: org.settings.version + 1 };
     return settingsResponse(org.settings);

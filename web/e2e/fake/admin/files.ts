@@ -103,10 +103,10 @@ export const FILE_ROUTES = [
       }
       const row = files.rows.get(file);
       if (!row || row.chat !== id) {
-        return problem(404, "file_not_found");
+        return problem("file_not_found");
       }
       if (!(body.bytes as Buffer | undefined)?.length) {
-        return problem(415, "unreadable_file");
+        return problem("unreadable_file");
       }
       files.set(file, body.bytes as Buffer);
       return created({ ...row.file, state: "here" as const });

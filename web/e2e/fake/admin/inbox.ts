@@ -60,10 +60,10 @@ export const INBOX_ROUTES = [
     const text = String(body.body).trim();
     const files = (body.files ?? []) as Schemas["AnnouncedFile"][];
     if ((text.length === 0 && files.length === 0) || text.length > 4000) {
-      return problem(422, "invalid_body", "must have 1 to 4000 characters", "/body");
+      return problem(text ? "long_reply" : "empty_reply");
     }
     if (hasReplyConflict(db, params.id ?? "", body)) {
-      return problem(409, "answered_meanwhile", "somebody has answered, or the chat was closed");
+      return problem("answered_meanwhile");
     }
     db.files.announce(params.id ?? "", String(body.client_message_id), files);
     const chat = params.id ?? "";
@@ -83,7 +83,7 @@ export const INBOX_ROUTES = [
   route("POST", "/conversations/{id}/claim", ({ db, params }) => {
     const conversation = db.find(params.id ?? "");
     if (conversation.assignee && conversation.assignee.id !== db.me.id) {
-      return problem(409, "already_claimed", `${conversation.assignee.name} has already claimed this chat`);
+      return problem("already_claimed", { Ada: conversation.assignee.name });
     }
     return ok(claim(db, conversation.id));
   }),
@@ -96,8 +96,8 @@ export const INBOX_ROUTES = [
   actionRoute("send-now", () => ({ reach: { can_text: true, state: "sending" } })),
   route("PUT", "/conversations/{id}/contact", ({ db, params, body }) => {
     const id = params.id ?? "";
-    if (body.email && !String(body.email).includes("@")) {
-      return problem(422, "invalid_body", "this is not an email address", "/email");
+    if (String(body.email ?? "").length > 254) {
+      return problem("long_customer_email");
     }
     db.recordActivity(id, {
       type: "change",
@@ -186,7 +186,7 @@ export const INBOX_ROUTES = [
       return ok(existing);
     }
     if (existing) {
-      return problem(409, "client_note_id_conflict", "this client_note_id was used for something else");
+      return problem("client_note_id_conflict");
     }
     const note: Schemas["Note"] = {
       id: randomUUID(),
@@ -202,7 +202,7 @@ export const INBOX_ROUTES = [
   route("GET", "/quick-replies", ({ db }) => ok(db.quickReplies)),
   route("PUT", "/quick-replies", ({ db, body }) => {
     if (body.version !== db.quickReplies.version) {
-      return problem(409, "quick_replies_changed", "somebody has changed the quick replies meanwhile");
+      return problem("quick_replies_changed");
     }
     db.quickReplies = {
       version: db.quickReplies.version + 1,
@@ -235,7 +235,7 @@ function claim(db: FakeRequest["db"], chat: string) {
 }
 
 function conversationNotFound() {
-  return problem(404, "conversation_not_found", "there is no such conversation");
+  return problem("conversation_not_found");
 }
 
 function resolveAssignee(assignee: string | null, ownId: string): string | null {

@@ -68,7 +68,7 @@ export function integrationsOf(db: FakeDb): IntegrationState {
   return existing;
 }
 
-const reauthRequired = () => problem(403, "confirm_first", "log in again, or confirm with your password");
+const reauthRequired = () => problem("confirm_first");
 const accepted: FakeResponse<never> = { status: 202 };
 const secret = (prefix: string) => prefix + randomBytes(32).toString("base64url");
 
@@ -76,7 +76,7 @@ const withWebhook =
   <Body>(handle: (webhook: Webhook, request: FakeRequest) => FakeResponse<Body>) =>
   (request: FakeRequest): FakeResponse<Body> => {
     const webhook = integrationsOf(request.db).webhooks.find(({ id }) => id === request.params.id);
-    return webhook ? handle(webhook, request) : problem(404, "hook_not_found");
+    return webhook ? handle(webhook, request) : problem("hook_not_found");
   };
 
 const POST_CHAT_ROUTES = [
@@ -85,7 +85,7 @@ const POST_CHAT_ROUTES = [
     const state = integrationsOf(db);
     const next = body as Schemas["AfterChat"];
     if (next.version !== state.postChat.version) {
-      return problem(409, "settings_changed");
+      return problem("settings_changed");
     }
     if (next.copies_to && next.copies_to !== state.postChat.copies_to && !db.recentlyAuthenticated) {
       return reauthRequired();
@@ -176,7 +176,7 @@ const WEBHOOK_ROUTES = [
   route("POST", "/webhook-deliveries/{id}/retry", ({ db, params }) => {
     const existing = integrationsOf(db).outboundJobs.find(({ id }) => id === params.id);
     if (!existing) {
-      return problem(404, "not_found");
+      return problem("webhook_delivery_not_found");
     }
     Object.assign(existing, { state: "waiting", attempts: 0, next_at: ago(0), last_error: null });
     return accepted;

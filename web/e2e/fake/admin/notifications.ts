@@ -3,7 +3,7 @@ import type { Schemas } from "@deskbell/api-client/admin";
 import { ago, type FakeDb } from "./db.ts";
 import { noticesOf } from "./notice-state.ts";
 import { orgOf } from "./organization-state.ts";
-import { created, noContent, ok, problem, route } from "./route-helpers.ts";
+import { created, noContent, ok, type ProblemName, problem, route } from "./route-helpers.ts";
 
 const PAGE_SIZE = 50;
 const MINUTES_PER_DAY = 24 * 60;
@@ -26,7 +26,7 @@ export const NOTIFICATION_ROUTES = [
     const notices = noticesOf(db);
     const number = parsePhone(String(body.phone));
     if (typeof number === "string") {
-      return problem(422, "invalid_body", number, "/phone");
+      return problem(number);
     }
     if (notices.recipients.some(({ phone }) => phone === number.e164)) {
       return numberTaken();
@@ -52,13 +52,13 @@ export const NOTIFICATION_ROUTES = [
     const { recipients } = noticesOf(db);
     const recipient = recipients.find(({ id }) => id === params.id);
     if (!recipient) {
-      return problem(404, "recipient_not_found", "there is no such recipient");
+      return problem("recipient_not_found");
     }
     const change = { ...body } as Partial<typeof recipient>;
     if (change.phone !== undefined) {
       const number = parsePhone(change.phone);
       if (typeof number === "string") {
-        return problem(422, "invalid_body", number, "/phone");
+        return problem(number);
       }
       if (recipients.some(({ id, phone }) => id !== recipient.id && phone === number.e164)) {
         return numberTaken();
@@ -82,7 +82,7 @@ export const NOTIFICATION_ROUTES = [
   }),
   route("POST", "/notifications/recipients/parse-phone", ({ body }) => {
     const number = parsePhone(String(body.phone));
-    return typeof number === "string" ? problem(422, "invalid_body", number, "/phone") : ok(number);
+    return typeof number === "string" ? problem(number) : ok(number);
   }),
   route("POST", "/notifications/preview", ({ db, body }) => {
     const { business_name = "Deskbell", customer, body: message } = body as Record<string, string>;
@@ -129,7 +129,7 @@ export const NOTIFICATION_ROUTES = [
     const notices = noticesOf(db);
     const event_id = params.event_id ?? "";
     if (!notices.tests.has(event_id)) {
-      return problem(404, "not_found", "there is no such test notification");
+      return problem("test_not_found");
     }
     const deliveries = notices.deliveries.filter((delivery) => delivery.event_id === event_id);
     const done =
@@ -138,7 +138,7 @@ export const NOTIFICATION_ROUTES = [
   }),
   route("GET", "/notifications/deliveries", ({ db, query }) => {
     if ((query.get("q") ?? "").length > 100) {
-      return problem(400, "invalid_query", "q is too long");
+      return problem("long_search");
     }
     const rows = noticesOf(db).deliveries.filter((row) => matchesQuery(row, query));
     const limit = Number(query.get("limit") ?? PAGE_SIZE);
@@ -153,7 +153,7 @@ export const NOTIFICATION_ROUTES = [
       ({ id, state }) => id === params.id && state === "unknown",
     );
     if (!delivery) {
-      return problem(404, "delivery_not_found", "There is no such text");
+      return problem("delivery_not_found");
     }
     delivery.acknowledged_at = ago(0);
     return noContent;
@@ -164,7 +164,7 @@ export const NOTIFICATION_ROUTES = [
   route("PUT", "/blocked-numbers/{number}", ({ db, params }) => {
     const number = parsePhone(decodeURIComponent(params.number ?? ""));
     if (typeof number === "string") {
-      return problem(422, "invalid_body", number);
+      return problem("invalid_blocked_number");
     }
     db.blockedNumbers.set(number.e164, ago(0));
     return noContent;
@@ -214,9 +214,9 @@ function maskPhone(phone: string): string {
 }
 
 /** Supports only US and UK numbers. */
-function parsePhone(raw: string): { e164: string; national: string; country: string } | string {
+function parsePhone(raw: string): { e164: string; national: string; country: string } | ProblemName {
   if (/[a-z]/i.test(raw)) {
-    return "enter digits only: letters and symbols are not part of a phone number";
+    return "letters_in_phone";
   }
   const digits = raw.replace(/\D/g, "");
   const national = raw.trim().startsWith("+") ? digits.slice(1) : digits.replace(/^1(?=\d{10})/, "");
@@ -226,14 +226,14 @@ function parsePhone(raw: string): { e164: string; national: string; country: str
   if (/^[2-9]\d{9}$/.test(national)) {
     return { e164: `+1${national}`, national, country: "US" };
   }
-  return "this is not a valid phone number: check the digits";
+  return "invalid_phone";
 }
 
 function numberTaken() {
-  return problem(409, "number_taken", "belongs to another recipient", "/phone");
+  return problem("number_taken");
 }
 
 function validateEmail({ email, email_when = "never" }: Record<string, unknown>) {
   const isValid = email ? String(email).includes("@") : email_when === "never";
-  return isValid ? null : problem(422, "invalid_body", "must be one address", "/email");
+  return isValid ? null : problem("invalid_recipient_email");
 }

@@ -27,7 +27,7 @@ export const ON_CALL_ROUTES = [
     const { recipients } = noticesOf(db);
     const recipient = recipients.find(({ id }) => id === recipient_id);
     if (!recipient) {
-      return problem(404, "not_found");
+      return problem("recipient_not_found");
     }
     const instead = recipients.find(({ id }) => id === instead_id) ?? null;
     const absence = { id: randomUUID(), recipient, instead, from: from ?? ago(0), until };

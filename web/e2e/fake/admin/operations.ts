@@ -56,7 +56,7 @@ export const OPERATIONS_ROUTES = [
   route("POST", "/dead-letters/{id}/replay", ({ db, params }) => {
     const org = orgOf(db);
     if (!org.deadLetters.some(({ id }) => id === params.id)) {
-      return problem(409, "already_replayed", "somebody has replayed this dead letter already");
+      return problem("already_replayed");
     }
     org.deadLetters = org.deadLetters.filter(({ id }) => id !== params.id);
     return { status: 202 };

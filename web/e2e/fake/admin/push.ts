@@ -33,7 +33,7 @@ export function pushStateOf(db: FakeDb): PushState {
 }
 
 const findOwnRecipient = (db: FakeDb) => noticesOf(db).recipients.find(({ user_id }) => user_id === db.me.id);
-const noRecipient = () => problem(409, "no_recipient", "ask an administrator to link your number");
+const noRecipient = () => problem("no_recipient");
 
 function toResponse(db: FakeDb): Schemas["Alerts"] {
   const { publicKey, devices, textAfterS } = pushStateOf(db);
@@ -72,7 +72,7 @@ export const PUSH_ROUTES = [
   route("PUT", "/me/push/device", ({ db, body }) => {
     const state = pushStateOf(db);
     if (Object.keys(body).join() !== "endpoint,keys") {
-      return problem(422, "invalid_body", "unknown field");
+      return problem("unknown_device_field");
     }
     state.subscriptions.push(body);
     return ok(

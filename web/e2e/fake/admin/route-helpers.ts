@@ -1,6 +1,15 @@
 /** Route and response helpers for the fake admin-api. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { paths } from "@deskbell/api-client/admin";
 import type { FakeDb } from "./db.ts";
+import type recording from "./problems.json";
+
+/** The real server's error responses, recorded by admin-api's `api_contract` tests. */
+const PROBLEMS: typeof recording = JSON.parse(
+  readFileSync(join(import.meta.dirname, "problems.json"), "utf8"),
+);
+export type ProblemName = keyof typeof PROBLEMS;
 
 type Method = "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
 type RelativePath<P> = P extends `/api/v1${infer Rest}` ? Rest : never;
@@ -48,13 +57,12 @@ export const ok = <Body>(body: Body): FakeResponse<Body> => ({ status: 200, body
 export const created = <Body>(body: Body): FakeResponse<Body> => ({ status: 201, body });
 export const noContent: FakeResponse<never> = { status: 204 };
 
-export function problem(
-  status: number,
-  code: string,
-  detail?: string,
-  pointer?: string,
-): FakeResponse<never> {
-  const errors = pointer ? { errors: [{ pointer, message: detail }] } : {};
-  const body = { type: `urn:deskbell:problem:${code}`, title: code, status, code, detail, ...errors };
-  return { status, body };
+/** Replays a recorded error. `replacements` swaps the recording's sample values, such as a teammate's name. */
+export function problem(name: ProblemName, replacements: Record<string, string> = {}): FakeResponse<never> {
+  let json = JSON.stringify(PROBLEMS[name]);
+  for (const [recorded, actual] of Object.entries(replacements)) {
+    json = json.replaceAll(recorded, actual);
+  }
+
+  return { status: PROBLEMS[name].status, body: JSON.parse(json) };
 }

@@ -63,7 +63,7 @@ export const ROUTING_ROUTES = [
   route("GET", "/routing", ({ db }) => ok(routingOf(db))),
   route("PUT", "/routing", ({ db, body }) => {
     if (body.version !== routingOf(db).version) {
-      return problem(409, "settings_changed", "somebody has changed the settings meanwhile");
+      return problem("settings_changed");
     }
     routingOf(db).routing = body.routing as Schemas["Routing"];
     orgOf(db).settings.version += 1;
@@ -77,7 +77,7 @@ export const ROUTING_ROUTES = [
     const notices = noticesOf(db);
     const recipient = notices.recipients.find(({ id }) => id === params.id);
     if (!recipient) {
-      return problem(404, "not_found", "there is no such recipient");
+      return problem("recipient_not_found");
     }
     const event_id = randomUUID();
     notices.tests.add(event_id);

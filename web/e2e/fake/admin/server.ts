@@ -187,14 +187,14 @@ export class FakeAdmin {
         continue;
       }
       if (!isPublic && !this.db.loggedIn) {
-        return problem(401, "unauthorized", "log in first");
+        return problem("unauthorized");
       }
       if (this.db.me.role !== "admin" && isAdminOnly(method, pathname)) {
-        return problem(403, "forbidden", "only an administrator may do this");
+        return problem("forbidden");
       }
       return handle({ db: this.db, origin: this.url, params: match.groups ?? {}, query, body });
     }
-    return problem(404, "not_found", `the fake has no ${method} ${pathname}`);
+    return problem("not_found");
   }
 
   /** Paths without an extension get index.html. */

@@ -7,13 +7,13 @@ export const SESSION_ROUTES = [
     "/session",
     ({ db, body }) => {
       if (body.email !== db.me.email || body.password !== db.password) {
-        return problem(401, "wrong_credentials", "incorrect email or password");
+        return problem("wrong_credentials");
       }
       if (db.code !== null && body.code === undefined) {
-        return problem(401, "code_required", "this account needs a code");
+        return problem("code_required");
       }
       if (db.code !== null && body.code !== db.code) {
-        return problem(401, "wrong_code", "the code is wrong, or was used before");
+        return problem("wrong_code");
       }
       db.loggedIn = true;
       return noContent;
@@ -27,7 +27,7 @@ export const SESSION_ROUTES = [
   }),
   route("POST", "/session/confirm", ({ db, body }) => {
     if (body.password !== db.password) {
-      return problem(422, "invalid_body", "is not your password", "/password");
+      return problem("wrong_password");
     }
     db.recentlyAuthenticated = true;
     return noContent;

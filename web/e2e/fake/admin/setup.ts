@@ -29,18 +29,13 @@ export const SETUP_ROUTES = [
     ({ db, body }) => {
       const pending = pendingSetups.get(db);
       if (!pending) {
-        return problem(409, "setup_done", "there is a user already: log in");
+        return problem("setup_done");
       }
       if (body.code !== pending.code) {
-        return problem(403, "wrong_setup_code", "the setup code is wrong");
+        return problem("wrong_setup_code");
       }
       if (String(body.password).includes("password")) {
-        return problem(
-          422,
-          "invalid_body",
-          "is one of the first that are guessed, a few words in a row are better",
-          "/password",
-        );
+        return problem("common_password");
       }
       db.me = { ...db.me, name: String(body.name), email: String(body.email) };
       db.loggedIn = true;

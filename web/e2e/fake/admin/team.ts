@@ -6,8 +6,8 @@ import { orgOf } from "./organization-state.ts";
 import { created, type FakeRequest, noContent, ok, problem, route } from "./route-helpers.ts";
 
 const PASSWORD_MIN = 8;
-const reauthRequired = () => problem(403, "confirm_first", "log in again, or confirm with your password");
-const invitationNotFound = () => problem(404, "invitation_not_found", "there is no such invitation");
+const reauthRequired = () => problem("confirm_first");
+const invitationNotFound = () => problem("invitation_not_found");
 const invitationUrl = ({ origin }: FakeRequest, token: string) => `${origin}/invite#${token}`;
 
 function findInvitation({ db, body }: FakeRequest) {
@@ -21,7 +21,7 @@ const USER_ROUTES = [
     const org = orgOf(db);
     const member = org.members.find(({ id }) => id === params.id);
     if (!member) {
-      return problem(404, "user_not_found", "there is no such user");
+      return problem("user_not_found");
     }
     const { stop_texts, ...change } = body;
     const next = { ...member, ...change } as typeof member;
@@ -30,11 +30,11 @@ const USER_ROUTES = [
       recipient.verified = false;
     }
     if (!next.name.trim()) {
-      return problem(422, "invalid_body", "must have 1 to 100 characters", "/name");
+      return problem("empty_name");
     }
     const all = org.members.map((item) => (item.id === next.id ? next : item));
     if (!all.some(({ role, active }) => role === "admin" && active)) {
-      return problem(409, "last_admin", "somebody has to stay an administrator");
+      return problem("last_admin");
     }
     if (next.id === db.me.id) {
       db.me = { ...db.me, name: next.name, role: next.role };
@@ -46,7 +46,7 @@ const USER_ROUTES = [
     const org = orgOf(request.db);
     const member = org.members.find(({ id }) => id === request.params.id);
     if (!member) {
-      return problem(404, "user_not_found", "there is no such user");
+      return problem("user_not_found");
     }
     const { token, expires_at } = org.invite(member, "reset");
     return created({ url: invitationUrl(request, token), expires_at });
@@ -70,7 +70,7 @@ const INVITATION_ROUTES = [
     }
     const org = orgOf(db);
     if (org.members.some(({ email }) => email === body.email)) {
-      return problem(409, "email_taken", "belongs to another user", "/email");
+      return problem("email_taken");
     }
     const person = body as unknown as Parameters<typeof org.invite>[0];
     const { id, token, expires_at } = org.invite(person);
@@ -112,7 +112,7 @@ const INVITATION_ROUTES = [
       }
       const { db, body } = request;
       if (String(body.password).length < PASSWORD_MIN) {
-        return problem(422, "invalid_body", "must have at least 8 characters", "/password");
+        return problem("short_password");
       }
       const { email, role } = invitation;
       const name = typeof body.name === "string" ? body.name : invitation.name;
@@ -131,14 +131,14 @@ const PROFILE_ROUTES = [
   route("PUT", "/me", ({ db, body }) => {
     const name = String(body.name).trim();
     if (!name) {
-      return problem(422, "invalid_body", "must have 1 to 100 characters", "/name");
+      return problem("empty_name");
     }
     db.me = { ...db.me, name };
     return ok(db.me);
   }),
   route("PUT", "/me/password", ({ db, body }) => {
     if (body.current !== db.password) {
-      return problem(422, "invalid_body", "is not your password", "/current");
+      return problem("wrong_current_password");
     }
     db.password = String(body.new);
     db.loggedIn = false;
@@ -165,7 +165,7 @@ const PROFILE_ROUTES = [
   }),
   route("POST", "/me/totp/confirm", ({ db, body }) => {
     if (body.code !== orgOf(db).totpCode) {
-      return problem(422, "invalid_body", "is not the code that the app shows now", "/code");
+      return problem("wrong_enrollment_code");
     }
     db.me = { ...db.me, totp: true };
     const codes = Array.from({ length: 10 }, () =>
@@ -177,7 +177,7 @@ const PROFILE_ROUTES = [
   }),
   route("DELETE", "/me/totp", ({ db, body }) => {
     if (body.password !== db.password) {
-      return problem(422, "invalid_body", "is not your password", "/password");
+      return problem("wrong_password");
     }
     db.me = { ...db.me, totp: false };
     return noContent;
@@ -191,7 +191,7 @@ const PASSKEY_ROUTES = [
   }),
   route("POST", "/me/passkeys/begin", ({ db, body }) => {
     if (body.password !== db.password) {
-      return problem(422, "invalid_body", "is not your password", "/password");
+      return problem("wrong_password");
     }
     const user = { id: Buffer.from(db.me.id).toString("base64url"), name: db.me.email };
     return ok({
@@ -249,7 +249,7 @@ const PASSKEY_ROUTES = [
       const { id, response } = body.credential as { id: string; response: { signature?: string } };
       const passkey = orgOf(db).passkeys.find(({ credential }) => credential === id);
       if (!passkey || !response.signature) {
-        return problem(401, "wrong_passkey", "this passkey opens nothing here");
+        return problem("wrong_passkey");
       }
       passkey.last_used_at = ago(0);
       db.loggedIn = true;

@@ -9,27 +9,24 @@ function normalizePath(input: string): string {
   return `/${percentDecode(path).toLowerCase()}`;
 }
 
-const QUERY_ONLY_ERROR =
-  "a page with a path of its own, such as /checkout: with only ? or # it cannot be told from the home page";
-
 export const WIDGET_SETTINGS_ROUTES = [
   route("GET", "/site", ({ db }) => ok(orgOf(db).site)),
   route("PUT", "/site", ({ db, body }) => {
     const org = orgOf(db);
     if (body.version !== org.site.version) {
-      return problem(409, "settings_changed", "somebody has changed the settings meanwhile");
+      return problem("settings_changed");
     }
     const site = body as typeof org.site;
     const hidden_on = (site.widget.hidden_on ?? []).map(normalizePath);
     const bad = hidden_on.findIndex((path) => path.length > 200);
     if (bad >= 0) {
-      return problem(422, "invalid_body", "write a page like /checkout", `/widget/hidden_on/${bad}`);
+      return problem("long_hidden_page", { "hidden_on/0": `hidden_on/${bad}` });
     }
     const home = hidden_on.findIndex(
       (path, index) => path === "/" && /[?#]/.test(site.widget.hidden_on?.[index] ?? ""),
     );
     if (home >= 0) {
-      return problem(422, "invalid_body", QUERY_ONLY_ERROR, `/widget/hidden_on/${home}`);
+      return problem("query_only_hidden_page", { "hidden_on/0": `hidden_on/${home}` });
     }
     org.site = { ...site, widget: { ...site.widget, hidden_on }, version: org.site.version + 1 };
     return ok(org.site);
