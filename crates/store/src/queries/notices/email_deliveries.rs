@@ -10,6 +10,7 @@ use diesel::prelude::*;
 use super::team::recipients;
 use super::transitions::write_deliveries;
 use super::{Conn, budgets, health};
+use crate::decision_log;
 use crate::model::delivery::delivery_columns;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries, sender_budgets};
@@ -58,6 +59,7 @@ async fn abandon_pending(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
                 end.state = DeliveryState::Unknown;
             }
             email.apply(&end, now);
+            decision_log::delivery(email);
             tracing::warn!(
                 delivery.id = %email.id,
                 "giving up on email: no sms-notifier is running with MAIL_URL set"
