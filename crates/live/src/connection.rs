@@ -122,7 +122,8 @@ impl<I: AsyncRead + AsyncWrite + Unpin> Connection<I> {
     }
 
     fn poll_flush(&mut self, context: &mut Context<'_>) -> Poll<Result<(), Disconnect>> {
-        let pending = self.guard.mailbox().poll(context, false);
+        let take_frames = false;
+        let pending = self.guard.mailbox().poll(context, take_frames);
         if let Some(code) = pending.close {
             return Poll::Ready(Err(Disconnect::Close(code)));
         }

@@ -83,14 +83,15 @@ pub struct NetworkQuota {
     pub reserve_period: Duration,
 }
 
-/// How much of their urgent chat quota the customer's networks have used.
+/// How much of their urgent chat quota the customer's networks have used. The quota has two parts: an hourly limit, and
+/// a few turns at the reserve, which is the part of the daily text limit that's kept for emergencies.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum UrgentQuotaUsage {
-    /// No emergency that day, or unknown.
+    /// Neither part is used up, or usage is unknown.
     #[default]
     Untouched,
-    /// The networks have had other urgent chats that day.
+    /// One of the networks has had its turns at the reserve, but none has reached its hourly limit.
     Begun,
     /// One of the networks has reached its hourly limit.
     UsedUp,
@@ -101,7 +102,8 @@ impl UrgentQuotaUsage {
         matches!(self, Self::Untouched)
     }
 
-    /// `raised` holds that day's emergencies and uses of the reserve. `per_hour` is the limit for one address; 0 means unlimited.
+    /// `raised` holds the day's emergencies under their networks, and its turns at the reserve under their
+    /// `reserve_key`. `per_hour` is the hourly limit for one address, and 0 means unlimited.
     pub fn from_history(
         raised: &[(NetworkHash, Timestamp)],
         quotas: &[NetworkQuota],

@@ -27,6 +27,12 @@ pub fn label(name: Option<&str>, last_message: Option<&str>, is_ambiguous: bool)
     }
 }
 
+/// The customer's name, shortened to fit in a question, or "the customer".
+pub fn short_name(name: Option<&str>) -> String {
+    let is_ambiguous = false;
+    label(name, None, is_ambiguous)
+}
+
 /// Customers type their own names, so the part that could pass for one of our choices is quoted: `Kim "2 Oak St"`.
 pub fn escape_name(name: &str) -> String {
     let is_syntax = |&(at, c): &(usize, char)| {
@@ -77,8 +83,7 @@ pub fn common_prefix_len(all: &[&str]) -> usize {
 
 /// Whether two names look the same in a question.
 pub(crate) fn is_same(one: &str, other: &str) -> bool {
-    let normalize = |name| simplify(&label(Some(name), None, false));
-    normalize(one) == normalize(other)
+    simplify(&short_name(Some(one))) == simplify(&short_name(Some(other)))
 }
 
 #[cfg(test)]

@@ -74,9 +74,10 @@ impl PhoneMessage<'_> {
         if let Some(key) = self.emergency_key {
             return detect_call_urgency(&words, key, settings);
         }
+
         let may_answer_reply = self.replied_at.is_some_and(|at| had_recent_reply(at, self.received_at));
-        let has_accepted = self.follows_offer
-            && accepts_offer(&words, is_away(settings, self.received_at) && !may_answer_reply);
+        let allows_longer_yes = is_away(settings, self.received_at) && !may_answer_reply;
+        let has_accepted = self.follows_offer && accepts_offer(&words, allows_longer_yes);
         let raises_again = self.was_lowered && says_it_cannot_wait(&words);
         detect_urgency(&words, is_acceptance(&words) || has_accepted || raises_again, settings)
     }

@@ -105,11 +105,12 @@ async fn open_chats(
     let seconds = i64::try_from(until.since(now).as_secs()).unwrap_or(i64::MAX);
     let cookie = SessionCookie::Chats.with_token(&state.site, browser, Some(seconds));
 
+    let is_visible = true;
     // The link is spent, so an error must not withhold the cookie. The redirect's target reports it.
     let mut response = if let [chat] = chats
         && accepts_html(request)
         && let Ok(Some(holder)) = find_link_holder(state, browser.hash(), *chat).await
-        && let Ok(page) = show(state, holder, StatusCode::OK, Draft::default(), true).await
+        && let Ok(page) = show(state, holder, StatusCode::OK, Draft::default(), is_visible).await
     {
         page
     } else {

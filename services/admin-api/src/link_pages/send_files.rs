@@ -59,8 +59,10 @@ pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, fields: Mu
         (parse_form::normalize_newlines(&form.body.unwrap_or_default()), "Not sent.")
     };
     let error_message = format!("{outcome} {}", problem.detail());
-    let page =
-        show(&state, holder, problem.status_code(), Draft { text: &text, error: Some(&error_message) }, true);
+    let draft = Draft { text: &text, error: Some(&error_message) };
+
+    let is_visible = true;
+    let page = show(&state, holder, problem.status_code(), draft, is_visible);
     page.await.unwrap_or_else(|problem| problem_page(&problem))
 }
 

@@ -199,6 +199,8 @@ async fn start_chat(
         ..Visitor::default()
     };
 
+    // A new chat has no earlier consent to texts.
+    let was_textable = false;
     let first = FirstMessage {
         client_message_id: text.id,
         body: body(state, text, is_stale)?,
@@ -206,7 +208,7 @@ async fn start_chat(
         files: text.files.clone(),
         visitor,
         urgency: urgency(state, text, None),
-        callback: callback(text, false),
+        callback: callback(text, was_textable),
         token_hash: TokenHash::NONE,
     };
     create_conversation(state, source(text), RequestTrace::generate(), first).await

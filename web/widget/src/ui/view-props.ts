@@ -32,7 +32,6 @@ export interface Actions {
   send(body: string, urgent: boolean, contact?: ContactInput): void;
   /** Sends a button's message, leaving the draft and its attachments alone. */
   sendPreset(body: string, urgent: boolean): void;
-  /** Submits contact details. With no argument, dismisses the prompt. */
   /** Saves the customer's contact details. Without any, it dismisses the prompt. */
   give(given?: ContactInput): void;
   /** Refetches the contact details. The response also says which urgency button to offer. */

@@ -43,9 +43,12 @@ impl RecentTexts {
         let is_look_back_full = notices.len() >= phones.len().max(1) * LOOK_BACK_MAX;
         for (text, at) in texts.iter().filter(|(text, _)| text.kind.rules().lane.is_some()) {
             let is_urgent = text.kind.is_urgent();
-            // Backlogs and quiet hours delay texts too. Only a flood fills the whole look-back.
-            let is_summary = can_be_bundled(text) && (is_look_back_full || recent.was_over_limit(text, *at));
-            if is_summary && let Some(recipient) = text.recipient_id {
+
+            // Backlogs and quiet hours also bundle texts. Flood control made this bundle only if the phone was over
+            // its limit, or if the notices fill the whole look-back, which takes a flood.
+            let is_flood_bundle =
+                can_be_bundled(text) && (is_look_back_full || recent.was_over_limit(text, *at));
+            if is_flood_bundle && let Some(recipient) = text.recipient_id {
                 recent.last_bundle_at.insert((recipient, is_urgent), *at);
             }
 

@@ -114,6 +114,7 @@ impl Labels {
     }
 }
 
+/// Every name and excerpt that an older receipt could have used for these chats' customers.
 async fn labels(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<Labels> {
     let content: Vec<(Option<String>, files::MessageContent)> = messages::table
         .inner_join(conversations::table)
@@ -126,8 +127,8 @@ async fn labels(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<Label
     let labels = content.into_iter().flat_map(|(name, content)| {
         let text = &files::body_or_file_label(content);
         let legacy_excerpt = text.chars().take(LEGACY_EXCERPT_CHARS).collect::<String>();
-        let unique = label(name.as_deref(), Some(text), false);
-        let shared = label(name.as_deref(), Some(text), true);
+        let [unique, shared] =
+            [false, true].map(|is_ambiguous| label(name.as_deref(), Some(text), is_ambiguous));
 
         [
             quote_briefly(text),
@@ -141,7 +142,7 @@ async fn labels(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<Label
         ]
         .into_iter()
         .chain(nameless_label(name.as_deref(), text, OPENING_CHARS))
-        // They may have been named since.
+        // A customer who has a name now may have had none when the receipt was written.
         .chain(quote_opening(text, OPENING_CHARS))
         .chain(name.as_deref().map(escape_name))
         .chain(name)

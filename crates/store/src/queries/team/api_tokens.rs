@@ -21,8 +21,8 @@ pub(crate) async fn api_tokens(conn: &mut Conn) -> QueryResult<Vec<ApiToken>> {
 }
 
 pub(crate) async fn api_token(conn: &mut Conn, hash: TokenHash) -> QueryResult<Option<ApiToken>> {
-    let found =
-        table::table.filter(table::token_hash.eq_any([stored_hash(hash, false), stored_hash(hash, true)]));
+    let possible_hashes = [false, true].map(|is_read_only| stored_hash(hash, is_read_only));
+    let found = table::table.filter(table::token_hash.eq_any(possible_hashes));
     found.select(ApiToken::as_select()).first(conn).await.optional()
 }
 

@@ -91,7 +91,7 @@ pub(super) fn full_label(customer: &TextedCustomer) -> String {
 
 fn short_label(customer: &TextedCustomer) -> String {
     by_opening(customer)
-        .unwrap_or_else(|| escape_name(&labels::label(customer.conversation.name.as_deref(), None, false)))
+        .unwrap_or_else(|| escape_name(&labels::short_name(customer.conversation.name.as_deref())))
 }
 
 fn by_opening(customer: &TextedCustomer) -> Option<String> {

@@ -153,8 +153,11 @@ impl StepBuilder<'_> {
                         all.iter().filter(|other| other.at < round.at).flat_map(|other| &other.people);
                     let is_repeat =
                         earlier.any(|other| other.recipient.id == outcome.recipient.id && other.text.is_ok());
-                    let link = &facts.text_ending(&self.link, kind.is_urgent() && !is_repeat, self.country);
-                    let text = SmsText::compose(&ComposeInput { link, ..input(kind, at) }).into_body();
+                    let offers_commands = kind.is_urgent() && !is_repeat;
+                    let ending = facts.text_ending(&self.link, offers_commands, self.country);
+                    let text =
+                        SmsText::compose(&ComposeInput { link: &ending, ..input(kind, at) }).into_body();
+
                     let warning = self
                         .channels
                         .text_blocker_for(outcome.recipient)

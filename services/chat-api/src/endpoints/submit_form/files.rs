@@ -70,7 +70,8 @@ impl<'a> FormFiles<'a> {
     ) -> Result<ReceivedFile, FileError> {
         let limits = &self.state.limits;
         if self.permit.is_none() {
-            self.permit = Some(limits.uploads.admit(self.network, false)?);
+            let has_reply = false;
+            self.permit = Some(limits.uploads.admit(self.network, has_reply)?);
         }
 
         let bytes_left = MEDIA_BYTES_MAX - self.sizes().iter().sum::<usize>();

@@ -44,8 +44,9 @@ pub(super) async fn restore(url: &str, args: &RestoreArgs, settings: &Settings) 
     if let Some(to) = &args.download_to {
         ensure!(!settings.database.is_sqlite(), "--download-to is only for PostgreSQL");
         ensure!(!to.exists(), "{} already exists. Delete it, or choose another file", to.display());
-        let way_forward = format!("You can go on without the remaining attachments, using {}", to.display());
-        return download(&backups, backup, to, settings.file_location(), &way_forward).await;
+        let how_to_skip_attachments =
+            format!("You can go on without the remaining attachments, using {}", to.display());
+        return download(&backups, backup, to, settings.file_location(), &how_to_skip_attachments).await;
     }
 
     let live = live_file(settings)?;
@@ -63,11 +64,11 @@ pub(super) async fn restore(url: &str, args: &RestoreArgs, settings: &Settings) 
         Some(FileLocation::Folder(_)) => Some(FileLocation::Folder(copy.files_dir())),
         bucket => bucket,
     };
-    let way_forward = format!(
+    let how_to_skip_attachments = format!(
         "To go on without the remaining attachments, run `deskbell restore {}`",
         std::path::absolute(copy.path())?.display()
     );
-    download(&backups, backup, copy.path(), files, &way_forward).await?;
+    download(&backups, backup, copy.path(), files, &how_to_skip_attachments).await?;
 
     let attachments = replace_database(settings, &lock, copy.path(), &backup.id())?;
     if attachments.missing > 0 {
@@ -105,7 +106,7 @@ async fn download(
     backup: &Backup,
     to: &Path,
     files: Option<FileLocation>,
-    way_forward: &str,
+    how_to_skip_attachments: &str,
 ) -> anyhow::Result<()> {
     print_line(format_args!("Downloading {}...", backup.id()))?;
     let files = files.map(Storage::open).transpose()?;
@@ -119,7 +120,7 @@ async fn download(
     let skipped = backups.download_attachments(pending, files.as_ref()).await.map_err(|error| {
         anyhow!(
             "{error:#}. The database wasn't changed. Finished attachments are kept, so restore again to continue. \
-             {way_forward}. The rest would then be only in the bucket's backup {}, so keep its folder",
+             {how_to_skip_attachments}. The rest would then be only in the bucket's backup {}, so keep its folder",
             backup.id()
         )
     })?;
