@@ -176,8 +176,8 @@ fn customer(name: &str, opening: &str) -> Customer {
 
 fn emergency(kind: NoticeType, chat: &ChatEvent) -> EmergencyFacts {
     let quota_usage = match chat.emergency_share() {
-        v1::EmergencyShare::Unspecified => UrgentQuotaUsage::Untouched,
-        v1::EmergencyShare::Begun => UrgentQuotaUsage::Begun,
+        v1::EmergencyShare::Unspecified => UrgentQuotaUsage::Available,
+        v1::EmergencyShare::Begun => UrgentQuotaUsage::ReserveSpent,
         v1::EmergencyShare::UsedUp => UrgentQuotaUsage::UsedUp,
     };
 

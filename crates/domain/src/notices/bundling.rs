@@ -288,7 +288,7 @@ mod tests {
     #[test]
     fn flood_does_not_delay_or_hide_a_chat_that_outranks_it() {
         for (is_hazard, quota_usage) in
-            [(false, UrgentQuotaUsage::Begun), (true, UrgentQuotaUsage::Untouched)]
+            [(false, UrgentQuotaUsage::ReserveSpent), (true, UrgentQuotaUsage::Available)]
         {
             let mut leak = NoticeFacts::first_message(None, "Leak");
             leak.chat_mut().unwrap().emergency.is_hazard = is_hazard;

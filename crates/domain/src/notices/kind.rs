@@ -277,7 +277,7 @@ impl NoticeKind {
             return Reserve::NOTHING;
         }
 
-        self.priority(facts).reserve(facts.quota_usage().is_untouched())
+        self.priority(facts).reserve(facts.quota_usage().is_available())
     }
 
     /// The segment limit.

@@ -84,26 +84,28 @@ pub struct NetworkQuota {
 }
 
 /// How much of their urgent chat quota the customer's networks have used. The quota has two parts: an hourly limit, and
-/// a few turns at the reserve, which is the part of the daily text limit that's kept for emergencies.
+/// a few chats that can use the reserve, which is the part of the daily text limit that's kept for emergencies.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum UrgentQuotaUsage {
     /// Neither part is used up, or usage is unknown.
     #[default]
-    Untouched,
-    /// One of the networks has had its turns at the reserve, but none has reached its hourly limit.
-    Begun,
+    #[serde(rename = "untouched")]
+    Available,
+    /// One of the networks can't use the full reserve again, but none has reached its hourly limit.
+    #[serde(rename = "begun")]
+    ReserveSpent,
     /// One of the networks has reached its hourly limit.
     UsedUp,
 }
 
 impl UrgentQuotaUsage {
-    pub const fn is_untouched(&self) -> bool {
-        matches!(self, Self::Untouched)
+    pub const fn is_available(&self) -> bool {
+        matches!(self, Self::Available)
     }
 
-    /// `raised` holds the day's emergencies under their networks, and its turns at the reserve under their
-    /// `reserve_key`. `per_hour` is the hourly limit for one address, and 0 means unlimited.
+    /// `raised` has an entry for each of the day's emergencies, keyed by network, and another, keyed by `reserve_key`,
+    /// for each that could use the reserve. `per_hour` is the hourly limit for one address, and 0 means unlimited.
     pub fn from_history(
         raised: &[(NetworkHash, Timestamp)],
         quotas: &[NetworkQuota],
@@ -125,9 +127,9 @@ impl UrgentQuotaUsage {
         if per_hour > 0 && quotas.iter().any(is_at_hourly_limit) {
             Self::UsedUp
         } else if quotas.iter().any(has_spent_reserve) {
-            Self::Begun
+            Self::ReserveSpent
         } else {
-            Self::Untouched
+            Self::Available
         }
     }
 }
@@ -158,13 +160,13 @@ mod tests {
 
     #[test]
     fn hourly_quota_scales_with_network_size() {
-        assert_eq!(share((0, 0), (3, 0)), UrgentQuotaUsage::Untouched);
-        assert_eq!(share((0, 1), (0, 0)), UrgentQuotaUsage::Begun);
-        assert_eq!(share((4, 9), (4, 0)), UrgentQuotaUsage::Begun);
+        assert_eq!(share((0, 0), (3, 0)), UrgentQuotaUsage::Available);
+        assert_eq!(share((0, 1), (0, 0)), UrgentQuotaUsage::ReserveSpent);
+        assert_eq!(share((4, 9), (4, 0)), UrgentQuotaUsage::ReserveSpent);
         assert_eq!(share((5, 0), (5, 0)), UrgentQuotaUsage::UsedUp);
         assert_eq!(
             [19, 20].map(|wide| share((0, 0), (wide, 0))),
-            [UrgentQuotaUsage::Untouched, UrgentQuotaUsage::UsedUp]
+            [UrgentQuotaUsage::Available, UrgentQuotaUsage::UsedUp]
         );
     }
 

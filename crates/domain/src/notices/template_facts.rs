@@ -163,7 +163,7 @@ impl NoticeFacts {
     }
 
     pub fn quota_usage(&self) -> UrgentQuotaUsage {
-        self.chat().map_or(UrgentQuotaUsage::Untouched, |chat| chat.emergency.quota_usage)
+        self.chat().map_or(UrgentQuotaUsage::Available, |chat| chat.emergency.quota_usage)
     }
 
     pub fn asks_to_confirm(&self) -> bool {

@@ -47,24 +47,27 @@ async fn daily_secret_is_shared_and_rotates_daily(db: Db) {
 }
 
 async fn quota_is_tracked_per_network(db: Db) {
-    use UrgentQuotaUsage::{Begun, Untouched, UsedUp};
-    assert_eq!([count(&db, 7).await, count(&db, 7).await, count(&db, 7).await], [Untouched, Begun, UsedUp]);
+    use UrgentQuotaUsage::{Available, ReserveSpent, UsedUp};
+    assert_eq!(
+        [count(&db, 7).await, count(&db, 7).await, count(&db, 7).await],
+        [Available, ReserveSpent, UsedUp]
+    );
     assert_eq!(
         [count(&db, 8).await, count(&db, 9).await],
-        [Untouched, Begun],
+        [Available, ReserveSpent],
         "two neighbors get the reserve"
     );
-    assert_eq!(count(&db, 10).await, Untouched);
+    assert_eq!(count(&db, 10).await, Available);
     db.advance_s(3_599);
     assert_eq!(count(&db, 7).await, UsedUp, "over-quota attempts aren't counted");
     db.advance_s(1);
-    assert_eq!(count(&db, 7).await, Begun);
+    assert_eq!(count(&db, 7).await, ReserveSpent);
 }
 
 async fn duplicate_message_refunds_quota(db: Db) {
     for _ in 0..5 {
         let repeated = emergency(&db, 7);
-        assert_eq!(db.store.record_urgent_mark(&repeated).await.unwrap(), UrgentQuotaUsage::Untouched);
+        assert_eq!(db.store.record_urgent_mark(&repeated).await.unwrap(), UrgentQuotaUsage::Available);
         assert_eq!(db.store.cancel_urgent_mark(repeated.message_id).await.unwrap(), 4);
     }
 }

@@ -75,7 +75,7 @@ async fn build_command(
     let network = urgent_chat_limits::event_network_hash(source, &shares);
     let usage = match urgency {
         Some(urgency) => state.emergency_limiter.count(urgency, message_id, shares, now).await?,
-        None => UrgentQuotaUsage::Untouched,
+        None => UrgentQuotaUsage::Available,
     };
 
     let notice = notice_for_first_message(urgency, &settings, now);

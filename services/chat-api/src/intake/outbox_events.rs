@@ -143,7 +143,7 @@ fn urgent_wait_event(due: &DueNotice<'_>, chat: ChatEvent) -> Event {
     let reason = if is_only_marked { UrgentReason::Visitor } else { UrgentReason::Unspecified };
     Event::UrgentChat(ChatEvent {
         urgent_reason: reason.into(),
-        emergency_share: encode_quota_usage(UrgentQuotaUsage::Begun),
+        emergency_share: encode_quota_usage(UrgentQuotaUsage::ReserveSpent),
         urgent_seconds: due.notice.escalates_from.map_or(0, |from| due.now.since(from).as_secs()),
         hazard: due.quoted.iter().chain(due.urgent_message).any(|message| is_hazard(&message.body)),
         ..chat
@@ -206,8 +206,8 @@ pub(crate) fn chat_event(conversation: &Conversation, message_id: MessageId, quo
 
 pub(crate) fn encode_quota_usage(usage: UrgentQuotaUsage) -> i32 {
     let encoded = match usage {
-        UrgentQuotaUsage::Untouched => v1::EmergencyShare::Unspecified,
-        UrgentQuotaUsage::Begun => v1::EmergencyShare::Begun,
+        UrgentQuotaUsage::Available => v1::EmergencyShare::Unspecified,
+        UrgentQuotaUsage::ReserveSpent => v1::EmergencyShare::Begun,
         UrgentQuotaUsage::UsedUp => v1::EmergencyShare::UsedUp,
     };
     encoded.into()

@@ -233,7 +233,7 @@ async fn build_urgent_event(
             is_closed || raises_priority || should_raise_urgent(conversation.urgent_since, context.now);
         if !notifies_staff {
             // Staff were just notified about this conversation and won't be again, so don't count it.
-            return Ok(UrgentQuotaUsage::Begun);
+            return Ok(UrgentQuotaUsage::ReserveSpent);
         }
         let networks =
             state.emergency_limiter.shares_for(source, &state.settings.current(), context.now).await?;

@@ -55,7 +55,7 @@ impl BundleSummary {
         let mut waiting = notices.to_vec();
         waiting.sort_by_key(since);
         let quoted = waiting.iter().max_by_key(|(facts, _)| {
-            (Priority::urgent(facts.is_hazard()), facts.quota_usage().is_untouched())
+            (Priority::urgent(facts.is_hazard()), facts.quota_usage().is_available())
         });
 
         // In a flood, every chat may start with the same words.

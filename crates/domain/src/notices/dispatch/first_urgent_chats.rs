@@ -22,7 +22,7 @@ pub struct FirstUrgentChats {
 impl FirstUrgentChats {
     /// Takes the chats' recent urgent deliveries, in any state and on any channel.
     pub fn from_deliveries(urgent: &[Delivery], request: &LeaseRequest<'_>) -> Self {
-        let first = urgent.iter().filter(|delivery| delivery.facts.quota_usage().is_untouched());
+        let first = urgent.iter().filter(|delivery| delivery.facts.quota_usage().is_available());
         let sent = urgent.iter().filter(|delivery| {
             request.is_same_channel(delivery) && (delivery.attempts > 0 || delivery.bundled_with.is_some())
         });
@@ -39,12 +39,12 @@ impl FirstUrgentChats {
 
         let is_first_to_recipient = self.chats.contains(&key) && !self.notified.contains(&(key, recipient));
         if is_first_to_recipient && let Some(chat) = delivery.facts.chat_mut() {
-            chat.emergency.quota_usage = UrgentQuotaUsage::Untouched;
+            chat.emergency.quota_usage = UrgentQuotaUsage::Available;
         }
     }
 
     pub(super) fn contains(&self, delivery: &Delivery) -> bool {
-        delivery.facts.quota_usage().is_untouched()
+        delivery.facts.quota_usage().is_available()
             || key(delivery).is_some_and(|key| self.chats.contains(&key))
     }
 }

@@ -188,8 +188,8 @@ fn text_after_push_is_sent_unbundled_unless_chat_was_seen() {
 
 #[test]
 fn escalation_to_new_recipient_uses_chat_reserve() {
-    use crate::notices::network_hash::UrgentQuotaUsage::{Begun, Untouched};
-    for (share, earlier_attempts, texts) in [(Untouched, 0, 1), (Untouched, 1, 0), (Begun, 0, 0)] {
+    use crate::notices::network_hash::UrgentQuotaUsage::{Available, ReserveSpent};
+    for (share, earlier_attempts, texts) in [(Available, 0, 1), (Available, 1, 0), (ReserveSpent, 0, 0)] {
         let mut fixture = Fixture::fresh(&[URGENT]);
         fixture.budget.day = fixture.business.settings.day_at(NOW).number;
         fixture.budget.segments = fixture.business.settings.daily_cap_segments - 1;
@@ -197,16 +197,16 @@ fn escalation_to_new_recipient_uses_chat_reserve() {
         fixture.budget.hazard_segments = 24;
         fixture.due[0].facts.chat_mut().unwrap().emergency.quota_usage = share;
         fixture.earlier_urgent.push(Delivery { attempts: earlier_attempts, ..fixture.due[0].clone() });
-        fixture.due[0].facts.chat_mut().unwrap().emergency.quota_usage = Begun;
+        fixture.due[0].facts.chat_mut().unwrap().emergency.quota_usage = ReserveSpent;
         assert_eq!(fixture.dispatch().0.len(), texts, "{share:?}, {earlier_attempts}");
     }
 }
 
 #[test]
 fn each_rank_has_a_share_of_the_reserve_that_lower_ranks_cannot_use() {
-    use crate::notices::network_hash::UrgentQuotaUsage::{Begun, Untouched};
+    use crate::notices::network_hash::UrgentQuotaUsage::{Available, ReserveSpent};
     for (is_hazard, quota_usage, limit) in
-        [(false, Begun, 92), (false, Untouched, 95), (true, Untouched, 100)]
+        [(false, ReserveSpent, 92), (false, Available, 95), (true, Available, 100)]
     {
         for (used, texts) in [(limit - 1, 1), (limit, 0)] {
             let mut fixture = Fixture::fresh(&[URGENT]);

@@ -41,7 +41,7 @@ struct StoredFacts {
     waits_for_return: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     network: Option<NetworkHash>,
-    #[serde(default, skip_serializing_if = "UrgentQuotaUsage::is_untouched")]
+    #[serde(default, skip_serializing_if = "UrgentQuotaUsage::is_available")]
     emergency_share: UrgentQuotaUsage,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     on_duty: Option<String>,

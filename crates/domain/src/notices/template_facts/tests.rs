@@ -37,7 +37,7 @@ fn chat_notice_keeps_each_stored_field() {
         "is_in_conversation": true,
         "waits_for_return": true,
         "network": crate::notices::network_hash::NetworkHash::from_number(7),
-        "emergency_share": UrgentQuotaUsage::Begun,
+        "emergency_share": "begun",
         "on_duty": "Mia",
         "locale": "es",
         "urgent_preview": "Gas",

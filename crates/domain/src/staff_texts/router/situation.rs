@@ -13,7 +13,8 @@ pub(super) struct Situation<'a> {
     /// The same question, if it's waiting for the sender to choose a chat.
     pub(super) question: Option<&'a Question>,
     pub(super) latest_news: Option<&'a Activity>,
-    /// What a command responds to: the latest news, unless that crossed it and there's something earlier.
+    /// What a command responds to: the latest news that the sender has had time to read, if that's within
+    /// `STILL_WAITING`. Otherwise, it's `latest_news`.
     pub(super) read_news: Option<&'a Activity>,
     /// The chat that the sender has just texted or claimed.
     pub(super) continued: Option<&'a NotifiedChat>,
@@ -39,6 +40,7 @@ impl<'a> Situation<'a> {
 
         let last_question = open_question(thread);
         let latest_news = thread.latest(Activity::is_news);
+        // News from the last few seconds arrived while the sender was typing, so they haven't read it.
         let read_news = thread.latest(|activity| {
             activity.is_news() && (CROSSING..STILL_WAITING).contains(&thread.age(activity))
         });

@@ -63,8 +63,8 @@ pub(crate) async fn record_urgent_mark(
         let usage =
             UrgentQuotaUsage::from_history(&[in_networks, in_reserves].concat(), shares, *per_hour, *now);
         let counted = match usage {
-            UrgentQuotaUsage::Untouched => [networks, reserves].concat(),
-            UrgentQuotaUsage::Begun => networks,
+            UrgentQuotaUsage::Available => [networks, reserves].concat(),
+            UrgentQuotaUsage::ReserveSpent => networks,
             UrgentQuotaUsage::UsedUp => return Ok(usage),
         };
 

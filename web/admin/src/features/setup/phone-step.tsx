@@ -36,7 +36,7 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
   const emergencyPhone = useEmergencyPhoneField();
 
   const saving = editing ? edit : add;
-  const hasRecipients = recipients.length > 0 && !editing;
+  const isAddingAnother = recipients.length > 0 && !editing;
 
   const startEditing = (recipient: Recipient) => {
     setEditing(recipient);
@@ -50,7 +50,7 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
     if (!(await emergencyPhone.save())) {
       return focusFirstInvalid(element);
     }
-    if (phone.trim() === "" && hasRecipients) {
+    if (phone.trim() === "" && isAddingAnother) {
       return onDone();
     }
 
@@ -59,7 +59,7 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
       return focusFirstInvalid(element);
     }
 
-    const role = hasRecipients ? "manager" : "owner";
+    const role = isAddingAnother ? "manager" : "owner";
     // Users don't need to verify their own number.
     const number = { phone: phone.trim(), verified: true };
 
@@ -72,18 +72,18 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
     if (editing) {
       edit.mutate({ id: editing.id, change: number }, callbacks);
     } else {
-      add.mutate({ name: me.name, role, ...number, ...(!hasRecipients && { user_id: me.id }) }, callbacks);
+      add.mutate({ name: me.name, role, ...number, ...(!isAddingAnother && { user_id: me.id }) }, callbacks);
     }
   };
 
   const phoneError = Problem.is(saving.error) ? saving.error.fields.phone : undefined;
-  const isPhoneMissing = submitted && phone.trim() === "" && !hasRecipients;
-  const newNumberLabel = hasRecipients ? "Another number (optional)" : "Your mobile number";
+  const isPhoneMissing = submitted && phone.trim() === "" && !isAddingAnother;
+  const newNumberLabel = isAddingAnother ? "Another number (optional)" : "Your mobile number";
 
   return (
     <form className={styles.step} onSubmit={(event) => void submit(event)} noValidate>
       {saving.error && !phoneError && <Notice kind="bad">{saving.error.message}</Notice>}
-      {hasRecipients && (
+      {isAddingAnother && (
         <ul className="lines" aria-label="Current recipients">
           {recipients.map((recipient) => (
             <li key={recipient.id} className="flush">
@@ -102,7 +102,7 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
           ))}
         </ul>
       )}
-      {hasRecipients && own && (
+      {isAddingAnother && own && (
         <Checkbox
           label={`${formatPhone(own.phone)} is my phone`}
           hint="Chats you handle by text will be linked to your account."
@@ -113,7 +113,7 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
       <PhoneField
         key={editing?.id}
         label={editing ? `Mobile number for ${editing.name}` : newNumberLabel}
-        autoFocus={!hasRecipients}
+        autoFocus={!isAddingAnother}
         value={phone}
         submitted={submitted}
         error={isPhoneMissing ? "Enter a phone number." : phoneError}
@@ -124,7 +124,7 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
       />
       {emergencyPhone.field}
       <div className={styles.actions}>
-        {!hasRecipients && (
+        {!isAddingAnother && (
           <Button
             variant="quiet"
             onClick={() => void emergencyPhone.save().then((isSaved) => isSaved && onDone())}

@@ -1,4 +1,4 @@
-/** Sends a test text to the owner's phone. */
+/** Sends a test notification to every recipient. */
 import { formatPhone } from "@deskbell/core/phone.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Button } from "../../ui/button.tsx";

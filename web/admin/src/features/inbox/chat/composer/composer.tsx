@@ -131,9 +131,9 @@ export function Composer({ conversation, kind, onKind, onConsent, onSaveNumber }
     textarea.current?.setSelectionRange(MAX_LENGTH, MAX_LENGTH);
   });
 
-  const openReplies = () => {
+  const toggleReplies = () => {
     onKind("reply");
-    replies.open();
+    replies.toggle();
   };
   const endRecording = () => {
     flushSync(() => setRecording(false));
@@ -186,7 +186,7 @@ export function Composer({ conversation, kind, onKind, onConsent, onSaveNumber }
         <ComposerTools
           kind={kind}
           onKind={onKind}
-          onQuickReplies={openReplies}
+          onQuickReplies={toggleReplies}
           onPhoto={() => picker.current?.click()}
           onVoice={() => setRecording(attachments.checkCapacity())}
         />

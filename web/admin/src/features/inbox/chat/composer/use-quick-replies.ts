@@ -28,7 +28,9 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
   }
   if (selection.text !== text) {
     setSelection({ text, activeIndex: 0 });
-    if (selection.text !== null) {
+    // Typing closes the list. Leaving a note doesn't, because the button leaves it and opens the list in one click.
+    const wasWritingNote = selection.text === null;
+    if (!wasWritingNote) {
       setOpened(false);
     }
   }
@@ -87,7 +89,7 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
     isSearching,
     insert,
     handleKey,
-    open: () => setOpened(!isOpened),
+    toggle: () => setOpened(!isOpened),
     /** ARIA attributes for the composer input. */
     inputProps:
       isListOpen && activeIndex >= 0
