@@ -6,6 +6,7 @@ mod reminders;
 pub use push_fallback::check_fallback_deadline;
 
 use std::collections::HashMap;
+use std::time::Duration;
 
 use deskbell_domain::conversations::Author;
 use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState};
@@ -88,7 +89,7 @@ pub async fn check_final_state(world: &mut World) -> Result<(), String> {
             }
             if push_fallback::is_canceled(world, delivery)? {
                 world.fault_counts.canceled += 1;
-            } else {
+            } else if !has_outwaited_daily_cap(delivery) {
                 known.insert(delivery.id, (delivery.state, delivery.bundled_with));
             }
             world.fault_counts.emailed += usize::from(delivery.is_email() && !sent.is_empty());
@@ -170,6 +171,14 @@ async fn count_cap_warnings(store: &Store, accepted: &[AcceptedMessage]) -> usiz
         counted += usize::from(delivery.kind == NoticeKind::DailyLimit);
     }
     counted
+}
+
+/// A tiny daily cap lets one text through a day, so the last in line is dropped, with that reason, after three days.
+fn has_outwaited_daily_cap(delivery: &Delivery) -> bool {
+    let was_dropped = delivery.state == DeliveryState::Suppressed;
+    let waited = delivery.updated_at.since(delivery.created_at);
+
+    was_dropped && delivery.reason == Some(DeliveryReason::DailyCap) && waited >= Duration::from_hours(72)
 }
 
 /// In a seed without replies, every notice must be sent alone or in a bundle. Returns how many were bundled.
