@@ -113,7 +113,11 @@ async fn text_after_a_call_needs_a_name(deskbell: &mut Deployment) {
         deskbell.twilio.respond_to_call(&owner, action).await;
     }
     deliver_sms(deskbell, sms(OWNER, "Gate code 4471")).await;
-    let question = deskbell.wait_for_texts(OWNER, 2).await.remove(1).body;
+    // Cat left no number, so a text about that may come first.
+    let question = eventually("the owner is asked", SOON, async || {
+        deskbell.texts_to(OWNER).into_iter().map(|text| text.body).find(|body| body.contains("Gate code"))
+    })
+    .await;
     assert!(question.contains("who gets \"Gate code 4471\"? Text a customer's name"), "{question}");
     let ended = "reply_topics WHERE ends_at < (SELECT max(received_at) FROM sms_answers)";
     assert_eq!(deskbell.database().count(ended).await, 1);
