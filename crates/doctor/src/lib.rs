@@ -157,6 +157,11 @@ impl Doctor {
             Err(error) => return database_unreachable(error),
         }
 
+        // A service's heartbeat also tests its main table. The doctor's doesn't, and its success would erase that failure.
+        if let Err(refusal) = store.check_writes() {
+            return writes_rejected(refusal);
+        }
+
         let is_newer = store.migrations().await.is_ok_and(|migrations| !migrations.unknown.is_empty());
         match (store.heartbeat(DOCTOR, now).await, store.check_writes()) {
             (Ok(()), _) if is_newer => Check::warning(
