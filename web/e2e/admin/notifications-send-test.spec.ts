@@ -174,7 +174,7 @@ test.describe("test notification", () => {
     server.rejections.push(problem("unknown_test_recipient"));
     await sendTest(page, "Dana");
     await expect(page.getByRole("region", { name: "Send test" }).getByRole("alert")).toContainText(
-      "Must be an existing recipient.",
+      "Recipient must be an existing recipient.",
     );
   });
 });

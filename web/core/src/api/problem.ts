@@ -60,7 +60,15 @@ function errorMessage(status: number, body: Partial<Body>, retryAfterS: number |
     return "Changes weren't saved. Confirm your identity and try again.";
   }
   const text = body.detail ?? body.title;
-  return text ? toSentence(text) : `The server returned error ${status}.`;
+  return text ? toSentence(nameField(text)) : `The server returned error ${status}.`;
+}
+
+/** Replaces a leading JSON pointer with words: "/replies/1/body must be" becomes "body must be". */
+function nameField(text: string): string {
+  return text.replace(/^\/\S+/, (pointer) => {
+    const names = pointer.split("/").filter((part) => !/^\d*$/.test(part));
+    return (names.at(-1) ?? pointer).replace(/_id$/, "").replaceAll("_", " ");
+  });
 }
 
 function formatDelay(seconds: number): string {
