@@ -60,10 +60,14 @@ pub fn is_acknowledgment(text: &str) -> bool {
         && (is_only_emoji || text.contains(APPROVING_EMOJI) || !consists_of(text, &[THANKS_AND_GOODBYES]))
 }
 
-/// Whether a statement is too short or too grateful to be worth a reminder. It still starts a wait.
-pub fn is_closing_remark(statement: &str) -> bool {
-    let is_short = statement.split_whitespace().count() < REQUEST_WORDS_MIN;
-    is_short || simplify(statement).split(' ').any(|word| WORDS_OF_THANKS.contains(&word))
+/// Such a statement isn't worth a reminder. It still starts a wait.
+pub fn has_word_of_thanks(statement: &str) -> bool {
+    simplify(statement).split(' ').any(|word| WORDS_OF_THANKS.contains(&word))
+}
+
+/// Whether a statement is too short to be worth a reminder. It still starts a wait.
+pub fn is_short_remark(statement: &str) -> bool {
+    statement.split_whitespace().count() < REQUEST_WORDS_MIN
 }
 
 fn consists_of(text: &str, phrases: &[&[&str]]) -> bool {
@@ -133,14 +137,13 @@ mod tests {
     }
 
     #[test]
-    fn short_or_grateful_statement_is_a_closing_remark() {
-        for text in
-            ["I'll be home then", "It works again, THANK you for coming", "Gracias por venir tan rápido"]
-        {
-            assert!(is_closing_remark(text), "{text}");
+    fn short_and_grateful_statements_are_told_from_requests() {
+        assert!(is_short_remark("I'll be home then"));
+        for text in ["It works again, THANK you for coming", "Gracias por venir tan rápido"] {
+            assert!(has_word_of_thanks(text), "{text}");
         }
         for text in ["Please move us to Friday", "We need it done before Thanksgiving"] {
-            assert!(!is_closing_remark(text), "{text}");
+            assert!(!is_short_remark(text) && !has_word_of_thanks(text), "{text}");
         }
     }
 

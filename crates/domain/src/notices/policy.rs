@@ -19,7 +19,9 @@
 //! | An unclaimed emergency | On call and the business owner after 3 minutes. Everyone after 10 and 30, then hourly for 12 hours |
 //! | A claimed emergency | The claimant after 30 and 33 minutes, then everyone after 40 and 60, and hourly. Ignoring a new message escalates sooner |
 //! | A statement in an answered emergency | The handler after 3 minutes, with a call if it came over 15 minutes after the reply |
-//! | A request after that call, a third late statement, or any question, missed call, or teammate's mark | The handler after 3 minutes, then everyone after 10 |
+//! | A statement after that call, a third late statement, or any question, missed call, or teammate's mark | The handler after 3 minutes, then everyone after 10 |
+//!
+//! In those last two rows, photos alone aren't statements, and a call about a photo or a thank-you may be ignored.
 //!
 //! Without routing groups, everyone is on call. Reminders pause outside business hours and during quiet hours, but
 //! emergencies don't.
@@ -57,7 +59,11 @@ pub enum Intent {
     /// "OK", or a reaction.
     Acknowledgment,
     WordlessCall,
-    /// A statement that probably closes the conversation, such as "That works".
+    /// Photos with no words.
+    Photo,
+    /// A statement with a word of thanks, such as "Thank you for coming out".
+    Thanks,
+    /// A short statement, which probably closes the conversation: "That works".
     Remark,
     /// A statement that may be a request, such as "Please move us to Friday".
     Statement,

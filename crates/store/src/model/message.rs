@@ -2,8 +2,10 @@ use deskbell_domain::auto_replies::AutoReplyKind;
 use deskbell_domain::conversations::channel::{
     MessageChannel, NUMBER_REMOVED_PREFIX, OPTED_OUT_PREFIX, is_wordless_call,
 };
-use deskbell_domain::conversations::files::{Attachment, Attachments};
-use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, is_closing_remark, needs_no_reply};
+use deskbell_domain::conversations::files::{Attachment, Attachments, FileKind};
+use deskbell_domain::conversations::no_reply_needed::{
+    has_word_of_thanks, is_acknowledgment, is_short_remark, needs_no_reply,
+};
 use deskbell_domain::conversations::opening::without_markers;
 use deskbell_domain::conversations::{Author, MessageUrgency, TextPrivacy, Via};
 use deskbell_domain::notices::policy::Intent;
@@ -75,11 +77,20 @@ impl Message {
             Some(Intent::WordlessCall)
         } else if body.contains(['?', '؟', '？']) {
             Some(Intent::Question)
-        } else if is_closing_remark(without_markers(body)) || body.starts_with(OPTED_OUT_PREFIX) {
+        } else if self.is_only_photos() {
+            Some(Intent::Photo)
+        } else if has_word_of_thanks(body) {
+            Some(Intent::Thanks)
+        } else if is_short_remark(without_markers(body)) || body.starts_with(OPTED_OUT_PREFIX) {
             Some(Intent::Remark)
         } else {
             Some(Intent::Statement)
         }
+    }
+
+    fn is_only_photos(&self) -> bool {
+        let has_words = !without_markers(&self.body).is_empty();
+        !has_words && !self.files.is_empty() && self.files.iter().all(|file| file.kind == FileKind::Photo)
     }
 
     pub(crate) fn is_urgent(&self) -> bool {

@@ -65,20 +65,32 @@ impl Wait {
         let check_at = (!self.handling.is_confirmed).then(|| after_gap(claimed_at, CLAIM_CHECK).max(since));
         let marked_at = self.handling.marked_urgent_at.filter(|at| *at > claimed_at && *at >= since);
         let early = self.requests_after_claim().find(|message| !self.is_late(message));
-        // A late statement may be "All dry now" or "My wife is on oxygen", so its repeat also rings.
-        let late = self.requests_after_claim().find(|message| self.is_late(message));
 
         let repeat_at =
             |message: &CustomerMessage| after_gap(message.at.max(claimed_at), settings.first_urgent_gap());
-        let call_at = late.map(repeat_at);
+
+        // A late statement may be "All dry now" or "My wife is on oxygen", so its repeat also rings. Further photos
+        // add nothing to that.
+        let mut calls: Vec<Timestamp> = Vec::new();
+        for message in self.late_requests() {
+            if calls.last().is_none_or(|call_at| message.at >= *call_at && message.intent != Intent::Photo) {
+                calls.push(repeat_at(message));
+            }
+        }
+
+        // The handler may ignore a call about a photo or a thank-you.
+        let first_ask =
+            self.late_requests().find(|message| !matches!(message.intent, Intent::Photo | Intent::Thanks));
+        let call_at = first_ask.and_then(|ask| calls.iter().copied().find(|call_at| *call_at > ask.at));
+
         let handler_steps = [
             (check_at, Occasion::ClaimCheck),
             (marked_at, Occasion::MarkedUrgent),
             (early.map(repeat_at), Occasion::HandlerReminder),
-            (call_at, Occasion::HandlerCall),
         ];
         let mut steps: Vec<_> = handler_steps
             .into_iter()
+            .chain(calls.into_iter().map(|at| (Some(at), Occasion::HandlerCall)))
             .filter_map(|(at, occasion)| Some(urgent(at?, occasion, Audience::Handler)))
             .collect();
 
@@ -93,7 +105,7 @@ impl Wait {
         steps
     }
 
-    /// `call_at` is when the handler is rung about a late statement.
+    /// `call_at` is when the handler is rung about a late statement that they mustn't ignore.
     fn first_pressing_request(
         &self,
         since: Timestamp,
@@ -103,12 +115,12 @@ impl Wait {
         let is_later_wait = self.urgent_since.is_none_or(|urgent_since| since > urgent_since);
         let was_reached = self.handling.is_confirmed && is_later_wait && !self.has_undelivered_reply;
 
-        let one_too_many =
-            self.requests_after_claim().filter(|message| self.is_late(message)).nth(LATE_STATEMENTS_MAX);
+        let has_words = |message: &&CustomerMessage| message.intent != Intent::Photo;
+        let one_too_many = self.late_requests().filter(has_words).nth(LATE_STATEMENTS_MAX);
 
         self.requests_after_claim().find(|message| {
             let asks_for_someone = matches!(message.intent, Intent::Question | Intent::WordlessCall);
-            let follows_ignored_call = call_at.is_some_and(|at| message.at >= at);
+            let follows_ignored_call = has_words(message) && call_at.is_some_and(|at| message.at >= at);
             let keeps_asking =
                 follows_ignored_call || one_too_many.is_some_and(|other| other.seq == message.seq);
             asks_for_someone || keeps_asking || (self.is_late(message) && !was_reached)
@@ -117,6 +129,10 @@ impl Wait {
 
     fn requests_after_claim(&self) -> impl Iterator<Item = &CustomerMessage> {
         self.requests.iter().filter(|message| self.handling.claimed_seq.is_none_or(|seq| message.seq > seq))
+    }
+
+    fn late_requests(&self) -> impl Iterator<Item = &CustomerMessage> {
+        self.requests_after_claim().filter(|message| self.is_late(message))
     }
 
     fn is_late(&self, message: &CustomerMessage) -> bool {

@@ -218,6 +218,53 @@ fn third_late_statement_escalates_even_before_the_call() {
     assert_eq!(schedule(wait, &office())[..2], ["10:45 Escalation Handler", "10:52 Escalation Team"]);
 }
 
+fn follow_ups(messages: &[(&str, Intent)]) -> Vec<String> {
+    let mut sent = schedule(Wait { urgent_since: Some(at("09:59")), ..after_reply(messages) }, &office());
+    sent.retain(|notice| !notice.contains("Digest"));
+    sent
+}
+
+#[test]
+fn ignoring_thanks_or_a_photo_does_not_make_the_next_statement_escalate() {
+    for first in [Intent::Thanks, Intent::Photo] {
+        assert_eq!(
+            follow_ups(&[("11:00", first), ("11:20", Intent::Remark)]),
+            ["11:03 HandlerCall Handler", "11:23 HandlerCall Handler"]
+        );
+        assert_eq!(follow_ups(&[("11:00", first), ("11:01", Intent::Remark)]), ["11:03 HandlerCall Handler"]);
+    }
+}
+
+#[test]
+fn second_statement_rings_the_handler_even_if_it_says_thanks() {
+    assert_eq!(
+        follow_ups(&[("11:00", Intent::Thanks), ("11:20", Intent::Thanks)]),
+        ["11:03 HandlerCall Handler", "11:23 HandlerCall Handler"]
+    );
+}
+
+#[test]
+fn photos_alone_never_escalate() {
+    let photos = ["11:00", "11:01", "11:02", "11:30"].map(|time| (time, Intent::Photo));
+    assert_eq!(follow_ups(&photos), ["11:03 HandlerCall Handler"]);
+    assert_eq!(
+        follow_ups(&[("11:00", Intent::Statement), ("11:10", Intent::Photo)]),
+        ["11:03 HandlerCall Handler"]
+    );
+}
+
+#[test]
+fn polite_customer_who_keeps_asking_reaches_the_team() {
+    for [first, second, third] in [
+        [Intent::Thanks; 3],
+        [Intent::Thanks, Intent::Statement, Intent::Remark],
+        [Intent::Photo, Intent::Statement, Intent::Thanks],
+    ] {
+        let sent = follow_ups(&[("11:00", first), ("11:10", second), ("11:20", third)]);
+        assert!(sent.contains(&"11:30 Escalation Team".to_owned()), "{sent:?}");
+    }
+}
+
 #[test]
 fn late_statement_escalates_if_no_one_has_reached_the_customer() {
     let mut wait = claimed_emergency();
