@@ -26,6 +26,7 @@ use crate::notices::template_facts::NoticeFacts;
 use crate::sms::bidi::{LEFT_TO_RIGHT, is_right_to_left, isolate_rtl_names};
 use crate::sms::disable_links::{is_email, unlink};
 use crate::sms::segments::{Encoding, GSM7_PART, GSM7_SINGLE};
+use crate::sms::symbol_names::name_symbols;
 use crate::sms::transliterate::{non_latin_script_name, normalize_line, to_gsm7};
 use crate::sms::{count, gsm7};
 
@@ -38,9 +39,6 @@ pub use offline_reply::{
 pub use push::PushText;
 
 const ELLIPSIS: &str = "...";
-/// Other emoji are dropped to keep the text in GSM-7, but these can be a whole answer.
-const ANSWER_EMOJI: [(char, &str); 5] =
-    [('👍', "(thumbs up)"), ('👎', "(thumbs down)"), ('👌', "(OK)"), ('✅', "(check mark)"), ('❌', "(X)")];
 const TEAMMATE_CHARS: usize = 20;
 /// A part that would be truncated to fewer septets is omitted.
 const MIN_TRUNCATED_SEPTETS: u32 = 8;
@@ -293,8 +291,7 @@ pub(super) fn as_quoted(message: &str) -> String {
 }
 
 fn normalize_preview(text: &str, max_length: MaxLength) -> String {
-    let text = ANSWER_EMOJI.iter().fold(text.to_owned(), |text, (emoji, words)| text.replace(*emoji, words));
-    normalize_line(&text, max_length.0 as usize)
+    normalize_line(&name_symbols(text), max_length.0 as usize)
 }
 
 fn sanitize(text: &str, max_length: MaxLength) -> String {

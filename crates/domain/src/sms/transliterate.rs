@@ -73,7 +73,7 @@ fn transliterate(text: &str, max_chars: usize, keeps_scripts: bool) -> String {
             line.last_style = DigitStyle::Symbol;
         } else if let Some(plain) = typography(c) {
             line.push_str(plain, style);
-        } else if c.is_control() || (is_pictograph(c) && !c.is_numeric()) {
+        } else if c.is_control() || is_dropped_symbol(c) {
             line.gap();
         } else if gsm7::septets(c).is_some() || c.is_whitespace() || (keeps_scripts && is_other_script(c)) {
             line.push_str(c.encode_utf8(&mut [0; 4]), style);
@@ -120,9 +120,10 @@ fn typography(c: char) -> Option<&'static str> {
     })
 }
 
-/// Symbols and emoji, which would transliterate to misleading names.
-fn is_pictograph(c: char) -> bool {
-    matches!(c, '\u{2190}'..='\u{2bff}' | '\u{1f000}'..='\u{1faff}')
+/// Symbols and emoji, whose names would read as part of the sentence.
+pub(crate) fn is_dropped_symbol(c: char) -> bool {
+    let is_pictograph = matches!(c, '\u{2190}'..='\u{2bff}' | '\u{1f000}'..='\u{1faff}');
+    is_pictograph && !c.is_numeric() && typography(c).is_none()
 }
 
 /// Only digits in the same style form one number: "1¼" isn't "11/4", and "10²" isn't "102".

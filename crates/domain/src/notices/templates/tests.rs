@@ -91,7 +91,7 @@ fn other_scripts_are_sent_as_written_or_named() {
     let text = SmsText::compose(&arabic);
     assert_eq!(
         text.body(),
-        format!("Acme Plumbing: New chat from أحمد\u{200e}: الماء يتسرب من السقف {LINK}")
+        format!("Acme Plumbing: New chat from أحمد\u{200e}: الماء يتسرب من السقف (grinning) {LINK}")
     );
     assert_eq!(text.segments(), 2);
     let named = SmsText::compose(&ComposeInput { other_scripts: OtherScripts::Named, ..arabic });
@@ -100,7 +100,7 @@ fn other_scripts_are_sent_as_written_or_named() {
     for (kind, minutes, start) in [
         (Chat(OfflineHours), 0, "After-hours chat in Arabic from Ada"),
         (Chat(UrgentChat), 10, "URGENT, waiting 10 min, in Arabic: Ada"),
-        (NoticeKind::RecipientUnreachable, 0, "Can't text Ada: lm' ytsrb mn lsqf"),
+        (NoticeKind::RecipientUnreachable, 0, "Can't text Ada: lm' ytsrb mn lsqf (grinning)"),
     ] {
         let input = ComposeInput { kind, waiting_s: minutes * 60, customer_name: Some("Ada"), ..arabic };
         let text = SmsText::compose(&ComposeInput { other_scripts: OtherScripts::Named, ..input });
