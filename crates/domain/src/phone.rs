@@ -6,10 +6,12 @@
 
 mod country;
 mod extract;
+mod in_message;
 mod legacy_formats;
 
 pub use country::{Country, CountryError};
 pub use extract::{contains_valid_number, extract_number, min_digits, tel_uri};
+pub use in_message::{FoundNumber, find_numbers};
 
 use std::fmt;
 

@@ -9,7 +9,7 @@ use crate::ids::RecipientId;
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::recipients::{ChatChanges, recheck};
 use crate::notices::template_facts::{Content, Customer, NoticeFacts, UndeliveredFacts};
-use crate::phone::{PhoneNumber, extract_number};
+use crate::phone::{Country, PhoneNumber, extract_number, find_numbers};
 use crate::team::recipient::Recipient;
 use crate::text::labels::quote_excerpt;
 use crate::time::Timestamp;
@@ -37,6 +37,8 @@ pub struct UndeliveredReply<'a> {
     /// As the customer typed it.
     pub phone: Option<&'a str>,
     pub has_email: bool,
+    /// The customer's latest messages, newest first. They may contain a number to call.
+    pub messages: &'a [String],
 }
 
 impl UndeliveredReply<'_> {
@@ -107,18 +109,33 @@ impl UndeliveredReply<'_> {
 
     fn remedy(&self, texting: &OfflineReplyPolicy<'_>) -> Option<String> {
         let country = texting.country();
-        let Some(number) = self.phone.and_then(|typed| extract_number(typed, country)) else {
-            if self.has_email {
-                return Some("Email them.".to_owned());
-            }
-            let is_wrong_number = self.reason == Some(DeliveryReason::WrongNumber);
-            return is_wrong_number.then(|| "Add the right one and reply again.".to_owned());
-        };
+        if let Some(number) = self.phone.and_then(|typed| format_number(typed, country)) {
+            return Some(format!("Call {number}"));
+        }
 
-        let formatted =
-            PhoneNumber::from_e164_stored(&number).map_or(number, |number| number.format_for(country));
-        Some(format!("Call {formatted}"))
+        // After a wrong-number report, the number in their messages is probably the wrong one.
+        let is_wrong_number = self.reason == Some(DeliveryReason::WrongNumber);
+        if !is_wrong_number && let Some(number) = self.number_in_messages(country) {
+            return Some(format!("Call {number}, from their message."));
+        }
+
+        if self.has_email {
+            return Some("Email them.".to_owned());
+        }
+        is_wrong_number.then(|| "Add the right one and reply again.".to_owned())
     }
+
+    /// It's never texted: it may be a landlord's, and no one agreed to texts.
+    fn number_in_messages(&self, country: Country) -> Option<String> {
+        let found =
+            self.messages.iter().find_map(|message| find_numbers(message, country).first().copied())?;
+        format_number(found.as_written, country)
+    }
+}
+
+fn format_number(typed: &str, country: Country) -> Option<String> {
+    let number = extract_number(typed, country)?;
+    Some(PhoneNumber::from_e164_stored(&number).map_or(number, |number| number.format_for(country)))
 }
 
 /// The reason in a few words, for a text.

@@ -1,18 +1,11 @@
 //! Turns URLs, phone numbers, email addresses, and street addresses in a message into links.
 
-use std::ops::RangeInclusive;
-
 use deskbell_domain::conversations::message_input::mailto_uri;
-use deskbell_domain::phone::{Country, contains_valid_number, tel_uri};
+use deskbell_domain::phone::{Country, find_numbers, tel_uri};
 use maud::{Markup, html};
 use url::Url;
 
 const LINKS_MAX: usize = 5;
-/// Parsing phone numbers is slow, and a message could contain hundreds.
-const NUMBERS_CHECKED_MAX: usize = 8;
-/// Starts at nine to exclude dates, which have eight digits.
-const NUMBER_DIGITS: RangeInclusive<usize> = 9..=15;
-const NUMBER_MAX_CHARS: usize = 30;
 const EMAIL_MAX_CHARS: usize = 254;
 const STREET_MAX_CHARS: usize = 80;
 const STREET_TYPES: &str = "street road avenue lane drive close way court place crescent terrace gardens boulevard st rd ave ln dr blvd";
@@ -22,7 +15,7 @@ pub(super) fn linkify(text: &str, country: Country) -> Markup {
     let mut links = Vec::new();
     let mut consumed = 0;
     let mut before = ' ';
-    let mut checks_left = NUMBERS_CHECKED_MAX;
+    let numbers = find_numbers(text, country);
 
     for (at, ch) in text.char_indices() {
         let begins_word = before.is_whitespace() || "(<:,\"“‘«".contains(before);
@@ -33,12 +26,8 @@ pub(super) fn linkify(text: &str, country: Country) -> Markup {
 
         let rest = &text[at..];
         let number = || {
-            let matched = match_digits(rest)?;
-            if ends_with_reference_label(&text[..at]) {
-                return None;
-            }
-            checks_left = checks_left.checked_sub(1)?;
-            Some((matched, valid_tel_uri(matched, country)?))
+            let found = numbers.iter().find(|number| number.at == at)?;
+            Some((found.as_written, tel_uri(found.as_written, country)?))
         };
         if let Some((matched, uri)) =
             match_url(rest).or_else(|| match_email(rest)).or_else(number).or_else(|| match_street(rest))
@@ -53,14 +42,6 @@ pub(super) fn linkify(text: &str, country: Country) -> Markup {
         @for (words, matched, uri) in &links { (words) a href=(uri) dir="ltr" { (matched) } }
         (rest)
     }
-}
-
-/// Keeps "Order 2024-123456" from being linked as a phone number.
-fn ends_with_reference_label(before: &str) -> bool {
-    let mut words =
-        before.split_whitespace().rev().take(2).map(|word| word.trim_end_matches([':', '.']).to_lowercase());
-    let word = words.find(|word| word != "no" && word != "number");
-    word.is_some_and(|word| ["order", "invoice", "ref", "serial", "model", "part"].contains(&word.as_str()))
 }
 
 /// Matches a leading address such as "12 Mill Road, Bristol" or "Hauptstraße 12, 10115 Berlin". Returns it
@@ -123,24 +104,6 @@ fn match_email(text: &str) -> Option<(&str, String)> {
     let matched = matched.trim_end_matches(|ch: char| !ch.is_alphanumeric());
     matched.split_once('@').filter(|(name, host)| !name.is_empty() && host.contains('.'))?;
     Some((matched, mailto_uri(matched)?))
-}
-
-/// Returns the leading digits, if they look like a phone number.
-fn match_digits(text: &str) -> Option<&str> {
-    let matched = take_prefix(text, NUMBER_MAX_CHARS, |ch| ch.is_ascii_digit() || "+() .-/".contains(ch));
-    let matched = matched.split(". ").next()?.trim_end_matches(|ch: char| !ch.is_ascii_digit());
-    let digits = matched.chars().filter(char::is_ascii_digit).count();
-    let begins = matched.starts_with(|ch: char| ch.is_ascii_digit() || "+(".contains(ch));
-    // Trailing letters or digits indicate a time or a part number.
-    let continues = text[matched.len()..].trim_start_matches(':').starts_with(char::is_alphanumeric);
-    if !begins || continues || !NUMBER_DIGITS.contains(&digits) {
-        return None;
-    }
-    Some(matched)
-}
-
-fn valid_tel_uri(digits: &str, country: Country) -> Option<String> {
-    if contains_valid_number(digits, country) { tel_uri(digits, country) } else { None }
 }
 
 fn take_prefix(text: &str, chars_max: usize, predicate: impl Fn(char) -> bool) -> &str {

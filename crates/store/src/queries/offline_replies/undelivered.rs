@@ -1,8 +1,8 @@
 //! Handles undelivered replies. A failed text falls back to email. If that fails too, the chat needs a reply
 //! again and staff are asked to call.
 
-use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::lifecycle::Event;
+use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::notices::template_facts::Content;
 use deskbell_domain::offline_replies::UndeliveredReply;
@@ -23,11 +23,14 @@ use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::OptOutReason;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{customer_contacts, deliveries};
+use crate::schema::{customer_contacts, deliveries, messages};
 
 /// Must match the condition of the partial index `deliveries_missed_customer`.
 const IS_UNDELIVERED: &str = "kind = 'customer_answer' AND state IN ('failed', 'undelivered', 'unknown', 'suppressed') \
     AND acknowledged_at IS NULL";
+
+/// How many of a customer's messages are searched for a number to call.
+const SEARCHED_MESSAGES: i64 = 20;
 
 pub(crate) async fn undelivered_replies(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Delivery>> {
     let missed = deliveries::table.filter(sql::<Bool>(IS_UNDELIVERED)).order(deliveries::id);
@@ -165,6 +168,7 @@ pub(crate) async fn notify_staff(
     let claimant = if owner.is_claimed() && is_urgent { owner.handler() } else { None };
     let claimant = claimant.and_then(|id| setup.recipients.iter().find(|person| person.is_teammate(id)));
 
+    let messages = latest_customer_messages(conn, chat).await?;
     let undelivered = UndeliveredReply {
         seq: chat.undelivered_seq,
         reason: reachability::rows(conn, vec![chat.id]).await?.pop().and_then(|row| row.undelivered_reason()),
@@ -175,6 +179,7 @@ pub(crate) async fn notify_staff(
         opening: &opening,
         phone: chat.phone.as_deref(),
         has_email: chat.email.is_some(),
+        messages: &messages,
         urgent_message: if is_urgent { urgent.as_deref() } else { None },
     };
     let mut planned = setup.planner(clock).undelivered_reply(chat.id, &undelivered, setup.rules());
@@ -193,4 +198,15 @@ pub(crate) async fn notify_staff(
     }
 
     enqueue(conn, planned, now).await
+}
+
+/// Newest first.
+async fn latest_customer_messages(conn: &mut Conn, chat: &Conversation) -> QueryResult<Vec<String>> {
+    messages::table
+        .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor)))
+        .order(messages::seq.desc())
+        .limit(SEARCHED_MESSAGES)
+        .select(messages::body)
+        .load(conn)
+        .await
 }
