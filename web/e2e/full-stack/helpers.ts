@@ -80,12 +80,12 @@ export async function expectMobileFriendly(phone: Page): Promise<void> {
 }
 
 /** Waits for an SMS containing `marker` and returns its chat link. */
-export async function waitForSmsLink(harness: Harness, marker: string): Promise<string> {
+export async function waitForSmsLink(harness: Harness, marker: string, to?: string): Promise<string> {
   let link: string | undefined;
   await expect
     .poll(
       async () => {
-        const texts = await harness.textMessages();
+        const texts = await harness.textMessages(to);
         link = texts.find((text) => text.includes(marker))?.match(/https?:\/\/\S+\/r\/\S+/)?.[0];
         return link;
       },

@@ -168,9 +168,12 @@ test("one phone can handle several customers' chats", async ({ browser, harness 
   const links: string[] = [];
   for (const question of questions) {
     const [context] = await startChat(browser, harness, question);
-    links.push(await waitForSmsLink(harness, question.slice(0, 8)));
+    links.push(await waitForSmsLink(harness, question.slice(0, 8), harness.config.owner));
     await phone.goto(links.at(-1) ?? "");
-    await phone.getByRole("button", { name: "Open chat" }).click();
+    // After the first link, the phone is known, and links open by themselves.
+    if (links.length === 1) {
+      await phone.getByRole("button", { name: "Open chat" }).click();
+    }
     await expect(phone.getByText(question)).toBeVisible();
     await context.close();
   }

@@ -55,6 +55,7 @@ pub(crate) async fn list_script() -> HttpResponse {
 pub(crate) async fn module(path: Path<(String, String)>) -> HttpResponse {
     let source = match (path.0.as_str(), path.1.as_str()) {
         ("link-pages", "files.js") => include_str!("../../../../web/link-pages/files.js"),
+        ("link-pages", "open.js") => include_str!("../../../../web/link-pages/open.js"),
         ("files", "prepare.js") => include_str!("../../../../web/files/prepare.js"),
         ("files", "record.js") => include_str!("../../../../web/files/record.js"),
         ("files", "uploads.js") => include_str!("../../../../web/files/uploads.js"),

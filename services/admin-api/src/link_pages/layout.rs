@@ -22,6 +22,12 @@ pub(super) fn page(status: StatusCode, title: &str, content: &Markup) -> HttpRes
     respond(status, POLICY, &BASE_STYLE, title, &html! { main.door { (content) } })
 }
 
+/// A page that submits its form once it's visible.
+pub(super) fn self_submitting_page(title: &str, content: &Markup) -> HttpResponse {
+    let body = html! { main.door { (content) } script type="module" src="/assets/link-pages/open.js" {} };
+    respond(StatusCode::OK, &format!("{POLICY}{LIVE_POLICY}"), &BASE_STYLE, title, &body)
+}
+
 pub(super) fn chat_page(
     site: &SiteConfig,
     status: StatusCode,

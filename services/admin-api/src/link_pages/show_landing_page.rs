@@ -1,5 +1,5 @@
 //! `GET /r/{token}`: a link's landing page. It has no side effects, because messaging apps and email scanners
-//! prefetch links. Only its button redeems the link.
+//! prefetch links. Only its form redeems the link. A browser that the recipient already uses submits that by itself.
 
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
@@ -13,7 +13,7 @@ use deskbell_store::model::link::Link;
 use maud::{Markup, html};
 
 use super::icons::{BELL, icon};
-use super::layout::{error_page, page, problem_page, see_other};
+use super::layout::{error_page, page, problem_page, see_other, self_submitting_page};
 use super::status_line::is_waiting;
 use super::{CHAT_LIST_PATH, business_clock, chat_path};
 use crate::login::cookies::SessionCookie;
@@ -30,8 +30,9 @@ async fn respond(state: &AppState, request: &HttpRequest, token: &str) -> Result
     };
 
     let chats = chats_of(state, &token, &link).await?;
-    let open = match SessionCookie::Chats.token(&state.site, request) {
-        Some(browser) => count_open(state, &browser, &link, &chats).await?,
+    let browser = SessionCookie::Chats.token(&state.site, request);
+    let open = match &browser {
+        Some(browser) => count_open(state, browser, &link, &chats).await?,
         None => 0,
     };
 
@@ -55,7 +56,28 @@ async fn respond(state: &AppState, request: &HttpRequest, token: &str) -> Result
     let mut waiting = state.store.conversations_by_ids(&chats).await?;
     waiting.retain(is_waiting);
     let since = waiting_label(&waiting, &business_clock(state).await?);
-    Ok(landing_page(&settings.business_name, &title(waiting.len(), chats.len()), since, chats.len() - open))
+    let (button, content) = landing_content(
+        &settings.business_name,
+        &title(waiting.len(), chats.len()),
+        since,
+        chats.len() - open,
+    );
+
+    if is_recipients_browser(state, browser.as_ref(), &link).await? {
+        return Ok(self_submitting_page(button, &content));
+    }
+    Ok(page(StatusCode::OK, button, &content))
+}
+
+/// Whether the browser has opened another link to the same recipient. A link preview or scanner hasn't.
+async fn is_recipients_browser(
+    state: &AppState,
+    browser: Option<&SessionToken>,
+    link: &Link,
+) -> Result<bool, Problem> {
+    let Some(browser) = browser else { return Ok(false) };
+    let opened = state.store.opened_chats(browser.hash(), state.now()).await?;
+    Ok(opened.iter().any(|chat| chat.recipient_id == link.recipient_id))
 }
 
 /// For example, "Urgent, since 14:02". Omits chat content, since anyone with the link can see it. `None` if
@@ -108,24 +130,26 @@ fn title(waiting: usize, total: usize) -> String {
     }
 }
 
-/// `unopened` counts the link's chats that this browser doesn't have open yet.
-fn landing_page(business_name: &str, title: &str, since: Option<Markup>, unopened: usize) -> HttpResponse {
+/// Returns the button's label and the page. `unopened` counts the link's chats that this browser doesn't have open yet.
+fn landing_content(
+    business_name: &str,
+    title: &str,
+    since: Option<Markup>,
+    unopened: usize,
+) -> (&'static str, Markup) {
     let (noun, button) = if unopened == 1 { ("the chat", "Open chat") } else { ("the chats", "Open chats") };
-    page(
-        StatusCode::OK,
-        button,
-        &html! {
-            p.business { (icon(BELL)) (business_name) }
-            h1 { (title) }
-            p { (since.unwrap_or_else(|| html! { "You can still read the messages and reply." })) }
-            // Without an action, the form posts to the link itself.
-            form method="post" {
-                input type="hidden" name="session" value=(SessionToken::generate(&mut rand::rng()).reveal());
-                button.big type="submit" { (button) }
-            }
-            p { "This single-use link opens " (noun) " in this browser only." }
-        },
-    )
+    let content = html! {
+        p.business { (icon(BELL)) (business_name) }
+        h1 { (title) }
+        p { (since.unwrap_or_else(|| html! { "You can still read the messages and reply." })) }
+        // Without an action, the form posts to the link itself.
+        form method="post" {
+            input type="hidden" name="session" value=(SessionToken::generate(&mut rand::rng()).reveal());
+            button.big type="submit" { (button) }
+        }
+        p { "This single-use link opens " (noun) " in this browser only." }
+    };
+    (button, content)
 }
 
 pub(crate) fn not_found_page() -> HttpResponse {
