@@ -55,6 +55,7 @@ export function MoreActions({ chat, actions, onDone }: Props) {
           {hasUrgentBadge(chat) && (
             <Button label="Not urgent" onPress={() => run({ do: "markNotUrgent", seen: actions.seen })} />
           )}
+          {hasUrgentBadge(chat) && <Button label="Pass to the team" onPress={() => run({ do: "pass" })} />}
           {!hasUrgentBadge(chat) && chat.status !== "closed" && (
             <Button label="Mark urgent" onPress={() => run({ do: "markUrgent" })} />
           )}

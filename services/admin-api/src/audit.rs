@@ -68,6 +68,7 @@ pub(crate) fn conversation_entry(
         ConversationChange::Assign(_) | ConversationChange::TakeOver(_) | ConversationChange::Release => {
             "conversation.assign"
         }
+        ConversationChange::Pass(_) => "conversation.pass",
         ConversationChange::EndWait { .. } => "conversation.end_wait",
         ConversationChange::MarkUrgent => "conversation.mark_urgent",
         ConversationChange::NotUrgent { .. } => "conversation.not_urgent",

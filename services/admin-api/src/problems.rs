@@ -40,3 +40,7 @@ pub(crate) fn email_not_configured() -> Problem {
         "Email isn't set up. An admin can connect it in Settings > Twilio and email.",
     )
 }
+
+pub(crate) fn no_one_to_alert() -> Problem {
+    Problem::conflict("no_one_to_alert", "There's no one else to alert, so nothing changed.")
+}

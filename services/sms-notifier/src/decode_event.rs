@@ -163,6 +163,7 @@ fn chat_notification(kind: NoticeType, chat: &ChatEvent) -> Result<Notification,
             owner: owner(chat),
             is_for_handler: chat.handler.as_ref().is_some_and(|handler| handler.notify_alone),
             occasion,
+            passed_by: chat.passed_by_id.parse().ok(),
             waited_s,
         },
         conversation_id,
@@ -184,8 +185,9 @@ fn emergency(kind: NoticeType, chat: &ChatEvent) -> EmergencyFacts {
     EmergencyFacts {
         is_hazard: chat.hazard,
         cause: optional_text(&chat.urgent_preview),
-        // The planner sets this for each recipient.
+        // The planner sets these two for each recipient.
         claim: ClaimStatus::Unclaimed,
+        can_pass: false,
         quota_usage,
         locale: if kind == NoticeType::UrgentChat { optional_text(&chat.locale) } else { None },
     }
@@ -236,6 +238,7 @@ fn occasion(chat: &ChatEvent) -> Option<Occasion> {
         v1::Occasion::ClaimCheck => Occasion::ClaimCheck,
         v1::Occasion::Escalation => Occasion::Escalation,
         v1::Occasion::HourlyRepeat => Occasion::HourlyRepeat,
+        v1::Occasion::Passed => Occasion::Passed,
     })
 }
 

@@ -3,7 +3,7 @@
 //! A customer's request starts a **wait**. These end it:
 //!
 //! - A reply from a teammate or an API token. If a teammate replied by text, requests that their phone hadn't shown
-//!   keep waiting.
+//!   keep waiting. So does an emergency that this teammate has passed.
 //! - Speaking to the customer or choosing **No reply needed**, unless the customer has written since.
 //! - Closing or blocking the chat. If staff reopen it, the wait resumes.
 //!
@@ -12,7 +12,7 @@
 //! messages ([`Chat::is_answered_by_new_text`]). The store adds it without an event.
 //!
 //! An answered chat needs a reply again if the reply isn't delivered, the chat is transferred or marked urgent, or it's
-//! an emergency that is assigned or released.
+//! an emergency that is assigned, released, or passed.
 //!
 //! An urgent message, an assignment, a transfer, and a failed reply each have a notice of their own. Otherwise, events
 //! only make a chat due, and `notices/policy.rs` decides who is notified, and when.
@@ -72,6 +72,10 @@ pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Re
         Event::Release { customer_wrote_at } => {
             change.release(customer_wrote_at.filter(|_| chat.is_open_emergency(now)));
         }
+        Event::Pass { by, customer_wrote_at, has_someone_to_alert } => {
+            change.require_passable(by, has_someone_to_alert)?;
+            change.pass(by.person.id, customer_wrote_at.ok_or(Refusal::NoCustomerMessage)?);
+        }
         Event::Transfer { customer_wrote_at } => change.release(customer_wrote_at),
 
         Event::Close { seen } => {
@@ -130,6 +134,11 @@ impl Change {
     }
 
     fn resume_wait(&mut self, seen: i64, request_at: Option<Timestamp>) {
+        // The reply came from whoever passed the emergency, so its wait never ended.
+        if self.handling.passed_by.is_some() {
+            return;
+        }
+
         self.chat.waiting_since = request_at;
         self.chat.seen_by_agent = seen;
         self.effects.announced_seq = Some(seen);
@@ -177,6 +186,12 @@ impl Change {
 /// What ends a wait.
 impl Change {
     fn reply(&mut self, by: Option<Claimant>) {
+        let is_emergency = self.chat.is_open_emergency(self.now);
+        if is_emergency && by.is_some_and(|by| self.handling.may_have_passed(by.person.id)) {
+            self.chat.first_reply_at.get_or_insert(self.now);
+            return;
+        }
+
         if let Some(by) = by {
             // The admin panel claims an unassigned chat itself, and the API leaves it unassigned.
             let may_claim =
@@ -325,8 +340,8 @@ impl Change {
     }
 
     fn record_contact(&mut self, by: TeammateId, seen: i64) {
-        let kept =
-            Handling { marked_not_urgent_at: self.handling.marked_not_urgent_at, ..Handling::default() };
+        let Handling { marked_not_urgent_at, passed_at, .. } = self.handling;
+        let kept = Handling { marked_not_urgent_at, passed_at, ..Handling::default() };
         self.set_handling(kept.reached(by, seen, self.now));
     }
 
@@ -345,6 +360,10 @@ impl Change {
     }
 
     fn stop_repeats(&mut self) {
+        if self.handling.passed_by.is_some() {
+            self.set_handling(self.handling.unpassed());
+        }
+
         self.chat.undelivered_seq = 0;
         self.chat.reminders_sent = 0;
         self.timers.repeat = Timer::Clear;

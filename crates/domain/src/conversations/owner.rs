@@ -55,6 +55,12 @@ pub struct Handling {
     pub marked_urgent_at: Option<Timestamp>,
     /// When a teammate or the customer last said that it isn't urgent.
     pub marked_not_urgent_at: Option<Timestamp>,
+    /// When an emergency was first passed to the team.
+    pub passed_at: Option<Timestamp>,
+    /// Who last passed it, until someone takes responsibility or its wait ends.
+    pub passed_by: Option<TeammateId>,
+    /// Whether someone else had passed it before them.
+    pub is_passed_by_several: bool,
 }
 
 impl Handling {
@@ -82,7 +88,13 @@ impl Handling {
     /// Someone replied to the customer or spoke to them, having seen message `seq`.
     #[must_use]
     pub const fn reached(self, by: TeammateId, seq: i64, now: Timestamp) -> Self {
-        Self { handler_id: Some(by), handled_at: now, claimed_seq: Some(seq), is_confirmed: true, ..self }
+        Self {
+            handler_id: Some(by),
+            handled_at: now,
+            claimed_seq: Some(seq),
+            is_confirmed: true,
+            ..self.unpassed()
+        }
     }
 
     /// The chat goes to someone who hasn't accepted it, or to no one. A running escalation keeps its pace.
@@ -91,6 +103,17 @@ impl Handling {
         let is_running = was_waiting && self.claimed_seq.is_none();
         let restarted_at = if is_running { self.restarted_at } else { Some(now) };
         Self { handler_id: to, handled_at: now, restarted_at, ..self.unclaimed() }
+    }
+
+    #[must_use]
+    pub const fn unpassed(self) -> Self {
+        Self { passed_by: None, is_passed_by_several: false, ..self }
+    }
+
+    /// Whether a reply from this teammate leaves the emergency unclaimed. "Someone else will call you" mustn't stop
+    /// the search for that someone. We remember only one passer, so after two, it takes a claim from anyone.
+    pub fn may_have_passed(&self, teammate: TeammateId) -> bool {
+        self.is_passed_by_several || self.passed_by == Some(teammate)
     }
 
     #[must_use]
@@ -105,6 +128,7 @@ impl Handling {
             handled_at: self.handled_at.min(now),
             restarted_at: self.restarted_at.map(|at| at.min(now)),
             marked_urgent_at: self.marked_urgent_at.map(|at| at.min(now)),
+            passed_at: self.passed_at.map(|at| at.min(now)),
             repeated_at: self.repeated_at.filter(|at| !at.is_ahead_of(now)),
             ..self
         }

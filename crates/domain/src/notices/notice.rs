@@ -4,7 +4,7 @@ use super::kind::{NoticeKind, NoticeType};
 use super::policy::Occasion;
 use super::template_facts::{ClaimStatus, Content, NoticeFacts};
 use crate::conversations::owner::Owner;
-use crate::ids::{GroupId, RecipientId};
+use crate::ids::{GroupId, RecipientId, TeammateId};
 use crate::team::recipient::Recipient;
 
 #[derive(Clone, Copy, Debug)]
@@ -21,6 +21,8 @@ pub struct Notice {
     pub is_for_handler: bool,
     /// `None` for the message that began the chat or its emergency.
     pub occasion: Option<Occasion>,
+    /// Set for a pass, and for the customer's messages after it. Everyone but this teammate is notified.
+    pub passed_by: Option<TeammateId>,
     /// Time since the wait began or the chat became urgent; 0 except for reminders.
     pub waited_s: u64,
 }
@@ -35,12 +37,17 @@ impl Notice {
             owner: Owner::None,
             is_for_handler: false,
             occasion: None,
+            passed_by: None,
             waited_s: 0,
         }
     }
 
     pub(crate) fn is_handled_by(&self, person: &Recipient) -> bool {
         self.owner.handler().is_some_and(|id| person.is_teammate(id))
+    }
+
+    pub(crate) fn was_passed_by(&self, person: &Recipient) -> bool {
+        self.passed_by.is_some_and(|id| person.is_teammate(id))
     }
 }
 
@@ -57,6 +64,14 @@ impl NoticeFacts {
         }
 
         let emergency = &mut chat.emergency;
+        emergency.can_pass = notice.kind.is_urgent()
+            && recipients.iter().any(|other| other.id != to.id && other.is_textable());
+        if notice.passed_by.is_some() {
+            let passer = recipients.iter().find(|person| notice.was_passed_by(person));
+            emergency.claim =
+                ClaimStatus::Passed(passer.map_or("a teammate", |person| &person.name).to_owned());
+        }
+
         let may_escalate = matches!(
             notice.occasion,
             Some(Occasion::ClaimCheck | Occasion::MarkedUrgent | Occasion::Escalation)

@@ -17,6 +17,7 @@
 //! | A request that was then claimed or assigned | Everyone, 30 minutes after that |
 //! | An undelivered reply | The phone that replied at once. If no phone did, the team after 15 minutes. Then the handler after 30 |
 //! | An unclaimed emergency | On call and the business owner after 3 minutes. Everyone after 10 and 30, then hourly for 12 hours |
+//! | An emergency that a teammate passed | Everyone else at once, the first time, and for each new message. Then as for an unclaimed one |
 //! | A claimed emergency | The claimant after 30 and 33 minutes, then everyone after 40 and 60, and hourly. Ignoring a new message escalates sooner |
 //! | A statement in an answered emergency | The handler after 3 minutes, with a call if it came over 15 minutes after the reply |
 //! | A statement after that call, a third late statement, or any question, missed call, or teammate's mark | The handler after 3 minutes, then everyone after 10 |
@@ -124,12 +125,15 @@ pub enum Occasion {
     Escalation,
     /// Places no calls, and never spends the urgent reserve.
     HourlyRepeat,
+    /// A teammate can't take the emergency. It's stored as a message, because it announces the chat to everyone else.
+    #[serde(rename(serialize = "message"))]
+    Passed,
 }
 
 impl Occasion {
     /// Whether it counts toward the chat's `reminders`, and triggers the `chat.waiting` webhook.
     pub const fn is_reminder(self) -> bool {
-        !matches!(self, Self::Message | Self::MarkedUrgent | Self::Digest)
+        !matches!(self, Self::Message | Self::MarkedUrgent | Self::Passed | Self::Digest)
     }
 }
 

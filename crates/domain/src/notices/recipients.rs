@@ -11,6 +11,7 @@ use super::policy::Occasion;
 use super::quiet_hours;
 use crate::business::business_hours::is_open;
 use crate::delivery::DeliveryReason;
+use crate::ids::{GroupId, TeammateId};
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::template_facts::NoticeFacts;
 use crate::routing::escalation::EscalationSteps;
@@ -108,6 +109,29 @@ pub fn plan<'a>(
         }
     });
     planned.collect()
+}
+
+/// Whether passing an emergency would alert anyone, by text or otherwise.
+pub fn has_someone_to_alert(
+    passed_by: TeammateId,
+    group: Option<GroupId>,
+    settings: &NotificationSettings,
+    recipients: &[Recipient],
+    now: Timestamp,
+) -> bool {
+    let notice = Notice {
+        group,
+        occasion: Some(Occasion::Passed),
+        passed_by: Some(passed_by),
+        ..Notice::new(NoticeKind::Chat(NoticeType::UrgentChat))
+    };
+    let on_any_channel = |person: &Recipient| {
+        let has_other_channel = person.has_device || person.notification_email().is_some();
+        if has_other_channel { person.for_non_sms() } else { person.clone() }
+    };
+
+    let people: Vec<_> = recipients.iter().map(on_any_channel).collect();
+    plan(&notice, settings, &people, now).iter().any(|to| matches!(to.disposition, Disposition::Send { .. }))
 }
 
 /// Notifies everyone if the intended recipient was removed or doesn't want the notice, so the customer isn't

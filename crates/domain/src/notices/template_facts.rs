@@ -175,6 +175,11 @@ impl NoticeFacts {
         if let ClaimStatus::Teammate(name) = &self.chat()?.emergency.claim { Some(name) } else { None }
     }
 
+    /// The teammate who can't take the emergency.
+    pub fn passed_by(&self) -> Option<&str> {
+        if let ClaimStatus::Passed(name) = &self.chat()?.emergency.claim { Some(name) } else { None }
+    }
+
     pub const fn is_urgent_assignment(&self) -> bool {
         matches!(self.content, Content::Assignment { is_urgent: true, .. })
     }
@@ -236,9 +241,14 @@ impl NoticeFacts {
             return None;
         }
 
-        Some(match self.chat()?.emergency.claim {
-            ClaimStatus::Unclaimed => "Text 1 to claim, 0 if not urgent.",
+        let EmergencyFacts { claim, can_pass, .. } = &self.chat()?.emergency;
+        Some(match claim {
+            ClaimStatus::Unclaimed if *can_pass => "Text 1 to claim, PASS to hand off, 0 if not urgent.",
+            ClaimStatus::Unclaimed | ClaimStatus::Passed(_) => "Text 1 to claim, 0 if not urgent.",
             ClaimStatus::Theirs => "Text 0 if not urgent.",
+            ClaimStatus::NeedsConfirmation if *can_pass => {
+                "Text 1 if you're on it, PASS to hand off, 0 if not urgent."
+            }
             ClaimStatus::NeedsConfirmation => "Text 1 if you're on it, 0 if not urgent.",
             ClaimStatus::Teammate(_) => "Text 1 to take over, 0 if not urgent.",
         })

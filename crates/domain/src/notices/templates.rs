@@ -89,6 +89,7 @@ pub struct ComposeInput<'a> {
     pub bundle: Option<&'a BundleSummary>,
     pub customer_name: Option<&'a str>,
     pub claimed_by: Option<&'a str>,
+    pub passed_by: Option<&'a str>,
     /// The customer's message, truncated to fit.
     pub preview: &'a str,
     /// The link, after any instructions that must not be cut. Must be ASCII; sent unchanged.
@@ -118,6 +119,7 @@ impl<'a> ComposeInput<'a> {
             bundle: None,
             customer_name: facts.headline_name(),
             claimed_by: facts.claimed_by(),
+            passed_by: facts.passed_by(),
             preview: &facts.preview,
             link,
             max_length: MaxLength::segments(kind.segments(facts)),
@@ -147,9 +149,10 @@ impl<'a> ComposeInput<'a> {
 
         let minutes = (self.waiting_s.saturating_add(30) / 60).clamp(1, u32::MAX.into());
         let wait = if minutes < 120 { format!("{minutes} min") } else { format!("{} h", minutes / 60) };
-        let claimed =
-            self.claimed_by.map(|name| format!(" (claimed by {})", unlink(&to_gsm7(name, TEAMMATE_CHARS))));
-        self.headline().text.replace("{wait}", &wait) + &claimed.unwrap_or_default()
+        let teammate = |name| unlink(&to_gsm7(name, TEAMMATE_CHARS));
+        let claimed = self.claimed_by.map(|name| format!(" (claimed by {})", teammate(name)));
+        let passed = self.passed_by.map(|name| format!(" ({} can't take it)", teammate(name)));
+        self.headline().text.replace("{wait}", &wait) + &claimed.or(passed).unwrap_or_default()
     }
 }
 

@@ -22,6 +22,8 @@ enum Step {
 
 pub(crate) struct EscalationSteps<'a> {
     handler: Option<&'a Recipient>,
+    /// The teammate who can't take the emergency, and so is left out.
+    passer: Option<&'a Recipient>,
     /// Whoever is on call, or the whole group if it has no rotation. Empty if there are no groups.
     first: Vec<&'a Recipient>,
     /// How far the notice has escalated.
@@ -44,6 +46,7 @@ impl<'a> EscalationSteps<'a> {
         let handler = recipients.iter().find(|person| notice.is_handled_by(person));
         let mut steps = Self {
             handler,
+            passer: recipients.iter().find(|person| notice.was_passed_by(person)),
             first: Vec::new(),
             notify_step: Step::Unrouted,
             call_step: None,
@@ -118,6 +121,9 @@ impl<'a> EscalationSteps<'a> {
     }
 
     fn includes(&self, step: Step, person: &Recipient) -> bool {
+        if self.passer.is_some_and(|passer| passer.id == person.id) {
+            return false;
+        }
         if step == Step::Unrouted {
             return true;
         }
@@ -134,6 +140,9 @@ fn scheduled_step(notice: &Notice, settings: &NotificationSettings, minute: u8) 
     if notice.is_for_handler {
         return Step::Handler;
     }
+    if notice.passed_by.is_some() {
+        return Step::Everyone;
+    }
 
     let urgent = settings.routing.urgent;
     let has_passed = |threshold: Option<u8>| threshold.is_some_and(|threshold| threshold <= minute);
@@ -149,7 +158,7 @@ fn is_call_due(notice: &Notice, settings: &NotificationSettings, minute: u8) -> 
     let Some(call_after) = settings.routing.urgent.call_after_min else { return false };
 
     match notice.occasion {
-        None | Some(Occasion::MarkedUrgent | Occasion::Escalation) => call_after <= minute,
+        None | Some(Occasion::MarkedUrgent | Occasion::Passed | Occasion::Escalation) => call_after <= minute,
         Some(Occasion::HandlerCall) => true,
         Some(_) => false,
     }

@@ -9,7 +9,8 @@ use crate::backend::methods;
 use crate::ingest::{Batch, CommittedBatch};
 use crate::model::chat_call::ChatCall;
 use crate::model::conversation::{
-    Assignee, Assignment, ChangeOutcome, Conversation, ConversationChange, FollowUp, NewReply, ReplyOutcome,
+    Assignee, Assignment, ChangeOutcome, Conversation, ConversationChange, FollowUp, NewReply, PassStatus,
+    ReplyOutcome,
 };
 use crate::model::new_text::{NewText, NewTextOutcome, TextPreview};
 use crate::model::offline_reply::{InboundText, TextedChat};
@@ -18,6 +19,7 @@ use crate::model::settings_and_audit::AuditEntry;
 methods! {
     in chat_actions:
 
+    pub read pass_status(chat: &Conversation, person: Assignee, now: Timestamp) -> PassStatus => passing;
     pub change change_conversation(id: ConversationId, change: ConversationChange, entry: &AuditEntry) -> ChangeOutcome => staff_changes;
     /// Also opens the conversation and ends the wait, unless it's a token's automatic reply.
     pub change create_reply(reply: &NewReply) -> ReplyOutcome => replies;

@@ -187,6 +187,8 @@ pub enum ConversationChange {
     Assign(Assignee),
     /// Unassigns the chat; reminders resume if the customer is waiting.
     Release,
+    /// Unassigns an emergency, and alerts everyone but this teammate.
+    Pass(Assignee),
     /// Marks the last messages as needing no reply. The next message starts a new wait.
     EndWait {
         /// Sequence number of the last message that the caller has seen.
@@ -243,7 +245,20 @@ pub enum ChangeOutcome {
     /// The customer is waiting and has written something that the caller has not seen.
     UnseenMessages,
     NoCustomerMessage,
+    /// Only an emergency can be passed.
+    NotUrgent,
+    /// Passing the emergency would alert no one.
+    NoOneToAlert,
     NotFound,
+}
+
+/// Whether a teammate can pass a chat to the rest of the team.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PassStatus {
+    Available,
+    /// It was passed and is unclaimed, and a reply from them won't change that.
+    Passed,
+    Unavailable,
 }
 
 #[derive(Clone, Debug)]

@@ -1,10 +1,10 @@
 //! Notices that follow a chat's first one.
 
-use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::notices::policy::WaitNotice;
 use deskbell_domain::notices::template_facts::Callback;
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::{TeammateId, Timestamp};
 
 use super::conversation::{Conversation, Message};
 use super::event::OutboxEvent;
@@ -14,6 +14,8 @@ pub struct DueNotice<'a> {
     pub conversation: &'a Conversation,
     pub notice: WaitNotice,
     pub owner: Owner,
+    /// The teammate who passed the emergency, if the notice is for everyone else.
+    pub passed_by: Option<TeammateId>,
     /// The first message that's announced, or that a repeat is about.
     pub trigger: &'a Message,
     /// Oldest first.

@@ -268,6 +268,7 @@ impl<'a> LoadedWait<'a> {
             conversation: chat,
             notice,
             owner: self.wait.owner(now),
+            passed_by: self.wait.passer_to_skip(notice, now),
             trigger,
             quoted,
             opening: choose_opening(&introduction),

@@ -70,6 +70,9 @@ diesel::table! {
         marked_not_urgent_at -> Nullable<Instant>,
         /// When the customer said that it can wait. Cleared once admin-api has told the team.
         all_clear_due_at -> Nullable<Instant>,
+        passed_at -> Nullable<Instant>,
+        passed_by -> Nullable<Id>,
+        is_passed_by_several -> Bool,
     }
 }
 

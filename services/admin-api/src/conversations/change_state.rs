@@ -44,6 +44,7 @@ pub(crate) async fn broadcast(
 
     match change {
         ConversationChange::Release
+        | ConversationChange::Pass(_)
         | ConversationChange::Reopen
         | ConversationChange::Assign(_)
         | ConversationChange::MarkUrgent => {}

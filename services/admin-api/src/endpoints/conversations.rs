@@ -18,6 +18,7 @@ pub(crate) mod log_call;
 pub(crate) mod mark_no_reply_needed;
 pub(crate) mod mark_not_urgent;
 pub(crate) mod mark_urgent;
+pub(crate) mod pass;
 pub(crate) mod preview_new_text;
 pub(crate) mod record_consent;
 pub(crate) mod remove_file;

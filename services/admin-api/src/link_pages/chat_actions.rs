@@ -12,7 +12,7 @@ use super::{chat_path, parse_form};
 use crate::audit::Actor;
 use crate::conversations::{change_state, log_call, opt_out, reply};
 use crate::principal::LinkHolder;
-use crate::problems::no_such_conversation;
+use crate::problems::{no_one_to_alert, no_such_conversation};
 use crate::state::AppState;
 
 pub(crate) async fn claim(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
@@ -45,6 +45,10 @@ pub(crate) async fn mark_not_urgent(
         Ok(SeenForm { seen }) => change(&state, holder, ConversationChange::NotUrgent { seen }).await,
         Err(problem) => problem_page(&problem),
     }
+}
+
+pub(crate) async fn pass(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
+    change(&state, holder, ConversationChange::Pass(Assignee::Recipient(holder.recipient_id))).await
 }
 
 pub(crate) async fn close(state: Data<AppState>, holder: LinkHolder, body: BoundedBody) -> HttpResponse {
@@ -97,12 +101,16 @@ async fn change(state: &AppState, holder: LinkHolder, change: ConversationChange
     }
 }
 
-/// Conflicts (someone else has the chat, or a message is unread) are not errors: the page shows them.
+/// Conflicts (someone else has the chat, it isn't urgent, or a message is unread) are not errors: the page shows them.
 async fn apply(state: &AppState, holder: LinkHolder, change: ConversationChange) -> Result<(), Problem> {
     let by = Assignee::Recipient(holder.recipient_id);
     let actor = actor(state, holder).await?;
     match change_state::change(state, holder.conversation_id, change, by, &actor, json!({})).await? {
-        ChangeOutcome::Done(_) | ChangeOutcome::ClaimedBy(_) | ChangeOutcome::UnseenMessages => Ok(()),
+        ChangeOutcome::Done(_)
+        | ChangeOutcome::ClaimedBy(_)
+        | ChangeOutcome::UnseenMessages
+        | ChangeOutcome::NotUrgent => Ok(()),
+        ChangeOutcome::NoOneToAlert => Err(no_one_to_alert()),
         ChangeOutcome::NoCustomerMessage => Err(Problem::invalid("The customer hasn't written yet.")),
         ChangeOutcome::NotFound => Err(no_such_conversation()),
     }

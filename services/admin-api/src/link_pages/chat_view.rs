@@ -14,7 +14,7 @@ use deskbell_files::Files;
 use deskbell_http::Problem;
 use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_store::model::chat_call::ChatCall;
-use deskbell_store::model::conversation::{Assignee, Conversation, Message};
+use deskbell_store::model::conversation::{Assignee, Conversation, Message, PassStatus};
 use maud::{Markup, html};
 
 use super::icons::{BACK, MORE, PHONE, SEND, icon};
@@ -73,6 +73,9 @@ pub(super) async fn show(
 
     let chat = ChatPage {
         is_escalating: store.is_escalating(&conversation, state.now()).await?,
+        pass_status: store
+            .pass_status(&conversation, Assignee::Recipient(holder.recipient_id), state.now())
+            .await?,
         texted,
         calls: store.chat_calls(&[id]).await?.remove(&id).unwrap_or_default(),
         files: &state.files,
@@ -137,6 +140,7 @@ struct ChatPage<'a> {
     reach: ReachabilityView,
     conversation: Conversation,
     is_escalating: bool,
+    pass_status: PassStatus,
     messages: Vec<Message>,
     calls: Vec<ChatCall>,
 }
@@ -200,6 +204,7 @@ impl ChatPage<'_> {
                     }
                     p {
                         (status_line(chat, self.holder.recipient_id, &self.names, &self.clock))
+                        @if self.pass_status == PassStatus::Passed { " · passed to the team" }
                         @if self.presence.online { " · on the website" }
                     }
                 }
@@ -337,6 +342,7 @@ impl ChatPage<'_> {
 
         html! {
             div.actions {
+                @if self.pass_status == PassStatus::Available { (self.action("pass", "Pass to the team")) }
                 @if is_open && is_urgent { (self.action("not-urgent", "Not urgent")) }
                 @if is_waiting(chat) { (self.action("end-wait", "No reply needed")) }
                 @if is_open && !is_waiting(chat) {

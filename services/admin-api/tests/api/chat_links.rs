@@ -54,6 +54,28 @@ async fn previewing_link_does_not_redeem_it(app: TestApp) {
     open_in_new_browser(&app, &notice).await;
 }
 
+async fn link_opens_itself_only_in_a_browser_that_its_recipient_uses(app: TestApp) {
+    let (_, first) = chat_with_notice(&app).await;
+    let phone = open_in_new_browser(&app, &first).await;
+    add_teammate(&app).await;
+    let chat = app.chat("Jonas", "No heat").await;
+    let notices = fake_notifier::notify_new_chat(&app, chat.id).await;
+
+    for (browser, notice, opens_itself) in
+        [(&phone, &notices[0], true), (&phone, &notices[1], false), (&app.anonymous(), &notices[0], false)]
+    {
+        assert_eq!(browser.get(&notice.path()).await.text.contains("open.js"), opens_itself);
+    }
+
+    assert_eq!(phone.get(&chat.page("")).await.status, 401, "a GET opens nothing");
+    open_in_new_browser(&app, &notices[0]).await;
+}
+
+async fn add_teammate(app: &TestApp) {
+    let request = json!({ "name": "Leo", "phone": "+14155552672", "role": "manager", "verified": true });
+    app.admin().await.post("/api/v1/notifications/recipients", request).await.ok(201);
+}
+
 async fn browser_gets_the_chat_without_a_redirect(app: TestApp) {
     let (chat, notice) = chat_with_notice(&app).await;
     let mut phone = app.anonymous().with_header("accept", "text/html");
@@ -345,6 +367,28 @@ async fn urgency_is_corrected_on_the_page(app: TestApp) {
     assert!(timeline.contains("conversation.mark_urgent") && timeline.contains("conversation.not_urgent"));
 }
 
+async fn emergency_is_passed_on_the_page_or_through_the_api(app: TestApp) {
+    let (chat, notice) = chat_with_notice(&app).await;
+    let client = open_in_new_browser(&app, &notice).await;
+    let admin = app.admin().await;
+    let offers_pass = async || client.get(&chat.page("")).await.text.contains("Pass to the team");
+
+    admin.post(&chat.path("/pass"), json!({})).await.assert_problem(409, "not_urgent");
+    app.post_action(&chat, "/mark-urgent").await;
+    assert!(!offers_pass().await, "there's no one else");
+    assert_eq!(client.submit(&chat.page("/pass"), &[]).await.status, 409);
+
+    add_teammate(&app).await;
+    client.submit(&chat.page("/take"), &[]).await;
+    admin.post(&chat.path("/pass"), json!({})).await.assert_problem(409, "already_claimed");
+    assert!(offers_pass().await);
+
+    assert_eq!(client.submit(&chat.page("/pass"), &[]).await.status, 303);
+    assert!(!offers_pass().await && client.get(&chat.page("")).await.text.contains("passed to the team"));
+    assert_eq!(admin.get(&chat.path("")).await.ok(200)["status"], "waiting");
+    assert!(admin.get(&chat.path("/timeline")).await.text.contains("conversation.pass"));
+}
+
 async fn no_reply_needed_ends_wait(app: TestApp) {
     let (chat, notice) = chat_with_notice(&app).await;
     let client = open_in_new_browser(&app, &notice).await;
@@ -490,6 +534,7 @@ on_each_database! {
     used_or_expired_link_can_be_renewed_by_text,
     renewal_is_rate_limited_and_rejects_revoked_links,
     previewing_link_does_not_redeem_it,
+    link_opens_itself_only_in_a_browser_that_its_recipient_uses,
     browser_gets_the_chat_without_a_redirect,
     page_shows_wait_status_and_other_recipients,
     link_is_single_use,
@@ -505,6 +550,7 @@ on_each_database! {
     summary_link_opens_all_its_chats,
     cookie_lasts_until_latest_link_expires,
     urgency_is_corrected_on_the_page,
+    emergency_is_passed_on_the_page_or_through_the_api,
     no_reply_needed_ends_wait,
     unread_message_blocks_close_and_end_wait,
     rejected_reply_keeps_draft,

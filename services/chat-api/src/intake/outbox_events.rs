@@ -96,13 +96,14 @@ pub fn wait_event(due: &DueNotice<'_>, clock: &dyn Clock) -> OutboxEvent {
             notify_alone: notice.audience != Audience::Team,
         }),
         occasion: encode_occasion(notice.occasion).into(),
+        passed_by_id: due.passed_by.map(|id| id.to_string()).unwrap_or_default(),
         ..chat_event(conversation, due.trigger.id, latest)
     };
 
     if let Audience::ActivePhone(phone) = notice.audience {
         chat.only_recipient_id = phone.to_string();
     }
-    if !matches!(notice.occasion, Occasion::Message | Occasion::MarkedUrgent) {
+    if !matches!(notice.occasion, Occasion::Message | Occasion::MarkedUrgent | Occasion::Passed) {
         chat.waiting_seconds = now.since(due.trigger.created_at).as_secs().max(1);
         chat.repeat = conversation.reminders_sent.unsigned_abs() + 1;
     }
@@ -161,6 +162,7 @@ const fn encode_occasion(occasion: Occasion) -> v1::Occasion {
         Occasion::ClaimCheck => v1::Occasion::ClaimCheck,
         Occasion::Escalation => v1::Occasion::Escalation,
         Occasion::HourlyRepeat => v1::Occasion::HourlyRepeat,
+        Occasion::Passed => v1::Occasion::Passed,
     }
 }
 

@@ -47,7 +47,7 @@ const LINK: &str = "https://chat.acme.example/r/Ab3dEf6hIj9lMn2pQr5tUv";
 type NoticeLog = BTreeSet<(String, String, String)>;
 
 fn log_entry(at: Timestamp, phone: &str, body: &str) -> (String, String, String) {
-    let body = body.replace(" - Text 1 to claim, 0 if not urgent.", "");
+    let body = body.replace("PASS to hand off, ", "").replace(" - Text 1 to claim, 0 if not urgent.", "");
     (at.to_string(), phone.to_owned(), body.split(" https://").next().unwrap_or_default().to_owned())
 }
 

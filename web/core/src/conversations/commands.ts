@@ -3,7 +3,7 @@ import { type Api, unwrap } from "../api/client.ts";
 import type { Assign, Conversation } from "../api/types.ts";
 
 export type Command =
-  | { do: "claim" | "reopen" | "sendNow" | "markUrgent" }
+  | { do: "claim" | "reopen" | "sendNow" | "markUrgent" | "pass" }
   /** `seen` is the sequence number of the last message displayed. */
   | { do: "endWait" | "close"; seen: number; ask?: boolean }
   | { do: "markNotUrgent"; seen: number }
@@ -29,6 +29,8 @@ export async function perform(api: Api, id: string, command: Command): Promise<C
           params: { ...params, query: { seen: command.seen } },
         }),
       );
+    case "pass":
+      return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/pass", { params }));
     case "close":
       return unwrap<Conversation>(
         api.POST("/api/v1/conversations/{id}/close", {
@@ -58,6 +60,7 @@ export const ERROR_TITLES = {
   endWait: "Couldn't mark the chat as replied",
   markUrgent: "Couldn't mark the chat as urgent",
   markNotUrgent: "Couldn't mark the chat as not urgent",
+  pass: "Couldn't pass the chat to the team",
   logCall: "Couldn't log the call",
   sendNow: "Couldn't send the text now",
   close: "Couldn't close the chat",

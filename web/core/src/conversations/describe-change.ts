@@ -41,6 +41,8 @@ export function describeChange(
       return `${actorName} marked the chat as urgent`;
     case "conversation.not_urgent":
       return `${actorName} marked the chat as not urgent`;
+    case "conversation.pass":
+      return `${actorName} passed the chat to the team`;
     case "conversation.send_now":
       return `${actorName} sent the scheduled text early`;
     case "conversation.edit_contact":

@@ -52,6 +52,9 @@ pub enum Refusal {
     UnseenMessages,
     /// The customer hasn't written, so there's nothing to notify anyone about.
     NoCustomerMessage,
+    /// Only an emergency can be passed.
+    NotUrgent,
+    NoOneToAlert,
 }
 
 impl Change {

@@ -75,6 +75,12 @@ pub enum Event {
     Release {
         customer_wrote_at: Option<Timestamp>,
     },
+    /// A teammate can't take an emergency, so everyone else is alerted.
+    Pass {
+        by: Claimant,
+        customer_wrote_at: Option<Timestamp>,
+        has_someone_to_alert: bool,
+    },
     /// The chat moved to another group.
     Transfer {
         customer_wrote_at: Option<Timestamp>,

@@ -1,7 +1,8 @@
 //! What starts and ends an emergency. A keyword is only a guess, so a person's word outranks it.
 
-use super::{Change, MessageKind, Timer};
+use super::{Change, Claimant, MessageKind, Refusal, Timer};
 use crate::conversations::owner::Handling;
+use crate::ids::TeammateId;
 use crate::notices::policy::should_raise_urgent;
 use crate::time::Timestamp;
 
@@ -62,6 +63,34 @@ impl Change {
         self.set_handling(Handling { restarted_at, repeated_at: None, ..self.handling });
     }
 
+    pub(super) fn require_passable(&self, by: Claimant, has_someone_to_alert: bool) -> Result<(), Refusal> {
+        if !self.chat.is_open_emergency(self.now) {
+            return Err(Refusal::NotUrgent);
+        }
+
+        self.require_claimable(by)?;
+        if has_someone_to_alert { Ok(()) } else { Err(Refusal::NoOneToAlert) }
+    }
+
+    /// The emergency is unclaimed and waiting again, even after a reply. Only its first pass has an alert of its own,
+    /// so that two teammates can't keep waking everyone.
+    pub(super) fn pass(&mut self, by: TeammateId, customer_wrote_at: Timestamp) {
+        let was_passed =
+            self.handling.passed_at >= self.chat.urgent_since || self.handling.passed_by.is_some();
+        let is_with_team = self.handling.passed_by.is_some() && self.owner().handler().is_none();
+        if !is_with_team {
+            self.release(Some(customer_wrote_at));
+        }
+
+        let is_passed_by_several =
+            self.handling.is_passed_by_several || (was_passed && self.handling.passed_by != Some(by));
+        self.set_handling(Handling { passed_by: Some(by), is_passed_by_several, ..self.handling });
+        if self.handling.passed_at < self.chat.urgent_since {
+            self.set_handling(Handling { passed_at: Some(self.now), repeated_at: None, ..self.handling });
+            self.make_due();
+        }
+    }
+
     /// Leaves an ordinary wait, without the reminders that it would have had by now.
     pub(super) fn mark_not_urgent(&mut self, announced_seq: i64) {
         if self.chat.urgent_since.take().is_none() {
@@ -71,7 +100,7 @@ impl Change {
             repeated_at: Some(self.now),
             marked_urgent_at: None,
             marked_not_urgent_at: Some(self.now),
-            ..self.handling
+            ..self.handling.unpassed()
         });
         // Until now, `urgent_since` was the only record that its message was announced.
         self.effects.announced_seq = Some(announced_seq);

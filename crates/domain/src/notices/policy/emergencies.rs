@@ -5,6 +5,7 @@ use std::time::Duration;
 use super::timing::after_gap;
 use super::{Audience, CustomerMessage, Intent, Occasion, Wait, WaitNotice};
 use crate::conversations::owner::CLAIM_CHECK;
+use crate::ids::TeammateId;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
@@ -35,6 +36,17 @@ impl Wait {
             && steps.map(|step| step.audience).all(|audience| audience == Audience::Handler)
     }
 
+    /// The teammate who passed the emergency, if this notice is news for everyone else.
+    pub fn passer_to_skip(&self, notice: WaitNotice, now: Timestamp) -> Option<TeammateId> {
+        let is_news = notice.is_urgent && matches!(notice.occasion, Occasion::Passed | Occasion::Message);
+        self.passer(now).filter(|_| is_news)
+    }
+
+    /// `None` once the chat has a handler again.
+    fn passer(&self, now: Timestamp) -> Option<TeammateId> {
+        self.handling.passed_by.filter(|_| self.owner(now).handler().is_none())
+    }
+
     pub(super) fn escalation(
         &self,
         since: Timestamp,
@@ -51,11 +63,22 @@ impl Wait {
             // Unlike an urgent message, a teammate's mark has no notice of its own.
             let marked_at = self.handling.marked_urgent_at.filter(|at| Some(*at) == self.urgent_since);
             steps.extend(marked_at.map(|at| urgent(at, Occasion::MarkedUrgent, Audience::Team)));
+
+            steps.extend(self.pass_alert_at(now).map(|at| urgent(at, Occasion::Passed, Audience::Team)));
             steps
         };
 
         steps.retain(|step| self.is_urgent(step.at));
         steps
+    }
+
+    /// When everyone else is told of a pass. A new hazard tells them again, because its own notice goes to whoever is
+    /// on call, and that's often who passed.
+    fn pass_alert_at(&self, now: Timestamp) -> Option<Timestamp> {
+        let at = self.passer(now).and(self.handling.passed_at)?.max(self.urgent_since?);
+
+        let has_changed_hands_since = at < self.handling.handled_at;
+        (!has_changed_hands_since).then_some(at)
     }
 
     /// The handler gets the first chance. Escalation starts over if they ignore a pressing message, a teammate's mark,

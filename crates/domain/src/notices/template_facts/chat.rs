@@ -35,6 +35,8 @@ pub struct EmergencyFacts {
     /// The message that made the chat urgent, if the preview lacks it and the recipient may not know.
     pub cause: Option<String>,
     pub claim: ClaimStatus,
+    /// Whether the recipient has teammates to pass it to.
+    pub can_pass: bool,
     /// How much of its urgent quota the customer's network had used.
     pub quota_usage: UrgentQuotaUsage,
     /// The customer's language, used to read their message aloud in a call.
@@ -51,6 +53,8 @@ pub enum ClaimStatus {
     NeedsConfirmation,
     /// The teammate with this name has it.
     Teammate(String),
+    /// It's unclaimed, because the teammate with this name can't take it.
+    Passed(String),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,4 +1,4 @@
-//! The JSON format of [`NoticeFacts`]. Other releases read and write it too, so its fields never change.
+//! The JSON format of [`NoticeFacts`]. Other releases read and write it too, so fields are only ever added.
 //!
 //! One flat object serves every kind of notice, and the delivery's `kind` column says how to read it.
 
@@ -51,6 +51,10 @@ struct StoredFacts {
     urgent_preview: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     claimed_by: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    passed_by: Option<String>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    can_pass: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     callback: Option<Callback>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -196,10 +200,14 @@ impl StoredFacts {
     }
 
     fn from_chat(chat: ChatFacts) -> Self {
-        let EmergencyFacts { is_hazard, cause, claim, quota_usage, locale } = chat.emergency;
+        let EmergencyFacts { is_hazard, cause, claim, can_pass, quota_usage, locale } = chat.emergency;
         let is_claimant = matches!(claim, ClaimStatus::Theirs | ClaimStatus::NeedsConfirmation);
         let asks_to_confirm = claim == ClaimStatus::NeedsConfirmation;
-        let claimed_by = if let ClaimStatus::Teammate(name) = claim { Some(name) } else { None };
+        let (claimed_by, passed_by) = match claim {
+            ClaimStatus::Teammate(name) => (Some(name), None),
+            ClaimStatus::Passed(name) => (None, Some(name)),
+            _ => (None, None),
+        };
 
         Self {
             recap: chat.recap,
@@ -214,6 +222,8 @@ impl StoredFacts {
             is_claimant,
             asks_to_confirm,
             claimed_by,
+            passed_by,
+            can_pass,
             ..Self::from_customer(chat.customer)
         }
     }
@@ -223,6 +233,8 @@ impl StoredFacts {
             ClaimStatus::NeedsConfirmation
         } else if self.is_claimant {
             ClaimStatus::Theirs
+        } else if let Some(name) = self.passed_by {
+            ClaimStatus::Passed(name)
         } else {
             self.claimed_by.map_or(ClaimStatus::Unclaimed, ClaimStatus::Teammate)
         };
@@ -238,6 +250,7 @@ impl StoredFacts {
                 is_hazard: self.is_hazard,
                 cause: self.urgent_preview,
                 claim,
+                can_pass: self.can_pass,
                 quota_usage: self.emergency_share,
                 locale: self.locale,
             },

@@ -24,7 +24,8 @@ impl PushText {
     /// URLs from the customer are made unclickable, since phones offer to open links in notifications.
     pub fn notice(input: &ComposeInput<'_>) -> Self {
         let name = input.customer_name.map(|name| unlink(&preview(name, NAME_MAX)));
-        let is_new_message = input.bundle.is_none() && input.waiting_s == 0 && input.claimed_by.is_none();
+        let names_teammate = input.claimed_by.or(input.passed_by).is_some();
+        let is_new_message = input.bundle.is_none() && input.waiting_s == 0 && !names_teammate;
         let title = match (input.kind, name) {
             (NoticeKind::Test, _) => "Test notification".to_owned(),
             (_, None) => input.format_headline(),
@@ -86,6 +87,7 @@ mod tests {
         let link = "https://panel.example/inbox";
         let push = PushText::notice(&ComposeInput {
             claimed_by: None,
+            passed_by: None,
             business_name: "Acme",
             kind: NoticeKind::Chat(UrgentChat),
             waiting_s: 0,

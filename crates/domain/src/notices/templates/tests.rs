@@ -10,6 +10,7 @@ const LINK: &str = "https://chat.acme.example/r/AbCdEfGhIjKlMnOpQrStUv";
 fn input<'a>(customer_name: Option<&'a str>, preview: &'a str) -> ComposeInput<'a> {
     ComposeInput {
         claimed_by: None,
+        passed_by: None,
         business_name: "Acme Plumbing",
         kind: Chat(NewChat),
         waiting_s: 0,
@@ -232,7 +233,8 @@ proptest! {
         other_scripts in prop_oneof![Just(OtherScripts::AsWritten), Just(OtherScripts::Named)],
     ) {
         let text = SmsText::compose(&ComposeInput {
-claimed_by: None,
+            claimed_by: None,
+            passed_by: None,
             business_name: &business,
             kind,
             waiting_s,

@@ -10,7 +10,7 @@ use super::conversations::{
     auto_replies, blocking, conversation, handling, lifecycle, not_urgent, unanswered,
 };
 use super::integrations::enqueue;
-use super::{Conn, audit};
+use super::{Conn, audit, passing};
 use crate::model::conversation::{Assignee, ChangeOutcome, Conversation, ConversationChange};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
@@ -30,6 +30,8 @@ pub(crate) async fn change(
         Err(Refusal::ClaimedBy(assignee)) => return Ok(ChangeOutcome::ClaimedBy(assignee)),
         Err(Refusal::UnseenMessages) => return Ok(ChangeOutcome::UnseenMessages),
         Err(Refusal::NoCustomerMessage) => return Ok(ChangeOutcome::NoCustomerMessage),
+        Err(Refusal::NotUrgent) => return Ok(ChangeOutcome::NotUrgent),
+        Err(Refusal::NoOneToAlert) => return Ok(ChangeOutcome::NoOneToAlert),
     };
 
     if change == ConversationChange::Block {
@@ -72,6 +74,7 @@ async fn event(
         ConversationChange::Release => {
             Event::Release { customer_wrote_at: unanswered::customer_wrote_at(conn, chat.id).await? }
         }
+        ConversationChange::Pass(by) => passing::event(conn, chat, by, now).await?,
         ConversationChange::EndWait { seen } => {
             Event::NoReplyNeeded { seen: auto_replies::skip_auto_replies(conn, chat.id, seen).await? }
         }

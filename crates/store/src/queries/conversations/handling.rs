@@ -31,6 +31,9 @@ pub(crate) async fn load(
         table::repeated_at,
         table::marked_urgent_at,
         table::marked_not_urgent_at,
+        table::passed_at,
+        table::passed_by,
+        table::is_passed_by_several,
     );
     let stored: Option<Handling> = table::table.find(chat.id).select(columns).first(conn).await.optional()?;
 

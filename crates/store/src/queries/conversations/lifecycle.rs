@@ -99,6 +99,9 @@ async fn save_handling(
         chat_handling::repeated_at.eq(handling.repeated_at),
         chat_handling::marked_urgent_at.eq(handling.marked_urgent_at),
         chat_handling::marked_not_urgent_at.eq(handling.marked_not_urgent_at),
+        chat_handling::passed_at.eq(handling.passed_at),
+        chat_handling::passed_by.eq(handling.passed_by),
+        chat_handling::is_passed_by_several.eq(handling.is_passed_by_several),
         chat_handling::updated_at.eq(now),
     );
 

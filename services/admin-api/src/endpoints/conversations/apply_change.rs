@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::conversations::{change_state, load_view};
 use crate::principal::CurrentUser;
-use crate::problems::no_such_conversation;
+use crate::problems::{no_one_to_alert, no_such_conversation};
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 use crate::view::user::Names;
@@ -36,6 +36,10 @@ pub(super) async fn apply(
             "no_customer_message",
             "The customer hasn't written yet. Assign the chat to a teammate instead.",
         )),
+        ChangeOutcome::NotUrgent => {
+            Err(Problem::conflict("not_urgent", "Only an urgent chat can be passed."))
+        }
+        ChangeOutcome::NoOneToAlert => Err(no_one_to_alert()),
         ChangeOutcome::NotFound => Err(no_such_conversation()),
     }
 }

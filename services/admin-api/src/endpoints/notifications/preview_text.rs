@@ -72,6 +72,7 @@ pub(crate) async fn handle(
 
     let text = SmsText::compose(&ComposeInput {
         claimed_by: None,
+        passed_by: None,
         business_name: request.business_name.as_deref().unwrap_or(&settings.business_name),
         kind,
         waiting_s,

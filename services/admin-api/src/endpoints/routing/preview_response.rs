@@ -134,11 +134,15 @@ impl RoutingPreviewView {
 
 impl StepBuilder<'_> {
     fn step(&self, round: &Round<'_>, all: &[Round<'_>]) -> PreviewStep {
-        let facts = NoticeFacts {
+        let mut facts = NoticeFacts {
             business_name: self.settings.business_name.clone(),
             waiting_s: round.notice.waited_s,
             ..NoticeFacts::first_message(Some(EXAMPLE_CUSTOMER), &preview(self.scenario.message, 200))
         };
+        if let Some(chat) = facts.chat_mut() {
+            chat.emergency.can_pass =
+                round.people.iter().filter(|person| person.recipient.is_textable()).count() > 1;
+        }
         let input = |kind: NoticeKind, at: Timestamp| {
             ComposeInput::new(kind, &facts, at.since(round.at), &self.link, self.settings.other_scripts)
         };

@@ -114,6 +114,7 @@ const CHAT_ACTIONS: Readonly<Record<string, ActionFormatter>> = {
     phrase`transferred ${chat(context)} to ${formatValue(context.detail.group)}`,
   ],
   "conversation.end_wait": (context) => [phrase`marked ${chat(context)} as not needing a reply`],
+  "conversation.pass": (context) => [phrase`passed ${chat(context)} to the team`],
   "conversation.mark_urgent": (context) => [phrase`marked ${chat(context)} as urgent`],
   "conversation.not_urgent": (context) => [phrase`marked ${chat(context)} as not urgent`],
   "conversation.send_now": (context) => [phrase`texted ${customer(context)} at night`],

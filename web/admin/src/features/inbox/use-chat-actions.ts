@@ -23,6 +23,8 @@ export interface ChatActions {
   endWait: (conversation: Conversation) => void;
   markUrgent: (conversation: Conversation) => void;
   markNotUrgent: (conversation: Conversation) => void;
+  /** Gives up an emergency, and alerts everyone else. */
+  pass: (conversation: Conversation) => void;
   logCall: (conversation: Conversation, spoke: boolean, onLogged?: () => void) => void;
   /** Sends a text to the customer now instead of in the morning. */
   sendNow: (conversation: Conversation) => void;
@@ -62,6 +64,10 @@ export function useChatActions(): ChatActions {
       const assignee = conversation.assignee?.id === me.id ? null : assigneeName(conversation);
       if (command.do === "assign" && assignee) {
         toast({ title: `Assigned to ${assignee}` });
+      }
+
+      if (command.do === "pass") {
+        toast({ title: "Passed to the team", text: "Alerts continue until someone claims the chat." });
       }
 
       if (command.do !== "close") {
@@ -134,6 +140,7 @@ export function useChatActions(): ChatActions {
     endWait: ({ id, last_seq }) => mutate({ id, command: { do: "endWait", seen: last_seq } }),
     markUrgent: ({ id }) => mutate({ id, command: { do: "markUrgent" } }),
     markNotUrgent: ({ id, last_seq }) => mutate({ id, command: { do: "markNotUrgent", seen: last_seq } }),
+    pass: ({ id }) => mutate({ id, command: { do: "pass" } }),
     close: ({ id, last_seq }, options) =>
       mutate({ id, command: { do: "close", seen: last_seq, ...options } }),
     logCall: ({ id, last_seq }, spoke, onLogged) =>

@@ -61,6 +61,13 @@ export function MoreMenu({
               ...online,
             },
           isOpen && { icon: "people", label: "Assign…", run: () => openDialog("give"), ...online },
+          isOpen &&
+            isUrgent && {
+              icon: "forward",
+              label: "Pass to the team",
+              run: () => actions.pass(chat),
+              ...online,
+            },
           !!chat.waiting_since && {
             icon: "archive",
             label: "No reply needed",
