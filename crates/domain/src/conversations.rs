@@ -13,6 +13,7 @@ pub mod rating;
 pub mod recovery;
 pub mod search;
 pub mod vcard;
+pub mod visitor_name;
 
 use std::time::Duration;
 

@@ -51,7 +51,7 @@ async fn non_latin_text_is_sent_unchanged(deskbell: &mut Deployment) {
     deskbell.admin().await.change_settings(|settings| settings["other_scripts"] = json!("named")).await;
     deskbell.website.start_chat(FirstMessage::new("你好，请问多少钱？")).await;
     let text = deskbell.wait_for_texts(OWNER, 2).await.remove(1);
-    assert!(text.body.contains(": New chat in Chinese http"), "{}", text.body);
+    assert!(text.body.contains(": New chat in Chinese from Visitor "), "{}", text.body);
     assert_eq!(text.segments, 1);
 }
 
@@ -137,7 +137,7 @@ async fn unanswered_chat_sends_reminder(deskbell: &mut Deployment) {
 }
 
 async fn follow_up_message_notifies_again(deskbell: &mut Deployment) {
-    let chat = deskbell.website.start_chat(FirstMessage::new("Can you come today?")).await;
+    let chat = deskbell.website.start_chat(FirstMessage::new("Can you come today?").with_name("Ada")).await;
     deskbell.first_text(OWNER).await;
     reply(deskbell, &chat, "When are you at home?").await;
     chat.send("After five.").await;
@@ -145,7 +145,7 @@ async fn follow_up_message_notifies_again(deskbell: &mut Deployment) {
     backdate_wait(deskbell, 1).await;
 
     let texts = deskbell.wait_for_texts(OWNER, 2).await;
-    assert!(texts[1].body.contains("New message: After five."), "{}", texts[1].body);
+    assert!(texts[1].body.contains("New message from Ada: After five."), "{}", texts[1].body);
 }
 
 async fn urgent_chat_sends_reminders_until_claimed(deskbell: &mut Deployment) {

@@ -50,12 +50,12 @@ test("chat can be claimed, assigned, closed, restored with Undo, and reopened", 
 
   const name = chatPane(page).locator("h1");
   await closeAnyway(page);
-  await expect(name, "opens the next waiting chat").toHaveText("Customer");
+  await expect(name, "opens the next waiting chat").toHaveText(/^Visitor \d{4}$/);
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(name).toHaveText("Maria Keller");
   await expect.poll(() => db.find(maria).status).toBe("waiting");
   await closeAnyway(page);
-  await expect(name).toHaveText("Customer");
+  await expect(name).toHaveText(/^Visitor \d{4}$/);
   await page.goto(`${server.url}/inbox/${maria}`);
   await page.getByRole("button", { name: "Reopen" }).click();
   await expect(page.getByRole("button", { name: "Close", exact: true })).toBeVisible();
@@ -155,7 +155,7 @@ test("closing a chat can be undone from another chat", async ({ page, server, db
   await page.goto(`${server.url}/inbox/${maria}`);
   await expect(page.getByRole("button", { name: "Claim chat" })).toBeVisible();
   await page.route("**/close?*", async (route) => {
-    await expect(chatPane(page).locator("h1")).toHaveText("Customer");
+    await expect(chatPane(page).locator("h1")).toHaveText(/^Visitor \d{4}$/);
     await route.continue();
   });
   await closeAnyway(page);

@@ -18,7 +18,7 @@ test("chats sort by urgency, then wait time, with live timers", { tag: "@quick" 
   const names = page.locator(`${rows} bdi`);
   await expect(names).toHaveText([
     "Maria Keller",
-    "Customer",
+    /^Visitor \d{4}$/,
     "Priya Raman",
     "Tom Baker",
     "Jonas",
@@ -92,9 +92,9 @@ test("unassigned, teammate, and urgent filters update live", async ({ page, serv
     await page.getByRole("menuitemradio", { name }).click();
   };
   await page.getByRole("button", { name: "Unassigned" }).click();
-  await expect(names).toHaveText(["Maria Keller", "Customer", "Priya Raman"]);
+  await expect(names).toHaveText(["Maria Keller", /^Visitor \d{4}$/, "Priya Raman"]);
   db.update(maria, { taker: "Olga" });
-  await expect(names).toHaveText(["Customer", "Priya Raman"]);
+  await expect(names).toHaveText([/^Visitor \d{4}$/, "Priya Raman"]);
   await filter("Assigned to Luis Ortega");
   await page.reload();
   await expect(names).toHaveText(["Tom Baker"]);
@@ -115,7 +115,7 @@ test("reordering pauses briefly while the pointer is over a row", async ({ page,
   await names.nth(1).hover();
   db.startChat("Ben", "Hello?", { urgent_since: ago(0) });
   await expect.poll(() => page.clock.runFor(10).then(() => page.title())).toContain("(5)");
-  await expect(names.nth(1)).toHaveText("Customer");
+  await expect(names.nth(1)).toHaveText(/^Visitor \d{4}$/);
   await page.clock.runFor(1_000);
   await expect(names.nth(1)).toHaveText("Ben");
 });
@@ -194,7 +194,7 @@ test("keyboard shortcuts cover the inbox workflow", async ({ page, server, db })
   await page.keyboard.press("j");
   await expect(chatPane(page).locator("h1")).toHaveText("Maria Keller");
   await page.keyboard.press("j");
-  await expect(chatPane(page).locator("h1")).toHaveText("Customer");
+  await expect(chatPane(page).locator("h1")).toHaveText(/^Visitor \d{4}$/);
   await page.keyboard.press("k", KEY_BY_KEY);
   await expect(chatPane(page).locator("h1")).toHaveText("Maria Keller");
   await page.keyboard.press("t");
@@ -213,7 +213,7 @@ test("keyboard shortcuts cover the inbox workflow", async ({ page, server, db })
   await page.keyboard.press("Escape");
   await expect(chatPane(page).locator("header")).toContainText("Replied");
   await page.keyboard.press("e");
-  await expect(chatPane(page).locator("h1")).toHaveText("Customer");
+  await expect(chatPane(page).locator("h1")).toHaveText(/^Visitor \d{4}$/);
   expect(db.find(maria).status).toBe("closed");
   await page.keyboard.press("Escape");
   await page.keyboard.press("?");

@@ -78,7 +78,7 @@ test("session works by keyboard from login to logout", async ({ page, server, db
 
   await tabTo(page, chatPane(page).getByRole("button", { name: "Close", exact: true }), "Shift+Tab");
   await page.keyboard.press("Enter");
-  await expect(chatPane(page).locator("h1"), "opens the next waiting chat").toHaveText("Customer");
+  await expect(chatPane(page).locator("h1"), "opens the next waiting chat").toHaveText(/^Visitor \d{4}$/);
   expect(db.find(maria)).toMatchObject({ status: "closed", assignee: { id: db.me.id } });
   await expectFocusVisible(page);
 

@@ -5,7 +5,6 @@ use std::time::Duration;
 use crate::notices::kind::NoticeKind;
 use crate::notices::template_facts::{Content, Customer, NoticeFacts};
 use crate::settings::NotificationSettings;
-use crate::text::labels::quote_excerpt;
 use crate::time::Timestamp;
 
 /// Time to open the chat before being texted. An open admin panel doesn't prove that anyone is watching it.
@@ -35,7 +34,7 @@ impl AssignmentNotice<'_> {
         if is_online && !self.is_urgent() { now.plus(ONLINE_GRACE_PERIOD) } else { now }
     }
 
-    /// The customer's first message provides the topic and replaces a missing name.
+    /// The customer's first message provides the topic.
     pub fn facts(
         self,
         customer: Option<&str>,
@@ -43,7 +42,7 @@ impl AssignmentNotice<'_> {
         settings: &NotificationSettings,
     ) -> NoticeFacts {
         let excerpt: String = first_message.chars().take(MAX_PREVIEW_CHARS).collect();
-        let topic = if customer.is_some() { format!(" \"{excerpt}\"") } else { String::new() };
+        let topic = format!(" \"{excerpt}\"");
         let preview = match self {
             Self::Assigned { assigner, is_urgent: true } => {
                 format!("URGENT. {assigner} assigned it to you. Text 1 to claim it.{topic}")
@@ -52,9 +51,10 @@ impl AssignmentNotice<'_> {
             Self::FollowUp => format!("Reminder to follow up.{topic}"),
         };
 
-        let name = customer.map_or_else(|| quote_excerpt(first_message), str::to_owned);
-        let content =
-            Content::Assignment { customer: Customer::named(Some(name)), is_urgent: self.is_urgent() };
+        let content = Content::Assignment {
+            customer: Customer::named(customer.map(str::to_owned)),
+            is_urgent: self.is_urgent(),
+        };
         NoticeFacts { business_name: settings.business_name.clone(), ..NoticeFacts::new(content, preview) }
     }
 }

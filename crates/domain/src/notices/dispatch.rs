@@ -419,6 +419,7 @@ impl<'a> Dispatch<'a> {
         }
 
         text.redact_filtered(&context.filtered, settings.country.unwrap_or(request.default_country));
+        text.name_visitors();
         (request.prepare)(&text.delivery, text.summary(settings, request).as_ref(), settings)
     }
 

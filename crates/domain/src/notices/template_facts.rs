@@ -134,6 +134,15 @@ impl NoticeFacts {
         }
     }
 
+    pub(super) fn customer_mut(&mut self) -> Option<&mut Customer> {
+        match &mut self.content {
+            Content::Chat(chat) => Some(&mut chat.customer),
+            Content::ChatUpdate(customer) | Content::Assignment { customer, .. } => Some(customer),
+            Content::UndeliveredReply(reply) => Some(&mut reply.customer),
+            _ => None,
+        }
+    }
+
     pub fn customer_name(&self) -> Option<&str> {
         self.customer()?.name.as_deref()
     }

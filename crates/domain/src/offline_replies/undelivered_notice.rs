@@ -29,7 +29,7 @@ pub struct UndeliveredReply<'a> {
     /// The recipient who replied by phone, or else an emergency's claimant.
     pub by_phone: Option<RecipientId>,
     pub is_urgent: bool,
-    pub name: Option<&'a str>,
+    pub name: &'a str,
     /// Identifies a customer who gave no name.
     pub opening: &'a str,
     /// The message that made the chat urgent. A teammate may not have seen it yet.
@@ -64,11 +64,11 @@ impl UndeliveredReply<'_> {
             cause.unwrap_or_default()
         );
 
-        let name =
-            nameless_label(self.name, self.opening, OPENING_CHARS).or_else(|| self.name.map(str::to_owned));
+        let name = nameless_label(Some(self.name), self.opening, OPENING_CHARS)
+            .unwrap_or_else(|| self.name.to_owned());
         let is_author_awake = author.is_some() && now.since(self.replied_at) < AWAKE_WINDOW;
         let content = Content::UndeliveredReply(UndeliveredFacts {
-            customer: Customer::named(name),
+            customer: Customer::named(Some(name)),
             seq: self.seq,
             ignores_quiet_hours: self.is_urgent || is_author_awake,
             withholds_link: false,

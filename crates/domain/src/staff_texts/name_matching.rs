@@ -6,6 +6,7 @@ use super::NotifiedChat;
 use super::parse_choice::parse_yes_no;
 use crate::conversations::no_reply_needed::needs_no_reply;
 use crate::conversations::vcard::without_summaries;
+use crate::conversations::visitor_name::is_visitor_name;
 use crate::notices::templates::sent_forms;
 use crate::offline_replies::sms_sender_name;
 use crate::text::simplify::simplify;
@@ -20,7 +21,7 @@ const SMS_CUSTOMER_PREFIX: &str = "phone";
 /// Names, and parts of names, that are also ordinary words.
 const COMMON_WORDS: [&str; 5] = ["the", "and", "will", "may", "mark"];
 /// Words that may come before a name.
-const LEAD_INS: [&str; 7] = [SMS_CUSTOMER_PREFIX, "to", "for", "mr", "mrs", "ms", "dr"];
+const LEAD_INS: [&str; 8] = [SMS_CUSTOMER_PREFIX, "visitor", "to", "for", "mr", "mrs", "ms", "dr"];
 pub(super) const APOSTROPHES: [char; 6] = ['\'', '’', '‘', 'ʼ', '`', '´'];
 const COLONS: [char; 2] = [':', '：'];
 const COMMAS: [char; 3] = [',', '،', '，'];
@@ -106,9 +107,9 @@ pub fn names_customer(text: &str, name: Option<&str>, phone: Option<&str>) -> bo
     may_address(text, name, phone) || name.is_some_and(|name| mentions(text, name, None))
 }
 
-/// Whether it's "Phone 0199" or "Hidden number".
+/// Whether it's "Phone 0199", "Hidden number", or "Visitor 4821".
 pub fn is_placeholder_name(name: &str) -> bool {
-    name == sms_sender_name(name.trim_start_matches(|c: char| !c.is_ascii_digit()))
+    is_visitor_name(name) || name == sms_sender_name(name.trim_start_matches(|c: char| !c.is_ascii_digit()))
 }
 
 /// The shortest way to address a customer.

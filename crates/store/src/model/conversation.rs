@@ -1,6 +1,7 @@
 use deskbell_domain::conversations::expiry::LastActivity;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::lifecycle::Chat;
+use deskbell_domain::conversations::visitor_name::visitor_name;
 use deskbell_domain::conversations::{Author, ConversationStatus, ReplySource};
 use deskbell_domain::notices::network_hash::NetworkQuota;
 use deskbell_domain::reports::ReportFilter;
@@ -56,6 +57,11 @@ pub struct Conversation {
 }
 
 impl Conversation {
+    /// What staff call the customer.
+    pub fn display_name(&self) -> String {
+        self.name.clone().unwrap_or_else(|| visitor_name(self.id))
+    }
+
     pub(crate) const fn state(&self) -> Chat {
         Chat {
             status: self.status,

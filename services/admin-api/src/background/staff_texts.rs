@@ -48,7 +48,7 @@ async fn notify_undelivered_file(state: &AppState) -> StoreResult<()> {
         && let Some(sender) = message.recipient_id
     {
         let is_photo = message.files.iter().all(|file| file.kind == FileKind::Photo);
-        let name = state.store.conversation(id).await?.and_then(|chat| chat.name);
+        let name = state.store.conversation(id).await?.map(|chat| chat.display_name());
         let receipt = format!(
             "{} not delivered to {}. Send it in the chat:",
             if is_photo { "photo" } else { "file" },

@@ -20,7 +20,7 @@ use maud::{Markup, html};
 use super::icons::{BACK, MORE, PHONE, SEND, icon};
 use super::layout::chat_page;
 use super::linkify::linkify;
-use super::status_line::{customer_name, is_waiting, status_line, texted_summary};
+use super::status_line::{is_waiting, status_line, texted_summary};
 use super::{CHAT_LIST_PATH, attachments, business_clock, chat_path};
 use crate::conversations::cancel_fallback_texts::on_view;
 use crate::principal::LinkHolder;
@@ -146,8 +146,8 @@ struct ChatPage<'a> {
 }
 
 impl ChatPage<'_> {
-    fn customer(&self) -> &str {
-        customer_name(&self.conversation)
+    fn customer(&self) -> String {
+        self.conversation.display_name()
     }
 
     /// The script replaces elements with `data-live` when they change.
@@ -195,7 +195,7 @@ impl ChatPage<'_> {
                     }
                 }
                 div {
-                    h1 { bdi { (chat.name.as_deref().or(chat.phone.as_deref()).unwrap_or("Customer")) } }
+                    h1 { bdi { (self.customer()) } }
                     @if chat.status == ConversationStatus::Waiting || self.is_escalating {
                         (self.action("take", "Claim chat"))
                     }
@@ -249,8 +249,9 @@ impl ChatPage<'_> {
             return html! { li.told { span { "Auto-reply: " bdi { (message.body) } } } };
         }
 
+        let customer = self.customer();
         let by = match (message.author, message.author_id, message.recipient_id) {
-            (Author::Visitor, ..) => self.customer(),
+            (Author::Visitor, ..) => customer.as_str(),
             _ if message.is_automated => "Integration",
             (Author::Agent, Some(user), _) => self.names.user_name(user),
             (Author::Agent, None, Some(recipient)) if recipient == self.holder.recipient_id => "You",

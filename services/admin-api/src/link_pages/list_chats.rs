@@ -11,7 +11,7 @@ use deskbell_store::model::link::OpenedChat;
 use maud::html;
 
 use super::layout::{list_page, problem_page, see_other};
-use super::status_line::{customer_name, is_waiting, status_line};
+use super::status_line::{is_waiting, status_line};
 use super::{business_clock, chat_path, is_background_refresh};
 use crate::principal::LinkHolder;
 use crate::state::AppState;
@@ -55,7 +55,7 @@ async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, P
             @for chat in &chats {
                 li {
                     a href=(chat_path(chat.id)) {
-                        strong { bdi { (customer_name(chat)) } }
+                        strong { bdi { (chat.display_name()) } }
                         @if let Some(opened) = reader_of(chat) {
                             span.by { (status_line(chat, opened.recipient_id, &names, &clock)) }
                         }

@@ -1,4 +1,4 @@
-//! A chat's customer name and status line, shared by the chat page and the list.
+//! A chat's status line, shared by the chat page and the list.
 
 use deskbell_domain::RecipientId;
 use deskbell_domain::business::local_time::BusinessClock;
@@ -10,10 +10,6 @@ use maud::{Markup, html};
 
 use crate::view::delivery::{Step, step};
 use crate::view::user::Names;
-
-pub(super) fn customer_name(chat: &Conversation) -> &str {
-    chat.name.as_deref().or(chat.phone.as_deref()).unwrap_or("a customer")
-}
 
 pub(super) fn is_waiting(chat: &Conversation) -> bool {
     chat.needs_reply_since().is_some()

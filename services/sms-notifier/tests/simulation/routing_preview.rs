@@ -136,7 +136,7 @@ async fn predict_notices(
             business_name,
             preview,
             waiting_s: round.notice.waited_s,
-            ..NoticeFacts::default()
+            ..NoticeFacts::first_message(Some("Ada"), "")
         };
         let input = |kind, at: Timestamp| {
             ComposeInput::new(kind, &facts, at.since(round.at), LINK, settings.other_scripts)
@@ -234,6 +234,7 @@ fn first_message(
         seq: 1,
         hazard: raised.urgency == Some(Urgency::Hazard),
         preview: message.to_owned(),
+        customer_name: "Ada".to_owned(),
         group_id: group_id.map(|id| id.to_string()).unwrap_or_default(),
         ..ChatEvent::default()
     };
@@ -250,7 +251,7 @@ fn first_message(
         token_hash: TokenHash::from_bytes([1; 32]),
         body: message.to_owned(),
         files: Default::default(),
-        visitor: Visitor { group_id, ..Visitor::default() },
+        visitor: Visitor { name: Some("Ada".to_owned()), group_id, ..Visitor::default() },
         now,
         repeat_at: settings.new_chat_reminder_at(raised.urgency.is_some(), now),
         urgency: raised.urgency.is_some().then_some(MessageUrgency::Guessed),

@@ -1,10 +1,16 @@
 /** The display name for a conversation. */
 
 import type { Conversation } from "../api/types.ts";
-import { formatPhone } from "../phone.ts";
 
-export function customerName({ name, email, phone }: Conversation): string {
-  return name?.trim() || email?.trim() || formatPhone(phone?.trim() ?? "") || "Customer";
+/** A visitor's digits are between 1000 and 9999, and come from the random end of the chat's ID. */
+const LOWEST_DIGITS = 1000;
+const DIGITS_RANGE = 9000;
+const RANDOM_HEX_CHARS = 8;
+
+/** A customer with no name is "Visitor 4821", as in the team's texts. Mirrors `visitor_name.rs`. */
+export function customerName({ id, name }: Pick<Conversation, "id" | "name">): string {
+  const digits = LOWEST_DIGITS + (Number.parseInt(id.slice(-RANDOM_HEX_CHARS), 16) % DIGITS_RANGE);
+  return name?.trim() || `Visitor ${digits}`;
 }
 
 /** Prefixes that aren't first names. */

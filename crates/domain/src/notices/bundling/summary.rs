@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use crate::business::local_time::BusinessClock;
 use crate::conversations::opening::{OPENING_CHARS, is_nameless, nameless_label, quote_opening};
+use crate::conversations::visitor_name::is_visitor_name;
 use crate::notices::excerpt::{SEPARATOR, whole_words};
 use crate::notices::priority::Priority;
 use crate::notices::template_facts::{NoticeFacts, TextLength};
@@ -58,10 +59,13 @@ impl BundleSummary {
             (Priority::urgent(facts.is_hazard()), facts.quota_usage().is_available())
         });
 
-        // In a flood, every chat may start with the same words.
-        let mut quotes = HashSet::new();
-        let mut names: Vec<_> = waiting.iter().filter_map(|(facts, _)| name(facts)).collect();
-        names.retain(|name| !name.starts_with('"') || quotes.insert(name.clone()));
+        // In a flood, every visitor may start with the same words, and one of them stands for all.
+        let mut openings = HashSet::from([quoted.and_then(|(facts, _)| visitor_opening(facts))]);
+        let listed = waiting.iter().filter(|notice| {
+            let is_quoted = quoted.is_some_and(|quoted| std::ptr::eq(quoted, *notice));
+            is_quoted || visitor_opening(notice.0).is_none_or(|opening| openings.insert(Some(opening)))
+        });
+        let names: Vec<_> = listed.filter_map(|(facts, _)| name(facts)).collect();
 
         let mut other_names = names.clone();
         let quoted_name = quoted.and_then(|(facts, _)| name(facts));
@@ -111,9 +115,19 @@ fn quote_chars(notices: &[(&NoticeFacts, Timestamp)]) -> Option<usize> {
     (share >= QUOTE_CHARS_MIN).then_some(share.min(OPENING_CHARS))
 }
 
+fn opening_of(facts: &NoticeFacts) -> Option<&str> {
+    facts.opening().or_else(|| facts.preview.split(SEPARATOR).next())
+}
+
+/// `None` for a customer who has a name or a number.
+fn visitor_opening(facts: &NoticeFacts) -> Option<String> {
+    let is_visitor = facts.customer_name().is_none_or(is_visitor_name);
+    quote_opening(opening_of(facts).filter(|_| is_visitor)?, OPENING_CHARS)
+}
+
 fn by_opening(facts: &NoticeFacts, chars_max: usize, clock: &BusinessClock) -> Option<String> {
     let name = facts.customer_name();
-    let opening = facts.opening().or_else(|| facts.preview.split(SEPARATOR).next())?;
+    let opening = opening_of(facts)?;
     match number_to_call(facts, clock) {
         Some(number) if is_nameless(name) => Some(format!("{number} {}", quote_opening(opening, chars_max)?)),
         _ => nameless_label(name, opening, chars_max),

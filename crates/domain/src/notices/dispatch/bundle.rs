@@ -4,6 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use super::recap::{SentText, omit_shown_messages};
 use super::{FilteredChat, LeaseRequest};
+use crate::conversations::visitor_name::visitor_name;
 use crate::delivery::Delivery;
 use crate::ids::ConversationId;
 use crate::notices::bundling::{BundleSummary, should_bundle};
@@ -72,6 +73,15 @@ impl Bundle {
         for notice in std::iter::once(&mut self.delivery).chain(&mut self.others) {
             if let Some(chat) = notice.conversation_id.and_then(|id| filtered.get(&id)) {
                 chat.redact(notice, country);
+            }
+        }
+    }
+
+    /// Staff reply by name, so every customer needs one.
+    pub(super) fn name_visitors(&mut self) {
+        for notice in std::iter::once(&mut self.delivery).chain(&mut self.others) {
+            if let (Some(chat), Some(customer)) = (notice.conversation_id, notice.facts.customer_mut()) {
+                customer.name.get_or_insert_with(|| visitor_name(chat));
             }
         }
     }

@@ -175,7 +175,7 @@ pub(crate) async fn notify_staff(
         replied_at: reply.created_at,
         by_phone: reply.recipient_id.or(claimant.map(|person| person.id)),
         is_urgent,
-        name: chat.name.as_deref(),
+        name: &chat.display_name(),
         opening: &opening,
         phone: chat.phone.as_deref(),
         has_email: chat.email.is_some(),

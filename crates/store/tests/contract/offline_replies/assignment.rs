@@ -79,7 +79,7 @@ async fn offline_assignee_is_texted_once_per_assignment(db: Db) {
     fixture.assign(id, Assignee::User(fixture.ana), false).await;
     assert_eq!(
         previews(&fixture.services.lease_texts().await),
-        [(fixture.anas_phone.phone.as_e164(), "Ben assigned it to you.")]
+        [(fixture.anas_phone.phone.as_e164(), "Ben assigned it to you. \"My tap drips\"")]
     );
 
     let sam = recipient(&fixture.services.db, Manager, 2);
@@ -96,7 +96,7 @@ async fn offline_assignee_is_texted_once_per_assignment(db: Db) {
         fixture.assign(id, to, false).await;
         assert_eq!(
             previews(&fixture.services.lease_texts().await),
-            [(phone.phone.as_e164(), "Ben assigned it to you.")]
+            [(phone.phone.as_e164(), "Ben assigned it to you. \"My tap drips\"")]
         );
     }
 }
