@@ -40,7 +40,7 @@ class DailyUse(StackTest):
         self.client.wait_for_text("Ada")
         # Other tests leave nameless callers, who could also be Ada. A misspelled name always gets the same question.
         self.client.twilio("POST", "inbound", {"from": OWNER, "body": "Aida: We can come at noon."})
-        self.client.wait_for_text("no match for")
+        self.client.wait_for_text("no customer named")
         self.client.twilio("POST", "inbound", {"from": OWNER, "body": "Ada"})
         wait_until("the text arrives", lambda: "at noon" in str(self.client.customer("GET", chat, "messages")))
         self.client.admin("POST", f"{chat.path}/messages", {"client_message_id": new_id(), "body": "On my way."})

@@ -1,7 +1,9 @@
 //! Decides which customer, if any, a staff text is for. The rules are in `router.rs`.
 
+mod command;
 mod doubt;
 mod introductions;
+mod label;
 mod name_matching;
 mod parse_choice;
 mod phone_auto_replies;
@@ -17,16 +19,16 @@ use crate::ids::ConversationId;
 use crate::text::labels;
 use crate::time::Timestamp;
 
+pub use command::Command;
 pub use doubt::{Doubt, TypedName};
 pub use introductions::possible_names;
-pub use name_matching::{
-    is_placeholder_name, is_same_number, may_address, names_customer, short_name, without_addressee,
-};
+pub use label::Choice;
+pub use name_matching::{is_placeholder_name, is_same_number, may_address, names_customer};
 pub use parse_choice::{is_same_text, is_yes};
 pub use phone_auto_replies::{
     is_approving_reaction, is_automatic, is_definite_auto_reply, own_words, should_ignore,
 };
-pub use question::{ClaimOffer, ClosedQuestion, NameOffer, Question, QuestionKind};
+pub use question::{NameOffer, Question};
 pub use router::{route, tick};
 pub use sms_thread::{OurCall, SmsThread};
 pub use thread_state::ThreadState;
@@ -57,7 +59,8 @@ pub struct NotifiedChat {
     pub is_unannounced: bool,
     /// Whether the chat is escalating to the team, or became urgent after the last reply.
     pub is_newly_urgent: bool,
-    pub is_unclaimed_emergency: bool,
+    /// Whether it's urgent and open, even if it has had a reply.
+    pub is_urgent: bool,
     pub is_closed: bool,
     /// Whether the customer's next request would start a new chat.
     pub has_expired: bool,
@@ -120,19 +123,22 @@ pub struct Activity {
     /// When a call ended or a delayed text arrived. Otherwise the same as `at`.
     pub until: Timestamp,
     pub is_urgent: bool,
-    /// Whether it's a text in this thread about this chat alone.
-    pub is_single_text: bool,
 }
 
 impl Activity {
     /// Something other than a notification.
     pub const fn new(kind: ActivityKind, chat: Option<ConversationId>, at: Timestamp) -> Self {
-        Self { kind, chat, at, until: at, is_urgent: false, is_single_text: false }
+        Self { kind, chat, at, until: at, is_urgent: false }
     }
 
     /// Anything but our own responses can change who the sender has in mind.
     fn is_news(&self) -> bool {
         self.kind != ActivityKind::Receipt
+    }
+
+    /// Whether it may have shown a customer's message.
+    pub const fn is_notification(&self) -> bool {
+        matches!(self.kind, ActivityKind::Notification | ActivityKind::Reminder | ActivityKind::Other)
     }
 
     fn is_about(&self, chat: &NotifiedChat) -> bool {
@@ -163,8 +169,18 @@ pub struct Decision<'a> {
     pub action: ReplyAction<'a>,
     /// The thread's next state.
     pub state: ThreadState,
-    /// Whether the texts held so far are discarded and reported.
-    pub drops_held: bool,
+    pub held: HeldTexts,
+}
+
+/// What becomes of the texts held so far.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum HeldTexts {
+    /// They stay, unless the action sends them.
+    Keep,
+    /// They stay, and the response ends with their question.
+    AskAgain,
+    /// They're discarded and reported.
+    Drop,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -173,18 +189,17 @@ pub enum ReplyAction<'a> {
     Forward {
         chat: ConversationId,
         text: &'a str,
+        /// What follows the name. A held text with these words was retyped, so it isn't reported as unsent.
+        without_name: &'a str,
         needs_receipt: bool,
     },
     /// Sends the held texts to this chat.
     Select(ConversationId),
-    /// Also accepts the question's [`NameOffer`].
-    SelectAndName(ConversationId),
-    Claim(ConversationId),
-    /// Marks the chat as needing no reply.
-    Dismiss(ConversationId),
-    /// Asks whether this emergency is a false alarm.
-    AskUrgency(ClaimOffer),
-    MarkNotUrgent(ConversationId),
+    /// Also saves the name of a customer who had none.
+    SelectAndName(NameOffer),
+    Run(Command, ConversationId),
+    /// Asks for the command again, with one of these customers' names. Nothing is stored, because that says it all.
+    AskForName(Command, Vec<ConversationId>),
     /// Sends the question in the next state, and holds `text` for it.
     Ask {
         text: Option<&'a str>,
@@ -198,10 +213,12 @@ pub enum ReplyAction<'a> {
 pub enum Reason {
     Discarded,
     Expired,
-    /// An answer arrived after its question expired.
-    TooLate,
+    /// It looks like an answer, but no question is open.
+    Stray,
     TooManyHeld,
     NoChat,
+    /// Only an emergency can be passed.
+    NoEmergency,
     /// An emergency, or a message that the sender hasn't seen, can't be dismissed.
     NeedsReply,
     /// The sender hasn't seen the chat's latest urgent message.

@@ -85,15 +85,21 @@ pub(crate) fn due_notice(chat: ConversationId, event: EventId, notice: WaitNotic
 /// A question is logged once for each chat that it offers.
 pub(crate) fn staff_text(sid: &str, text: &StaffText) {
     let (outcome, reason) = match &text.outcome {
-        StaffTextOutcome::Quiet => return,
+        StaffTextOutcome::Quiet => {
+            let Some(question) = &text.open_question else { return };
+            ("needs confirmation", Some(format!("{:?}", question.doubt)))
+        }
         StaffTextOutcome::Sent { .. } => ("added to the chat", None),
         StaffTextOutcome::Claimed { by: None, .. } => ("claimed the chat", None),
         StaffTextOutcome::Claimed { .. } => ("couldn't claim a teammate's chat", None),
-        StaffTextOutcome::Closed(_) => ("couldn't claim a closed chat", None),
+        StaffTextOutcome::Closed(_) => ("was about a closed chat", None),
         StaffTextOutcome::Dismissed(_) => ("ended the wait", None),
         StaffTextOutcome::MarkedNotUrgent { .. } => ("marked the chat not urgent", None),
-        StaffTextOutcome::UrgencyQuestion { .. } => ("needs confirmation", None),
-        StaffTextOutcome::Question(question) => ("needs confirmation", Some(format!("{:?}", question.doubt))),
+        StaffTextOutcome::Passed { .. } => ("passed the emergency", None),
+        StaffTextOutcome::NoOneToAlert(_) => ("had no one to pass the emergency to", None),
+        StaffTextOutcome::NeedsName(request) => {
+            ("needs a customer's name", Some(format!("{:?}", request.command)))
+        }
         StaffTextOutcome::Declined(reason) => ("not sent", Some(format!("{reason:?}"))),
         StaffTextOutcome::UnsupportedAttachment(_) => ("had an unsupported attachment", None),
     };
@@ -111,7 +117,7 @@ pub(crate) fn staff_text(sid: &str, text: &StaffText) {
         });
     };
 
-    let chats = text.outcome.chats();
+    let chats = text.outcome_chats();
     if chats.is_empty() {
         log(None);
     }

@@ -102,7 +102,7 @@ const APP_SUBSTITUTIONS: [(&str, &str); 7] = [
     ("Sam texts: I will", "Sam answers Jo: I will"),
     ("12:31  Leo texts: 1", "12:31  Leo takes: Tom"),
     ("Sam texts: We can", "Sam answers Uma: We can"),
-    ("15:03  Sam texts: 2", ""),
+    ("15:03  Sam texts: Uma", ""),
     ("Mia texts: Every", "Mia answers Will: Every"),
     ("08:34  Leo texts: 1", "08:34  Leo takes: Abe"),
 ];

@@ -7,6 +7,7 @@ mod callers;
 mod mobile_app;
 mod on_call;
 mod repeat_customers;
+mod visitor_digits;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -47,6 +48,8 @@ pub struct ScriptRunner {
     /// Customers who have left the website, with the numbers that they gave.
     offline_customers: BTreeMap<String, String>,
     flood_chats: Vec<Uuid>,
+    /// Everyone who wrote in any flood, even if their chat is closed.
+    strangers: Vec<Uuid>,
     /// Each recipient's browser.
     browsers: BTreeMap<String, ChatLink>,
     /// Each recipient's app, and how many of its pushes are already in the transcript.
@@ -91,6 +94,7 @@ impl ScriptRunner {
             chats: BTreeMap::new(),
             offline_customers: BTreeMap::new(),
             flood_chats: Vec::new(),
+            strangers: Vec::new(),
             browsers: BTreeMap::new(),
             apps: BTreeMap::new(),
             opens_pushes: false,
@@ -178,10 +182,11 @@ impl ScriptRunner {
     pub async fn finish(mut self) -> String {
         self.advance_to(self.day.plus(DAY * (self.days + 1))).await;
         self.deskbell.check_invariants().await;
+        let transcript = self.without_digits(self.transcript.clone());
         self.shutdown.cancel();
         let result = tokio::task::spawn_blocking(|| self.running.join()).await.expect("join task completes");
         result.expect("services don't panic").expect("services shut down cleanly");
-        self.transcript
+        transcript
     }
 
     /// Saves the customer's phone or email and marks them offline directly, since presence expiry ignores the

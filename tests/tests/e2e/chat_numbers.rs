@@ -35,7 +35,7 @@ async fn thread_survives_outage_and_ends_when_links_are_revoked(deskbell: &mut D
 
     deskbell.twilio.receive(in_thread("I'm driving")).await.expect("simulator accepts the text");
     eventually("the owner is asked to confirm", SOON, async || {
-        deskbell.texts_to(OWNER).into_iter().find(|text| text.body.contains("to Ada? 1 yes"))
+        deskbell.texts_to(OWNER).into_iter().find(|text| text.body.contains("to Ada? Text Yes or No"))
     })
     .await;
     deskbell
@@ -52,7 +52,7 @@ async fn thread_survives_outage_and_ends_when_links_are_revoked(deskbell: &mut D
     deskbell.twilio.receive(sms(OWNER, "1")).await.expect("simulator accepts the text");
     deskbell.twilio.receive(sms(OWNER, "Ada: 80")).await.expect("simulator accepts the text");
     eventually("the reply is held instead of sent to Ben", SOON, async || {
-        deskbell.texts_to(OWNER).into_iter().find(|text| text.body.contains("no match for \"Ada\""))
+        deskbell.texts_to(OWNER).into_iter().find(|text| text.body.contains("no customer named \"Ada\""))
     })
     .await;
     wait_for_replies(&chat, &["Hello", "At ten"]).await;

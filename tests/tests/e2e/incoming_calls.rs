@@ -118,7 +118,7 @@ async fn text_after_a_call_needs_a_name(deskbell: &mut Deployment) {
         deskbell.texts_to(OWNER).into_iter().map(|text| text.body).find(|body| body.contains("Gate code"))
     })
     .await;
-    assert!(question.contains("who gets \"Gate code 4471\"? Text a customer's name"), "{question}");
+    assert!(question.contains("who gets \"Gate code 4471\"?"), "{question}");
     let ended = "reply_topics WHERE ends_at < (SELECT max(received_at) FROM sms_answers)";
     assert_eq!(deskbell.database().count(ended).await, 1);
 }

@@ -50,8 +50,8 @@ async fn photos_reach_chosen_customer_and_are_deleted_from_twilio(deskbell: &mut
 
     let pictures = vec![picture(10), NewMedia { late_for: 2, ..picture(20) }, picture(30)];
     deliver_sms(deskbell, NewInbound { media: pictures, times: Some(2), ..sms(OWNER, "") }).await;
-    assert!(deskbell.wait_for_texts(OWNER, 3).await[2].body.contains("to Ben? 1 yes, 2 Ada"));
-    deliver_sms(deskbell, sms(OWNER, "2")).await;
+    assert!(deskbell.wait_for_texts(OWNER, 3).await[2].body.contains("Text Ben, Ada, or No"));
+    deliver_sms(deskbell, sms(OWNER, "Ada")).await;
     deliver_sms(deskbell, NewInbound { media: vec![picture(50)], ..sms(OWNER, "Ada") }).await;
     assert_eq!(widths(async || message_at(&ada, 2).await).await, [10, 20, 30]);
     assert_eq!(widths(async || message_at(&ada, 3).await).await, [50]);

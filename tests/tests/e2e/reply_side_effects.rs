@@ -130,5 +130,5 @@ async fn busy_owner_still_gets_receipts(deskbell: &mut Deployment) {
     }
     while widget.frame_of_type("message").await["seq"] != 22 {}
     send_sms(deskbell, OWNER, "0").await;
-    wait_for_text(deskbell, OWNER, "nothing to discard").await;
+    wait_for_text(deskbell, OWNER, "no question is open").await;
 }

@@ -14,6 +14,7 @@ e2e_tests! {
     non_replies_are_not_forwarded,
     ambiguous_reply_prompts_for_customer,
     texting_one_claims_chat with with_manager(),
+    passing_an_emergency_alerts_the_others with with_manager(),
 }
 
 pub fn with_manager() -> Setup {
@@ -56,8 +57,12 @@ async fn staff_text_reaches_customer_once(deskbell: &mut Deployment) {
     deskbell.first_text(OWNER).await;
     deliver_sms(deskbell, NewInbound { times: Some(2), ..sms(OWNER, "Yes") }).await;
     let prompt = deskbell.wait_for_texts(OWNER, 2).await.remove(1);
-    assert!(prompt.body.contains("to Ada? 1 yes"), "an immediate reply needs confirmation: {}", prompt.body);
-    deliver_sms(deskbell, sms(OWNER, "1")).await;
+    assert!(
+        prompt.body.contains("Text Ada, or No"),
+        "an immediate reply needs confirmation: {}",
+        prompt.body
+    );
+    deliver_sms(deskbell, sms(OWNER, "Ada")).await;
     wait_for_replies(&chat, &["Yes"]).await;
     deliver_sms(deskbell, sms(OWNER, " On my way, 20 min\n")).await;
     wait_for_replies(&chat, &["Yes", "On my way, 20 min"]).await;
@@ -120,14 +125,14 @@ async fn ambiguous_reply_prompts_for_customer(deskbell: &mut Deployment) {
 
     deliver_sms(deskbell, sms(OWNER, "On my way")).await;
     let prompt = deskbell.wait_for_texts(OWNER, 3).await.remove(2);
-    assert!(prompt.body.contains("send \"On my way\" to Ben? 1 yes, 2 Ada, 0 discard"), "{}", prompt.body);
+    assert!(prompt.body.contains("who gets \"On my way\"? Text Ben, Ada, or No"), "{}", prompt.body);
     deliver_sms(deskbell, sms(OWNER, "ada")).await;
     wait_for_replies(&ada, &["On my way"]).await;
 
     deliver_sms(deskbell, sms(OWNER, "Tomorrow")).await;
     let prompt = deskbell.wait_for_texts(OWNER, 4).await.remove(3);
-    assert!(prompt.body.contains("to Ada? 1 yes, 2 Ben"), "{}", prompt.body);
-    deliver_sms(deskbell, sms(OWNER, "2")).await;
+    assert!(prompt.body.contains("Text Ada, Ben, or No"), "{}", prompt.body);
+    deliver_sms(deskbell, sms(OWNER, "Ben")).await;
     wait_for_replies(&ben, &["Tomorrow"]).await;
     wait_for_replies(&ada, &["On my way"]).await;
 }
@@ -142,6 +147,19 @@ async fn texting_one_claims_chat(deskbell: &mut Deployment) {
     assert!(claimed.body.contains("Your reply: you claimed the chat with Ada"), "{}", claimed.body);
     let notice = deskbell.wait_for_texts(MANAGER, 2).await.remove(1);
     assert!(notice.body.contains("Owner claimed it"), "{}", notice.body);
+    wait_for_replies(&chat, &[]).await;
+}
+
+async fn passing_an_emergency_alerts_the_others(deskbell: &mut Deployment) {
+    let chat = deskbell.website.start_chat(FirstMessage::new("Burst pipe").with_name("Ada").urgent()).await;
+    deskbell.wait_for_texts(OWNER, 1).await;
+    deskbell.wait_for_texts(MANAGER, 1).await;
+
+    deliver_sms(deskbell, sms(OWNER, "PASS")).await;
+    let alert = deskbell.wait_for_texts(MANAGER, 2).await.remove(1);
+    assert!(alert.body.contains("(Owner can't take it) from Ada: Burst pipe"), "{}", alert.body);
+    let receipt = deskbell.wait_for_texts(OWNER, 2).await.remove(1);
+    assert!(receipt.body.contains("alerting everyone else about Ada"), "{}", receipt.body);
     wait_for_replies(&chat, &[]).await;
 }
 

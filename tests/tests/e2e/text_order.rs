@@ -48,10 +48,10 @@ async fn questions_reach_the_owner_in_order(deskbell: &mut Deployment) {
 
     delay_next_text(deskbell, OWNER);
     deliver_sms(deskbell, sms(OWNER, "On my way")).await;
-    deliver_sms(deskbell, sms(OWNER, "0")).await;
+    deliver_sms(deskbell, sms(OWNER, "No")).await;
 
     let texts = deskbell.wait_for_texts(OWNER, 4).await;
-    assert!(texts[2].body.contains("1 yes") && texts[3].body.contains("discarded"), "{texts:?}");
+    assert!(texts[2].body.contains("who gets") && texts[3].body.contains("discarded"), "{texts:?}");
 }
 
 /// Returns once the receipt for Boris's first text has been refused, and is waiting for its retry.

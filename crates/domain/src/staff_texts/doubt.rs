@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use super::Command;
+
 /// Why a question is asked or repeated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Doubt {
@@ -16,10 +18,13 @@ pub enum Doubt {
     OtherCustomerWaiting,
     LateAndShort,
     DuringOurCall,
-    /// It may be meant for us and not for a customer: "2 it's spam", or the same `2` again.
-    MayBeAnswer,
+    /// The sender did something else, and a text is still held.
+    StillHeld,
     /// An upgrade or a restore left texts held without a question.
     LostQuestion,
+
+    // About any message
+    MayBeCommand(Command),
 
     // About an address
     /// No chat has this name or number. Also used for an answer.
@@ -30,18 +35,13 @@ pub enum Doubt {
     UnannouncedChat,
     RecentStranger,
 
-    // About a command
-    SeveralToClaim,
-    /// Dismissing a chat stops its reminders, so it's always confirmed.
-    UnconfirmedDismissal,
-
     // About an answer
     /// The name is a guess, isn't unique, or belongs to a chat that the sender may not know.
     UncertainAnswer,
-    /// It may have been meant to claim an urgent chat.
-    AnswerMayBeClaim,
-    /// It was written before the question arrived, or may be about something that came after it.
-    CrossedAnswer,
+    /// A name says who, but not which of the held texts.
+    SeveralHeld,
+    /// "Yes" or a digit doesn't say who.
+    NamelessAnswer,
 }
 
 /// What the sender typed where we expected a name. Doubts are logged, so `Debug` hides it.

@@ -1,7 +1,9 @@
 //! Finds the words that may be a nameless customer's name. They only ever suggest a customer.
 
 use super::NotifiedChat;
-use super::name_matching::{APOSTROPHES, is_capitalized, is_greeting, is_part_of, opens_with};
+use super::name_matching::{
+    APOSTROPHES, is_capitalized, is_greeting, is_part_of, is_stock_reply, opens_with,
+};
 use crate::text::simplify::simplify;
 
 const WEEKDAYS: [&str; 7] = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
@@ -10,15 +12,16 @@ const BEFORE_OWN_NAME: [&str; 9] =
     [" this is ", " it s ", " its ", " i m ", " im ", " i am ", " my name is ", " soy ", " me llamo "];
 const NAME_CHARS_MAX: usize = 20;
 
-/// The words that are capitalized in mid-sentence, except weekdays and parts of `our_names`.
+/// The words that are capitalized in mid-sentence, except weekdays, stock replies, and parts of `our_names`. A form's
+/// answer starts a sentence: "Service: Repair".
 pub fn possible_names(introduction: &str, our_names: &[String]) -> Vec<String> {
     introduction
-        .split(['.', '!', '?', '\n'])
+        .split(['.', '!', '?', ':', '\n'])
         .flat_map(|sentence| {
             let words = sentence.split_whitespace().map(without_punctuation);
             words.filter(|word| !word.is_empty()).skip(1)
         })
-        .filter(|word| looks_like_name(word) && !is_weekday(word))
+        .filter(|word| looks_like_name(word) && !is_weekday(word) && !is_stock_reply(word))
         .filter(|word| !our_names.iter().any(|name| is_part_of(word, name)))
         .map(str::to_owned)
         .collect()
@@ -87,6 +90,7 @@ mod tests {
             ("Hi I'm Mary-Ann, Ada's tenant", "Mary-Ann"),
             ("Come Weds or Friday, ASAP\n- Toilet leaks", ""),
             ("this is hank", ""),
+            ("Q5: Yes\nService: Repair\nAny pets, No", ""),
         ] {
             assert_eq!(possible_names(introduction, &["Sam Miller".to_owned()]).join(" "), expected);
         }

@@ -2,11 +2,13 @@
 
 use std::cmp::Reverse;
 
+use unicode_normalization::char::is_combining_mark;
+
 use super::NotifiedChat;
 use super::parse_choice::parse_yes_no;
 use crate::conversations::no_reply_needed::needs_no_reply;
 use crate::conversations::vcard::without_summaries;
-use crate::conversations::visitor_name::is_visitor_name;
+use crate::conversations::visitor_name::{is_visitor_name, long_visitor_digits, visitor_digits};
 use crate::notices::templates::sent_forms;
 use crate::offline_replies::sms_sender_name;
 use crate::text::simplify::simplify;
@@ -20,6 +22,8 @@ const PREFIX_WORDS_MAX: usize = 4;
 const SMS_CUSTOMER_PREFIX: &str = "phone";
 /// Names, and parts of names, that are also ordinary words.
 const COMMON_WORDS: [&str; 5] = ["the", "and", "will", "may", "mark"];
+/// More such names. Mentioning one is worth a question, but starting a text with one isn't an address.
+const COMMON_FIRST_WORDS: [&str; 2] = ["bill", "hope"];
 /// Words that may come before a name.
 const LEAD_INS: [&str; 8] = [SMS_CUSTOMER_PREFIX, "visitor", "to", "for", "mr", "mrs", "ms", "dr"];
 pub(super) const APOSTROPHES: [char; 6] = ['\'', '’', '‘', 'ʼ', '`', '´'];
@@ -51,9 +55,38 @@ pub(super) fn split_prefix<'t>(text: &'t str, chats: &[NotifiedChat]) -> Option<
     Some((name.trim(), rest.trim()))
 }
 
-/// The message in a text that's known to start with `Ada:`.
-pub fn without_addressee(text: &str) -> &str {
-    text.split_once(COLONS).map_or(text, |(_, message)| message.trim())
+/// Each way to split a name off the start of a text, longest name first. The rest keeps its punctuation.
+pub(super) fn name_splits(text: &str) -> impl Iterator<Item = (&str, &str)> {
+    let is_separator = |c: char| c.is_whitespace() || COLONS.contains(&c) || COMMAS.contains(&c);
+    let splits = text.match_indices(is_separator).map(|(at, _)| text.split_at(at));
+
+    let ends_with_word = |name: &str| name.trim_end_matches(['.', '!', '?', '"', '”']).ends_with(is_in_word);
+    let splits: Vec<_> = splits.filter(|(name, _)| ends_with_word(name)).take(PREFIX_WORDS_MAX).collect();
+    splits.into_iter().rev()
+}
+
+/// What follows a name, and whether a colon or comma came between them.
+pub(super) fn after_name(rest: &str) -> (&str, bool) {
+    let is_mark = |c: char| COLONS.contains(&c) || COMMAS.contains(&c);
+    let spaced_mark = || rest.trim_start().strip_prefix(is_mark).filter(|after| after.starts_with(' '));
+    if let Some(message) = rest.strip_prefix(is_mark).or_else(spaced_mark) {
+        return (message.trim(), true);
+    }
+
+    let rest = rest.trim();
+    let after_dash = rest.strip_prefix(['-', '–', '—']).filter(|after| after.starts_with(' '));
+    (after_dash.map_or(rest, str::trim_start), false)
+}
+
+/// The message in a text that starts with this name and a colon, or else the whole text.
+pub(super) fn without_addressee<'t>(text: &'t str, name: &str) -> &'t str {
+    let is_address = |start: &str| is_start_of(start, name) || is_start_of(name, start);
+    match text.split_once(COLONS) {
+        Some((start, message)) if is_address(start) && may_be_name(start) && !message.trim().is_empty() => {
+            message.trim()
+        }
+        _ => text,
+    }
 }
 
 /// The typed name as it's spelled in `written`, if every word of it is there.
@@ -67,7 +100,7 @@ pub(super) fn as_written(typed: &str, written: &[String]) -> Option<String> {
 /// The name in `Priya, it's 1850`. Customers choose their own names, so "OK," never counts.
 pub(super) fn name_before_comma(text: &str) -> Option<&str> {
     let (name, rest) = without_summaries(text).split_once(COMMAS)?;
-    let is_word = name.contains(char::is_numeric) || needs_no_reply(name) || parse_yes_no(name).is_some();
+    let is_word = name.contains(char::is_numeric) || is_stock_reply(name);
     (!is_word && !rest.trim().is_empty()).then_some(name)
 }
 
@@ -87,6 +120,11 @@ pub(super) fn name_after_greeting(text: &str) -> Option<&str> {
         }
     }
     (end > 0).then(|| rest[..end].trim_start())
+}
+
+/// "Yes", "No", "OK", or "Thanks".
+pub(super) fn is_stock_reply(text: &str) -> bool {
+    needs_no_reply(text) || parse_yes_no(text).is_some()
 }
 
 /// False for "I" and "ASAP".
@@ -113,7 +151,7 @@ pub fn is_placeholder_name(name: &str) -> bool {
 }
 
 /// The shortest way to address a customer.
-pub fn short_name(name: &str) -> Option<&str> {
+pub(super) fn short_name(name: &str) -> Option<&str> {
     let first = name.split_whitespace().find(|word| !words(word).is_empty())?;
     Some(first.trim_end_matches(COMMAS))
 }
@@ -132,8 +170,7 @@ pub(super) fn may_open_with_name_of(text: &str, chat: &NotifiedChat) -> bool {
     let is_distinctive = first.chars().count() >= MIN_NAME_LETTERS
         && !first.contains(char::is_numeric)
         && !COMMON_WORDS.contains(&&*first)
-        && !needs_no_reply(&first)
-        && parse_yes_no(&first).is_none();
+        && !is_stock_reply(&first);
 
     let lines = chat.introduction.as_deref().unwrap_or_default().lines();
     let mut written = lines.flat_map(|line| line.split_whitespace().enumerate());
@@ -160,19 +197,72 @@ pub(super) fn find(chats: &[NotifiedChat], is_match: impl Fn(&NotifiedChat) -> b
 /// Requires the number or the whole first name: "Mon" may be a day, and "Price" may not be a surname.
 pub(super) fn is_addressed_as(typed: &str, chat: &NotifiedChat) -> bool {
     let typed_words = words(typed);
-    let is_match = |name: Vec<String>| {
-        name.first().is_some_and(|first| typed_words.first() == Some(first))
-            && typed_words[1..].iter().all(|word| name[1..].iter().any(|part| part.starts_with(word)))
+    let Some((first, others)) = typed_words.split_first() else { return false };
+
+    // "Dana R" may be Dana Ruiz, but "Maria ok" isn't Maria Okafor.
+    let is_match =
+        |part: &String, word: &String| part == word || (word.chars().count() == 1 && part.starts_with(word));
+    let is_name = |name: &Vec<String>| {
+        name.first() == Some(first)
+            && others.iter().all(|word| name[1..].iter().any(|part| is_match(part, word)))
     };
-    // Phones still show "Phone 0199" after the customer gets a name.
-    let placeholder = chat.phone.as_deref().and_then(phone_digits).map(|digits| sms_sender_name(&digits));
-    let names = chat.name.iter().chain(&placeholder);
-    is_same_number(typed, chat) || names.flat_map(|name| spellings(name)).any(is_match)
+    is_same_number(typed, chat) || names_of(chat).iter().any(is_name)
+}
+
+/// Stricter, for a name with no punctuation after it: in "Robert I can come", the "I" is no initial.
+pub(super) fn is_label_of(typed: &str, chat: &NotifiedChat) -> bool {
+    let typed = words(typed);
+    !typed.is_empty() && names_of(chat).iter().any(|name| name.starts_with(&typed))
+}
+
+/// Whether `typed` is the first words of `name`.
+pub(super) fn is_start_of(typed: &str, name: &str) -> bool {
+    let typed = words(typed);
+    !typed.is_empty() && spellings(name).iter().any(|name| name.starts_with(&typed))
+}
+
+/// The words of each name that a customer goes by. Phones still show their digits after they get a name.
+fn names_of(chat: &NotifiedChat) -> Vec<Vec<String>> {
+    let has_visitor_digits = chat.name.is_none() || !chat.has_expired;
+    let digits = has_visitor_digits.then(|| visitor_digits(chat.id)).into_iter();
+    let digits = digits.chain(last_digits(chat)).chain([long_visitor_digits(chat.id)]);
+
+    chat.name.iter().flat_map(|name| spellings(name)).chain(digits.map(|digits| vec![digits])).collect()
+}
+
+/// The digits in "Phone 0199".
+pub(super) fn last_digits(chat: &NotifiedChat) -> Option<String> {
+    let number = phone_digits(chat.phone.as_deref()?)?;
+    words(&sms_sender_name(&number)).pop()
 }
 
 /// Where a name is expected, a surname is enough.
 pub(super) fn is_named(typed: &str, chat: &NotifiedChat) -> bool {
     is_addressed_as(typed, chat) || chat.name.iter().any(|name| is_part_of(typed, name))
+}
+
+/// Whether a name is only digits, such as "4821" or "Visitor 4821". They'd mean nothing to the customer.
+pub(super) fn is_digits(name: &str) -> bool {
+    words(name).iter().all(|word| word.chars().all(char::is_numeric))
+}
+
+/// Whether a sentence could start with this name by chance: "Will do", "Bill is 200", or "So sorry".
+pub(super) fn is_ordinary_word(name: &str) -> bool {
+    let [word] = &words(name)[..] else { return false };
+    word.chars().count() < MIN_NAME_LETTERS
+        || COMMON_WORDS.contains(&&**word)
+        || COMMON_FIRST_WORDS.contains(&&**word)
+}
+
+/// Names are compared by their words, which would take "Dana 👍" for Dana, and "$4821" for a visitor.
+pub(super) fn has_only_words(name: &str) -> bool {
+    let is_plain =
+        |c: char| is_in_word(c) || c.is_whitespace() || APOSTROPHES.contains(&c) || "-.()+\"“”".contains(c);
+    name.trim_end_matches(['!', '?']).trim_end_matches(COLONS).trim_end_matches(COMMAS).chars().all(is_plain)
+}
+
+fn is_in_word(c: char) -> bool {
+    c.is_alphanumeric() || is_combining_mark(c)
 }
 
 /// "Hi Cyd" is a message for Cyd, not the answer to a question.
@@ -218,11 +308,6 @@ pub(super) fn opens_with(text: &str, name: &str) -> bool {
 pub(super) fn opens_with_chat(text: &str, chat: &NotifiedChat) -> bool {
     chat.name.iter().chain(&chat.possible_names).any(|name| opens_with(text, name))
         || leading_number(text).is_some_and(|number| is_same_number(number, chat))
-}
-
-/// "Leo, can you take this one?"
-pub(super) fn is_question_to(text: &str, name: &str) -> bool {
-    opens_with(text, name) && text.contains(['?', '؟'])
 }
 
 /// Whether the text contains a part of `name` that `own_name` doesn't share.

@@ -7,19 +7,19 @@
 //!
 //! 1. [`Situation`] sums up what the phone has shown.
 //! 2. [`Input`] says what kind of text this is.
-//! 3. One match decides. A message is checked by [`check_address`] if it starts with `Dana:`, `Dana,`, or
-//!    `Hi Dana`, and otherwise by [`check_plain_text`]. A bare first word isn't an address: "Bill is 200".
+//! 3. One match decides. A message is checked by [`check_address`] if it starts with a customer's name, and otherwise
+//!    by [`check_plain_text`].
 //!
-//! An *announcement* is a text with one customer's new message. Reminders and digests don't announce anyone, except
-//! for the first text that a phone gets about its only emergency. An *emergency* is an urgent chat that needs a
-//! reply, and an *alert* is a notification about one. A customer *needs a reply* from their first message, or a later
-//! one that's more than a thanks or an OK, until someone replies to them. Claiming their chat doesn't count.
+//! Questions are answered with a name, and a command that could mean two chats needs one too. So an answer means the
+//! same whenever it arrives, whether or not its sender read the question.
+//!
+//! An *announcement* is a text with one customer's new message. Reminders, repeats, and digests don't announce anyone.
+//! An *emergency* is an urgent chat that needs a reply, and an *alert* is a notification about one. A customer *needs
+//! a reply* from their first message, or a later one that's more than a thanks or an OK, until someone replies to
+//! them. Claiming their chat doesn't count.
 //!
 //! A phone has *shown* a customer if a notification or call was about them, or the sender replied to them. Our own
 //! questions and receipts don't count.
-//!
-//! A question lists the customers that the text names first, then the one at the bottom of the thread ([`Options`]).
-//! So its first choice isn't always expecting a reply.
 //!
 //! No rule can detect a plain text for someone else while just one customer is expecting a reply.
 
@@ -34,22 +34,22 @@ mod situation;
 use std::time::Duration;
 
 use self::input::{Address, Input};
-use self::options::Options;
 use self::situation::Situation;
 use super::name_matching::opens_with_chat;
-use super::parse_choice::parse_lone_digit;
 use super::phone_auto_replies::is_likely_unintended;
-use super::{Decision, Doubt, NotifiedChat, Question, SmsThread, ThreadState, TypedName};
+use super::{Command, Decision, Doubt, NotifiedChat, SmsThread, TypedName};
 use crate::conversations::vcard::without_summaries;
 
 /// A text that arrives this soon after ours was written without reading ours.
 const CROSSING: Duration = Duration::from_secs(5);
-/// A text this soon after another continues it.
-const CONTINUATION: Duration = Duration::from_mins(1);
+/// A text this soon after another continues it. By two minutes, people have moved on to another customer.
+const CONTINUATION: Duration = Duration::from_secs(90);
 /// A text may be about anything that the phone showed this recently. It's also how long a question stays open.
 pub(super) const RECENT: Duration = Duration::from_mins(15);
 /// A text may be for a caller, or a customer who needs a reply, for this long after the phone showed them.
 const STILL_WAITING: Duration = Duration::from_hours(2);
+/// For this long, a customer that the sender texted needs no colon after their name, and a waiting one is offered.
+const DAY: Duration = Duration::from_hours(24);
 /// A text this short, such as "Omw", could be for anyone.
 const SHORT_TEXT_WORDS: usize = 3;
 
@@ -62,38 +62,21 @@ enum Verdict<'a> {
 pub fn route<'t>(thread: &SmsThread<'_>, text: &'t str, has_files: bool) -> Decision<'t> {
     let situation = &Situation::of(thread);
 
-    match (situation.question, Input::parse(situation, text, has_files)) {
-        (_, Input::Repeat) => situation.ignore(),
+    match Input::parse(situation, text, has_files) {
+        Input::Repeat => situation.ignore(),
+        Input::Answer(answer) => answers::respond(situation, answer),
 
-        (_, Input::Answer(question, answer)) => answers::respond(situation, question, answer),
-        (_, Input::LateAnswer) => situation.decline_late_answer(),
-        (_, Input::AnswerToLostQuestion) => situation.ask_about_held_texts(),
-        // Example: `2` again, within `RECENT` of answering a question with it.
-        (_, Input::AnswerOrMessage) => {
-            situation.ask_who(Doubt::MayBeAnswer, Some(text), &Options::likeliest(situation, text))
-        }
+        Input::Command(command) => commands::without_name(situation, command),
+        Input::NamedCommand(command, chats) => commands::with_name(situation, command, chats),
+        Input::UnclearCommand(command, chats) => commands::ask_for_name(situation, command, chats),
 
-        // `1` asks which chat if another customer is recent or waiting, unless it follows the only emergency's alert.
-        // `0` is always confirmed. An open question takes both as its answer, except for a `0` after a newer alert.
-        (_, Input::Claim(chat)) => commands::claim(situation, chat),
-        (_, Input::ClaimByName(chat)) => situation.claim(chat.id),
-        (_, Input::Dismiss(chats)) => commands::dismiss(situation, chats),
-
-        (_, Input::Addressed(address)) => match check_address(situation, &address) {
-            Verdict::Forward(chat) => situation.forward_addressed(chat, address.body.unwrap_or_default()),
-            Verdict::Ask(doubt) => {
-                let options = Options::for_address(situation, &address, &doubt);
-                situation.ask_who(doubt, address.text_to_hold(), &options)
-            }
+        Input::Addressed(address) => match check_address(situation, &address) {
+            Verdict::Forward(chat) => situation.forward_addressed(chat, &address),
+            Verdict::Ask(doubt) => situation.ask_about_address(doubt, &address),
         },
-
-        (Some(question), Input::Plain) if joins(situation, question, text) => situation.join(question, text),
-        (_, Input::Plain) => match check_plain_text(situation, without_summaries(text)) {
+        Input::Plain => match check_plain_text(situation, without_summaries(text)) {
             Verdict::Forward(chat) => situation.forward_plain(chat, text),
-            Verdict::Ask(doubt) => {
-                let options = Options::for_plain_text(situation, without_summaries(text), &doubt);
-                situation.ask_who(doubt, Some(text), &options)
-            }
+            Verdict::Ask(doubt) => situation.ask_about_plain_text(doubt, text),
         },
     }
 }
@@ -101,20 +84,20 @@ pub fn route<'t>(thread: &SmsThread<'_>, text: &'t str, has_files: bool) -> Deci
 /// Decides about held texts when no text arrives.
 pub fn tick(thread: &SmsThread<'_>) -> Decision<'static> {
     let situation = Situation::of(thread);
-
-    match thread.state {
-        ThreadState::Asking(_) if situation.last_question.is_some() => situation.ignore(),
-        ThreadState::Asking(_) | ThreadState::DeadEnd { .. } => situation.expire(),
-        ThreadState::Idle | ThreadState::Talking { .. } => situation.ask_about_held_texts(),
-    }
+    if situation.question.is_some() { situation.ignore() } else { situation.without_question() }
 }
 
 /// A text with no address goes to the customer who is expecting it. The first doubt that applies is the one logged.
 fn check_plain_text<'a>(situation: &Situation<'a>, text: &str) -> Verdict<'a> {
-    // Forwarding it would look like the answer to our question. A held auto-reply doesn't count.
+    // Forwarding it would look like the answer to our question.
     // Example: "Bring cash", while we're still asking who gets "At ten".
-    if situation.question.is_some() && !situation.thread.holds_only_auto_replies() {
+    if situation.holds_own_words() {
         return Verdict::Ask(Doubt::TextIsHeld);
+    }
+
+    // Example: "I have to pass", "Kym PASS", or "It's not urgent".
+    if let Some(command) = resembled_command(text, situation.thread.chats) {
+        return Verdict::Ask(Doubt::MayBeCommand(command));
     }
 
     // The expected customer is the first of these:
@@ -172,7 +155,7 @@ fn check_plain_text<'a>(situation: &Situation<'a>, text: &str) -> Verdict<'a> {
         return Verdict::Ask(Doubt::LateAndShort);
     }
 
-    check_call(situation, chat, text)
+    check_call(situation, chat)
 }
 
 /// An addressed text goes to its one open match, whoever else is waiting.
@@ -200,36 +183,42 @@ fn check_address<'a>(situation: &Situation<'a>, address: &Address<'a, '_>) -> Ve
     if !is_known {
         return Verdict::Ask(Doubt::UnannouncedChat);
     }
-    let Some(body) = address.body else { return Verdict::Ask(Doubt::UnannouncedChat) };
 
-    // Example: `Dana: As discussed`, within `RECENT` of a nameless caller or customer, who may also be a Dana.
+    // Example: "Kim is not urgent".
+    if let Some(command) = resembled_command(address.rest, [chat]) {
+        return Verdict::Ask(Doubt::MayBeCommand(command));
+    }
+
+    // Example: `Dana: As discussed`, within `RECENT` of a call from someone nameless, who may also be a Dana.
     let has_met_stranger = situation.strangers.iter().any(|stranger| *stranger != Some(chat));
     if has_met_stranger && !address.is_number() {
         return Verdict::Ask(Doubt::RecentStranger);
     }
 
-    check_call(situation, chat, body)
+    check_call(situation, chat)
+}
+
+/// The command that a message resembles, if it would apply to one of these chats. Forwarding a mistyped `PASS` would
+/// stop the alerts of an emergency that the sender doesn't want.
+fn resembled_command<'a>(
+    message: &str,
+    chats: impl IntoIterator<Item = &'a NotifiedChat>,
+) -> Option<Command> {
+    let command = Command::resembled_by(message)?;
+    let applies_to = |chat: &NotifiedChat| match command {
+        Command::Pass => chat.is_urgent,
+        Command::NotUrgent => chat.is_emergency(),
+        Command::Claim | Command::Dismiss => chat.is_waiting(),
+    };
+    chats.into_iter().any(applies_to).then_some(command)
 }
 
 /// A phone sends a canned text when its owner declines a call, and forwarding that would end the escalation.
-fn check_call<'a>(situation: &Situation<'a>, chat: &'a NotifiedChat, text: &str) -> Verdict<'a> {
+fn check_call<'a>(situation: &Situation<'a>, chat: &'a NotifiedChat) -> Verdict<'a> {
     // Example: "Can I call you later?", while we're calling about an emergency, or just after.
-    if situation.declinable_call().is_some() && parse_lone_digit(text) != Some(1) {
+    if situation.thread.our_call.is_some() {
         return Verdict::Ask(Doubt::DuringOurCall);
     }
 
     Verdict::Forward(chat)
-}
-
-/// Whether a plain text seems to be for the same person as the held ones, like a caption after its photo. If so, one
-/// answer sends them all. If not, the held texts are reported as not sent.
-fn joins(situation: &Situation<'_>, question: &Question, text: &str) -> bool {
-    let thread = situation.thread;
-
-    // A notification or reminder that crossed the held text was read after it.
-    let has_seen_news = thread.has_news_since(question.written_at.minus(CROSSING));
-    let follows_auto_reply = thread.holds_only_auto_replies() && !is_likely_unintended(text);
-    let is_new_subject = has_seen_news || follows_auto_reply || mentions::starts_with_name(thread, text);
-
-    !is_new_subject && !question.is_full() && !thread.chats.is_empty()
 }

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use super::ActivityKind::{Call, Receipt, Reminder, Reply};
-use super::introductions::opens_with_own_name;
-use super::name_matching::{find, is_addressed_as, is_introduced_as, is_named};
+use super::ActivityKind::{Call, Reply};
+use super::introductions::{opens_with_own_name, own_names};
+use super::name_matching::{as_written, find, is_addressed_as, is_introduced_as, is_label_of, is_named};
 use super::parse_choice::is_same_text;
 use super::phone_auto_replies::is_likely_unintended;
-use super::{Activity, ClosedQuestion, NotifiedChat, ThreadState};
+use super::{Activity, NameOffer, NotifiedChat, ThreadState};
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
@@ -15,10 +15,8 @@ use crate::time::Timestamp;
 #[derive(Clone, Copy, Debug)]
 pub struct SmsThread<'a> {
     pub state: &'a ThreadState,
-    /// The last question that was answered or abandoned.
-    pub closed_question: Option<ClosedQuestion>,
     /// The texts that wait for an answer, oldest first.
-    pub held: &'a [&'a str],
+    pub held: &'a [String],
     /// The chats that can be reached from this thread.
     pub chats: &'a [NotifiedChat],
     pub history: &'a [Activity],
@@ -57,9 +55,17 @@ impl SmsThread<'_> {
         find(self.chats, |chat| is_addressed_as(name, chat))
     }
 
-    /// The customers with this first name, surname, or number.
+    /// The customers whose name or digits are exactly these words.
+    pub(super) fn labeled(&self, name: &str) -> Vec<&NotifiedChat> {
+        find(self.chats, |chat| is_label_of(name, chat))
+    }
+
+    /// The customers that an answer or a command names. A surname counts if it's no one's first name, and a chat that
+    /// the phone was never told about counts if there's no other.
     pub(super) fn named(&self, name: &str) -> Vec<&NotifiedChat> {
-        find(self.chats, |chat| is_named(name, chat))
+        let matches = find(self.chats, |chat| is_named(name, chat));
+        let matches = prefer(matches, |chat| is_addressed_as(name, chat));
+        prefer(matches, |chat| !chat.is_unannounced)
     }
 
     /// The nameless customers who wrote this name. Those who gave it as their own come first.
@@ -71,6 +77,19 @@ impl SmsThread<'_> {
         let mut writers = find(self.chats, |chat| !chat.is_closed && is_introduced_as(name, chat));
         writers.sort_by_cached_key(|chat| !opens_with_own_name(name, chat));
         writers
+    }
+
+    /// The nameless customers who gave exactly this name as their own.
+    pub(super) fn introduced_as(&self, name: &str) -> Vec<&NotifiedChat> {
+        let mut writers = self.guesses(name);
+        writers.retain(|chat| as_written(name, &own_names(chat)).is_some());
+        writers
+    }
+
+    /// `None` unless one customer gave this name. If several did, it wouldn't tell them apart.
+    pub(super) fn name_offer(&self, name: &str) -> Option<NameOffer> {
+        let [chat] = self.introduced_as(name)[..] else { return None };
+        Some(NameOffer { chat: chat.id, name: as_written(name, &own_names(chat))? })
     }
 
     pub(super) fn has_emergency_besides(&self, chat: &NotifiedChat) -> bool {
@@ -103,30 +122,9 @@ impl SmsThread<'_> {
         self.latest(|activity| activity.kind == Reply)?.chat
     }
 
-    pub(super) fn news_since(&self, at: Timestamp) -> impl Iterator<Item = &Activity> {
-        let began_at = |activity: &Activity| if activity.kind == Call { activity.at } else { activity.until };
-        self.history.iter().filter(move |activity| activity.is_news() && began_at(activity) > at)
-    }
-
     pub(super) fn has_news_since(&self, at: Timestamp) -> bool {
-        self.news_since(at).next().is_some()
-    }
-
-    pub(super) fn has_only_reminders_since(&self, at: Timestamp) -> bool {
-        self.news_since(at).all(|news| news.kind == Reminder)
-    }
-
-    pub(super) fn has_only_news_of(&self, chat: ConversationId, since: Timestamp) -> bool {
-        self.news_since(since).all(|news| news.chat == Some(chat))
-    }
-
-    pub(super) fn has_urgent_alert_since(&self, at: Timestamp) -> bool {
-        self.history.iter().any(|activity| activity.is_urgent && activity.until > at)
-    }
-
-    /// Whether one of our questions or receipts went out in this period.
-    pub(super) fn has_receipt_between(&self, start: Timestamp, end: Timestamp) -> bool {
-        self.history.iter().any(|activity| activity.kind == Receipt && (start..=end).contains(&activity.at))
+        let began_at = |activity: &Activity| if activity.kind == Call { activity.at } else { activity.until };
+        self.history.iter().any(|activity| activity.is_news() && began_at(activity) > at)
     }
 }
 
@@ -136,8 +134,18 @@ impl SmsThread<'_> {
         self.held.iter().any(|held| is_same_text(held, text))
     }
 
-    /// Also true if nothing is held.
     pub(super) fn holds_only_auto_replies(&self) -> bool {
         self.held.iter().all(|held| is_likely_unintended(held))
     }
+}
+
+/// Keeps the preferred chats, or all of them if none is.
+pub(super) fn prefer(
+    mut chats: Vec<&NotifiedChat>,
+    is_preferred: impl Fn(&NotifiedChat) -> bool,
+) -> Vec<&NotifiedChat> {
+    if chats.iter().any(|chat| is_preferred(chat)) {
+        chats.retain(|chat| is_preferred(chat));
+    }
+    chats
 }

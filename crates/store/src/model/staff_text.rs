@@ -3,12 +3,12 @@
 use deskbell_domain::conversations::files::{Attachments, MmsPart};
 use deskbell_domain::offline_replies::ReplyForecast;
 use deskbell_domain::phone::Country;
-use deskbell_domain::staff_texts::{ClaimOffer, Doubt, NameOffer, Reason, StaffTextState};
+use deskbell_domain::staff_texts::{Command, Doubt, NameOffer, Reason, StaffTextState};
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
 
-use super::conversation::{Assignee, Conversation, Message};
+use super::conversation::{Assignee, Conversation, Message, PassStatus};
 use super::event::OutboxEvent;
 use super::settings_and_audit::AuditEntry;
 use crate::schema::staff_texts;
@@ -72,7 +72,7 @@ impl StaffTextRow {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StaffTextOutcome {
-    /// The SMS was automatic, or repeats a held text.
+    /// Nothing was done: the SMS was automatic, or is a matter for [`StaffText::open_question`].
     Quiet,
     /// The SMS, or the texts held for a choice, were added to a chat.
     Sent {
@@ -85,73 +85,69 @@ pub enum StaffTextOutcome {
         outlook: ReplyForecast,
         /// Whether it's too long for a text.
         is_shortened: bool,
+        /// What the receipt says about passing the emergency.
+        pass_status: PassStatus,
     },
     /// The sender claimed the chat, or tried to.
     Claimed {
         customer: TextedCustomer,
         /// Set if someone else had already claimed it.
         by: Option<Assignee>,
+        can_pass: bool,
     },
-    /// The sender tried to claim a chat that is closed.
+    /// The sender sent a command about a chat that is closed.
     Closed(TextedCustomer),
     /// The sender marked the chat as needing no reply.
-    Dismissed(Conversation),
-    /// Asks whether the emergency is a false alarm, quoting the message that made it urgent.
-    UrgencyQuestion {
-        customer: TextedCustomer,
-        /// `None` if a carrier filtered them.
-        words: Option<String>,
-        offer: ClaimOffer,
-    },
+    Dismissed(TextedCustomer),
     MarkedNotUrgent {
         customer: TextedCustomer,
         was_urgent: bool,
     },
-    Question(SmsQuestion),
+    Passed {
+        customer: TextedCustomer,
+        /// Only an emergency's first pass alerts everyone at once.
+        is_first: bool,
+    },
+    /// The sender tried to pass an emergency, and nothing changed.
+    NoOneToAlert(TextedCustomer),
+    NeedsName(NameRequest),
     Declined(Reason),
     /// The SMS was discarded. Holds the customer that the sender was last notified about.
     UnsupportedAttachment(Option<TextedCustomer>),
 }
 
-impl StaffTextOutcome {
-    /// The customers that the response may name or quote.
-    pub(crate) fn chats(&self) -> Vec<ConversationId> {
-        match self {
-            Self::Quiet | Self::Declined(_) | Self::UnsupportedAttachment(None) => Vec::new(),
-            Self::Dismissed(chat) => vec![chat.id],
-            Self::Sent { customer, .. }
-            | Self::Claimed { customer, .. }
-            | Self::Closed(customer)
-            | Self::UrgencyQuestion { customer, .. }
-            | Self::MarkedNotUrgent { customer, .. }
-            | Self::UnsupportedAttachment(Some(customer)) => vec![customer.conversation.id],
-            // The latest customer is shown only if there are no choices.
-            Self::Question(question) if question.options.is_empty() => {
-                question.latest.iter().map(|customer| customer.conversation.id).collect()
-            }
-            Self::Question(question) => {
-                question.options.iter().map(|(_, customer)| customer.conversation.id).collect()
-            }
-        }
-    }
-}
-
-/// Asks the sender which customer is meant.
+/// Asks the sender which customer gets their texts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SmsQuestion {
-    /// Each customer with the number that selects them.
-    pub options: Vec<(usize, TextedCustomer)>,
-    /// The texts that an answer sends. If there are none, it claims the chat.
+    pub options: Vec<OfferedCustomer>,
+    /// The texts that an answer sends.
     pub held: Vec<String>,
     pub doubt: Doubt,
     pub name_offer: Option<NameOffer>,
-    pub claim_offer: Option<ClaimOffer>,
-    /// Whether an answer marks the chat as needing no reply instead.
-    pub is_dismissal: bool,
     /// Whether to explain how to address a customer.
     pub has_tip: bool,
-    /// The customer that the sender was last notified about.
-    pub latest: Option<TextedCustomer>,
+}
+
+impl SmsQuestion {
+    pub(crate) fn chats(&self) -> Vec<ConversationId> {
+        self.options.iter().map(|option| option.customer.conversation.id).collect()
+    }
+}
+
+/// Asks the sender to repeat a command with a customer's name.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NameRequest {
+    pub command: Command,
+    pub options: Vec<OfferedCustomer>,
+    /// What made the only option urgent, unless a carrier filtered it.
+    pub urgent_words: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OfferedCustomer {
+    /// What the sender types to choose them.
+    pub label: String,
+    pub customer: TextedCustomer,
 }
 
 /// A customer that a recipient was notified about, with identifying details.
@@ -162,7 +158,7 @@ pub struct TextedCustomer {
     pub introduction: Vec<String>,
     /// The customer's last message that the recipient was sent, and when it was written.
     pub last_message: Option<(String, Timestamp)>,
-    /// Whether the name is not enough: the recipient was never sent it, or another customer shares it.
+    /// Whether the name is not enough: the recipient was never sent it, or another customer may share it.
     pub needs_excerpt: bool,
     /// False if the recipient was never notified of the chat, so they get no link to it.
     pub may_open: bool,
@@ -176,18 +172,45 @@ pub struct StaffText {
     pub unsent: Vec<String>,
     /// The chats that the previous question offered, which the unsent texts may be for.
     pub offered_before: Vec<ConversationId>,
-    /// The digit that can still send them. If there's none, they were discarded.
-    pub number_to_send: Option<usize>,
+    /// The question that ends the response.
+    pub open_question: Option<SmsQuestion>,
     /// The chat whose customer was given a name.
     pub named_chat: Option<ConversationId>,
     /// Whether the SMS was sent to a per-chat number.
     pub is_in_thread: bool,
     /// Whether this was a keypress during a call rather than an SMS.
     pub is_keypress: bool,
-    /// Whether the sender answered a question, perhaps meaning to claim an emergency instead.
-    pub leaves_emergency_unclaimed: bool,
     /// If true, further texts get no response.
     pub is_rate_limit_reached: bool,
+}
+
+impl StaffText {
+    /// The customers that the response may name or quote.
+    pub(crate) fn chats(&self) -> Vec<ConversationId> {
+        let mut chats = self.outcome_chats();
+        chats.extend(self.open_question.iter().flat_map(SmsQuestion::chats));
+        chats
+    }
+
+    /// The chats that the text was about, or may be.
+    pub(crate) fn outcome_chats(&self) -> Vec<ConversationId> {
+        use StaffTextOutcome as Outcome;
+        match &self.outcome {
+            Outcome::Quiet => self.open_question.iter().flat_map(SmsQuestion::chats).collect(),
+            Outcome::Declined(_) | Outcome::UnsupportedAttachment(None) => Vec::new(),
+            Outcome::Sent { customer, .. }
+            | Outcome::Claimed { customer, .. }
+            | Outcome::Closed(customer)
+            | Outcome::Dismissed(customer)
+            | Outcome::MarkedNotUrgent { customer, .. }
+            | Outcome::Passed { customer, .. }
+            | Outcome::NoOneToAlert(customer)
+            | Outcome::UnsupportedAttachment(Some(customer)) => vec![customer.conversation.id],
+            Outcome::NeedsName(request) => {
+                request.options.iter().map(|option| option.customer.conversation.id).collect()
+            }
+        }
+    }
 }
 
 /// Builds the event that tells the sender the outcome of their SMS, and the audit entry, if any.

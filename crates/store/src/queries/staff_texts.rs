@@ -2,11 +2,12 @@
 
 use super::*;
 
-mod claim_by_phone;
+mod commands;
 mod forward_reply;
 mod mentions;
 pub(crate) mod notified_chats;
 mod other_chats;
+mod questions;
 mod reply_targets;
 pub(crate) mod settle;
 pub(crate) mod sms_threads;

@@ -6,13 +6,12 @@ use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::{Recipient, RecipientRole};
 use deskbell_domain::{ConversationId, EventId};
-use deskbell_store::model::staff_text::StaffTextOutcome;
 use deskbell_testkit::postgres_roles::apply_roles;
 
 use crate::delivery_leases::{LeaseOptions, lease_due};
 use crate::fixtures::{NEW_CHAT, create_chat, delivery, plan_deliveries, recipient};
 use crate::roles::store_as;
-use crate::staff_texts::{receive_reply, settle};
+use crate::staff_texts::{receive_reply, settle_with_details};
 use crate::test_database::Db;
 
 const FILTERED_WORDS: &str = "Bitcoin is all I have, is that OK?";
@@ -50,9 +49,8 @@ async fn assignment_and_question_leave_out_filtered_words() {
 
     db.advance_s(3_600);
     receive_reply(&db, &db.store, &owner, "SM1", "Omw").await;
-    let outcome = settle(&db, &store_as("admin_api", &db), "SM1").await;
-    let Some(StaffTextOutcome::Question(question)) = outcome else { panic!("{outcome:?}") };
-    let (_, customer) = &question.options[0];
+    let settled = settle_with_details(&db, &store_as("admin_api", &db), "SM1").await.unwrap();
+    let customer = &settled.open_question.unwrap().options[0].customer;
     assert!(customer.introduction.is_empty() && customer.last_message.is_none(), "{customer:?}");
     assert_eq!(customer.conversation.name.as_deref(), Some("Phone 0199"));
 }

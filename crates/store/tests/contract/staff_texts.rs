@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::EventId;
+use deskbell_domain::conversations::visitor_name::visitor_name;
 use deskbell_domain::delivery::NewDelivery;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::Country;
@@ -69,7 +70,7 @@ pub async fn settle(db: &Db, store: &Store, sid: &str) -> Option<StaffTextOutcom
     settle_with_details(db, store, sid).await.map(|reply| reply.outcome)
 }
 
-async fn settle_with_details(db: &Db, store: &Store, sid: &str) -> Option<StaffText> {
+pub async fn settle_with_details(db: &Db, store: &Store, sid: &str) -> Option<StaffText> {
     let describe = |_: &StaffText| (Some(event(db, "answer_receipt")), Some(db.audit_entry("test")));
     let options = SettleStaffText {
         clock: &db.clock,
@@ -97,28 +98,32 @@ async fn concurrent_settles_store_one_reply(db: Db) {
     assert_eq!(messages[1].recipient_id, Some(person.id));
 }
 
-async fn send(db: &Db, from: &Recipient, body: &str) -> StaffTextOutcome {
+async fn send_with_details(db: &Db, from: &Recipient, body: &str) -> StaffText {
     let sid = EventId::mint(&db.clock).to_string();
     receive_reply(db, &db.store, from, &sid, body).await;
-    settle(db, &db.store, &sid).await.unwrap()
+    settle_with_details(db, &db.store, &sid).await.unwrap()
 }
 
-/// `None` unless the outcome is a question.
-fn offers_yes(outcome: &StaffTextOutcome) -> Option<bool> {
-    let StaffTextOutcome::Question(question) = outcome else { return None };
-    Some(question.options.iter().any(|(number, _)| *number == 1))
+async fn send(db: &Db, from: &Recipient, body: &str) -> StaffTextOutcome {
+    send_with_details(db, from, body).await.outcome
+}
+
+async fn draws_question(db: &Db, from: &Recipient, body: &str) -> bool {
+    send_with_details(db, from, body).await.open_question.is_some()
 }
 
 async fn expired_held_text_is_reported_once(db: Db) {
     let (person, _) = notified_recipient(&db).await;
-    notify_of_new_chat(&db, &person).await;
-    assert_eq!(offers_yes(&send(&db, &person, "On my way").await), Some(true));
+    let chat = notify_of_new_chat(&db, &person).await;
+    assert!(draws_question(&db, &person, "On my way").await);
     assert!(db.store.overdue_staff_texts(db.in_s(899)).await.unwrap().is_empty());
     db.advance_s(900);
     let sid = db.store.overdue_staff_texts(db.now()).await.unwrap().remove(0);
     assert_eq!(settle_with_details(&db, &db.store, &sid).await.unwrap().unsent, ["On my way"]);
     assert_eq!(settle(&db, &db.store, &sid).await, None);
-    assert_eq!(send(&db, &person, "1").await, StaffTextOutcome::Declined(Reason::TooLate));
+
+    let late_answer = visitor_name(chat.conversation_id);
+    assert_eq!(send(&db, &person, &late_answer).await, StaffTextOutcome::Declined(Reason::Stray));
 }
 
 async fn mark_as_restored(db: &Db) {
@@ -130,7 +135,7 @@ async fn mark_as_restored(db: &Db) {
 async fn texts_from_before_a_restore_are_reported_together(db: Db) {
     let (person, _) = notified_recipient(&db).await;
     notify_of_new_chat(&db, &person).await;
-    assert_eq!(offers_yes(&send(&db, &person, "On my way").await), Some(true));
+    assert!(draws_question(&db, &person, "On my way").await);
     db.advance_s(10);
     receive_reply(&db, &db.store, &person, "SM1", "1").await;
     mark_as_restored(&db).await;
@@ -143,25 +148,39 @@ async fn texts_from_before_a_restore_are_reported_together(db: Db) {
 async fn reply_after_a_restore_must_name_its_customer(db: Db) {
     let (person, _) = notified_recipient(&db).await;
     mark_as_restored(&db).await;
-    assert_eq!(offers_yes(&send(&db, &person, "That's $450").await), Some(false));
+    assert!(draws_question(&db, &person, "That's $450").await);
 }
 
 async fn question_from_earlier_release_is_asked_again(db: Db) {
-    let (person, _) = notified_recipient(&db).await;
-    receive_reply(&db, &db.store, &person, "SM1", "On my way").await;
-    db.execute("UPDATE sms_answers SET state = 'asked'").await;
-    assert_eq!(db.store.overdue_staff_texts(db.now()).await.unwrap(), ["SM1"]);
-    for outcome in [settle(&db, &db.store, "SM1").await.unwrap(), send(&db, &person, "1").await] {
-        assert!(matches!(outcome, StaffTextOutcome::Question(question) if question.held == ["On my way"]));
-    }
+    let (person, chat) = notified_recipient(&db).await;
+    let other = notify_of_new_chat(&db, &person).await;
+    assert!(draws_question(&db, &person, "On my way").await);
+
+    // As version 1.4 stored it.
+    let numbered = serde_json::json!({
+        "state": "asking", "options": [other.conversation_id, chat.conversation_id], "name_offer": null,
+        "written_at": db.now(), "asked_at": db.now(), "is_revised": false, "repeated_at": null, "prompts": 1,
+        "is_dismissal": false,
+    });
+    db.execute(&format!("UPDATE sms_threads SET state = '{numbered}'")).await;
+
+    let sid = db.store.overdue_staff_texts(db.now()).await.unwrap().remove(0);
+    let asked = settle_with_details(&db, &db.store, &sid).await.unwrap().open_question.unwrap();
+    assert_eq!(asked.held, ["On my way"]);
     assert!(db.store.overdue_staff_texts(db.now()).await.unwrap().is_empty());
+
+    assert!(draws_question(&db, &person, "2").await, "the phone still shows the old numbers");
+    let StaffTextOutcome::Sent { customer, .. } = send(&db, &person, &asked.options[1].label).await else {
+        panic!("the label didn't send the text")
+    };
+    assert_eq!(customer.conversation.id, chat.conversation_id);
 }
 
 async fn reply_to_deleted_customer_reaches_no_one_else(db: Db) {
     let (person, _) = notified_recipient(&db).await;
     let deleted = notify_of_new_chat(&db, &person).await.conversation_id;
     db.store.erase_conversations(&[deleted], db.now(), &db.audit_entry("test")).await.unwrap();
-    assert_eq!(offers_yes(&send(&db, &person, "On my way").await), Some(false));
+    assert!(draws_question(&db, &person, "On my way").await);
 }
 
 async fn call_is_a_topic_until_two_hours_after_it_ends(db: Db) {
@@ -169,7 +188,7 @@ async fn call_is_a_topic_until_two_hours_after_it_ends(db: Db) {
     db.store.start_forwarded_call("CA1", person.id, None, db.now()).await.unwrap();
     db.advance_s(1_000);
     notify(&db, &person, &chat, NEW_CHAT).await;
-    assert_eq!(offers_yes(&send(&db, &person, "As discussed").await), Some(false));
+    assert!(draws_question(&db, &person, "As discussed").await);
     db.store.end_forwarded_call("CA1", db.now()).await.unwrap();
     db.advance_s(2 * 3_600);
     notify(&db, &person, &chat, NEW_CHAT).await;
@@ -180,8 +199,8 @@ async fn call_is_a_topic_until_two_hours_after_it_ends(db: Db) {
 async fn reply_to_teammates_chat_needs_confirmation(db: Db) {
     let (person, chat) = notified_recipient(&db).await;
     notify(&db, &person, &chat, NoticeKind::ChatClaimed).await;
-    assert!(offers_yes(&send(&db, &person, "Thanks!").await).is_some(), "the text may be for the teammate");
-    send(&db, &person, "0").await;
+    assert!(draws_question(&db, &person, "Thanks!").await, "the text may be for the teammate");
+    send(&db, &person, "No").await;
 
     db.advance_s(60);
     notify(&db, &person, &chat, NEW_CHAT).await;

@@ -109,7 +109,7 @@ async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
         StaffTextOutcome::Sent { customer, messages, .. } => {
             reply::broadcast(state, customer.conversation.id, messages, by).await;
         }
-        StaffTextOutcome::Claimed { customer, by: None } => {
+        StaffTextOutcome::Claimed { customer, by: None, .. } => {
             let id = customer.conversation.id;
             let seq = customer.conversation.seen_by_agent;
             hint::publish_activity(&state.bus, id, ConversationActivity::Seen { author: Author::Agent, seq });
@@ -157,11 +157,15 @@ fn receipt_and_audit_entry(
 
 const fn change_made(sms: &StaffText) -> Option<(ConversationId, ConversationChange)> {
     match &sms.outcome {
-        StaffTextOutcome::Claimed { customer, by: None } => {
+        StaffTextOutcome::Claimed { customer, by: None, .. } => {
             Some((customer.conversation.id, ConversationChange::ClaimByLink(sms.sender.id)))
         }
-        StaffTextOutcome::Dismissed(chat) => {
+        StaffTextOutcome::Dismissed(customer) => {
+            let chat = &customer.conversation;
             Some((chat.id, ConversationChange::EndWait { seen: chat.last_seq }))
+        }
+        StaffTextOutcome::Passed { customer, .. } => {
+            Some((customer.conversation.id, ConversationChange::Pass(Assignee::Recipient(sms.sender.id))))
         }
         StaffTextOutcome::MarkedNotUrgent { customer, was_urgent: true } => {
             let chat = &customer.conversation;

@@ -39,7 +39,7 @@ async fn held_text_for_a_deleted_customer_is_erased_and_reported() {
         assert!(respond_to(&mut system, MIA, text).await.contains("4471"));
 
         delete(&system, deleted).await;
-        let answer = respond_to(&mut system, MIA, "2").await;
+        let answer = respond_to(&mut system, MIA, "Ada").await;
         let later = texts_after(&mut system, QUESTION_EXPIRY_S).await.concat();
 
         assert!(answer.contains("Not sent"), "{answer}");
@@ -54,10 +54,7 @@ async fn held_text_that_names_someone_else_can_still_be_sent() {
     assert!(respond_to(&mut system, MIA, TEXT).await.contains("Bob"));
 
     delete(&system, BOB).await;
-    // The question was erased too, so it's asked again.
-    let question = respond_to(&mut system, MIA, "Ada").await;
-    assert!(question.contains("2 Ada") && !question.contains("Bob"), "{question}");
-    respond_to(&mut system, MIA, "2").await;
+    respond_to(&mut system, MIA, "Ada").await;
 
     let messages = system.messages(system.chat_of(ADA).unwrap()).await;
     assert_eq!(messages.last().unwrap().body, TEXT);

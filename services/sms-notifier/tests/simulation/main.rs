@@ -25,8 +25,8 @@ macro_rules! shards {
     )+};
 }
 
+mod commands;
 mod deleted_customers;
-mod digits;
 mod fault_counts;
 mod flaky_broker;
 mod flaky_provider;

@@ -8,7 +8,7 @@ use crate::staff_texts::{business, texts_after};
 
 const HANK: usize = 0;
 const MIA: &str = STAFF[1].1;
-const LABEL: &str = r#"3450 "Hi Mia this is Hank, my toilet runs""#;
+const LABEL: &str = r#"3450 ("Hi Mia this is Hank, my toilet runs")"#;
 
 pub async fn rename(system: &System, customer: usize, name: &str) {
     let change = ContactChange { name: Some(Some(name.to_owned())), ..ContactChange::default() };
@@ -37,18 +37,16 @@ pub async fn respond_to(system: &mut System, phone: &str, text: &str) -> String 
 }
 
 #[tokio::test]
-async fn confirmed_name_is_saved_unless_declined_or_already_known() {
+async fn name_is_saved_if_it_is_the_answer() {
     for (name_before, answer, name_after, sent) in [
-        ("Phone 3450", "1", "Hank", "Late"),
-        ("Phone 3450", "2", "Phone 3450", "Hank: Late"),
-        ("Henry Boyd", "1", "Henry Boyd", "Late"),
+        ("Phone 3450", "Hank", "Hank", "Late"),
+        ("Phone 3450", "3450", "Phone 3450", "Hank: Late"),
+        ("Hank Boyd", "3450", "Hank Boyd", "Hank: Late"),
     ] {
         let mut system = hank_has_texted().await;
         assert_eq!(
             respond_to(&mut system, MIA, "Hank: Late").await,
-            format!(
-                "send \"Late\" to {LABEL} and save the name Hank? 1 yes, 2 send without saving, 0 discard"
-            )
+            format!("who gets \"Late\"? Text Hank if that's {LABEL}, or No")
         );
         rename(&system, HANK, name_before).await;
         system.text(MIA, answer).await;
@@ -59,17 +57,32 @@ async fn confirmed_name_is_saved_unless_declined_or_already_known() {
 }
 
 #[tokio::test]
+async fn question_about_a_text_with_a_name_shows_whose_name_it_is() {
+    const MARIA: usize = 1;
+    let mut system = hank_has_texted().await;
+    system.customer_text(MARIA, "My shower drips").await;
+    rename(&system, MARIA, "Maria Lopez").await;
+    system.run_after(0).await;
+    system.run_after(20).await;
+    respond_to(&mut system, MIA, "Maria: Tomorrow at 9").await;
+    system.run_after(120).await;
+
+    let question = respond_to(&mut system, MIA, "Hi Maria as discussed").await;
+    assert!(question.contains(r#"Maria (Maria Lopez, "My shower drips")"#), "{question}");
+}
+
+#[tokio::test]
 async fn senders_own_name_is_not_offered() {
     let question = respond_to(&mut hank_has_texted().await, MIA, "Mia: Late").await;
-    assert!(question.starts_with(&format!("send \"Mia: Late\" to {LABEL}? 1 yes, 0")), "{question}");
+    assert!(question.starts_with(&format!("who gets \"Mia: Late\"? Text {LABEL}, or No")), "{question}");
 }
 
 #[tokio::test]
 async fn guessing_digits_reveals_words_only_to_someone_with_a_login() {
     let mut system = hank_has_texted().await;
-    for (staff, label) in [(0, LABEL), (2, "Phone 3450")] {
+    for (staff, label) in [(0, LABEL), (2, "3450")] {
         let question = respond_to(&mut system, STAFF[staff].1, "3450: Late").await;
-        assert_eq!(question, format!("send \"Late\" to {label}? 1 yes, 0 discard"));
+        assert_eq!(question, format!("who gets \"Late\"? Text {label}, or No"));
     }
 }
 
@@ -91,10 +104,10 @@ async fn deleted_customers_words_are_not_sent_even_after_a_rename() {
 async fn vague_or_shared_opening_gets_more_words() {
     const POLITE: &str = "Good morning, I was wondering if you could";
     for (messages, expected) in [
-        (vec![format!("{POLITE} fix a gate")], r#"wondering if you..." ("fix a gate")"#),
+        (vec![format!("{POLITE} fix a gate")], r#"wondering if you..." / "fix a gate")"#),
         (
             vec!["Is this the plumber".to_owned(), "My kitchen sink has been dripping all week".to_owned()],
-            r#"3450 "Is this the plumber" ("My kitchen sink has...")"#,
+            r#"3450 ("Is this the plumber" / "My kitchen sink has...")"#,
         ),
     ] {
         let mut system = business().await;
@@ -119,10 +132,10 @@ async fn only_the_customer_who_introduced_themselves_is_offered_the_name() {
     system.run_after(20).await;
 
     let question = respond_to(&mut system, MIA, "Omar: Late").await;
-    assert!(question.contains("to 3451") && !question.contains("save"), "{question}");
-    respond_to(&mut system, MIA, "0").await;
+    assert!(question.contains("Text 3451") && !question.contains("if that's"), "{question}");
+    respond_to(&mut system, MIA, "No").await;
 
     let question = respond_to(&mut system, MIA, "Hank: Late").await;
-    let choices = format!("to {LABEL} and save the name Hank? 1 yes, 2 send without saving, 3 3451");
+    let choices = format!("Text Hank if that's {LABEL}, 3451");
     assert!(question.contains(&choices), "{question}");
 }

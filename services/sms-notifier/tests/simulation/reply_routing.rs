@@ -73,7 +73,7 @@ fn random_action(rng: &mut StdRng, model: &Model) -> Action {
     let customer = rng.random_range(0..CUSTOMERS.len());
     let mobile = rng.random_range(0..MOBILES);
     let staff = model.notified_staff().choose(rng).copied().unwrap_or_default();
-    if let Some((_, customer)) = model.offered_to(staff).choose(rng).filter(|_| rng.random()) {
+    if let Some(customer) = model.offered_to(staff).choose(rng).filter(|_| rng.random()) {
         return Action::Choose { staff, customer: *customer };
     }
     match rng

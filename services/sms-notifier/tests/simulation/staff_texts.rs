@@ -110,12 +110,12 @@ async fn naming_a_customer_reveals_nothing_and_restores_no_revoked_access() {
     system.text(LEO, "Ada: Hello").await;
     assert_eq!(
         texts_after(&mut system, 10).await,
-        ["Leo < Deskbell: Your reply: send \"Hello\" to Ada? 1 yes, 0 discard"]
+        ["Leo < Deskbell: Your reply: who gets \"Hello\"? Text Ada, or No"]
     );
 
     let chat = system.chat_of(ADA).unwrap();
     assert_eq!(system.store.revoke_links(chat, &system.entry()).await.unwrap(), 1, "only Mia had a link");
-    for text in ["Ada: Hello", "1"] {
+    for text in ["Ada: Hello", "Ada"] {
         system.text(MIA, text).await;
         system.run_after(10).await;
         system.run_after(10).await;

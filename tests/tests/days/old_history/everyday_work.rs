@@ -42,8 +42,8 @@ async fn chat_and_reply(deskbell: &Deployment) -> Chat {
     let link = ChatLink::find(&deskbell.first_text(OWNER).await.body);
     ChatLink::open(&link).await.expect("the link opens").read().await;
     text(deskbell, OWNER, "What do you need done?").await;
-    wait_for_text(deskbell, OWNER, "1 yes").await;
-    text(deskbell, OWNER, "1").await;
+    wait_for_text(deskbell, OWNER, "who gets").await;
+    text(deskbell, OWNER, "Ada").await;
     let has_reply = async || chat.read().await.iter().any(|(_, body)| body.contains("need done"));
     wait_until("the reply arrives", EVENTUALLY, has_reply).await;
     chat.send("Can you install a softener?").await;

@@ -97,6 +97,7 @@ impl ScriptRunner {
             let message = if urgent { message.urgent() } else { message };
             let chat = self.deskbell.website.start_chat(message).await;
             self.flood_chats.push(chat.id);
+            self.strangers.push(chat.id);
         }
     }
 
@@ -161,7 +162,7 @@ impl ScriptRunner {
         let from =
             self.offline_customers.get(person).map_or_else(|| phone(person), String::as_str).to_owned();
         let to = Some(to.to_owned());
-        let text = NewInbound { from, to, body: body.to_owned(), ..NewInbound::default() };
+        let text = NewInbound { from, to, body: self.with_digits(body), ..NewInbound::default() };
         self.deskbell.twilio.receive(text).await.expect("simulator accepts the text");
     }
 

@@ -79,34 +79,28 @@ impl ScriptRunner {
 
     /// Texts a reply. If asked who it's for, picks the customer, or else tries their number and then gives up.
     pub(super) async fn tell(&mut self, person: &str, customer: &str, body: &str) {
-        let mut guesses = [self.offline_customers[customer].clone(), "0".to_owned()].into_iter();
+        let mut guesses = [self.offline_customers[customer].clone(), "No".to_owned()].into_iter();
         let mut text = body.to_owned();
         loop {
             let seen = self.deskbell.texts_to(phone(person)).len();
             self.text(person, SENDER, &text).await;
             self.advance_to(self.clock.now().plus(READING_TIME)).await;
-            let mut responses = self.deskbell.texts_to(phone(person)).into_iter().skip(seen);
-            let Some(question) =
-                responses.find(|sms| sms.body.contains(" 0 discard") || sms.body.contains(" 0 to discard"))
+
+            let responses = self.deskbell.texts_to(phone(person));
+            let Some((_, choices)) =
+                responses[seen..].iter().find_map(|sms| sms.body.split_once("\"? Text "))
             else {
                 return;
             };
-            text =
-                self.choose(&question.body, customer).or_else(|| guesses.next()).expect("0 ends a question");
+            text = self.choose(choices, customer).or_else(|| guesses.next()).expect("No ends a question");
             self.transcript +=
                 &format!("{}    choice by {person}: {text}\n", &self.clock.now().to_string()[11..16]);
         }
     }
 
-    fn choose(&self, question: &str, customer: &str) -> Option<String> {
-        let digits = self.last_digits(customer);
-        let labels = [customer.to_owned(), format!("{digits} \""), format!("Phone {digits}")];
-        let is_yes = |number| question.contains(&format!("? {number} yes"));
-        let prefix = |number| if is_yes(number) { "\" to".to_owned() } else { format!(" {number}") };
-        let is_offered = |number: &u8| {
-            labels.iter().any(|label| question.contains(&format!("{} {label}", prefix(*number))))
-        };
-        (1..10).find(is_offered).map(|number| number.to_string())
+    fn choose(&self, choices: &str, customer: &str) -> Option<String> {
+        let is_offered = |label: &&str| choices.starts_with(label) || choices.contains(&format!(", {label}"));
+        [customer, self.last_digits(customer)].into_iter().find(is_offered).map(str::to_owned)
     }
 
     fn last_digits(&self, customer: &str) -> &str {

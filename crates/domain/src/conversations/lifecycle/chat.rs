@@ -70,7 +70,7 @@ impl Chat {
         self.assignee_id.map(Assignee::User).or(claimant.map(Assignee::Recipient))
     }
 
-    pub(super) fn is_open_emergency(&self, now: Timestamp) -> bool {
+    pub fn is_open_emergency(&self, now: Timestamp) -> bool {
         self.is_urgent(now) && self.status != ConversationStatus::Closed
     }
 

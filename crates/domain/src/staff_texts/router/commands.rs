@@ -1,42 +1,141 @@
-//! `1` claims a chat, and `0` dismisses one or marks it not urgent. Neither says which chat it means.
+//! Finds the chat that a command is about. If there's any doubt, the sender is asked to add a name.
 
 use super::CROSSING;
-use super::options::{Options, rank};
+use super::options::{first_ids, rank};
 use super::situation::Situation;
-use crate::staff_texts::{Decision, Doubt, NotifiedChat, Question, WaitKind};
+use crate::staff_texts::name_matching::find;
+use crate::staff_texts::sms_thread::prefer;
+use crate::staff_texts::{
+    Activity, ActivityKind, Command, Decision, Doubt, NotifiedChat, Reason, ReplyAction, WaitKind,
+};
 
-/// "Not urgent? 2 yes, 1 claim it"
-const USUAL_YES: usize = 2;
-
-/// The likeliest chat for a `1`. `None` if the sender has nothing to claim, so that `1` may answer "How many?"
-pub(super) fn chat_to_claim<'a>(situation: &Situation<'a>) -> Option<&'a NotifiedChat> {
-    let chat = *claimable(situation).first()?;
-
-    let is_talking = chat.replied_at.is_some() && (chat.is_unanswered || situation.thread.is_dedicated);
-    let is_already_theirs = is_talking && chat.is_claimed_by_sender && !chat.is_emergency();
-    (!is_already_theirs).then_some(chat)
-}
-
-pub(super) fn claim(situation: &Situation<'_>, likeliest: &NotifiedChat) -> Decision<'static> {
-    let follows_only_emergency = likeliest.is_emergency()
-        && !situation.thread.has_emergency_besides(likeliest)
-        && situation.read_news.is_some_and(|news| news.is_about(likeliest));
-    if follows_only_emergency || !situation.has_customer_besides(likeliest) {
-        return situation.claim(likeliest.id);
+pub(super) fn without_name(situation: &Situation<'_>, command: Command) -> Decision<'static> {
+    // A per-chat number says which chat it is.
+    if situation.thread.is_dedicated {
+        return with_name(situation, command, situation.thread.chats.iter().collect());
     }
 
-    situation.ask_who(Doubt::SeveralToClaim, None, &Options::new(situation, claimable(situation)))
+    match command {
+        Command::Claim => claim(situation),
+        Command::Dismiss => dismiss(situation),
+        Command::NotUrgent => ask_for_name(situation, command, emergencies(situation)),
+        Command::Pass => pass(situation),
+    }
 }
 
+/// `chats` are the customers who have the name. The command itself may tell them apart.
+pub(super) fn with_name(
+    situation: &Situation<'_>,
+    command: Command,
+    mut chats: Vec<&NotifiedChat>,
+) -> Decision<'static> {
+    chats.retain(|chat| !chat.is_unannounced);
+    let chats = prefer(chats, |chat| match command {
+        Command::Claim => !chat.is_closed,
+        Command::Dismiss => chat.wait != WaitKind::None,
+        Command::NotUrgent | Command::Pass => chat.is_urgent,
+    });
+
+    match chats[..] {
+        // A half-asleep `0` mustn't silence an emergency, so that takes words.
+        [chat] if command == Command::Dismiss && chat.is_emergency() => {
+            ask_for_name(situation, command, chats)
+        }
+        [chat] => situation.run(command, chat),
+        _ => ask_for_name(situation, command, chats),
+    }
+}
+
+pub(super) fn ask_for_name(
+    situation: &Situation<'_>,
+    command: Command,
+    mut chats: Vec<&NotifiedChat>,
+) -> Decision<'static> {
+    // The response may quote the customer.
+    chats.retain(|chat| !chat.is_unannounced);
+    if chats.is_empty() {
+        return situation.decline_command(Reason::NoChat);
+    }
+
+    // An emergency must first be marked not urgent.
+    if command == Command::Dismiss && chats.iter().any(|chat| chat.is_emergency()) {
+        return ask_for_name(situation, Command::NotUrgent, prefer(chats, NotifiedChat::is_emergency));
+    }
+
+    situation.leave_unchanged(ReplyAction::AskForName(command, first_ids(chats)))
+}
+
+fn claim(situation: &Situation<'_>) -> Decision<'static> {
+    if let Some(emergency) = alerted_emergency(situation) {
+        return situation.run(Command::Claim, emergency);
+    }
+
+    // From habit, people answer any question with `1`.
+    if situation.question.is_some() {
+        let emergencies = emergencies(situation);
+        if emergencies.is_empty() {
+            return situation.repeat_question(Doubt::NamelessAnswer);
+        }
+        return ask_for_name(situation, Command::Claim, emergencies);
+    }
+
+    let chats = claimable(situation);
+    match chats.first() {
+        Some(likeliest) if !situation.has_customer_besides(likeliest) => {
+            situation.run(Command::Claim, likeliest)
+        }
+        _ => ask_for_name(situation, Command::Claim, chats),
+    }
+}
+
+/// The emergency in the last notification that the sender has had time to read, unless another is unclaimed.
+fn alerted_emergency<'a>(situation: &Situation<'a>) -> Option<&'a NotifiedChat> {
+    let thread = situation.thread;
+    let last_read = thread.latest(|activity| activity.is_notification() && thread.age(activity) >= CROSSING);
+    let chat = thread.chat_of(last_read.or_else(|| thread.latest(Activity::is_notification))?)?;
+
+    let is_only_one =
+        !thread.chats.iter().any(|other| other != chat && other.needs_claim() && !other.is_unannounced);
+    (chat.is_emergency() && is_only_one).then_some(chat)
+}
+
+/// False if the sender has nothing to claim, so that `1` may answer "How many?"
+pub(super) fn has_chat_to_claim(situation: &Situation<'_>) -> bool {
+    claimable(situation).first().is_some_and(|chat| {
+        let is_talking = chat.replied_at.is_some() && (chat.is_unanswered || situation.thread.is_dedicated);
+        let is_already_theirs = is_talking && chat.is_claimed_by_sender && !chat.is_emergency();
+        !is_already_theirs
+    })
+}
+
+/// Likeliest first.
 fn claimable<'a>(situation: &Situation<'a>) -> Vec<&'a NotifiedChat> {
     let mut chats = rank(situation, "");
     chats.sort_by_key(|chat| !chat.needs_claim());
     chats
 }
 
+/// Dismissing a chat stops its reminders, so it always takes a name.
+fn dismiss(situation: &Situation<'_>) -> Decision<'static> {
+    let last_notified = last_notified(situation);
+    let emergencies = emergencies(situation);
+
+    if last_notified.iter().any(|chat| chat.is_emergency())
+        || (situation.question.is_none() && !last_notified.is_empty())
+    {
+        ask_for_name(situation, Command::Dismiss, last_notified)
+    } else if !emergencies.is_empty() {
+        ask_for_name(situation, Command::NotUrgent, emergencies)
+    } else if situation.question.is_some() {
+        situation.repeat_question(Doubt::NamelessAnswer)
+    } else {
+        situation.stray()
+    }
+}
+
 /// The waiting chats in the last notification that the sender read, latest first. It may be a summary, or several
 /// texts that went out together and arrived in any order.
-pub(super) fn chats_to_dismiss<'a>(situation: &Situation<'a>) -> Vec<&'a NotifiedChat> {
+fn last_notified<'a>(situation: &Situation<'a>) -> Vec<&'a NotifiedChat> {
     let thread = situation.thread;
     let Some(last) = situation.read_news else { return Vec::new() };
 
@@ -50,37 +149,44 @@ pub(super) fn chats_to_dismiss<'a>(situation: &Situation<'a>) -> Vec<&'a Notifie
     chats
 }
 
-/// An emergency whose alert the sender read after this question. Each alert says "0 if not urgent".
-pub(super) fn emergency_after<'a>(
-    situation: &Situation<'a>,
-    question: &Question,
-) -> Option<&'a NotifiedChat> {
-    let thread = situation.thread;
-    let alert = thread.latest(|activity| activity.is_urgent && thread.age(activity) >= CROSSING)?;
-
-    thread.chat_of(alert).filter(|chat| chat.is_emergency() && alert.until > question.shown_at())
+/// The waiting emergencies that the phone has shown, unclaimed ones first.
+fn emergencies<'a>(situation: &Situation<'a>) -> Vec<&'a NotifiedChat> {
+    let mut chats = urgent_chats(situation);
+    chats.retain(|chat| chat.is_emergency());
+    chats.sort_by_key(|chat| !chat.needs_claim());
+    chats
 }
 
-pub(super) fn dismiss(situation: &Situation<'_>, chats: Vec<&NotifiedChat>) -> Decision<'static> {
-    if chats.is_empty() {
-        return Decision::discard();
+fn pass(situation: &Situation<'_>) -> Decision<'static> {
+    let chats = prefer(urgent_chats(situation), |chat| !chat.is_claimed_by_teammate);
+
+    // A chat stays urgent for hours after its reply, so it counts only while it's at the bottom of the thread.
+    let is_current = |chat: &NotifiedChat| {
+        chat.is_emergency() || situation.latest_news.is_some_and(|news| news.is_about(chat))
+    };
+    match (&chats[..], just_offered_to_pass(situation, &chats)) {
+        ([], _) => situation.decline_command(Reason::NoEmergency),
+        ([chat], _) if is_current(chat) => situation.run(Command::Pass, chat),
+        (_, Some(chat)) => situation.run(Command::Pass, chat),
+        _ => ask_for_name(situation, Command::Pass, chats),
     }
+}
 
-    // An emergency must first be marked not urgent.
-    let Some(emergency) = chats.iter().find(|chat| chat.is_emergency()) else {
-        return situation.ask_to_dismiss(&Options::new(situation, chats));
-    };
+/// The chat in the last text that the sender read, if that offered `PASS` and no other emergency is unclaimed. An alert
+/// offers it, and so does our receipt for a reply, but a customer's follow-up doesn't.
+fn just_offered_to_pass<'a>(
+    situation: &Situation<'a>,
+    chats: &[&'a NotifiedChat],
+) -> Option<&'a NotifiedChat> {
+    let last_read = situation.read_news?;
+    let chat = chats.iter().copied().find(|chat| last_read.is_about(chat))?;
 
-    // The sender must read the question if we had to guess the chat, or if they may be repeating `0` and `2` for the
-    // last one. So it avoids the numbers that come from habit.
-    let may_repeat_answer =
-        situation.recently_closed_question().is_some_and(|closed| closed.was_about_urgency);
-    let used = if chats.len() > 1 {
-        situation.recent_numbers().max(USUAL_YES)
-    } else if may_repeat_answer {
-        situation.open_numbers().max(USUAL_YES)
-    } else {
-        situation.open_numbers()
-    };
-    situation.ask_urgency(emergency, used)
+    let offered_pass = chat.is_newly_urgent || last_read.kind == ActivityKind::Reply;
+    let is_only_one = !chats.iter().any(|other| *other != chat && other.needs_claim());
+    (offered_pass && is_only_one).then_some(chat)
+}
+
+/// Latest first.
+fn urgent_chats<'a>(situation: &Situation<'a>) -> Vec<&'a NotifiedChat> {
+    find(situation.thread.chats, |chat| chat.is_urgent && !chat.is_unannounced)
 }

@@ -1,32 +1,29 @@
 //! Builds each kind of decision whole: its action, the thread's next state, and what becomes of the held texts.
 
-use super::options::Options;
+use super::input::Address;
 use super::situation::Situation;
-use super::{RECENT, STILL_WAITING};
+use super::{RECENT, STILL_WAITING, options};
+use crate::conversations::vcard::without_summaries;
 use crate::ids::ConversationId;
 use crate::staff_texts::ThreadState::{Asking, DeadEnd, Idle, Talking};
-use crate::staff_texts::parse_choice::CLAIM;
+use crate::staff_texts::name_matching::name_splits;
 use crate::staff_texts::question::PROMPTS_MAX;
 use crate::staff_texts::{
-    ClaimOffer, Decision, Doubt, NotifiedChat, Question, QuestionKind, Reason, ReplyAction, ThreadState,
+    Command, Decision, Doubt, HeldTexts, NameOffer, NotifiedChat, Question, Reason, ReplyAction, ThreadState,
 };
 
 impl<'t> Decision<'t> {
     /// Discards and reports any held texts.
     pub(super) const fn new(action: ReplyAction<'t>, state: ThreadState) -> Self {
-        Self { action, state, drops_held: true }
+        Self { action, state, held: HeldTexts::Drop }
     }
 
     const fn keeping_held(action: ReplyAction<'t>, state: ThreadState) -> Self {
-        Self { action, state, drops_held: false }
-    }
-
-    pub(super) const fn discard() -> Self {
-        Self::new(ReplyAction::Decline(Reason::Discarded), Idle)
+        Self { action, state, held: HeldTexts::Keep }
     }
 }
 
-/// Sending and claiming
+/// Acting
 impl Situation<'_> {
     pub(super) fn forward_plain<'t>(&self, chat: &NotifiedChat, text: &'t str) -> Decision<'t> {
         let is_only_topic = !self.has_recent_topic_besides(chat) && !self.has_waiting_customer_besides(chat);
@@ -35,45 +32,53 @@ impl Situation<'_> {
             || (self.was_just_announced(chat) && is_only_topic);
 
         let needs_receipt = !is_obvious || self.changes_customer(chat);
-        Decision::new(ReplyAction::Forward { chat: chat.id, text, needs_receipt }, self.talking_to(chat.id))
+        let action = ReplyAction::Forward { chat: chat.id, text, without_name: text, needs_receipt };
+        Decision::new(action, self.talking_to(chat.id))
     }
 
-    /// An open question stays open, unless this is its held text, typed again with a name.
-    pub(super) fn forward_addressed<'t>(&self, chat: &NotifiedChat, text: &'t str) -> Decision<'t> {
-        let action = ReplyAction::Forward { chat: chat.id, text, needs_receipt: self.changes_customer(chat) };
+    pub(super) fn forward_addressed<'t>(
+        &self,
+        chat: &NotifiedChat,
+        address: &Address<'_, 't>,
+    ) -> Decision<'t> {
+        let may_be_for_another = !address.has_colon && self.expected.is_some_and(|expected| expected != chat);
+        let action = ReplyAction::Forward {
+            chat: chat.id,
+            text: address.body,
+            without_name: address.rest,
+            needs_receipt: may_be_for_another || self.changes_customer(chat),
+        };
 
-        let keeps_question = self.question.is_some() && !self.thread.is_held(text);
-        if keeps_question { self.keep(action) } else { Decision::new(action, self.talking_to(chat.id)) }
-    }
-
-    /// Sends the held texts to the chosen chat. If there are none, the question was which chat to claim.
-    pub(super) fn select(&self, chat: ConversationId, saves_name: bool) -> Decision<'static> {
-        if self.thread.held.is_empty() {
-            return self.claim(chat);
+        if self.is_resent_with_name(address) {
+            return Decision::new(action, self.talking_to(chat.id));
         }
+        self.act(action, self.talking_to(chat.id))
+    }
 
-        let action = if saves_name { ReplyAction::SelectAndName(chat) } else { ReplyAction::Select(chat) };
+    /// Sends the held texts to the chosen chat.
+    pub(super) fn select(&self, chat: ConversationId, name: Option<NameOffer>) -> Decision<'static> {
+        let action = name.map_or(ReplyAction::Select(chat), ReplyAction::SelectAndName);
         Decision::keeping_held(action, self.talking_to(chat))
     }
 
-    pub(super) fn claim(&self, chat: ConversationId) -> Decision<'static> {
-        if self.thread.chat(chat).is_some_and(|chat| chat.is_unannounced) {
-            return self.dead_end(Reason::NoChat);
-        }
-
-        Decision::new(ReplyAction::Claim(chat), self.talking_to(chat))
+    pub(super) fn run(&self, command: Command, chat: &NotifiedChat) -> Decision<'static> {
+        let next = if command == Command::Claim { self.talking_to(chat.id) } else { Idle };
+        self.act(ReplyAction::Run(command, chat.id), next)
     }
 
-    /// Reports the held texts as unsent. If they were offered to this customer, the number for yes still sends them.
-    pub(super) fn only_claim(&self, question: &Question, offer: ClaimOffer) -> Decision<'static> {
-        let can_still_send =
-            !self.thread.held.is_empty() && question.option(offer.yes_number) == Some(offer.chat);
-        if !can_still_send {
-            return self.claim(offer.chat);
+    /// An open question never gets in the way of something else. It stays open, and is asked again.
+    fn act<'t>(&self, action: ReplyAction<'t>, next: ThreadState) -> Decision<'t> {
+        if self.holds_own_words() {
+            Decision { action, state: self.thread.state.clone(), held: HeldTexts::AskAgain }
+        } else {
+            Decision::new(action, next)
         }
+    }
 
-        let reported = Question { claimed_at: Some(self.thread.now), ..question.clone() };
-        Decision::keeping_held(ReplyAction::Claim(offer.chat), Asking(reported))
+    /// Whether this text takes the place of the held ones. With several held, we asked for each to be resent.
+    fn is_resent_with_name(&self, address: &Address<'_, '_>) -> bool {
+        let thread = self.thread;
+        thread.held.len() > 1 || thread.is_held(address.rest) || thread.is_held(address.body)
     }
 
     const fn talking_to(&self, chat: ConversationId) -> ThreadState {
@@ -92,156 +97,111 @@ impl Situation<'_> {
 
 /// Asking
 impl Situation<'_> {
-    /// Holds `text` for a new question, which replaces any open one.
-    pub(super) fn ask_who<'t>(&self, doubt: Doubt, text: Option<&'t str>, options: &Options) -> Decision<'t> {
-        // Sending the same digit once more mustn't choose a customer for it.
-        let used = if doubt == Doubt::MayBeAnswer { self.recent_numbers() } else { self.open_numbers() };
-
-        // Whoever declines our call with a text may follow it with `1`, so that never sends the text.
-        let called_about =
-            if text.is_some() { self.declinable_call().and_then(|call| call.chat) } else { None };
-        let first_choice = options.chats.first().and_then(|id| self.thread.chat(*id));
-        let question = match first_choice {
-            Some(chat) if called_about == Some(chat.id) && chat.is_emergency() => {
-                self.new_question(options, used, self.claim_offer(chat, used))
-            }
-            _ if called_about.is_some() => self.new_question(options, used.max(CLAIM), None),
-            _ => self.new_question(options, used, None),
+    pub(super) fn ask_about_plain_text<'t>(&self, doubt: Doubt, text: &'t str) -> Decision<'t> {
+        let words = without_summaries(text);
+        let joins_held = self.holds_own_words();
+        let question = Question {
+            gives_way: self.thread.our_call.is_some() && !joins_held,
+            ..self.new_question(options::for_plain_text(self, words), words)
         };
 
-        self.refuse_to_ask()
-            .unwrap_or_else(|| Decision::new(ReplyAction::Ask { text, doubt }, Asking(question)))
+        self.hold(text, question, doubt, joins_held)
     }
 
-    fn claim_offer(&self, chat: &NotifiedChat, used: usize) -> Option<ClaimOffer> {
-        let offer = ClaimOffer::after(used, chat.id)?;
+    pub(super) fn ask_about_address<'t>(&self, doubt: Doubt, address: &Address<'_, 't>) -> Decision<'t> {
+        let text = address.text_to_hold(self.thread);
+        let question = self.new_question(options::for_address(self, address), text);
 
-        // After a second call, the same number still claims the same chat.
-        let earlier = self.last_question.and_then(|question| question.claim_offer);
-        let number = earlier.filter(|earlier| earlier.chat == chat.id).unwrap_or(offer).number;
-        Some(ClaimOffer { number, ..offer })
+        let joins_held = self.holds_own_words() && !self.is_resent_with_name(address);
+        self.hold(text, question, doubt, joins_held)
     }
 
-    pub(super) fn ask_to_dismiss(&self, options: &Options) -> Decision<'static> {
-        self.refuse_to_ask().unwrap_or_else(|| {
-            let question = Question {
-                kind: QuestionKind::Dismissal,
-                ..self.new_question(options, self.open_numbers(), None)
-            };
-            Decision::new(
-                ReplyAction::Ask { text: None, doubt: Doubt::UnconfirmedDismissal },
-                Asking(question),
-            )
-        })
-    }
-
-    /// The phone may show numbers that mean nothing now, so this question requires a name.
-    pub(super) fn ask_about_held_texts(&self) -> Decision<'static> {
-        self.refuse_to_ask().unwrap_or_else(|| {
-            let question = self.new_question(&Options::new(self, Vec::new()), 0, None);
-            Decision::keeping_held(
-                ReplyAction::Ask { text: None, doubt: Doubt::LostQuestion },
-                Asking(question),
-            )
-        })
-    }
-
-    /// It skips the `used` numbers, unless we just asked about the same chat.
-    pub(super) fn ask_urgency(&self, chat: &NotifiedChat, used: usize) -> Decision<'static> {
-        // The question quotes the customer.
-        if chat.is_unannounced {
-            return self.dead_end(Reason::NoChat);
+    fn hold<'t>(
+        &self,
+        text: &'t str,
+        mut question: Question,
+        doubt: Doubt,
+        joins_held: bool,
+    ) -> Decision<'t> {
+        if let Some(refusal) = self.refuse_to_ask() {
+            return refusal;
         }
 
-        let asked_before = self.thread.state.question().filter(|question| question.is_about_urgency());
-        let same_offer =
-            asked_before.and_then(|question| question.claim_offer).filter(|offer| offer.chat == chat.id);
-        let Some(offer) = same_offer.or_else(|| ClaimOffer::after(used, chat.id)) else {
-            return Decision::discard();
+        question.gives_way |= matches!(doubt, Doubt::MayBeCommand(_)) && !joins_held;
+        let action = ReplyAction::Ask { text: Some(text), doubt };
+        let Some(earlier) = self.question.filter(|_| joins_held) else {
+            return Decision::new(action, Asking(question));
         };
 
-        let question = Question::about_urgency(offer, self.thread.processed_at, same_offer.is_some());
-        Decision::new(ReplyAction::AskUrgency(offer), Asking(question))
-    }
-
-    pub(super) fn repeat(&self, question: Question, doubt: Doubt) -> Decision<'static> {
-        let repeated = Question { repeated_at: Some(self.thread.processed_at), claimed_at: None, ..question };
-        Decision::keeping_held(ReplyAction::Ask { text: None, doubt }, Asking(repeated))
-    }
-
-    /// Adds `text` to the held ones. The numbers stay the same.
-    pub(super) fn join<'t>(&self, question: &Question, text: &'t str) -> Decision<'t> {
-        let joined = Question {
-            options: question.options.clone(),
-            name_offer: question.name_offer.clone(),
-            claim_offer: question.claim_offer,
-            ..self.blank_question()
-        };
-
-        Decision::keeping_held(
-            ReplyAction::Ask { text: Some(text), doubt: Doubt::TextIsHeld },
-            Asking(joined),
-        )
-    }
-
-    /// It skips the `used` numbers of the question before, because an answer to that one may be on its way.
-    fn new_question(&self, options: &Options, used: usize, claim_offer: Option<ClaimOffer>) -> Question {
-        let mut question = Question { claim_offer, ..self.blank_question() };
-
-        let first_number = question.yes_number() + usize::from(options.is_for_outsider);
-        question.options = vec![None; used.max(first_number - 1)];
-
-        if let (Some(first), Some(name)) = (options.chats.first(), &options.name_to_save) {
-            question.offer_name(*first, name.clone());
+        if self.thread.held.len() >= PROMPTS_MAX.into() {
+            return self.dead_end(Reason::TooManyHeld);
         }
-        question.offering(&options.chats)
+
+        // One answer sends them all, and the first one had the most to go on.
+        let both = earlier.options.iter().chain(&question.options);
+        question.options = options::first_ids(both.filter_map(|id| self.thread.chat(*id)));
+        question.name_offer.clone_from(&earlier.name_offer);
+        Decision::keeping_held(action, Asking(question))
     }
 
-    fn blank_question(&self) -> Question {
-        let follows_question = match self.thread.state {
-            Asking(question) => !question.is_about_urgency(),
-            DeadEnd { .. } => true,
-            Idle | Talking { .. } => false,
-        };
+    /// The question still expires when it would have.
+    pub(super) fn repeat_question(&self, doubt: Doubt) -> Decision<'static> {
+        Decision::keeping_held(ReplyAction::Ask { text: None, doubt }, self.thread.state.clone())
+    }
+
+    pub(super) fn revise_question(&self, question: Question, doubt: Doubt) -> Decision<'static> {
+        Decision { state: Asking(question), ..self.repeat_question(doubt) }
+    }
+
+    /// Decides about held texts whose question has expired, or was lost in an upgrade or a restore.
+    pub(super) fn without_question(&self) -> Decision<'static> {
+        if matches!(self.thread.state, Asking(_) | DeadEnd { .. }) {
+            return self.dead_end(Reason::Expired);
+        }
+
+        let text = self.thread.held.first().map_or("", String::as_str);
+        let question = self.new_question(options::for_plain_text(self, text), text);
+        self.refuse_to_ask().unwrap_or_else(|| self.revise_question(question, Doubt::LostQuestion))
+    }
+
+    fn new_question(&self, options: Vec<ConversationId>, text: &str) -> Question {
+        let thread = self.thread;
+        let unknown_names = name_splits(text).filter(|(name, _)| thread.named(name).is_empty());
+        let mut name_offers = unknown_names.filter_map(|(name, _)| thread.name_offer(name));
+
         Question {
-            written_at: self.thread.now,
-            asked_at: self.thread.processed_at,
-            is_revised: follows_question,
+            name_offer: name_offers.find(|offer| options.contains(&offer.chat)),
+            options,
+            gives_way: false,
+            written_at: thread.now,
+            asked_at: thread.processed_at,
             prompts: self.unanswered_prompts() + 1,
-            ..Question::default()
         }
     }
 }
 
 /// Sending nothing
 impl Situation<'_> {
-    pub(super) fn keep<'t>(&self, action: ReplyAction<'t>) -> Decision<'t> {
-        Decision::keeping_held(action, self.thread.state.clone())
-    }
-
     pub(super) fn ignore(&self) -> Decision<'static> {
-        self.keep(ReplyAction::Ignore)
+        Decision::keeping_held(ReplyAction::Ignore, self.thread.state.clone())
     }
 
-    pub(super) fn dead_end(&self, reason: Reason) -> Decision<'static> {
+    /// Responds, and leaves any held texts to their question or its expiry.
+    pub(super) fn leave_unchanged(&self, action: ReplyAction<'static>) -> Decision<'static> {
+        Decision { action, ..self.ignore() }
+    }
+
+    pub(super) fn decline_command(&self, reason: Reason) -> Decision<'static> {
+        self.leave_unchanged(ReplyAction::Decline(reason))
+    }
+
+    pub(super) fn stray(&self) -> Decision<'static> {
+        self.refuse_to_ask().unwrap_or_else(|| self.dead_end(Reason::Stray))
+    }
+
+    fn dead_end(&self, reason: Reason) -> Decision<'static> {
         let state = DeadEnd { at: self.thread.now, prompts: self.unanswered_prompts() + 1 };
         Decision::new(ReplyAction::Decline(reason), state)
-    }
-
-    /// The held texts are reported, unless they were already.
-    pub(super) fn expire(&self) -> Decision<'static> {
-        if self.thread.state.question().is_some_and(Question::is_reported) {
-            return Decision::new(ReplyAction::Ignore, Idle);
-        }
-
-        self.dead_end(Reason::Expired)
-    }
-
-    pub(super) fn decline_late_answer(&self) -> Decision<'static> {
-        match self.thread.state {
-            DeadEnd { .. } => Decision::new(ReplyAction::Decline(Reason::TooLate), self.thread.state.clone()),
-            _ => self.dead_end(Reason::TooLate),
-        }
     }
 
     /// `None` unless there's no one to offer, or we seem to be talking to an auto-responder.
@@ -257,7 +217,7 @@ impl Situation<'_> {
     }
 
     /// Our questions and refusals in a row, with nothing else in between.
-    fn unanswered_prompts(&self) -> u8 {
+    pub(super) fn unanswered_prompts(&self) -> u8 {
         let thread = self.thread;
         match thread.state {
             Asking(question) if !thread.has_news_since(question.written_at) => question.prompts,

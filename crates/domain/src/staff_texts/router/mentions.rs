@@ -1,7 +1,7 @@
 //! Finds the people that a text names without addressing them.
 
 use crate::staff_texts::name_matching::{
-    find, is_question_to, leading_number, may_open_with_name_of, mentions, opens_with, opens_with_chat,
+    find, is_label_of, leading_number, may_open_with_name_of, mentions, opens_with, opens_with_chat,
 };
 use crate::staff_texts::{NotifiedChat, SmsThread};
 
@@ -10,6 +10,13 @@ pub(super) fn names_someone_else(thread: &SmsThread<'_>, text: &str, chat: &Noti
         || thread.teammates.iter().any(|name| opens_with(text, name))
         || possible_addressee(thread, text).is_some_and(|other| other != chat);
     if starts_with_any_name && !opens_with_chat(text, chat) {
+        return true;
+    }
+
+    // "Will at ten" may be for Will, if he's waiting.
+    let first_word = text.split_whitespace().next().unwrap_or_default();
+    if thread.chats.iter().any(|other| other != chat && other.is_waiting() && is_label_of(first_word, other))
+    {
         return true;
     }
 
@@ -22,10 +29,9 @@ pub(super) fn names_someone_else(thread: &SmsThread<'_>, text: &str, chat: &Noti
     names.any(|name| mentions(text, name, chat.name.as_deref()))
 }
 
-pub(super) fn starts_with_name(thread: &SmsThread<'_>, text: &str) -> bool {
+fn starts_with_name(thread: &SmsThread<'_>, text: &str) -> bool {
     thread.chats.iter().any(|chat| opens_with_chat(text, chat))
         || thread.other_customers.iter().any(|name| opens_with(text, name))
-        || thread.teammates.iter().any(|name| is_question_to(text, name))
         || leading_number(text).is_some()
 }
 

@@ -1,75 +1,53 @@
-//! Chooses the customers that a question offers. People answer `1` from habit, so the likeliest comes first.
+//! Chooses the customers that a question offers, likeliest first. The sender can also name any other.
 
 use std::cmp::Reverse;
 
-use super::STILL_WAITING;
 use super::input::Address;
-use super::mentions::{mentions_customer, possible_addressee, starts_with_name};
+use super::mentions::{mentions_customer, possible_addressee};
 use super::situation::{Situation, continues};
+use super::{DAY, STILL_WAITING};
 use crate::ids::ConversationId;
 use crate::staff_texts::introductions::opens_with_own_name;
-use crate::staff_texts::name_matching::opens_with_chat;
-use crate::staff_texts::{ActivityKind, Doubt, NotifiedChat};
+use crate::staff_texts::name_matching::{find, opens_with_chat};
+use crate::staff_texts::{ActivityKind, NotifiedChat};
 
 const OPTIONS_MAX: usize = 3;
 
-#[derive(Default)]
-pub(super) struct Options {
-    pub(super) chats: Vec<ConversationId>,
-    /// The likeliest person has no chat here, so no one gets the number for yes.
-    pub(super) is_for_outsider: bool,
-    /// Choosing the first chat may give its customer this name.
-    pub(super) name_to_save: Option<String>,
+pub(super) fn for_plain_text(situation: &Situation<'_>, text: &str) -> Vec<ConversationId> {
+    let thread = situation.thread;
+    let waiting = find(thread.chats, |chat| chat.is_waiting() && thread.now.since(chat.notified_at) < DAY);
+    let mut options = first_ids(rank(situation, text).into_iter().chain(waiting));
+
+    // It's a weak hint, so it comes last.
+    let hinted = possible_addressee(thread, text).filter(|chat| !options.contains(&chat.id));
+    options.extend(hinted.map(|chat| chat.id));
+
+    if options.is_empty() {
+        options.extend(thread.chats.iter().max_by_key(|chat| chat.notified_at).map(|chat| chat.id));
+    }
+    options
 }
 
-impl Options {
-    /// With no `chats`, the sender must type a name, so only customers who have none are offered.
-    pub(super) fn new(situation: &Situation<'_>, chats: Vec<&NotifiedChat>) -> Self {
-        if !chats.is_empty() {
-            return Self { chats: first_ids(chats), ..Self::default() };
-        }
-
-        let nameless = rank(situation, "").into_iter().filter(|chat| chat.is_nameless());
-        Self { chats: first_ids(nameless), is_for_outsider: true, name_to_save: None }
+pub(super) fn for_address(situation: &Situation<'_>, address: &Address<'_, '_>) -> Vec<ConversationId> {
+    let named = address.matches.iter().chain(&address.guesses);
+    if !address.matches.is_empty() {
+        return first_ids(named.chain(situation.strangers.iter().flatten()).copied());
     }
 
-    pub(super) fn likeliest(situation: &Situation<'_>, text: &str) -> Self {
-        Self::new(situation, rank(situation, text))
-    }
-
-    pub(super) fn for_plain_text(situation: &Situation<'_>, text: &str, doubt: &Doubt) -> Self {
-        if *doubt == Doubt::DuringOurCall {
-            return Self::new(situation, Vec::from_iter(situation.expected));
-        }
-
-        let likeliest = if is_for_outsider(situation, text) { Vec::new() } else { rank(situation, text) };
-        let mut options = Self::new(situation, likeliest);
-
-        // It's a weak hint, so it comes last.
-        options.chats.extend(possible_addressee(situation.thread, text).map(|chat| chat.id));
-        options
-    }
-
-    pub(super) fn for_address(situation: &Situation<'_>, address: &Address<'_, '_>, doubt: &Doubt) -> Self {
-        if address.matches.is_empty() {
-            let guesses = Self::new(situation, address.guesses.clone());
-            return Self { name_to_save: address.name_to_save(), ..guesses };
-        }
-
-        let mut chats = address.matches.clone();
-        if *doubt != Doubt::DuringOurCall {
-            for chat in address.guesses.iter().chain(situation.strangers.iter().flatten()) {
-                if !chats.contains(chat) {
-                    chats.push(chat);
-                }
-            }
-        }
-        Self::new(situation, chats)
-    }
+    // It may not be a name at all: `Price: 80`.
+    let others = for_plain_text(situation, "").into_iter().filter_map(|id| situation.thread.chat(id));
+    first_ids(named.copied().chain(others))
 }
 
+/// As many as a text has room for, without duplicates.
 pub(super) fn first_ids<'a>(chats: impl IntoIterator<Item = &'a NotifiedChat>) -> Vec<ConversationId> {
-    chats.into_iter().take(OPTIONS_MAX).map(|chat| chat.id).collect()
+    let mut ids = Vec::new();
+    for chat in chats {
+        if ids.len() < OPTIONS_MAX && !ids.contains(&chat.id) {
+            ids.push(chat.id);
+        }
+    }
+    ids
 }
 
 /// Signs that a text is for a chat, strongest first.
@@ -88,7 +66,7 @@ struct Signs {
 pub(super) fn rank<'a>(situation: &Situation<'a>, text: &str) -> Vec<&'a NotifiedChat> {
     let thread = situation.thread;
     let current = current_chat(situation);
-    let called_about = situation.declinable_call().and_then(|call| call.chat);
+    let called_about = thread.our_call.and_then(|call| call.chat);
     let signs = |chat: &NotifiedChat| Signs {
         starts_with_own_name: opens_with_own_name(text, chat),
         starts_with_name: opens_with_chat(text, chat),
@@ -97,12 +75,12 @@ pub(super) fn rank<'a>(situation: &Situation<'a>, text: &str) -> Vec<&'a Notifie
         is_mentioned: mentions_customer(text, chat),
     };
 
-    let is_candidate = |chat: &&NotifiedChat| {
+    let is_candidate = |chat: &NotifiedChat| {
         let is_latest = situation.latest_news.is_some_and(|news| news.is_about(chat));
         let is_active = !chat.is_closed && thread.was_seen_within(chat, STILL_WAITING);
         thread.is_dedicated || is_latest || is_active || signs(chat) != Signs::default()
     };
-    let mut chats: Vec<_> = thread.chats.iter().filter(is_candidate).collect();
+    let mut chats = find(thread.chats, is_candidate);
 
     chats.sort_by_cached_key(|chat| {
         Reverse((signs(chat), chat.is_newly_urgent, chat.is_waiting(), thread.last_seen(chat), chat.id))
@@ -123,15 +101,4 @@ fn current_chat(situation: &Situation<'_>) -> Option<ConversationId> {
     let news = situation.latest_news?;
     let has_moved_on = news.kind == ActivityKind::Reply && !continues(thread, news.at);
     if has_moved_on { None } else { news.chat }
-}
-
-/// Whether the likeliest person has no chat here, such as a caller or a teammate.
-fn is_for_outsider(situation: &Situation<'_>, text: &str) -> bool {
-    let thread = situation.thread;
-    if thread.chats.iter().any(|chat| opens_with_chat(text, chat)) {
-        return false;
-    }
-
-    let latest_has_no_chat = situation.latest_news.is_some_and(|news| thread.chat_of(news).is_none());
-    latest_has_no_chat || starts_with_name(thread, text)
 }

@@ -1,16 +1,14 @@
 //! Who the sender may have in mind, judging only by what their phone showed.
 
-use super::{CONTINUATION, CROSSING, RECENT, STILL_WAITING};
+use super::{CONTINUATION, CROSSING, DAY, RECENT, STILL_WAITING};
 use crate::ids::ConversationId;
-use crate::staff_texts::ActivityKind::{Call, Notification, Other, Receipt, Reminder, Reply, Restore};
-use crate::staff_texts::{Activity, ClosedQuestion, NotifiedChat, OurCall, Question, SmsThread, WaitKind};
+use crate::staff_texts::ActivityKind::{Call, Notification, Receipt, Reminder, Reply, Restore};
+use crate::staff_texts::{Activity, NotifiedChat, Question, SmsThread, WaitKind};
 use crate::time::Timestamp;
 
 pub(super) struct Situation<'a> {
     pub(super) thread: &'a SmsThread<'a>,
-    /// The unexpired question, of any kind.
-    pub(super) last_question: Option<&'a Question>,
-    /// The same question, if it's waiting for the sender to choose a chat.
+    /// The unexpired question.
     pub(super) question: Option<&'a Question>,
     pub(super) latest_news: Option<&'a Activity>,
     /// What a command responds to: the latest news that the sender has had time to read, if that's within
@@ -22,7 +20,7 @@ pub(super) struct Situation<'a> {
     pub(super) announced: Option<&'a NotifiedChat>,
     /// The chat that a plain text would continue or reply to.
     pub(super) expected: Option<&'a NotifiedChat>,
-    /// Nameless people who just called or began waiting, and so could have any name. `None` has no chat.
+    /// People who could have any name: a nameless caller, or whoever a restore lost. `None` has no chat.
     pub(super) strangers: Vec<Option<&'a NotifiedChat>>,
     announcement: Option<&'a Activity>,
     /// `None` is a topic with no chat, such as a shift change.
@@ -32,13 +30,12 @@ pub(super) struct Situation<'a> {
 
 impl<'a> Situation<'a> {
     pub(super) fn of(thread: &'a SmsThread<'a>) -> Self {
-        let announcement = thread.latest(|activity| is_announcement(thread, activity));
+        let announcement = thread.latest(|activity| activity.kind == Notification);
         let announced = announcement.and_then(|announcement| announced_chat(thread, announcement));
         let continued = continued_chat(thread);
         let dedicated = if thread.is_dedicated { thread.chats.first() } else { None };
         let expected = dedicated.or(continued).or(announced).filter(|chat| !chat.is_closed);
 
-        let last_question = open_question(thread);
         let latest_news = thread.latest(Activity::is_news);
         // News from the last few seconds arrived while the sender was typing, so they haven't read it.
         let read_news = thread.latest(|activity| {
@@ -47,8 +44,7 @@ impl<'a> Situation<'a> {
 
         Self {
             thread,
-            last_question,
-            question: last_question.filter(|question| question.needs_choice()),
+            question: open_question(thread),
             latest_news,
             read_news: read_news.or(latest_news),
             continued,
@@ -61,26 +57,40 @@ impl<'a> Situation<'a> {
         }
     }
 
-    /// The highest number of the unexpired question, or 0.
-    pub(super) fn open_numbers(&self) -> usize {
-        self.last_question.map_or(0, |question| question.options.len())
+    /// Whether we're asking about a message for a customer. An auto-reply, a mistyped command, or a text that declined
+    /// our call just gives way to the sender's next text.
+    pub(super) fn holds_own_words(&self) -> bool {
+        let Some(question) = self.question else { return false };
+
+        // Once someone else has written, the next text may be for them, and a late answer mustn't send that instead.
+        let is_new_subject = |activity: &Activity| {
+            activity.kind == Notification
+                && activity.until > question.written_at
+                && activity.chat != question.options.first().copied()
+        };
+        let gives_way = question.gives_way && !self.thread.history.iter().any(is_new_subject);
+        !gives_way && !self.thread.holds_only_auto_replies()
     }
 
-    /// Also counts a question that ended recently, or that the sender never answered.
-    pub(super) fn recent_numbers(&self) -> usize {
-        let unanswered = self.thread.state.question().map_or(0, |question| question.options.len());
-        self.recently_closed_question().map_or(0, |closed| closed.used_numbers).max(unanswered)
+    /// Whether our last response is newer than every customer's message, so that "Yes" is probably meant for us.
+    pub(super) fn follows_our_response(&self) -> bool {
+        let last = self.thread.latest(|activity| match activity.kind {
+            Receipt => true,
+            Reminder => false,
+            _ => activity.is_notification() && activity.chat.is_some(),
+        });
+        last.is_some_and(|activity| activity.kind == Receipt)
     }
 
-    pub(super) fn recently_closed_question(&self) -> Option<ClosedQuestion> {
-        self.thread.closed_question.filter(|closed| self.thread.now.since(closed.at) < RECENT)
-    }
+    /// Whether a text can start with this customer's name and no punctuation.
+    pub(super) fn is_active(&self, chat: &NotifiedChat) -> bool {
+        let reply = self.thread.latest(|activity| activity.kind == Reply && activity.is_about(chat));
+        let was_texted = reply.is_some_and(|reply| self.thread.age(reply) < DAY);
 
-    /// A call that the sender has just declined and claimed can't be declined again.
-    pub(super) fn declinable_call(&self) -> Option<OurCall> {
-        let has_claimed = self.last_question.is_some_and(Question::is_reported);
-        let claimed = if has_claimed { self.continued } else { None };
-        self.thread.our_call.filter(|call| claimed.is_none_or(|chat| call.chat != Some(chat.id)))
+        // "Main shutoff is by the meter" is for the flood, and not for this morning's Main Street Cafe.
+        let has_new_emergency =
+            self.expected.is_some_and(|expected| expected != chat && expected.is_newly_urgent);
+        (was_texted && !has_new_emergency) || (chat.wait != WaitKind::None && !chat.is_unannounced)
     }
 
     pub(super) fn is_topic(&self, chat: &NotifiedChat) -> bool {
@@ -143,25 +153,12 @@ fn open_question<'a>(thread: &SmsThread<'a>) -> Option<&'a Question> {
 
     // After an outage, a text may have arrived before we asked about the one ahead of it.
     let as_of = thread.now.max(question.asked_at).min(thread.processed_at);
-    (!question.has_expired(as_of)).then_some(question)
+    (!question.has_expired(as_of) && !thread.held.is_empty()).then_some(question)
 }
 
 fn continued_chat<'a>(thread: &'a SmsThread<'_>) -> Option<&'a NotifiedChat> {
     let (chat, at) = thread.state.last_chat()?;
     if continues(thread, at) { thread.chat(chat) } else { None }
-}
-
-/// Someone further along the escalation first hears of an emergency from its repeat.
-fn is_announcement(thread: &SmsThread<'_>, activity: &Activity) -> bool {
-    let is_alert = |activity: &Activity| activity.is_urgent && activity.is_single_text;
-    if activity.kind != Reminder || !is_alert(activity) {
-        return activity.kind == Notification;
-    }
-    let Some(chat) = thread.chat_of(activity) else { return false };
-
-    let mut earlier = thread.history.iter().filter(|other| other.at < activity.at && other.is_about(chat));
-    let is_first_alert = !earlier.any(is_alert);
-    is_first_alert && chat.is_newly_urgent && !thread.has_emergency_besides(chat)
 }
 
 fn announced_chat<'a>(thread: &'a SmsThread<'_>, announcement: &Activity) -> Option<&'a NotifiedChat> {
@@ -225,10 +222,7 @@ fn strangers<'a>(thread: &'a SmsThread<'_>) -> Vec<Option<&'a NotifiedChat>> {
         let is_stranger = match activity.kind {
             Restore => true,
             Call => chat.is_none_or(NotifiedChat::is_nameless),
-            Notification | Other => {
-                chat.is_some_and(|chat| chat.is_nameless() && chat.wait != WaitKind::None)
-            }
-            Reminder | Receipt | Reply => false,
+            _ => false,
         };
         is_stranger.then_some(chat)
     };

@@ -9,6 +9,7 @@ impl Phone {
 
         let chat = self.chats.last_mut().unwrap();
         chat.wait = WaitKind::Emergency;
+        chat.is_urgent = true;
         chat.is_newly_urgent = true;
     }
 
@@ -18,9 +19,7 @@ impl Phone {
     }
 
     fn mark_as_alert(&mut self) {
-        let alert = self.history.last_mut().unwrap();
-        alert.is_urgent = true;
-        alert.is_single_text = true;
+        self.history.last_mut().unwrap().is_urgent = true;
     }
 
     fn decline_call(&mut self, chat: usize, expected: &str) {
@@ -37,9 +36,53 @@ fn woken_by(name: &str) -> Phone {
     phone
 }
 
+/// The sender was being asked who gets "At ten" when Cyd's alert came.
+fn interrupted() -> Phone {
+    let mut phone = Phone::notified_of(&["Ada", "Ben"]);
+    phone.expect(&[("At ten", "ask Ben, Ada")]);
+    phone.new_emergency("Cyd");
+    phone
+}
+
 #[test]
-fn only_a_claim_goes_through_during_our_call() {
-    for step in [(DECLINE, "ask 2 Ada"), ("Ada: On my way", "ask 2 Ada"), ("1", "claim Ada")] {
+fn open_question_never_blocks_a_command() {
+    for step in [
+        ("1", "Claim Cyd, ask again"),
+        ("Claim it", "Claim Cyd, ask again"),
+        ("0", "NotUrgent? Cyd"),
+        ("Cyd not urgent", "NotUrgent Cyd, ask again"),
+        ("PASS", "Pass Cyd, ask again"),
+        ("Ben 0", "Dismiss Ben, ask again"),
+    ] {
+        interrupted().expect(&[step, ("Ada", "Ada < At ten")]);
+    }
+}
+
+#[test]
+fn one_takes_a_name_unless_the_last_notification_is_the_only_unclaimed_emergency() {
+    let mut phone = interrupted();
+    phone.record(Notification, Some(0));
+    phone.expect(&[("1", "Claim? Cyd"), ("Cyd 1", "Claim Cyd, ask again")]);
+
+    let mut phone = woken_by("Ada");
+    phone.new_emergency("Ben");
+    phone.expect(&[("1", "Claim? Ben, Ada")]);
+    phone.chats[0].is_claimed_by_teammate = true;
+    phone.expect(&[("1", "Claim Ben")]);
+}
+
+#[test]
+fn one_does_not_claim_an_alert_that_crossed_it() {
+    let mut phone = interrupted();
+    phone.history.last_mut().unwrap().until = phone.clock.now();
+    phone.expect(&[("1", "Claim? Cyd")]);
+}
+
+#[test]
+fn only_a_command_goes_through_during_our_call() {
+    for step in
+        [(DECLINE, "ask Ada"), ("Ada: On my way", "ask Ada"), ("1", "Claim Ada"), ("PASS", "Pass Ada")]
+    {
         let mut phone = woken_by("Ada");
         phone.our_call = Some(OurCall { chat: Some(phone.chats[0].id) });
         phone.expect(&[step]);
@@ -47,152 +90,133 @@ fn only_a_claim_goes_through_during_our_call() {
 }
 
 #[test]
-fn after_claiming_only_its_digit_sends_the_text_that_declined_our_call() {
+fn text_that_declined_our_call_gives_way_to_the_next_one() {
     for (text, expected) in [
-        ("2", "Ada < "),
-        ("2 yes", "Ada < "),
-        ("OK", "Ada < OK, drop "),
-        ("2 hours", "Ada < 2 hours, drop "),
-        ("Ada: Coming", "Ada < Coming, drop "),
-        ("0", "not urgent Ada?, drop "),
+        ("1", "Claim Ada"),
+        ("PASS", "Pass Ada"),
+        ("Ada: Coming", "Ada < Coming"),
+        ("Coming", "Ada < Coming"),
     ] {
         let mut phone = woken_by("Ada");
-        phone.decline_call(0, "ask 2 Ada");
-        phone.expect(&[("1", "claim Ada"), (text, &format!("{expected}{DECLINE}"))]);
+        phone.decline_call(0, "ask Ada");
+        phone.expect(&[(text, &format!("{expected}, drop {DECLINE}"))]);
     }
-}
 
-#[test]
-fn one_still_claims_after_a_second_declined_call() {
     let mut phone = woken_by("Ada");
-    phone.decline_call(0, "ask 2 Ada");
-    phone.decline_call(0, &format!("ask 4 Ada, drop {DECLINE}"));
-    phone.expect(&[("1", "claim Ada")]);
-}
-
-/// The sender was being asked who gets "At ten" when Cyd's alert came.
-fn interrupted() -> Phone {
-    let mut phone = Phone::notified_of(&["Ada", "Ben"]);
-    phone.expect(&[("At ten", "ask 1 Ben 2 Ada")]);
-    phone.new_emergency("Cyd");
-    phone
+    phone.decline_call(0, "ask Ada");
+    phone.expect(&[("OK", "ask Ada"), ("Ada", &format!("Ada < {DECLINE}"))]);
 }
 
 #[test]
-fn late_answer_to_a_replaced_question_neither_lowers_nor_claims() {
-    let again = "not urgent Cyd?";
-    for steps in [
-        &[("2", again), ("2", again), ("4", "lower Cyd")][..],
-        &[("1", again), ("1", "claim Cyd")],
-        &[("3", "claim Cyd")],
-        &[("Claim it", "claim Cyd")],
-        &[("Coming", "ask 5 Cyd 6 Ben 7 Ada")],
-    ] {
-        let mut phone = interrupted();
-        phone.expect(&[("0", "not urgent Cyd?, drop At ten")]);
-        phone.expect(steps);
-    }
-}
-
-#[test]
-fn one_after_a_newer_alert_claims_whatever_the_numbers() {
-    let mut phone = interrupted();
-    phone.expect(&[("0", "not urgent Cyd?, drop At ten")]);
-    phone.repeat_alert(2);
-    phone.expect(&[("1", "claim Cyd")]);
-}
-
-#[test]
-fn zero_only_discards_if_it_says_so_or_the_question_came_last() {
-    let discarded = "Decline(Discarded), drop At ten";
-    interrupted().expect(&[("0 discard", discarded)]);
-    interrupted().expect(&[("1", "ask 1 Ben 2 Ada"), ("0", discarded)]);
-}
-
-#[test]
-fn digit_of_an_answered_question_is_not_forwarded_for_15_minutes() {
-    let mut phone = Phone::notified_of(&["Ada", "Ben"]);
-    phone.expect(&[("At ten", "ask 1 Ben 2 Ada"), ("2", "Ada < At ten")]);
-    phone.expect(&[("2", "ask 3 Ada 4 Ben"); 2]);
-
-    for (minutes, expected) in [(13, "ask 3 Ada"), (15, "Ada < 2")] {
-        let mut phone = woken_by("Ada");
-        phone.expect(&[("0", "not urgent Ada?"), ("2", "lower Ada"), ("1", "claim Ada")]);
-        phone.wait_minutes(minutes);
-        phone.record(Notification, Some(0));
-        phone.expect(&[("2", expected)]);
-    }
-}
-
-#[test]
-fn only_the_first_repeat_announces_an_emergency() {
-    for (has_shown_alert, expected) in [(false, "Ada < Get out"), (true, "ask 1 Ada")] {
-        let mut phone = woken_by("Ada");
-        phone.history.truncate(usize::from(has_shown_alert));
-        phone.wait_minutes(30);
-        phone.repeat_alert(0);
-        phone.expect(&[("Get out", expected)]);
-    }
-}
-
-#[test]
-fn only_two_marks_an_emergency_not_urgent() {
-    let ask = ("0", "not urgent Ada?");
-    for stray in ["0", "OK", "yes", "no", "3", "Not urgent", "2 no"] {
-        woken_by("Ada").expect(&[
-            ask,
-            (stray, "not urgent Ada?"),
-            ("2 yes", "lower Ada"),
-            ("2", "ask 3 Ada"),
-        ]);
-    }
-    woken_by("Ada").expect(&[ask, ("1", "claim Ada")]);
-    woken_by("Ada").expect(&[ask, ("On my way", "Ada < On my way")]);
-    woken_by("Ada").expect(&[ask, ("2 it's spam", "ask 3 Ada")]);
-}
-
-#[test]
-fn late_or_crossed_two_gets_the_question_again() {
-    let mut phone = woken_by("Ada");
-    phone.expect(&[("0", "not urgent Ada?")]);
-    phone.wait_minutes(20);
-    phone.expect(&[("2", "not urgent Ada?")]);
-    phone.new_chat("Ben");
-    phone.expect(&[("2", "not urgent Ada?")]);
-    phone.record(ActivityKind::Reminder, Some(0));
-    phone.expect(&[("2", "lower Ada")]);
-}
-
-#[test]
-fn late_two_is_not_forwarded_to_a_newer_customer() {
-    let mut phone = woken_by("Ada");
-    phone.expect(&[("0", "not urgent Ada?")]);
+fn repeat_does_not_announce_an_emergency() {
+    let mut phone = Phone::notified_of(&["Ben"]);
+    phone.record(Reply, Some(0));
     phone.wait_minutes(180);
-    phone.new_chat("Ben");
-    phone.expect(&[("2", "ask 3 Ben"); 2]);
+    phone.new_emergency("Ada");
+    phone.history.last_mut().unwrap().kind = ActivityKind::Reminder;
+
+    phone.expect(&[("Running 20 minutes late", "ask Ada"), ("Ben", "Ben < Running 20 minutes late")]);
 }
 
 #[test]
-fn habit_does_not_lower_one_of_two_alerts_that_came_together() {
-    let mut phone = woken_by("Ada");
-    phone.new_emergency("Ben");
-    phone.history[0].until = phone.history[1].until.minus(Duration::from_secs(1));
-    phone.expect(&[("0", "not urgent Ben?"), ("2", "not urgent Ben?"), ("4", "lower Ben")]);
-}
-
-#[test]
-fn command_with_words_is_not_forwarded() {
-    for step in [("0 spam", "not urgent Ada?"), ("Not urgent", "not urgent Ada?"), ("1 claim", "claim Ada")] {
-        woken_by("Ada").expect(&[step]);
+fn only_a_name_and_the_words_mark_an_emergency_not_urgent() {
+    for hasty in ["0", "0 spam", "Not urgent", "Ada 0", "Ada: 0", "Ada: 0 spam"] {
+        woken_by("Ada").expect(&[(hasty, "NotUrgent? Ada"); 2]);
     }
+    for habit in ["2", "Yes", "OK", "Ada"] {
+        woken_by("Ada").expect(&[("0", "NotUrgent? Ada"), (habit, "Stray")]);
+    }
+    for words in ["Ada not urgent", "ada: Not urgent.", "Ada 0 not urgent"] {
+        woken_by("Ada").expect(&[(words, "NotUrgent Ada")]);
+    }
+
+    woken_by("Ada").expect(&[("0", "NotUrgent? Ada"), ("On my way", "Ada < On my way")]);
     Phone::notified_of(&["Ada"]).expect(&[("Not urgent", "Ada < Not urgent")]);
 }
 
 #[test]
-fn name_picks_an_earlier_emergency() {
+fn pass_is_never_forwarded() {
+    for text in [
+        "PASS",
+        "pass",
+        "Pass.",
+        "Pass, I'm away",
+        "PASS can't go",
+        "Ada pass",
+        "Ada: PASS",
+        "Ada : PASS",
+        "pass Ada",
+    ] {
+        woken_by("Ada").expect(&[(text, "Pass Ada")]);
+    }
+
+    Phone::notified_of(&["Ada"]).expect(&[("PASS", "NoEmergency")]);
+}
+
+#[test]
+fn text_that_resembles_a_command_is_held_until_the_command_or_the_name_follows() {
+    for (text, command, expected) in [
+        ("Adda PASS", "PASS", "Pass Ada"),
+        ("Pass I'm out of town", "PASS", "Pass Ada"),
+        ("I have to pass", "Ada PASS", "Pass Ada"),
+        ("Ada pass truck broke down", "PASS", "Pass Ada"),
+        ("Pass/fail report comes tomorrow", "1", "Claim Ada"),
+        ("Ada is not urgent", "Ada not urgent", "NotUrgent Ada"),
+    ] {
+        woken_by("Ada").expect(&[(text, "ask Ada"), (command, &format!("{expected}, drop {text}"))]);
+        woken_by("Ada").expect(&[(text, "ask Ada"), ("Ada", &format!("Ada < {text}"))]);
+    }
+
+    interrupted().expect(&[("Ben it'll pass", "Ben < Ben it'll pass, ask again")]);
+    Phone::notified_of(&["Ada"])
+        .expect(&[("Ada 0 spam", "ask Ada"), ("Ada 0", "Dismiss Ada, drop Ada 0 spam")]);
+}
+
+#[test]
+fn pass_takes_a_name_unless_one_urgent_chat_is_current() {
     let mut phone = woken_by("Ada");
+    phone.record(Reply, Some(0));
+    phone.expect(&[("PASS", "Pass Ada")]);
+
     phone.new_chat("Ben");
-    phone.expect(&[("Ada: 0", "not urgent Ada?"), ("2", "lower Ada")]);
+    phone.expect(&[("Pass, we don't do septic", "Pass? Ada")]);
+
+    phone.new_emergency("Cyd");
+    phone.expect(&[("PASS", "Pass Cyd")]);
+
+    phone.record(Reply, Some(0));
+    phone.expect(&[("PASS", "Pass? Cyd, Ada"), ("Ada PASS", "Pass Ada")]);
+}
+
+#[test]
+fn pass_follows_our_receipt_but_not_another_customers_follow_up() {
+    let mut phone = woken_by("Kim");
+    phone.record(Reply, Some(0));
+    phone.new_emergency("Ada");
+    phone.record(Reply, Some(1));
+    phone.wait_minutes(1);
+    phone.expect(&[("PASS", "Pass Ada")]);
+
+    phone.record(Notification, Some(0));
+    phone.wait_minutes(1);
+    phone.expect(&[("PASS", "Pass? Kim, Ada")]);
+}
+
+#[test]
+fn new_emergency_outweighs_a_first_word_that_names_a_finished_job() {
+    let mut phone = Phone::notified_of(&["Main Street Cafe"]);
+    phone.record(Reply, Some(0));
+    phone.wait_minutes(60);
+    phone.new_emergency("Kim");
+    phone.expect(&[("Main shutoff is by the meter", "ask Main, Kim")]);
+}
+
+#[test]
+fn text_for_a_newer_customer_does_not_replace_one_from_during_our_call() {
+    let mut phone = woken_by("Ada");
+    phone.decline_call(0, "ask Ada");
+    phone.new_chat("Ben");
+    phone.expect(&[("The code is 4471", "ask Ada, Ben"), ("Ada", "ask Ada, Ben")]);
 }
 
 #[test]
@@ -202,112 +226,32 @@ fn handlers_one_is_not_forwarded_while_an_emergency_waits() {
     chat.is_newly_urgent = false;
     chat.is_claimed_by_sender = true;
     chat.replied_at = Some(chat.notified_at);
-    phone.expect(&[("1", "claim Ada")]);
+    phone.expect(&[("1", "Claim Ada")]);
 }
 
 #[test]
-fn command_after_a_name_is_not_forwarded_to_an_emergency() {
-    for step in
-        [("Ada: 0 spam", "not urgent Ada?"), ("Ada: not urgent", "not urgent Ada?"), ("Ada: 1", "claim Ada")]
-    {
-        woken_by("Ada").expect(&[step]);
-    }
-}
-
-#[test]
-fn one_neither_sends_nor_discards_a_text_for_someone_else_during_our_call() {
-    let mut phone = woken_by("Ada");
-    phone.new_emergency("Ben");
-    phone.our_call = Some(OurCall { chat: Some(phone.chats[0].id) });
-    phone.expect(&[("Ben: Get out", "ask 2 Ben"), ("1", "ask 2 Ben"), ("2", "Ben < Get out")]);
-}
-
-#[test]
-fn text_that_declined_our_call_does_not_take_later_replies() {
-    for (minutes, text, expected) in [(0, "2", "ask 3 Ada"), (2, "Yes", "Ada < Yes")] {
-        let mut phone = woken_by("Ada");
-        phone.decline_call(0, "ask 2 Ada");
-        phone.expect(&[("1", "claim Ada")]);
-        phone.wait_minutes(13);
-        phone.record(Notification, Some(0));
-
-        phone.wait_minutes(minutes);
-        phone.expect(&[(text, &format!("{expected}, drop {DECLINE}"))]);
-    }
-}
-
-#[test]
-fn one_does_not_dismiss_a_chat_after_an_alert_that_crossed_the_zero() {
-    let mut phone = Phone::notified_of(&["Ben"]);
-    phone.new_emergency("Ada");
-    phone.history[1].until = phone.clock.now();
-    phone.expect(&[("0", "ask 1 Ben"), ("1", "ask 1 Ben"), ("1", "dismiss Ben")]);
-}
-
-#[test]
-fn repeat_does_not_outweigh_a_waiting_customer() {
-    let mut phone = Phone::notified_of(&["Ben"]);
-    phone.wait_minutes(30);
-    phone.new_emergency("Ada");
-    phone.history[1].kind = ActivityKind::Reminder;
-    phone.expect(&[("Friday is fine", "ask 1 Ada 2 Ben")]);
-}
-
-#[test]
-fn name_means_the_emergency_among_a_customers_chats() {
-    for step in [("Dana: 1", "claim Dana Old"), ("Dana: 0", "not urgent Dana Old?")] {
+fn command_means_the_emergency_among_namesakes() {
+    for step in [
+        ("Dana not urgent", "NotUrgent Dana Old"),
+        ("Dana PASS", "Pass Dana Old"),
+        ("Dana 1", "Claim? Dana New, Dana Old"),
+    ] {
         let mut phone = woken_by("Dana Old");
         phone.new_chat("Dana New");
-        for chat in &mut phone.chats {
-            chat.used_number = Some("+14155550101".to_owned());
-        }
         phone.expect(&[step]);
     }
+
+    let mut phone = woken_by("Dana Old");
+    phone.new_chat("Dana New");
+    for chat in &mut phone.chats {
+        chat.used_number = Some("+14155550101".to_owned());
+    }
+    phone.expect(&[("Dana: 1", "Claim Dana Old")]);
 }
 
 #[test]
-fn claiming_again_does_not_revive_the_text_that_declined_our_call() {
-    let mut phone = woken_by("Ada");
-    phone.decline_call(0, "ask 2 Ada");
-    phone.expect(&[("1", "claim Ada")]);
-    phone.record(Notification, Some(0));
-    phone.chats[0].wait = WaitKind::Emergency;
-
-    phone.expect(&[("1", &format!("claim Ada, drop {DECLINE}")), ("2", "ask 3 Ada")]);
-}
-
-#[test]
-fn one_does_not_claim_a_false_alarm_after_a_newer_emergency() {
-    let mut phone = woken_by("Spam");
-    phone.expect(&[("0", "not urgent Spam?")]);
-    phone.new_emergency("Gas");
-
-    phone.expect(&[("2", "not urgent Spam?"), ("1", "ask 3 Gas 4 Spam")]);
-}
-
-#[test]
-fn repeating_zero_and_two_does_not_lower_the_next_emergency() {
-    let mut phone = woken_by("Spam");
-    phone.new_emergency("Gas");
-    phone.history[1].until = phone.clock.now();
-
-    phone.expect(&[("0", "not urgent Spam?"), ("2", "lower Spam")]);
-    phone.expect(&[("0", "not urgent Gas?"), ("2", "not urgent Gas?"), ("4", "lower Gas")]);
-}
-
-#[test]
-fn one_claims_the_emergency_even_if_another_chat_came_during_our_call() {
-    let mut phone = woken_by("Ada");
-    phone.new_chat("Ben");
-    phone.our_call = Some(OurCall { chat: Some(phone.chats[0].id) });
-
-    phone.expect(&[(DECLINE, "ask 2 Ada 3 Ben"), ("1", "claim Ada")]);
-}
-
-#[test]
-fn one_does_not_send_the_text_that_declined_a_call_about_a_former_emergency() {
-    let mut phone = Phone::notified_of(&["Ada"]);
-    phone.our_call = Some(OurCall { chat: Some(phone.chats[0].id) });
-
-    phone.expect(&[(DECLINE, "ask 2 Ada"), ("1", "ask 2 Ada")]);
+fn per_chat_number_takes_commands_without_a_name() {
+    for step in [("0", "NotUrgent? Ada"), ("Not urgent", "NotUrgent Ada"), ("PASS", "Pass Ada")] {
+        Phone { is_dedicated: true, ..woken_by("Ada") }.expect(&[step]);
+    }
 }

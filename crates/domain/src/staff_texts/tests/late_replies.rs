@@ -4,9 +4,8 @@ use super::*;
 fn late_response_gets_a_question_if_short_and_otherwise_a_receipt() {
     for (minutes, text, expected, gets_receipt) in [
         (14, "Omw", "Ada < Omw", false),
-        (15, "Omw", "ask 1 Ada", false),
-        (100, "On my way", "ask 1 Ada", false),
-        (100, "Ada yes", "Ada < Ada yes", true),
+        (15, "Omw", "ask Ada", false),
+        (100, "On my way", "ask Ada", false),
         (100, "I can come today", "Ada < I can come today", true),
     ] {
         let mut phone = Phone::notified_of(&["Ada"]);
@@ -18,12 +17,14 @@ fn late_response_gets_a_question_if_short_and_otherwise_a_receipt() {
 }
 
 #[test]
-fn continuation_lasts_a_minute() {
+fn continuation_lasts_90_seconds() {
     let mut phone = Phone::notified_of(&["Ada"]);
     phone.expect(&[("At ten", "Ada < At ten"), ("Or so", "Ada < Or so")]);
     assert!(!phone.got_receipt);
     phone.wait_minutes(1);
-    phone.expect(&[("Done", "ask 1 Ada")]);
+    phone.expect(&[("Bring cash", "Ada < Bring cash")]);
+    phone.clock.advance(Duration::from_secs(71));
+    phone.expect(&[("Done", "ask Ada")]);
 }
 
 /// Ben has been waiting for this long when Ada's emergency is announced.
@@ -47,8 +48,8 @@ fn new_emergency_outweighs_an_earlier_customer() {
 
 #[test]
 fn other_doubts_hold_a_reply_to_an_emergency() {
-    emergency_after(10).expect(&[("Get out now", "ask 1 Ada 2 Ben")]);
-    emergency_after(50).expect(&[("Sorry Ben, I'm late", "ask 1 Ada 2 Ben")]);
+    emergency_after(10).expect(&[("Get out now", "ask Ada, Ben")]);
+    emergency_after(50).expect(&[("Sorry Ben, I'm late", "ask Ada, Ben")]);
     let doubts: [fn(&mut Phone); 3] = [
         |phone| phone.wait_minutes(15),
         |phone| phone.chats[0].is_newly_urgent = true,
@@ -57,6 +58,6 @@ fn other_doubts_hold_a_reply_to_an_emergency() {
     for add_doubt in doubts {
         let mut phone = emergency_after(50);
         add_doubt(&mut phone);
-        phone.expect(&[("Get out of the house", "ask 1 Ada 2 Ben")]);
+        phone.expect(&[("Get out of the house", "ask Ada, Ben")]);
     }
 }

@@ -3,25 +3,25 @@ use super::*;
 #[test]
 fn names_and_numbers_never_fall_through() {
     for (text, expected) in [
-        ("Greg: 8000", "ask 1 Greg Price"),
-        ("greg：8000", "ask 1 Greg Price"),
-        ("Hi Greg, it's 8000", "ask 1 Greg Price 2 Ivy"),
-        ("+1 415 555 0100:80", "ask 1 Greg Price"),
-        ("415-555-0100 it's 8000", "ask 1 Greg Price 2 Ivy"),
-        ("That was for Greg", "ask 1 Ivy 2 Greg Price"),
+        ("Greg: 8000", "ask Greg"),
+        ("greg：8000", "ask Greg"),
+        ("Hi Greg, it's 8000", "ask Greg"),
+        ("+1 415 555 0100:80", "ask Greg"),
+        ("415-555-0100 it's 8000", "ask Greg, Ivy, 0102"),
+        ("That was for Greg", "ask Ivy, Greg, 0102"),
         ("to Ivan:3:30", "Иван < 3:30"),
         ("0102: Yes", "Phone 0102 < Yes"),
         ("Phone 0102: Yes", "Phone 0102 < Yes"),
         ("4155550103: Yes", "Ivy < Yes"),
-        ("Phone: Yes", "ask"),
-        ("Ivy Smith: Yes", "ask"),
-        ("Ivey: Yes", "ask"),
-        ("Price: 80", "ask"),
-        ("212-555-0199: Yes", "ask"),
-        ("212-555-0199 Yes", "ask"),
-        ("Zoe, at ten", "ask"),
-        ("Leo can you take this?", "ask"),
-        ("Leo will come", "ask 1 Ivy"),
+        ("Phone: Yes", "ask Ivy, 0102, Иван"),
+        ("Ivy Smith: Yes", "ask Ivy, 0102, Иван"),
+        ("Ivey: Yes", "ask Ivy, 0102, Иван"),
+        ("Price: 80", "ask Ivy, 0102, Иван"),
+        ("212-555-0199: Yes", "ask Ivy, 0102, Иван"),
+        ("212-555-0199 Yes", "ask Ivy, 0102, Иван"),
+        ("Zoe, at ten", "ask Ivy, 0102, Иван"),
+        ("Leo can you take this?", "ask Ivy, 0102, Иван"),
+        ("Leo will come", "ask Ivy, 0102, Иван"),
         ("At 3:30", "Ivy < At 3:30"),
         ("https://pay.example", "Ivy < https://pay.example"),
         ("Hi Ivy :)", "Ivy < Hi Ivy :)"),
@@ -36,27 +36,25 @@ fn names_and_numbers_never_fall_through() {
 }
 
 #[test]
-fn comma_addresses_a_customer_unless_the_word_may_mean_something_else() {
-    let mut phone = Phone::notified_of(&["June", "Leo", "Ok", "Ada"]);
-    phone.expect(&[("June, probably", "ask 1 June 2 Ada 3 Ok"), ("2", "Ada < June, probably")]);
-    phone.expect(&[("June, I mean", "ask 1 June 2 Ada 3 Ok"), ("2", "Ada < June, I mean")]);
+fn comma_addresses_a_past_customer_unless_the_word_may_be_a_reply() {
+    let mut phone = Phone::notified_of(&["June", "Ada"]);
+    phone.chats[0].wait = WaitKind::None;
+    phone.expect(&[("June, probably", "ask June, Ada"), ("Ada", "Ada < June, probably")]);
     phone.wait_minutes(2);
-    phone.expect(&[("June, it's 80", "June < June, it's 80"), ("Leo, call me", "ask 1 Leo 2 June 3 Ok")]);
-    phone.expect(&[
-        ("0", "Decline(Discarded), drop Leo, call me"),
-        ("Ok, code 4471", "ask 1 Ok 2 June 3 Leo"),
-    ]);
+    phone.expect(&[("June, it's 80", "June < June, it's 80")]);
+}
+
+#[test]
+fn unmatched_prefix_is_sent_whole() {
+    Phone::notified_of(&["Ada"]).expect(&[("Price: 80", "ask Ada"), ("ada", "Ada < Price: 80")]);
 }
 
 #[test]
 fn guessed_name_only_suggests_a_customer() {
     let mut phone = Phone::notified_of(&["Priya", "Phone 0101"]);
-    phone.expect(&[("Priya: At ten", "ask 1 Priya 2 Phone 0101"), ("OK", "Priya < At ten")]);
-    phone.wait_minutes(15);
-    phone.expect(&[("Priya: Or so", "Priya < Or so")]);
     phone.chats[1].introduction = Some("This is Hank, Priya's tenant".to_owned());
-    phone.expect(&[("Priya: Hi", "ask 1 Priya 2 Phone 0101"), ("👍", "Priya < Hi")]);
-    phone.expect(&[("Hank: Hi", "ask 1 Phone 0101"), ("sure", "Phone 0101 < Hank: Hi")]);
+    phone.expect(&[("Priya: Hi", "ask Priya, 0101"), ("Priya", "Priya < Hi")]);
+    phone.expect(&[("Hank: Hi", "ask 0101, Priya"), ("0101", "Phone 0101 < Hank: Hi")]);
 }
 
 #[test]
@@ -64,36 +62,18 @@ fn chat_that_the_phone_was_never_told_about_needs_confirming() {
     let mut phone = Phone::notified_of(&["Ada"]);
     phone.history.clear();
     phone.chats[0].is_unannounced = true;
-    phone.expect(&[("Ada: Hi", "ask 1 Ada"), ("send", "Ada < Hi"), ("Ada: At ten", "Ada < At ten")]);
-}
-
-#[test]
-fn name_typed_as_an_answer_never_reaches_the_customer() {
-    for name in [
-        "Hank",
-        "hank",
-        "Hank Boyd",
-        "Phone 0199",
-        "212-555-0199",
-        "Zoe",
-        "Hank:",
-        "0124",
-        "Its for Ada",
-        "Ada, please",
-    ] {
-        let question = "ask 1 Ben 2 Ada";
-        Phone::notified_of(&["Ada", "Ben"]).expect(&[
-            ("At ten", question),
-            (name, question),
-            ("1", "Ben < At ten"),
-        ]);
-    }
+    phone.expect(&[
+        ("Ada 1", "NoChat"),
+        ("Ada: Hi", "ask Ada"),
+        ("Ada", "Ada < Hi"),
+        ("Ada: At ten", "Ada < At ten"),
+    ]);
 }
 
 #[test]
 fn teammates_name_matters_only_as_the_first_word() {
     Phone::notified_of(&["Ada"])
-        .expect(&[("I'll send Leo", "Ada < I'll send Leo"), ("Leo is late", "ask 1 Ada")]);
+        .expect(&[("I'll send Leo", "Ada < I'll send Leo"), ("Leo is late", "ask Ada")]);
 }
 
 #[test]
@@ -104,10 +84,10 @@ fn salutation_addresses_a_customer() {
         ("Hi Bill we can come at 3", "Bill < Hi Bill we can come at 3"),
         ("hey Bill I'm late, sorry", "Bill < hey Bill I'm late, sorry"),
         ("Hello Bill! At 3?", "Bill < Hello Bill! At 3?"),
-        ("Hi Bill Ruiz we can come", "ask 1 Bill 2 Sam"),
-        ("Hey bill is attached", "ask 1 Bill 2 Sam"),
-        ("Hi Sam here", "ask 1 Sam"),
-        ("Dov, total: $160", "ask"),
+        ("Hi Bill Ruiz we can come", "ask Bill, 0102, Xena"),
+        ("Hey bill is attached", "ask Bill, 0102, Xena"),
+        ("Hi Sam here", "ask 0102, Bill, Xena"),
+        ("Dov, total: $160", "ask 0102, Bill, Xena"),
     ] {
         let mut phone = Phone::notified_of(&["Xena", "Bill", "Sam"]);
         phone.wait_minutes(180);
@@ -127,34 +107,38 @@ fn introduced_with(introduction: &str) -> Phone {
 
 #[test]
 fn first_word_offers_the_nameless_customer_who_wrote_it() {
-    introduced_with("Hi, Carla at Lakeside").expect(&[("Carla the code fails", "ask 1 Phone 0100 2 Wendy")]);
-    for step in [
-        ("Carla the code fails", "ask 1 Wendy 2 Phone 0100"),
-        ("The code is wrong", "ask 1 Wendy"),
-        ("Stay inside", "ask 1 Wendy"),
+    introduced_with("Hi, Carla at Lakeside").expect(&[("Carla the code fails", "ask 0100, Wendy")]);
+    introduced_with("carla here, the fan won't stay on")
+        .expect(&[("Carla the code fails", "ask Wendy, 0100")]);
+}
+
+#[test]
+fn ordinary_first_word_is_not_guessed_to_be_a_name() {
+    for (introduction, text) in [
+        ("Water heater\nQ5: Yes", "Yes we do, for about $900"),
+        ("Any pets? Only a cat, No dogs", "No problem, we can come today"),
+        ("Do come soon, Thanks", "Thanks for writing, we can come"),
+        ("carla here, the fan won't stay on", "The code is wrong"),
+        ("carla here, the fan won't stay on", "Stay inside"),
     ] {
-        let mut phone = introduced_with("carla here, the fan won't stay on");
-        phone.wait_minutes(180);
-        phone.expect(&[step]);
+        introduced_with(introduction).expect(&[(text, &format!("Wendy < {text}"))]);
     }
 }
 
 #[test]
-fn confirming_a_name_that_the_customer_gave_saves_it() {
+fn answering_with_a_name_that_the_customer_gave_saves_it() {
     for (text, answer, expected) in [
-        ("hank: Late", "1", "Phone 0100 is Hank"),
-        ("Hank Boyd: Late", "yes", "Phone 0100 is Hank Boyd"),
-        ("Hank: $80", "2 send without saving", "Phone 0100 < Hank: $80"),
-        ("Hank: $80", "Send without saving", "Phone 0100 < Hank: $80"),
+        ("hank: Late", "hank", "Phone 0100 is Hank < Late"),
+        ("Hank Boyd: Late", "Hank Boyd", "Phone 0100 is Hank Boyd < Late"),
+        ("Hank running late", "Hank", "Phone 0100 is Hank < Hank running late"),
+        ("Hank total: $80", "Hank", "Phone 0100 is Hank < Hank total: $80"),
         ("Hank: $80", "0100", "Phone 0100 < Hank: $80"),
-        ("Moen: $80", "1", "Phone 0100 < Moen: $80"),
+        ("Moen: $80", "Moen", "ask 0100"),
         ("Hank: Late", "Wendy", "Wendy < Hank: Late"),
-        ("Hank total: $80", "1", "Phone 0100 < Hank total: $80"),
-        ("Price: $80", "1", "Phone 0100 < Price: $80"),
-        ("Friday: At ten", "1", "Phone 0100 < Friday: At ten"),
+        ("Price: $80", "Hank", "Phone 0100 is Hank < Price: $80"),
     ] {
         introduced_with("This is Hank Boyd. Price for a Moen on Friday?")
-            .expect(&[(text, "ask 1 Phone 0100"), (answer, expected)]);
+            .expect(&[(text, "ask 0100, Wendy"), (answer, expected)]);
     }
 }
 
@@ -166,14 +150,39 @@ fn digits_still_reach_a_customer_who_has_a_name() {
 #[test]
 fn name_that_may_be_a_nameless_customers_gets_a_question() {
     for text in ["carla the code fails", "Carla, the code fails", "Hi Carla the code fails"] {
-        introduced_with("Carla here").expect(&[(text, "ask 1 Wendy 2 Phone 0100")]);
+        introduced_with("Carla here").expect(&[(text, "ask Wendy, 0100")]);
     }
     let mut phone = introduced_with("Toilet runs");
     phone.expect(&[("It's $80", "Wendy < It's $80")]);
     phone.wait_minutes(30);
     phone.record(Reply, Some(0));
     phone.wait_minutes(4);
-    phone.expect(&[("Hi Wendy good talking", "ask 1 Wendy 2 Phone 0100")]);
+    phone.expect(&[("Hi Wendy good talking", "ask Wendy, 0100")]);
+}
+
+#[test]
+fn greeting_may_be_for_a_nameless_customer_if_the_namesake_has_had_a_reply() {
+    for text in ["Hi maria its 1400", "Hi Maria its 1400"] {
+        let mut phone = Phone::notified_of(&["Maria Lopez"]);
+        phone.record(Reply, Some(0));
+        phone.wait_minutes(180);
+        phone.new_chat("Phone 0101");
+        phone.expect(&[(text, "ask Maria, 0101")]);
+    }
+}
+
+#[test]
+fn name_that_a_nameless_customer_also_gave_is_no_ones_label() {
+    for (name, label) in [("Mike Sullivan", "Mike Sullivan"), ("Mike", "0102")] {
+        let mut phone = introduced_with("Sam its Mike. Drywall moved up");
+        phone.new_chat(name);
+
+        phone.expect(&[
+            ("Mike which wall?", &format!("ask {label}, 0100")),
+            ("Mike", &format!("ask {label}, 0100")),
+            (label, &format!("{name} < Mike which wall?")),
+        ]);
+    }
 }
 
 #[test]
@@ -184,7 +193,7 @@ fn negation_is_not_a_name() {
         ("Ji Won", "It won`t take long", false),
         ("Haven", "Havenʼt left yet", false),
         ("Don", "I'm at Don's", true),
-        ("Don", "Don T is next", true),
+        ("Don", "Ask Don T first", true),
     ] {
         let mut phone = Phone::notified_of(&[name]);
         phone.wait_minutes(180);
@@ -207,7 +216,7 @@ fn only_a_self_introduction_gives_a_name_to_save() {
         ("This is Omar Diaz's tenant", false),
         ("I have Omar here with me", false),
     ] {
-        let expected = if is_saved { "Phone 0100 is Omar" } else { "Phone 0100 < Omar: Late" };
-        introduced_with(introduction).expect(&[("Omar: Late", "ask 1 Phone 0100"), ("1", expected)]);
+        let expected = if is_saved { "Phone 0100 is Omar < Late" } else { "ask 0100" };
+        introduced_with(introduction).expect(&[("Omar: Late", "ask 0100, Wendy"), ("Omar", expected)]);
     }
 }

@@ -73,14 +73,7 @@ impl SentNotice {
         // "Leo claimed it" invites a text to Leo.
         let chat = if notice == Some(NoticeKind::ChatClaimed) { None } else { chat };
 
-        Activity {
-            kind,
-            chat,
-            at: self.at,
-            until,
-            is_urgent: notice.is_some_and(NoticeKind::is_urgent),
-            is_single_text,
-        }
+        Activity { kind, chat, at: self.at, until, is_urgent: notice.is_some_and(NoticeKind::is_urgent) }
     }
 }
 

@@ -5,6 +5,7 @@ use std::time::Duration;
 use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::MessageBody;
+use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::DeliveryState;
 use deskbell_domain::notices::templates::fits_in_text;
@@ -14,11 +15,11 @@ use deskbell_domain::{ClientMessageId, Clock, ConversationId, MessageId, Recipie
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::chat_actions::replies;
-use super::conversations::{conversation, unanswered};
+use super::chat_actions::{passing, replies};
+use super::conversations::{conversation, handling, unanswered};
 use super::offline_replies::unseen_replies;
 use super::{Conn, files, notified_chats};
-use crate::model::conversation::{Message, NewReply};
+use crate::model::conversation::{Assignee, Message, NewReply, PassStatus};
 use crate::model::message::is_written_by_person;
 use crate::model::staff_text::{SettleStaffText, StaffTextOutcome};
 use crate::run_query::RunQueryDsl;
@@ -39,7 +40,12 @@ pub(super) async fn forward(
     options: &SettleStaffText<'_>,
     is_confirmed: bool,
 ) -> QueryResult<StaffTextOutcome> {
-    conversation::lock(conn, id).await?;
+    let needed_claim = match conversation::lock(conn, id).await? {
+        Some(chat) if known.iter().any(|known| known.id == id && known.is_newly_urgent) => {
+            handling::owner(conn, &chat, options.clock.now()).await? != Owner::Claimed(sender.into())
+        }
+        _ => false,
+    };
     let last_reply = last_reply(conn, id).await?;
     let unseen = unseen_messages(conn, known, id, options.clock.now()).await?;
 
@@ -88,7 +94,25 @@ pub(super) async fn forward(
         customer.may_open && last.recipient_id != Some(sender) && now.since(last.created_at) < OVERLAP
     });
 
-    Ok(StaffTextOutcome::Sent { customer, messages, is_confirmed, previous_reply, outlook, is_shortened })
+    // The reply that takes an emergency may be a refusal, so its sender hears that the chat is now theirs.
+    let took_emergency = needed_claim && customer.conversation.needs_reply_since().is_none();
+    let pass_status =
+        match passing::pass_status(conn, &customer.conversation, Assignee::Recipient(sender), now).await? {
+            PassStatus::Available if !took_emergency => PassStatus::Unavailable,
+            status => status,
+        };
+    let is_confirmed =
+        is_confirmed || (pass_status != PassStatus::Unavailable && outlook != ReplyForecast::Undeliverable);
+
+    Ok(StaffTextOutcome::Sent {
+        customer,
+        messages,
+        is_confirmed,
+        previous_reply,
+        outlook,
+        is_shortened,
+        pass_status,
+    })
 }
 
 /// The messages that the reply doesn't answer. `None` if it answers nothing: its sender was never told about the

@@ -9,7 +9,7 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::{Conn, other_chats};
-use crate::model::staff_text::{StaffText, StaffTextOutcome, StaffTextRow};
+use crate::model::staff_text::{StaffText, StaffTextRow};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{receipt_chats, staff_texts};
 use crate::sql::SqlJson;
@@ -23,11 +23,9 @@ pub(super) async fn record(
     receipt: Option<EventId>,
     now: Timestamp,
 ) -> QueryResult<()> {
-    let shown = reply.outcome.chats();
-    let mut mentioned = shown.clone();
+    let mut mentioned = reply.chats();
 
-    let held =
-        if let StaffTextOutcome::Question(question) = &reply.outcome { &question.held[..] } else { &[] };
+    let held = reply.open_question.as_ref().map_or(&[][..], |question| &question.held);
     if !held.is_empty() || !reply.unsent.is_empty() {
         let recent = other_chats::recent(conn, &[], now.minus(THREAD_TIMEOUT)).await?;
         let named_in = |text: &str| -> Vec<ConversationId> {
@@ -43,8 +41,8 @@ pub(super) async fn record(
         // The original text still has its `Ada:`.
         let named = named_in(&sms.body);
         mentioned.extend(&named);
-        if !held.is_empty() && !sms.is_held() {
-            record_held(conn, sms, likeliest(named, shown)).await?;
+        if let Some(question) = reply.open_question.as_ref().filter(|_| !sms.is_held()) {
+            record_held(conn, sms, likeliest(named, question.chats())).await?;
         }
     }
 

@@ -11,7 +11,7 @@ use deskbell_domain::notices::dispatch::FilteredChat;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::offline_replies::sms_sender_name;
-use deskbell_domain::staff_texts::{Activity, ActivityKind, NotifiedChat, may_address};
+use deskbell_domain::staff_texts::{Activity, NotifiedChat, may_address};
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
@@ -47,7 +47,7 @@ pub(crate) async fn for_recipient(
             let linked = linked_chats::from_links(conn, person.id, at).await?;
 
             let was_shown =
-                |id| history.iter().any(|activity| activity.chat == Some(id) && shows_messages(activity));
+                |id| history.iter().any(|activity| activity.chat == Some(id) && activity.is_notification());
             only_texted
                 .extend(notified.keys().copied().filter(|id| !linked.contains_key(id) && !was_shown(*id)));
 
@@ -69,23 +69,19 @@ pub(crate) async fn for_recipient(
     Ok(chats)
 }
 
-const fn shows_messages(activity: &Activity) -> bool {
-    matches!(activity.kind, ActivityKind::Notification | ActivityKind::Reminder | ActivityKind::Other)
-}
-
 /// The other open chats that `text` names, or that a question has `offered`.
 pub(super) async fn unannounced(
     conn: &mut Conn,
     phone: RecipientId,
     known: &[NotifiedChat],
     text: &str,
-    offered: &[Option<ConversationId>],
+    offered: &[ConversationId],
     now: Timestamp,
 ) -> QueryResult<Vec<NotifiedChat>> {
     let others = other_chats::open(conn, known).await?;
     let start: String = text.chars().take(ADDRESS_CHARS_MAX).collect();
     let named = others.iter().filter(|chat| {
-        offered.contains(&Some(chat.id)) || may_address(&start, chat.name.as_deref(), chat.phone.as_deref())
+        offered.contains(&chat.id) || may_address(&start, chat.name.as_deref(), chat.phone.as_deref())
     });
     let named: Notified = named.map(|chat| (chat.id, Timestamp::default())).collect();
     if named.is_empty() {
@@ -109,7 +105,7 @@ pub(super) async fn unannounced(
 async fn from_history(conn: &mut Conn, phone: RecipientId, history: &[Activity]) -> QueryResult<Notified> {
     let mut history = history.to_vec();
     // Only a notification shows the customer's messages, so the latest one wins.
-    history.sort_by_key(|activity| (shows_messages(activity), activity.at));
+    history.sort_by_key(|activity| (activity.is_notification(), activity.at));
     let notified = history.iter().filter_map(|activity| Some((activity.chat?, activity.at))).collect();
     without_revoked(conn, phone, notified).await
 }
@@ -175,13 +171,12 @@ pub(crate) async fn customer(
     let last_message = last.map(|(content, at)| (super::files::body_or_file_label(content), at));
 
     let needs_excerpt = match &conversation.name {
-        // Their digits link them to their notifications.
-        Some(name) if is_nameless(Some(name)) => false,
-        Some(name) => {
+        Some(name) if !is_nameless(Some(name)) => {
             known.iter().any(|chat| chat.id != id && chat.has_same_label(name))
                 || !was_sent_name(conn, phone, id, name).await?
         }
-        None => true,
+        // Their digits link them to their notifications.
+        _ => false,
     };
 
     let mut customer =
@@ -260,10 +255,6 @@ pub(crate) async fn latest(
     known: &[NotifiedChat],
     phone: RecipientId,
 ) -> QueryResult<Option<TextedCustomer>> {
-    let Some(latest) = latest_id(known) else { return Ok(None) };
-    customer(conn, known, latest, phone).await
-}
-
-pub(super) fn latest_id(known: &[NotifiedChat]) -> Option<ConversationId> {
-    known.iter().max_by_key(|chat| chat.notified_at).map(|chat| chat.id)
+    let Some(latest) = known.iter().max_by_key(|chat| chat.notified_at) else { return Ok(None) };
+    customer(conn, known, latest.id, phone).await
 }

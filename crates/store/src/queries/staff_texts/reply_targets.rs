@@ -92,7 +92,7 @@ pub(super) async fn describe(
             is_unannounced: false,
             was_shown: true,
             is_newly_urgent,
-            is_unclaimed_emergency: needs_claim && !owner.is_claimed(),
+            is_urgent: chat.state().is_open_emergency(now),
             is_closed,
             has_expired: chat.has_expired(now),
             is_claimed_by_sender: handler.is_some_and(|handler| handler.id == phone),

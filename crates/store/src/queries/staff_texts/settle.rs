@@ -4,8 +4,8 @@ use std::slice::from_ref;
 use std::time::Duration;
 
 use deskbell_domain::staff_texts::{
-    Decision, Doubt, NameOffer, Question, QuestionKind, Reason, ReplyAction, StaffTextState, ThreadState,
-    is_same_text, may_address, should_ignore, without_addressee,
+    Command, Decision, Doubt, HeldTexts, NameOffer, Reason, ReplyAction, StaffTextState, is_same_text,
+    may_address, route, should_ignore, tick,
 };
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
@@ -13,13 +13,12 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::settings;
-use super::claim_by_phone::{ask_urgency, claim_unless_closed, dismiss, mark_not_urgent};
 use super::conversations::conversation;
 use super::forward_reply::forward;
 use super::notices::recipient_activity;
 use super::sms_threads::{Thread, save_state, take_daily_tip};
 use super::team::recipients;
-use super::{Conn, audit, events, mentions, notified_chats, stale_replies};
+use super::{Conn, audit, commands, events, mentions, notified_chats, questions, stale_replies};
 use crate::decision_log;
 use crate::model::event::OutboxEvent;
 use crate::model::staff_text::{SettleStaffText, SmsQuestion, StaffText, StaffTextOutcome, StaffTextRow};
@@ -130,10 +129,9 @@ async fn process(
         outcome: StaffTextOutcome::Quiet,
         unsent: Vec::new(),
         offered_before: Vec::new(),
-        number_to_send: None,
+        open_question: None,
         named_chat: None,
         is_rate_limit_reached: false,
-        leaves_emergency_unclaimed: false,
         is_in_thread: sms.chat_number.is_some(),
         is_keypress: sms.conversation_id.is_some(),
     };
@@ -149,7 +147,7 @@ async fn process(
     let as_of = if sms.is_held() { now } else { sms.received_at };
     let thread = Thread::load(conn, &reply.sender, sms, as_of, now).await?;
     if sms.is_held() {
-        return apply(conn, &thread, sms, thread.decide(None), reply, options).await;
+        return apply(conn, &thread, sms, tick(&thread.as_sms_thread()), reply, options).await;
     }
 
     mark_settled(conn, from_ref(sms)).await?;
@@ -157,7 +155,8 @@ async fn process(
     let text = if should_ignore(text, &business_name) { "" } else { text };
 
     if let Some(chat) = sms.conversation_id {
-        reply.outcome = claim_unless_closed(conn, &thread.chats, chat, sms.recipient_id, now).await?;
+        reply.outcome =
+            commands::run(conn, &thread.chats, Command::Claim, chat, sms.recipient_id, now).await?;
     } else if sms.has_other_media {
         // Always report an attachment whose text was lost with it.
         if !text.is_empty() || !follows_recent_attachment(conn, sms).await? {
@@ -165,7 +164,7 @@ async fn process(
             reply.outcome = StaffTextOutcome::UnsupportedAttachment(customer);
         }
     } else if has_files || !text.is_empty() {
-        let decision = thread.decide(Some((text, has_files)));
+        let decision = route(&thread.as_sms_thread(), text, has_files);
         return apply(conn, &thread, sms, decision, reply, options).await;
     }
 
@@ -176,74 +175,67 @@ async fn apply(
     conn: &mut Conn,
     thread: &Thread,
     sms: &StaffTextRow,
-    Decision { action, state, drops_held }: Decision<'_>,
+    Decision { action, state, held }: Decision<'_>,
     mut reply: StaffText,
     options: &SettleStaffText<'_>,
 ) -> QueryResult<StaffText> {
     let chats = &thread.chats;
     let sender = sms.recipient_id;
-    let (dropped, held) = thread.held.split_at(if drops_held { thread.held.len() } else { 0 });
-    save_state(conn, thread, sms, &state).await?;
+    let now = options.clock.now();
+
+    let (dropped, kept) = thread.held.split_at(if held == HeldTexts::Drop { thread.held.len() } else { 0 });
+    save_state(conn, sms, &state).await?;
     mark_settled(conn, dropped).await?;
+    reply.unsent = dropped.iter().map(StaffTextRow::label).collect();
+    reply.offered_before =
+        thread.state.question().map(|question| question.options.clone()).unwrap_or_default();
 
-    if let Some(question) = thread.state.question() {
-        reply.offered_before = question.options.iter().flatten().copied().collect();
-    }
-
-    // A text that follows "Text 2 to send it" may be "Send it", so its sender hears that it didn't.
-    let was_reported = thread.state.question().is_some_and(Question::is_reported);
-    if !was_reported || matches!(action, ReplyAction::Forward { .. }) {
-        reply.unsent = dropped.iter().map(StaffTextRow::label).collect();
-    }
+    let mut quoted: Vec<_> = kept.iter().map(StaffTextRow::label).collect();
+    let mut doubt = (held == HeldTexts::AskAgain).then_some(Doubt::StillHeld);
+    let mut holds_this_text = false;
 
     reply.outcome = match action {
         ReplyAction::Ignore => StaffTextOutcome::Quiet,
-        ReplyAction::Claim(chat) => {
-            reply.unsent.extend(held.iter().map(StaffTextRow::label));
-            reply.number_to_send = state.question().map(Question::yes_number);
-            claim_unless_closed(conn, chats, chat, sender, options.clock.now()).await?
-        }
-        ReplyAction::Dismiss(chat) => dismiss(conn, chats, chat, options.clock.now()).await?,
-        ReplyAction::AskUrgency(offer) => {
-            ask_urgency(conn, chats, offer, sender, options.clock.now()).await?
-        }
-        ReplyAction::MarkNotUrgent(chat) => {
-            mark_not_urgent(conn, chats, chat, sender, options.clock.now()).await?
-        }
-        ReplyAction::Forward { chat, text, needs_receipt } => {
-            reply.unsent.retain(|unsent| !is_same_text(unsent, text));
+        ReplyAction::Run(command, chat) => commands::run(conn, chats, command, chat, sender, now).await?,
+        ReplyAction::AskForName(command, ids) => StaffTextOutcome::NeedsName(
+            questions::which_chat(conn, thread, sender, command, &ids, now).await?,
+        ),
+        ReplyAction::Forward { chat, text, without_name, needs_receipt } => {
+            reply.unsent.retain(|unsent| !is_same_text(unsent, text) && !is_same_text(unsent, without_name));
             let needs_receipt = needs_receipt || !thread.held.is_empty();
             forward(conn, chats, chat, sender, &[(text, &sms.files)], options, needs_receipt).await?
         }
         ReplyAction::Select(chat) => send_held(conn, thread, chat, None, &mut reply, options).await?,
-        ReplyAction::SelectAndName(chat) => {
-            send_held(conn, thread, chat, thread.state.name_offer(), &mut reply, options).await?
+        ReplyAction::SelectAndName(offer) => {
+            send_held(conn, thread, offer.chat, Some(&offer), &mut reply, options).await?
         }
-        ReplyAction::Ask { text, doubt } => {
-            tracing::info!(recipient.id = %sender, sms.sid = %sms.sid, ?doubt, "asking about a staff text");
-
-            let mut quoted: Vec<_> = held.iter().map(StaffTextRow::label).collect();
+        ReplyAction::Ask { text, doubt: reason } => {
             if let Some(text) = text {
                 let hold = (staff_texts::state.eq(StaffTextState::Held), staff_texts::body.eq(text));
                 Prepared(diesel::update(staff_texts::table.find(&sms.sid)).set(hold)).execute(conn).await?;
                 quoted.push(sms.files.with_localized_label("en", text));
+                holds_this_text = true;
             }
-
-            let mut question = describe_question(conn, thread, sender, &state, quoted, doubt).await?;
-            question.has_tip = text.is_some()
-                && would_tip_help(thread, sms, &question)
-                && take_daily_tip(conn, sms, options.clock.now()).await?;
-            StaffTextOutcome::Question(question)
+            doubt = Some(reason);
+            StaffTextOutcome::Quiet
         }
         ReplyAction::Decline(reason) => {
-            let is_command = reason == Reason::Discarded;
-            if !is_command && !sms.is_held() {
+            let is_for_us = matches!(reason, Reason::Discarded | Reason::NoEmergency);
+            if !is_for_us && !sms.is_held() {
                 reply.unsent.push(sms.label());
             }
-            reply.is_rate_limit_reached = reason != Reason::TooLate && state.is_last_dead_end();
+            reply.is_rate_limit_reached = state.is_last_dead_end();
             StaffTextOutcome::Declined(reason)
         }
     };
+
+    if let (Some(question), Some(doubt)) = (state.question(), doubt) {
+        let mut question = questions::who_gets(conn, thread, sender, question, quoted, doubt).await?;
+        question.has_tip = holds_this_text
+            && would_tip_help(thread, sms, &question)
+            && take_daily_tip(conn, sms, now).await?;
+        reply.open_question = Some(question);
+    }
     Ok(reply)
 }
 
@@ -251,10 +243,12 @@ async fn apply(
 fn would_tip_help(thread: &Thread, sms: &StaffTextRow, question: &SmsQuestion) -> bool {
     let names_a_customer =
         thread.chats.iter().any(|chat| may_address(&sms.body, chat.name.as_deref(), chat.phone.as_deref()));
-    let has_tried_a_name = names_a_customer || matches!(question.doubt, Doubt::NoMatch(_));
-    let has_other_offer = question.name_offer.is_some() || question.claim_offer.is_some();
+    let has_tried_a_name =
+        names_a_customer || question.name_offer.is_some() || matches!(question.doubt, Doubt::NoMatch(_));
+    let has_room =
+        question.held.len() == 1 && !matches!(question.doubt, Doubt::DuringOurCall | Doubt::MayBeCommand(_));
 
-    !has_tried_a_name && !has_other_offer && sms.chat_number.is_none()
+    !has_tried_a_name && has_room && sms.chat_number.is_none()
 }
 
 /// Sends the texts that the open question is about.
@@ -269,58 +263,15 @@ async fn send_held(
     mark_settled(conn, held).await?;
 
     let mut texts: Vec<_> = held.iter().map(|held| (&*held.body, &held.files)).collect();
-    if let (Some(offer), Some((first, _))) = (accepted, texts.first_mut()) {
-        *first = without_addressee(first);
+    if let Some(offer) = accepted {
+        for (text, _) in &mut texts {
+            *text = offer.remove_from(text);
+        }
         reply.named_chat = conversation::name_if_nameless(conn, chat, &offer.name).await?.then_some(chat);
     }
 
     let was_offered = state.question().is_some_and(|question| question.offers(chat));
-    reply.leaves_emergency_unclaimed =
-        chats.iter().any(|other| other.id != chat && other.was_shown && other.is_unclaimed_emergency);
-    let needs_receipt = !was_offered || reply.leaves_emergency_unclaimed;
-    forward(conn, chats, chat, reply.sender.id, &texts, options, needs_receipt).await
-}
-
-async fn describe_question(
-    conn: &mut Conn,
-    Thread { chats, .. }: &Thread,
-    sender: RecipientId,
-    state: &ThreadState,
-    mut held: Vec<String>,
-    doubt: Doubt,
-) -> QueryResult<SmsQuestion> {
-    let offered = if let ThreadState::Asking(question) = state { &question.options[..] } else { &[] };
-    let mut options = Vec::new();
-    for (number, id) in (1..).zip(offered) {
-        if let Some(id) = id.filter(|id| chats.iter().any(|chat| chat.id == *id)) {
-            options.extend(
-                notified_chats::customer(conn, chats, id, sender).await?.map(|customer| (number, customer)),
-            );
-        }
-    }
-
-    let latest_id = notified_chats::latest_id(chats);
-    let latest = match options.iter().find(|(_, customer)| Some(customer.conversation.id) == latest_id) {
-        Some((_, already_loaded)) => Some(already_loaded.clone()),
-        None => notified_chats::latest(conn, chats, sender).await?,
-    };
-
-    let name_offer = if options.is_empty() { None } else { state.name_offer().cloned() };
-    if name_offer.is_some()
-        && let Some(first) = held.first_mut()
-    {
-        *first = without_addressee(first).to_owned();
-    }
-    Ok(SmsQuestion {
-        name_offer,
-        claim_offer: state.question().and_then(|question| question.claim_offer),
-        options,
-        held,
-        doubt,
-        is_dismissal: state.question().is_some_and(|question| question.kind == QuestionKind::Dismissal),
-        has_tip: false,
-        latest,
-    })
+    forward(conn, chats, chat, reply.sender.id, &texts, options, !was_offered).await
 }
 
 /// Clears the body: the text is either in the chat now or should not be kept.

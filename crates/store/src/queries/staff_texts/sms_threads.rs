@@ -2,13 +2,11 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::staff_texts::{
-    Activity, ActivityKind, ClosedQuestion, Decision, NotifiedChat, OurCall, SmsThread, StaffTextState,
-    ThreadState, route, tick,
+    Activity, ActivityKind, NotifiedChat, OurCall, SmsThread, StaffTextState, ThreadState,
 };
 use deskbell_domain::team::recipient::Recipient;
 use diesel::QueryResult;
 use diesel::prelude::*;
-use serde::{Deserialize, Serialize};
 
 use super::business::settings;
 use super::notices::recipient_activity::{self, LOOK_BACK};
@@ -21,21 +19,12 @@ use crate::schema::{sms_threads, staff_texts};
 use crate::sql::SqlJson;
 use crate::statement_cache::Prepared;
 
-/// The JSON in `sms_threads.state`.
-#[derive(Default, Serialize, Deserialize)]
-struct StoredThread {
-    #[serde(flatten)]
-    state: ThreadState,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    closed_question: Option<ClosedQuestion>,
-}
-
 pub(super) struct Thread {
     pub(super) chats: Vec<NotifiedChat>,
     /// Oldest first.
     pub(super) held: Vec<StaffTextRow>,
     pub(super) state: ThreadState,
-    closed_question: Option<ClosedQuestion>,
+    held_bodies: Vec<String>,
     history: Vec<Activity>,
     is_dedicated: bool,
     our_call: Option<OurCall>,
@@ -81,14 +70,13 @@ impl Thread {
         }
 
         held.retain(|held| held.thread() == sms.thread());
-        let StoredThread { mut state, closed_question } = stored_thread(conn, sms, restored_at).await?;
+        let mut state = stored_state(conn, sms, restored_at).await?;
         // An erased text can't be sent, so its question is over.
         if held.iter().any(StaffTextRow::is_erased) {
             state = ThreadState::DeadEnd { at: state.changed_at().unwrap_or(now), prompts: 0 };
         }
         if number.is_none() {
-            let question = state.question().filter(|question| !question.is_about_urgency());
-            let offered = question.map_or(&[][..], |question| &question.options);
+            let offered = state.question().map_or(&[][..], |question| &question.options);
             chats
                 .extend(notified_chats::unannounced(conn, sender.id, &chats, &sms.body, offered, now).await?);
         }
@@ -96,9 +84,9 @@ impl Thread {
         let teammates = people.into_iter().filter(|person| person.id != sender.id);
         let other_chats = other_chats::recent(conn, &chats, now.minus(LOOK_BACK)).await?;
         Ok(Self {
+            held_bodies: held.iter().map(|sms| sms.body.clone()).collect(),
             held,
             state,
-            closed_question,
             sender_name: sender.name.clone(),
             teammates: teammates.map(|person| person.name).collect(),
             other_customers: other_chats.into_iter().filter_map(|chat| chat.name).collect(),
@@ -111,12 +99,10 @@ impl Thread {
         })
     }
 
-    /// `arrived` is a new text, and whether it has files.
-    pub(super) fn decide<'t>(&self, arrived: Option<(&'t str, bool)>) -> Decision<'t> {
-        let thread = SmsThread {
+    pub(super) fn as_sms_thread(&self) -> SmsThread<'_> {
+        SmsThread {
             state: &self.state,
-            closed_question: self.closed_question,
-            held: &self.held.iter().map(|sms| &*sms.body).collect::<Vec<_>>(),
+            held: &self.held_bodies,
             chats: &self.chats,
             history: &self.history,
             is_dedicated: self.is_dedicated,
@@ -126,8 +112,7 @@ impl Thread {
             other_customers: &self.other_customers,
             now: self.now,
             processed_at: self.processed_at,
-        };
-        arrived.map_or_else(|| tick(&thread), |(text, has_files)| route(&thread, text, has_files))
+        }
     }
 }
 
@@ -140,7 +125,7 @@ pub(crate) async fn overdue_staff_texts(conn: &mut Conn, now: Timestamp) -> Quer
     held.dedup_by(|one, other| one.thread() == other.thread());
     for sms in held {
         let restored_at = last_restore::restored_at(conn, now).await?;
-        let state = stored_thread(conn, &sms, restored_at).await?.state;
+        let state = stored_state(conn, &sms, restored_at).await?;
         if sms.is_erased() || state.question().is_none_or(|question| question.has_expired(now)) {
             overdue.push(sms.sid);
         }
@@ -158,34 +143,29 @@ async fn held(conn: &mut impl PipelinedConn) -> QueryResult<Vec<StaffTextRow>> {
         .await
 }
 
-/// A state that only a later release understands counts as idle, so its held texts are asked about again.
+/// A state that only another release understands counts as idle, so its held texts are asked about again.
 /// So does one from a backup, because the phone may show a later question.
-async fn stored_thread(
+async fn stored_state(
     conn: &mut Conn,
     sms: &StaffTextRow,
     restored_at: Option<Timestamp>,
-) -> QueryResult<StoredThread> {
+) -> QueryResult<ThreadState> {
     let stored: Option<SqlJson> =
         sms_threads::table.find(sms.thread()).select(sms_threads::state).first(conn).await.optional()?;
-    let thread: Option<StoredThread> = stored.and_then(|json| serde_json::from_value(json.0).ok());
+    let state: Option<ThreadState> = stored.and_then(|json| serde_json::from_value(json.0).ok());
 
-    let is_current =
-        |thread: &StoredThread| thread.state.changed_at().is_none_or(|at| Some(at) >= restored_at);
-    Ok(thread.filter(is_current).unwrap_or_default())
+    let is_current = |state: &ThreadState| state.changed_at().is_none_or(|at| Some(at) >= restored_at);
+    Ok(state.filter(is_current).unwrap_or_default())
 }
 
 pub(super) async fn save_state(
     conn: &mut Conn,
-    thread: &Thread,
     sms: &StaffTextRow,
     next: &ThreadState,
 ) -> QueryResult<usize> {
-    let closed_question = thread.state.closed_by(next, thread.processed_at).or(thread.closed_question);
-    let stored = StoredThread { state: next.clone(), closed_question };
-
     let (recipient, number) = sms.thread();
     let state =
-        sms_threads::state.eq(SqlJson(serde_json::to_value(stored).expect("the state serializes to JSON")));
+        sms_threads::state.eq(SqlJson(serde_json::to_value(next).expect("the state serializes to JSON")));
     let upsert = diesel::insert_into(sms_threads::table)
         .values((sms_threads::recipient_id.eq(recipient), sms_threads::chat_number.eq(number), state.clone()))
         .on_conflict((sms_threads::recipient_id, sms_threads::chat_number))

@@ -1,91 +1,110 @@
-//! Words the question that asks a teammate who their text is for.
+//! Words the questions that ask a teammate which customer they mean.
 
 use deskbell_domain::business::local_time::BusinessClock;
-use deskbell_domain::staff_texts::{ClaimOffer, Doubt, NameOffer, short_name};
+use deskbell_domain::staff_texts::{Command, Doubt};
 use deskbell_domain::text::labels::{escape_quotes, quote};
-use deskbell_store::model::staff_text::{SmsQuestion, TextedCustomer};
+use deskbell_store::model::staff_text::{NameRequest, OfferedCustomer, SmsQuestion};
 
-use super::labels::{choice_labels, full_name, label};
+use super::labels::{descriptions, full_label, full_name};
 
 const QUOTE_CHARS: usize = 30;
 /// Shared among all the quotes in a list, so that the options always fit.
 const ALL_QUOTES_CHARS: usize = 90;
 
-pub(super) fn format(question: &SmsQuestion, clock: &BusinessClock) -> String {
-    let SmsQuestion { held, doubt, latest, is_dismissal, claim_offer, .. } = question;
-    let has_typed_name = *doubt == Doubt::UncertainAnswer;
-    let yes = claim_offer.map_or(1, |offer| offer.yes_number);
-
-    let note = match doubt {
-        Doubt::NoMatch(name) => format!("no match for {}; ", quote(name.as_str(), QUOTE_CHARS)),
-        Doubt::AnswerMayBeClaim => "urgent chat not claimed yet. First, ".to_owned(),
-        Doubt::CrossedAnswer | Doubt::UncertainAnswer => "just to be sure, ".to_owned(),
+/// `who gets "At ten"? Text Ben, Dana, or No`
+pub(super) fn who_gets(question: &SmsQuestion, is_per_chat_number: bool, clock: &BusinessClock) -> String {
+    let texts = quote_all(&question.held);
+    let note = match &question.doubt {
+        Doubt::NoMatch(name) => format!("no customer named {}; ", quote(name.as_str(), QUOTE_CHARS)),
+        Doubt::MayBeCommand(command) => suggest_command(*command, &question.options, is_per_chat_number),
+        Doubt::UncertainAnswer => "just to be sure, ".to_owned(),
+        Doubt::NamelessAnswer | Doubt::SeveralHeld => "not sent yet; ".to_owned(),
         _ => String::new(),
     };
-    let list = |options: &[(usize, String)]| {
-        let numbered = options.iter().map(|(number, customer)| format!("{number} {customer}"));
-        let none = if held.is_empty() { "0 none" } else { "0 discard" };
-        numbered.chain([none.to_owned()]).collect::<Vec<_>>().join(", ")
-    };
-    let texts = quote_all(held);
-
-    match (&choices(question, clock)[..], latest) {
-        ([(1, only)], _) if *is_dismissal => {
-            format!("{note}no reply needed for {only}? 1 yes, 0 keep it waiting")
-        }
-        (all, _) if *is_dismissal => format!("{note}which chat needs no reply? {}", list(all)),
-        ([(1, first), others @ ..], _) if held.is_empty() => {
-            format!("{note}claim the chat with {first}? 1 yes, {}", list(others))
-        }
-        (all, _) if held.is_empty() => format!("{note}claim the chat with which customer? {}", list(all)),
-        ([(number, first), others @ ..], _) if *number == yes => {
-            format!("{note}send {texts} to {first}? {yes} yes, {}", list(others))
-        }
-        (all @ [_, ..], _) if has_typed_name => format!("{note}who gets {texts}? {}", list(all)),
-        ([], Some(latest)) => {
-            format!(
-                "{note}who gets {texts}? Text a customer's name, or 0 to discard. Latest chat: {}",
-                label(latest)
-            )
-        }
-        (all, _) => format!("{note}who gets {texts}? Text a name, or {}", list(all)),
+    if let (true, [only]) = (is_per_chat_number, &question.options[..]) {
+        return format!("{note}send {texts} to {}? Text Yes or No", full_label(&only.customer));
     }
+
+    let is_several = question.held.len() > 1;
+    let all = if is_several { " all" } else { "" };
+    let options = question.options.iter().zip(descriptions(&question.options, clock));
+    let mut answers: Vec<_> = options
+        .map(|(OfferedCustomer { label, customer }, description)| match &question.name_offer {
+            Some(offer) if offer.chat == customer.conversation.id => {
+                format!("{}{all} if that's {label}{description}", offer.name)
+            }
+            _ => format!("{label}{all}{description}"),
+        })
+        .collect();
+    if answers.is_empty() {
+        answers.push(format!("the customer's name{}", if is_several { " and \"all\"" } else { "" }));
+    }
+
+    // Hurried texts are often for different customers, so that advice comes first.
+    let for_several =
+        if is_several { "Resend each, starting with a name. All for one customer? " } else { "" };
+    format!("{note}who gets {texts}? {for_several}Text {}, or No", answers.join(", "))
 }
 
-/// Each number and its label. The offers follow the first customer.
-fn choices(question: &SmsQuestion, clock: &BusinessClock) -> Vec<(usize, String)> {
-    let mut choices = choice_labels(&question.options, clock);
+/// For a text that may be a mistyped command.
+fn suggest_command(command: Command, options: &[OfferedCustomer], is_per_chat_number: bool) -> String {
+    let is_urgent = |option: &&OfferedCustomer| option.customer.conversation.urgent_since.is_some();
+    let likeliest = options.iter().find(|option| command == Command::Dismiss || is_urgent(option));
+    let name = likeliest.filter(|_| !is_per_chat_number).map(|option| format!("{} ", option.label));
 
-    if let (Some(offer), Some((_, customer))) = (&question.name_offer, choices.first_mut()) {
-        *customer += &format!(" and save the name {}", offer.name);
-        choices.insert(1, (offer.as_typed, NameOffer::AS_TYPED.to_owned()));
-    }
-
-    if let Some(offer) = question.claim_offer {
-        choices.insert(choices.len().min(1), (offer.number, "only claim it".to_owned()));
-    }
-    choices
+    let purpose = match command {
+        Command::Pass => "to hand it off",
+        Command::NotUrgent => "if it can wait",
+        Command::Claim | Command::Dismiss => "if it needs no reply",
+    };
+    format!("{purpose}, text \"{}{}\". Otherwise, ", name.unwrap_or_default(), command.keyword())
 }
 
-pub(super) fn format_urgency(customer: &TextedCustomer, words: Option<&str>, offer: ClaimOffer) -> String {
-    let name = full_name(customer).unwrap_or_else(|| "the customer".to_owned());
-    let subject = match words {
-        Some(words) => format!("{name} wrote {}", quote(&escape_quotes(words), ALL_QUOTES_CHARS)),
-        None => format!("the chat with {name}"),
+/// `which chat? Text "Ben 1" or "Dana 1"`
+pub(super) fn which_chat(request: &NameRequest, is_per_chat_number: bool, clock: &BusinessClock) -> String {
+    let NameRequest { command, options, urgent_words } = request;
+    let with_name = |option: &OfferedCustomer| {
+        let name = if is_per_chat_number { String::new() } else { format!("{} ", option.label) };
+        format!("\"{name}{}\"", command.keyword())
     };
-    format!("{subject}. Not urgent? {} yes, {} claim it", offer.yes_number, offer.number)
+
+    if let [only] = &options[..] {
+        let customer = full_label(&only.customer);
+        let text = with_name(only);
+        return match (command, urgent_words) {
+            (Command::Claim, _) => format!("to claim the chat with {customer}, text {text}"),
+            (Command::Dismiss, _) => format!("to stop the reminders about {customer}, text {text}"),
+            (Command::Pass, _) => format!("to alert everyone else about {customer}, text {text}"),
+            (Command::NotUrgent, None) => format!("if the chat with {customer} can wait, text {text}"),
+            (Command::NotUrgent, Some(words)) => {
+                let words = quote(&escape_quotes(words), ALL_QUOTES_CHARS);
+                format!("{} wrote {words}. To confirm that it can wait, text {text}", full_name(&only.customer))
+            }
+        };
+    }
+
+    let question = match command {
+        Command::Claim | Command::Pass => "which chat?",
+        Command::Dismiss => "which chat needs no reply?",
+        Command::NotUrgent => "which chat can wait?",
+    };
+    let answers = options.iter().zip(descriptions(options, clock));
+    let answers: Vec<_> = answers.map(|(option, description)| with_name(option) + &description).collect();
+    format!("{question} Text {}", answers.join(" or "))
 }
 
 /// Follows the question, so it's the first thing to be cut.
 pub(super) fn advice(question: &SmsQuestion) -> String {
     if matches!(&question.doubt, Doubt::NoMatch(typed) if typed.as_str().chars().count() > 1) {
         return ". For someone new, use New text in Live Chat".to_owned();
-    } else if !question.has_tip {
-        return String::new();
     }
-    let example = question.options.first().map(|(_, customer)| customer).or(question.latest.as_ref());
-    let name = example.and_then(|customer| short_name(customer.conversation.name.as_deref()?));
-    format!(". Next time, start with the name: \"{}: On my way\"", escape_quotes(name.unwrap_or("Dana")))
+
+    match question.options.first() {
+        Some(example) if question.has_tip => {
+            format!(". Next time, start with the name: \"{}, on my way\"", example.label)
+        }
+        _ => String::new(),
+    }
 }
 
 pub(super) fn quote_all(texts: &[String]) -> String {

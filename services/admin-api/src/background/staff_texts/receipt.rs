@@ -6,10 +6,10 @@ use deskbell_domain::notices::templates::REPLY_CHARS_MAX;
 use deskbell_domain::offline_replies::ReplyForecast;
 use deskbell_domain::staff_texts::Reason;
 use deskbell_domain::text::labels::quote_excerpt;
-use deskbell_store::model::conversation::{Assignee, Conversation, Message};
+use deskbell_store::model::conversation::{Assignee, Conversation, Message, PassStatus};
 use deskbell_store::model::staff_text::{ERASED, StaffText, StaffTextOutcome, TextedCustomer};
 
-use super::labels::{full_label, full_name, label};
+use super::labels::{full_label, full_name};
 use super::question::{self, quote_all};
 use crate::view::user::Names;
 
@@ -21,81 +21,119 @@ pub(super) fn build<'a>(
 ) -> Option<(Option<&'a Conversation>, String)> {
     const RATE_LIMIT_WARNING: &str =
         "too many texts. Any more may be dropped without notice. Use the chat links for 15 minutes";
-    match (format_outcome(reply, names, clock), reply.is_rate_limit_reached) {
+    match (format_response(reply, names, clock), reply.is_rate_limit_reached) {
         (receipt, false) => receipt,
         (Some((chat, receipt)), true) => Some((chat, format!("{RATE_LIMIT_WARNING}. This one: {receipt}"))),
         (None, true) => Some((None, format!("{RATE_LIMIT_WARNING}. All chats:"))),
     }
 }
 
-fn format_outcome<'a>(
+/// What happened, what wasn't sent, and then any question.
+fn format_response<'a>(
     reply: &'a StaffText,
     names: &Names,
     clock: &BusinessClock,
 ) -> Option<(Option<&'a Conversation>, String)> {
-    let (chat, mut receipt) = match &reply.outcome {
-        StaffTextOutcome::Quiet | StaffTextOutcome::Dismissed(_) => return None,
-        StaffTextOutcome::Sent { is_confirmed: false, previous_reply: None, is_shortened: false, .. }
-            if reply.unsent.is_empty() =>
-        {
-            return None;
-        }
-        StaffTextOutcome::Sent { customer, messages, previous_reply, outlook, is_shortened, .. } => {
-            let mut notes = previous_reply
-                .as_ref()
-                .map_or_else(String::new, |message| earlier_reply_note(message, names, clock));
-            if *is_shortened {
-                notes += &format!(". Texts are shortened to {REPLY_CHARS_MAX} characters plus a link");
-            }
-            (Some(customer), format_forwarded(&full_label(customer), messages.len(), *outlook, &notes, clock))
-        }
-        StaffTextOutcome::Claimed { customer, by } => {
-            let who = match by {
-                None => "you",
-                Some(Assignee::User(id)) => names.user_name(*id),
-                Some(Assignee::Recipient(id)) => names.recipient(*id),
-            };
-            (Some(customer), format!("{who} claimed the chat with {}", full_label(customer)))
-        }
-        StaffTextOutcome::Closed(customer) => {
-            (Some(customer), format!("the chat with {} is already closed", full_label(customer)))
-        }
-        StaffTextOutcome::Question(question) => {
-            let first = question.options.first().map(|(_, customer)| customer);
+    let (customer, mut receipt) = match (format_outcome(reply, names, clock), &reply.open_question) {
+        (None, None) => return None,
+        (None, Some(question)) => {
+            let first = question.options.first().map(|option| &option.customer);
             let assignee = first.map(|first| assignee_note(first, reply, names)).unwrap_or_default();
-            (first.or(question.latest.as_ref()), question::format(question, clock) + &assignee)
+            (first, question::who_gets(question, reply.is_in_thread, clock) + &assignee)
         }
-        StaffTextOutcome::UrgencyQuestion { customer, words, offer } => {
-            (Some(customer), question::format_urgency(customer, words.as_deref(), *offer))
-        }
-        StaffTextOutcome::MarkedNotUrgent { customer, .. } => {
-            (Some(customer), format!("the chat with {} is marked not urgent", full_label(customer)))
-        }
-        StaffTextOutcome::Declined(reason) => (None, explain(*reason, reply).to_owned()),
-        StaffTextOutcome::UnsupportedAttachment(customer) => {
-            (customer.as_ref(), "not sent. Can't forward this attachment".to_owned())
-        }
+        (Some((customer, outcome)), None) => (customer, outcome),
+        (Some((customer, outcome)), Some(question)) => (
+            customer,
+            format!("{outcome}. Still not sent: {}", question::who_gets(question, reply.is_in_thread, clock)),
+        ),
     };
 
-    if reply.leaves_emergency_unclaimed {
-        receipt += ". An urgent chat is still unclaimed. Text 1 to claim it";
-    }
     if !reply.unsent.is_empty() {
         receipt += &list_unsent(reply);
     }
-    if let Some(number) = reply.number_to_send {
-        let texts = if reply.unsent.len() > 1 { "them" } else { "it" };
-        receipt += &format!(". Text {number} to send {texts}");
-    }
-    if let StaffTextOutcome::Question(question) = &reply.outcome {
+    if let Some(question) = &reply.open_question {
         receipt += &question::advice(question);
     }
     if let Some(label) = link_label(&reply.outcome) {
         receipt += &format!(". {label}:");
     }
 
-    let linked_chat = chat.filter(|customer| customer.may_open).map(|customer| &customer.conversation);
+    let linked_chat = customer.filter(|customer| customer.may_open).map(|customer| &customer.conversation);
     Some((linked_chat, receipt))
+}
+
+/// `None` if the outcome needs no words.
+fn format_outcome<'a>(
+    reply: &'a StaffText,
+    names: &Names,
+    clock: &BusinessClock,
+) -> Option<(Option<&'a TextedCustomer>, String)> {
+    Some(match &reply.outcome {
+        StaffTextOutcome::Quiet => return None,
+        StaffTextOutcome::Sent { is_confirmed: false, previous_reply: None, is_shortened: false, .. }
+            if reply.unsent.is_empty() && reply.open_question.is_none() =>
+        {
+            return None;
+        }
+        StaffTextOutcome::Sent {
+            customer,
+            messages,
+            previous_reply,
+            outlook,
+            is_shortened,
+            pass_status,
+            ..
+        } => {
+            let mut notes = previous_reply
+                .as_ref()
+                .map_or_else(String::new, |message| earlier_reply_note(message, names, clock));
+            if *is_shortened {
+                notes += &format!(". Texts are shortened to {REPLY_CHARS_MAX} characters plus a link");
+            }
+            notes += match pass_status {
+                PassStatus::Available => ". It's yours now. Can't go? Text PASS",
+                PassStatus::Passed => ". It's still unclaimed. If you're going, text 1",
+                PassStatus::Unavailable => "",
+            };
+            (Some(customer), format_forwarded(&full_label(customer), messages.len(), *outlook, &notes, clock))
+        }
+        StaffTextOutcome::Claimed { customer, by, can_pass } => {
+            let who = match by {
+                None => "you",
+                Some(Assignee::User(id)) => names.user_name(*id),
+                Some(Assignee::Recipient(id)) => names.recipient(*id),
+            };
+            let offer = if *can_pass { ". Can't go? Text PASS" } else { "" };
+            (Some(customer), format!("{who} claimed the chat with {}{offer}", full_label(customer)))
+        }
+        StaffTextOutcome::Closed(customer) => {
+            (Some(customer), format!("the chat with {} is already closed", full_label(customer)))
+        }
+        StaffTextOutcome::Dismissed(customer) => {
+            (Some(customer), format!("no more reminders about {}", full_label(customer)))
+        }
+        StaffTextOutcome::MarkedNotUrgent { customer, .. } => {
+            (Some(customer), format!("the chat with {} is marked not urgent", full_label(customer)))
+        }
+        StaffTextOutcome::Passed { customer, is_first: true } => {
+            (Some(customer), format!("alerting everyone else about {}", full_label(customer)))
+        }
+        StaffTextOutcome::Passed { customer, is_first: false } => (
+            Some(customer),
+            format!("the chat with {} is unclaimed, and its alerts continue", full_label(customer)),
+        ),
+        StaffTextOutcome::NoOneToAlert(customer) => {
+            (Some(customer), format!("there's no one else to alert about {}", full_label(customer)))
+        }
+        StaffTextOutcome::NeedsName(request) => {
+            let first = request.options.first().map(|option| &option.customer);
+            (first, question::which_chat(request, reply.is_in_thread, clock))
+        }
+        StaffTextOutcome::Declined(reason) => (None, explain(*reason, reply).to_owned()),
+        StaffTextOutcome::UnsupportedAttachment(customer) => {
+            (customer.as_ref(), "not sent. Can't forward this attachment".to_owned())
+        }
+    })
 }
 
 fn list_unsent(reply: &StaffText) -> String {
@@ -115,10 +153,11 @@ fn explain(reason: Reason, reply: &StaffText) -> &'static str {
     }
 
     match reason {
-        Reason::Discarded if reply.unsent.is_empty() => "nothing to discard. Sent replies can't be recalled",
         Reason::Discarded => "discarded",
         Reason::Expired => "no customer chosen in 15 minutes",
-        Reason::TooLate => "that question expired. Text the customer's name, a colon, and your message",
+        Reason::Stray if reply.is_in_thread => "no question is open. Text your whole message again",
+        Reason::Stray => "no question is open. To write to a customer, text their name and your message",
+        Reason::NoEmergency => "PASS is only for urgent chats, so nothing changed",
         Reason::NeedsReply => {
             "can't dismiss a chat that's urgent or has a new message. Text 1 if you're on it"
         }
@@ -154,6 +193,8 @@ fn format_forwarded(
 fn link_label(settled: &StaffTextOutcome) -> Option<String> {
     match settled {
         StaffTextOutcome::Sent { outlook: ReplyForecast::Held(_), .. } => Some("To send it now".to_owned()),
+        // Their next message can make the chat urgent again.
+        StaffTextOutcome::MarkedNotUrgent { .. } => Some("If it's spam, block it here".to_owned()),
         StaffTextOutcome::UnsupportedAttachment(Some(customer)) => {
             Some(format!("Type or record it in the chat with {}", full_label(customer)))
         }
@@ -168,8 +209,7 @@ fn link_label(settled: &StaffTextOutcome) -> Option<String> {
 fn assignee_note(customer: &TextedCustomer, reply: &StaffText, names: &Names) -> String {
     match customer.conversation.assignee() {
         Some(Assignee::Recipient(id)) if id != reply.sender.id => {
-            let name = full_name(customer).filter(|_| !customer.introduction.is_empty());
-            format!(". {} is assigned to {}", name.unwrap_or_else(|| label(customer)), names.recipient(id))
+            format!(". {} is assigned to {}", full_name(customer), names.recipient(id))
         }
         _ => String::new(),
     }

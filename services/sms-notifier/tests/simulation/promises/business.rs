@@ -237,12 +237,17 @@ impl Business {
         let phone = STAFF[staff].1;
         self.system.text(phone, "0").await;
         self.wait(Duration::ZERO).await;
-        self.oracle.require(self.oracle.last_text_to(phone).contains("Not urgent?"), "0 asked nothing");
+        let words = self
+            .oracle
+            .last_text_to(phone)
+            .split_once("can wait, text \"")
+            .map(|(_, rest)| rest.replace('"', ""));
+        self.oracle.require(words.is_some(), "0 asked nothing");
         self.wait(BETWEEN_ACTIONS).await;
-        self.system.text(phone, "2").await;
+        self.system.text(phone, &words.unwrap()).await;
         self.wait(Duration::ZERO).await;
         if self.oracle.last_text_to(phone).contains("marked not urgent") {
-            self.oracle.require(!self.oracle.has_unseen_emergency(), "2 covered an unseen urgent message");
+            self.oracle.require(!self.oracle.has_unseen_emergency(), "it covered an unseen urgent message");
             self.oracle.marked_not_urgent();
         }
     }

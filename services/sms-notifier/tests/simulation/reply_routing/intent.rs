@@ -1,5 +1,6 @@
-//! Every staff text reaches the person it was meant for, once, or its sender is told that it wasn't sent. A digit
-//! that's meant for us reaches no customer, and silences only the emergency that it was meant for.
+//! Every staff text reaches the person it was meant for, once, or its sender is told that it wasn't sent. An
+//! answer or a command reaches no customer, and silences only the emergency that it was meant for. All of that holds
+//! when he's in a hurry, and reads none of our questions.
 //!
 //! The oracle knows only the [`Owner`]'s intent. The one thing he never does is change the subject without a
 //! sign: a plain text for someone new while a customer awaits his response, or right after another text. It
@@ -25,8 +26,12 @@ const TYPING_S: u64 = 20;
 const RINGING_S: u64 = 30;
 /// How long a notification or call stays on his mind.
 const MEMORY_S: u64 = 600;
-/// How long he may add to a text: for as long as it can be held, and another minute.
-const CONTINUES_S: u64 = 960;
+/// How long he may add to a text: for as long as it can be held, and then be continued.
+const CONTINUES_S: u64 = 900 + CONTINUATION_S;
+const CONTINUATION_S: u64 = 90;
+/// He types a name with no colon only for a customer who was on his phone this recently.
+const FAMILIAR_S: u64 = 86_400;
+const NEW_TEXT: &str = "On my way";
 const STRANGER: (&str, Option<&str>) = ("Dov", Some("+447400999999"));
 
 #[derive(Clone, Copy, Debug)]
@@ -46,9 +51,13 @@ enum Step {
     Plain(Person),
     ByName(Person),
     ByNumber(Person),
-    Answer {
-        from_habit: bool,
-    },
+    /// He starts with the name, and no punctuation.
+    ByLabel(usize),
+    Answer,
+    /// He texts this without reading, as if it answered any question.
+    FromHabit(&'static str),
+    /// He sends a name without checking whether we asked.
+    GuessAnswer,
     /// He answers the question and writes another text, which arrives first.
     AnswerInterruptedBy(Person),
     Claim,
@@ -58,8 +67,8 @@ enum Step {
     FalseAlarmCrossedBy(usize),
     /// His phone declines our call with a text that's meant for no one, and he then texts 1.
     DeclineAndClaim,
-    /// Unsure that it went through, he sends his last digit again.
-    RepeatDigit,
+    /// Unsure that it went through, he sends his last answer again.
+    RepeatAnswer,
 }
 
 struct Day<'a> {
@@ -77,8 +86,8 @@ struct Day<'a> {
     delivered: Vec<usize>,
     is_anyone_unanswered: bool,
     called_at_s: Option<u64>,
-    /// His last text, if it was a choice other than 0 or 1, which are also commands.
-    last_digit: Option<String>,
+    /// His last text, if it was an answer.
+    last_answer: Option<String>,
     /// How many false alarms he marked not urgent.
     lowered: usize,
     log: Vec<String>,
@@ -99,7 +108,7 @@ impl<'a> Day<'a> {
             delivered: Vec::new(),
             is_anyone_unanswered: false,
             called_at_s: None,
-            last_digit: None,
+            last_answer: None,
             lowered: 0,
             log: vec![name],
         }
@@ -113,18 +122,21 @@ impl<'a> Day<'a> {
         };
         let prompted = self.owner.on_his_mind.last().filter(is_fresh).map(|(who, _)| *who);
         let idle_s = self.now_s - self.wrote_at_s;
-        let may_continue = idle_s < 60 && self.now_s - self.composed_at_s < CONTINUES_S;
+        let may_continue = idle_s < CONTINUATION_S && self.now_s - self.composed_at_s < CONTINUES_S;
         match (rng.random_range(0..28), prompted, self.owner.texts.last()) {
-            (0..12, ..) if self.owner.has_question() && rng.random() => Answer { from_habit: rng.random() },
+            (0..12, ..) if self.owner.has_question() && rng.random() => self.random_answer(rng),
             (0..5, Some(who), _) => Plain(who),
-            (5, Some(who), _) if self.owner.has_question() => AnswerInterruptedBy(who),
+            (5, Some(who), _) if self.owner.has_question() && !self.is_settled() => AnswerInterruptedBy(who),
             (6, _, Some(last)) if idle_s < 60 && last.intended_for.is_some() && self.owner.has_question() => {
                 Plain(last.intended_for)
             }
             (7..9, _, Some(last)) if may_continue && self.is_settled() && !last.is_reported => {
                 Plain(last.intended_for)
             }
-            (9..11, ..) if !self.is_anyone_unanswered && idle_s > 60 && self.is_settled() => Plain(anyone),
+            (9..11, ..) if !self.is_anyone_unanswered && idle_s > CONTINUATION_S && self.is_settled() => {
+                Plain(anyone)
+            }
+            (11, ..) if self.is_familiar(customer) && rng.random() => ByLabel(customer),
             (11, ..) => ByName(anyone),
             (12, ..) => ByNumber(anyone),
             (13..15, ..) if self.owner.sees_urgent_alert() => Claim,
@@ -140,7 +152,36 @@ impl<'a> Day<'a> {
         }
     }
 
-    /// A night of overlapping emergencies, in which most of his texts are digits.
+    fn is_familiar(&self, customer: usize) -> bool {
+        self.owner.last_shown_at[customer].is_some_and(|at_s| self.now_s - at_s < FAMILIAR_S)
+    }
+
+    /// After a customer's message, "Yes" would be for them.
+    fn random_answer(&self, rng: &mut StdRng) -> Step {
+        let is_our_turn = self.owner.sees_our_response() && self.in_transit.is_empty();
+        if is_our_turn && rng.random_ratio(1, 3) {
+            FromHabit(["1", "2", "Yes"].choose(rng).unwrap())
+        } else {
+            Answer
+        }
+    }
+
+    /// A busy hour, in which he never reads a question.
+    fn random_hurried_step(&self, rng: &mut StdRng) -> Step {
+        let customer = rng.random_range(0..CUSTOMERS.len());
+        let has_just_written = self.now_s - self.composed_at_s < CONTINUATION_S;
+
+        match (rng.random_range(0..8), self.random_step(rng)) {
+            (0..2, _) if self.is_familiar(customer) => ByLabel(customer),
+            (2, _) | (_, Answer) if has_just_written => GuessAnswer,
+            (3, _) | (_, Answer | AnswerInterruptedBy(_) | Wait(1_001..)) => CustomerWrites(customer),
+            // With many texts held, a quote has no room for a phone number and a tag.
+            (_, ByNumber(who)) => ByName(who),
+            (_, step) => step,
+        }
+    }
+
+    /// A night of overlapping emergencies, in which most of his texts are commands.
     fn random_urgent_step(&self, rng: &mut StdRng) -> Step {
         let customer = rng.random_range(0..CUSTOMERS.len());
         let is_ringing = self.called_at_s.is_some_and(|at_s| self.now_s - at_s < RINGING_S);
@@ -151,8 +192,8 @@ impl<'a> Day<'a> {
             0..6 if is_ringing => DeclineAndClaim,
             0..3 if is_reading_alert => FalseAlarm,
             3 if is_reading_alert => FalseAlarmCrossedBy(customer),
-            0..7 if self.owner.has_question() => Answer { from_habit: rng.random() },
-            0..4 if self.last_digit.is_some() && self.now_s - self.wrote_at_s < MEMORY_S => RepeatDigit,
+            0..7 if self.owner.has_question() => self.random_answer(rng),
+            0..4 if self.last_answer.is_some() && self.now_s - self.wrote_at_s < MEMORY_S => RepeatAnswer,
             0 | 7 => Emergency(customer),
             8 => Wait(160),
             _ => self.random_step(rng),
@@ -168,7 +209,7 @@ impl<'a> Day<'a> {
             Emergency(who) => self.system.write(who, EMERGENCY).await,
             TeammateReplies(who) => self.system.reply_in_panel(who, "One moment").await,
             TextFirst(who) => {
-                let is_sent = self.system.text_first(self.staff, who, "On my way").await;
+                let is_sent = self.system.text_first(self.staff, who, NEW_TEXT).await;
                 self.owner.on_his_mind.extend(is_sent.then_some((Some(who), self.now_s)));
             }
             Close(who) => self.system.close(who).await,
@@ -187,9 +228,13 @@ impl<'a> Day<'a> {
                 let number = details(who).1.unwrap_or("+447400888888").replace("+44", "0");
                 typed.push(self.owner.write(who, &format!("{number}: ")));
             }
-            Answer { from_habit } => typed.extend(self.owner.answer(from_habit)),
+            ByLabel(who) => typed.push(self.owner.write(Some(who), &format!("{} ", CUSTOMERS[who].0))),
+            Answer => typed.extend(self.owner.answer()),
+            FromHabit(text) => typed.push(text.to_owned()),
+            GuessAnswer => typed.extend(self.owner.guess_answer()),
             AnswerInterruptedBy(who) => {
-                typed.extend(self.owner.answer(false));
+                // Nothing can tell that a text overtook "Ada all".
+                typed.extend(self.owner.answer().filter(|answer| !answer.ends_with(" all")));
                 typed.insert(0, self.owner.write(who, ""));
             }
             Claim => typed.push("1".to_owned()),
@@ -200,7 +245,7 @@ impl<'a> Day<'a> {
                 self.wait(1).await;
             }
             DeclineAndClaim => typed.extend([self.owner.write(None, ""), "1".to_owned()]),
-            RepeatDigit => typed.extend(self.last_digit.take()),
+            RepeatAnswer => typed.extend(self.last_answer.take()),
         }
 
         for text in typed {
@@ -209,7 +254,7 @@ impl<'a> Day<'a> {
             self.system.text(STAFF[self.staff].1, &text).await;
             self.check_urgency(&urgent_before).await;
 
-            self.last_digit = is_choice(&text).then(|| text.clone());
+            self.last_answer = (matches!(step, Answer) && text != "No").then(|| text.clone());
             self.wrote_at_s = self.now_s;
             if tags(&text).next().is_some() {
                 self.composed_at_s = self.now_s;
@@ -276,13 +321,13 @@ impl<'a> Day<'a> {
             let messages = self.system.messages(id).await;
             self.is_anyone_unanswered |= chat.unwrap().unwrap().needs_reply_since().is_some();
             let replies = messages.iter().filter(|message| message.author == Author::Agent);
-            let has_stray_digit = replies.clone().any(|reply| reply.body == "0" || is_choice(&reply.body));
-            assert!(!has_stray_digit, "{} got a digit\n{}", CUSTOMERS[customer].0, self.log.join("\n"));
+            let has_stray_answer =
+                replies.clone().any(|reply| reply.recipient_id.is_some() && is_answer(&reply.body));
+            assert!(!has_stray_answer, "{} got an answer\n{}", CUSTOMERS[customer].0, self.log.join("\n"));
 
             for tag in replies.flat_map(|reply| tags(&reply.body)) {
                 let text = &self.owner.texts[tag];
-                let was_discarded = text.is_reported && !text.is_still_offered;
-                let is_right = text.intended_for == Some(customer) && !was_discarded;
+                let is_right = text.intended_for == Some(customer) && !text.is_reported;
                 let name = CUSTOMERS[customer].0;
                 let log = &self.log;
                 assert!(is_right && !self.delivered.contains(&tag), "{name} got #{tag}#\n{}", log.join("\n"));
@@ -313,11 +358,13 @@ impl<'a> Day<'a> {
 #[derive(Clone, Copy)]
 enum Mix {
     Ordinary,
+    Hurried,
     Urgent,
 }
 
-fn is_choice(text: &str) -> bool {
-    matches!(text.parse::<u8>(), Ok(2..=9))
+/// His messages all have a tag, except for New text. A `1` may answer the customer's "How many?"
+fn is_answer(text: &str) -> bool {
+    tags(text).next().is_none() && ![NEW_TEXT, "1"].contains(&text)
 }
 
 /// Returns how many texts were delivered, and how many false alarms were marked not urgent.
@@ -337,6 +384,7 @@ async fn run_seeds(seeds: &[u64], mix: Mix) -> (usize, usize) {
             for _ in 0..STEPS {
                 let step = match mix {
                     Mix::Ordinary => day.random_step(&mut rng),
+                    Mix::Hurried => day.random_hurried_step(&mut rng),
                     Mix::Urgent => day.random_urgent_step(&mut rng),
                 };
                 day.step(step).await;
@@ -355,6 +403,16 @@ fn run_shard(shard: u64) {
 }
 
 shards!(run_shard);
+
+mod hurried {
+    fn run_shard(shard: u64) {
+        let seeds = super::seeds_for(shard);
+        let (delivered, _) = super::run_seeds(&seeds, super::Mix::Hurried);
+        assert!(delivered >= seeds.len(), "only {delivered} texts were delivered");
+    }
+
+    shards!(run_shard);
+}
 
 mod urgent {
     fn run_shard(shard: u64) {
@@ -377,7 +435,6 @@ async fn run_script(parts: &[&[Step]]) -> (usize, usize) {
 
 const ADA: Person = Some(0);
 const BOB: Person = Some(1);
-const HABIT: Step = Answer { from_habit: true };
 const REPLY_TO_ADA: &[Step] = &[CustomerWrites(0), Plain(ADA)];
 const BOTH_WRITE: &[Step] = &[CustomerWrites(0), CustomerWrites(1)];
 
@@ -393,26 +450,26 @@ async fn back_and_forth_needs_no_question() {
 async fn text_for_closed_chat_does_not_reach_current_customer() {
     for text in [ByName(BOB), ByNumber(BOB)] {
         let closed_days_ago = [CustomerWrites(1), Close(1), Wait(3 * 86_400)];
-        assert_eq!(run_script(&[&closed_days_ago, REPLY_TO_ADA, &[text, HABIT]]).await, (2, 1));
+        assert_eq!(run_script(&[&closed_days_ago, REPLY_TO_ADA, &[text, Answer]]).await, (2, 1));
     }
 }
 
 #[tokio::test]
-async fn habitual_one_does_not_select_from_earlier_question() {
-    let earlier = [Plain(BOB), HABIT, Wait(1_000), TeammateReplies(0), Close(0)];
-    assert_eq!(run_script(&[BOTH_WRITE, &earlier, &[Plain(ADA), HABIT]]).await, (2, 2));
+async fn three_customers_get_their_texts_despite_an_ignored_question() {
+    let steps = [CustomerWrites(2), Plain(Some(2)), FromHabit("1"), ByLabel(0), ByLabel(1), Answer];
+    assert_eq!(run_script(&[BOTH_WRITE, &steps]).await.0, 3);
 }
 
 #[tokio::test]
 async fn text_for_caller_does_not_reach_earlier_customer() {
     for seconds in [30, 1_200] {
-        assert_eq!(run_script(&[REPLY_TO_ADA, &[Call(None, seconds), Plain(None), HABIT]]).await.0, 1);
+        assert_eq!(run_script(&[REPLY_TO_ADA, &[Call(None, seconds), Plain(None), Answer]]).await.0, 1);
     }
 }
 
 #[tokio::test]
-async fn response_to_new_notification_does_not_join_held_text() {
-    let steps = [Plain(ADA), CustomerWrites(2), Plain(Some(2)), HABIT, Answer { from_habit: false }];
+async fn name_does_not_send_texts_for_two_customers() {
+    let steps = [Plain(ADA), CustomerWrites(2), Plain(Some(2)), GuessAnswer, ByLabel(2)];
     assert_eq!(run_script(&[BOTH_WRITE, &steps]).await.0, 1);
 }
 
@@ -431,5 +488,5 @@ async fn customer_who_was_texted_first_is_reached_by_name_or_by_response() {
 
 #[tokio::test]
 async fn follow_up_to_new_text_does_not_reach_waiting_customer() {
-    assert_eq!(run_script(&[&[CustomerWrites(0), TextFirst(1), Plain(BOB), HABIT]]).await, (1, 1));
+    assert_eq!(run_script(&[&[CustomerWrites(0), TextFirst(1), Plain(BOB), Answer]]).await, (1, 1));
 }

@@ -11,8 +11,8 @@ pub struct Text {
     pub intended_for: Person,
     /// Whether his phone said that it wasn't sent.
     pub is_reported: bool,
-    /// Whether that report also offered to send it.
-    pub is_still_offered: bool,
+    /// Whether it starts with no name.
+    pub is_plain: bool,
 }
 
 #[derive(Default)]
@@ -24,8 +24,8 @@ pub struct Owner {
     pub questions_seen: usize,
     /// The customers whose alerts he called false alarms.
     pub false_alarms: Vec<usize>,
-    /// Whether he has just texted 0 about one, and so expects to confirm it.
-    expects_to_confirm: bool,
+    /// When his phone last showed each customer.
+    pub last_shown_at: [Option<u64>; CUSTOMERS.len()],
     question: Option<String>,
     last_shown: String,
 }
@@ -38,37 +38,41 @@ fn first_named(text: &str) -> Person {
     (0..CUSTOMERS.len()).filter_map(|who| Some((text.find(CUSTOMERS[who].0)?, who))).min().map(|(_, who)| who)
 }
 
-fn number_before(options: &str, label: &str) -> Option<String> {
-    (1..10).map(|number| number.to_string()).find(|number| options.contains(&format!("{number} {label}")))
-}
-
 impl Owner {
     pub fn read(&mut self, shown: &str, now_s: u64) {
         shown.clone_into(&mut self.last_shown);
         let Some((_, receipt)) = shown.split_once(RECEIPT) else {
-            return self.on_his_mind.push((first_named(shown), now_s));
+            let who = first_named(shown);
+            if let Some(who) = who {
+                self.last_shown_at[who] = Some(now_s);
+            }
+            return self.on_his_mind.push((who, now_s));
         };
         let (outcome, unsent) = receipt.split_once("Not sent: ").unwrap_or((receipt, ""));
         for tag in tags(unsent) {
             self.texts[tag].is_reported = true;
-            self.texts[tag].is_still_offered = unsent.contains(" to send ");
         }
 
-        if outcome.contains('?') && !outcome.contains("claim the chat") && !outcome.contains("no reply") {
+        if outcome.contains("who gets ") || outcome.contains("can wait") {
             self.question = Some(outcome.to_owned());
             self.questions_seen += 1;
         }
     }
 
     pub fn write(&mut self, intended_for: Person, prefix: &str) -> String {
-        self.texts.push(Text { intended_for, is_reported: false, is_still_offered: false });
+        self.texts.push(Text { intended_for, is_reported: false, is_plain: prefix.is_empty() });
         self.on_his_mind.clear();
         self.question = None;
-        format!("{prefix}see you #{}#", self.texts.len() - 1)
+        // The tag comes early, so that a shortened quote still has it.
+        format!("{prefix}a#{}# see you", self.texts.len() - 1)
     }
 
     pub const fn has_question(&self) -> bool {
         self.question.is_some()
+    }
+
+    pub fn sees_our_response(&self) -> bool {
+        self.last_shown.contains(RECEIPT)
     }
 
     pub fn sees_urgent_alert(&self) -> bool {
@@ -83,49 +87,45 @@ impl Owner {
 
     pub fn report_false_alarm(&mut self) -> Option<String> {
         self.false_alarms.push(self.alerted_customer()?);
-        self.expects_to_confirm = true;
         Some("0".to_owned())
     }
 
-    /// Habit makes him type 2 without reading who the question is about, or its numbers.
-    fn answer_about_urgency(&self, question: &str, from_habit: bool) -> Option<String> {
-        if from_habit {
-            return Some("2".to_owned());
+    /// Answers the last question that he read, however old.
+    pub fn answer(&mut self) -> Option<String> {
+        let question = self.question.take()?;
+        if question.contains("can wait") {
+            let mut false_alarms =
+                self.false_alarms.iter().map(|who| format!("{} not urgent", CUSTOMERS[*who].0));
+            return false_alarms.rfind(|words| question.contains(words));
         }
 
-        let is_false_alarm = self.false_alarms.contains(&first_named(question)?);
-        number_before(question, if is_false_alarm { "yes" } else { "claim" })
+        let (_, quotes) = question.split_once("who gets ")?;
+        let quoted: Vec<_> = tags(quotes).collect();
+        let first = *quoted.first()?;
+        let last = *quoted.last()?;
+
+        // A late question doesn't mention the plain text that he's written since, so he waits for the next one.
+        if self.texts[last + 1..].iter().any(|text| text.is_plain) {
+            return None;
+        }
+
+        let who = self.texts[first].intended_for;
+        let are_for_one_person = quoted.iter().all(|tag| self.texts[*tag].intended_for == who);
+        // Once the question has expired, no rule can tell a name that no customer has from a one-word reply.
+        let is_hopeless = |who: usize| {
+            let is_unknown = question.contains(&format!("no customer named \"{}\"", CUSTOMERS[who].0));
+            is_unknown && self.texts[first].is_reported
+        };
+        let Some(who) = who.filter(|who| are_for_one_person && !is_hopeless(*who)) else {
+            // He doesn't discard a text that he knows is gone.
+            return (!self.texts[first].is_reported).then(|| "No".to_owned());
+        };
+        Some(format!("{}{}", CUSTOMERS[who].0, if quoted.len() > 1 { " all" } else { "" }))
     }
 
-    /// Answers the last question he saw, however old, thinking only of the last text that it quotes. If it
-    /// starts with the right name or offers no "yes", habit makes him type 1 without looking at the numbers.
-    pub fn answer(&mut self, from_habit: bool) -> Option<String> {
-        let question = self.question.take()?;
-        let expects_to_confirm = std::mem::take(&mut self.expects_to_confirm);
-        if question.contains("Not urgent?") {
-            return self.answer_about_urgency(&question, from_habit && expects_to_confirm);
-        }
-        // He doesn't mean a stray digit for anyone.
-        let holds =
-            |digit| ["send", "gets"].iter().any(|verb| question.contains(&format!("{verb} \"{digit}\"")));
-        if (0..10).any(holds) {
-            return Some("0".to_owned());
-        }
-
-        let latest = self.texts.len().checked_sub(1)?;
-        let tag = tags(&question).last().unwrap_or(latest);
-        let who = self.texts[tag].intended_for;
-        let options = question.rsplit('#').next()?;
-        let is_first = who.is_some() && first_named(options) == who;
-        let offers_yes = options.contains("yes");
-        if from_habit && (is_first || !offers_yes) {
-            return Some("1".to_owned());
-        }
-        if is_first && offers_yes {
-            return number_before(options, "yes");
-        }
-
-        let Some(name) = who.map(|who| CUSTOMERS[who].0) else { return Some("0".to_owned()) };
-        number_before(options, name).or_else(|| (tag == latest).then(|| name.to_owned()))
+    /// Without reading, he assumes that his last plain text drew a question, and sends its customer's name.
+    pub fn guess_answer(&self) -> Option<String> {
+        let last = self.texts.last().filter(|text| text.is_plain)?;
+        Some(CUSTOMERS[last.intended_for?].0.to_owned())
     }
 }

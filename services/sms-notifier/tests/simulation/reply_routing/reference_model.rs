@@ -62,19 +62,10 @@ impl Model {
         (0..STAFF.len()).filter(|staff| !self.staff[*staff].notified_about.is_empty()).collect()
     }
 
-    /// The numbers and customers in the last text, if it was a question.
-    pub fn offered_to(&self, staff: usize) -> Vec<(usize, usize)> {
-        let question =
-            self.staff[staff].last_text.split_once(RECEIPT).unwrap_or_default().1.replace(" (URGENT)", "");
-        let is_offered = |(number, customer): &(usize, usize)| {
-            let name = CUSTOMERS[*customer].0;
-            question.contains(&format!("{number} {name}"))
-                || question.contains(&format!("{name}? {number} yes"))
-        };
-        (1..10)
-            .flat_map(|number| (0..CUSTOMERS.len()).map(move |customer| (number, customer)))
-            .filter(is_offered)
-            .collect()
+    /// The customers in the last text, if it asked who gets a text.
+    pub fn offered_to(&self, staff: usize) -> Vec<usize> {
+        let (_, choices) = self.staff[staff].last_text.split_once("\"? Text ").unwrap_or_default();
+        (0..CUSTOMERS.len()).filter(|customer| choices.contains(CUSTOMERS[*customer].0)).collect()
     }
 
     #[track_caller]
@@ -150,10 +141,8 @@ impl Model {
                 system.text(STAFF[staff].1, &format!("{}: ok{words}", CUSTOMERS[customer].0)).await;
             }
             Action::Choose { staff, customer } => {
-                if let Some((number, _)) =
-                    self.offered_to(staff).iter().find(|(_, offered)| *offered == customer)
-                {
-                    system.text(STAFF[staff].1, &number.to_string()).await;
+                if self.offered_to(staff).contains(&customer) {
+                    system.text(STAFF[staff].1, &format!("{} all", CUSTOMERS[customer].0)).await;
                 }
             }
             Action::React(staff) => {
@@ -273,9 +262,8 @@ impl Model {
     fn deliver(&mut self, to: usize, text: &str) {
         self.require(!self.customers[to].is_opted_out, "an opted-out customer was texted");
         let others = self.customers.iter().enumerate().filter(|(index, _)| *index != to);
-        // A reply of "1" has no tag, and is part of many other texts.
-        let mut tagged = others.flat_map(|(_, other)| &other.replies).filter(|reply| reply.contains('#'));
-        let is_misrouted = tagged.any(|reply| text.contains(reply));
+        let mut their_replies = others.flat_map(|(_, other)| &other.replies);
+        let is_misrouted = their_replies.any(|reply| text.contains(reply));
         self.require(!is_misrouted, "rule 1: a reply was texted to another customer");
         self.customers[to].pending_replies.retain(|reply| !text.contains(reply));
     }

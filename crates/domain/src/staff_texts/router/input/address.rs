@@ -1,47 +1,103 @@
 //! Reads the name or number at the start of a text.
 
-use crate::staff_texts::introductions::own_names;
 use crate::staff_texts::name_matching::{
-    as_written, is_part_of, name_after_greeting, name_before_comma, opens_with, split_prefix,
+    after_name, has_only_words, is_digits, is_greeting, is_ordinary_word, is_part_of, name_after_greeting,
+    name_before_comma, name_splits, opens_with, split_prefix,
 };
 use crate::staff_texts::phone_auto_replies::is_likely_unintended;
 use crate::staff_texts::router::RECENT;
 use crate::staff_texts::router::situation::Situation;
 use crate::staff_texts::{NotifiedChat, SmsThread};
 
+const FULL_NAME_WORDS: usize = 2;
+
 pub(in crate::staff_texts::router) struct Address<'a, 't> {
     pub name: &'t str,
-    /// What the customer gets. `None` if the text is only an address.
-    pub body: Option<&'t str>,
+    /// What follows the name.
+    pub rest: &'t str,
+    /// What the customer gets. A name before a colon is left out, and so are digits.
+    pub body: &'t str,
     /// The customers with this name or number.
     pub matches: Vec<&'a NotifiedChat>,
     /// The nameless customers who wrote this name.
     pub guesses: Vec<&'a NotifiedChat>,
+    /// Without one, the name may only be the text's subject: "Dana gave me the key".
+    pub has_colon: bool,
     whole_text: &'t str,
 }
 
 impl<'a, 't> Address<'a, 't> {
-    fn new(thread: &'a SmsThread<'_>, name: &'t str, body: Option<&'t str>, whole_text: &'t str) -> Self {
-        Self { name, body, matches: thread.addressed_as(name), guesses: thread.guesses(name), whole_text }
+    pub(super) fn parse(situation: &Situation<'a>, text: &'t str, has_files: bool) -> Option<Self> {
+        // In "Dana the total is: $80", the colon belongs to the message. But `Dana Smith:` isn't for Dana Ruiz.
+        match Self::before_colon(situation.thread, text, has_files) {
+            Some(address)
+                if !address.matches.is_empty()
+                    || address.name.split_whitespace().count() <= FULL_NAME_WORDS =>
+            {
+                Some(address)
+            }
+            unmatched => Self::without_colon(situation, text).or(unmatched),
+        }
+    }
+
+    fn new(
+        thread: &'a SmsThread<'_>,
+        name: &'t str,
+        rest: &'t str,
+        body: &'t str,
+        whole_text: &'t str,
+    ) -> Self {
+        Self {
+            name,
+            rest,
+            body,
+            matches: thread.addressed_as(name),
+            guesses: thread.guesses(name),
+            has_colon: false,
+            whole_text,
+        }
     }
 
     /// `Ada: See you`, or a photo whose whole caption is `Ada`.
-    pub(super) fn before_colon(thread: &'a SmsThread<'_>, text: &'t str, has_files: bool) -> Option<Self> {
+    fn before_colon(thread: &'a SmsThread<'_>, text: &'t str, has_files: bool) -> Option<Self> {
         let is_caption = has_files && !thread.addressed_as(text).is_empty();
         let (name, rest) = split_prefix(text, thread.chats).or(is_caption.then_some((text, "")))?;
 
         let has_message = has_files || !rest.is_empty();
-        Some(Self::new(thread, name, has_message.then_some(rest), text))
+        has_message.then(|| Self { has_colon: true, ..Self::new(thread, name, rest, rest, text) })
     }
 
-    /// `Ada, see you` or `Hi Ada`. The name stays in the text.
-    pub(super) fn in_salutation(situation: &Situation<'a>, text: &'t str) -> Option<Self> {
-        let thread = situation.thread;
-
-        // While texts are held, it may be an answer instead.
-        if !thread.held.is_empty() || is_likely_unintended(text) {
+    fn without_colon(situation: &Situation<'a>, text: &'t str) -> Option<Self> {
+        if is_likely_unintended(text) {
             return None;
         }
+
+        Self::after_label(situation, text).or_else(|| Self::in_salutation(situation, text))
+    }
+
+    /// `Ada running late`, `Hi ada I'm late`, or `4821 running late`, for a customer that the sender is dealing with.
+    fn after_label(situation: &Situation<'a>, text: &'t str) -> Option<Self> {
+        let thread = situation.thread;
+
+        name_splits(text).find_map(|(name, rest)| {
+            let (rest, is_punctuated) = after_name(rest);
+            let is_plain_name = has_only_words(name) && (is_punctuated || !is_ordinary_word(name));
+            if rest.is_empty() || !is_plain_name {
+                return None;
+            }
+
+            // A greeting opens a first reply, so it may be for someone whose name we don't know.
+            let fits =
+                |chat: &&NotifiedChat| situation.is_active(chat) && (chat.is_waiting() || !is_greeting(text));
+            let is_active = thread.labeled(name).iter().any(fits);
+            let body = if is_digits(name) { rest } else { text };
+            (is_active && !thread.is_reserved(name)).then(|| Self::new(thread, name, rest, body, text))
+        })
+    }
+
+    /// `Ada, see you` or `Hi Ada`, for any customer.
+    fn in_salutation(situation: &Situation<'a>, text: &'t str) -> Option<Self> {
+        let thread = situation.thread;
 
         // "Hi Sam here" introduces the sender, and "Hi Ben" may greet a nameless customer that they just spoke to.
         let has_met_stranger =
@@ -49,11 +105,12 @@ impl<'a, 't> Address<'a, 't> {
         let greeted = name_after_greeting(text)
             .filter(|name| !has_met_stranger && !is_part_of(name, thread.sender_name));
         let name = greeted.or_else(|| name_before_comma(text))?;
-        let address = Self::new(thread, name, Some(text), text);
+        let address = Self::new(thread, name, text, text, text);
 
-        // "June, probably" may be for the customer who just asked when.
+        // If last week's June is done, "June, probably" may be for the customer who just asked when.
         let mut expecting = situation.announced.into_iter().chain(situation.continued);
-        let may_be_for_another = expecting.any(|chat| !address.matches.contains(&chat));
+        let may_be_for_another = expecting.any(|chat| !address.matches.contains(&chat))
+            && !address.matches.iter().any(|chat| situation.is_active(chat));
         let is_teammate = thread.teammates.iter().any(|teammate| opens_with(text, teammate));
         (!address.matches.is_empty() && !may_be_for_another && !is_teammate).then_some(address)
     }
@@ -64,22 +121,8 @@ impl<'a, 't> Address<'a, 't> {
 
     /// The start of the text is left out only if it's surely a name, unlike `Price: 80`. If we offer to save it, the
     /// answer decides.
-    pub fn text_to_hold(&self) -> Option<&'t str> {
-        let is_name_of_several = self.body.is_some() && self.given_names().len() > 1;
-        if !self.matches.is_empty() || is_name_of_several { self.body } else { Some(self.whole_text) }
-    }
-
-    /// A name for the first guess. `None` if several customers gave it, because it wouldn't tell them apart.
-    pub fn name_to_save(&self) -> Option<String> {
-        if self.body.is_none() || self.given_names().len() > 1 {
-            return None;
-        }
-
-        as_written(self.name, &own_names(self.guesses.first()?))
-    }
-
-    /// The name as spelled by each customer who introduced themselves with it.
-    fn given_names(&self) -> Vec<String> {
-        self.guesses.iter().filter_map(|chat| as_written(self.name, &own_names(chat))).collect()
+    pub fn text_to_hold(&self, thread: &SmsThread<'_>) -> &'t str {
+        let is_name_of_several = thread.introduced_as(self.name).len() > 1;
+        if !self.matches.is_empty() || is_name_of_several { self.body } else { self.whole_text }
     }
 }

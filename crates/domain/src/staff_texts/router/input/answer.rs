@@ -1,63 +1,95 @@
-//! Reads the answer to a question, in the forms that people type.
+//! Reads the answer to "Who gets this?", in the forms that people type. It may come when no question is open.
 
-use crate::staff_texts::name_matching::{self, is_part_of};
-use crate::staff_texts::parse_choice::{Shorthand, is_same_text};
+use crate::staff_texts::SmsThread;
+use crate::staff_texts::name_matching::{
+    self, has_only_words, is_greeting, is_part_of, is_stock_reply, opens_with_chat,
+};
+use crate::staff_texts::parse_choice::{parse_yes_no, split_leading_digit};
 use crate::staff_texts::router::mentions::mentions_customer;
-use crate::staff_texts::{ClaimOffer, NameOffer, Question, SmsThread};
+use crate::staff_texts::router::situation::Situation;
 
 #[derive(Clone, Copy)]
 pub(in crate::staff_texts::router) enum Answer<'t> {
-    /// An option, by its digit or its words: "2", "2 Ben", "Yes", or "No", which is 0.
-    Number(usize, Shorthand<'t>),
-    /// A customer's name or phone number, or something like one.
-    Name(&'t str),
-    /// An address with no message and no match.
+    /// `Dana`, or `Dana all` for several held texts.
+    Name {
+        name: &'t str,
+        is_for_all: bool,
+    },
+    /// It may be a name, but no customer has it.
     UnknownName(&'t str),
-    /// Claims the emergency, and nothing more.
-    Claim(ClaimOffer),
-    /// Any other digit, yes, or no after "Not urgent?"
-    Urgency(Shorthand<'t>),
+    No,
+    Yes,
+    /// `2` or `2 Ben`, as if the question had numbers.
+    Digit,
 }
 
 impl<'t> Answer<'t> {
-    /// `None` if the text doesn't choose a chat.
-    pub(super) fn parse(thread: &SmsThread<'_>, question: &Question, typed: &Shorthand<'t>) -> Option<Self> {
-        let number =
-            typed_number(thread, question, typed).or_else(|| implied_number(thread, question, typed));
-        if let Some(number) = number {
-            return Some(Self::Number(number, *typed));
+    pub(super) fn parse(situation: &Situation<'_>, text: &'t str) -> Option<Self> {
+        if let Some(answer) = Self::without_name(situation.thread, text) {
+            return is_for_us(situation).then_some(answer);
         }
 
-        // A name that matches no chat must not join the held texts, or the customer would get it.
-        let is_unmatched_name =
-            !thread.held.is_empty() && typed.yes_no.is_none() && may_be_name(thread, typed.text);
-        (is_unmatched_name || !thread.named(typed.text).is_empty()).then_some(Self::Name(typed.text))
+        let (name, is_for_all) = split_all(text);
+        is_name(situation, name).then_some(Self::Name { name, is_for_all })
+    }
+
+    fn without_name(thread: &SmsThread<'_>, text: &str) -> Option<Self> {
+        if let Some(is_yes) = parse_yes_no(text) {
+            return Some(if is_yes { Self::Yes } else { Self::No });
+        }
+
+        let (_, words) = split_leading_digit(text)?;
+        let is_choice =
+            words.is_empty() || parse_yes_no(words).is_some() || !thread.labeled(words).is_empty();
+        is_choice.then_some(Self::Digit)
+    }
+
+    /// A mistyped name must not join the held texts, or a customer would get it.
+    pub(super) fn unknown_name(situation: &Situation<'_>, text: &'t str) -> Option<Self> {
+        let thread = situation.thread;
+        let (name, is_for_all) = split_all(text);
+        if !situation.holds_own_words() || thread.is_dedicated || !may_be_name(thread, name) {
+            return None;
+        }
+
+        // "Carla", for the nameless customer who wrote "Hi, Carla at Lakeside".
+        let was_mentioned = thread.guesses(name).iter().any(|chat| opens_with_chat(name, chat));
+        Some(if was_mentioned { Self::Name { name, is_for_all } } else { Self::UnknownName(name) })
     }
 }
 
-/// People copy the option as it's shown ("1 yes", "2 Ben"), or repeat their text after it.
-fn typed_number(thread: &SmsThread<'_>, question: &Question, typed: &Shorthand<'_>) -> Option<usize> {
-    let number = typed.digit?;
-    let words = typed.words;
+/// Whether a yes, a no, or a digit is meant for us, and not for a customer who asked something.
+fn is_for_us(situation: &Situation<'_>) -> bool {
+    // On a per-chat number, the sender has no name to add.
+    if situation.thread.is_dedicated {
+        return situation.holds_own_words() || situation.unanswered_prompts() > 0;
+    }
 
-    let is_label = thread.named(words).iter().any(|chat| question.option(number) == Some(chat.id))
-        || is_same_text(words, NameOffer::AS_TYPED)
-        || typed.words_yes_no.is_some_and(|is_yes| question.number_for(is_yes) == number);
-    (words.is_empty() || is_label || thread.is_held(words)).then_some(number)
+    situation.holds_own_words() || situation.follows_our_response()
 }
 
-fn implied_number(thread: &SmsThread<'_>, question: &Question, typed: &Shorthand<'_>) -> Option<usize> {
-    if is_same_text(typed.text, NameOffer::AS_TYPED) {
-        return question.name_offer.as_ref().map(|offer| offer.as_typed);
+/// Splits `Dana all` into the name, and whether it's for all held texts.
+fn split_all(text: &str) -> (&str, bool) {
+    let text = text.trim_matches(['"', '“', '”', '.', '!']);
+    match text.rsplit_once(char::is_whitespace) {
+        Some((name, last)) if ["all", "both"].contains(&&*last.to_lowercase()) => (name.trim_end(), true),
+        _ => (text, false),
+    }
+}
+
+fn is_name(situation: &Situation<'_>, text: &str) -> bool {
+    let thread = situation.thread;
+
+    // "Hi Cyd" is a message for Cyd, even where "Cyd" would be an answer.
+    if !has_only_words(text) || is_greeting(text) || is_stock_reply(text) {
+        return false;
     }
 
-    // After a new message, "Yes" may be a reply to that instead.
-    let is_last_word = thread.has_only_reminders_since(question.written_at);
-    if !is_last_word {
-        return None;
+    // With nothing held, a surname may be an ordinary word. So may anything on a per-chat number.
+    if thread.held.is_empty() {
+        return !thread.is_dedicated && !thread.addressed_as(text).is_empty();
     }
-
-    typed.yes_no.map(|is_yes| question.number_for(is_yes))
+    !thread.named(text).is_empty() || !thread.introduced_as(text).is_empty()
 }
 
 fn may_be_name(thread: &SmsThread<'_>, text: &str) -> bool {

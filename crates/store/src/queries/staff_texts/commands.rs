@@ -1,40 +1,46 @@
-//! Lets a recipient claim a chat, dismiss it, or mark it not urgent by texting a number. A keypress during a call
-//! also claims it.
+//! Runs the commands that staff text: claim, dismiss, not urgent, and pass. A keypress during a call also claims.
 
 use std::time::Duration;
 
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::{Author, ConversationStatus};
-use deskbell_domain::staff_texts::{ClaimOffer, NotifiedChat, Reason};
+use deskbell_domain::staff_texts::{Command, NotifiedChat, Reason};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 
-use super::chat_actions::staff_changes;
-use super::conversations::{conversation, lifecycle, read_marks, unanswered};
-use super::notices::filtered_texts;
+use super::chat_actions::{passing, staff_changes};
+use super::conversations::{conversation, handling, lifecycle, read_marks, unanswered};
 use super::{Conn, notified_chats};
-use crate::model::conversation::{ChangeOutcome, Conversation, ConversationChange};
-use crate::model::staff_text::StaffTextOutcome;
+use crate::model::conversation::{Assignee, ChangeOutcome, Conversation, ConversationChange, PassStatus};
+use crate::model::staff_text::{StaffTextOutcome, TextedCustomer};
 
-/// A teammate may have closed or blocked the chat since the notification, so don't reopen it.
-pub(super) async fn claim_unless_closed(
+pub(super) async fn run(
     conn: &mut Conn,
     known: &[NotifiedChat],
+    command: Command,
     id: ConversationId,
     sender: RecipientId,
     now: Timestamp,
 ) -> QueryResult<StaffTextOutcome> {
     conversation::lock(conn, id).await?;
-    match notified_chats::customer(conn, known, id, sender).await? {
-        None => Ok(StaffTextOutcome::Declined(Reason::NoChat)),
-        Some(customer) if customer.conversation.status == ConversationStatus::Closed => {
-            Ok(StaffTextOutcome::Closed(customer))
-        }
-        Some(_) => claim_chat(conn, known, id, sender, now).await,
+    let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
+        return Ok(StaffTextOutcome::Declined(Reason::NoChat));
+    };
+
+    // A teammate may have closed or blocked the chat since the notification, so don't reopen it.
+    if customer.conversation.status == ConversationStatus::Closed {
+        return Ok(StaffTextOutcome::Closed(customer));
+    }
+
+    match command {
+        Command::Claim => claim(conn, known, id, sender, now).await,
+        Command::Dismiss => dismiss(conn, known, customer, now).await,
+        Command::NotUrgent => mark_not_urgent(conn, known, customer, now).await,
+        Command::Pass => pass(conn, customer, sender, now).await,
     }
 }
 
-async fn claim_chat(
+async fn claim(
     conn: &mut Conn,
     known: &[NotifiedChat],
     id: ConversationId,
@@ -50,7 +56,9 @@ async fn claim_chat(
     let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
         return Ok(StaffTextOutcome::Declined(Reason::NoChat));
     };
-    Ok(StaffTextOutcome::Claimed { customer, by })
+    let pass_status =
+        passing::pass_status(conn, &customer.conversation, Assignee::Recipient(sender), now).await?;
+    Ok(StaffTextOutcome::Claimed { customer, by, can_pass: pass_status == PassStatus::Available })
 }
 
 /// Claiming a chat marks the texted messages as read, which the customer can see.
@@ -78,55 +86,57 @@ async fn shown_seq(conn: &mut Conn, known: &[NotifiedChat], chat: &Conversation)
     Ok(unseen.first().map_or(chat.last_seq, |first| first.seq - 1))
 }
 
-/// The customer may have written again, or made the chat urgent, since the question.
-pub(super) async fn dismiss(
+/// The customer may have written again, or made the chat urgent, since the sender's last notification.
+async fn dismiss(
     conn: &mut Conn,
     known: &[NotifiedChat],
-    id: ConversationId,
+    customer: TextedCustomer,
     now: Timestamp,
 ) -> QueryResult<StaffTextOutcome> {
-    conversation::lock(conn, id).await?;
+    let chat = &customer.conversation;
     let refused = StaffTextOutcome::Declined(Reason::NeedsReply);
-    let Some(chat) = conversation::conversation(conn, id).await?.filter(|chat| !chat.is_urgent(now)) else {
+    if chat.is_urgent(now) {
         return Ok(refused);
-    };
-    let seen = shown_seq(conn, known, &chat).await?;
-    Ok(match staff_changes::change(conn, id, ConversationChange::EndWait { seen }, now).await? {
-        ChangeOutcome::Done(chat) => StaffTextOutcome::Dismissed(*chat),
+    }
+
+    let seen = shown_seq(conn, known, chat).await?;
+    Ok(match staff_changes::change(conn, chat.id, ConversationChange::EndWait { seen }, now).await? {
+        ChangeOutcome::Done(_) => StaffTextOutcome::Dismissed(customer),
         _ => refused,
     })
 }
 
-pub(super) async fn ask_urgency(
+async fn pass(
     conn: &mut Conn,
-    known: &[NotifiedChat],
-    offer: ClaimOffer,
+    customer: TextedCustomer,
     sender: RecipientId,
     now: Timestamp,
 ) -> QueryResult<StaffTextOutcome> {
-    let Some(customer) = notified_chats::customer(conn, known, offer.chat, sender).await? else {
-        return Ok(StaffTextOutcome::Declined(Reason::NoChat));
-    };
+    let chat = &customer.conversation;
+    let is_first = handling::load(conn, chat, now).await?.passed_at < chat.urgent_since;
 
-    let message = conversation::topic_message(conn, &customer.conversation).await?;
-    let filtered = filtered_texts::filtered_chat(conn, offer.chat, now).await?;
-    let was_filtered = |words: &str| filtered.as_ref().is_some_and(|chat| chat.quoted(words));
-    let words = message.map(|message| message.body_with_file_labels()).filter(|words| !was_filtered(words));
-    Ok(StaffTextOutcome::UrgencyQuestion { customer, words, offer })
+    Ok(
+        match staff_changes::change(conn, chat.id, ConversationChange::Pass(Assignee::Recipient(sender)), now)
+            .await?
+        {
+            ChangeOutcome::Done(_) => StaffTextOutcome::Passed { customer, is_first },
+            ChangeOutcome::NoOneToAlert => StaffTextOutcome::NoOneToAlert(customer),
+            ChangeOutcome::ClaimedBy(other) => {
+                StaffTextOutcome::Claimed { customer, by: Some(other), can_pass: false }
+            }
+            _ => StaffTextOutcome::Declined(Reason::NoEmergency),
+        },
+    )
 }
 
-pub(super) async fn mark_not_urgent(
+async fn mark_not_urgent(
     conn: &mut Conn,
     known: &[NotifiedChat],
-    id: ConversationId,
-    sender: RecipientId,
+    customer: TextedCustomer,
     now: Timestamp,
 ) -> QueryResult<StaffTextOutcome> {
-    conversation::lock(conn, id).await?;
-    let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
-        return Ok(StaffTextOutcome::Declined(Reason::NoChat));
-    };
     let chat = &customer.conversation;
+    let id = chat.id;
     let was_urgent = chat.urgent_since.is_some();
 
     // That a teammate has read a message doesn't mean that the sender has.

@@ -1,0 +1,80 @@
+//! The commands that staff text: `1`, `0`, `not urgent`, and `PASS`.
+
+use super::parse_choice::{parse_lone_digit, split_leading_digit};
+use crate::text::simplify::simplify;
+
+const PASS: &str = "PASS";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Command {
+    Claim,
+    /// Marks the chat as needing no reply.
+    Dismiss,
+    NotUrgent,
+    Pass,
+}
+
+impl Command {
+    /// What a teammate types for it.
+    pub const fn keyword(self) -> &'static str {
+        match self {
+            Self::Claim => "1",
+            Self::Dismiss => "0",
+            Self::NotUrgent => "not urgent",
+            Self::Pass => PASS,
+        }
+    }
+
+    /// `None` unless the whole text is a command.
+    pub(super) fn parse(text: &str) -> Option<Self> {
+        Self::parse_short(text).or_else(|| Self::parse_words(text))
+    }
+
+    /// `1`, `0`, or `PASS`. People add a reason to the last one: "PASS, I'm out of town".
+    pub(super) fn parse_short(text: &str) -> Option<Self> {
+        match parse_lone_digit(text) {
+            Some(0) => Some(Self::Dismiss),
+            Some(1) => Some(Self::Claim),
+            _ => starts_with_pass(text).then_some(Self::Pass),
+        }
+    }
+
+    /// People copy an alert's own words, with or without their digit.
+    fn parse_words(text: &str) -> Option<Self> {
+        let words = split_leading_digit(text).map_or(text, |(_, words)| words);
+        match simplify(words).trim() {
+            "not urgent" | "if not urgent" => Some(Self::NotUrgent),
+            "claim" | "claim it" | "to claim" => Some(Self::Claim),
+            _ => None,
+        }
+    }
+
+    /// Also reads "0 spam", which is only safe where an emergency's alert asked for a command.
+    pub(super) fn parse_after_alert(text: &str) -> Option<Self> {
+        let starts_with_zero = matches!(split_leading_digit(text), Some((0, _)));
+        Self::parse(text).or(starts_with_zero.then_some(Self::Dismiss))
+    }
+
+    /// The command that a message may have been meant as: "I have to pass", "It's not urgent", or "0 spam".
+    pub(super) fn resembled_by(message: &str) -> Option<Self> {
+        let words = simplify(message);
+        if words.contains(" pass ") {
+            Some(Self::Pass)
+        } else if words.ends_with(" not urgent ") {
+            Some(Self::NotUrgent)
+        } else {
+            matches!(split_leading_digit(message), Some((0, _))).then_some(Self::Dismiss)
+        }
+    }
+}
+
+/// False for "Pass me the gate code" and "Pass/fail".
+fn starts_with_pass(text: &str) -> bool {
+    let mut words = text.split_whitespace();
+    let first = words.next().unwrap_or_default();
+    let word = first.trim_matches(|c: char| !c.is_alphanumeric());
+
+    let stands_alone =
+        !first.ends_with(word) || !words.next().is_some_and(|next| next.starts_with(char::is_alphanumeric));
+    word == PASS || (word.eq_ignore_ascii_case(PASS) && stands_alone)
+}

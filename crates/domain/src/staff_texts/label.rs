@@ -1,0 +1,59 @@
+//! What staff type to mean one customer. A label is computed, and never stored.
+
+use super::command::Command;
+use super::name_matching::{is_start_of, is_stock_reply, last_digits, short_name};
+use super::{NotifiedChat, SmsThread};
+use crate::conversations::visitor_name::{long_visitor_digits, visitor_digits};
+use crate::ids::ConversationId;
+
+/// No one wants to type more.
+const LABEL_CHARS_MAX: usize = 24;
+/// Twilio acts on these, and may stop all texts to the phone that sent one.
+#[rustfmt::skip]
+const CARRIER_KEYWORDS: [&str; 13] = [
+    "stop", "stopall", "unsubscribe", "end", "quit", "cancel", "revoke", "optout", "start", "yes", "unstop", "help", "info",
+];
+
+/// A customer, as we offer them to the sender.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Choice {
+    pub chat: ConversationId,
+    pub label: String,
+}
+
+impl SmsThread<'_> {
+    /// Leaves out chats that the thread can no longer reach.
+    pub fn choices(&self, chats: &[ConversationId]) -> Vec<Choice> {
+        let chats = chats.iter().filter_map(|id| self.chat(*id));
+        chats.map(|chat| Choice { chat: chat.id, label: self.label(chat) }).collect()
+    }
+
+    /// The first name, the full name, or four digits, whichever first means only this customer on this phone.
+    /// "Mike" doesn't, if a nameless customer wrote "It's Mike".
+    fn label(&self, chat: &NotifiedChat) -> String {
+        let name = chat.name.as_deref().filter(|_| !chat.is_nameless());
+        let names = name.and_then(short_name).into_iter().chain(name);
+        let names = names.filter(|name| is_easy_to_type(name) && !self.is_reserved(name)).map(str::to_owned);
+
+        // A visitor's notifications show the chat's digits, even if they left a number.
+        let phone_digits = chat.name.as_ref().and_then(|_| last_digits(chat));
+        let mut labels = names.chain(phone_digits).chain([visitor_digits(chat.id)]);
+        let is_unique = |label: &String| self.named(label) == [chat] && self.introduced_as(label).is_empty();
+        labels.find(is_unique).unwrap_or_else(|| long_visitor_digits(chat.id))
+    }
+
+    /// Whether the words mean something else in a text to us. Customers choose their own names.
+    pub(super) fn is_reserved(&self, name: &str) -> bool {
+        let mut team = self.teammates.iter().map(String::as_str).chain([self.sender_name]);
+
+        Command::parse(name).is_some()
+            || is_stock_reply(name)
+            || CARRIER_KEYWORDS.iter().any(|keyword| name.eq_ignore_ascii_case(keyword))
+            || team.any(|teammate| is_start_of(name, teammate))
+    }
+}
+
+/// It also can't pass for a part of our question, or for another customer's digits.
+fn is_easy_to_type(name: &str) -> bool {
+    name.chars().count() <= LABEL_CHARS_MAX && name.chars().all(|c| c.is_alphabetic() || " '’-".contains(c))
+}

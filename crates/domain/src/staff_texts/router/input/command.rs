@@ -1,0 +1,72 @@
+//! Tells a command from a message that only looks like one.
+
+use super::Input;
+use crate::staff_texts::name_matching::{after_name, has_only_words, is_stock_reply, name_splits};
+use crate::staff_texts::router::commands::has_chat_to_claim;
+use crate::staff_texts::router::situation::Situation;
+use crate::staff_texts::{Command, NotifiedChat, SmsThread, WaitKind};
+
+pub(super) fn parse<'a>(situation: &Situation<'a>, text: &str) -> Option<Input<'a, 'static>> {
+    after_a_name(situation.thread, text)
+        .or_else(|| before_a_name(situation.thread, text))
+        .or_else(|| alone(situation, text))
+}
+
+/// `Ben 1`, `Ada 0`, `Kim not urgent`, or `Kim PASS`.
+fn after_a_name<'a>(thread: &'a SmsThread<'_>, text: &str) -> Option<Input<'a, 'static>> {
+    name_splits(text).find_map(|(name, rest)| {
+        let (words, is_punctuated) = after_name(rest);
+        let chats = customers_called(thread, name);
+        let has_emergency = chats.iter().any(|chat| chat.is_emergency());
+        let command = if has_emergency { Command::parse_after_alert(words) } else { Command::parse(words) }?;
+
+        // After a colon or comma, the words may be for the customer: `Ben: 1` answers "How many?"
+        let is_waiting = |chat: &&NotifiedChat| chat.wait != WaitKind::None && !chat.is_unannounced;
+        let is_meant = match command {
+            _ if !is_punctuated => true,
+            Command::Pass => true,
+            Command::Claim => chats.iter().any(|chat| chat.needs_claim() && !chat.is_unannounced),
+            Command::NotUrgent => has_emergency,
+            Command::Dismiss => {
+                return chats.iter().any(is_waiting).then_some(Input::UnclearCommand(command, chats));
+            }
+        };
+        if is_meant { with_name(thread, command, name) } else { None }
+    })
+}
+
+/// `1 Ben` or `PASS Kim`.
+fn before_a_name<'a>(thread: &'a SmsThread<'_>, text: &str) -> Option<Input<'a, 'static>> {
+    let (first, name) = text.split_once(char::is_whitespace)?;
+    with_name(thread, Command::parse_short(first)?, name.trim())
+}
+
+fn with_name<'a>(thread: &'a SmsThread<'_>, command: Command, name: &str) -> Option<Input<'a, 'static>> {
+    let chats = customers_called(thread, name);
+    if !chats.is_empty() {
+        return Some(Input::NamedCommand(command, chats));
+    }
+
+    // "Hank 1", for the nameless customer who wrote "This is Hank".
+    let introduced = thread.introduced_as(name);
+    (!introduced.is_empty()).then_some(Input::UnclearCommand(command, introduced))
+}
+
+fn customers_called<'a>(thread: &'a SmsThread<'_>, name: &str) -> Vec<&'a NotifiedChat> {
+    if has_only_words(name) && !is_stock_reply(name) { thread.addressed_as(name) } else { Vec::new() }
+}
+
+/// People spell out a command only in response to an alert. Otherwise, "Not urgent" may be for a customer.
+fn alone<'a>(situation: &Situation<'a>, text: &str) -> Option<Input<'a, 'static>> {
+    let command =
+        if follows_alert(situation) { Command::parse_after_alert(text) } else { Command::parse_short(text) }?;
+
+    let may_be_message =
+        command == Command::Claim && situation.question.is_none() && !has_chat_to_claim(situation);
+    (!may_be_message).then_some(Input::Command(command))
+}
+
+fn follows_alert(situation: &Situation<'_>) -> bool {
+    let news = situation.read_news.into_iter().chain(situation.latest_news);
+    news.filter_map(|news| situation.thread.chat_of(news)).any(NotifiedChat::is_emergency)
+}
