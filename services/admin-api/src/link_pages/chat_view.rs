@@ -177,6 +177,7 @@ impl ChatPage<'_> {
                         (self.calls_between(message, self.messages.get(index + 1)))
                     }
                     @if let Some(texted) = &self.texted { li.told { (texted) } }
+                    @if self.conversation.first_reply_at.is_none() { li.told { (self.spam_prompt()) } }
                 }
             }
             (self.call_prompt())
@@ -373,12 +374,21 @@ impl ChatPage<'_> {
                     (self.action("stop-texting", "Stop texting this customer"))
                 }
             }
-            @if !chat.is_blocked {
+            @if chat.first_reply_at.is_some() { (self.spam_prompt()) }
+        }
+    }
+
+    /// Until the first reply, it's below the messages, where someone woken by a sales pitch will see it.
+    fn spam_prompt(&self) -> Markup {
+        html! {
+            @if !self.conversation.is_blocked {
                 details id="spam" {
                     summary { "Spam?" }
-                    p { "Blocking stops all notifications for this chat, even urgent ones. If it started \
-                         by text, the number is blocked too." }
-                    (self.action("block", "Block chat"))
+                    div {
+                        p { "Blocking stops all notifications for this chat, even urgent ones. If it \
+                             started by text, the number is blocked too." }
+                        (self.action("block", "Block chat"))
+                    }
                 }
             }
         }

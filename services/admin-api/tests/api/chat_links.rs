@@ -231,6 +231,10 @@ async fn invalid_token_shows_not_found_page(app: TestApp) {
 async fn link_can_block_and_unblock_chat(app: TestApp) {
     let (chat, notice) = chat_with_notice(&app).await;
     let client = open_in_new_browser(&app, &notice).await;
+    let page = client.get(&chat.page("")).await.text;
+    let (menu, thread) = page.split_once(r#"id="thread""#).unwrap();
+    assert!(thread.contains("Block chat") && !menu.contains("Block chat"), "{page}");
+
     for (action, shown) in [("/block", "Unblock"), ("/reopen", "waiting since")] {
         assert_eq!(client.submit(&chat.page(action), &[]).await.status, 303);
         assert!(client.get(&chat.page("")).await.text.contains(shown), "{action}");
