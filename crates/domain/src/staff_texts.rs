@@ -84,6 +84,11 @@ impl NotifiedChat {
         self.is_newly_urgent && !self.is_claimed_by_sender && !self.is_claimed_by_teammate
     }
 
+    /// Once someone has written to a customer, "Dana spam" is more likely about their email, so blocking takes the link.
+    pub const fn can_be_blocked(&self) -> bool {
+        self.replied_at.is_none()
+    }
+
     fn is_emergency(&self) -> bool {
         self.wait == WaitKind::Emergency
     }

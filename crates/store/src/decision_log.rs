@@ -95,6 +95,7 @@ pub(crate) fn staff_text(sid: &str, text: &StaffText) {
         StaffTextOutcome::Closed(_) => ("was about a closed chat", None),
         StaffTextOutcome::Dismissed(_) => ("ended the wait", None),
         StaffTextOutcome::MarkedNotUrgent { .. } => ("marked the chat not urgent", None),
+        StaffTextOutcome::Blocked(_) => ("blocked the chat", None),
         StaffTextOutcome::Passed { .. } => ("passed the emergency", None),
         StaffTextOutcome::NoOneToAlert(_) => ("had no one to pass the emergency to", None),
         StaffTextOutcome::NeedsName(request) => {

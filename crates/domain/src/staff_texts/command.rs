@@ -1,9 +1,10 @@
-//! The commands that staff text: `1`, `0`, `not urgent`, and `PASS`.
+//! The commands that staff text: `1`, `0`, `not urgent`, `PASS`, and `spam`.
 
 use super::parse_choice::{parse_lone_digit, split_leading_digit};
 use crate::text::simplify::simplify;
 
 const PASS: &str = "PASS";
+const SPAM: &str = "spam";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
@@ -12,6 +13,7 @@ pub enum Command {
     Dismiss,
     NotUrgent,
     Pass,
+    Block,
 }
 
 impl Command {
@@ -22,6 +24,7 @@ impl Command {
             Self::Dismiss => "0",
             Self::NotUrgent => "not urgent",
             Self::Pass => PASS,
+            Self::Block => SPAM,
         }
     }
 
@@ -30,11 +33,12 @@ impl Command {
         Self::parse_short(text).or_else(|| Self::parse_words(text))
     }
 
-    /// `1`, `0`, or `PASS`. People add a reason to the last one: "PASS, I'm out of town".
+    /// `1`, `0`, `spam`, or `PASS`. People add a reason to the last one: "PASS, I'm out of town".
     pub(super) fn parse_short(text: &str) -> Option<Self> {
         match parse_lone_digit(text) {
             Some(0) => Some(Self::Dismiss),
             Some(1) => Some(Self::Claim),
+            _ if simplify(text).trim() == SPAM && !text.contains('?') => Some(Self::Block),
             _ => starts_with_pass(text).then_some(Self::Pass),
         }
     }

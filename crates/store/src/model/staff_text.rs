@@ -102,7 +102,11 @@ pub enum StaffTextOutcome {
     MarkedNotUrgent {
         customer: TextedCustomer,
         was_urgent: bool,
+        /// What the sender types to mean this customer.
+        label: String,
     },
+    /// The sender reported the chat as spam.
+    Blocked(TextedCustomer),
     Passed {
         customer: TextedCustomer,
         /// Only an emergency's first pass alerts everyone at once.
@@ -162,6 +166,8 @@ pub struct TextedCustomer {
     pub needs_excerpt: bool,
     /// False if the recipient was never notified of the chat, so they get no link to it.
     pub may_open: bool,
+    /// Whether the recipient can block the chat by text.
+    pub can_be_blocked: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -203,6 +209,7 @@ impl StaffText {
             | Outcome::Closed(customer)
             | Outcome::Dismissed(customer)
             | Outcome::MarkedNotUrgent { customer, .. }
+            | Outcome::Blocked(customer)
             | Outcome::Passed { customer, .. }
             | Outcome::NoOneToAlert(customer)
             | Outcome::UnsupportedAttachment(Some(customer)) => vec![customer.conversation.id],

@@ -164,10 +164,11 @@ const fn change_made(sms: &StaffText) -> Option<(ConversationId, ConversationCha
             let chat = &customer.conversation;
             Some((chat.id, ConversationChange::EndWait { seen: chat.last_seq }))
         }
+        StaffTextOutcome::Blocked(customer) => Some((customer.conversation.id, ConversationChange::Block)),
         StaffTextOutcome::Passed { customer, .. } => {
             Some((customer.conversation.id, ConversationChange::Pass(Assignee::Recipient(sms.sender.id))))
         }
-        StaffTextOutcome::MarkedNotUrgent { customer, was_urgent: true } => {
+        StaffTextOutcome::MarkedNotUrgent { customer, was_urgent: true, .. } => {
             let chat = &customer.conversation;
             Some((chat.id, ConversationChange::NotUrgent { seen: chat.last_seq }))
         }

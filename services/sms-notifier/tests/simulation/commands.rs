@@ -81,6 +81,21 @@ async fn zero_that_crosses_an_alert_means_the_earlier_one() {
     assert!(chat(&system, ADA).await.urgent_since.is_some());
 }
 
+#[tokio::test]
+async fn sales_pitch_that_keeps_saying_urgent_can_be_blocked_by_text() {
+    const PITCH: &str = "URGENT: your listing expires tonight";
+    let mut system = business().await;
+    announce(&mut system, ADA, PITCH).await;
+    expect(&mut system, &[("Ada not urgent", r#"To block them, text "Ada spam""#)]).await;
+
+    announce(&mut system, ADA, PITCH).await;
+    expect(&mut system, &[("Ada spam", "blocked Ada, even for urgent messages. To undo:")]).await;
+    assert!(chat(&system, ADA).await.is_blocked);
+
+    system.customer_text(ADA, PITCH).await;
+    assert_eq!(texts_after(&mut system, 600).await, [""; 0]);
+}
+
 /// Mia's refusal has reached Ada, and stopped the alerts.
 async fn mia_has_refused() -> System {
     let mut system = business().await;

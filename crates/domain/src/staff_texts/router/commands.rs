@@ -20,6 +20,11 @@ pub(super) fn without_name(situation: &Situation<'_>, command: Command) -> Decis
         Command::Dismiss => dismiss(situation),
         Command::NotUrgent => ask_for_name(situation, command, emergencies(situation)),
         Command::Pass => pass(situation),
+        // A blocked customer can't reach anyone, so the sender must say who.
+        Command::Block => {
+            let chats = last_notified(situation).into_iter().filter(|chat| chat.can_be_blocked());
+            ask_for_name(situation, command, chats.collect())
+        }
     }
 }
 
@@ -31,7 +36,7 @@ pub(super) fn with_name(
 ) -> Decision<'static> {
     chats.retain(|chat| !chat.is_unannounced);
     let chats = prefer(chats, |chat| match command {
-        Command::Claim => !chat.is_closed,
+        Command::Claim | Command::Block => !chat.is_closed,
         Command::Dismiss => chat.wait != WaitKind::None,
         Command::NotUrgent | Command::Pass => chat.is_urgent,
     });

@@ -14,7 +14,7 @@ pub(super) enum Input<'a, 't> {
     /// A held text, sent again.
     Repeat,
     Answer(Answer<'t>),
-    /// `1`, `0`, `not urgent`, or `PASS`.
+    /// `1`, `0`, `not urgent`, `PASS`, or `spam`.
     Command(Command),
     /// `Ben 1`, with the customers who have that name.
     NamedCommand(Command, Vec<&'a NotifiedChat>),

@@ -203,6 +203,32 @@ fn pass_follows_our_receipt_but_not_another_customers_follow_up() {
 }
 
 #[test]
+fn spam_blocks_only_a_customer_that_the_sender_names() {
+    for (text, expected) in [
+        ("Rex spam", "Block Rex"),
+        ("rex spam 😤", "Block Rex"),
+        ("spam rex", "Block Rex"),
+        ("Spam!", "Block? Rex"),
+        ("Rex: spam", "Rex < spam"),
+        ("Rex check your spam", "Rex < Rex check your spam"),
+        ("Rex spam folder?", "Rex < Rex spam folder?"),
+        ("Rex spam?", "Rex < Rex spam?"),
+    ] {
+        woken_by("Rex").expect(&[(text, expected)]);
+    }
+
+    let mut phone = Phone::notified_of(&["Dana"]);
+    phone.record(Reply, Some(0));
+    phone.record(Notification, Some(0));
+    phone.expect(&[("Spam", "Dana < Spam"), ("Dana spam", "Dana < Dana spam")]);
+
+    Phone::notified_of(&["Mark", "Rex"]).expect(&[("Mark spam", "ask Rex, Mark")]);
+    Phone::notified_of(&["Rex", "Mark"]).expect(&[("Mark spam", "Block Mark")]);
+
+    Phone::notified_of(&["Rex Lee", "Rex Park"]).expect(&[("Rex spam", "Block? Rex Park, Rex Lee")]);
+}
+
+#[test]
 fn new_emergency_outweighs_a_first_word_that_names_a_finished_job() {
     let mut phone = Phone::notified_of(&["Main Street Cafe"]);
     phone.record(Reply, Some(0));

@@ -1,10 +1,10 @@
-//! Runs the commands that staff text: claim, dismiss, not urgent, and pass. A keypress during a call also claims.
+//! Runs the commands that staff text: claim, dismiss, not urgent, pass, and block. A keypress during a call also claims.
 
 use std::time::Duration;
 
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::{Author, ConversationStatus};
-use deskbell_domain::staff_texts::{Command, NotifiedChat, Reason};
+use deskbell_domain::staff_texts::{Command, NotifiedChat, Reason, SmsThread};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 
@@ -16,12 +16,13 @@ use crate::model::staff_text::{StaffTextOutcome, TextedCustomer};
 
 pub(super) async fn run(
     conn: &mut Conn,
-    known: &[NotifiedChat],
+    thread: &SmsThread<'_>,
     command: Command,
     id: ConversationId,
     sender: RecipientId,
     now: Timestamp,
 ) -> QueryResult<StaffTextOutcome> {
+    let known = thread.chats;
     conversation::lock(conn, id).await?;
     let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
         return Ok(StaffTextOutcome::Declined(Reason::NoChat));
@@ -35,8 +36,12 @@ pub(super) async fn run(
     match command {
         Command::Claim => claim(conn, known, id, sender, now).await,
         Command::Dismiss => dismiss(conn, known, customer, now).await,
-        Command::NotUrgent => mark_not_urgent(conn, known, customer, now).await,
+        Command::NotUrgent => mark_not_urgent(conn, thread, customer, now).await,
         Command::Pass => pass(conn, customer, sender, now).await,
+        Command::Block => {
+            staff_changes::change(conn, id, ConversationChange::Block, now).await?;
+            Ok(StaffTextOutcome::Blocked(customer))
+        }
     }
 }
 
@@ -131,13 +136,15 @@ async fn pass(
 
 async fn mark_not_urgent(
     conn: &mut Conn,
-    known: &[NotifiedChat],
+    thread: &SmsThread<'_>,
     customer: TextedCustomer,
     now: Timestamp,
 ) -> QueryResult<StaffTextOutcome> {
     let chat = &customer.conversation;
     let id = chat.id;
+    let known = thread.chats;
     let was_urgent = chat.urgent_since.is_some();
+    let label = thread.choices(&[id]).pop().map_or_else(|| chat.display_name(), |choice| choice.label);
 
     // That a teammate has read a message doesn't mean that the sender has.
     let notified_at =
@@ -148,7 +155,7 @@ async fn mark_not_urgent(
     let seen = later.iter().map(|message| message.seq - 1).fold(shown, Ord::min);
 
     Ok(match staff_changes::change(conn, id, ConversationChange::NotUrgent { seen }, now).await? {
-        ChangeOutcome::Done(_) => StaffTextOutcome::MarkedNotUrgent { customer, was_urgent },
+        ChangeOutcome::Done(_) => StaffTextOutcome::MarkedNotUrgent { customer, was_urgent, label },
         _ => StaffTextOutcome::Declined(Reason::StillUrgent),
     })
 }

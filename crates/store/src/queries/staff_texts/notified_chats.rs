@@ -155,6 +155,7 @@ pub(crate) async fn customer(
             last_message: None,
             needs_excerpt: false,
             may_open: false,
+            can_be_blocked: false,
         }));
     }
 
@@ -179,8 +180,15 @@ pub(crate) async fn customer(
         _ => false,
     };
 
-    let mut customer =
-        TextedCustomer { needs_excerpt, introduction, last_message, conversation, may_open: true };
+    let can_be_blocked = known.iter().any(|chat| chat.id == id && chat.can_be_blocked());
+    let mut customer = TextedCustomer {
+        needs_excerpt,
+        introduction,
+        last_message,
+        conversation,
+        may_open: true,
+        can_be_blocked,
+    };
     if let Some(filtered) = filtered_texts::filtered_chat(conn, id, notified_at).await? {
         omit_filtered_words(&mut customer, &filtered);
     }

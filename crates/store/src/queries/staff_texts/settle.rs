@@ -156,7 +156,7 @@ async fn process(
 
     if let Some(chat) = sms.conversation_id {
         reply.outcome =
-            commands::run(conn, &thread.chats, Command::Claim, chat, sms.recipient_id, now).await?;
+            commands::run(conn, &thread.as_sms_thread(), Command::Claim, chat, sms.recipient_id, now).await?;
     } else if sms.has_other_media {
         // Always report an attachment whose text was lost with it.
         if !text.is_empty() || !follows_recent_attachment(conn, sms).await? {
@@ -196,7 +196,9 @@ async fn apply(
 
     reply.outcome = match action {
         ReplyAction::Ignore => StaffTextOutcome::Quiet,
-        ReplyAction::Run(command, chat) => commands::run(conn, chats, command, chat, sender, now).await?,
+        ReplyAction::Run(command, chat) => {
+            commands::run(conn, &thread.as_sms_thread(), command, chat, sender, now).await?
+        }
         ReplyAction::AskForName(command, ids) => StaffTextOutcome::NeedsName(
             questions::which_chat(conn, thread, sender, command, &ids, now).await?,
         ),

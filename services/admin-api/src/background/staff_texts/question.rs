@@ -3,7 +3,7 @@
 use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_domain::staff_texts::{Command, Doubt};
 use deskbell_domain::text::labels::{escape_quotes, quote};
-use deskbell_store::model::staff_text::{NameRequest, OfferedCustomer, SmsQuestion};
+use deskbell_store::model::staff_text::{NameRequest, OfferedCustomer, SmsQuestion, TextedCustomer};
 
 use super::labels::{descriptions, full_label, full_name};
 
@@ -55,6 +55,7 @@ fn suggest_command(command: Command, options: &[OfferedCustomer], is_per_chat_nu
     let purpose = match command {
         Command::Pass => "to hand it off",
         Command::NotUrgent => "if it can wait",
+        Command::Block => "to block it",
         Command::Claim | Command::Dismiss => "if it needs no reply",
     };
     format!("{purpose}, text \"{}{}\". Otherwise, ", name.unwrap_or_default(), command.keyword())
@@ -63,10 +64,7 @@ fn suggest_command(command: Command, options: &[OfferedCustomer], is_per_chat_nu
 /// `which chat? Text "Ben 1" or "Dana 1"`
 pub(super) fn which_chat(request: &NameRequest, is_per_chat_number: bool, clock: &BusinessClock) -> String {
     let NameRequest { command, options, urgent_words } = request;
-    let with_name = |option: &OfferedCustomer| {
-        let name = if is_per_chat_number { String::new() } else { format!("{} ", option.label) };
-        format!("\"{name}{}\"", command.keyword())
-    };
+    let with_name = |option: &OfferedCustomer| what_to_text(*command, &option.label, is_per_chat_number);
 
     if let [only] = &options[..] {
         let customer = full_label(&only.customer);
@@ -75,22 +73,41 @@ pub(super) fn which_chat(request: &NameRequest, is_per_chat_number: bool, clock:
             (Command::Claim, _) => format!("to claim the chat with {customer}, text {text}"),
             (Command::Dismiss, _) => format!("to stop the reminders about {customer}, text {text}"),
             (Command::Pass, _) => format!("to alert everyone else about {customer}, text {text}"),
+            (Command::Block, _) => format!("to block {customer}, text {text}"),
             (Command::NotUrgent, None) => format!("if the chat with {customer} can wait, text {text}"),
             (Command::NotUrgent, Some(words)) => {
                 let words = quote(&escape_quotes(words), ALL_QUOTES_CHARS);
-                format!("{} wrote {words}. To confirm that it can wait, text {text}", full_name(&only.customer))
+                let block = offer_to_block(&only.customer, &only.label, is_per_chat_number);
+                format!(
+                    "{} wrote {words}. To confirm that it can wait, text {text}{block}",
+                    full_name(&only.customer)
+                )
             }
         };
     }
 
     let question = match command {
-        Command::Claim | Command::Pass => "which chat?",
+        Command::Claim | Command::Pass | Command::Block => "which chat?",
         Command::Dismiss => "which chat needs no reply?",
         Command::NotUrgent => "which chat can wait?",
     };
     let answers = options.iter().zip(descriptions(options, clock));
     let answers: Vec<_> = answers.map(|(option, description)| with_name(option) + &description).collect();
     format!("{question} Text {}", answers.join(" or "))
+}
+
+/// A customer's next message can make their chat urgent again, so only blocking ends a persistent sales pitch.
+pub(super) fn offer_to_block(customer: &TextedCustomer, label: &str, is_per_chat_number: bool) -> String {
+    if !customer.can_be_blocked {
+        return String::new();
+    }
+    format!(". To block them, text {}", what_to_text(Command::Block, label, is_per_chat_number))
+}
+
+/// `"Ben 1"`. A per-chat number needs no name.
+fn what_to_text(command: Command, label: &str, is_per_chat_number: bool) -> String {
+    let keyword = command.keyword();
+    if is_per_chat_number { format!("\"{keyword}\"") } else { format!("\"{label} {keyword}\"") }
 }
 
 /// Follows the question, so it's the first thing to be cut.

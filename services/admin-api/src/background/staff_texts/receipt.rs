@@ -112,8 +112,13 @@ fn format_outcome<'a>(
         StaffTextOutcome::Dismissed(customer) => {
             (Some(customer), format!("no more reminders about {}", full_label(customer)))
         }
-        StaffTextOutcome::MarkedNotUrgent { customer, .. } => {
-            (Some(customer), format!("the chat with {} is marked not urgent", full_label(customer)))
+        StaffTextOutcome::MarkedNotUrgent { customer, label, .. } => {
+            let block = question::offer_to_block(customer, label, reply.is_in_thread);
+            let name = full_label(customer);
+            (Some(customer), format!("the chat with {name} is marked not urgent{block}"))
+        }
+        StaffTextOutcome::Blocked(customer) => {
+            (Some(customer), format!("blocked {}, even for urgent messages", full_label(customer)))
         }
         StaffTextOutcome::Passed { customer, is_first: true } => {
             (Some(customer), format!("alerting everyone else about {}", full_label(customer)))
@@ -193,8 +198,7 @@ fn format_forwarded(
 fn link_label(settled: &StaffTextOutcome) -> Option<String> {
     match settled {
         StaffTextOutcome::Sent { outlook: ReplyForecast::Held(_), .. } => Some("To send it now".to_owned()),
-        // Their next message can make the chat urgent again.
-        StaffTextOutcome::MarkedNotUrgent { .. } => Some("If it's spam, block it here".to_owned()),
+        StaffTextOutcome::Blocked(_) => Some("To undo".to_owned()),
         StaffTextOutcome::UnsupportedAttachment(Some(customer)) => {
             Some(format!("Type or record it in the chat with {}", full_label(customer)))
         }

@@ -241,7 +241,8 @@ impl Business {
             .oracle
             .last_text_to(phone)
             .split_once("can wait, text \"")
-            .map(|(_, rest)| rest.replace('"', ""));
+            .and_then(|(_, rest)| rest.split_once('"'))
+            .map(|(words, _)| words.to_owned());
         self.oracle.require(words.is_some(), "0 asked nothing");
         self.wait(BETWEEN_ACTIONS).await;
         self.system.text(phone, &words.unwrap()).await;

@@ -1,10 +1,12 @@
 //! Tells a command from a message that only looks like one.
 
 use super::Input;
-use crate::staff_texts::name_matching::{after_name, has_only_words, is_stock_reply, name_splits};
+use crate::staff_texts::name_matching::{
+    after_name, has_only_words, is_ordinary_word, is_stock_reply, name_splits,
+};
 use crate::staff_texts::router::commands::has_chat_to_claim;
 use crate::staff_texts::router::situation::Situation;
-use crate::staff_texts::{Command, NotifiedChat, SmsThread, WaitKind};
+use crate::staff_texts::{Activity, Command, NotifiedChat, SmsThread, WaitKind};
 
 pub(super) fn parse<'a>(situation: &Situation<'a>, text: &str) -> Option<Input<'a, 'static>> {
     after_a_name(situation.thread, text)
@@ -12,7 +14,7 @@ pub(super) fn parse<'a>(situation: &Situation<'a>, text: &str) -> Option<Input<'
         .or_else(|| alone(situation, text))
 }
 
-/// `Ben 1`, `Ada 0`, `Kim not urgent`, or `Kim PASS`.
+/// `Ben 1`, `Ada 0`, `Kim not urgent`, `Kim PASS`, or `Rex spam`.
 fn after_a_name<'a>(thread: &'a SmsThread<'_>, text: &str) -> Option<Input<'a, 'static>> {
     name_splits(text).find_map(|(name, rest)| {
         let (words, is_punctuated) = after_name(rest);
@@ -27,6 +29,7 @@ fn after_a_name<'a>(thread: &'a SmsThread<'_>, text: &str) -> Option<Input<'a, '
             Command::Pass => true,
             Command::Claim => chats.iter().any(|chat| chat.needs_claim() && !chat.is_unannounced),
             Command::NotUrgent => has_emergency,
+            Command::Block => false,
             Command::Dismiss => {
                 return chats.iter().any(is_waiting).then_some(Input::UnclearCommand(command, chats));
             }
@@ -42,14 +45,21 @@ fn before_a_name<'a>(thread: &'a SmsThread<'_>, text: &str) -> Option<Input<'a, 
 }
 
 fn with_name<'a>(thread: &'a SmsThread<'_>, command: Command, name: &str) -> Option<Input<'a, 'static>> {
-    let chats = customers_called(thread, name);
-    if !chats.is_empty() {
-        return Some(Input::NamedCommand(command, chats));
+    let mut named = customers_called(thread, name);
+    // "Hank 1" may be for the nameless customer who wrote "This is Hank", even if there's another Hank.
+    let mut introduced = thread.introduced_as(name);
+
+    if command == Command::Block {
+        // "Mark spam" isn't about Mark, unless he has just written.
+        let latest = thread.latest(Activity::is_news).and_then(|news| thread.chat_of(news));
+        named.retain(|chat| chat.can_be_blocked() && (!is_ordinary_word(name) || Some(*chat) == latest));
+        introduced.retain(|chat| chat.can_be_blocked());
     }
 
-    // "Hank 1", for the nameless customer who wrote "This is Hank".
-    let introduced = thread.introduced_as(name);
-    (!introduced.is_empty()).then_some(Input::UnclearCommand(command, introduced))
+    if introduced.is_empty() {
+        return (!named.is_empty()).then_some(Input::NamedCommand(command, named));
+    }
+    Some(Input::UnclearCommand(command, [named, introduced].concat()))
 }
 
 fn customers_called<'a>(thread: &'a SmsThread<'_>, name: &str) -> Vec<&'a NotifiedChat> {
@@ -61,8 +71,12 @@ fn alone<'a>(situation: &Situation<'a>, text: &str) -> Option<Input<'a, 'static>
     let command =
         if follows_alert(situation) { Command::parse_after_alert(text) } else { Command::parse_short(text) }?;
 
-    let may_be_message =
-        command == Command::Claim && situation.question.is_none() && !has_chat_to_claim(situation);
+    // In a conversation, these may answer "How many?" or "Where did the email go?"
+    let may_be_message = match command {
+        Command::Claim => situation.question.is_none() && !has_chat_to_claim(situation),
+        Command::Block => situation.expected.is_some_and(|chat| !chat.can_be_blocked()),
+        _ => false,
+    };
     (!may_be_message).then_some(Input::Command(command))
 }
 
