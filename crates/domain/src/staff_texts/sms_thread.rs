@@ -130,6 +130,14 @@ impl SmsThread<'_> {
 
 /// Held texts
 impl SmsThread<'_> {
+    /// Whether choosing this customer needs a receipt. Once the thread has moved on, the sender can't tell what their
+    /// answer did.
+    pub fn should_confirm_answer(&self, chat: ConversationId) -> bool {
+        self.state
+            .question()
+            .is_none_or(|question| !question.offers(chat) || self.has_news_since(question.written_at))
+    }
+
     pub(super) fn is_held(&self, text: &str) -> bool {
         self.held.iter().any(|held| is_same_text(held, text))
     }

@@ -56,6 +56,20 @@ async fn open_question_does_not_block_a_claim() {
 }
 
 #[tokio::test]
+async fn receipts_say_what_went_out_while_a_question_was_open() {
+    let mut system = business().await;
+    announce(&mut system, BOB, "My sink drips").await;
+    announce(&mut system, ADA, "My tub is slow").await;
+
+    let steps = [
+        ("At ten", "who gets"),
+        ("Ada please", r#""Ada please" sent to Ada. Still not sent: who gets "At ten"?"#),
+        ("Ada", "sent to Ada"),
+    ];
+    expect(&mut system, &steps).await;
+}
+
+#[tokio::test]
 async fn one_after_declining_our_call_only_claims_the_chat() {
     let mut system = business().await;
     announce(&mut system, ADA, BURST_PIPE).await;
@@ -83,16 +97,15 @@ async fn zero_that_crosses_an_alert_means_the_earlier_one() {
 
 #[tokio::test]
 async fn sales_pitch_that_keeps_saying_urgent_can_be_blocked_by_text() {
-    const PITCH: &str = "URGENT: your listing expires tonight";
     let mut system = business().await;
-    announce(&mut system, ADA, PITCH).await;
+    announce(&mut system, ADA, SPAM).await;
     expect(&mut system, &[("Ada not urgent", r#"To block them, text "Ada spam""#)]).await;
 
-    announce(&mut system, ADA, PITCH).await;
+    announce(&mut system, ADA, SPAM).await;
     expect(&mut system, &[("Ada spam", "blocked Ada, even for urgent messages. To undo:")]).await;
     assert!(chat(&system, ADA).await.is_blocked);
 
-    system.customer_text(ADA, PITCH).await;
+    system.customer_text(ADA, SPAM).await;
     assert_eq!(texts_after(&mut system, 600).await, [""; 0]);
 }
 

@@ -256,12 +256,13 @@ fn would_tip_help(thread: &Thread, sms: &StaffTextRow, question: &SmsQuestion) -
 /// Sends the texts that the open question is about.
 async fn send_held(
     conn: &mut Conn,
-    Thread { chats, state, held, .. }: &Thread,
+    thread: &Thread,
     chat: ConversationId,
     accepted: Option<&NameOffer>,
     reply: &mut StaffText,
     options: &SettleStaffText<'_>,
 ) -> QueryResult<StaffTextOutcome> {
+    let Thread { chats, held, .. } = thread;
     mark_settled(conn, held).await?;
 
     let mut texts: Vec<_> = held.iter().map(|held| (&*held.body, &held.files)).collect();
@@ -272,8 +273,8 @@ async fn send_held(
         reply.named_chat = conversation::name_if_nameless(conn, chat, &offer.name).await?.then_some(chat);
     }
 
-    let was_offered = state.question().is_some_and(|question| question.offers(chat));
-    forward(conn, chats, chat, reply.sender.id, &texts, options, !was_offered).await
+    let is_confirmed = thread.as_sms_thread().should_confirm_answer(chat);
+    forward(conn, chats, chat, reply.sender.id, &texts, options, is_confirmed).await
 }
 
 /// Clears the body: the text is either in the chat now or should not be kept.

@@ -95,7 +95,8 @@ fn format_outcome<'a>(
                 PassStatus::Passed => ". It's still unclaimed. If you're going, text 1",
                 PassStatus::Unavailable => "",
             };
-            (Some(customer), format_forwarded(&full_label(customer), messages.len(), *outlook, &notes, clock))
+            let subject = what_was_sent(customer, messages, reply);
+            (Some(customer), subject + &format_forwarded(&full_label(customer), *outlook, &notes, clock))
         }
         StaffTextOutcome::Claimed { customer, by, can_pass } => {
             let who = match by {
@@ -177,20 +178,24 @@ fn explain(reason: Reason, reply: &StaffText) -> &'static str {
     }
 }
 
-fn format_forwarded(
-    name: &str,
-    count: usize,
-    outlook: ReplyForecast,
-    notes: &str,
-    clock: &BusinessClock,
-) -> String {
-    let count = if count > 1 { format!("{count} texts ") } else { String::new() };
+/// Empty for a single text, unless it may have been meant as the answer to our question: "Ben please".
+fn what_was_sent(customer: &TextedCustomer, messages: &[Message], reply: &StaffText) -> String {
+    let likeliest = reply.open_question.as_ref().and_then(|question| question.options.first());
+    let may_be_answer =
+        likeliest.is_some_and(|option| option.customer.conversation.id == customer.conversation.id);
+
+    match messages {
+        [message] if may_be_answer => format!("{} ", quote_all(&[message.body_with_file_labels()])),
+        [] | [_] => String::new(),
+        several => format!("{} texts ", several.len()),
+    }
+}
+
+fn format_forwarded(name: &str, outlook: ReplyForecast, notes: &str, clock: &BusinessClock) -> String {
     match outlook {
-        ReplyForecast::Sent => format!("{count}sent to {name}{notes}"),
-        ReplyForecast::Held(at) => {
-            format!("scheduled to go to {name} at {}{notes}", clock.format_past(at))
-        }
-        ReplyForecast::Undeliverable => format!("{count}saved in the chat with {name}{notes}"),
+        ReplyForecast::Sent => format!("sent to {name}{notes}"),
+        ReplyForecast::Held(at) => format!("scheduled to go to {name} at {}{notes}", clock.format_past(at)),
+        ReplyForecast::Undeliverable => format!("saved in the chat with {name}{notes}"),
     }
 }
 
