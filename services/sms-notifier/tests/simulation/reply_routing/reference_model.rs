@@ -64,7 +64,10 @@ impl Model {
 
     /// The customers in the last text, if it asked who gets a text.
     pub fn offered_to(&self, staff: usize) -> Vec<usize> {
-        let (_, choices) = self.staff[staff].last_text.split_once("\"? Text ").unwrap_or_default();
+        let Some((_, question)) = self.staff[staff].last_text.split_once("who gets ") else {
+            return Vec::new();
+        };
+        let (_, choices) = question.split_once("? Text ").expect("a question lists its answers");
         (0..CUSTOMERS.len()).filter(|customer| choices.contains(CUSTOMERS[*customer].0)).collect()
     }
 
