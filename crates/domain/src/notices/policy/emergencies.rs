@@ -72,8 +72,8 @@ impl Wait {
         steps
     }
 
-    /// When everyone else is told of a pass. A new hazard tells them again, because its own notice goes to whoever is
-    /// on call, and that's often who passed.
+    /// When everyone else is alerted about a pass. A new hazard alerts them again, because its own notice goes to
+    /// whoever is on call, and that's often who passed.
     fn pass_alert_at(&self, now: Timestamp) -> Option<Timestamp> {
         let at = self.passer(now).and(self.handling.passed_at)?.max(self.urgent_since?);
 
