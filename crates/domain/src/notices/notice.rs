@@ -21,7 +21,7 @@ pub struct Notice {
     pub is_for_handler: bool,
     /// `None` for the message that began the chat or its emergency.
     pub occasion: Option<Occasion>,
-    /// Set for a pass, and for the customer's messages after it. Everyone but this teammate is notified.
+    /// Set for a pass, its first repeat, and the customer's messages after it. Everyone but this teammate is notified.
     pub passed_by: Option<TeammateId>,
     /// Time since the wait began or the chat became urgent; 0 except for reminders.
     pub waited_s: u64,

@@ -1,6 +1,7 @@
 //! What `1`, `0`, and `PASS` do when questions, urgent alerts, and calls overlap, as the phone shows it.
 
 use deskbell_domain::conversations::Author;
+use deskbell_domain::delivery::CALL;
 use deskbell_store::model::conversation::Conversation;
 
 use crate::nameless_customers::{rename, respond_to};
@@ -153,6 +154,21 @@ async fn passers_own_reply_does_not_stop_the_alerts() {
     assert!(texts_after(&mut system, 180).await.iter().any(|text| text.contains("URGENT, waiting")));
     expect(&mut system, &[("1", "you claimed"), ("Ada I can come after all", "")]).await;
     assert_eq!(chat(&system, ADA).await.waiting_since, None);
+}
+
+#[tokio::test]
+async fn first_repeat_after_a_pass_rings_everyone_else() {
+    let mut system = mia_has_refused().await;
+    system.settings.routing.urgent.call_after_min = Some(3);
+    save_settings(&system.store, &system.clock, &system.settings).await;
+    expect(&mut system, &[("PASS", "alerting")]).await;
+
+    let first_repeat = system.run_after(180).await;
+    assert!(first_repeat.iter().all(|sent| sent.to != MIA), "Mia is on call, but she has passed");
+    assert!(first_repeat.iter().any(|sent| sent.to == LEO && sent.channel == CALL), "Leo's phone rings");
+
+    let second_repeat = texts_after(&mut system, 420).await;
+    assert!(second_repeat.iter().any(|text| text.starts_with("Mia <")), "she learns that no one took it");
 }
 
 #[tokio::test]

@@ -36,10 +36,14 @@ impl Wait {
             && steps.map(|step| step.audience).all(|audience| audience == Audience::Handler)
     }
 
-    /// The teammate who passed the emergency, if this notice is news for everyone else.
+    /// The teammate who passed the emergency, if this notice is for everyone else. That includes the first repeat,
+    /// whose call wakes those who slept through the text. Later repeats tell the passer that no one has taken it.
     pub fn passer_to_skip(&self, notice: WaitNotice, now: Timestamp) -> Option<TeammateId> {
         let is_news = notice.is_urgent && matches!(notice.occasion, Occasion::Passed | Occasion::Message);
-        self.passer(now).filter(|_| is_news)
+        let is_first_repeat =
+            notice.escalates_from.is_some_and(|from| notice.at < after_gap(from, SECOND_REPEAT));
+
+        self.passer(now).filter(|_| is_news || is_first_repeat)
     }
 
     /// `None` once the chat has a handler again.
@@ -64,7 +68,8 @@ impl Wait {
             let marked_at = self.handling.marked_urgent_at.filter(|at| Some(*at) == self.urgent_since);
             steps.extend(marked_at.map(|at| urgent(at, Occasion::MarkedUrgent, Audience::Team)));
 
-            steps.extend(self.pass_alert_at(now).map(|at| urgent(at, Occasion::Passed, Audience::Team)));
+            let passed_at = self.pass_alert_at(settings, now);
+            steps.extend(passed_at.map(|at| urgent(at, Occasion::Passed, Audience::Team)));
             steps
         };
 
@@ -72,10 +77,12 @@ impl Wait {
         steps
     }
 
-    /// When everyone else is alerted about a pass. A new hazard alerts them again, because its own notice goes to
-    /// whoever is on call, and that's often who passed.
-    fn pass_alert_at(&self, now: Timestamp) -> Option<Timestamp> {
-        let at = self.passer(now).and(self.handling.passed_at)?.max(self.urgent_since?);
+    /// When everyone else is alerted about a pass. With routing groups, a new hazard alerts them again, because its
+    /// own notice goes only to whoever is on call, and that's often who passed.
+    fn pass_alert_at(&self, settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> {
+        let passed_at = self.passer(now).and(self.handling.passed_at)?;
+        let is_routed = !settings.routing.groups.is_empty();
+        let at = if is_routed { passed_at.max(self.urgent_since?) } else { passed_at };
 
         let has_changed_hands_since = at < self.handling.handled_at;
         (!has_changed_hands_since).then_some(at)

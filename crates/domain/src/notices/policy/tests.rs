@@ -160,6 +160,22 @@ fn emergency_repeats_for_twelve_hours_even_with_reminders_off() {
 }
 
 #[test]
+fn hazard_after_a_pass_needs_a_second_alert_only_with_routing_groups() {
+    let passed_at = Some(at("02:01"));
+    let handling =
+        Handling { passed_by: Some(SAM), passed_at, repeated_at: passed_at, ..Handling::default() };
+    let wait = Wait { handling, urgent_since: Some(at("02:02")), ..Wait::new_chat(at("02:00"), true) };
+    let second_alert = "02:02 Passed Team".to_owned();
+
+    let mut settings = office();
+    assert!(!schedule(wait.clone(), &settings).contains(&second_alert));
+
+    let group = json!({ "id": uuid::Uuid::nil(), "name": "Team", "members": [] });
+    settings.routing.groups.push(serde_json::from_value(group).unwrap());
+    assert!(schedule(wait, &settings).contains(&second_alert));
+}
+
+#[test]
 fn claim_is_checked_once() {
     let mut wait = claimed_emergency();
     assert_eq!(
