@@ -128,6 +128,26 @@ test("number entered before the settings load has no consent", async ({ page, se
   await expect.poll(() => server.chat.started).toMatchObject({ phone: NUMBER, sms_consent: false });
 });
 
+test.describe("before the business can text", () => {
+  test.beforeEach(({ server }) => {
+    const withoutCheckbox = { answers_by: [], text_terms: null, sms_consent_required: false };
+    Object.assign(server.chat.info, withoutCheckbox, { sms_opt_in_only: true });
+  });
+
+  test("number left after the first message has no consent", async ({ server, visitor }) => {
+    await visitor.startChatWithPhone("Hello");
+    await expect(visitor.replyChannelHint).toContainText("We'll reply here.");
+    await expect.poll(() => server.chat.contactChanges.at(-1)).toMatchObject({ sms_consent: false });
+  });
+
+  test("number from identify() has no consent", async ({ page, server, visitor }) => {
+    await visitor.open();
+    await page.evaluate(`deskbell.identify({ name: "Maria", phone: "${NUMBER}" })`);
+    await visitor.sendFirstMessage();
+    await expect.poll(() => server.chat.started).toMatchObject({ phone: NUMBER, sms_consent: false });
+  });
+});
+
 for (const lang of ["en", "es", "fr", "de", "pt", "ar"]) {
   test(`checkbox starts empty and fits above a phone's keyboard in ${lang}`, async ({
     page,

@@ -3,6 +3,7 @@
 use super::OfflineReplyPolicy;
 use super::consent_rules::ConsentRecord;
 use crate::delivery::DeliveryReason;
+use crate::settings::CustomerTexts;
 
 /// What a customer was shown or told, and how they responded. The names are stored as proof, so new wording
 /// needs a new name.
@@ -70,9 +71,14 @@ impl TextConsent {
 }
 
 impl OfflineReplyPolicy<'_> {
+    /// Whether consent takes a checkbox, even if there's none to show yet because customers can't be texted.
+    pub fn requires_opt_in(&self) -> bool {
+        self.settings.require_text_consent && CustomerTexts::requires_terms_in(self.country())
+    }
+
     /// Whether the widget must show a consent checkbox.
     pub fn requires_checkbox(&self) -> bool {
-        self.settings.require_text_consent && self.terms_to_show().is_some()
+        self.requires_opt_in() && self.terms_to_show().is_some()
     }
 
     /// The notice that a client without a checkbox shows under the phone number field.

@@ -55,6 +55,10 @@ pub(crate) struct WidgetInfo {
     /// Whether to show an SMS consent checkbox, initially empty, and send its state as `sms_consent`.
     #[schema(required = false)]
     sms_consent_required: bool,
+    /// Whether the business texts only customers who opt in. While you show no checkbox, send `sms_consent` as
+    /// `false`, so that the customer isn't texted if the business turns on texts later.
+    #[schema(required = false)]
+    sms_opt_in_only: bool,
     /// Whether to ask for the customer's name and phone number before their first message instead of after.
     contact_first: bool,
     /// Whether customers can send photos, PDFs, and voice messages.
@@ -138,6 +142,7 @@ pub(crate) async fn handle(
             privacy_url: privacy.to_owned(),
         }),
         sms_consent_required: texting.requires_checkbox(),
+        sms_opt_in_only: texting.requires_opt_in(),
         contact_first: site.widget.contact_first,
         files_allowed: state.accepts_files(),
         reads_heic: deskbell_files::SUPPORTS_HEIC,

@@ -125,6 +125,7 @@ async fn widget_info_includes_business_details(app: TestApp) {
             "files_allowed": app.store.file().is_some(),
             "reads_heic": false,
             "sms_consent_required": false,
+            "sms_opt_in_only": false,
             "text_terms": null,
             "contact_first": false, "can_notify": false,
             "greeting": null,

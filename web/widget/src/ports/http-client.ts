@@ -12,6 +12,7 @@ import type {
 } from "@deskbell/api-client";
 import type { SendOutcome, Server } from "../chat/engine.ts";
 import { EXPIRED_CODE, toMessage } from "../chat/frames.ts";
+import { isOptInOnly } from "../chat/opt-in.ts";
 import { toSendMessage } from "../chat/outbox.ts";
 import type { PendingMessage, RequestFailure } from "../chat/state.ts";
 
@@ -53,7 +54,7 @@ export function createHttpClient(api: URL, locale: () => string, login: Login): 
     info,
     async start({ token, visitor }, pending) {
       const sawNoCheckbox = visitor.phone && visitor.sms_consent === undefined;
-      const lacksConsent = sawNoCheckbox && (latestInfo ?? (await info()))?.sms_consent_required;
+      const lacksConsent = sawNoCheckbox && isOptInOnly(latestInfo ?? (await info()));
       const customer_token = login.token();
       const response = await call("conversations", undefined, {
         ...toSendMessage(pending),

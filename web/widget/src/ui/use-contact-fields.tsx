@@ -1,5 +1,6 @@
 /** Contact fields and validation, shared by the pre-chat form and the contact prompt. */
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { isOptInOnly } from "../chat/opt-in.ts";
 import type { ContactInput } from "../chat/state.ts";
 import { interpolate } from "./format.ts";
 import { hasReplyChannel, isEmailOnly } from "./reply-channels.ts";
@@ -99,7 +100,8 @@ export function useContactFields(
       email,
       [contactField]: text(contactField),
     });
-    if (asksForConsent) {
+    if (!byEmail && isOptInOnly(info)) {
+      // Without a checkbox, this is false. The server takes an omitted field for consent.
       details.sms_consent = !!input("consent")?.checked;
     } else if (receivesReplies && !byEmail) {
       details.agrees_to_texts = true;
