@@ -44,15 +44,24 @@ it("validation reports errors per field and counts characters", () => {
 
 describe("setup wizard", () => {
   it("resumes where the user left off", () => {
-    const none = { account: false, phone: false, hours: false, twilio: false, test: false, website: false };
+    const none = {
+      account: false,
+      phone: false,
+      hours: false,
+      terms: undefined,
+      twilio: false,
+      test: false,
+      website: false,
+    };
     const loggedIn = { ...none, account: true };
     expect(resolveStep("website", none)).toBe("account");
     expect(resolveStep(undefined, loggedIn)).toBe("phone");
     expect(resolveStep("account", { ...loggedIn, phone: true, hours: true })).toBe("twilio");
     expect(resolveStep("website", loggedIn)).toBe("website");
     expect(resolveStep("test", loggedIn)).toBe("website");
-    expect(nextStep("phone")).toBe("hours");
-    expect(nextStep("website")).toBeNull();
+    expect(nextStep("hours", loggedIn)).toBe("twilio");
+    expect(nextStep("hours", { ...loggedIn, terms: false })).toBe("terms");
+    expect(nextStep("website", loggedIn)).toBeNull();
   });
 
   it("extracts the setup code from pasted text", () => {

@@ -37,6 +37,12 @@ test("owner finishes setup in the browser and replies by text", { tag: "@quick" 
   await expectMobileFriendly(page);
   await press("Continue");
 
+  await expect(page.getByLabel("Privacy policy URL")).toBeInViewport();
+  await expectMobileFriendly(page);
+  await page.getByLabel("Terms of service URL").fill("harbor.example/terms");
+  await page.getByLabel("Privacy policy URL").fill("harbor.example/privacy");
+  await press("Continue");
+
   await page.getByLabel("Account SID").fill(accountSid);
   await page.getByLabel("Auth token", { exact: true }).fill("wrong");
   await press("Find my numbers");
@@ -50,10 +56,17 @@ test("owner finishes setup in the browser and replies by text", { tag: "@quick" 
   await press("Send a test");
   await expect(page.getByText("Delivered at")).toBeVisible();
   await press("Continue");
+
+  const opened = page.context().waitForEvent("page");
+  await page.getByRole("link", { name: "Try it as a customer" }).click();
+  const chatPage = await opened;
+  await expect(chatPage.getByText("Harbor Plumbing").first()).toBeVisible();
+  await chatPage.close();
   await press("Go to Live Chat");
 
   const read = async (path: string) => (await page.request.get(`${admin}/api/v1${path}`)).json();
   expect(await read("/notifications/settings")).toMatchObject({
+    customer_texts: { terms_url: "https://harbor.example/terms" },
     opening_hours: { weekly: { monday: [{ from: "09:00", to: "17:00" }] } },
     quiet_hours: { time_zone: "America/Los_Angeles", weekly: { sunday: [{ from: "22:00", to: "07:00" }] } },
   });

@@ -1,4 +1,4 @@
-/** The setup wizard: account, phone, hours, Twilio, test, and website. Resumes where the user left off. */
+/** The setup wizard: account, phone, hours, terms, Twilio, test, and website. Resumes where the user left off. */
 
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
@@ -15,6 +15,7 @@ import styles from "./page.module.css";
 import { PhoneStep } from "./phone-step.tsx";
 import { Stepper } from "./stepper.tsx";
 import { nextStep, resolveStep, type Step } from "./steps.ts";
+import { TermsStep } from "./terms-step.tsx";
 import { TestStep } from "./test-step.tsx";
 import { TwilioStep } from "./twilio-step.tsx";
 import { useProgress } from "./use-progress.ts";
@@ -25,13 +26,17 @@ const route = getRouteApi("/setup");
 const STEP_HEADERS: Record<Step, { title: string; text: string }> = {
   account: {
     title: "Welcome to Deskbell",
-    text: "Get a text when a customer starts a chat on your website. Setup has six steps. To send texts, you'll need a Twilio account.",
+    text: "Get a text when a customer starts a chat on your website. To send texts, you'll need a Twilio account.",
   },
   phone: {
     title: "Where should we text you?",
     text: "Use the phone you keep with you. You can add teammates later.",
   },
   hours: { title: "When are you open?", text: "After hours, customers see when you'll be back." },
+  terms: {
+    title: "Text your replies to customers",
+    text: "If a customer leaves your website, we can text them your reply. Carriers require links to these two pages on your site.",
+  },
   twilio: {
     title: "Connect Twilio",
     text: "Deskbell sends texts and answers calls through your own Twilio account.",
@@ -79,7 +84,7 @@ export function SetupPage() {
       void navigate({ to: "/inbox", replace: true });
     }
   };
-  const next = () => goToStep(nextStep(step));
+  const next = () => goToStep(nextStep(step, progress));
 
   return (
     <div className={styles.page} key={step}>
@@ -99,7 +104,8 @@ export function SetupPage() {
               onDone={isChanging ? () => goToStep("test") : next}
             />
           )}
-          {step === "hours" && <HoursStep hasPhone={progress.phone} onDone={next} />}
+          {step === "hours" && <HoursStep hasPhone={Boolean(progress.phone)} onDone={next} />}
+          {step === "terms" && me && <TermsStep me={me} onDone={next} />}
           {step === "twilio" && me && <TwilioStep me={me} recipients={recipients ?? []} onDone={next} />}
           {step === "test" && (
             <TestStep recipients={recipients ?? []} onDone={next} onBack={() => goToStep("phone", true)} />

@@ -3,7 +3,7 @@
 import { Icon } from "../../ui/icon.tsx";
 import styles from "./page.module.css";
 import type { Progress } from "./steps.ts";
-import { STEP_TITLES, STEPS, type Step } from "./steps.ts";
+import { applicableSteps, STEP_TITLES, type Step } from "./steps.ts";
 
 interface Props {
   step: Step;
@@ -13,9 +13,9 @@ interface Props {
 
 export function Stepper({ step, progress, onStep }: Props) {
   return (
-    <nav aria-label="Steps">
+    <nav aria-label="Steps" className={styles.stepper}>
       <ol className={styles.stages}>
-        {STEPS.map((item, index) => {
+        {applicableSteps(progress).map((item, index) => {
           const isDone = progress[item] && item !== step;
           const isClickable =
             onStep && item !== "account" && item !== step && (item !== "test" || progress.phone);
@@ -37,7 +37,7 @@ export function Stepper({ step, progress, onStep }: Props) {
               aria-current={item === step ? "step" : undefined}
             >
               {isClickable ? (
-                <button type="button" onClick={() => onStep(item)}>
+                <button type="button" title={STEP_TITLES[item]} onClick={() => onStep(item)}>
                   {mark}
                   {title}
                 </button>

@@ -2,7 +2,6 @@
 
 import type { Me } from "@deskbell/core/api/types.ts";
 import { useQuery } from "@tanstack/react-query";
-import { Link } from "@tanstack/react-router";
 import { Button } from "../../ui/button.tsx";
 import { textingQuery } from "../connections/queries.ts";
 import { TwilioConnection } from "../connections/twilio-connection.tsx";
@@ -23,7 +22,7 @@ export function TwilioStep({ me, recipients, onDone }: Props) {
   return (
     <div className={styles.step}>
       <TwilioConnection />
-      <CarrierTerms />
+      {setup && !canText && <CarrierApproval />}
       {setup && !canText && <OtherChannels me={me} recipients={recipients} />}
       {canText && <OutageAlerts me={me} />}
       <div className={styles.actions}>
@@ -35,22 +34,16 @@ export function TwilioStep({ me, recipients, onDone }: Props) {
   );
 }
 
-/** Reviewers look for the consent checkbox, which appears only once these URLs are saved. */
-function CarrierTerms() {
+function CarrierApproval() {
   const { data: settings } = useQuery(settingsQuery);
-  const texts = settings?.customer_texts;
-  if (!settings?.needs_text_terms || (texts?.terms_url && texts.privacy_url)) {
+  if (!settings?.needs_text_terms) {
     return null;
   }
 
   return (
     <p>
-      US carriers must approve your number before it can text anyone, which can take three weeks. Before you
-      register it,{" "}
-      <Link to="/replies/offline" target="_blank">
-        add your terms and privacy policy
-      </Link>
-      . The manual has{" "}
+      US carriers must approve your number before it can text anyone, which can take three weeks. They check
+      your terms and privacy policy, so add those first. The manual has{" "}
       <a href="/manual/twilio-setup.html#form-answers" target="_blank" rel="noreferrer">
         sample answers for Twilio's form
       </a>

@@ -2,11 +2,11 @@
 import { useMe } from "../../../app/session.ts";
 import { FormActions } from "../../../ui/dialog.tsx";
 import { useForm } from "../../../ui/form.ts";
-import { useCustomerTextsSection } from "../../setup/customer-texts.tsx";
+import { usePolicyLinks } from "../../setup/use-policy-links.tsx";
 
 export function PolicyLinksStep({ onCancel }: { onCancel: () => void }) {
   const isAdmin = useMe().role === "admin";
-  const { fields, save, isSaving } = useCustomerTextsSection();
+  const { fields, save, isSaving } = usePolicyLinks();
   const { form } = useForm({}, null, () => save());
   return (
     <form className="stack" {...form}>

@@ -6,7 +6,6 @@ import { useState } from "react";
 import { useUpdateSettings } from "../../settings/save.ts";
 import { TextField } from "../../ui/field.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { Section } from "../../ui/section.tsx";
 import { settingsQuery } from "../notifications/queries.ts";
 import { settingsModel } from "../notifications/settings/merge-and-save.ts";
 import { POLICY_FIELDS, toPolicyUrl } from "../notifications/settings/offline-replies.tsx";
@@ -14,7 +13,7 @@ import type { CustomerTexts } from "../notifications/types.ts";
 
 type Links = Pick<CustomerTexts, "terms_url" | "privacy_url">;
 
-export function useCustomerTextsSection() {
+export function usePolicyLinks() {
   const { data: settings } = useSuspenseQuery(settingsQuery);
   const [typed, setTyped] = useState<Partial<Links>>();
   const { mutate, error, isPending, reset } = useUpdateSettings(settingsModel.resource);
@@ -55,20 +54,6 @@ export function useCustomerTextsSection() {
     </>
   );
 
-  const section = settings.needs_text_terms && links.enabled && (
-    <Section
-      title="Texts to customers"
-      text="When a customer leaves your website, we can text them your reply. Carriers require links to these two pages on your site."
-    >
-      {fields}
-      {!(links.terms_url && links.privacy_url) && (
-        <Notice kind="warning">
-          Customers won't get your replies by text until you add both links. You can add them later in
-          Settings &gt; Replies.
-        </Notice>
-      )}
-    </Section>
-  );
-
-  return { section, fields, save, isSaving: isPending };
+  const hasBothLinks = Boolean(links.terms_url && links.privacy_url);
+  return { fields, links, hasBothLinks, save, isSaving: isPending };
 }
