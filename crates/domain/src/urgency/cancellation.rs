@@ -22,6 +22,7 @@ const NOW: &[&str] = &[
 ];
 
 const NO_RUSH: &[&str] = &["no rush", "no hurry", "sin prisa", "no hay prisa"];
+const I_AM_IN: &[&str] = &["i m in", "im in", "am in", "we re in", "we are in"];
 
 /// At least a season ago. Dates such as "two years ago" are parsed instead.
 #[rustfmt::skip]
@@ -74,12 +75,20 @@ impl<'a> Cancellation<'a> {
 
     fn says_no_rush(&self) -> bool {
         // "No rush on the invoice" is about something else, and "I said no rush" leads up to a "but".
-        let counts = |cue: Mention<'_>| match cue.after {
+        let is_about_the_problem = |cue: Mention<'_>| match cue.after {
             [preposition, object, _, ..] if is_among(preposition, "on for with about") => {
                 is_among(object, "it this")
             }
             _ => cue.previous() != "said",
         };
+        // "My landlord is in no rush" is a complaint.
+        let is_their_own = |cue: Mention<'_>| {
+            cue.previous() != "in"
+                || cue.before.len() == 1
+                || I_AM_IN.iter().any(|lead_in| strip_suffix(cue.before, lead_in).is_some())
+        };
+
+        let counts = |cue| is_about_the_problem(cue) && is_their_own(cue);
         *self.says_no_rush.get_or_init(|| self.mentions(NO_RUSH).any(counts))
     }
 

@@ -41,6 +41,7 @@ const PART_NAMES: &[(&str, &str)] = &[
     ("monoxide", "inspection test testing"),
     ("drip", "edge pan tray irrigation"),
     ("rim", "joist"),
+    ("backup", "valve preventer prevention insurance coverage"),
     ("emergency", "shutoff disconnect generator switch"),
 ];
 /// A part that leaks or has failed is still an emergency, so its name only counts in a clause without these.
@@ -50,6 +51,10 @@ const FAILURES: [&str; 6] = ["leak", "fail", "backing", "backed", "pour", "broke
 const FIRE_THINGS: &str = "pit place brick sprinkler extinguisher door rated block blocking caulk table box wood code hydrant \
     alarm detector damage safety hazard risk inspection marshal station escape protection suppression insurance resistant ant island";
 const SMOKE_THINGS: &str = "detector alarm test damage stain free chamber shop co carbon";
+
+/// Buzzing is an emergency only by itself, or in a clause about one of these.
+const WIRING: &str =
+    "breaker breakers panel fuse fusebox meter outlet outlets socket sockets receptacle wire wires wiring";
 
 const DETECTORS: &str = "detector detectors alarm alarms sensor sensors monitor detectores detetor";
 const SHOPPING_WORDS: &str = "need want buy sell replace replacing install installing fit add test for are \
@@ -100,11 +105,24 @@ pub(super) fn is_lookalike(words: &[String], index: usize) -> bool {
             names_service && !is_requested(word)
         }
         "urgent" | "dringend" => word.next() == "care" || follows_any(word, &["is it", "est ce", "ist es"]),
+        "buzzing" | "buzzes" | "buzzed" => {
+            words.len() > 1 && !words.iter().any(|other| is_among(other, WIRING))
+        }
+        "no" => ["hot water", "water pressure"].iter().any(|rest| strip_prefix(word.after, rest).is_some()),
         "burned" | "burnt" | "burns" => word.next() == "out",
         other => UNRELATED_FORMS.contains(&other),
     };
 
     is_other_meaning || names_working_part(word)
+}
+
+/// "No hot water in the basement" isn't a flood, and "prevent a sewer backup" isn't a backup.
+pub(super) fn is_changed_by_lead_in(rewording: Mention<'_>) -> bool {
+    match rewording.first() {
+        "water" => follows_any(rewording, &["hot", "cold", "running", "prevent"]),
+        "sewer" | "septic" => follows_any(rewording, &["prevent", "prevent a", "prevent another"]),
+        _ => false,
+    }
 }
 
 fn follows_any(word: Mention<'_>, phrases: &[&str]) -> bool {

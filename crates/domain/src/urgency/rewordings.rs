@@ -4,7 +4,7 @@
 //! and an owner who removes the phrase removes its rewordings too.
 
 use super::clauses::{Clause, Mention};
-use super::narrowing::is_lookalike;
+use super::narrowing::{is_changed_by_lead_in, is_lookalike};
 
 /// Simplified words, matched as written. `|` separates alternatives, and [`GAP`] allows other words in between.
 #[rustfmt::skip]
@@ -32,6 +32,29 @@ const REWORDINGS: &[(&str, &[&str])] = &[
         "there is|s gas in",
         "theres gas in",
     ]),
+    ("hit the gas line", &[
+        "cracked gas|propane line|lines|pipe|pipes|hose",
+        "cracked the|a|our|my gas|propane line|lines|pipe|pipes|hose",
+        "gas|propane line|lines|pipe|pipes|hose cracked",
+        "gas|propane line|lines|pipe|pipes|hose ... is|s|are|was|has|got|looks|just cracked",
+    ]),
+    ("flood", &[
+        "water in|into basement|cellar",
+        "water in|into the|my|our|his|her|their basement|cellar",
+        "water is|s in the|my|our basement|cellar",
+        "water on the|my|our basement|cellar floor",
+        "water on basement|cellar floor",
+        "basement|cellar has water in|on",
+        "basement|cellar has standing water",
+        "basement|cellar full of water",
+        "basement|cellar is|s full of water",
+    ]),
+    ("sewer coming up", &[
+        "sewer|septic backup",
+        "sewer|septic back up",
+        "sewer|sewers ... backed|backing up",
+        "backed up sewer",
+    ]),
     ("no power", &[
         "without power|electricity",
         "without any power|electricity",
@@ -45,8 +68,10 @@ const REWORDINGS: &[(&str, &[&str])] = &[
         "not have|had|got|getting heat|heating",
         "not have|had|got|getting any heat|heating",
         "not have ... or heat|heating",
+        "no hot water or|and heat|heating",
     ]),
     ("no water", &[
+        "no hot or|and cold water",
         "without water",
         "without any|running water",
         "not have|had|got water",
@@ -86,8 +111,11 @@ impl Rewording {
     pub(super) fn mentions<'a>(&self, Clause { words, .. }: &'a Clause) -> impl Iterator<Item = Mention<'a>> {
         (0..words.len()).filter_map(|start| {
             let end = match_end(&self.0, words, start)?;
+            let mention = Mention::new(words, start..end);
+
             // Only the last word can be the start of something else, as in "without power tools".
-            (!is_lookalike(words, end - 1)).then(|| Mention::new(words, start..end))
+            let is_something_else = is_lookalike(words, end - 1) || is_changed_by_lead_in(mention);
+            (!is_something_else).then_some(mention)
         })
     }
 }

@@ -1,3 +1,4 @@
+mod everyday_words;
 mod other_words;
 
 use proptest::prelude::*;
@@ -86,10 +87,27 @@ fn misclassified<'a>(messages: &'a str, label: &str) -> Vec<&'a str> {
 }
 
 #[test]
-fn accuracy_matches_docs() {
+fn tuned_messages_keep_their_results() {
     let sets = [include_str!("tests/tuning.tsv"), include_str!("tests/held_out.tsv")];
     let wrong = sets.map(|messages| ["urgent", "calm"].map(|label| misclassified(messages, label).len()));
-    assert_eq!(wrong, [[17, 66], [7, 16]], "misses and false alarms; update docs/benchmarks.md");
+    assert_eq!(wrong, [[17, 66], [7, 16]], "misses and false alarms");
+}
+
+#[test]
+fn accuracy_matches_docs() {
+    let count = |label: &str| {
+        let lines = include_str!("tests/labeled_messages.tsv").lines();
+        let texts: Vec<_> = lines.filter_map(|line| line.strip_prefix(label)?.strip_prefix('\t')).collect();
+        let urgent = texts.iter().filter(|text| UrgentKeywords::default().matches(text).is_some()).count();
+        let advised = texts.iter().filter(|text| is_hazard(text)).count();
+        [texts.len(), urgent, advised]
+    };
+
+    assert_eq!(
+        ["hazard", "emergency", "routine"].map(count),
+        [[237, 198, 177], [413, 259, 3], [1_196, 157, 55]],
+        "messages, urgent, and with safety advice; update docs/benchmarks.md"
+    );
 }
 
 #[test]

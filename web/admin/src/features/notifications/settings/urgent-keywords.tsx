@@ -33,7 +33,7 @@ export function UrgentKeywords({ value, set, errors, readOnly }: SettingsSection
     <Section
       anchor="urgent-words"
       title="Urgent keywords"
-      text="Messages with these keywords trigger an urgent text, even during quiet hours. “Pipe burst” also matches “the pipe has burst,” and phrases like “not urgent” don't count."
+      text="Messages with these keywords trigger an urgent text, even during quiet hours. “Pipe burst” also matches “the pipe has burst,” and phrases like “not urgent” don't count. Keywords catch about two emergencies in three, so we also ask customers whether it's urgent."
     >
       {languages.length === 0 && (
         <p className={styles.none}>

@@ -1,0 +1,106 @@
+//! Words that an emergency shares with an ordinary request.
+
+use crate::urgency::{UrgentKeywords, is_hazard};
+
+#[derive(Debug, PartialEq, Eq)]
+enum Verdict {
+    Routine,
+    Urgent,
+    Hazard,
+}
+
+#[track_caller]
+fn assert_all(expected: &Verdict, texts: &[&str]) {
+    let verdict = |text| match (UrgentKeywords::default().matches(text), is_hazard(text)) {
+        (_, true) => Verdict::Hazard,
+        (Some(_), false) => Verdict::Urgent,
+        (None, false) => Verdict::Routine,
+    };
+
+    let wrong: Vec<_> = texts.iter().filter(|text| verdict(text) != *expected).collect();
+    assert!(wrong.is_empty(), "not {expected:?}: {wrong:#?}");
+}
+
+#[test]
+fn buzzing_and_flickering_are_not_smoke() {
+    assert_all(
+        &Verdict::Routine,
+        &[
+            "The bathroom fan is buzzing a bit",
+            "Kitchen lights flicker",
+            "My dryer buzzes",
+            "The fridge is buzzing",
+        ],
+    );
+    assert_all(&Verdict::Urgent, &["The breaker panel is buzzing", "Buzzing from an outlet"]);
+    assert_all(&Verdict::Hazard, &["The fan is buzzing and smoking"]);
+}
+
+#[test]
+fn cracked_is_a_hazard_only_for_a_gas_line() {
+    assert_all(
+        &Verdict::Routine,
+        &[
+            "I'd like a quote on a gas water heater and to replace a cracked toilet",
+            "Run a gas line to the grill and fix a cracked sink",
+        ],
+    );
+    assert_all(
+        &Verdict::Hazard,
+        &["Cracked gas pipe", "The propane hose cracked", "The gas line behind the stove is cracked"],
+    );
+}
+
+#[test]
+fn no_hot_water_is_not_no_water() {
+    assert_all(&Verdict::Routine, &["No hot water", "There's no water pressure in the shower"]);
+    assert_all(
+        &Verdict::Urgent,
+        &[
+            "No running water",
+            "No hot or cold water",
+            "No hot water or heat",
+            "no hot water leaking from the tank",
+        ],
+    );
+    assert_eq!(super::words(&["no hot water"]).matches("We have no hot water"), Some("no hot water"));
+}
+
+#[test]
+fn only_the_customer_can_be_in_no_rush() {
+    assert_all(
+        &Verdict::Urgent,
+        &[
+            "The bathroom is flooding and my landlord is in no rush",
+            "Water leak, and the super's in no hurry",
+            "Burst pipe and they are in no rush to fix it",
+        ],
+    );
+    assert_all(&Verdict::Routine, &["Small water leak, I'm in no rush", "Water leak. We're in no hurry"]);
+}
+
+#[test]
+fn water_or_sewage_in_a_basement_is_urgent() {
+    assert_all(
+        &Verdict::Urgent,
+        &[
+            "2ft water in basement",
+            "There's standing water in our basement",
+            "My basement is full of water",
+            "Sewer backup",
+            "The main sewer line is backed up",
+        ],
+    );
+    assert_all(
+        &Verdict::Routine,
+        &[
+            "The dishwasher has standing water",
+            "No hot water in the basement",
+            "Replace the water heater in the basement",
+            "We had water in the basement last year",
+            "How do I prevent sewer backups?",
+            "What would prevent a sewer backup?",
+            "Quote on a sewer backup valve",
+        ],
+    );
+}
