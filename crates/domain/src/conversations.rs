@@ -58,7 +58,7 @@ crate::stable_names!(Author { Visitor = "visitor", Agent = "agent" });
 pub enum MessageUrgency {
     /// It only has an urgent keyword.
     Guessed,
-    /// The customer marked it, or it reports a hazard.
+    /// The customer marked it. Up to 1.4, every hazard was also stored this way.
     Certain,
     /// "It can wait", which corrects a guess.
     Withdrawn,

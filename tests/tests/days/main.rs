@@ -66,6 +66,11 @@ async fn customers_who_change_their_minds_or_keep_asking_are_heard() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn misunderstood_hazard_can_be_called_off() {
+    assert_script(include_str!("misunderstood_hazards.txt"), Setup::standard()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn stranger_who_says_wrong_number_leaves_the_chat() {
     assert_script(include_str!("wrong_numbers.txt"), Setup::standard()).await;
 }

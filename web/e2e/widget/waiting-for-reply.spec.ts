@@ -183,6 +183,18 @@ test("a customer can say that a guessed emergency can wait", async ({ page, serv
   await expect(button).toBeHidden();
 });
 
+test("a possible hazard can be called off only as a misunderstanding", async ({ page, server, visitor }) => {
+  server.chat.contact.offer_no_danger = true;
+  await page.goto(`${server.url}/demo`);
+  await visitor.startChat("Do you do smoke testing?");
+  server.chat.setStatus({ alerted: true, agent: null });
+  await expect(page.getByText("Did we misunderstand?")).toBeVisible();
+  await expect(page.getByRole("button", { name: "It can wait" })).toBeHidden();
+
+  await page.getByRole("button", { name: "There's no danger" }).click();
+  await expect.poll(() => server.chat.log.at(-1)?.body).toBe("It can wait");
+});
+
 test("after hours, Save is the only filled button, with one way to say it's urgent", async ({
   page,
   server,

@@ -104,7 +104,7 @@ fn urgency_comes_from_values_and_from_labels_answered_with_yes() {
     ] {
         assert!(parse(body).urgency.is_some(), "{body}");
     }
-    assert_eq!(parse("Do+you+smell+gas?=Yes&urgent=1").urgency, Some(Urgency::Hazard));
+    assert_eq!(parse("Do+you+smell+gas?=Yes&urgent=1").urgency, Some(Urgency::MarkedHazard));
 }
 
 #[test]

@@ -37,7 +37,7 @@ pub(super) fn detect(entries: &[Entry<'_>], keywords: &UrgentKeywords) -> Option
         };
 
         if (is_marked || keyword.is_some()) && is_hazard(&text) {
-            return Some(Urgency::Hazard);
+            return Some(Urgency::hazard(is_marked));
         }
         has_keyword |= keyword.is_some();
     }

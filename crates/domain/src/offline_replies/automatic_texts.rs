@@ -11,6 +11,7 @@ use crate::business::business_hours::is_open;
 use crate::notices::template_facts::TextPurpose;
 use crate::notices::templates;
 use crate::time::Timestamp;
+use crate::urgency::can_wait::CorrectionOffer;
 use crate::urgency::{hazard_language, is_hazard};
 
 /// No receipt is sent within this time of any other text, so that two auto-responders can't loop.
@@ -35,6 +36,8 @@ pub struct Situation<'a> {
     pub expects_text: bool,
     /// Their recent texts, which may report a hazard.
     pub messages: Vec<String>,
+    /// When the chat was marked not urgent, if that was recent. A hazard that's reported after that is a new one.
+    pub lowered_at: Option<Timestamp>,
     pub opt_out: Option<OptOut<'a>>,
     /// When they last texted a file that was refused. `None` for a blocked number.
     pub file_refused_at: Option<Timestamp>,
@@ -63,8 +66,8 @@ pub struct OptOut<'a> {
 pub struct NewEmergency {
     /// When the wait began, or the chat was last marked not urgent. A receipt before that was for another emergency.
     pub since: Timestamp,
-    /// Whether they may take it back by texting LATER.
-    pub offers_later: bool,
+    /// `None` unless they may take it back by texting LATER.
+    pub correction: Option<CorrectionOffer>,
 }
 
 /// Why a customer is offered a way to make their chat urgent.
@@ -114,7 +117,8 @@ impl Situation<'_> {
 
     /// The advice also acknowledges the emergency, so that someone leaving their house has only one text to read.
     fn safety_advice(&self) -> Option<AutomaticText> {
-        let was_advised = !self.times_sent(TextPurpose::is_safety_advice).is_empty();
+        let advised_at = self.times_sent(TextPurpose::is_safety_advice);
+        let was_advised = advised_at.into_iter().any(|at| Some(at) >= self.lowered_at);
         if was_advised {
             return None;
         }
@@ -126,9 +130,11 @@ impl Situation<'_> {
 
         let is_also_urgent_receipt = self.emergency_to_acknowledge().is_some();
         let is_alerting = is_also_urgent_receipt && self.can_notify_staff;
+        let offers_later =
+            self.can_notify_staff && self.emergency.is_some_and(|emergency| emergency.correction.is_some());
         Some(AutomaticText {
             purpose: TextPurpose::SafetyAdvice { is_also_urgent_receipt },
-            body: templates::safety_text(self.business(), language, &advice.text, is_alerting),
+            body: templates::safety_text(self.business(), language, &advice.text, is_alerting, offers_later),
         })
     }
 
@@ -137,7 +143,7 @@ impl Situation<'_> {
         let phone = self.rules.site.emergency_phone.as_deref();
 
         let body = if self.can_notify_staff {
-            templates::urgent_receipt(self.business(), self.locale, phone, emergency.offers_later)
+            templates::urgent_receipt(self.business(), self.locale, phone, emergency.correction)
         } else {
             // Saying that we're notifying the team would be untrue.
             let offers_keyword = false;

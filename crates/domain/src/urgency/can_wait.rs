@@ -1,5 +1,6 @@
 //! A customer may call off an emergency that Deskbell only guessed from their own words.
 
+use super::is_hazard;
 use crate::conversations::MessageUrgency;
 use crate::conversations::channel::MessageChannel;
 use crate::text::simplify::simplify;
@@ -15,6 +16,22 @@ const CORRECTIONS: [&str; 7] = [
     "يمكنني الانتظار",
 ];
 const CORRECTION_BYTES_MAX: usize = 48;
+
+/// How a customer is invited to call off a guess.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CorrectionOffer {
+    IfItCanWait,
+    /// They may have reported a hazard, and no one should be invited to put off a real one.
+    IfNoDanger,
+}
+
+impl CorrectionOffer {
+    /// Takes everything that the customer wrote lately, since "Please hurry" may be about the gas that they
+    /// reported an hour ago.
+    pub fn after<'a>(mut messages: impl Iterator<Item = &'a str>) -> Self {
+        if messages.any(is_hazard) { Self::IfNoDanger } else { Self::IfItCanWait }
+    }
+}
 
 /// Only the whole text counts, so "Later it got worse" and "Later?" don't.
 pub fn says_it_can_wait(text: &str) -> bool {

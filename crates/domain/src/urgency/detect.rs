@@ -16,8 +16,10 @@ pub enum Urgency {
     /// The message contains an urgent keyword.
     Keyword,
     MarkedWithKeyword,
-    /// The message is urgent for either reason, and reports gas, carbon monoxide, or fire.
+    /// The message contains an urgent keyword, and reports gas, carbon monoxide, or fire.
     Hazard,
+    /// The customer marked it, and it reports a hazard.
+    MarkedHazard,
 }
 
 impl Urgency {
@@ -31,14 +33,25 @@ impl Urgency {
         }
     }
 
+    pub(crate) const fn hazard(is_marked: bool) -> Self {
+        if is_marked { Self::MarkedHazard } else { Self::Hazard }
+    }
+
+    pub const fn is_hazard(self) -> bool {
+        matches!(self, Self::Hazard | Self::MarkedHazard)
+    }
+
     pub const fn priority(self) -> Priority {
-        Priority::urgent(matches!(self, Self::Hazard))
+        Priority::urgent(self.is_hazard())
     }
 }
 
 impl From<Urgency> for MessageUrgency {
     fn from(urgency: Urgency) -> Self {
-        if urgency == Urgency::Keyword { Self::Guessed } else { Self::Certain }
+        match urgency {
+            Urgency::Keyword | Urgency::Hazard => Self::Guessed,
+            Urgency::MarkedByVisitor | Urgency::MarkedWithKeyword | Urgency::MarkedHazard => Self::Certain,
+        }
     }
 }
 
@@ -98,7 +111,7 @@ pub fn detect_call_urgency(
 
 fn classify(text: &str, has_keyword: bool, is_marked: bool) -> Option<Urgency> {
     let urgency = Urgency::from_signals(has_keyword, is_marked)?;
-    Some(if is_hazard(text) { Urgency::Hazard } else { urgency })
+    Some(if is_hazard(text) { Urgency::hazard(is_marked) } else { urgency })
 }
 
 #[cfg(test)]
@@ -125,9 +138,19 @@ mod tests {
     }
 
     #[test]
+    fn hazard_is_a_guess_unless_the_customer_marked_it() {
+        let stored = |is_marked| {
+            detect_urgency("I smell gas", is_marked, &NotificationSettings::default())
+                .map(MessageUrgency::from)
+        };
+        assert_eq!(stored(false), Some(MessageUrgency::Guessed));
+        assert_eq!(stored(true), Some(MessageUrgency::Certain));
+    }
+
+    #[test]
     fn urgent_mark_applies_only_if_allowed() {
         let settings = NotificationSettings::default();
-        assert_eq!(detect_urgency("Gas leak in the kitchen!", true, &settings), Some(Urgency::Hazard));
+        assert_eq!(detect_urgency("Gas leak in the kitchen!", true, &settings), Some(Urgency::MarkedHazard));
         assert_eq!(detect_urgency("A pipe burst", true, &settings), Some(Urgency::MarkedWithKeyword));
         assert_eq!(detect_urgency("Hello", true, &settings), Some(Urgency::MarkedByVisitor));
         assert_eq!(detect_urgency("Hello", false, &settings), None);

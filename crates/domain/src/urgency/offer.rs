@@ -46,14 +46,19 @@ pub fn waited_since(requested_at: &[Timestamp]) -> Option<Timestamp> {
 }
 
 /// When to make the offer for a wait that began at `since`: immediately if the business is closed or in quiet hours,
-/// and otherwise at the first reminder. A teammate who just replied is probably still there.
+/// and otherwise at the first reminder.
 pub fn offer_at(
     settings: &NotificationSettings,
     since: Timestamp,
     replied_at: Option<Timestamp>,
 ) -> Timestamp {
-    let is_in_conversation = replied_at.is_some_and(|at| since.since(at) <= ACTIVE_CHAT_WINDOW);
-    if is_away(settings, since) && !is_in_conversation { since } else { settings.first_reminder_at(since) }
+    let is_unattended = is_away(settings, since) && !is_in_conversation(replied_at, since);
+    if is_unattended { since } else { settings.first_reminder_at(since) }
+}
+
+/// A teammate who replied just before the customer wrote is probably still there.
+pub fn is_in_conversation(replied_at: Option<Timestamp>, written_at: Timestamp) -> bool {
+    replied_at.is_some_and(|at| written_at.since(at) <= ACTIVE_CHAT_WINDOW)
 }
 
 /// Such a customer is in the middle of a conversation, so an offer by text would mostly confuse them.

@@ -9,6 +9,7 @@ use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
 use deskbell_domain::notices::network_hash::{DailySecret, UrgentQuotaUsage};
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::urgency::can_wait::CorrectionOffer;
 use deskbell_domain::{Clock, ConversationId, MessageId, Timestamp, UserId};
 
 use crate::backend::{Store, methods};
@@ -78,6 +79,10 @@ methods! {
     pub read may_customer_correct(
         chat: &Conversation, from: MessageChannel, settings: &NotificationSettings, now: Timestamp,
     ) -> bool => not_urgent;
+    /// How to invite that correction, if it's allowed.
+    pub read correction_offer(
+        chat: &Conversation, from: MessageChannel, settings: &NotificationSettings, now: Timestamp,
+    ) -> Option<CorrectionOffer> => not_urgent;
     /// Applies a stored "It can wait", if that's still allowed. Safe to repeat.
     pub change correct_by_customer(message: &Message, settings: &NotificationSettings, now: Timestamp) -> () => not_urgent;
     /// The chats whose team has yet to be told that it can wait.

@@ -5,6 +5,7 @@ use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Via;
 use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::offline_replies::sms_sender_name;
+use deskbell_domain::urgency::can_wait::CorrectionOffer;
 use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::conversation::Conversation;
 use deskbell_store::model::offline_reply::VisitorChannels;
@@ -46,6 +47,10 @@ pub(crate) struct Contact {
     /// Present while the chat is urgent only because of a keyword. The message "It can wait" makes it an ordinary chat.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     offer_can_wait: bool,
+    /// Replaces `offer_can_wait` if the customer may have reported gas, carbon monoxide, or fire. The same message works,
+    /// but offer it only on the condition that there's no danger.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    offer_no_danger: bool,
     /// Why `customer_token` was ignored. Intended for developers, not customers.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -59,9 +64,8 @@ impl Contact {
 
         let offer_at = run_query(state.store.urgent_offer_at(&chat, &settings, now)).await?;
         let offer_at = if state.settings.capabilities().can_notify { offer_at } else { None };
-        let offer_can_wait =
-            run_query(state.store.may_customer_correct(&chat, MessageChannel::Widget, &settings, now))
-                .await?;
+        let correction =
+            run_query(state.store.correction_offer(&chat, MessageChannel::Widget, &settings, now)).await?;
 
         let Conversation { id, name, phone, email, .. } = chat;
         let VisitorChannels { ruled_out, lacks_consent, is_text_only } =
@@ -92,7 +96,8 @@ impl Contact {
             sms_declined,
             text_only: is_text_only,
             offer_urgent_in_s: offer_at.map(|at| at.since(now).as_secs()),
-            offer_can_wait,
+            offer_can_wait: correction == Some(CorrectionOffer::IfItCanWait),
+            offer_no_danger: correction == Some(CorrectionOffer::IfNoDanger),
             customer_token_problem: None,
         })
     }

@@ -141,7 +141,7 @@ async fn first_message(
         Some(number) => run_query(state.store.is_number_blocked(number)).await?,
         None => false,
     };
-    let is_blocked = is_number_blocked && urgency != Some(Urgency::Hazard);
+    let is_blocked = is_number_blocked && !urgency.is_some_and(Urgency::is_hazard);
 
     let can_text = match texting.textable_number(phone.as_deref()) {
         Ok(number) if consent_label.is_some() && !is_number_blocked => {

@@ -218,7 +218,9 @@ pub(crate) fn encode_quota_usage(usage: UrgentQuotaUsage) -> i32 {
 fn urgent_event(chat: ChatEvent, urgency: Urgency) -> Event {
     let reason = match urgency {
         Urgency::MarkedByVisitor => UrgentReason::Visitor,
-        Urgency::Keyword | Urgency::MarkedWithKeyword | Urgency::Hazard => UrgentReason::Word,
+        Urgency::Keyword | Urgency::MarkedWithKeyword | Urgency::Hazard | Urgency::MarkedHazard => {
+            UrgentReason::Word
+        }
     };
-    Event::UrgentChat(ChatEvent { urgent_reason: reason.into(), hazard: urgency == Urgency::Hazard, ..chat })
+    Event::UrgentChat(ChatEvent { urgent_reason: reason.into(), hazard: urgency.is_hazard(), ..chat })
 }

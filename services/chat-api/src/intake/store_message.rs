@@ -222,7 +222,7 @@ async fn build_urgent_event(
     }
 
     let is_closed = conversation.status == ConversationStatus::Closed;
-    let raises_priority = urgency == Urgency::Hazard
+    let raises_priority = urgency.is_hazard()
         && conversation.urgent_since.is_some()
         && run_query(state.store.topic_message(&conversation))
             .await?

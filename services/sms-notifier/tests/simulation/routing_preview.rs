@@ -232,7 +232,7 @@ fn first_message(
     let chat = ChatEvent {
         conversation_id: conversation_id.to_string(),
         seq: 1,
-        hazard: raised.urgency == Some(Urgency::Hazard),
+        hazard: raised.urgency.is_some_and(Urgency::is_hazard),
         preview: message.to_owned(),
         customer_name: "Ada".to_owned(),
         group_id: group_id.map(|id| id.to_string()).unwrap_or_default(),

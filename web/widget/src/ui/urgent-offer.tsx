@@ -32,12 +32,15 @@ export function UrgentOffer({ state, strings, act }: ViewProps) {
     return () => clearTimeout(timer);
   }, [contact, delayS]);
 
-  if (presence?.alerted && !presence.closed && contact?.offer_can_wait && outbox.length === 0) {
+  // After a possible hazard, we mustn't suggest that it can wait.
+  const mayBeHazard = contact?.offer_no_danger;
+  const isGuess = mayBeHazard || contact?.offer_can_wait;
+  if (presence?.alerted && !presence.closed && isGuess && outbox.length === 0) {
     return (
       <p class="notice offer">
-        {strings.notUrgent}
+        {mayBeHazard ? strings.misunderstood : strings.notUrgent}
         <button type="button" class="link" onClick={() => act.sendPreset(strings.canWait, false)}>
-          {strings.canWait}
+          {mayBeHazard ? strings.noDanger : strings.canWait}
         </button>
       </p>
     );

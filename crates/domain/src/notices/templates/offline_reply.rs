@@ -7,6 +7,7 @@ use unicode_segmentation::UnicodeSegmentation as _;
 use super::{ELLIPSIS, SmsText};
 use crate::sms::gsm7;
 use crate::sms::transliterate::normalize_keeping_symbols;
+use crate::urgency::can_wait::CorrectionOffer;
 
 /// Replies up to this length are texted whole in any script. Even in emoji, that's within the provider's limit.
 pub const REPLY_CHARS_MAX: usize = 400;
@@ -92,10 +93,23 @@ pub fn fits_in_text(replies: &str) -> bool {
 }
 
 /// Leaves out the business's emergency number, which would compete with the fire department's.
-pub fn safety_text(business_name: &str, locale: &str, advice: &str, is_alerting: bool) -> String {
+pub fn safety_text(
+    business_name: &str,
+    locale: &str,
+    advice: &str,
+    is_alerting: bool,
+    offers_later: bool,
+) -> String {
     let advice = normalize_keeping_symbols(advice);
-    let message = if is_alerting { format!("{advice} {}", alerting_sentence(locale)) } else { advice };
-    automatic_text(business_name, locale, &message, None)
+    let mut sentences = vec![&*advice];
+    if is_alerting {
+        sentences.push(alerting_sentence(locale));
+    }
+    if offers_later {
+        sentences.push(later_sentence(locale, CorrectionOffer::IfNoDanger));
+    }
+
+    automatic_text(business_name, locale, &sentences.join(" "), None)
 }
 
 /// Tells a customer that a file they texted didn't reach the team.
@@ -142,26 +156,39 @@ pub fn receipt(
     automatic_text(business_name, locale, &with_offer(received, locale, offers_urgent), emergency_phone)
 }
 
-/// Acknowledges an emergency. Like STOP, LATER is the same in every language.
+/// Acknowledges an emergency.
 pub fn urgent_receipt(
     business_name: &str,
     locale: &str,
     emergency_phone: Option<&str>,
-    offers_later: bool,
+    correction: Option<CorrectionOffer>,
 ) -> String {
-    if !offers_later {
-        return automatic_text(business_name, locale, alerting_sentence(locale), emergency_phone);
-    }
+    let mut sentences = vec![alerting_sentence(locale)];
+    sentences.extend(correction.map(|offer| later_sentence(locale, offer)));
 
-    let later = match &*language(locale) {
-        "es" => " Responde LATER si puede esperar.",
-        "fr" => " Répondez LATER si cela peut attendre.",
-        "de" => " Antworten Sie LATER, wenn es warten kann.",
-        "pt" => " Responda LATER se puder esperar.",
-        "ar" => " أرسل LATER إذا كان الأمر يحتمل الانتظار.",
-        _ => " Reply LATER if it can wait.",
-    };
-    automatic_text(business_name, locale, &format!("{}{later}", alerting_sentence(locale)), emergency_phone)
+    automatic_text(business_name, locale, &sentences.join(" "), emergency_phone)
+}
+
+/// Like STOP, LATER is the same in every language.
+fn later_sentence(locale: &str, offer: CorrectionOffer) -> &'static str {
+    match offer {
+        CorrectionOffer::IfItCanWait => match &*language(locale) {
+            "es" => "Responde LATER si puede esperar.",
+            "fr" => "Répondez LATER si cela peut attendre.",
+            "de" => "Antworten Sie LATER, wenn es warten kann.",
+            "pt" => "Responda LATER se puder esperar.",
+            "ar" => "أرسل LATER إذا كان الأمر يحتمل الانتظار.",
+            _ => "Reply LATER if it can wait.",
+        },
+        CorrectionOffer::IfNoDanger => match &*language(locale) {
+            "es" => "Si entendimos mal y no hay peligro, responde LATER.",
+            "fr" => "Si nous avons mal compris et qu'il n'y a aucun danger, répondez LATER.",
+            "de" => "Falls wir Sie falsch verstanden haben und keine Gefahr besteht, antworten Sie LATER.",
+            "pt" => "Se entendemos mal e ninguém corre perigo, responda LATER.",
+            "ar" => "إذا أسأنا الفهم ولا يوجد أي خطر، أرسل LATER.",
+            _ => "If we misunderstood and there's no danger, reply LATER.",
+        },
+    }
 }
 
 /// Confirms a customer's LATER, and says how to undo it.
@@ -284,8 +311,15 @@ mod tests {
         for locale in ["en", "es-MX", "fr", "DE", "pt-BR", "fi", ""] {
             let Strings { reply_at, reply_by_text, read_more, stop } = Strings::for_locale(locale);
             assert!(gsm7::is_gsm7(&[reply_at, reply_by_text, read_more, stop].concat()), "{locale}");
+            for correction in [CorrectionOffer::IfItCanWait, CorrectionOffer::IfNoDanger] {
+                assert!(gsm7::is_gsm7(later_sentence(locale, correction)), "{locale}");
+            }
             for (phone, offers_urgent) in [(Some("(415) 555-0100"), false), (None, true)] {
-                for compose in [receipt, urgent_offer, urgent_receipt, later_confirmation] {
+                let correction = offers_urgent.then_some(CorrectionOffer::IfItCanWait);
+                let urgent_receipt = urgent_receipt("Miller Plumbing", locale, phone, correction);
+                assert_eq!(SmsText::new(urgent_receipt).segments(), 1, "{locale}");
+
+                for compose in [receipt, urgent_offer, later_confirmation] {
                     assert_eq!(
                         SmsText::new(compose("Miller Plumbing", locale, phone, offers_urgent)).segments(),
                         1,

@@ -3,7 +3,7 @@ use crate::notices::recipients::tests::NOW;
 use crate::phone::Country;
 
 const PHONE: &str = "(415) 555-0100";
-const EMERGENCY: NewEmergency = NewEmergency { since: NOW, offers_later: true };
+const EMERGENCY: NewEmergency = NewEmergency { since: NOW, correction: Some(CorrectionOffer::IfItCanWait) };
 
 fn rules(emergency_phone: Option<&str>) -> AutoReplyRules {
     let mut rules = AutoReplyRules {
@@ -25,6 +25,7 @@ fn first_text(rules: &AutoReplyRules) -> Situation<'_> {
         is_waiting: true,
         expects_text: true,
         messages: Vec::new(),
+        lowered_at: None,
         opt_out: None,
         file_refused_at: None,
         emergency: None,
@@ -70,6 +71,21 @@ fn second_emergency_gets_its_own_receipt() {
     let situation = Situation { emergency: Some(EMERGENCY), earlier: vec![receipt], ..first_text(&rules) };
 
     assert_eq!(purposes(&situation), [TextPurpose::UrgentReceipt]);
+}
+
+#[test]
+fn hazard_is_never_told_that_it_can_wait_even_with_advice_turned_off() {
+    for gives_advice in [true, false] {
+        let mut rules = rules(None);
+        rules.replies.safety.on = gives_advice;
+        let messages = vec!["I smell gas".to_owned()];
+        let correction = Some(CorrectionOffer::after(messages.iter().map(String::as_str)));
+        let emergency = Some(NewEmergency { correction, ..EMERGENCY });
+
+        let text = Situation { emergency, messages, ..first_text(&rules) }.choose_texts().remove(0).body;
+        assert_eq!(text.contains("get everyone outside"), gives_advice, "{text}");
+        assert!(text.contains("there's no danger, reply LATER") && !text.contains("can wait"), "{text}");
+    }
 }
 
 #[test]

@@ -14,7 +14,7 @@ use deskbell_domain::{ClientMessageId, Clock, ConversationId, DeliveryId, Messag
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::{Conn, chat_extras, conversation, unanswered};
+use super::{Conn, chat_extras, conversation, not_urgent, unanswered};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::message::{is_by_phone, is_written_by_person};
 use crate::run_query::RunQueryDsl;
@@ -78,13 +78,16 @@ async fn send_safety_advice(
     rules: &AutoReplyRules,
     clock: &dyn Clock,
 ) -> QueryResult<Option<Message>> {
-    let recent = recent_visitor_messages(conn, chat, MessageChannel::Widget, clock.now()).await?;
-    let advised_at = messages::table
+    let lowered_at = not_urgent::recently_lowered_at(conn, chat.id, clock.now()).await?;
+    let recent = recent_visitor_messages(conn, chat, MessageChannel::Widget, lowered_at, clock.now()).await?;
+    let advised_at: Option<Timestamp> = messages::table
         .find((chat.id, safety_seq))
         .select(messages::created_at)
         .first(conn)
         .await
         .optional()?;
+    // Advice from before a false alarm was called off doesn't cover a new report.
+    let advised_at = advised_at.filter(|at| Some(*at) >= lowered_at);
 
     let Some(advice) = rules.safety_advice(&recent, chat.locale.as_deref(), advised_at, clock.now()) else {
         return Ok(None);
@@ -99,14 +102,18 @@ async fn send_safety_advice(
     Ok(Some(message))
 }
 
-/// The customer's latest unanswered messages, by phone or from the website. Calls count as texts.
+/// The customer's latest unanswered messages, by phone or from the website. Calls count as texts. Leaves out
+/// those from before the chat was marked not urgent.
 pub(crate) async fn recent_visitor_messages(
     conn: &mut Conn,
     chat: &Conversation,
     channel: MessageChannel,
+    lowered_at: Option<Timestamp>,
     now: Timestamp,
 ) -> QueryResult<Vec<String>> {
     let Some(since) = chat.needs_reply_since() else { return Ok(Vec::new()) };
+    let since = lowered_at.map_or(since, |at| at.max(since));
+
     messages::table
         .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor)))
         .filter(is_by_phone().eq(channel.is_phone()))

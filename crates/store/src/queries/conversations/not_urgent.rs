@@ -1,11 +1,12 @@
 //! Corrects a false emergency.
 
+use std::time::Duration;
+
 use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::urgency::can_wait::may_take_back;
-use deskbell_domain::urgency::is_hazard;
+use deskbell_domain::urgency::can_wait::{CorrectionOffer, may_take_back};
 use deskbell_domain::urgency::offer::UNDO_WINDOW;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
@@ -19,6 +20,8 @@ use crate::schema::{chat_handling, customer_contacts, messages};
 
 /// With this many urgent messages in one wait, it's no longer a guess.
 const GUESSES_MAX: u8 = 20;
+/// A hazard that was reported this recently may still be there.
+const HAZARD_MEMORY: Duration = Duration::from_hours(24);
 
 /// The event for someone who has seen the messages up to `seen`.
 pub(crate) async fn event(conn: &mut Conn, chat: &Conversation, seen: i64) -> QueryResult<Event> {
@@ -68,15 +71,6 @@ pub(crate) async fn may_customer_correct(
         return Ok(false);
     }
 
-    // A hazard has no stored urgency if 1.2 received it, or the owner removed its keyword.
-    let has_unmarked_hazard = unanswered::customer_messages(conn, chat.id, 0, since)
-        .await?
-        .iter()
-        .any(|message| message.urgency.is_none() && is_hazard(&message.body));
-    if has_unmarked_hazard {
-        return Ok(false);
-    }
-
     let urgent: Vec<Message> = messages::table
         .filter(messages::conversation_id.eq(chat.id).and(messages::created_at.ge(since)))
         .filter(messages::urgency.eq_any(MessageUrgency::URGENT))
@@ -98,6 +92,22 @@ pub(crate) async fn may_customer_correct(
     };
     let began_in_this_wait = urgent.iter().any(|message| Some(message.created_at) == chat.urgent_since);
     Ok(began_in_this_wait && urgent.len() < usize::from(GUESSES_MAX) && urgent.iter().all(is_own_guess))
+}
+
+/// `None` if the customer can't correct the chat's urgency.
+pub(crate) async fn correction_offer(
+    conn: &mut Conn,
+    chat: &Conversation,
+    from: MessageChannel,
+    settings: &NotificationSettings,
+    now: Timestamp,
+) -> QueryResult<Option<CorrectionOffer>> {
+    if !may_customer_correct(conn, chat, from, settings, now).await? {
+        return Ok(None);
+    }
+
+    let recent = unanswered::customer_messages(conn, chat.id, 0, now.minus(HAZARD_MEMORY)).await?;
+    Ok(Some(CorrectionOffer::after(recent.iter().map(|message| message.body.as_str()))))
 }
 
 pub(crate) async fn correct_by_customer(

@@ -8,7 +8,8 @@ use deskbell_domain::notices::template_facts::{NoticeFacts, TextPurpose};
 use deskbell_domain::offline_replies::automatic_texts::TextOffer;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::urgency::offer::{
-    TEXT_OFFER_COOLDOWN, covers, had_recent_reply, is_held_by_quiet_hours, offer_at, waited_since,
+    TEXT_OFFER_COOLDOWN, covers, had_recent_reply, is_held_by_quiet_hours, is_in_conversation, offer_at,
+    waited_since,
 };
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -82,12 +83,14 @@ async fn undo_offer(
     lowered_at: Timestamp,
 ) -> QueryResult<Option<TextOffer>> {
     let later = unanswered::customer_messages(conn, chat.id, 0, lowered_at).await?;
+    let replied_at = unanswered::last_reply(conn, chat.id).await?.map(|reply| reply.created_at);
 
     Ok(later.into_iter().filter(is_text).find_map(|text| {
         if text.urgency == Some(MessageUrgency::Withdrawn) {
             return Some(TextOffer::AfterLater);
         }
-        let is_new_request = text.is_request() && !text.is_urgent();
+        let is_new_request =
+            text.is_request() && !text.is_urgent() && !is_in_conversation(replied_at, text.created_at);
         is_new_request.then_some(TextOffer::AfterNotUrgent)
     }))
 }

@@ -67,6 +67,7 @@ pub(crate) async fn plan(
         if is_waiting { urgent_offer::due_text(conn, chat, &rules.settings, now).await? } else { None };
     let emergency = new_emergency(conn, chat, row, &rules.settings, now).await?;
     let may_mention_staff = due_offer.is_some() || emergency.is_some();
+    let lowered_at = not_urgent::recently_lowered_at(conn, chat.id, now).await?;
 
     let situation = Situation {
         rules: &rules,
@@ -74,7 +75,9 @@ pub(crate) async fn plan(
         earlier: earlier_texts(conn, chat.id, now).await?,
         is_waiting,
         expects_text: expects_text(conn, chat.id, row).await?,
-        messages: auto_replies::recent_visitor_messages(conn, chat, MessageChannel::Sms, now).await?,
+        messages: auto_replies::recent_visitor_messages(conn, chat, MessageChannel::Sms, lowered_at, now)
+            .await?,
+        lowered_at,
         opt_out: latest.iter().rev().filter(|text| !is_stale(text)).find_map(opt_out),
         file_refused_at: if chat.is_blocked { None } else { file_refused_at(&latest) },
         emergency,
@@ -141,8 +144,7 @@ async fn new_emergency(
     let lowered_at = handling::load(conn, chat, now).await?.marked_not_urgent_at;
     Ok(Some(NewEmergency {
         since: lowered_at.map_or(waiting_since, |at| at.max(waiting_since)),
-        offers_later: not_urgent::may_customer_correct(conn, chat, MessageChannel::Sms, settings, now)
-            .await?,
+        correction: not_urgent::correction_offer(conn, chat, MessageChannel::Sms, settings, now).await?,
     }))
 }
 

@@ -26,6 +26,8 @@ export const words: Strings = {
   emergency: "هذه حالة طارئة",
   notUrgent: "ليست حالة طارئة؟",
   canWait: "يمكنني الانتظار",
+  misunderstood: "هل أسأنا الفهم؟",
+  noDanger: "لا يوجد أي خطر",
   markedUrgent: "محادثة عاجلة",
   urgentHint: "سنبلغ فريقنا فورًا.",
   notNotified: "قد لا نرى رسالتك فورًا.",

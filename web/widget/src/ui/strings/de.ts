@@ -26,6 +26,8 @@ export const words: Strings = {
   emergency: "Das ist ein Notfall",
   notUrgent: "Kein Notfall?",
   canWait: "Es kann warten",
+  misunderstood: "Haben wir Sie falsch verstanden?",
+  noDanger: "Es besteht keine Gefahr",
   markedUrgent: "Als dringend markiert",
   urgentHint: "Wir benachrichtigen sofort unser Team.",
   notNotified: "Wir sehen Ihre Nachricht eventuell nicht sofort.",

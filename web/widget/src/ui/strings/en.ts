@@ -26,6 +26,8 @@ export const words = {
   notUrgent: "Not an emergency?",
   // Likewise (`can_wait.rs`).
   canWait: "It can wait",
+  misunderstood: "Did we misunderstand?",
+  noDanger: "There's no danger",
   markedUrgent: "Marked as urgent",
   urgentHint: "We'll notify our team right away.",
   notNotified: "We may not see this right away.",

@@ -26,6 +26,8 @@ export const words: Strings = {
   emergency: "Es una emergencia",
   notUrgent: "¿No es una emergencia?",
   canWait: "Puede esperar",
+  misunderstood: "¿Entendimos mal?",
+  noDanger: "No hay peligro",
   markedUrgent: "Marcado como urgente",
   urgentHint: "Avisaremos al equipo de inmediato.",
   notNotified: "Puede que no lo veamos de inmediato.",

@@ -26,6 +26,8 @@ export const words: Strings = {
   emergency: "C'est une urgence",
   notUrgent: "Ce n'est pas urgent ?",
   canWait: "Ça peut attendre",
+  misunderstood: "Avons-nous mal compris ?",
+  noDanger: "Il n'y a aucun danger",
   markedUrgent: "Signalé comme urgent",
   urgentHint: "Nous préviendrons l'équipe immédiatement.",
   notNotified: "Nous ne le verrons peut-être pas tout de suite.",

@@ -26,6 +26,8 @@ export const words: Strings = {
   emergency: "É uma emergência",
   notUrgent: "Não é uma emergência?",
   canWait: "Pode esperar",
+  misunderstood: "Entendemos mal?",
+  noDanger: "Não há perigo",
   markedUrgent: "Marcado como urgente",
   urgentHint: "Vamos avisar a equipe imediatamente.",
   notNotified: "Talvez não vejamos sua mensagem de imediato.",
