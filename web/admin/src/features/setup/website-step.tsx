@@ -3,6 +3,7 @@ import { useQuery, useSuspenseQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { Button, buttonClass } from "../../ui/button.tsx";
 import { Section } from "../../ui/section.tsx";
+import { settingsQuery } from "../notifications/queries.ts";
 import { useDraft } from "../widget-settings/draft.ts";
 import { InstallStatus } from "../widget-settings/install-status.tsx";
 import { InstallSteps } from "../widget-settings/install-steps.tsx";
@@ -13,6 +14,7 @@ export function WebsiteStep({ onDone }: { onDone: () => void }) {
   const { data: site } = useSuspenseQuery(siteQuery);
   const { allow } = useDraft(site);
   const chatPageUrl = useQuery(snippetQuery).data?.page_url;
+  const hasQuietHours = Boolean(useQuery(settingsQuery).data?.quiet_hours);
 
   return (
     <>
@@ -36,6 +38,7 @@ export function WebsiteStep({ onDone }: { onDone: () => void }) {
         title="Your first chat"
         text="Send a message from your chat page, then reply to the text that you get. Keep the page open to see your reply, because we never text a teammate's number as a customer."
       >
+        {hasQuietHours && <p>During your quiet hours, check “This is urgent,” or your text will wait.</p>}
         <div className={styles.actions}>
           <Button variant="quiet" onClick={onDone}>
             Go to Live Chat
