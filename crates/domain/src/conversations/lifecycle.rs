@@ -135,7 +135,7 @@ impl Change {
 
     fn resume_wait(&mut self, seen: i64, request_at: Option<Timestamp>) {
         // The reply came from whoever passed the emergency, so its wait never ended.
-        if self.handling.passed_by.is_some() {
+        if self.handling.passed_by.is_some() && self.chat.waiting_since.is_some() {
             return;
         }
 
@@ -187,7 +187,7 @@ impl Change {
 impl Change {
     fn reply(&mut self, by: Option<Claimant>) {
         let is_emergency = self.chat.is_open_emergency(self.now);
-        if is_emergency && by.is_some_and(|by| self.handling.may_have_passed(by.person.id)) {
+        if is_emergency && by.is_some_and(|by| self.handling.stands_aside(by.person.id)) {
             self.chat.first_reply_at.get_or_insert(self.now);
             return;
         }
@@ -256,6 +256,9 @@ impl Change {
         // Without a wait, the announcement is for an "OK" that no one may have read.
         if self.chat.waiting_since.is_some() {
             self.timers.announce = Timer::Clear;
+        }
+        if self.handling.passed_by.is_some() {
+            self.set_handling(self.handling.unpassed());
         }
         self.stop_repeats();
         self.timers.auto_reply = Timer::Clear;
@@ -340,8 +343,8 @@ impl Change {
     }
 
     fn record_contact(&mut self, by: TeammateId, seen: i64) {
-        let Handling { marked_not_urgent_at, passed_at, .. } = self.handling;
-        let kept = Handling { marked_not_urgent_at, passed_at, ..Handling::default() };
+        let kept =
+            Handling { restarted_at: None, repeated_at: None, marked_urgent_at: None, ..self.handling };
         self.set_handling(kept.reached(by, seen, self.now));
     }
 
@@ -360,10 +363,6 @@ impl Change {
     }
 
     fn stop_repeats(&mut self) {
-        if self.handling.passed_by.is_some() {
-            self.set_handling(self.handling.unpassed());
-        }
-
         self.chat.undelivered_seq = 0;
         self.chat.reminders_sent = 0;
         self.timers.repeat = Timer::Clear;

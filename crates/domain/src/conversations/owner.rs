@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::ConversationStatus;
 use crate::ids::TeammateId;
+use crate::notices::policy::stays_urgent;
 use crate::time::Timestamp;
 
 /// How long a reply, claim, or assignment keeps someone responsible.
@@ -57,7 +58,7 @@ pub struct Handling {
     pub marked_not_urgent_at: Option<Timestamp>,
     /// When an emergency was first passed to the team.
     pub passed_at: Option<Timestamp>,
-    /// Who last passed it, until someone takes responsibility or its wait ends.
+    /// Who last passed it, until the emergency is over. It outlasts a teammate's claim.
     pub passed_by: Option<TeammateId>,
     /// Whether someone else had passed it before them.
     pub is_passed_by_several: bool,
@@ -88,13 +89,7 @@ impl Handling {
     /// Someone replied to the customer or spoke to them, having seen message `seq`.
     #[must_use]
     pub const fn reached(self, by: TeammateId, seq: i64, now: Timestamp) -> Self {
-        Self {
-            handler_id: Some(by),
-            handled_at: now,
-            claimed_seq: Some(seq),
-            is_confirmed: true,
-            ..self.unpassed()
-        }
+        Self { handler_id: Some(by), handled_at: now, claimed_seq: Some(seq), is_confirmed: true, ..self }
     }
 
     /// The chat goes to someone who hasn't accepted it, or to no one. A running escalation keeps its pace.
@@ -110,10 +105,12 @@ impl Handling {
         Self { passed_by: None, is_passed_by_several: false, ..self }
     }
 
-    /// Whether a reply from this teammate leaves the emergency unclaimed. "Someone else will call you" mustn't stop
-    /// the search for that someone. We remember only one passer, so after two, it takes a claim from anyone.
-    pub fn may_have_passed(&self, teammate: TeammateId) -> bool {
-        self.is_passed_by_several || self.passed_by == Some(teammate)
+    /// Whether a reply from this teammate leaves the emergency as it is. "Someone else will call you" mustn't stop the
+    /// search for that someone, or take the chat from them. We remember only one passer, so after two, it takes a claim
+    /// from anyone.
+    pub fn stands_aside(&self, teammate: TeammateId) -> bool {
+        let may_have_passed = self.is_passed_by_several || self.passed_by == Some(teammate);
+        may_have_passed && self.handler_id != Some(teammate)
     }
 
     #[must_use]
@@ -121,16 +118,17 @@ impl Handling {
         Self { claimed_seq: None, is_confirmed: false, ..self }
     }
 
-    /// Discards what a clock that ran ahead recorded.
+    /// Discards what a clock that ran ahead recorded, and a pass that's older than any emergency.
     #[must_use]
     pub fn as_of(self, now: Timestamp) -> Self {
+        let is_pass_current = self.passed_at.is_some_and(|at| stays_urgent(at, now));
         Self {
             handled_at: self.handled_at.min(now),
             restarted_at: self.restarted_at.map(|at| at.min(now)),
             marked_urgent_at: self.marked_urgent_at.map(|at| at.min(now)),
             passed_at: self.passed_at.map(|at| at.min(now)),
             repeated_at: self.repeated_at.filter(|at| !at.is_ahead_of(now)),
-            ..self
+            ..if is_pass_current { self } else { self.unpassed() }
         }
     }
 }

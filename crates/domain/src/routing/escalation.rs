@@ -66,6 +66,14 @@ impl<'a> EscalationSteps<'a> {
                 rotation.map_or_else(|| group.members_among(recipients), |_| Vec::from_iter(steps.on_call));
         }
 
+        // The others may have become unreachable since the pass. Its own alert is still only for them.
+        let has_stand_in = recipients.iter().any(|person| {
+            steps.includes(Step::Unrouted, person) && !person.is_sms_unreachable() && is_texted(person)
+        });
+        if !has_stand_in && notice.occasion != Some(Occasion::Passed) {
+            steps.passer = None;
+        }
+
         // Skip steps that reach no one. Without groups, only the handler's step applies.
         let all_steps: &[Step] = if group.is_some() {
             &[Step::Handler, Step::OnCall, Step::Owner, Step::Everyone]

@@ -44,8 +44,9 @@ pub(crate) async fn pass_status(
     }
 
     let handling = handling::load(conn, chat, now).await?;
-    if handling.may_have_passed(handling::teammate(conn, person).await?.id) {
-        return Ok(PassStatus::Passed);
+    if handling.stands_aside(handling::teammate(conn, person).await?.id) {
+        let is_taken = handling.owner(chat.status, now).handler().is_some();
+        return Ok(if is_taken { PassStatus::Unavailable } else { PassStatus::Passed });
     }
 
     let pass = event(conn, chat, person, now).await?;
