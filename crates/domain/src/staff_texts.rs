@@ -84,8 +84,8 @@ impl NotifiedChat {
         self.is_newly_urgent && !self.is_claimed_by_sender && !self.is_claimed_by_teammate
     }
 
-    /// Once someone has written to a customer, "Dana spam" is more likely about their email, so blocking takes the link.
-    pub const fn can_be_blocked(&self) -> bool {
+    /// Once someone has written to a customer, we stop suggesting a block, and a bare "Spam" may be about their email.
+    pub const fn may_be_spam(&self) -> bool {
         self.replied_at.is_none()
     }
 

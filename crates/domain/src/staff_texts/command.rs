@@ -59,15 +59,18 @@ impl Command {
         Self::parse(text).or(starts_with_zero.then_some(Self::Dismiss))
     }
 
-    /// The command that a message may have been meant as: "I have to pass", "It's not urgent", or "0 spam".
+    /// The command that a message may have been meant as: "I have to pass", "It's not urgent", "0 spam", or
+    /// "Rex is spam".
     pub(super) fn resembled_by(message: &str) -> Option<Self> {
         let words = simplify(message);
         if words.contains(" pass ") {
             Some(Self::Pass)
         } else if words.ends_with(" not urgent ") {
             Some(Self::NotUrgent)
+        } else if matches!(split_leading_digit(message), Some((0, _))) {
+            Some(Self::Dismiss)
         } else {
-            matches!(split_leading_digit(message), Some((0, _))).then_some(Self::Dismiss)
+            words.ends_with(" spam ").then_some(Self::Block)
         }
     }
 }

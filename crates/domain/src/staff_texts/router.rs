@@ -208,7 +208,8 @@ fn resembled_command<'a>(
     let applies_to = |chat: &NotifiedChat| match command {
         Command::Pass => chat.is_urgent,
         Command::NotUrgent => chat.is_emergency(),
-        Command::Claim | Command::Dismiss | Command::Block => chat.is_waiting(),
+        Command::Block => chat.is_waiting() && chat.may_be_spam(),
+        Command::Claim | Command::Dismiss => chat.is_waiting(),
     };
     chats.into_iter().any(applies_to).then_some(command)
 }

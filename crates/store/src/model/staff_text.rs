@@ -130,6 +130,8 @@ pub struct SmsQuestion {
     pub name_offer: Option<NameOffer>,
     /// Whether to explain how to address a customer.
     pub has_tip: bool,
+    /// Whether to offer `PASS`, since the held text may be the sender's refusal of an emergency.
+    pub can_pass: bool,
 }
 
 impl SmsQuestion {
@@ -167,7 +169,7 @@ pub struct TextedCustomer {
     /// False if the recipient was never notified of the chat, so they get no link to it.
     pub may_open: bool,
     /// Whether the recipient can block the chat by text.
-    pub can_be_blocked: bool,
+    pub may_be_spam: bool,
 }
 
 #[derive(Clone, Debug)]

@@ -97,7 +97,7 @@ async fn zero_that_crosses_an_alert_means_the_earlier_one() {
 }
 
 #[tokio::test]
-async fn sales_pitch_that_keeps_saying_urgent_can_be_blocked_by_text() {
+async fn sales_pitch_that_keeps_saying_urgent_may_be_spam_by_text() {
     let mut system = business().await;
     announce(&mut system, ADA, SPAM).await;
     expect(&mut system, &[("Ada not urgent", r#"To block them, text "Ada spam""#)]).await;
@@ -154,6 +154,32 @@ async fn passers_own_reply_does_not_stop_the_alerts() {
     assert!(texts_after(&mut system, 180).await.iter().any(|text| text.contains("URGENT, waiting")));
     expect(&mut system, &[("1", "you claimed"), ("Ada I can come after all", "")]).await;
     assert_eq!(chat(&system, ADA).await.waiting_since, None);
+}
+
+#[tokio::test]
+async fn passers_reply_leaves_the_chat_with_the_teammate_who_took_it() {
+    for leos_text in ["1", "Ada on my way"] {
+        let mut system = mia_has_refused().await;
+        expect(&mut system, &[("PASS", "alerting")]).await;
+        respond_to(&mut system, LEO, leos_text).await;
+
+        let receipt = respond_to(&mut system, MIA, "Ada someone will call you shortly").await;
+        assert!(!receipt.contains("yours") && !receipt.contains("unclaimed"), "{receipt}");
+
+        system.customer_text(ADA, "We are at 15 Lake Dr").await;
+        let texts = texts_after(&mut system, 15).await;
+        assert!(texts.iter().any(|text| text.starts_with("Leo <") && text.contains("Lake Dr")), "{texts:#?}");
+    }
+}
+
+#[tokio::test]
+async fn question_about_a_refusal_offers_pass_and_ends_with_it() {
+    let mut system = business().await;
+    announce(&mut system, BOB, "My sink drips").await;
+    announce(&mut system, ADA, BURST_PIPE).await;
+
+    expect(&mut system, &[("Can't take this one", "or No. Can't go? Text PASS")]).await;
+    expect(&mut system, &[("PASS", r#"about Ada. Not sent: "Can't take this one""#)]).await;
 }
 
 #[tokio::test]

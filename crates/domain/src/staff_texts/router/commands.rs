@@ -1,13 +1,11 @@
 //! Finds the chat that a command is about. If there's any doubt, the sender is asked to add a name.
 
-use super::CROSSING;
 use super::options::{first_ids, rank};
 use super::situation::Situation;
+use super::{CROSSING, RECENT};
 use crate::staff_texts::name_matching::find;
 use crate::staff_texts::sms_thread::prefer;
-use crate::staff_texts::{
-    Activity, ActivityKind, Command, Decision, Doubt, NotifiedChat, Reason, ReplyAction, WaitKind,
-};
+use crate::staff_texts::{Activity, Command, Decision, Doubt, NotifiedChat, Reason, ReplyAction, WaitKind};
 
 pub(super) fn without_name(situation: &Situation<'_>, command: Command) -> Decision<'static> {
     // A per-chat number says which chat it is.
@@ -22,7 +20,7 @@ pub(super) fn without_name(situation: &Situation<'_>, command: Command) -> Decis
         Command::Pass => pass(situation),
         // A blocked customer can't reach anyone, so the sender must say who.
         Command::Block => {
-            let chats = last_notified(situation).into_iter().filter(|chat| chat.can_be_blocked());
+            let chats = last_notified(situation).into_iter().filter(|chat| chat.may_be_spam());
             ask_for_name(situation, command, chats.collect())
         }
     }
@@ -163,32 +161,27 @@ fn emergencies<'a>(situation: &Situation<'a>) -> Vec<&'a NotifiedChat> {
 }
 
 fn pass(situation: &Situation<'_>) -> Decision<'static> {
-    let chats = prefer(urgent_chats(situation), |chat| !chat.is_claimed_by_teammate);
+    let urgent = urgent_chats(situation);
 
-    // A chat stays urgent for hours after its reply, so it counts only while it's at the bottom of the thread.
-    let is_current = |chat: &NotifiedChat| {
-        chat.is_emergency() || situation.latest_news.is_some_and(|news| news.is_about(chat))
+    // A chat stays urgent for hours after its reply, so it counts only while the sender may have it in mind.
+    let is_current = |chat: &&NotifiedChat| {
+        let needs_the_sender = chat.is_emergency() && !chat.is_claimed_by_teammate;
+        needs_the_sender
+            || situation.thread.was_seen_within(chat, RECENT)
+            || situation.latest_news.is_some_and(|news| news.is_about(chat))
     };
-    match (&chats[..], just_offered_to_pass(situation, &chats)) {
-        ([], _) => situation.decline_command(Reason::NoEmergency),
-        ([chat], _) if is_current(chat) => situation.run(Command::Pass, chat),
-        (_, Some(chat)) => situation.run(Command::Pass, chat),
-        _ => ask_for_name(situation, Command::Pass, chats),
+    let current: Vec<_> = urgent.iter().copied().filter(is_current).collect();
+
+    // "Pass, we don't do septic" may be about an ordinary chat that has just come in.
+    let is_about_another = |chat: &NotifiedChat| {
+        !chat.is_emergency() && !situation.latest_news.is_some_and(|news| news.is_about(chat))
+    };
+    match current[..] {
+        [] if urgent.is_empty() => situation.decline_command(Reason::NoEmergency),
+        [] => ask_for_name(situation, Command::Pass, urgent),
+        [chat] if !is_about_another(chat) => situation.run(Command::Pass, chat),
+        _ => ask_for_name(situation, Command::Pass, current),
     }
-}
-
-/// The chat in the last text that the sender read, if that offered `PASS` and no other emergency is unclaimed. An alert
-/// offers it, and so does our receipt for a reply, but a customer's follow-up doesn't.
-fn just_offered_to_pass<'a>(
-    situation: &Situation<'a>,
-    chats: &[&'a NotifiedChat],
-) -> Option<&'a NotifiedChat> {
-    let last_read = situation.read_news?;
-    let chat = chats.iter().copied().find(|chat| last_read.is_about(chat))?;
-
-    let offered_pass = chat.is_newly_urgent || last_read.kind == ActivityKind::Reply;
-    let is_only_one = !chats.iter().any(|other| *other != chat && other.needs_claim());
-    (offered_pass && is_only_one).then_some(chat)
 }
 
 /// Latest first.

@@ -41,7 +41,10 @@ impl Situation<'_> {
         chat: &NotifiedChat,
         address: &Address<'_, 't>,
     ) -> Decision<'t> {
-        let may_be_for_another = !address.has_colon && self.expected.is_some_and(|expected| expected != chat);
+        // Example: "Dana is first, then I'll come to you", meant for Ben.
+        let has_another =
+            self.expected.is_some_and(|expected| expected != chat) || self.has_waiting_customer_besides(chat);
+        let may_be_for_another = !address.has_colon && has_another;
         let action = ReplyAction::Forward {
             chat: chat.id,
             text: address.body,
@@ -63,7 +66,15 @@ impl Situation<'_> {
 
     pub(super) fn run(&self, command: Command, chat: &NotifiedChat) -> Decision<'static> {
         let next = if command == Command::Claim { self.talking_to(chat.id) } else { Idle };
-        self.act(ReplyAction::Run(command, chat.id), next)
+        let action = ReplyAction::Run(command, chat.id);
+
+        // "Can't take this one" was the sender's first try at this command, so there's nothing left to ask.
+        let is_held_for_this_chat =
+            self.question.is_some_and(|question| question.options.first() == Some(&chat.id));
+        if is_held_for_this_chat && matches!(command, Command::Pass | Command::Block) {
+            return Decision::new(action, next);
+        }
+        self.act(action, next)
     }
 
     /// An open question never gets in the way of something else. It stays open, and is asked again.

@@ -181,6 +181,7 @@ fn pass_takes_a_name_unless_one_urgent_chat_is_current() {
     phone.new_chat("Ben");
     phone.expect(&[("Pass, we don't do septic", "Pass? Ada")]);
 
+    phone.wait_minutes(20);
     phone.new_emergency("Cyd");
     phone.expect(&[("PASS", "Pass Cyd")]);
 
@@ -189,17 +190,14 @@ fn pass_takes_a_name_unless_one_urgent_chat_is_current() {
 }
 
 #[test]
-fn pass_follows_our_receipt_but_not_another_customers_follow_up() {
+fn pass_does_not_choose_between_two_recent_emergencies() {
     let mut phone = woken_by("Kim");
     phone.record(Reply, Some(0));
-    phone.new_emergency("Ada");
-    phone.record(Reply, Some(1));
-    phone.wait_minutes(1);
-    phone.expect(&[("PASS", "Pass Ada")]);
+    phone.new_emergency("Lee");
+    phone.expect(&[("PASS", "Pass? Lee, Kim")]);
 
-    phone.record(Notification, Some(0));
-    phone.wait_minutes(1);
-    phone.expect(&[("PASS", "Pass? Kim, Ada")]);
+    phone.chats[1].is_claimed_by_teammate = true;
+    phone.expect(&[("PASS", "Pass? Lee, Kim")]);
 }
 
 #[test]
@@ -209,10 +207,10 @@ fn spam_blocks_only_a_customer_that_the_sender_names() {
         ("rex spam 😤", "Block Rex"),
         ("spam rex", "Block Rex"),
         ("Spam!", "Block? Rex"),
-        ("Rex: spam", "Rex < spam"),
-        ("Rex check your spam", "Rex < Rex check your spam"),
+        ("Rex is spam", "ask Rex"),
+        ("ugh spam", "ask Rex"),
         ("Rex spam folder?", "Rex < Rex spam folder?"),
-        ("Rex spam?", "Rex < Rex spam?"),
+        ("Rex spam?", "ask Rex"),
     ] {
         woken_by("Rex").expect(&[(text, expected)]);
     }
@@ -220,7 +218,8 @@ fn spam_blocks_only_a_customer_that_the_sender_names() {
     let mut phone = Phone::notified_of(&["Dana"]);
     phone.record(Reply, Some(0));
     phone.record(Notification, Some(0));
-    phone.expect(&[("Spam", "Dana < Spam"), ("Dana spam", "Dana < Dana spam")]);
+    phone.expect(&[("Spam", "Dana < Spam"), ("Dana check your spam", "Dana < Dana check your spam")]);
+    phone.expect(&[("Dana spam", "Block Dana")]);
 
     Phone::notified_of(&["Mark", "Rex"]).expect(&[("Mark spam", "ask Rex, Mark")]);
     Phone::notified_of(&["Rex", "Mark"]).expect(&[("Mark spam", "Block Mark")]);

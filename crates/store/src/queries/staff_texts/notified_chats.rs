@@ -155,7 +155,7 @@ pub(crate) async fn customer(
             last_message: None,
             needs_excerpt: false,
             may_open: false,
-            can_be_blocked: false,
+            may_be_spam: false,
         }));
     }
 
@@ -180,14 +180,14 @@ pub(crate) async fn customer(
         _ => false,
     };
 
-    let can_be_blocked = known.iter().any(|chat| chat.id == id && chat.can_be_blocked());
+    let may_be_spam = known.iter().any(|chat| chat.id == id && chat.may_be_spam());
     let mut customer = TextedCustomer {
         needs_excerpt,
         introduction,
         last_message,
         conversation,
         may_open: true,
-        can_be_blocked,
+        may_be_spam,
     };
     if let Some(filtered) = filtered_texts::filtered_chat(conn, id, notified_at).await? {
         omit_filtered_words(&mut customer, &filtered);

@@ -4,10 +4,12 @@ use deskbell_domain::staff_texts::{Choice, Command, Doubt, Question, may_address
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 
+use super::chat_actions::passing;
 use super::conversations::conversation;
 use super::notices::filtered_texts;
 use super::sms_threads::Thread;
 use super::{Conn, notified_chats};
+use crate::model::conversation::{Assignee, PassStatus};
 use crate::model::staff_text::{NameRequest, OfferedCustomer, SmsQuestion};
 
 /// "Who gets these texts?"
@@ -30,7 +32,31 @@ pub(super) async fn who_gets(
         customer.needs_excerpt |= held.iter().any(|text| may_address(text, name, None));
     }
 
-    Ok(SmsQuestion { options, held, doubt, name_offer: question.name_offer.clone(), has_tip: false })
+    Ok(SmsQuestion {
+        options,
+        held,
+        doubt,
+        name_offer: question.name_offer.clone(),
+        has_tip: false,
+        can_pass: false,
+    })
+}
+
+/// Whether the likeliest customer has an emergency that no one has taken, and that the sender could pass.
+pub(super) async fn may_be_refusal(
+    conn: &mut Conn,
+    question: &SmsQuestion,
+    sender: RecipientId,
+    now: Timestamp,
+) -> QueryResult<bool> {
+    // A question about a mistyped command already suggests one.
+    let is_about_a_message = !matches!(question.doubt, Doubt::MayBeCommand(_));
+    let likeliest = question.options.first().map(|option| &option.customer.conversation);
+    let Some(chat) = likeliest.filter(|chat| is_about_a_message && chat.assignee().is_none()) else {
+        return Ok(false);
+    };
+
+    Ok(passing::pass_status(conn, chat, Assignee::Recipient(sender), now).await? == PassStatus::Available)
 }
 
 /// "Which chat is this command about?"

@@ -236,6 +236,8 @@ async fn apply(
         question.has_tip = holds_this_text
             && would_tip_help(thread, sms, &question)
             && take_daily_tip(conn, sms, now).await?;
+        question.can_pass =
+            holds_this_text && questions::may_be_refusal(conn, &question, sender, now).await?;
         reply.open_question = Some(question);
     }
     Ok(reply)

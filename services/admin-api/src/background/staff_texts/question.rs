@@ -49,7 +49,8 @@ pub(super) fn who_gets(question: &SmsQuestion, is_per_chat_number: bool, clock: 
 /// For a text that may be a mistyped command.
 fn suggest_command(command: Command, options: &[OfferedCustomer], is_per_chat_number: bool) -> String {
     let is_urgent = |option: &&OfferedCustomer| option.customer.conversation.urgent_since.is_some();
-    let likeliest = options.iter().find(|option| command == Command::Dismiss || is_urgent(option));
+    let needs_urgent_chat = matches!(command, Command::Pass | Command::NotUrgent);
+    let likeliest = options.iter().find(|option| !needs_urgent_chat || is_urgent(option));
     let name = likeliest.filter(|_| !is_per_chat_number).map(|option| format!("{} ", option.label));
 
     let purpose = match command {
@@ -98,7 +99,7 @@ pub(super) fn which_chat(request: &NameRequest, is_per_chat_number: bool, clock:
 
 /// A customer's next message can make their chat urgent again, so only blocking ends a persistent sales pitch.
 pub(super) fn offer_to_block(customer: &TextedCustomer, label: &str, is_per_chat_number: bool) -> String {
-    if !customer.can_be_blocked {
+    if !customer.may_be_spam {
         return String::new();
     }
     format!(". To block them, text {}", what_to_text(Command::Block, label, is_per_chat_number))
@@ -116,11 +117,12 @@ pub(super) fn advice(question: &SmsQuestion) -> String {
         return ". For someone new, use New text in Live Chat".to_owned();
     }
 
+    let pass = if question.can_pass { ". Can't go? Text PASS" } else { "" };
     match question.options.first() {
         Some(example) if question.has_tip => {
-            format!(". Next time, start with the name: \"{}, on my way\"", example.label)
+            format!("{pass}. Next time, start with the name: \"{}, on my way\"", example.label)
         }
-        _ => String::new(),
+        _ => pass.to_owned(),
     }
 }
 

@@ -145,7 +145,10 @@ fn format_outcome<'a>(
 fn list_unsent(reply: &StaffText) -> String {
     const STALE_QUOTES_MAX: usize = 4;
     let StaffTextOutcome::Declined(Reason::Stale(cause)) = reply.outcome else {
-        return format!(". Not sent: {}", quote_all(&reply.unsent));
+        // The sender may have just retyped one of them, and mustn't doubt that the new one went out.
+        let was_sent = matches!(reply.outcome, StaffTextOutcome::Sent { .. });
+        let earlier = if was_sent { "your earlier " } else { "" };
+        return format!(". Not sent: {earlier}{}", quote_all(&reply.unsent));
     };
     let status = if cause == Staleness::BeforeRestore { "May not have been sent" } else { "Not sent" };
     let earlier = reply.unsent.len().saturating_sub(STALE_QUOTES_MAX);

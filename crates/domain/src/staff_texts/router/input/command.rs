@@ -47,13 +47,12 @@ fn before_a_name<'a>(thread: &'a SmsThread<'_>, text: &str) -> Option<Input<'a, 
 fn with_name<'a>(thread: &'a SmsThread<'_>, command: Command, name: &str) -> Option<Input<'a, 'static>> {
     let mut named = customers_called(thread, name);
     // "Hank 1" may be for the nameless customer who wrote "This is Hank", even if there's another Hank.
-    let mut introduced = thread.introduced_as(name);
+    let introduced = thread.introduced_as(name);
 
     if command == Command::Block {
         // "Mark spam" isn't about Mark, unless he has just written.
         let latest = thread.latest(Activity::is_news).and_then(|news| thread.chat_of(news));
-        named.retain(|chat| chat.can_be_blocked() && (!is_ordinary_word(name) || Some(*chat) == latest));
-        introduced.retain(|chat| chat.can_be_blocked());
+        named.retain(|chat| !is_ordinary_word(name) || Some(*chat) == latest);
     }
 
     if introduced.is_empty() {
@@ -74,7 +73,7 @@ fn alone<'a>(situation: &Situation<'a>, text: &str) -> Option<Input<'a, 'static>
     // In a conversation, these may answer "How many?" or "Where did the email go?"
     let may_be_message = match command {
         Command::Claim => situation.question.is_none() && !has_chat_to_claim(situation),
-        Command::Block => situation.expected.is_some_and(|chat| !chat.can_be_blocked()),
+        Command::Block => situation.expected.is_some_and(|chat| !chat.may_be_spam()),
         _ => false,
     };
     (!may_be_message).then_some(Input::Command(command))
