@@ -22,7 +22,7 @@ const NOW: &[&str] = &[
 ];
 
 const NO_RUSH: &[&str] = &["no rush", "no hurry", "sin prisa", "no hay prisa"];
-const I_AM_IN: &[&str] = &["i m in", "im in", "am in", "we re in", "we are in"];
+const SOMEONE_ELSE_IS: &[&str] = &["is in", "s in", "seems in", "they re in", "they are in"];
 
 /// At least a season ago. Dates such as "two years ago" are parsed instead.
 #[rustfmt::skip]
@@ -83,9 +83,7 @@ impl<'a> Cancellation<'a> {
         };
         // "My landlord is in no rush" is a complaint.
         let is_their_own = |cue: Mention<'_>| {
-            cue.previous() != "in"
-                || cue.before.len() == 1
-                || I_AM_IN.iter().any(|lead_in| strip_suffix(cue.before, lead_in).is_some())
+            !SOMEONE_ELSE_IS.iter().any(|lead_in| strip_suffix(cue.before, lead_in).is_some())
         };
 
         let counts = |cue| is_about_the_problem(cue) && is_their_own(cue);

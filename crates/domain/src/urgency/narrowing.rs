@@ -52,9 +52,12 @@ const FIRE_THINGS: &str = "pit place brick sprinkler extinguisher door rated blo
     alarm detector damage safety hazard risk inspection marshal station escape protection suppression insurance resistant ant island";
 const SMOKE_THINGS: &str = "detector alarm test damage stain free chamber shop co carbon";
 
-/// Buzzing is an emergency only by itself, or in a clause about one of these.
-const WIRING: &str =
-    "breaker breakers panel fuse fusebox meter outlet outlets socket sockets receptacle wire wires wiring";
+/// It's ordinary for these to buzz, unless the same clause names wiring.
+const APPLIANCES: &str = "fan light bulb fixture dimmer doorbell thermostat fridge refrigerator freezer dryer washer \
+    dishwasher disposal microwave oven furnace heater ac unit pump";
+const WIRING: &str = "breaker panel fuse box meter outlet socket receptacle plug switch wire wiring";
+/// After "cracked", these say that it isn't the gas line.
+const FIXTURES: &str = "toilet sink tub bathtub shower tile faucet drain window";
 
 const DETECTORS: &str = "detector detectors alarm alarms sensor sensors monitor detectores detetor";
 const SHOPPING_WORDS: &str = "need want buy sell replace replacing install installing fit add test for are \
@@ -106,9 +109,11 @@ pub(super) fn is_lookalike(words: &[String], index: usize) -> bool {
         }
         "urgent" | "dringend" => word.next() == "care" || follows_any(word, &["is it", "est ce", "ist es"]),
         "buzzing" | "buzzes" | "buzzed" => {
-            words.len() > 1 && !words.iter().any(|other| is_among(other, WIRING))
+            let mentions = |things| words.iter().any(|other| is_among(other.trim_end_matches('s'), things));
+            mentions(APPLIANCES) && !mentions(WIRING)
         }
-        "no" => ["hot water", "water pressure"].iter().any(|rest| strip_prefix(word.after, rest).is_some()),
+        "cracked" => is_followed_by(word, FIXTURES),
+        "no" => is_lesser_outage(word),
         "burned" | "burnt" | "burns" => word.next() == "out",
         other => UNRELATED_FORMS.contains(&other),
     };
@@ -116,10 +121,11 @@ pub(super) fn is_lookalike(words: &[String], index: usize) -> bool {
     is_other_meaning || names_working_part(word)
 }
 
-/// "No hot water in the basement" isn't a flood, and "prevent a sewer backup" isn't a backup.
-pub(super) fn is_changed_by_lead_in(rewording: Mention<'_>) -> bool {
+/// "No hot water in the basement" isn't a flood, and "a cracked sink and a new gas line" isn't a leak.
+pub(super) fn starts_with_lookalike(rewording: Mention<'_>) -> bool {
     match rewording.first() {
-        "water" => follows_any(rewording, &["hot", "cold", "running", "prevent"]),
+        "water" => follows_any(rewording, &["hot", "cold", "running", "prevent", "off", "off the"]),
+        "cracked" => is_followed_by(Mention { after: &rewording.words[1..], ..rewording }, FIXTURES),
         "sewer" | "septic" => follows_any(rewording, &["prevent", "prevent a", "prevent another"]),
         _ => false,
     }
@@ -139,6 +145,14 @@ fn names_working_part(word: Mention<'_>) -> bool {
     let is_failure = |other: &String| FAILURES.iter().any(|failure| other.starts_with(failure));
 
     names_part && !word.before.iter().chain(word.after).any(is_failure)
+}
+
+/// "No hot water", or "no water pressure in the shower".
+fn is_lesser_outage(no: Mention<'_>) -> bool {
+    let is_one_fixture = strip_prefix(no.after, "water pressure in")
+        .is_some_and(|place| !place.iter().any(|word| is_among(word, "house home building any")));
+
+    is_one_fixture || strip_prefix(no.after, "hot water").is_some()
 }
 
 fn is_harmless_fire(fire: Mention<'_>) -> bool {

@@ -4,7 +4,7 @@
 //! and an owner who removes the phrase removes its rewordings too.
 
 use super::clauses::{Clause, Mention};
-use super::narrowing::{is_changed_by_lead_in, is_lookalike};
+use super::narrowing::{is_lookalike, starts_with_lookalike};
 
 /// Simplified words, matched as written. `|` separates alternatives, and [`GAP`] allows other words in between.
 #[rustfmt::skip]
@@ -33,14 +33,18 @@ const REWORDINGS: &[(&str, &[&str])] = &[
         "theres gas in",
     ]),
     ("hit the gas line", &[
-        "cracked gas|propane line|lines|pipe|pipes|hose",
-        "cracked the|a|our|my gas|propane line|lines|pipe|pipes|hose",
-        "gas|propane line|lines|pipe|pipes|hose cracked",
-        "gas|propane line|lines|pipe|pipes|hose ... is|s|are|was|has|got|looks|just cracked",
+        "cracked ... gas|propane ... line|lines|pipe|pipes|hose|connector",
+        "cracked ... line|lines|pipe|pipes|hose|connector ... gas|propane",
+        "gas|propane ... line|lines|pipe|pipes|hose|connector ... cracked",
+        "line|lines|pipe|pipes|hose|connector ... gas|propane ... cracked",
+        "crack in the|a|my|our gas|propane line|pipe|hose",
+        "cracked ... gas|propane valve|meter|regulator",
+        "gas|propane ... valve|meter|regulator ... cracked",
     ]),
     ("flood", &[
         "water in|into basement|cellar",
         "water in|into the|my|our|his|her|their basement|cellar",
+        "water ... coming|pouring|seeping into the|my|our basement|cellar",
         "water is|s in the|my|our basement|cellar",
         "water on the|my|our basement|cellar floor",
         "water on basement|cellar floor",
@@ -72,6 +76,7 @@ const REWORDINGS: &[(&str, &[&str])] = &[
     ]),
     ("no water", &[
         "no hot or|and cold water",
+        "no hot water or|and cold",
         "without water",
         "without any|running water",
         "not have|had|got water",
@@ -113,8 +118,8 @@ impl Rewording {
             let end = match_end(&self.0, words, start)?;
             let mention = Mention::new(words, start..end);
 
-            // Only the last word can be the start of something else, as in "without power tools".
-            let is_something_else = is_lookalike(words, end - 1) || is_changed_by_lead_in(mention);
+            // The last word can be the start of something else, as in "without power tools".
+            let is_something_else = is_lookalike(words, end - 1) || starts_with_lookalike(mention);
             (!is_something_else).then_some(mention)
         })
     }

@@ -32,7 +32,10 @@ fn buzzing_and_flickering_are_not_smoke() {
             "The fridge is buzzing",
         ],
     );
-    assert_all(&Verdict::Urgent, &["The breaker panel is buzzing", "Buzzing from an outlet"]);
+    assert_all(
+        &Verdict::Urgent,
+        &["The breaker panel is buzzing", "Buzzing from an outlet", "I checked the panel. It's buzzing"],
+    );
     assert_all(&Verdict::Hazard, &["The fan is buzzing and smoking"]);
 }
 
@@ -42,12 +45,21 @@ fn cracked_is_a_hazard_only_for_a_gas_line() {
         &Verdict::Routine,
         &[
             "I'd like a quote on a gas water heater and to replace a cracked toilet",
+            "A cracked sink and a new gas line",
             "Run a gas line to the grill and fix a cracked sink",
         ],
     );
     assert_all(
         &Verdict::Hazard,
-        &["Cracked gas pipe", "The propane hose cracked", "The gas line behind the stove is cracked"],
+        &[
+            "Cracked gas pipe",
+            "My gas line to the dryer cracked",
+            "We cracked an underground gas line",
+            "The hose on the propane heater is cracked",
+            "The gas valve is cracked",
+            "The propane hose cracked",
+            "The gas line behind the stove is cracked",
+        ],
     );
 }
 
@@ -58,6 +70,9 @@ fn no_hot_water_is_not_no_water() {
         &Verdict::Urgent,
         &[
             "No running water",
+            "No water pressure at all",
+            "No water pressure in the whole house",
+            "We have no hot water or cold water",
             "No hot or cold water",
             "No hot water or heat",
             "no hot water leaking from the tank",
@@ -76,7 +91,10 @@ fn only_the_customer_can_be_in_no_rush() {
             "Burst pipe and they are in no rush to fix it",
         ],
     );
-    assert_all(&Verdict::Routine, &["Small water leak, I'm in no rush", "Water leak. We're in no hurry"]);
+    assert_all(
+        &Verdict::Routine,
+        &["Small water leak, I'm in no rush", "Water leak. We're really in no hurry"],
+    );
 }
 
 #[test]
@@ -94,6 +112,7 @@ fn water_or_sewage_in_a_basement_is_urgent() {
     assert_all(
         &Verdict::Routine,
         &[
+            "I shut off the water in the basement",
             "The dishwasher has standing water",
             "No hot water in the basement",
             "Replace the water heater in the basement",
