@@ -108,9 +108,12 @@ impl Handling {
     /// Whether a reply from this teammate leaves the emergency as it is. "Someone else will call you" mustn't stop the
     /// search for that someone, or take the chat from them. We remember only one passer, so after two, it takes a claim
     /// from anyone.
-    pub fn stands_aside(&self, teammate: TeammateId) -> bool {
+    pub fn stands_aside(&self, teammate: TeammateId, waiting_since: Option<Timestamp>) -> bool {
         let may_have_passed = self.is_passed_by_several || self.passed_by == Some(teammate);
-        may_have_passed && self.handler_id != Some(teammate)
+
+        // Once the customer needs something new from the teammate who took over, anyone may reply to that.
+        let has_new_wait = waiting_since > Some(self.handled_at);
+        may_have_passed && self.handler_id.is_none_or(|handler| handler != teammate && !has_new_wait)
     }
 
     #[must_use]

@@ -70,7 +70,8 @@ impl Command {
         } else if matches!(split_leading_digit(message), Some((0, _))) {
             Some(Self::Dismiss)
         } else {
-            words.ends_with(" spam ").then_some(Self::Block)
+            let is_about_email = words.ends_with(" your spam ");
+            (words.ends_with(" spam ") && !is_about_email).then_some(Self::Block)
         }
     }
 }

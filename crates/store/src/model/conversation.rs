@@ -264,6 +264,8 @@ pub enum PassStatus {
     Available,
     /// It was passed and is unclaimed, and a reply from them won't change that.
     Passed,
+    /// It was passed and a teammate took it, and a reply from them won't change that.
+    TakenOver,
     Unavailable,
 }
 

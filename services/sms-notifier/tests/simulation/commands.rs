@@ -103,7 +103,8 @@ async fn sales_pitch_that_keeps_saying_urgent_may_be_spam_by_text() {
     expect(&mut system, &[("Ada not urgent", r#"To block them, text "Ada spam""#)]).await;
 
     announce(&mut system, ADA, SPAM).await;
-    expect(&mut system, &[("Ada spam", "blocked Ada, even for urgent messages. To undo:")]).await;
+    expect(&mut system, &[("Ada spam", "blocked the chat with Ada, even for urgent messages. To undo:")])
+        .await;
     assert!(chat(&system, ADA).await.is_blocked);
 
     system.customer_text(ADA, SPAM).await;
@@ -164,12 +165,24 @@ async fn passers_reply_leaves_the_chat_with_the_teammate_who_took_it() {
         respond_to(&mut system, LEO, leos_text).await;
 
         let receipt = respond_to(&mut system, MIA, "Ada someone will call you shortly").await;
-        assert!(!receipt.contains("yours") && !receipt.contains("unclaimed"), "{receipt}");
+        assert!(receipt.contains("Your teammate still has it"), "{receipt}");
 
         system.customer_text(ADA, "We are at 15 Lake Dr").await;
         let texts = texts_after(&mut system, 15).await;
         assert!(texts.iter().any(|text| text.starts_with("Leo <") && text.contains("Lake Dr")), "{texts:#?}");
     }
+}
+
+#[tokio::test]
+async fn passer_can_reply_to_what_the_customer_needs_later() {
+    let mut system = mia_has_refused().await;
+    expect(&mut system, &[("PASS", "alerting")]).await;
+    respond_to(&mut system, LEO, "Ada on my way").await;
+    system.run_after(3 * 3_600).await;
+
+    announce(&mut system, ADA, "Now I smell gas").await;
+    expect(&mut system, &[("Ada get out, on my way", "")]).await;
+    assert_eq!(chat(&system, ADA).await.waiting_since, None);
 }
 
 #[tokio::test]

@@ -34,7 +34,9 @@ pub(super) fn with_name(
 ) -> Decision<'static> {
     chats.retain(|chat| !chat.is_unannounced);
     let chats = prefer(chats, |chat| match command {
-        Command::Claim | Command::Block => !chat.is_closed,
+        Command::Claim => !chat.is_closed,
+        // A second "Mike spam" mustn't move on to the other Mike.
+        Command::Block => true,
         Command::Dismiss => chat.wait != WaitKind::None,
         Command::NotUrgent | Command::Pass => chat.is_urgent,
     });
@@ -172,14 +174,17 @@ fn pass(situation: &Situation<'_>) -> Decision<'static> {
     };
     let current: Vec<_> = urgent.iter().copied().filter(is_current).collect();
 
-    // "Pass, we don't do septic" may be about an ordinary chat that has just come in.
-    let is_about_another = |chat: &NotifiedChat| {
-        !chat.is_emergency() && !situation.latest_news.is_some_and(|news| news.is_about(chat))
+    let is_clearly_meant = |chat: &NotifiedChat| {
+        // "Pass, we don't do septic" may be about an ordinary chat that has just come in.
+        let is_the_subject =
+            chat.is_emergency() || situation.latest_news.is_some_and(|news| news.is_about(chat));
+        let may_mean_their_own = chat.is_claimed_by_teammate && urgent.len() > 1;
+        is_the_subject && !may_mean_their_own
     };
     match current[..] {
         [] if urgent.is_empty() => situation.decline_command(Reason::NoEmergency),
-        [] => ask_for_name(situation, Command::Pass, urgent),
-        [chat] if !is_about_another(chat) => situation.run(Command::Pass, chat),
+        [chat] if is_clearly_meant(chat) => situation.run(Command::Pass, chat),
+        [] | [_] => ask_for_name(situation, Command::Pass, urgent),
         _ => ask_for_name(situation, Command::Pass, current),
     }
 }

@@ -198,6 +198,9 @@ fn pass_does_not_choose_between_two_recent_emergencies() {
 
     phone.chats[1].is_claimed_by_teammate = true;
     phone.expect(&[("PASS", "Pass? Lee, Kim")]);
+
+    phone.wait_minutes(20);
+    phone.expect(&[("PASS", "Pass? Lee, Kim")]);
 }
 
 #[test]
@@ -209,6 +212,7 @@ fn spam_blocks_only_a_customer_that_the_sender_names() {
         ("Spam!", "Block? Rex"),
         ("Rex is spam", "ask Rex"),
         ("ugh spam", "ask Rex"),
+        ("Rex check your spam", "Rex < Rex check your spam"),
         ("Rex spam folder?", "Rex < Rex spam folder?"),
         ("Rex spam?", "ask Rex"),
     ] {

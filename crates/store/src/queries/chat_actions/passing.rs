@@ -44,9 +44,9 @@ pub(crate) async fn pass_status(
     }
 
     let handling = handling::load(conn, chat, now).await?;
-    if handling.stands_aside(handling::teammate(conn, person).await?.id) {
+    if handling.stands_aside(handling::teammate(conn, person).await?.id, chat.waiting_since) {
         let is_taken = handling.owner(chat.status, now).handler().is_some();
-        return Ok(if is_taken { PassStatus::Unavailable } else { PassStatus::Passed });
+        return Ok(if is_taken { PassStatus::TakenOver } else { PassStatus::Passed });
     }
 
     let pass = event(conn, chat, person, now).await?;

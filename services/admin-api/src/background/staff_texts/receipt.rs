@@ -93,6 +93,7 @@ fn format_outcome<'a>(
             notes += match pass_status {
                 PassStatus::Available => ". It's yours now. Can't go? Text PASS",
                 PassStatus::Passed => ". It's still unclaimed. If you're going, text 1",
+                PassStatus::TakenOver => ". Your teammate still has it",
                 PassStatus::Unavailable => "",
             };
             let subject = what_was_sent(customer, messages, reply);
@@ -118,9 +119,10 @@ fn format_outcome<'a>(
             let name = full_label(customer);
             (Some(customer), format!("the chat with {name} is marked not urgent{block}"))
         }
-        StaffTextOutcome::Blocked(customer) => {
-            (Some(customer), format!("blocked {}, even for urgent messages", full_label(customer)))
-        }
+        StaffTextOutcome::Blocked(customer) => (
+            Some(customer),
+            format!("blocked the chat with {}, even for urgent messages", full_label(customer)),
+        ),
         StaffTextOutcome::Passed { customer, is_first: true } => {
             (Some(customer), format!("alerting everyone else about {}", full_label(customer)))
         }
