@@ -74,9 +74,9 @@ impl OfflineReplyPolicy<'_> {
         let number = PhoneNumber::parse(&first, country).ok().filter(PhoneNumber::may_be_mobile);
         let number = number.ok_or(DeliveryReason::NotTextable)?;
 
-        let others = &self.settings.customer_texts.countries;
+        let mut allowed = self.settings.customer_texts.countries.iter().chain([&country]);
         let is_allowed_country =
-            number.country().is_some_and(|theirs| theirs == country || others.contains(&theirs));
+            number.country().is_some_and(|theirs| allowed.any(|ours| theirs.is_domestic_to(*ours)));
         if !is_allowed_country {
             return Err(DeliveryReason::Country);
         }

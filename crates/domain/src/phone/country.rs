@@ -29,6 +29,12 @@ impl Country {
         self.0.as_ref()
     }
 
+    /// Like `==`, but US territories count as the US, whose numbering plan and carriers they share.
+    pub fn is_domestic_to(self, other: Self) -> bool {
+        let is_us = |country: Self| matches!(country.code(), "US" | "PR" | "VI" | "GU" | "AS" | "MP");
+        self == other || (is_us(self) && is_us(other))
+    }
+
     pub(super) const fn from_id(id: phonenumber::country::Id) -> Self {
         Self(id)
     }
