@@ -69,17 +69,26 @@ test("disabling a teammate needs confirmation and can be undone", async ({ db })
   await expect.poll(() => memberRow("Luis Ortega")).not.toContain("Disabled");
 });
 
-test("disabling a teammate stops their texts by default", async ({ db }) => {
-  const phone = noticesOf(db).addRecipient("Luis", "+14155550177", {
-    user_id: orgOf(db).teammates[0]?.id ?? null,
+for (const keepsNumber of [false, true]) {
+  test(`disabling a teammate stops their texts, and ${keepsNumber ? "can keep" : "removes"} their number`, async ({
+    db,
+  }) => {
+    const phone = noticesOf(db).addRecipient("Luis", "+14155550177", {
+      user_id: orgOf(db).teammates[0]?.id ?? null,
+    });
+    await open("/team");
+    await chooseFromMenu("Manage Luis Ortega", /^Disable/);
+    expect(await field(/^Also stop texts to/)).toBeChecked();
+    if (keepsNumber) {
+      await click("checkbox", "Remove their number");
+    }
+
+    await press("Disable");
+    await expectGone("dialog", "Disable Luis Ortega?");
+    expect(phone.verified).toBe(false);
+    expect(noticesOf(db).recipients.some(({ id }) => id === phone.id)).toBe(keepsNumber);
   });
-  await open("/team");
-  await chooseFromMenu("Manage Luis Ortega", /^Disable/);
-  expect(await field(/^Also stop texts to/)).toBeChecked();
-  await press("Disable");
-  await expectGone("dialog", "Disable Luis Ortega?");
-  expect(phone.verified).toBe(false);
-});
+}
 
 test("disabling a teammate removes only the selected destinations", async ({ db }) => {
   const integrations = integrationsOf(db);

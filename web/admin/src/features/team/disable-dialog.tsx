@@ -11,6 +11,8 @@ import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { recipientsQuery } from "../notifications/queries.ts";
+import { removeAndRefresh } from "../notifications/recipients/remove-dialog.tsx";
+import { RotationImpact } from "../notifications/recipients/routing-notes.tsx";
 import styles from "./disable-dialog.module.css";
 import { accessQuery, destinationsOf } from "./remaining-access.ts";
 import { setActive } from "./set-active.ts";
@@ -29,6 +31,7 @@ export function DisableDialog({ member: { id, name, email }, open, onClose }: Pr
   const destinations = access ? destinationsOf(access).filter((destination) => destination.id !== me.id) : [];
 
   const [stopsTexts, setStopsTexts] = useState(true);
+  const [removesNumber, setRemovesNumber] = useState(true);
   const [selected, setSelected] = useState<Record<string, boolean>>({});
   // The business may depend on what they set up, so only transcripts to their own address are selected at first.
   const ownAddresses = [email, phone?.email].map((address) => address?.toLowerCase());
@@ -38,6 +41,9 @@ export function DisableDialog({ member: { id, name, email }, open, onClose }: Pr
   const disable = async () => {
     await setActive(id, { active: false, stop_texts: stopsTexts });
     try {
+      if (phone && stopsTexts && removesNumber) {
+        await removeAndRefresh(phone);
+      }
       for (const destination of destinations) {
         if (isSelected(destination.id)) {
           await destination.remove();
@@ -71,6 +77,15 @@ export function DisableDialog({ member: { id, name, email }, open, onClose }: Pr
             onChange={setStopsTexts}
           />
         )}
+        {phone && stopsTexts && (
+          <Checkbox
+            label="Remove their number"
+            hint="We ignore texts from a number that's still listed, so they couldn't reach you as a customer, even in an emergency."
+            checked={removesNumber}
+            onChange={setRemovesNumber}
+          />
+        )}
+        {phone && stopsTexts && removesNumber && <RotationImpact recipient={phone} />}
         {recipients && !phone && (
           <p>
             No phone is linked to their account. If they get texts, remove their number in Mobile

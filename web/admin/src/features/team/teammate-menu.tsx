@@ -92,7 +92,7 @@ function memberEntries(
       () =>
         toast({
           title: `${name} can log in again`,
-          text: "To resume their texts, edit their number and confirm it.",
+          text: "To resume their texts, add or confirm their number.",
         }),
       (error) => toastError(`Couldn't enable ${name}`, error),
     );
