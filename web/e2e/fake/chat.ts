@@ -208,7 +208,7 @@ export class FakeChat {
     this.#sockets.clear();
   }
 
-  connect(socket: WebSocket): void {
+  connect(socket: WebSocket, canRollOver: boolean): void {
     if (this.blockSockets) {
       return socket.terminate();
     }
@@ -221,11 +221,11 @@ export class FakeChat {
       }
       const frame = JSON.parse(String(data)) as ClientFrame;
       this.received.push(frame);
-      this.#handle(socket, frame);
+      this.#handle(socket, frame, canRollOver);
     });
   }
 
-  #handle(socket: WebSocket, frame: ClientFrame): void {
+  #handle(socket: WebSocket, frame: ClientFrame, canRollOver: boolean): void {
     const respond = (response: ServerFrame) => this.#send(socket, response);
     switch (frame.type) {
       case "hello": {
@@ -252,7 +252,7 @@ export class FakeChat {
       }
       case "send": {
         const { client_message_id } = frame;
-        if (this.isExpired) {
+        if (this.isExpired && canRollOver) {
           return respond({ type: "error", code: "conversation_expired", client_message_id, detail: "" });
         }
         const { id, seq, created_at } = this.store(client_message_id, frame.body, frame.files);

@@ -29,6 +29,8 @@ interface SitePage {
   headers: Record<string, string>;
 }
 
+const asksForRollover = ({ url = "" }: IncomingMessage) => url.includes("rollover=true");
+
 export class FakeServer {
   chat = new FakeChat();
   readonly postChat = new FakePostChat();
@@ -80,7 +82,9 @@ export class FakeServer {
       if (this.down) {
         return socket.destroy();
       }
-      sockets.handleUpgrade(request, socket, head, (live) => this.chat.connect(live));
+      sockets.handleUpgrade(request, socket, head, (live) =>
+        this.chat.connect(live, asksForRollover(request)),
+      );
     });
   }
 
@@ -270,7 +274,7 @@ export class FakeServer {
     if (request.headers.authorization !== `Bearer ${this.chat.token}`) {
       return json(404, { code: "conversation_not_found" });
     }
-    if (this.chat.isExpired) {
+    if (this.chat.isExpired && asksForRollover(request)) {
       return json(409, { code: "conversation_expired" });
     }
     json(201, store());

@@ -171,3 +171,21 @@ test("tab doesn't restore a chat another tab is clearing", async ({ page, contex
   });
   expect(await visitor.bubbles()).toEqual([]);
 });
+
+for (const blockSockets of [false, true]) {
+  test(`reply from a link joins its expired chat, ${blockSockets ? "over HTTP" : "over a socket"}`, async ({
+    page,
+    server,
+    visitor,
+  }) => {
+    await page.goto(createChatLink(server));
+    Object.assign(server.chat, { isExpired: true, blockSockets });
+    await clickButton(page, "Open chat");
+    await expect(page.locator(".bubble")).toHaveText(MESSAGES);
+
+    await visitor.send("Go ahead with it");
+    await expect
+      .poll(() => server.chat.log.map(({ body }) => body))
+      .toEqual([...MESSAGES, "Go ahead with it"]);
+  });
+}

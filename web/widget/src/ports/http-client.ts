@@ -36,7 +36,12 @@ export interface HttpResponse {
   body: unknown;
 }
 
-export function createHttpClient(api: URL, locale: () => string, login: Login): Server {
+export function createHttpClient(
+  api: URL,
+  locale: () => string,
+  login: Login,
+  canRollOver: (conversationId: string) => boolean,
+): Server {
   const call = (path: string, token?: string, body?: Body, method = "POST") =>
     request(new URL(path, api), body ? method : "GET", token, body);
 
@@ -77,7 +82,7 @@ export function createHttpClient(api: URL, locale: () => string, login: Login): 
       return toStoredOutcome(started.message, pending, { conversationId: started.conversation_id });
     },
     async append(conversationId, token, pending) {
-      const path = `conversations/${conversationId}/messages?rollover=true`;
+      const path = `conversations/${conversationId}/messages?rollover=${canRollOver(conversationId)}`;
       const response = await call(path, token, toSendMessage(pending));
       if (isSuccess(response)) {
         return toStoredOutcome(response.body as ApiMessage, pending);

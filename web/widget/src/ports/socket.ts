@@ -1,8 +1,13 @@
 /** WebSocket adapter for the chat engine. */
 import type { Socket, SocketEvents } from "../chat/engine.ts";
 
-export function openSocket(api: URL, conversationId: string, events: SocketEvents): Socket {
-  const url = new URL(`conversations/${conversationId}/live?rollover=true`, api);
+export function openSocket(
+  api: URL,
+  conversationId: string,
+  canRollOver: boolean,
+  events: SocketEvents,
+): Socket {
+  const url = new URL(`conversations/${conversationId}/live?rollover=${canRollOver}`, api);
   url.protocol = url.protocol.replace("http", "ws");
 
   let socket: WebSocket;

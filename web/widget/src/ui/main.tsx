@@ -55,6 +55,8 @@ export function start(launcher: Launcher): ChatWidget {
   const login: Login = {
     token: () => (options.visitor.token && !hasVisitorChanged() ? `${options.visitor.token}` : undefined),
   };
+  // A customer who followed our link is answering that chat, however old it is.
+  const canRollOver = (conversationId: string) => conversationId !== launcher.key?.conversationId;
   const engine = new Engine(
     {
       now: Date.now,
@@ -64,8 +66,8 @@ export function start(launcher: Launcher): ChatWidget {
         const timer = setTimeout(callback, ms);
         return () => clearTimeout(timer);
       },
-      openSocket: (id, events) => openSocket(api, id, events),
-      server: createHttpClient(api, () => options.locale, login),
+      openSocket: (id, events) => openSocket(api, id, canRollOver(id), events),
+      server: createHttpClient(api, () => options.locale, login, canRollOver),
       storage,
     },
     (state) => {
