@@ -24,6 +24,9 @@ test("empty checkbox gives no consent until it's checked", { tag: "@quick" }, as
   visitor,
 }) => {
   await visitor.startChatWithPhone("Hello");
+  await expect(page.getByRole("form", { name: NUMBER })).toBeVisible();
+  await expect(page.getByText("Texts are off")).toBeHidden();
+  await page.getByRole("button", { name: "No thanks" }).click();
   await expect(visitor.replyChannelHint).toContainText("Texts are off");
   await page.getByRole("button", { name: "Change" }).click();
   await expect(page.getByLabel(CHECKBOX)).toHaveAccessibleDescription(/Harbor Plumbing.*rates.*STOP/);
@@ -56,7 +59,7 @@ test("one tap records consent after the checkbox was skipped", async ({ page, se
   await expect(agree).toBeHidden();
 });
 
-test("double tap on Save can't accept the text offer", async ({ page, visitor }) => {
+test("double tap on Save can't accept the text offer", async ({ page, server, visitor }) => {
   await visitor.open();
   await visitor.sendFirstMessage();
   await visitor.log.evaluate((log) => {
@@ -66,7 +69,7 @@ test("double tap on Save can't accept the text offer", async ({ page, visitor })
   });
   await visitor.submitPhone();
   await expect(page.getByRole("button", { name: CHECKBOX })).toBeEnabled();
-  await expect(visitor.replyChannelHint).toContainText("Texts are off");
+  expect(server.chat.contactChanges).toMatchObject([{ sms_consent: false }]);
 });
 
 test("declined text offer doesn't return", async ({ page, server, visitor }) => {
@@ -95,9 +98,10 @@ test("consent survives a reload while offline", async ({ page, server, visitor }
     .toEqual([{ name: "Maria", phone: NUMBER, sms_consent: true }]);
 });
 
-test("pre-chat form sends the empty checkbox with the first message", async ({ server, visitor }) => {
+test("pre-chat form sends the empty checkbox with the first message", async ({ page, server, visitor }) => {
   server.chat.info.contact_first = true;
   await visitor.startChat();
+  await page.getByRole("button", { name: "No thanks" }).click();
   await expect(visitor.replyChannelHint).toContainText("Texts are off");
   expect(server.chat.started).toMatchObject({ phone: NUMBER, sms_consent: false });
   await expect(visitor.contactForm).toBeHidden();

@@ -98,7 +98,13 @@ function describeReplyChannel(state: ChatState, strings: ViewProps["strings"]) {
     : strings.replyHere;
 }
 
-export function ContactStatus({ state, strings, act, onEdit }: ViewProps & { onEdit: () => void }) {
+interface ContactStatusProps extends ViewProps {
+  /** While we offer texts, "Texts are off" would contradict that. */
+  isHidden: boolean;
+  onEdit: () => void;
+}
+
+export function ContactStatus({ state, strings, act, isHidden, onEdit }: ContactStatusProps) {
   const { identity, contact, contactRefused, info } = state;
   const isEditable = canUpdateContact(state);
   const address = getContactAddress(state);
@@ -117,7 +123,7 @@ export function ContactStatus({ state, strings, act, onEdit }: ViewProps & { onE
     }
   }, [isEditable, identity?.conversationId, document.hidden, privateUpTo]);
 
-  if (state.presence?.closed && !identity?.given && !contactRefused) {
+  if ((isHidden || state.presence?.closed) && !identity?.given && !contactRefused) {
     return null;
   }
 

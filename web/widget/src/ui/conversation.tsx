@@ -40,7 +40,9 @@ export function Conversation(view: ViewProps) {
   // The prompt keeps its phone field in view, which would scroll a post-chat field away.
   const showContactPrompt = editingContact || (shouldAskForContact(state) && !hasPostChatForm);
   // Only right after a number is entered, so a visitor who declined isn't asked each time the widget opens.
-  const [isNumberNew, setIsNumberNew] = useState(!state.identity?.conversationId);
+  // A fast server may have stored the first message before this first renders.
+  const hasJustStarted = !state.identity?.conversationId || (historyUpTo === 0 && !state.contact);
+  const [isNumberNew, setIsNumberNew] = useState(hasJustStarted);
   const showTextOffer = isNumberNew && canOfferTexts(state) && !showContactPrompt && !hasPostChatForm;
 
   if (hasAgentReply && !state.paused) {
@@ -171,7 +173,7 @@ export function Conversation(view: ViewProps) {
         )}
       </div>
       <StatusNotices {...view} />
-      <ContactStatus {...view} onEdit={() => setEditingContact(true)} />
+      <ContactStatus {...view} isHidden={showTextOffer} onEdit={() => setEditingContact(true)} />
       <Composer {...view} field={composer} />
     </>
   );
