@@ -328,6 +328,8 @@ diesel::allow_tables_to_appear_in_same_query!(conversations, chat_calls);
 diesel::allow_tables_to_appear_in_same_query!(conversations, chat_handling);
 diesel::allow_tables_to_appear_in_same_query!(conversations, follow_ups);
 diesel::allow_tables_to_appear_in_same_query!(users, conversation_extras);
+diesel::allow_tables_to_appear_in_same_query!(users, chat_handling);
+diesel::allow_tables_to_appear_in_same_query!(conversation_extras, chat_handling);
 
 diesel::table! {
     __diesel_schema_migrations (version) {

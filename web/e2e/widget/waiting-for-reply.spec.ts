@@ -268,3 +268,20 @@ test("header follows closing time, and promises nothing if no one can be notifie
   server.chat.info.open = false;
   await visitor.waitFor(header.getByText("We're away right now"));
 });
+
+test("after hours, a reply replaces the away message with its author's name", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  server.chat.info.emergency_phone = PHONE;
+  await page.goto(`${server.url}/demo`);
+  await visitor.startChat("My faucet drips");
+  server.chat.setStatus({ open: false, agent: "Dana" });
+  await expect(page.locator(".notice").first()).toContainText("We're away right now");
+
+  server.chat.addAgentReply("I can come at ten");
+  await expect(page.locator(".who p")).toHaveText("Dana");
+  await expect(page.getByText("We're away right now")).toHaveCount(0);
+  await expect(page.locator(".notice a[href^='tel:']")).toBeVisible();
+});

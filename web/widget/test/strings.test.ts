@@ -1,5 +1,5 @@
 import { readdir } from "node:fs/promises";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { LOCALES } from "../src/contract.ts";
 import { STRINGS } from "../src/files/context.ts";
 import { resolveLocale } from "../src/loader/strings.ts";
@@ -42,6 +42,17 @@ test("reply times round up to at least a minute", () => {
     "3 hr",
   ]);
   expect(formatDuration(240, "de")).toBe("4 Min.");
+});
+
+test("reopening time is the business's, and names its zone only for a customer elsewhere", () => {
+  vi.useFakeTimers({ now: new Date("2027-01-05T04:00:00Z") });
+  const backAt = (zone: string) => formatBackAt("2027-01-05T17:00:00Z", en, "en", zone);
+  const ownZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+  expect(backAt("Pacific/Honolulu")).toMatch(/^Back tomorrow at 7:00\sAM HST$/);
+  expect(backAt(ownZone)).toMatch(/[AP]M$/);
+  expect(backAt("Not/AZone")).toBe(backAt(ownZone));
+  vi.useRealTimers();
 });
 
 test("reopening time includes the day unless it is today", () => {

@@ -14,7 +14,7 @@ use super::offline_replies::{customer_links, reply_visibility};
 use super::reports::IS_STAFF_STARTED;
 use crate::model::widget_state::{FirstReply, LiveView};
 use crate::run_query::RunQueryDsl;
-use crate::schema::{conversation_extras, conversations, settings, users};
+use crate::schema::{chat_handling, conversation_extras, conversations, settings, users};
 use crate::sql::SqlJson;
 
 const EPOCH: &str = "epoch";
@@ -57,6 +57,17 @@ fn columns() -> Columns {
     )
 }
 
+/// A chat that was claimed by text has a name to show only after a reply from someone with an account.
+#[diesel::dsl::auto_type(no_type_alias)]
+fn is_teammate_to_name() -> _ {
+    let by_login = conversations::assignee_id.eq(users::id.nullable());
+    let by_phone = conversations::assignee_id
+        .is_null()
+        .and(conversations::assigned_recipient_id.is_not_null())
+        .and(chat_handling::replier_id.eq(users::id.nullable()));
+    by_login.or(by_phone)
+}
+
 fn view_from_row(row: Row) -> LiveView {
     let (id, last_seq, status, urgent_since, agent, claimant, seen_by_visitor, seen_by_agent, safety_seq) =
         row;
@@ -81,7 +92,8 @@ pub(crate) async fn live_view(
     token: TokenHash,
 ) -> QueryResult<Option<LiveView>> {
     let found: Option<(Vec<u8>, Row)> = conversations::table
-        .left_join(users::table.on(conversations::assignee_id.eq(users::id.nullable())))
+        .left_join(chat_handling::table.on(chat_handling::conversation_id.eq(conversations::id)))
+        .left_join(users::table.on(is_teammate_to_name()))
         .left_join(conversation_extras::table.on(conversation_extras::conversation_id.eq(conversations::id)))
         .filter(conversations::id.eq(id))
         .select((conversations::token_hash, columns()))
@@ -108,7 +120,8 @@ pub(crate) async fn live_views_chunk(
     ids: Vec<ConversationId>,
 ) -> QueryResult<Vec<LiveView>> {
     let rows: Vec<Row> = conversations::table
-        .left_join(users::table.on(conversations::assignee_id.eq(users::id.nullable())))
+        .left_join(chat_handling::table.on(chat_handling::conversation_id.eq(conversations::id)))
+        .left_join(users::table.on(is_teammate_to_name()))
         .left_join(conversation_extras::table.on(conversation_extras::conversation_id.eq(conversations::id)))
         .filter(conversations::id.eq_any(ids))
         .select(columns())

@@ -73,6 +73,8 @@ diesel::table! {
         passed_at -> Nullable<Instant>,
         passed_by -> Nullable<Id>,
         is_passed_by_several -> Bool,
+        /// The account of whoever last replied, even by text.
+        replier_id -> Nullable<Id>,
     }
 }
 

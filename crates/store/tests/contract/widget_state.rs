@@ -2,15 +2,17 @@
 
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::{Author, ConversationStatus};
-use deskbell_store::model::conversation::ConversationChange;
+use deskbell_domain::team::recipient::{Recipient, RecipientRole};
+use deskbell_store::model::conversation::{ConversationChange, NewReply};
 use deskbell_store::model::widget_state::{FirstReply, LiveView};
 
-use crate::fixtures::{append, create_chat, expect_created, random_hash, reply, user};
+use crate::fixtures::{append, create_chat, expect_created, random_hash, recipient, reply, user};
 use crate::test_database::Db;
 
 on_both_databases![
     live_view_reflects_conversation_state,
     live_view_requires_matching_token,
+    live_view_names_a_teammate_whose_phone_is_linked,
     live_views_handles_large_batches,
     seen_seq_is_monotonic_and_bounded,
     reply_marks_earlier_messages_seen,
@@ -109,6 +111,22 @@ async fn seen_seq_is_monotonic_and_bounded(db: Db) {
     let view = db.store.live_view(id, chat.token_hash).await.unwrap().unwrap();
     assert_eq!((view.seen_by_visitor, view.seen_by_agent), (2, 1));
     assert!(!db.store.mark_seen(ConversationId::mint(&db.clock), Author::Agent, 1).await.unwrap());
+}
+
+async fn live_view_names_a_teammate_whose_phone_is_linked(db: Db) {
+    let teammate = user(&db, "dana@example.com");
+    assert!(db.store.add_user(&teammate, &db.audit_entry("user.add")).await.unwrap());
+
+    for (position, user_id, expected) in [(1, Some(teammate.id), Some(teammate.name)), (2, None, None)] {
+        let phone = Recipient { user_id, ..recipient(&db, RecipientRole::Manager, position) };
+        db.store.add_recipient(&phone, &db.audit_entry("recipient.add")).await.unwrap();
+        let chat = create_chat(&db, "Hello").await;
+        let by_text = NewReply { recipient_id: Some(phone.id), ..reply(&db, &chat, None, "At ten") };
+        db.store.create_reply(&by_text).await.unwrap();
+
+        let view = db.store.live_view(chat.conversation_id, chat.token_hash).await.unwrap().unwrap();
+        assert_eq!(view.agent, expected);
+    }
 }
 
 async fn reply_marks_earlier_messages_seen(db: Db) {

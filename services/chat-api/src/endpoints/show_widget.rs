@@ -40,6 +40,10 @@ pub(crate) struct WidgetInfo {
     /// fewer, ask them to confirm the number, then accept it.
     #[schema(example = 10)]
     phone_digits_min: usize,
+    /// The IANA time zone that the business's hours and auto-replies use. Absent if it has no business hours.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, example = "America/Chicago")]
+    time_zone: Option<String>,
     /// The greeting shown before the customer's first message, or null to use the widget's default.
     #[schema(required = true)]
     greeting: Option<String>,
@@ -108,6 +112,7 @@ pub(crate) async fn handle(
 
     let settings = state.settings.current();
     let hours = BusinessHours::new(state.settings.clone(), state.clock.clone()).availability();
+    let zone = settings.local_time_zone();
     let site = state.settings.site();
     let country = settings.country.unwrap_or(state.default_country);
     let emergency_phone = site
@@ -131,6 +136,7 @@ pub(crate) async fn handle(
         open: hours.open,
         can_notify: hours.can_notify,
         open_again_at: hours.open_again_at,
+        time_zone: zone.iana_name().filter(|_| settings.opening_hours.is_some()).map(str::to_owned),
         answers_within_s: median.map(|median| median.as_secs()),
         urgent_allowed: settings.visitor_may_mark_urgent,
         phone_digits_min: min_digits(country),

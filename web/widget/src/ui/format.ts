@@ -26,11 +26,26 @@ export function formatDay(at: Date, now: Date, locale: string): string {
   return at.toLocaleDateString(locale, { weekday: "long", day: "numeric", month: "long" });
 }
 
-/** Formats the reopening time. Omits the day if it's today, and uses the date if it's a week or more away. */
-export function formatBackAt(iso: string, strings: Strings, locale: string): string {
-  const at = new Date(iso);
-  const now = new Date();
-  const time = interpolate(strings.atTime, formatTime(at, locale));
+/**
+ * Formats the reopening time. Omits the day if it's today, and uses the date if it's a week or more away. Like the
+ * auto-reply, it uses the business's time zone, which it names if the customer's clock differs.
+ */
+export function formatBackAt(iso: string, strings: Strings, locale: string, timeZone?: string): string {
+  const instant = new Date(iso);
+  const at = wallClockIn(instant, timeZone);
+  const now = wallClockIn(new Date(), timeZone);
+
+  const isElsewhere = at.getTime() !== wallClockIn(instant).getTime();
+  const clock = isElsewhere
+    ? instant.toLocaleTimeString(locale, {
+        hour: "numeric",
+        minute: "2-digit",
+        timeZone,
+        timeZoneName: "short",
+      })
+    : formatTime(at, locale);
+  const time = interpolate(strings.atTime, clock);
+
   const days = daysBetween(now, at);
   if (days === 0) {
     return interpolate(strings.backAt, time);
@@ -41,6 +56,17 @@ export function formatBackAt(iso: string, strings: Strings, locale: string): str
   const date = days < 7 ? ({ weekday: "long" } as const) : ({ day: "numeric", month: "long" } as const);
   const template = days < 7 ? strings.backOnWeekday : strings.backOnDate;
   return interpolate(template, `${at.toLocaleDateString(locale, date)} ${time}`);
+}
+
+/** A local date that shows what the clocks in `timeZone` show at `instant`. */
+function wallClockIn(instant: Date, timeZone?: string): Date {
+  try {
+    // Swedish dates are in ISO order, which every browser parses.
+    return new Date(instant.toLocaleString("sv", { timeZone }).replace(" ", "T"));
+  } catch {
+    // An old browser may not know a new zone.
+    return wallClockIn(instant);
+  }
 }
 
 const midnight = (at: Date) => new Date(at).setHours(0, 0, 0, 0);

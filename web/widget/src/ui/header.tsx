@@ -1,4 +1,5 @@
 /** Shows the business name and availability. */
+import { isTeammateEngaged } from "../chat/engagement.ts";
 import { formatBackAt, formatDuration, interpolate } from "./format.ts";
 import { Icon } from "./icons.tsx";
 import { getConnectionError, type ViewProps } from "./view-props.ts";
@@ -47,12 +48,14 @@ function statusLine({ state, options, strings }: StatusProps) {
     return strings.markedUrgent;
   }
 
-  if (!availability.open && !presence?.alerted) {
-    const reopensAt = availability.open_again_at;
-    return withDot(reopensAt ? formatBackAt(reopensAt, strings, options.locale) : strings.away, false);
-  }
-  if (presence?.agent) {
+  const isOpen = availability.open || presence?.alerted;
+  if (presence?.agent && (isOpen || isTeammateEngaged(state))) {
     return withDot(presence.agent, true);
+  }
+  if (!isOpen) {
+    const reopensAt = availability.open_again_at;
+    const backAt = reopensAt && formatBackAt(reopensAt, strings, options.locale, info?.time_zone);
+    return withDot(backAt || strings.away, false);
   }
   if (availability.can_notify === false) {
     return withDot(strings.leaveMessage, false);

@@ -1,5 +1,6 @@
 /** Status notices shown with the messages. */
 
+import { isTeammateEngaged } from "../chat/engagement.ts";
 import { isFromTeammate } from "../chat/timeline.ts";
 import { interpolateLtr } from "./bidi.tsx";
 import { interpolate } from "./format.ts";
@@ -19,6 +20,10 @@ export function StatusNotices(view: ViewProps) {
   const last = messages[messages.length - 1];
   const isUrgent = alerted && !presence.claimed && presence.can_notify !== false;
 
+  // After hours, the emergency number is still useful once someone has replied.
+  const isAway = !open && !isTeammateEngaged(state);
+  const hasNotice = unanswered || isAway || (!open && !!info?.emergency_phone);
+
   // The auto-reply already says the same, and repeating it would push the customer's message out of view.
   const isRedundant =
     (isUrgent || (!alerted && state.contact?.offer_urgent_in_s === 0)) &&
@@ -30,10 +35,10 @@ export function StatusNotices(view: ViewProps) {
     <div ref={announceInitialContent} class="notices" role="status">
       {gone && <p class="notice">{strings.gone}</p>}
       {!connectionError && presence?.closed && <p class="notice">{strings.ended}</p>}
-      {!connectionError && !isRedundant && (unanswered || !open) && (
-        <p class={open ? "notice" : "notice alert"}>
+      {!connectionError && !isRedundant && hasNotice && (
+        <p class={isAway ? "notice alert" : "notice"}>
           {unanswered && <strong>{name ? interpolate(strings.got, name) : strings.gotIt} </strong>}
-          {!open && `${strings.away}. `}
+          {isAway && `${strings.away}. `}
           {alerted && `${urgentStatus(state, strings)} `}
           <EmergencyLink {...{ info, strings }} />
         </p>

@@ -131,6 +131,9 @@ async fn write_reply(conn: &mut Conn, reply: &NewReply, chat: &Conversation) -> 
         None => None,
     };
     lifecycle::apply(conn, chat, Event::Reply { by }, reply.now).await?;
+    if let Some(by) = by {
+        handling::record_replier(conn, chat.id, by.person.acting_as).await?;
+    }
     if chat.is_blocked {
         blocking::unblock_sender(conn, chat.id, reply.now).await?;
     }

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::lifecycle::{Claimant, Teammate};
 use deskbell_domain::conversations::owner::{Handling, Owner};
+use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
@@ -82,6 +82,19 @@ pub(crate) async fn teammate(conn: &mut Conn, person: Assignee) -> QueryResult<T
         Assignee::Recipient(phone) => phone.into(),
     };
     Ok(Teammate { id, acting_as: person })
+}
+
+/// Lets the chat widget name a teammate who replies by text.
+pub(crate) async fn record_replier(
+    conn: &mut Conn,
+    chat: ConversationId,
+    replier: Assignee,
+) -> QueryResult<()> {
+    let account = match replier {
+        Assignee::User(user) => Some(user),
+        Assignee::Recipient(phone) => recipients::linked_user(conn, phone).await?,
+    };
+    diesel::update(table::table.find(chat)).set(table::replier_id.eq(account)).execute(conn).await.map(drop)
 }
 
 pub(crate) async fn is_assignee(conn: &mut Conn, chat: &Conversation, person: Teammate) -> QueryResult<bool> {

@@ -53,6 +53,10 @@ pub(crate) async fn id_by_phone(conn: &mut Conn, phone: &str) -> QueryResult<Opt
         .optional()
 }
 
+pub(crate) async fn linked_user(conn: &mut Conn, id: RecipientId) -> QueryResult<Option<UserId>> {
+    dsl::recipients.find(id).select(dsl::user_id).first(conn).await.optional().map(Option::flatten)
+}
+
 /// The recipient linked to this user.
 pub(crate) async fn id_by_user(conn: &mut Conn, user: UserId) -> QueryResult<Option<RecipientId>> {
     dsl::recipients.filter(dsl::user_id.eq(user)).select(dsl::id).first(conn).await.optional()
