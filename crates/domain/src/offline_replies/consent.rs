@@ -20,6 +20,8 @@ pub enum TextConsent {
     CallKey,
     /// Called without pressing 1.
     CallDeclined,
+    /// Called without pressing 1, within 30 days of texting the business.
+    CallAfterText,
     /// Told a teammate, who recorded it.
     Staff,
     /// Texted the business. Recorded when staff replace the number, so that they can put it back.
@@ -35,6 +37,7 @@ crate::stable_names!(TextConsent {
     CheckboxDeclined = "checkbox-declined",
     CallKey = "call-2",
     CallDeclined = "call-declined",
+    CallAfterText = "call-after-text",
     Staff = "staff-2",
     TextedFirst = "texted-first",
     Form = "form-1",
@@ -43,7 +46,7 @@ crate::stable_names!(TextConsent {
 impl TextConsent {
     /// The records that forbid texts.
     pub const DECLINED: [Self; 2] = [Self::CheckboxDeclined, Self::CallDeclined];
-    pub const BY_CALL: [Self; 2] = [Self::CallKey, Self::CallDeclined];
+    pub const BY_CALL: [Self; 3] = [Self::CallKey, Self::CallDeclined, Self::CallAfterText];
 
     /// Consent that was given to earlier wording still counts.
     pub fn from_stored(name: &str) -> Option<Self> {

@@ -63,6 +63,7 @@ impl ConsentRecord<'_> {
             Called { .. } | ToldStaff if self.is_by_staff(phone) => Keep,
             ToldStaff => Record { choice: TextConsent::Staff, at },
             Called { agreed_at: Some(at), .. } => Record { choice: TextConsent::CallKey, at },
+            Called { .. } if self.choice == Some(TextConsent::CallAfterText) => Keep,
             Called { is_first_message: true, .. } => Record { choice: TextConsent::CallDeclined, at },
             Called { .. } | Texted => Keep,
         }

@@ -8,8 +8,7 @@ use crate::conversations::opening::without_markers;
 use crate::text::simplify::simplify;
 
 /// All lists are in the form that [`simplify`] produces.
-const PHRASES: [&str; 5] =
-    [" wrong number ", " wrong phone number ", " wrong num ", " wrong person ", " numero equivocado "];
+const PHRASES: [&str; 4] = [" wrong number ", " wrong phone number ", " wrong num ", " numero equivocado "];
 const FILLER: &str = "sorry sry apologies oops hi hey hello um uh oh ok lol haha thanks thank please pls but so and \
     buddy bud bro dude man pal sir ma maam stop i m im am think believe afraid pretty sure you u ve youve re youre your guys \
     have has got reached texted texting sent to are must may might probably definitely still again looks like \
@@ -95,6 +94,7 @@ mod tests {
         for text in [
             "Who is this?",
             "Wrong house number",
+            "Sorry wrong person",
             "You have the wrong model number",
             "Wrong number, it's 14",
             "Sorry I gave you the wrong number",

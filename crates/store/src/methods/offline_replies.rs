@@ -28,8 +28,10 @@ methods! {
     pub read may_be_stranger(id: ConversationId, text: &InboundText) -> bool => wrong_numbers;
     /// Like `settle_text`, but opts the sender out and removes their number from the chat.
     pub change settle_wrong_number(id: ConversationId, text: &InboundText, now: Timestamp) -> () => wrong_numbers;
-    /// Whether the number's owner has said that a chat wasn't theirs.
-    pub read is_wrong_number(phone: &str) -> bool => wrong_numbers;
+    /// Lets the sender of an urgent text be texted again, unless they opted out.
+    pub change lift_wrong_number(text: &InboundText) -> () => wrong_numbers;
+    /// Whether the number texted us in the 30 days before `at`.
+    pub read has_texted_lately(phone: &str, at: Timestamp) -> bool => contacts;
 
     /// `phone` is the chat's number in E.164 form. Returns false if it has changed.
     pub change record_staff_consent(chat: &Conversation, phone: &str, entry: &AuditEntry) -> bool => consent;

@@ -93,7 +93,7 @@ impl Message {
         !has_words && !self.files.is_empty() && self.files.iter().all(|file| file.kind == FileKind::Photo)
     }
 
-    pub(crate) fn is_urgent(&self) -> bool {
+    pub fn is_urgent(&self) -> bool {
         self.urgency.is_some_and(|urgency| MessageUrgency::URGENT.contains(&urgency))
     }
 

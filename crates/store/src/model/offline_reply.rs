@@ -141,11 +141,17 @@ pub enum OfflineReplyProgress {
 pub enum OptOutReason {
     /// Its owner opted out.
     Stopped,
-    /// Its owner says that somebody else entered it.
-    WrongPerson,
+    /// Its owner says that someone else entered it. They haven't opted out, so an emergency of their own lifts this.
+    WrongNumber,
+    /// The same report, as stored up to 1.4. It may have replaced an opt-out, so only START lifts it.
+    WrongNumberOrStopped,
 }
 
-deskbell_domain::stable_names!(OptOutReason { Stopped = "stopped", WrongPerson = "not_theirs" });
+deskbell_domain::stable_names!(OptOutReason {
+    Stopped = "stopped",
+    WrongNumber = "wrong_number",
+    WrongNumberOrStopped = "not_theirs",
+});
 
 /// `None` leaves a field unchanged, `Some(None)` clears it.
 #[derive(Clone, Debug, Default)]

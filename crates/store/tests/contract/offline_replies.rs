@@ -41,6 +41,7 @@ on_both_databases![
     customer_texts_do_not_block_staff_notifications,
     undelivered_chat_needs_reply_until_handled,
     customer_link_works_until_reported_as_wrong_number,
+    emergency_lifts_a_wrong_number_report_but_no_opt_out,
     inbound_text_routes_to_last_texted_chat,
     number_change_with_unseen_reply_notifies_staff_once,
     opt_out_is_confirmed_within_five_minutes_or_never,
@@ -372,7 +373,7 @@ async fn customer_link_works_until_reported_as_wrong_number(db: Db) {
 
     services.chat.mark_seen(id, Author::Visitor, 2).await.unwrap();
     assert_eq!(
-        services.chat.decline_customer_link(link, OptOutReason::WrongPerson, now).await.unwrap(),
+        services.chat.decline_customer_link(link, OptOutReason::WrongNumber, now).await.unwrap(),
         Some(id)
     );
     assert!(!services.chat.visitor_may_read(id, key).await.unwrap());
@@ -477,7 +478,7 @@ async fn emails_stop_when_unsubscribed_or_disabled(db: Db) {
     assert_eq!(previews(&sent), [("boris@example.com", "At ten")]);
     let again = replied_chat("boris@example.com").await;
     let link = TokenHash::from_bytes(link_hash(&sent[0].delivery));
-    services.chat.decline_customer_link(link, OptOutReason::WrongPerson, services.db.now()).await.unwrap();
+    services.chat.decline_customer_link(link, OptOutReason::WrongNumber, services.db.now()).await.unwrap();
     assert_eq!(services.lease_emails().await, []);
     assert_eq!(services.undelivered_reason(mistyped).await, Some(DeliveryReason::WrongAddress));
     assert_eq!(services.undelivered_reason(again).await, Some(DeliveryReason::Unsubscribed));
@@ -492,4 +493,34 @@ async fn emails_stop_when_unsubscribed_or_disabled(db: Db) {
     services.db.advance_s(120);
     services.notifier.announce_email(None, services.db.now()).await.unwrap();
     assert_eq!(services.undelivered_reason(left_over).await, Some(DeliveryReason::MailOff));
+}
+
+async fn emergency_lifts_a_wrong_number_report_but_no_opt_out(db: Db) {
+    use OptOutReason::{Stopped, WrongNumber, WrongNumberOrStopped};
+    let services = Services::new(db).await;
+    let Services { db, admin, chat, notifier, .. } = &services;
+    let earlier = db.now();
+    db.advance_s(60);
+    let later = db.now();
+
+    let cases: [(&str, &[_], bool); 5] = [
+        ("+447400123401", &[(WrongNumber, earlier)], true),
+        ("+447400123402", &[(WrongNumberOrStopped, earlier), (WrongNumber, later)], false),
+        ("+447400123403", &[(Stopped, earlier), (WrongNumber, later)], false),
+        ("+447400123404", &[(WrongNumber, earlier), (Stopped, later)], false),
+        ("+447400123405", &[(WrongNumber, later), (Stopped, earlier)], false),
+    ];
+    for (phone, requests, is_lifted) in cases {
+        for (reason, at) in requests {
+            admin.import_opt_out(phone, Some(*reason), *at).await.unwrap();
+        }
+        notifier
+            .store_inbound_sms(&InboundSms { sid: phone, ..services.sms(phone, "I smell gas") })
+            .await
+            .unwrap();
+        let texts = chat.inbound_texts(db.now(), 10).await.unwrap();
+
+        chat.lift_wrong_number(texts.iter().find(|text| text.phone == phone).unwrap()).await.unwrap();
+        assert_eq!(chat.opted_out_at(phone).await.unwrap().is_none(), is_lifted, "{requests:?}");
+    }
 }

@@ -44,7 +44,7 @@ pub(super) enum Line {
     OptOut {
         /// A phone number or an email address.
         address: String,
-        /// `stopped`, `not_theirs`, or [`OPTED_IN`]. Defaults to `stopped`.
+        /// `stopped`, `wrong_number`, `not_theirs`, or [`OPTED_IN`]. Defaults to `stopped`.
         reason: Option<String>,
         at: Timestamp,
     },

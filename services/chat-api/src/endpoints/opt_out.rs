@@ -61,7 +61,7 @@ pub(crate) async fn handle(
     let link = LinkToken::parse(&token).map_err(|_| link_not_found())?;
     let reason = match query.reason {
         Reason::Stopped => OptOutReason::Stopped,
-        Reason::NotTheirs => OptOutReason::WrongPerson,
+        Reason::NotTheirs => OptOutReason::WrongNumber,
     };
     let declined =
         run_query(state.store.decline_customer_link(link.hash(), reason, state.clock.now())).await?;

@@ -100,6 +100,11 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
         None => start_chat(state, text, is_stale, None).await?,
     };
 
+    // Only now, so that the text can't join another chat in which someone mistyped this number.
+    if stored.message.is_urgent() && !text.is_call() {
+        run_query(state.store.lift_wrong_number(text)).await?;
+    }
+
     run_query(state.store.settle_text(text, &stored.message, state.clock.now())).await?;
     hint::publish_work(&state.bus, Work::AutomaticText);
     if !text.files.is_empty() {
@@ -131,7 +136,7 @@ async fn handle_wrong_number(
             hint::publish_activity(&state.bus, chat.id, ConversationActivity::Changed);
         }
         // Saying it again doesn't start a chat.
-        None if run_query(state.store.is_wrong_number(&text.phone)).await? => {
+        None if run_query(state.store.opted_out_at(&text.phone)).await?.is_some() => {
             run_query(state.store.discard_text(text)).await?;
         }
         _ => return Ok(false),
@@ -190,17 +195,17 @@ async fn start_chat(
     };
     let locale = expired.and_then(|chat| chat.locale);
 
-    let declined_texts = text.is_call() && text.consent_at.is_none();
+    let consent = consent_without_keypress(state, text).await?;
     let visitor = Visitor {
         name: Some(name),
         phone: text.number().map(str::to_owned),
         locale: locale.or_else(|| state.settings.site().widget.locale.clone()),
-        consent: declined_texts.then_some(TextConsent::CallDeclined),
+        consent,
         ..Visitor::default()
     };
 
-    // A new chat has no earlier consent to texts.
-    let was_textable = false;
+    let was_textable = consent == Some(TextConsent::CallAfterText)
+        && state.texting(&state.settings.current()).textable_number(text.number()).is_ok();
     let first = FirstMessage {
         client_message_id: text.id,
         body: body(state, text, is_stale)?,
@@ -212,6 +217,20 @@ async fn start_chat(
         token_hash: TokenHash::NONE,
     };
     create_conversation(state, source(text), RequestTrace::generate(), first).await
+}
+
+/// `None` unless it's a call in which the caller didn't press 1. Someone who has been texting us needn't.
+async fn consent_without_keypress(
+    state: &AppState,
+    text: &InboundText,
+) -> Result<Option<TextConsent>, Problem> {
+    if !text.is_call() || text.consent_at.is_some() {
+        return Ok(None);
+    }
+
+    let is_texting_us = run_query(state.store.has_texted_lately(&text.phone, text.received_at)).await?
+        && run_query(state.store.opted_out_at(&text.phone)).await?.is_none();
+    Ok(Some(if is_texting_us { TextConsent::CallAfterText } else { TextConsent::CallDeclined }))
 }
 
 fn body(state: &AppState, text: &InboundText, is_stale: bool) -> Result<MessageBody, Problem> {

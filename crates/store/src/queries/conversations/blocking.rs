@@ -107,8 +107,8 @@ fn started_by_text() -> _ {
         .filter(messages::conversation_id.eq(customer_contacts::conversation_id))
         .filter(messages::seq.eq(1i64).and(is_by_phone().or(messages::author.eq(agent))));
     // A call doesn't confirm its number, but records it with the caller's choice about texts. So do staff.
-    let by_call = [TextConsent::CallKey, TextConsent::CallDeclined, TextConsent::Staff];
-    let by_call: Vec<&'static str> = by_call.into_iter().flat_map(TextConsent::stored_names).collect();
+    let by_call = TextConsent::BY_CALL.into_iter().chain([TextConsent::Staff]);
+    let by_call: Vec<&'static str> = by_call.flat_map(TextConsent::stored_names).collect();
     let is_caller = customer_contacts::consent_sentence
         .eq_any(by_call)
         .and(customer_contacts::consent_phone.eq(customer_contacts::phone));

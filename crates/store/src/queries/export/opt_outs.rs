@@ -6,6 +6,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::Conn;
+use super::offline_replies::suppressions;
 use crate::model::offline_reply::OptOutReason;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{blocked_numbers, opt_outs, recipients};
@@ -46,13 +47,8 @@ pub(crate) async fn import_opt_out(
     reason: Option<OptOutReason>,
     at: Timestamp,
 ) -> QueryResult<usize> {
-    let values = (opt_outs::reason.eq(reason.map(OptOutReason::as_str)), opt_outs::since.eq(at));
-    let new = diesel::insert_into(opt_outs::table).values((opt_outs::address.eq(address), values));
-    new.on_conflict_do_nothing().execute(conn).await?;
-    diesel::update(opt_outs::table.find(address).filter(opt_outs::since.lt(at)))
-        .set(values)
-        .execute(conn)
-        .await
+    let implausible_after = None;
+    suppressions::replace(conn, address, reason, at, implausible_after).await
 }
 
 pub(crate) async fn import_recipient_opt_out(

@@ -4,6 +4,7 @@ use deskbell_domain::conversations::message_input::normalize_email;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::offline_replies::TextConsent;
+use deskbell_domain::offline_replies::chat_matching::THREAD_TIMEOUT;
 use deskbell_domain::offline_replies::consent_rules::ConsentEvent;
 use deskbell_domain::phone::extract_number;
 use deskbell_domain::team::bearer_token::TokenHash;
@@ -122,6 +123,16 @@ pub(super) async fn first_texted_at(
         .await
 }
 
+pub(crate) async fn has_texted_lately(conn: &mut Conn, phone: &str, at: Timestamp) -> QueryResult<bool> {
+    let texts = customer_contacts::table
+        .inner_join(messages::table.on(messages::conversation_id.eq(customer_contacts::conversation_id)))
+        .filter(customer_contacts::phone.eq(phone).and(messages::seq.gt(customer_contacts::phone_since_seq)))
+        .filter(messages::author.eq(Author::Visitor).and(is_by_phone()))
+        .filter(not(sql::<Bool>(&reports::is_call_sql())))
+        .filter(messages::created_at.gt(at.minus(THREAD_TIMEOUT)));
+    diesel::select(diesel::dsl::exists(texts)).get_result(conn).await
+}
+
 /// Reformatting the same number doesn't count as replacing it.
 fn replaces_phone(chat: &Conversation, change: &ContactChange) -> bool {
     let number = |typed: &Option<String>| extract_number(typed.as_deref()?, change.country);
@@ -211,7 +222,7 @@ pub(crate) async fn decline_customer_link(
         };
 
         suppressions::set(conn, &phone, Some(opt_out), now, now).await?;
-        if opt_out == OptOutReason::WrongPerson {
+        if opt_out == OptOutReason::WrongNumber {
             remove_wrong_address(conn, &chat, &row, &phone, now).await?;
         }
         Ok(Some(chat.id))

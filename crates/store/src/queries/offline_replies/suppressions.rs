@@ -23,12 +23,36 @@ pub(crate) async fn set(
     at: Timestamp,
     now: Timestamp,
 ) -> QueryResult<()> {
+    replace(conn, phone, opt_out, at, Some(now.plus(OPT_OUT_SKEW_MAX))).await.map(drop)
+}
+
+/// Returns the number of rows replaced. A stored time after `implausible_after` is from a wrong clock.
+///
+/// A wrong-number report can be lifted, so an opt-out outranks it, whichever came first.
+pub(crate) async fn replace(
+    conn: &mut Conn,
+    address: &str,
+    opt_out: Option<OptOutReason>,
+    at: Timestamp,
+    implausible_after: Option<Timestamp>,
+) -> QueryResult<usize> {
     let values = (opt_outs::reason.eq(opt_out.map(OptOutReason::as_str)), opt_outs::since.eq(at));
-    let new = diesel::insert_into(opt_outs::table).values((opt_outs::address.eq(phone), values));
+    let new = diesel::insert_into(opt_outs::table).values((opt_outs::address.eq(address), values));
     new.on_conflict_do_nothing().execute(conn).await?;
-    let is_clock_skewed = opt_outs::since.gt(now.plus(OPT_OUT_SKEW_MAX));
-    let earlier = opt_outs::table.find(phone).filter(opt_outs::since.le(at).or(is_clock_skewed));
-    diesel::update(earlier).set(values).execute(conn).await.map(drop)
+
+    let row = opt_outs::table.find(address);
+    let is_earlier = opt_outs::since.le(at).or(opt_outs::since.nullable().gt(implausible_after));
+    let is_wrong_number = opt_outs::reason.eq(OptOutReason::WrongNumber.as_str());
+    match opt_out {
+        None => diesel::update(row.filter(is_earlier)).set(values).execute(conn).await,
+        Some(OptOutReason::WrongNumber) => {
+            let has_not_opted_out = opt_outs::reason.is_null().or(is_wrong_number);
+            diesel::update(row.filter(is_earlier).filter(has_not_opted_out)).set(values).execute(conn).await
+        }
+        Some(OptOutReason::Stopped | OptOutReason::WrongNumberOrStopped) => {
+            diesel::update(row.filter(is_earlier.or(is_wrong_number))).set(values).execute(conn).await
+        }
+    }
 }
 
 pub(crate) async fn stop_texting(conn: &mut Conn, phone: &str, entry: &AuditEntry) -> QueryResult<()> {

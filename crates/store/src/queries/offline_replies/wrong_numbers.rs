@@ -56,7 +56,7 @@ pub(crate) async fn settle_wrong_number(
 ) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
         let locked = reachability::lock(conn, id).await?;
-        suppressions::set(conn, &text.phone, Some(OptOutReason::WrongPerson), text.received_at, now).await?;
+        suppressions::set(conn, &text.phone, Some(OptOutReason::WrongNumber), text.received_at, now).await?;
 
         // The number may have just been corrected.
         if let Some((chat, row)) = locked.filter(|(_, row)| row.phone.as_ref() == Some(&text.phone)) {
@@ -67,8 +67,11 @@ pub(crate) async fn settle_wrong_number(
     .await
 }
 
-pub(crate) async fn is_wrong_number(conn: &mut Conn, phone: &str) -> QueryResult<bool> {
-    let reported =
-        opt_outs::table.find(phone).filter(opt_outs::reason.eq(OptOutReason::WrongPerson.as_str()));
-    diesel::select(diesel::dsl::exists(reported)).get_result(conn).await
+/// The report was about someone else's chat, which stays closed to them: its number and links are gone.
+pub(crate) async fn lift_wrong_number(conn: &mut Conn, text: &InboundText) -> QueryResult<()> {
+    let earlier_report = opt_outs::table
+        .find(&text.phone)
+        .filter(opt_outs::reason.eq(OptOutReason::WrongNumber.as_str()))
+        .filter(opt_outs::since.le(text.received_at));
+    diesel::update(earlier_report).set(opt_outs::reason.eq(None::<&str>)).execute(conn).await.map(drop)
 }
