@@ -22,7 +22,7 @@ const NOW: &[&str] = &[
 ];
 
 const NO_RUSH: &[&str] = &["no rush", "no hurry", "sin prisa", "no hay prisa"];
-const SOMEONE_ELSE_IS: &[&str] = &["is in", "s in", "seems in", "they re in", "they are in"];
+const SOMEONE_ELSE_IS: &[&str] = &["is in", "s in", "seems in", "they re in", "are in"];
 
 /// At least a season ago. Dates such as "two years ago" are parsed instead.
 #[rustfmt::skip]
@@ -83,7 +83,8 @@ impl<'a> Cancellation<'a> {
         };
         // "My landlord is in no rush" is a complaint.
         let is_their_own = |cue: Mention<'_>| {
-            !SOMEONE_ELSE_IS.iter().any(|lead_in| strip_suffix(cue.before, lead_in).is_some())
+            let follows = |lead_in: &&str| strip_suffix(cue.before, lead_in).is_some();
+            follows(&"we are in") || !SOMEONE_ELSE_IS.iter().any(follows)
         };
 
         let counts = |cue| is_about_the_problem(cue) && is_their_own(cue);

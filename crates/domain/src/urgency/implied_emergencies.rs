@@ -69,7 +69,7 @@ pub(super) const SITUATIONS: &[(&str, &[&str])] = &[
     ]),
     ("hit the gas line", &[
         "gas|propane",
-        "hit the|hit a|hit our|nicked|snapped|severed|ruptured|hissing|whistling|escaping|bubbles|\
+        "hit the|hit a|hit our|nicked|cracked|snapped|severed|ruptured|hissing|whistling|escaping|bubbles|\
             odor|propane leaking|propane leak|backed into|rusted through",
     ]),
     ("drilled into a pipe", &[

@@ -101,6 +101,12 @@ impl Rule {
                 return false;
             }
         }
+        let is_about_other_cracks = matches!(self, Self::Situation(_))
+            && !mentions.is_empty()
+            && mentions.iter().all(|mention| narrowing::is_other_crack(*mention, clauses));
+        if is_about_other_cracks {
+            return false;
+        }
         if !self.is_built_in() {
             return true;
         }

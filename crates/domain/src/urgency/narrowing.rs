@@ -2,7 +2,7 @@
 //!
 //! Owners' saved lists hold copies of the built-in phrases, so narrow a phrase here instead of rewording it.
 
-use super::clauses::{Mention, is_among, strip_prefix, strip_suffix};
+use super::clauses::{Clauses, Mention, is_among, strip_prefix, strip_suffix};
 use super::negation::is_negated;
 
 /// "Pipe burst" matches "the pipe has just now burst".
@@ -52,11 +52,18 @@ const FIRE_THINGS: &str = "pit place brick sprinkler extinguisher door rated blo
     alarm detector damage safety hazard risk inspection marshal station escape protection suppression insurance resistant ant island";
 const SMOKE_THINGS: &str = "detector alarm test damage stain free chamber shop co carbon";
 
-/// It's ordinary for these to buzz, unless the same clause names wiring.
+/// It's ordinary for these to buzz.
 const APPLIANCES: &str = "fan light bulb fixture dimmer doorbell thermostat fridge refrigerator freezer dryer washer \
-    dishwasher disposal microwave oven furnace heater ac unit pump";
-const WIRING: &str = "breaker panel fuse box meter outlet socket receptacle plug switch wire wiring";
-/// After "cracked", these say that it isn't the gas line.
+    dishwasher disposal microwave oven furnace heater ac pump";
+/// In the same clause as an appliance, these make its buzzing worrying after all.
+const WIRING_TROUBLE: &str =
+    "breaker panel fuse fusebox box meter outlet socket receptacle plug switch wire wiring hot dripping";
+/// After these, an appliance only says where: "the alarm by the furnace".
+const PLACES: &str = "by to near behind beside under above";
+
+const GAS_PARTS: &str =
+    "line pipe piping hose tubing flex main connector fitting valve shutoff meter regulator flue propane";
+/// Beside "cracked", these say that it isn't a gas part.
 const FIXTURES: &str = "toilet sink tub bathtub shower tile faucet drain window";
 
 const DETECTORS: &str = "detector detectors alarm alarms sensor sensors monitor detectores detetor";
@@ -108,11 +115,7 @@ pub(super) fn is_lookalike(words: &[String], index: usize) -> bool {
             names_service && !is_requested(word)
         }
         "urgent" | "dringend" => word.next() == "care" || follows_any(word, &["is it", "est ce", "ist es"]),
-        "buzzing" | "buzzes" | "buzzed" => {
-            let mentions = |things| words.iter().any(|other| is_among(other.trim_end_matches('s'), things));
-            mentions(APPLIANCES) && !mentions(WIRING)
-        }
-        "cracked" => is_followed_by(word, FIXTURES),
+        "buzzing" | "buzzes" | "buzzed" => is_buzzing_appliance(words),
         "no" => is_lesser_outage(word),
         "burned" | "burnt" | "burns" => word.next() == "out",
         other => UNRELATED_FORMS.contains(&other),
@@ -121,11 +124,10 @@ pub(super) fn is_lookalike(words: &[String], index: usize) -> bool {
     is_other_meaning || names_working_part(word)
 }
 
-/// "No hot water in the basement" isn't a flood, and "a cracked sink and a new gas line" isn't a leak.
+/// "No hot water in the basement" isn't a flood, and "prevent a sewer backup" isn't a backup.
 pub(super) fn starts_with_lookalike(rewording: Mention<'_>) -> bool {
     match rewording.first() {
         "water" => follows_any(rewording, &["hot", "cold", "running", "prevent", "off", "off the"]),
-        "cracked" => is_followed_by(Mention { after: &rewording.words[1..], ..rewording }, FIXTURES),
         "sewer" | "septic" => follows_any(rewording, &["prevent", "prevent a", "prevent another"]),
         _ => false,
     }
@@ -147,10 +149,28 @@ fn names_working_part(word: Mention<'_>) -> bool {
     names_part && !word.before.iter().chain(word.after).any(is_failure)
 }
 
+/// Whether it's a "cracked" that can't be about the gas: "a gas water heater, and a cracked toilet".
+pub(super) fn is_other_crack(event: Mention<'_>, clauses: &Clauses) -> bool {
+    let mut words = clauses.iter().flat_map(|clause| &clause.words);
+    let names_gas_part = words.any(|word| is_among(word.trim_end_matches('s'), GAS_PARTS));
+    let is_fixture = is_followed_by(event, FIXTURES)
+        || matches!(event.before, [.., subject, verb] if is_among(subject, FIXTURES) && is_among(verb, "is s"));
+
+    event.words == ["cracked"] && (!names_gas_part || is_fixture)
+}
+
+fn is_buzzing_appliance(clause: &[String]) -> bool {
+    let is_any = |word: &String, things| is_among(word.trim_end_matches('s'), things);
+    let mut before_place = clause.iter().take_while(|word| !is_among(word, PLACES));
+
+    before_place.any(|word| is_any(word, APPLIANCES))
+        && !clause.iter().any(|word| is_any(word, WIRING_TROUBLE))
+}
+
 /// "No hot water", or "no water pressure in the shower".
 fn is_lesser_outage(no: Mention<'_>) -> bool {
     let is_one_fixture = strip_prefix(no.after, "water pressure in")
-        .is_some_and(|place| !place.iter().any(|word| is_among(word, "house home building any")));
+        .is_some_and(|place| !place.iter().any(|word| is_among(word, "house home building any anywhere")));
 
     is_one_fixture || strip_prefix(no.after, "hot water").is_some()
 }

@@ -32,15 +32,6 @@ const REWORDINGS: &[(&str, &[&str])] = &[
         "there is|s gas in",
         "theres gas in",
     ]),
-    ("hit the gas line", &[
-        "cracked ... gas|propane ... line|lines|pipe|pipes|hose|connector",
-        "cracked ... line|lines|pipe|pipes|hose|connector ... gas|propane",
-        "gas|propane ... line|lines|pipe|pipes|hose|connector ... cracked",
-        "line|lines|pipe|pipes|hose|connector ... gas|propane ... cracked",
-        "crack in the|a|my|our gas|propane line|pipe|hose",
-        "cracked ... gas|propane valve|meter|regulator",
-        "gas|propane ... valve|meter|regulator ... cracked",
-    ]),
     ("flood", &[
         "water in|into basement|cellar",
         "water in|into the|my|our|his|her|their basement|cellar",
@@ -65,6 +56,7 @@ const REWORDINGS: &[(&str, &[&str])] = &[
         "not have|had|got power|electricity",
         "not have|had|got any power|electricity",
         "no lights|heat|water or power|electricity",
+        "heat or power",
     ]),
     ("no heating", &[
         "without|lost heat|heating",

@@ -34,7 +34,13 @@ fn buzzing_and_flickering_are_not_smoke() {
     );
     assert_all(
         &Verdict::Urgent,
-        &["The breaker panel is buzzing", "Buzzing from an outlet", "I checked the panel. It's buzzing"],
+        &[
+            "The breaker panel is buzzing",
+            "Buzzing from an outlet",
+            "The CO detector by the furnace is buzzing",
+            "The dryer is buzzing and smells hot",
+            "I checked the panel. It's buzzing",
+        ],
     );
     assert_all(&Verdict::Hazard, &["The fan is buzzing and smoking"]);
 }
@@ -45,6 +51,8 @@ fn cracked_is_a_hazard_only_for_a_gas_line() {
         &Verdict::Routine,
         &[
             "I'd like a quote on a gas water heater and to replace a cracked toilet",
+            "I need a gas water heater. Also the toilet is cracked",
+            "Need a gas line run, and my toilet is cracked",
             "A cracked sink and a new gas line",
             "Run a gas line to the grill and fix a cracked sink",
         ],
@@ -53,6 +61,8 @@ fn cracked_is_a_hazard_only_for_a_gas_line() {
         &Verdict::Hazard,
         &[
             "Cracked gas pipe",
+            "The gas line is old. It cracked when I moved the stove",
+            "The gas main cracked",
             "My gas line to the dryer cracked",
             "We cracked an underground gas line",
             "The hose on the propane heater is cracked",
@@ -88,12 +98,16 @@ fn only_the_customer_can_be_in_no_rush() {
         &[
             "The bathroom is flooding and my landlord is in no rush",
             "Water leak, and the super's in no hurry",
-            "Burst pipe and they are in no rush to fix it",
+            "Burst pipe and the landlords are in no rush to fix it",
         ],
     );
     assert_all(
         &Verdict::Routine,
-        &["Small water leak, I'm in no rush", "Water leak. We're really in no hurry"],
+        &[
+            "Small water leak, I'm in no rush",
+            "Water leak, we are in no rush",
+            "Water leak. We're really in no hurry",
+        ],
     );
 }
 
