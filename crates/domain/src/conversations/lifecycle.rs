@@ -187,9 +187,7 @@ impl Change {
 impl Change {
     fn reply(&mut self, by: Option<Claimant>) {
         let is_emergency = self.chat.is_open_emergency(self.now);
-        if is_emergency
-            && by.is_some_and(|by| self.handling.stands_aside(by.person.id, self.chat.waiting_since))
-        {
+        if is_emergency && by.is_some_and(|by| self.handling.stands_aside(by.person.id, self.now)) {
             self.chat.first_reply_at.get_or_insert(self.now);
             return;
         }

@@ -11,6 +11,8 @@ use crate::time::Timestamp;
 pub const OWNERSHIP: Duration = Duration::from_hours(12);
 /// An emergency's claimant who hasn't reached the customer by then may have fallen asleep.
 pub(crate) const CLAIM_CHECK: Duration = Duration::from_mins(30);
+/// For this long after a teammate acts on a passed emergency, the passer's replies are probably about the handoff.
+const HANDOFF: Duration = Duration::from_hours(1);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Owner {
@@ -108,12 +110,11 @@ impl Handling {
     /// Whether a reply from this teammate leaves the emergency as it is. "Someone else will call you" mustn't stop the
     /// search for that someone, or take the chat from them. We remember only one passer, so after two, it takes a claim
     /// from anyone.
-    pub fn stands_aside(&self, teammate: TeammateId, waiting_since: Option<Timestamp>) -> bool {
+    pub fn stands_aside(&self, teammate: TeammateId, now: Timestamp) -> bool {
         let may_have_passed = self.is_passed_by_several || self.passed_by == Some(teammate);
 
-        // Once the customer needs something new from the teammate who took over, anyone may reply to that.
-        let has_new_wait = waiting_since > Some(self.handled_at);
-        may_have_passed && self.handler_id.is_none_or(|handler| handler != teammate && !has_new_wait)
+        let has_just_taken_over = |handler| handler != teammate && now.since(self.handled_at) < HANDOFF;
+        may_have_passed && self.handler_id.is_none_or(has_just_taken_over)
     }
 
     #[must_use]

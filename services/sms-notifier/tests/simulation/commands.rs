@@ -163,6 +163,7 @@ async fn passers_reply_leaves_the_chat_with_the_teammate_who_took_it() {
         let mut system = mia_has_refused().await;
         expect(&mut system, &[("PASS", "alerting")]).await;
         respond_to(&mut system, LEO, leos_text).await;
+        announce(&mut system, ADA, "How long?").await;
 
         let receipt = respond_to(&mut system, MIA, "Ada someone will call you shortly").await;
         assert!(receipt.contains("Your teammate still has it"), "{receipt}");

@@ -44,7 +44,7 @@ pub(crate) async fn pass_status(
     }
 
     let handling = handling::load(conn, chat, now).await?;
-    if handling.stands_aside(handling::teammate(conn, person).await?.id, chat.waiting_since) {
+    if handling.stands_aside(handling::teammate(conn, person).await?.id, now) {
         let is_taken = handling.owner(chat.status, now).handler().is_some();
         return Ok(if is_taken { PassStatus::TakenOver } else { PassStatus::Passed });
     }

@@ -117,12 +117,24 @@ pub(super) fn advice(question: &SmsQuestion) -> String {
         return ". For someone new, use New text in Live Chat".to_owned();
     }
 
-    let pass = if question.can_pass { ". Can't go? Text PASS" } else { "" };
+    let pass = if question.can_pass { offer_to_pass(&question.options) } else { String::new() };
     match question.options.first() {
         Some(example) if question.has_tip => {
             format!("{pass}. Next time, start with the name: \"{}, on my way\"", example.label)
         }
-        _ => pass.to_owned(),
+        _ => pass,
+    }
+}
+
+/// With a second urgent chat, a bare `PASS` would only draw another question.
+fn offer_to_pass(options: &[OfferedCustomer]) -> String {
+    match options {
+        [likeliest, others @ ..]
+            if others.iter().any(|other| other.customer.conversation.urgent_since.is_some()) =>
+        {
+            format!(". Can't go? Text \"{} PASS\"", likeliest.label)
+        }
+        _ => ". Can't go? Text PASS".to_owned(),
     }
 }
 
