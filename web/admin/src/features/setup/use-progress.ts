@@ -24,13 +24,14 @@ export function useProgress(isLoggedIn: boolean): Progress | undefined {
   }
 
   const texts = settings?.customer_texts;
-  const needsTerms = settings?.needs_text_terms && texts?.enabled;
+  // The country isn't known until the account exists, and it's better to drop a step then than to add one.
+  const needsTerms = !settings || (settings.needs_text_terms && texts?.enabled);
 
   return {
     account: isLoggedIn,
     phone: Boolean(recipients?.length),
     hours: Boolean(settings && routing && hasNightSettings(settings, routing)),
-    terms: needsTerms ? Boolean(texts.terms_url && texts.privacy_url) : undefined,
+    terms: needsTerms ? Boolean(texts?.terms_url && texts.privacy_url) : undefined,
     twilio: Boolean(senders?.can_text),
     test: Boolean(test.data?.deliveries.some((sent) => isText(sent) && sent.step === "delivered")),
     website: Boolean(websites?.length),
