@@ -182,6 +182,8 @@ for (const blockSockets of [false, true]) {
     Object.assign(server.chat, { isExpired: true, blockSockets });
     await clickButton(page, "Open chat");
     await expect(page.locator(".bubble")).toHaveText(MESSAGES);
+    await page.reload();
+    await expect(page.locator(".bubble")).toHaveText(MESSAGES);
 
     await visitor.send("Go ahead with it");
     await expect

@@ -20,6 +20,9 @@ function setLocale(tag: string): void {
   deskbell?.update({ locale });
 }
 
+/** Saved in the tab's history, so that it survives a reload. */
+type LinkVisit = Pick<LinkOpened, "locale">;
+
 function enter(key?: ConversationKey): void {
   // The loader may be blocked, or cached from an older release.
   if (!deskbell?.enter) {
@@ -50,9 +53,17 @@ function saveConversation(opened: LinkOpened): ConversationKey {
   return key;
 }
 
+/** Phones reload background tabs, and that doesn't end a visit that started from a link. */
+function resumeLinkVisit(): ConversationKey | undefined {
+  const { identity } = createBrowserStorage(() => undefined).load();
+  return identity?.conversationId
+    ? { conversationId: identity.conversationId, token: identity.token }
+    : undefined;
+}
+
 function openChat(opened?: LinkOpened): void {
-  // Save the locale in history state so it survives a reload.
-  history.replaceState(opened?.locale, "", new URL("chat", base));
+  const visit: LinkVisit | undefined = opened && { locale: opened.locale };
+  history.replaceState(visit, "", new URL("chat", base));
   if (opened?.locale) {
     setLocale(opened.locale);
   }
@@ -60,7 +71,8 @@ function openChat(opened?: LinkOpened): void {
 }
 
 applyAccent(root, dataset.colour ?? "");
-setLocale(history.state || root.lang || navigator.language);
+const linkVisit: LinkVisit | null = history.state;
+setLocale(linkVisit?.locale || root.lang || navigator.language);
 
 // Messaging apps can include trailing punctuation in a link.
 const token = /^c\/([\w-]*)/.exec(location.pathname.slice(base.pathname.length))?.[1];
@@ -68,7 +80,7 @@ const byEmail = /[?&]by=mail\b/.test(location.search);
 const locale = resolveLocale(root.lang);
 const strings = { ...STRINGS[locale], ...(byEmail && EMAIL_STRINGS[locale]) };
 if (token === undefined) {
-  enter();
+  enter(linkVisit ? resumeLinkVisit() : undefined);
 } else {
   showLinkLanding(new URL(`api/v1/links/${token}`, base), strings, openChat);
 }
