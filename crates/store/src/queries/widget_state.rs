@@ -57,15 +57,15 @@ fn columns() -> Columns {
     )
 }
 
-/// A chat that was claimed by text has a name to show only after a reply from someone with an account.
+/// Whoever has replied since the chat was assigned, or else the assignee. A phone has no name to show without an account.
 #[diesel::dsl::auto_type(no_type_alias)]
 fn is_teammate_to_name() -> _ {
-    let by_login = conversations::assignee_id.eq(users::id.nullable());
-    let by_phone = conversations::assignee_id
-        .is_null()
-        .and(conversations::assigned_recipient_id.is_not_null())
-        .and(chat_handling::replier_id.eq(users::id.nullable()));
-    by_login.or(by_phone)
+    let is_assigned =
+        conversations::assignee_id.is_not_null().or(conversations::assigned_recipient_id.is_not_null());
+    let is_replier = is_assigned.and(chat_handling::replier_id.eq(users::id.nullable()));
+    let is_assignee =
+        chat_handling::replier_id.is_null().and(conversations::assignee_id.eq(users::id.nullable()));
+    is_replier.or(is_assignee)
 }
 
 fn view_from_row(row: Row) -> LiveView {

@@ -73,7 +73,7 @@ diesel::table! {
         passed_at -> Nullable<Instant>,
         passed_by -> Nullable<Id>,
         is_passed_by_several -> Bool,
-        /// The account of whoever last replied, even by text.
+        /// The account of whoever last replied, even by text. Cleared when the chat changes hands.
         replier_id -> Nullable<Id>,
     }
 }

@@ -3,7 +3,8 @@
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::team::recipient::{Recipient, RecipientRole};
-use deskbell_store::model::conversation::{ConversationChange, NewReply};
+use deskbell_store::model::conversation::{Assignee, ConversationChange, NewReply};
+use deskbell_store::model::user::User;
 use deskbell_store::model::widget_state::{FirstReply, LiveView};
 
 use crate::fixtures::{append, create_chat, expect_created, random_hash, recipient, reply, user};
@@ -12,6 +13,7 @@ use crate::test_database::Db;
 on_both_databases![
     live_view_reflects_conversation_state,
     live_view_requires_matching_token,
+    live_view_names_the_replier_until_the_chat_changes_hands,
     live_view_names_a_teammate_whose_phone_is_linked,
     live_views_handles_large_batches,
     seen_seq_is_monotonic_and_bounded,
@@ -127,6 +129,33 @@ async fn live_view_names_a_teammate_whose_phone_is_linked(db: Db) {
         let view = db.store.live_view(chat.conversation_id, chat.token_hash).await.unwrap().unwrap();
         assert_eq!(view.agent, expected);
     }
+}
+
+async fn live_view_names_the_replier_until_the_chat_changes_hands(db: Db) {
+    let chat = create_chat(&db, "Hello").await;
+    let id = chat.conversation_id;
+    let [tina, sam, luis] = ["Tina", "Sam", "Luis"].map(|name| User {
+        name: name.to_owned(),
+        ..user(&db, &format!("{}@example.com", name.to_lowercase()))
+    });
+    for teammate in [&tina, &sam, &luis] {
+        assert!(db.store.add_user(teammate, &db.audit_entry("user.add")).await.unwrap());
+    }
+    let assign = async |to: &User| {
+        let change = ConversationChange::Assign(Assignee::User(to.id));
+        db.store.change_conversation(id, change, &db.audit_entry("conversation")).await.unwrap();
+    };
+    let name = async || db.store.live_view(id, chat.token_hash).await.unwrap().unwrap().agent.unwrap();
+
+    assign(&tina).await;
+    db.store
+        .create_reply(&NewReply { author_id: Some(sam.id), ..reply(&db, &chat, None, "At ten") })
+        .await
+        .unwrap();
+    assert_eq!(name().await, "Sam");
+
+    assign(&luis).await;
+    assert_eq!(name().await, "Luis");
 }
 
 async fn reply_marks_earlier_messages_seen(db: Db) {

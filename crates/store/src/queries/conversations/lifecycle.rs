@@ -2,7 +2,7 @@
 
 use deskbell_domain::conversations::lifecycle::{self, Change, Chat, Event, Refusal};
 use deskbell_domain::conversations::owner::Handling;
-use deskbell_domain::{ConversationId, Timestamp};
+use deskbell_domain::{ConversationId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
@@ -72,6 +72,10 @@ async fn save(conn: &mut Conn, id: ConversationId, before: &Chat, change: &Chang
     }
     if change.effects.saves_handling {
         save_handling(conn, id, change.handling, change.now).await?;
+    }
+    if before.assignee() != change.chat.assignee() {
+        let cleared = chat_handling::replier_id.eq(None::<UserId>);
+        diesel::update(chat_handling::table.find(id)).set(cleared).execute(conn).await?;
     }
     if change.effects.drops_undelivered_reply {
         let cleared = customer_contacts::undelivered_reason.eq(None::<&str>);
