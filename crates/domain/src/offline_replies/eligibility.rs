@@ -76,7 +76,7 @@ impl OfflineReplyPolicy<'_> {
 
         let mut allowed = self.settings.customer_texts.countries.iter().chain([&country]);
         let is_allowed_country =
-            number.country().is_some_and(|theirs| allowed.any(|ours| theirs.is_domestic_to(*ours)));
+            number.country().is_some_and(|theirs| allowed.any(|ours| theirs.is_part_of(*ours)));
         if !is_allowed_country {
             return Err(DeliveryReason::Country);
         }

@@ -42,7 +42,6 @@ fn only_domestic_mobile_numbers_are_texted() {
         ("US", "555-0101", Err(NotTextable)),
         ("US", "787 234 5678", Ok("+17872345678")),
         ("US", "671 300 1234", Ok("+16713001234")),
-        ("PR", "415 555 0101", Ok("+14155550101")),
         ("CA", "787 234 5678", Err(DeliveryReason::Country)),
         ("US", "876 210 1234", Err(DeliveryReason::Country)),
         ("US", "+44 7400 123456", Err(DeliveryReason::Country)),

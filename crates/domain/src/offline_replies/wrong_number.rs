@@ -8,11 +8,17 @@ use crate::conversations::opening::without_markers;
 use crate::text::simplify::simplify;
 
 /// All lists are in the form that [`simplify`] produces.
-const PHRASES: [&str; 4] = [" wrong number ", " wrong phone number ", " wrong num ", " numero equivocado "];
+const PHRASES: [&str; 5] = [
+    " wrong number ",
+    " wrong phone number ",
+    " wrong num ",
+    " you have the wrong person ",
+    " numero equivocado ",
+];
 const FILLER: &str = "sorry sry apologies oops hi hey hello um uh oh ok lol haha thanks thank please pls but so and \
     buddy bud bro dude man pal sir ma maam stop i m im am think believe afraid pretty sure you u ve youve re youre your guys \
     have has got reached texted texting sent to are must may might probably definitely still again looks like \
-    who whos this dis is it its s the a lo siento disculpe perdon creo que tiene tienes el";
+    who whos this dis is it its s the a wrong person lo siento disculpe perdon creo que tiene tienes el";
 /// These may begin what else a stranger says: "No Tom here", "I didn't call a plumber".
 const DENIALS: &str = "no not nobody never isn isnt don dont didn didnt";
 /// "I have the wrong number" is the sender's own mistake.
@@ -73,6 +79,8 @@ mod tests {
             "Ma'am you have the wrong number. Have a nice day",
             "STOP wrong number",
             "Wrong number, this is Linda",
+            "You have the wrong person",
+            "Wrong person. Wrong number",
             "Lo siento, número equivocado",
         ] {
             assert!(says_wrong_number(text), "{text}");

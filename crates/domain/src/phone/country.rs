@@ -30,9 +30,9 @@ impl Country {
     }
 
     /// Like `==`, but US territories count as the US, whose numbering plan and carriers they share.
-    pub fn is_domestic_to(self, other: Self) -> bool {
-        let is_us = |country: Self| matches!(country.code(), "US" | "PR" | "VI" | "GU" | "AS" | "MP");
-        self == other || (is_us(self) && is_us(other))
+    pub fn is_part_of(self, other: Self) -> bool {
+        let is_us_territory = matches!(self.code(), "PR" | "VI" | "GU" | "AS" | "MP");
+        self == other || (is_us_territory && other == Self::US)
     }
 
     pub(super) const fn from_id(id: phonenumber::country::Id) -> Self {

@@ -31,7 +31,7 @@ methods! {
     /// Lets the sender of an urgent text be texted again, unless they opted out.
     pub change lift_wrong_number(text: &InboundText) -> () => wrong_numbers;
     /// Whether the number texted us in the 30 days before `at`.
-    pub read has_texted_lately(phone: &str, at: Timestamp) -> bool => contacts;
+    pub read has_texted_lately(phone: &str, default_country: Country, at: Timestamp) -> bool => contacts;
 
     /// `phone` is the chat's number in E.164 form. Returns false if it has changed.
     pub change record_staff_consent(chat: &Conversation, phone: &str, entry: &AuditEntry) -> bool => consent;

@@ -228,8 +228,10 @@ async fn consent_without_keypress(
         return Ok(None);
     }
 
-    let is_texting_us = run_query(state.store.has_texted_lately(&text.phone, text.received_at)).await?
-        && run_query(state.store.opted_out_at(&text.phone)).await?.is_none();
+    let is_texting_us =
+        run_query(state.store.has_texted_lately(&text.phone, state.default_country, text.received_at))
+            .await?
+            && run_query(state.store.opted_out_at(&text.phone)).await?.is_none();
     Ok(Some(if is_texting_us { TextConsent::CallAfterText } else { TextConsent::CallDeclined }))
 }
 

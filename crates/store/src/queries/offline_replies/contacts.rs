@@ -6,7 +6,7 @@ use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::offline_replies::chat_matching::THREAD_TIMEOUT;
 use deskbell_domain::offline_replies::consent_rules::ConsentEvent;
-use deskbell_domain::phone::extract_number;
+use deskbell_domain::phone::{Country, extract_number};
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
@@ -14,7 +14,9 @@ use diesel::dsl::{not, sql};
 use diesel::prelude::*;
 use diesel::sql_types::Bool;
 
-use super::{Conn, audit, consent, customer_links, reachability, reports, suppressions, undelivered};
+use super::{
+    Conn, audit, consent, customer_links, customer_texts, reachability, reports, suppressions, undelivered,
+};
 use crate::model::conversation::Conversation;
 use crate::model::message::is_by_phone;
 use crate::model::offline_reply::{
@@ -123,13 +125,30 @@ pub(super) async fn first_texted_at(
         .await
 }
 
-pub(crate) async fn has_texted_lately(conn: &mut Conn, phone: &str, at: Timestamp) -> QueryResult<bool> {
+/// A text from before the number's owner left a consent checkbox empty doesn't count.
+pub(crate) async fn has_texted_lately(
+    conn: &mut Conn,
+    phone: &str,
+    default_country: Country,
+    at: Timestamp,
+) -> QueryResult<bool> {
+    let earliest = at.minus(THREAD_TIMEOUT);
+    let entered = customer_texts::chats_with_entered_number(conn, phone, earliest, default_country).await?;
+    let entered: Vec<_> = entered.iter().map(|chat| chat.id).collect();
+    let declined_at: Option<Timestamp> = customer_contacts::table
+        .filter(customer_contacts::conversation_id.eq_any(entered).or(customer_contacts::phone.eq(phone)))
+        .filter(customer_contacts::consent_sentence.eq(TextConsent::CheckboxDeclined))
+        .select(diesel::dsl::max(customer_contacts::consent_at))
+        .first(conn)
+        .await?;
+    let since = declined_at.map_or(earliest, |at| at.max(earliest));
+
     let texts = customer_contacts::table
         .inner_join(messages::table.on(messages::conversation_id.eq(customer_contacts::conversation_id)))
         .filter(customer_contacts::phone.eq(phone).and(messages::seq.gt(customer_contacts::phone_since_seq)))
         .filter(messages::author.eq(Author::Visitor).and(is_by_phone()))
         .filter(not(sql::<Bool>(&reports::is_call_sql())))
-        .filter(messages::created_at.gt(at.minus(THREAD_TIMEOUT)));
+        .filter(messages::created_at.gt(since));
     diesel::select(diesel::dsl::exists(texts)).get_result(conn).await
 }
 
