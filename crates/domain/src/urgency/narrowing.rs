@@ -56,14 +56,13 @@ const SMOKE_THINGS: &str = "detector alarm test damage stain free chamber shop c
 const APPLIANCES: &str = "fan light bulb fixture dimmer doorbell thermostat fridge refrigerator freezer dryer washer \
     dishwasher disposal microwave oven furnace heater ac pump";
 /// In the same clause as an appliance, these make its buzzing worrying after all.
-const WIRING_TROUBLE: &str =
-    "breaker panel fuse fusebox box meter outlet socket receptacle plug switch wire wiring hot dripping";
+const WORRYING: &str = "alarm detector breaker panel fuse fusebox box meter outlet socket receptacle plug switch \
+    wire wiring hot dripping";
 /// After these, an appliance only says where: "the alarm by the furnace".
 const PLACES: &str = "by to near behind beside under above";
 
-const GAS_PARTS: &str =
-    "line pipe piping hose tubing flex main connector fitting valve shutoff meter regulator flue propane";
-/// Beside "cracked", these say that it isn't a gas part.
+const GAS_PARTS: &str = "line pipe piping hose tubing flex main supply connector coupling fitting valve shutoff meter regulator flue propane";
+/// After "cracked", these say that it isn't a gas part.
 const FIXTURES: &str = "toilet sink tub bathtub shower tile faucet drain window";
 
 const DETECTORS: &str = "detector detectors alarm alarms sensor sensors monitor detectores detetor";
@@ -153,18 +152,15 @@ fn names_working_part(word: Mention<'_>) -> bool {
 pub(super) fn is_other_crack(event: Mention<'_>, clauses: &Clauses) -> bool {
     let mut words = clauses.iter().flat_map(|clause| &clause.words);
     let names_gas_part = words.any(|word| is_among(word.trim_end_matches('s'), GAS_PARTS));
-    let is_fixture = is_followed_by(event, FIXTURES)
-        || matches!(event.before, [.., subject, verb] if is_among(subject, FIXTURES) && is_among(verb, "is s"));
 
-    event.words == ["cracked"] && (!names_gas_part || is_fixture)
+    event.words == ["cracked"] && (!names_gas_part || is_followed_by(event, FIXTURES))
 }
 
 fn is_buzzing_appliance(clause: &[String]) -> bool {
     let is_any = |word: &String, things| is_among(word.trim_end_matches('s'), things);
     let mut before_place = clause.iter().take_while(|word| !is_among(word, PLACES));
 
-    before_place.any(|word| is_any(word, APPLIANCES))
-        && !clause.iter().any(|word| is_any(word, WIRING_TROUBLE))
+    before_place.any(|word| is_any(word, APPLIANCES)) && !clause.iter().any(|word| is_any(word, WORRYING))
 }
 
 /// "No hot water", or "no water pressure in the shower".

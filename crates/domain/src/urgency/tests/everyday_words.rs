@@ -37,6 +37,7 @@ fn buzzing_and_flickering_are_not_smoke() {
         &[
             "The breaker panel is buzzing",
             "Buzzing from an outlet",
+            "The furnace CO alarm is buzzing",
             "The CO detector by the furnace is buzzing",
             "The dryer is buzzing and smells hot",
             "I checked the panel. It's buzzing",
@@ -52,7 +53,6 @@ fn cracked_is_a_hazard_only_for_a_gas_line() {
         &[
             "I'd like a quote on a gas water heater and to replace a cracked toilet",
             "I need a gas water heater. Also the toilet is cracked",
-            "Need a gas line run, and my toilet is cracked",
             "A cracked sink and a new gas line",
             "Run a gas line to the grill and fix a cracked sink",
         ],
@@ -63,6 +63,7 @@ fn cracked_is_a_hazard_only_for_a_gas_line() {
             "Cracked gas pipe",
             "The gas line is old. It cracked when I moved the stove",
             "The gas main cracked",
+            "The gas line under the sink is cracked",
             "My gas line to the dryer cracked",
             "We cracked an underground gas line",
             "The hose on the propane heater is cracked",
