@@ -61,7 +61,7 @@ const WORRYING: &str = "alarm detector breaker panel fuse fusebox box meter outl
 /// After these, an appliance only says where: "the alarm by the furnace".
 const PLACES: &str = "by to near behind beside under above";
 
-const GAS_PARTS: &str = "line pipe piping hose tubing flex main supply connector coupling fitting valve shutoff meter regulator flue propane";
+const GAS_PARTS: &str = "line pipe piping hose tubing flex main supply connector connection coupling fitting valve shutoff meter regulator flue vent propane";
 /// After "cracked", these say that it isn't a gas part.
 const FIXTURES: &str = "toilet sink tub bathtub shower tile faucet drain window";
 
@@ -114,7 +114,7 @@ pub(super) fn is_lookalike(words: &[String], index: usize) -> bool {
             names_service && !is_requested(word)
         }
         "urgent" | "dringend" => word.next() == "care" || follows_any(word, &["is it", "est ce", "ist es"]),
-        "buzzing" | "buzzes" | "buzzed" => is_buzzing_appliance(words),
+        "buzzing" | "buzzes" | "buzzed" => is_buzzing_appliance(word),
         "no" => is_lesser_outage(word),
         "burned" | "burnt" | "burns" => word.next() == "out",
         other => UNRELATED_FORMS.contains(&other),
@@ -156,11 +156,17 @@ pub(super) fn is_other_crack(event: Mention<'_>, clauses: &Clauses) -> bool {
     event.words == ["cracked"] && (!names_gas_part || is_followed_by(event, FIXTURES))
 }
 
-fn is_buzzing_appliance(clause: &[String]) -> bool {
+fn is_buzzing_appliance(buzzing: Mention<'_>) -> bool {
     let is_any = |word: &String, things| is_among(word.trim_end_matches('s'), things);
-    let mut before_place = clause.iter().take_while(|word| !is_among(word, PLACES));
+    let is_worrying = buzzing.before.iter().chain(buzzing.after).any(|word| is_any(word, WORRYING));
 
-    before_place.any(|word| is_any(word, APPLIANCES)) && !clause.iter().any(|word| is_any(word, WORRYING))
+    // In "The lights are out and the wall is buzzing", the lights belong to another sentence.
+    let is_conjunction = |word: &String| is_among(word, "and but");
+    let before = buzzing.before.rsplit(is_conjunction).next().unwrap_or_default();
+    let after = buzzing.after.split(is_conjunction).next().unwrap_or_default();
+    let mut subject = before.iter().chain(after).take_while(|word| !is_among(word, PLACES));
+
+    !is_worrying && subject.any(|word| is_any(word, APPLIANCES))
 }
 
 /// "No hot water", or "no water pressure in the shower".

@@ -14,7 +14,7 @@ const REWORDINGS: &[(&str, &[&str])] = &[
     ("alarm going off", &[
         "smoke|fire|co|co2|gas|monoxide detector|detectors|alarm|alarms|monitor ... going|goes|went|gone off",
         "smoke|fire|co|co2|gas|monoxide detector|detectors|alarm|alarms|monitor ... \
-            beeping|sounding|ringing|blaring|screaming|triggered|tripped|activated",
+            beeping|buzzing|sounding|ringing|blaring|screaming|triggered|tripped|activated",
         "smoke|fire|co|co2|gas|monoxide detector|detectors|alarm|alarms|monitor ... not stop|shut|quit|turn",
         "set|setting off ... smoke|fire|co|co2|gas detector|detectors|alarm|alarms",
     ]),

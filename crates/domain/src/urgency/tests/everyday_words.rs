@@ -37,13 +37,13 @@ fn buzzing_and_flickering_are_not_smoke() {
         &[
             "The breaker panel is buzzing",
             "Buzzing from an outlet",
-            "The furnace CO alarm is buzzing",
-            "The CO detector by the furnace is buzzing",
+            "The lights are out and the wall is buzzing",
+            "Something by the furnace is buzzing",
             "The dryer is buzzing and smells hot",
             "I checked the panel. It's buzzing",
         ],
     );
-    assert_all(&Verdict::Hazard, &["The fan is buzzing and smoking"]);
+    assert_all(&Verdict::Hazard, &["The fan is buzzing and smoking", "The furnace CO alarm is buzzing"]);
 }
 
 #[test]
