@@ -57,7 +57,7 @@ const APPLIANCES: &str = "fan light bulb fixture dimmer doorbell thermostat frid
     dishwasher disposal microwave oven furnace heater ac pump";
 /// In the same clause as an appliance, these make its buzzing worrying after all.
 const WORRYING: &str = "alarm detector breaker panel fuse fusebox box meter outlet socket receptacle plug switch \
-    wire wiring hot dripping";
+    wire wiring wall water hot dripping";
 /// After these, an appliance only says where: "the alarm by the furnace".
 const PLACES: &str = "by to near behind beside under above";
 
@@ -158,7 +158,13 @@ pub(super) fn is_other_crack(event: Mention<'_>, clauses: &Clauses) -> bool {
 
 fn is_buzzing_appliance(buzzing: Mention<'_>) -> bool {
     let is_any = |word: &String, things| is_among(word.trim_end_matches('s'), things);
-    let is_worrying = buzzing.before.iter().chain(buzzing.after).any(|word| is_any(word, WORRYING));
+    let is_water_heater = |rest: &[String]| {
+        ["water heater", "hot water heater"].iter().any(|name| strip_prefix(rest, name).is_some())
+    };
+    let has_worrying_word = |words: &[String]| {
+        (0..words.len()).any(|at| is_any(&words[at], WORRYING) && !is_water_heater(&words[at..]))
+    };
+    let is_worrying = has_worrying_word(buzzing.before) || has_worrying_word(buzzing.after);
 
     // In "The lights are out and the wall is buzzing", the lights belong to another sentence.
     let is_conjunction = |word: &String| is_among(word, "and but");

@@ -29,6 +29,7 @@ fn buzzing_and_flickering_are_not_smoke() {
             "The bathroom fan is buzzing a bit",
             "Kitchen lights flicker",
             "My dryer buzzes",
+            "The hot water heater is buzzing a bit",
             "The fridge is buzzing",
         ],
     );
@@ -37,6 +38,8 @@ fn buzzing_and_flickering_are_not_smoke() {
         &[
             "The breaker panel is buzzing",
             "Buzzing from an outlet",
+            "The wall buzzes when I turn on the lights",
+            "The ceiling light is buzzing and there's water in it",
             "The lights are out and the wall is buzzing",
             "Something by the furnace is buzzing",
             "The dryer is buzzing and smells hot",
