@@ -174,7 +174,8 @@ impl Oracle {
         }
         let is_lowered =
             self.emergency_at.is_none() && self.lowered_at.is_some_and(|at| self.now.since(at) < HALF_DAY);
-        if is_request && is_lowered && self.undo_offer == UndoOffer::OnNextRequest {
+        let answers_a_reply = self.replied_at.is_some_and(|at| self.now.since(at) <= Duration::from_mins(30));
+        if is_request && is_lowered && !answers_a_reply && self.undo_offer == UndoOffer::OnNextRequest {
             self.expect_undo_offer(channel);
         }
 
