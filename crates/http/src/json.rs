@@ -3,12 +3,14 @@
 //! Malformed JSON is a 400; well-formed but invalid JSON is a 422 that names the field.
 
 use actix_web::dev::Payload;
-use actix_web::http::header;
+use actix_web::http::{Method, header};
 use actix_web::{FromRequest, HttpRequest};
 use futures_util::future::LocalBoxFuture;
 use serde::de::{DeserializeOwned, IgnoredAny};
+use serde::{Deserialize, Serialize};
 use serde_json::error::Category;
-use validator::Validate;
+use serde_json::{Map, Value};
+use validator::{Validate, ValidationErrors};
 
 use crate::Problem;
 use crate::body::{check_head, read};
@@ -32,7 +34,31 @@ impl<T: DeserializeOwned + Validate + 'static> FromRequest for JsonBody<T> {
     }
 }
 
-/// `application/json`, with or without parameters.
+/// A JSON merge patch (RFC 7396).
+#[derive(Debug, Deserialize)]
+pub struct MergePatch(Map<String, Value>);
+
+impl MergePatch {
+    pub fn has(&self, field: &str) -> bool {
+        self.0.contains_key(field)
+    }
+
+    /// Applies the patch, then checks the result as if it had been sent whole.
+    pub fn apply<T: Serialize + DeserializeOwned + Validate>(&self, document: &T) -> Result<T, Problem> {
+        let mut document = serde_json::to_value(document).expect("documents are plain JSON");
+        json_patch::merge(&mut document, &Value::Object(self.0.clone()));
+        parse(document.to_string().as_bytes())
+    }
+}
+
+impl Validate for MergePatch {
+    fn validate(&self) -> Result<(), ValidationErrors> {
+        // Only the patched document can be validated.
+        Ok(())
+    }
+}
+
+/// `application/json`, with or without parameters. A PATCH may also name the merge patch type.
 fn check_media_type(request: &HttpRequest) -> Result<(), Problem> {
     let essence = request
         .headers()
@@ -41,7 +67,9 @@ fn check_media_type(request: &HttpRequest) -> Result<(), Problem> {
         .and_then(|value| value.split(';').next())
         .map(str::trim)
         .unwrap_or_default();
-    if essence.eq_ignore_ascii_case("application/json") {
+    let is_merge_patch =
+        request.method() == Method::PATCH && essence.eq_ignore_ascii_case("application/merge-patch+json");
+    if is_merge_patch || essence.eq_ignore_ascii_case("application/json") {
         return Ok(());
     }
     Err(Problem::unsupported_media_type("send JSON with Content-Type: application/json"))

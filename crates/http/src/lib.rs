@@ -33,7 +33,7 @@ pub use connection_limit::connections_max;
 pub use dependency_checks::Dependency;
 pub use get_or_head::get_or_head;
 pub use hsts::StrictTransport;
-pub use json::JsonBody;
+pub use json::{JsonBody, MergePatch};
 pub use kept_sockets::KeptSockets;
 pub use network_rate_limit::NetworkLimiter;
 pub use openapi_routes::{DocumentedRoute, resources};

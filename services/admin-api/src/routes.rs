@@ -127,6 +127,7 @@ api! {
     // Notifications.
     User:          notifications::show_settings,
     Admin:         notifications::save_settings,
+    Admin:         notifications::patch_settings,
     User:          notifications::show_default_urgent_keywords,
     User:          notifications::list_recipients,
     Admin:         notifications::add_recipient,

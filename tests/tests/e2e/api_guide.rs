@@ -26,8 +26,13 @@ async fn api_guide_examples_work() {
     assert!(output.status.success(), "{output:?}");
     let responses: Vec<Value> =
         Deserializer::from_slice(&output.stdout).into_iter().map(Result::unwrap).collect();
-    let [waiting, _reply, messages, recipient] = &responses[..] else { panic!("{responses:?}") };
+    let [waiting, _reply, messages, recipient, settings, test] = &responses[..] else {
+        panic!("{responses:?}")
+    };
     assert_eq!(waiting["conversations"].as_array().expect("conversations is an array").len(), 1);
     assert_eq!(messages["messages"][1]["body"], "Yes. Does Thursday at 10 AM work?");
     assert_eq!(recipient["name"], "Sam");
+    assert_eq!(settings["types"].as_array().expect("types is an array").len(), 3);
+    assert!(test["done"].is_boolean(), "{test}");
+    assert!(deskbell.first_text("+14155550123").await.body.to_lowercase().contains("test"));
 }

@@ -8,6 +8,7 @@ pub(crate) mod edit_recipient;
 pub(crate) mod list_deliveries;
 pub(crate) mod list_recipients;
 pub(crate) mod parse_phone;
+pub(crate) mod patch_settings;
 pub(crate) mod preview_text;
 pub(crate) mod remove_recipient;
 pub(crate) mod reorder_recipients;

@@ -90,13 +90,59 @@ async fn validation_error_names_field(app: TestApp) {
         ("surprise", json!(1), "/surprise"),
     ] {
         let mut changed = settings.clone();
-        changed[field] = value;
+        changed[field] = value.clone();
         admin.put(PATH, changed).await.assert_field(pointer);
+        admin.patch(PATH, json!({ field: value })).await.assert_field(pointer);
     }
     assert_eq!(read(&admin).await, settings, "nothing was changed");
 }
 
+async fn patch_changes_only_what_it_names(app: TestApp) {
+    let admin = app.admin().await;
+    let night = json!([{ "from": "22:00", "to": "06:00" }]);
+    let quiet_hours = json!({ "time_zone": "America/Denver", "weekly": { "monday": night } });
+    let mut expected =
+        admin.patch(PATH, json!({ "time_zone": "America/Denver", "quiet_hours": quiet_hours })).await.ok(200);
+    let version = expected["version"].as_i64().unwrap();
+
+    let patch = json!({ "types": ["urgent_chat"], "quiet_hours": { "weekly": { "friday": night } } });
+    let patched = admin.patch(PATH, patch).await.ok(200);
+    expected["version"] = json!(version + 1);
+    expected["types"] = json!(["urgent_chat"]);
+    expected["quiet_hours"]["weekly"]["friday"] = night;
+    assert_eq!(patched, expected);
+    assert_eq!(read(&admin).await, expected);
+
+    let entry = admin.get("/api/v1/audit").await.ok(200)["entries"][0].take();
+    assert_eq!(entry["action"], "settings.update");
+    assert_eq!(entry["detail"].as_object().unwrap().len(), 2, "{entry}");
+
+    let cleared = admin.patch(PATH, json!({ "quiet_hours": null, "version": version + 1 })).await.ok(200);
+    assert_eq!(cleared.get("quiet_hours"), None);
+    admin
+        .patch(PATH, json!({ "enabled": false, "version": version }))
+        .await
+        .assert_problem(409, "settings_changed");
+    admin.patch(PATH, json!({ "types": null })).await.assert_field("");
+    app.agent("Ada").await.patch(PATH, json!({ "enabled": false })).await.ok(403);
+}
+
+async fn concurrent_patches_without_a_version_all_apply(app: TestApp) {
+    let admin = app.admin().await;
+    let changes = [("daily_cap_segments", 7), ("unassigned_after_s", 70), ("customer_reply_after_s", 700)];
+
+    let patches = changes.map(|(field, value)| admin.patch(PATH, json!({ field: value })));
+    futures_util::future::join_all(patches).await;
+
+    let settings = read(&admin).await;
+    for (field, value) in changes {
+        assert_eq!(settings[field], value);
+    }
+}
+
 on_each_database! {
+    patch_changes_only_what_it_names,
+    concurrent_patches_without_a_version_all_apply,
     update_is_saved_audited_and_published,
     concurrent_updates_have_one_winner,
     country_determines_time_zone_and_phone_parsing,

@@ -10,7 +10,12 @@ use crate::principal::{AdminUser, CurrentUser};
 use crate::state::AppState;
 use crate::{audit, outbox_events};
 
-/// Update notification settings
+/// Replace notification settings
+///
+/// Send the whole document. To change only some settings, use PATCH instead.
+///
+/// Omitting `time_zone`, `country`, `quiet_hours`, `opening_hours`, or `price_per_segment` **clears** it. Omitting
+/// `customer_reply_after_s`, `other_scripts`, or `currency` resets it to its default.
 #[utoipa::path(put, path = "/api/v1/notifications/settings", operation_id = "save_settings", tag = "notifications",
     request_body = SettingsBody,
     responses((status = 200, description = "The updated settings, including the new `version`.",
@@ -20,18 +25,29 @@ pub(crate) async fn handle(
     state: Data<AppState>,
     AdminUser(admin): AdminUser,
     trace: RequestTrace,
-    JsonBody(mut body): JsonBody<SettingsBody>,
+    JsonBody(body): JsonBody<SettingsBody>,
 ) -> Result<Json<SettingsBody>, Problem> {
-    let version = body.version;
     let before = state.store.settings().await?;
+    save(&state, &admin, trace, &before, body).await.map(Json)
+}
+
+/// Validates and saves a whole document, and returns it with its new version.
+pub(super) async fn save(
+    state: &AppState,
+    admin: &CurrentUser,
+    trace: RequestTrace,
+    before: &VersionedSettings,
+    mut body: SettingsBody,
+) -> Result<SettingsBody, Problem> {
+    let version = body.version;
     body.customer_texts.get_or_insert_with(|| before.settings.customer_texts.clone());
     body.require_text_consent.get_or_insert(before.settings.require_text_consent);
     body.mail_customers.get_or_insert(before.settings.mail_customers);
     body.acknowledge_texts.get_or_insert(before.settings.acknowledge_texts);
     let settings = NotificationSettings { routing: before.settings.routing.clone(), ..body.try_into()? };
-    let version =
-        change_settings(&state, &admin, trace, "settings.update", &before, &settings, version).await?;
-    Ok(Json(SettingsBody::new(settings, version, state.site.default_country)))
+
+    let version = change_settings(state, admin, trace, "settings.update", before, &settings, version).await?;
+    Ok(SettingsBody::new(settings, version, state.site.default_country))
 }
 
 /// Saves the settings if the client's `version` matches `before`. Returns the new version.

@@ -1,4 +1,4 @@
-//! One versioned body for both GET and PUT.
+//! One versioned body for GET and PUT. A PATCH is merged into it.
 
 use std::collections::BTreeSet;
 
