@@ -149,7 +149,7 @@ GRANT SELECT, INSERT, UPDATE (
 GRANT SELECT (public_key) ON push_keys TO admin_api;
 GRANT SELECT, INSERT, UPDATE (shown_at), DELETE ON push_devices TO admin_api;
 GRANT SELECT, INSERT, DELETE ON absences TO admin_api;
-GRANT SELECT, INSERT, UPDATE (recipient_id, until_at) ON duties TO admin_api;
+GRANT SELECT, INSERT, UPDATE (recipient_id, until_at, is_office_first) ON duties TO admin_api;
 GRANT SELECT, INSERT, UPDATE (is_open), DELETE ON offers TO admin_api;
 GRANT SELECT (group_id), UPDATE (group_id) ON conversations TO admin_api;
 GRANT SELECT, UPDATE (body) ON attempts TO admin_api;

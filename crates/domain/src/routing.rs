@@ -7,6 +7,7 @@ pub mod failover;
 mod group;
 pub mod on_call;
 pub mod preview;
+mod skip_cause;
 mod validation;
 
 use std::collections::HashSet;
@@ -15,6 +16,7 @@ use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 
 pub use group::{Group, GroupKeywords, RotationInterval, RotationSettings};
+pub use skip_cause::SkipCause;
 pub use validation::InvalidRouting;
 use validation::require;
 
@@ -79,7 +81,7 @@ impl Default for AutoAssignment {
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema, strum::EnumMessage, strum::VariantArray))]
 pub enum CallHandling {
-    /// Ring whoever is on call, or else the owner. Take a message if they don't answer.
+    /// Ring whoever is notified first, such as the person on call, or else the owner. Take a message if they don't answer.
     #[default]
     RingFirst,
     /// Take a message without ringing anyone.
@@ -98,7 +100,7 @@ impl Routing {
 
     /// Whether `person` is in some group, but not this one.
     pub fn is_only_in_other_groups(&self, person: RecipientId, group: Option<GroupId>) -> bool {
-        let is_member = |group: &Group| group.members.contains(&person);
+        let is_member = |group: &Group| group.members.contains(&person) || group.office().contains(&person);
         self.groups.iter().any(is_member) && !self.group(group).is_some_and(is_member)
     }
 
@@ -125,6 +127,15 @@ impl Routing {
             let members: Vec<_> =
                 same.iter().flat_map(|old| old.members_among(recipients)).map(|person| person.id).collect();
             group.keep_current_shift(&members, zone, now);
+        }
+    }
+
+    /// Gives each group that omits its office the one that it has in `stored`.
+    pub fn keep_omitted_offices(&mut self, stored: &Self, recipients: &[Recipient]) {
+        for group in self.groups.iter_mut().filter(|group| group.office.is_none()) {
+            let same = stored.groups.iter().find(|old| old.id == group.id);
+            group.office =
+                same.map(|old| old.office_among(recipients).iter().map(|person| person.id).collect());
         }
     }
 

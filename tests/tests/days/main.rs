@@ -51,6 +51,11 @@ async fn on_call_rotation_gets_calls_at_night() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn office_is_notified_by_day_and_technician_by_night() {
+    assert_script(include_str!("office_hours.txt"), Setup::standard()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn emergency_without_a_keyword_wakes_someone_from_every_channel() {
     assert_script(include_str!("night_emergencies.txt"), Setup::standard()).await;
 }

@@ -56,6 +56,8 @@ pub struct ScriptRunner {
     apps: BTreeMap<String, (MobileApp, usize)>,
     /// Whether recipients open every single-chat push during business hours.
     pub opens_pushes: bool,
+    /// Whether the rotation has people who are notified during business hours.
+    has_office: bool,
     /// How many texts are already in the transcript.
     texts: usize,
     emails: usize,
@@ -98,6 +100,7 @@ impl ScriptRunner {
             browsers: BTreeMap::new(),
             apps: BTreeMap::new(),
             opens_pushes: false,
+            has_office: false,
             texts: 0,
             emails: 0,
             calls: 0,
@@ -263,13 +266,14 @@ impl ScriptRunner {
 
     /// Waits until nothing is due, adds new texts to the transcript, and returns the next due time.
     async fn settle(&mut self) -> Option<Timestamp> {
+        let closes_at = self.settle_office().await;
         let database = self.deskbell.database();
         let now = self.clock.now();
         let next = eventually("all due work is done", EVENTUALLY, async || {
             let work = database.scheduled_work(now.as_micros()).await;
             (work.due == 0).then_some(work.next)
         });
-        let next = next.await.map(Timestamp::from_micros);
+        let next = next.await.map(Timestamp::from_micros).into_iter().chain(closes_at).min();
         self.record_pushes().await;
         let texts = self.deskbell.twilio.messages().split_off(self.texts);
         self.texts += texts.len();

@@ -15,8 +15,8 @@ pub const RING_TIME: Duration = Duration::from_secs(18);
 pub const FORWARDING_TIME: Duration = Duration::from_secs(30);
 pub const CALL_TIME_LIMIT: Duration = Duration::from_secs(30 * 60);
 
-/// The first group's on-call person, or else an owner. Skips anyone who is away or in quiet hours, and the
-/// phone that forwarded the call, which has already rung.
+/// Someone in the first group's office, or else its on-call person, or else an owner. Skips anyone who is away or in
+/// quiet hours, and the phone that forwarded the call, which has already rung.
 pub fn person_to_ring<'a>(
     settings: &NotificationSettings,
     recipients: &'a [Recipient],
@@ -28,11 +28,12 @@ pub fn person_to_ring<'a>(
     }
 
     let group = settings.routing.groups.first();
-    let rotation = group.and_then(|group| Rotation::for_group(group, recipients, settings.local_time_zone()));
+    let office = group.map(|group| group.office_at(settings.opening_hours.as_ref(), recipients, now));
+    let rotation = group.and_then(|group| Rotation::for_group(group, recipients, settings));
     let on_call = rotation.and_then(|rotation| rotation.at(now).recipient);
     let owners = recipients.iter().filter(|person| person.role == RecipientRole::Owner);
 
-    on_call.into_iter().chain(owners).find(|person| {
+    office.into_iter().flatten().chain(on_call).chain(owners).find(|person| {
         person.for_non_sms().is_textable()
             && !person.is_away(now)
             && next_allowed_at(person, settings, now) == now

@@ -169,7 +169,7 @@ impl Planner<'_> {
         }
 
         facts.routing.goes_first = to.goes_first;
-        facts.routing.on_call_name = to.on_call.map(|person| person.name.clone());
+        facts.routing.skip_cause.clone_from(&to.skip_cause);
         if let Some(person) = to.recipient {
             facts.routing.waits_for_return =
                 person.away_until(now).is_some_and(|at| now < at && at <= due_at);

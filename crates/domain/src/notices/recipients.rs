@@ -14,6 +14,7 @@ use crate::delivery::DeliveryReason;
 use crate::ids::{GroupId, TeammateId};
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::template_facts::NoticeFacts;
+use crate::routing::SkipCause;
 use crate::routing::escalation::EscalationSteps;
 use crate::settings::NotificationSettings;
 use crate::team::recipient::{DisabledReason, Recipient};
@@ -33,7 +34,7 @@ pub enum Disposition {
     Suppress(DeliveryReason),
 }
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct RecipientPlan<'a> {
     /// `None` records that there is no one to notify.
     pub recipient: Option<&'a Recipient>,
@@ -42,8 +43,8 @@ pub struct RecipientPlan<'a> {
     pub is_called: bool,
     /// See [`RoutingFacts::goes_first`](super::template_facts::RoutingFacts::goes_first).
     pub goes_first: Option<bool>,
-    /// Who is on call, if that's why this recipient is skipped.
-    pub on_call: Option<&'a Recipient>,
+    /// Set if routing skips this recipient.
+    pub skip_cause: Option<SkipCause>,
 }
 
 /// Plans a notice for everyone on the list; the owner first, then by position.
@@ -64,7 +65,7 @@ pub fn plan<'a>(
             disposition,
             is_called: false,
             goes_first: None,
-            on_call: None,
+            skip_cause: None,
         }];
     }
 
@@ -98,14 +99,18 @@ pub fn plan<'a>(
         };
         let is_urgent = matches!(by_call, Disposition::Send { kind, .. } if kind.is_urgent());
 
-        let is_off_call = skip_reason == Some(DeliveryReason::RoutedToOthers);
-        let on_call = if is_off_call { steps.on_call } else { None };
+        let skip_cause = match skip_reason {
+            Some(DeliveryReason::RoutedToOthers) => {
+                steps.skip_cause(recipient, &settings.routing, notice.group)
+            }
+            _ => None,
+        };
         RecipientPlan {
             recipient: Some(recipient),
             disposition,
             is_called: is_urgent && steps.calls(recipient),
             goes_first: steps.goes_first(recipient),
-            on_call,
+            skip_cause,
         }
     });
     planned.collect()

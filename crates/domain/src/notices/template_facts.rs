@@ -32,10 +32,10 @@ pub struct NoticeFacts {
 /// What routing decided about this recipient.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RoutingFacts {
-    /// Whether they're texted first, as the person on call or else the handler. With `None`, the owner is.
+    /// Whether they're texted first, as the person on call or in the office, or else the handler. With `None`, the owner is.
     pub goes_first: Option<bool>,
-    /// Who was on call, if that's why the notice was suppressed.
-    pub on_call_name: Option<String>,
+    /// Set if routing is why the notice was suppressed.
+    pub skip_cause: Option<crate::routing::SkipCause>,
     /// Whether the notice was postponed until their time off ends.
     pub waits_for_return: bool,
 }

@@ -1,7 +1,10 @@
-//! Escalates a chat notice: first the handler, then also the on-call person, then the owner, then everyone.
+//! Escalates a chat notice: first the handler, then also the on-call person, then the owner, then everyone. During
+//! business hours, a group's office takes the on-call person's step.
 
 use super::on_call::Rotation;
+use super::{Group, Routing, SkipCause};
 use crate::delivery::DeliveryReason;
+use crate::ids::GroupId;
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::notice::Notice;
 use crate::notices::policy::Occasion;
@@ -20,17 +23,53 @@ enum Step {
     Unrouted,
 }
 
+/// The people at [`Step::OnCall`].
+enum FirstStep<'a> {
+    /// There are no groups, or everyone in the rotation is away.
+    NoOne,
+    /// The members of a group that has no rotation.
+    Members(Vec<&'a Recipient>),
+    OnCall(&'a Recipient),
+    Office(Vec<&'a Recipient>),
+}
+
+impl<'a> FirstStep<'a> {
+    fn for_group(
+        group: &Group,
+        settings: &NotificationSettings,
+        recipients: &'a [Recipient],
+        is_texted: &dyn Fn(&Recipient) -> bool,
+        now: Timestamp,
+    ) -> Self {
+        let office = group.office_at(settings.opening_hours.as_ref(), recipients, now);
+        if office.iter().any(|person| !person.is_sms_unreachable() && is_texted(person)) {
+            return Self::Office(office);
+        }
+
+        match Rotation::for_group(group, recipients, settings) {
+            Some(rotation) => rotation.at(now).recipient.map_or(Self::NoOne, Self::OnCall),
+            None => Self::Members(group.members_among(recipients)),
+        }
+    }
+
+    fn includes(&self, person: &Recipient) -> bool {
+        match self {
+            Self::NoOne => false,
+            Self::OnCall(on_call) => on_call.id == person.id,
+            Self::Members(people) | Self::Office(people) => people.iter().any(|other| other.id == person.id),
+        }
+    }
+}
+
 pub(crate) struct EscalationSteps<'a> {
     handler: Option<&'a Recipient>,
     /// The teammate who can't take the emergency, and so is left out.
     passer: Option<&'a Recipient>,
-    /// Whoever is on call, or the whole group if it has no rotation. Empty if there are no groups.
-    first: Vec<&'a Recipient>,
+    first: FirstStep<'a>,
     /// How far the notice has escalated.
     notify_step: Step,
     /// How far calls have escalated, if any are made.
     call_step: Option<Step>,
-    pub(crate) on_call: Option<&'a Recipient>,
     now: Timestamp,
 }
 
@@ -47,10 +86,9 @@ impl<'a> EscalationSteps<'a> {
         let mut steps = Self {
             handler,
             passer: recipients.iter().find(|person| notice.was_passed_by(person)),
-            first: Vec::new(),
+            first: FirstStep::NoOne,
             notify_step: Step::Unrouted,
             call_step: None,
-            on_call: None,
             now,
         };
         let NoticeKind::Chat(kind) = notice.kind else { return steps };
@@ -60,10 +98,7 @@ impl<'a> EscalationSteps<'a> {
 
         let group = settings.routing.group(notice.group);
         if let Some(group) = group {
-            let rotation = Rotation::for_group(group, recipients, settings.local_time_zone());
-            steps.on_call = rotation.as_ref().and_then(|rotation| rotation.at(now).recipient);
-            steps.first =
-                rotation.map_or_else(|| group.members_among(recipients), |_| Vec::from_iter(steps.on_call));
+            steps.first = FirstStep::for_group(group, settings, recipients, is_texted, now);
         }
 
         // The others may have become unreachable since the pass. Its own alert is still only for them.
@@ -106,9 +141,6 @@ impl<'a> EscalationSteps<'a> {
         }
 
         steps.notify_step = notify_step;
-        if notify_step == Step::Handler {
-            steps.on_call = None;
-        }
         steps
     }
 
@@ -119,9 +151,42 @@ impl<'a> EscalationSteps<'a> {
         (!self.includes(self.notify_step, person)).then_some(reason)
     }
 
-    /// `None` if there's neither a handler nor anyone on call.
+    /// The details behind [`DeliveryReason::RoutedToOthers`]. `group` is the chat's.
+    pub(crate) fn skip_cause(
+        &self,
+        person: &Recipient,
+        routing: &Routing,
+        group: Option<GroupId>,
+    ) -> Option<SkipCause> {
+        if self.passer.is_some_and(|passer| passer.id == person.id) {
+            return Some(SkipCause::Passed);
+        }
+        if self.notify_step == Step::Handler {
+            return Some(SkipCause::Handler(self.handler?.name.clone()));
+        }
+
+        let other_group = SkipCause::OtherGroup(routing.group(group)?.name.clone());
+        if routing.is_only_in_other_groups(person.id, group) {
+            return Some(other_group);
+        }
+        match &self.first {
+            FirstStep::Office(people) => {
+                Some(SkipCause::Office(people.iter().map(|person| person.name.clone()).collect()))
+            }
+            FirstStep::OnCall(on_call) => Some(SkipCause::OnCall(on_call.name.clone())),
+            FirstStep::Members(_) if routing.groups.len() > 1 => Some(other_group),
+            FirstStep::Members(_) | FirstStep::NoOne => Some(SkipCause::NotSelected),
+        }
+    }
+
+    /// `None` if there's no handler, and no one is on call or in the office.
     pub(crate) fn goes_first(&self, person: &Recipient) -> Option<bool> {
-        self.on_call.or(self.handler).map(|first| first.id == person.id)
+        let has_duty = matches!(self.first, FirstStep::OnCall(_) | FirstStep::Office(_));
+        if has_duty && self.notify_step != Step::Handler {
+            return Some(self.first.includes(person));
+        }
+
+        self.handler.map(|handler| handler.id == person.id)
     }
 
     pub(crate) fn calls(&self, person: &Recipient) -> bool {
@@ -137,7 +202,7 @@ impl<'a> EscalationSteps<'a> {
         }
 
         let is_handler = self.handler.is_some_and(|handler| handler.id == person.id);
-        let is_first = step >= Step::OnCall && self.first.iter().any(|first| first.id == person.id);
+        let is_first = step >= Step::OnCall && self.first.includes(person);
         let is_owner = step >= Step::Owner && person.role == RecipientRole::Owner;
         (is_handler || is_first || is_owner || step == Step::Everyone) && !person.is_away(self.now)
     }

@@ -5,6 +5,7 @@ use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize, Serializer};
 
 use super::validation::{InvalidRouting, require};
+use crate::business::business_hours::BusinessHours;
 use crate::business::hidden_pages::PagePattern;
 use crate::business::local_time::LocalDay;
 use crate::ids::{GroupId, RecipientId};
@@ -29,6 +30,12 @@ pub struct Group {
     /// The on-call rotation, or null to notify all members at the same time.
     #[serde(default)]
     pub turns: Option<RotationSettings>,
+    /// The IDs of the recipients who are notified instead of the person on call during business hours. Calls ring
+    /// the first one who's available. It has no effect until business hours are set, and is cleared if `turns` is
+    /// null. Unchanged if omitted.
+    #[serde(rename = "business_hours_members", default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub office: Option<Vec<RecipientId>>,
     /// Page path prefixes. Chats started on a matching page go to this group.
     #[serde(default)]
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>, example = json!(["/electric"])))]
@@ -42,7 +49,31 @@ pub struct Group {
 impl Group {
     /// The members who are still recipients, in group order.
     pub fn members_among<'a>(&self, recipients: &'a [Recipient]) -> Vec<&'a Recipient> {
-        self.members.iter().filter_map(|id| recipients.iter().find(|person| person.id == *id)).collect()
+        find_all(&self.members, recipients)
+    }
+
+    /// The **office** is the people who take the on-call person's place during business hours.
+    pub fn office(&self) -> &[RecipientId] {
+        self.office.as_deref().unwrap_or_default()
+    }
+
+    /// The people in the office who are still recipients, in order.
+    pub fn office_among<'a>(&self, recipients: &'a [Recipient]) -> Vec<&'a Recipient> {
+        find_all(self.office(), recipients)
+    }
+
+    /// The people in the office who are working at `now`. If there are none, the person on call is notified.
+    pub fn office_at<'a>(
+        &self,
+        hours: Option<&BusinessHours>,
+        recipients: &'a [Recipient],
+        now: Timestamp,
+    ) -> Vec<&'a Recipient> {
+        let mut working = self.office_among(recipients);
+
+        // Elsewhere, a business without hours is always open. Here, that would send the office night emergencies.
+        working.retain(|person| !person.is_away(now) && hours.is_some_and(|hours| hours.is_open(now)));
+        working
     }
 
     /// Moves the rotation's start so the member on call under the old list, `before`, stays on call. If they
@@ -82,6 +113,16 @@ impl Group {
             "include 1 to 50 existing recipients, with no duplicates",
         )?;
 
+        if self.turns.is_none() || self.office().is_empty() {
+            self.office = None;
+        }
+        let known: HashSet<_> = self.office_among(recipients).iter().map(|person| person.id).collect();
+        require(
+            known.len() == self.office().len() && known.len() <= LIST_MAX,
+            format!("{path}/business_hours_members"),
+            "include up to 50 existing recipients, with no duplicates",
+        )?;
+
         require(
             self.turns.is_none_or(RotationSettings::has_valid_start),
             format!("{path}/turns/since"),
@@ -96,6 +137,10 @@ impl Group {
         }
         Ok(())
     }
+}
+
+fn find_all<'a>(ids: &[RecipientId], recipients: &'a [Recipient]) -> Vec<&'a Recipient> {
+    ids.iter().filter_map(|id| recipients.iter().find(|person| person.id == *id)).collect()
 }
 
 /// How often the on-call shift changes.

@@ -7,6 +7,7 @@ use jiff::tz::TimeZone;
 use super::{Group, RotationSettings};
 use crate::business::local_time::BusinessClock;
 use crate::ids::RecipientId;
+use crate::settings::NotificationSettings;
 use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
 
@@ -31,13 +32,23 @@ pub struct Rotation<'a> {
     members: Vec<&'a Recipient>,
     recipients: &'a [Recipient],
     zone: TimeZone,
+    /// Whether the group's office takes the chats during business hours.
+    is_after_hours_only: bool,
 }
 
 impl<'a> Rotation<'a> {
     /// Returns `None` if the group has no rotation or no remaining members.
-    pub fn for_group(group: &Group, recipients: &'a [Recipient], zone: TimeZone) -> Option<Self> {
+    pub fn for_group(
+        group: &Group,
+        recipients: &'a [Recipient],
+        settings: &NotificationSettings,
+    ) -> Option<Self> {
+        let turns = group.turns?;
         let members = Some(group.members_among(recipients)).filter(|members| !members.is_empty())?;
-        Some(Self { turns: group.turns?, members, recipients, zone })
+
+        let is_after_hours_only =
+            settings.opening_hours.is_some() && !group.office_among(recipients).is_empty();
+        Some(Self { turns, members, recipients, zone: settings.local_time_zone(), is_after_hours_only })
     }
 
     /// Who is on call from `now` until the next possible change.
@@ -108,7 +119,8 @@ impl<'a> Rotation<'a> {
             Some((id, message))
         });
 
-        let takeover = format!("you're on {}{}", until(next), then.unwrap_or_default());
+        let duty = if self.is_after_hours_only { "on after hours" } else { "on" };
+        let takeover = format!("you're {duty} {}{}", until(next), then.unwrap_or_default());
         relieved.into_iter().chain([(new.id, takeover)]).collect()
     }
 

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use super::Group;
+use super::{Group, SkipCause};
 use crate::delivery::DeliveryReason;
 use crate::notices::bundling::BATCH_DELAY;
 use crate::notices::call_limits::{RecentCalls, UrgentCall};
@@ -45,7 +45,7 @@ pub struct Round<'a> {
 #[derive(Debug)]
 pub struct RecipientOutcome<'a> {
     pub recipient: &'a Recipient,
-    pub on_call: Option<&'a Recipient>,
+    pub skip_cause: Option<SkipCause>,
     /// The text's kind and send time, or why it's suppressed.
     pub text: Result<(NoticeKind, Timestamp), DeliveryReason>,
     pub call_at: Option<Timestamp>,
@@ -117,7 +117,7 @@ fn outcome<'a>(planned: RecipientPlan<'a>, notice: &Notice, at: Timestamp) -> Op
         Disposition::Suppress(reason) => Err(reason),
     };
     let call_at = planned.is_called.then_some(soonest);
-    Some(RecipientOutcome { recipient: planned.recipient?, on_call: planned.on_call, text, call_at })
+    Some(RecipientOutcome { recipient: planned.recipient?, skip_cause: planned.skip_cause, text, call_at })
 }
 
 /// Simulates sending one person's texts: reminders are spaced out, and a later notice supersedes a queued

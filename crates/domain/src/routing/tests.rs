@@ -7,6 +7,7 @@ use super::on_call::Rotation;
 use super::preview::{PreviewInput, preview_routing};
 use super::*;
 use crate::conversations::owner::Owner;
+use crate::incoming_calls::person_to_ring;
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::recipients::tests::{NOW, recipient, time_off};
 use crate::notices::recipients::{Disposition, Notice, plan};
@@ -71,8 +72,7 @@ fn notified(settings: &NotificationSettings, people: &[Recipient], message: &str
 }
 
 fn shifts(settings: &NotificationSettings, people: &[Recipient], from: &str, until: &str) -> Vec<String> {
-    let rotation =
-        Rotation::for_group(&settings.routing.groups[0], people, settings.local_time_zone()).unwrap();
+    let rotation = Rotation::for_group(&settings.routing.groups[0], people, settings).unwrap();
     let shifts = rotation.shifts(at(from), at(until)).into_iter();
     shifts
         .map(|shift| {
@@ -101,6 +101,72 @@ fn urgent_chat_escalates_each_round_and_always_reaches_someone() {
     assert_eq!(burst(&settings, &people), "0 Ben, 3 Ben, 10 Ben, 30 Ben");
     people[2].time_off.push(vacation);
     assert_eq!(burst(&settings, &people), "0 Ana Ben, 3 Ana Ben, 10 Ana Ben, 30 Ana Ben");
+}
+
+/// Ben is in the office on Sundays from midnight until 18:00, which includes [`SUNDAY_NIGHT`].
+fn with_office() -> (NotificationSettings, Vec<Recipient>) {
+    let (mut settings, people) = business();
+    let hours = json!({ "time_zone": "UTC", "weekly": { "sunday": [{ "from": "00:00", "to": "18:00" }] } });
+    settings.opening_hours = serde_json::from_value(hours).unwrap();
+    settings.routing.groups[0].office = Some(vec![people[2].id]);
+    (settings, people)
+}
+
+#[test]
+fn office_takes_the_first_step_only_while_open_and_reachable() {
+    let burst = |settings: &_, people: &[_]| notified(settings, people, "Burst pipe");
+    let on_call_first = "0 Sam, 3 Ana Sam+,";
+
+    let (mut settings, mut people) = with_office();
+    assert_eq!(burst(&settings, &people), "0 Ben, 3 Ana Ben+, 10 Ana+ Sam Ben+, 30 Ana+ Sam+ Ben+");
+
+    people[2].disabled_reason = Some(DisabledReason::OptedOut);
+    assert!(burst(&settings, &people).starts_with(on_call_first));
+
+    people[2].disabled_reason = None;
+    people[2].time_off.push(time_off(NOW, at("2027-01-01T00:00:00Z")));
+    assert!(burst(&settings, &people).starts_with(on_call_first));
+
+    people[2].time_off.clear();
+    settings.opening_hours = None;
+    assert!(burst(&settings, &people).starts_with(on_call_first), "no business hours");
+}
+
+#[test]
+fn call_rings_first_available_person_in_office_and_then_on_call() {
+    let (mut settings, people) = with_office();
+    settings.routing.groups[0].office = Some(vec![people[2].id, people[0].id]);
+    let rung = |people: &[Recipient], forwarded_from, time| {
+        person_to_ring(&settings, people, forwarded_from, at(time)).unwrap().name.clone()
+    };
+    let bens_phone = Some(people[2].phone.as_e164());
+
+    assert_eq!(rung(&people, None, SUNDAY_NIGHT), "Ben");
+    assert_eq!(rung(&people, bens_phone, SUNDAY_NIGHT), "Ana");
+    assert_eq!(rung(&people, None, "2026-12-27T18:00:00Z"), "Sam");
+
+    let mut without_ana = people.clone();
+    without_ana[0].time_off.push(time_off(NOW, at("2027-01-01T00:00:00Z")));
+    assert_eq!(rung(&without_ana, bens_phone, SUNDAY_NIGHT), "Sam");
+}
+
+#[test]
+fn skipped_recipient_gets_the_cause_that_applied() {
+    let (mut settings, people) = with_office();
+    let why_not_ana = |settings: &_, notice: Notice, time| {
+        plan(&notice, settings, &people, at(time))[0].skip_cause.as_ref().unwrap().explanation()
+    };
+    let reply = Notice::new(NoticeKind::Chat(NoticeType::CustomerReply));
+    let for_sam = Notice { owner: Owner::Assigned(people[1].id.into()), is_for_handler: true, ..reply };
+    let passed = Notice { passed_by: Some(people[0].id.into()), ..reply };
+
+    assert_eq!(why_not_ana(&settings, reply, SUNDAY_NIGHT), "During business hours, chats go to Ben.");
+    assert_eq!(why_not_ana(&settings, reply, "2026-12-27T18:00:00Z"), "Sam is on call.");
+    assert_eq!(why_not_ana(&settings, for_sam, SUNDAY_NIGHT), "Sam has this chat.");
+    assert_eq!(why_not_ana(&settings, passed, SUNDAY_NIGHT), "They passed this emergency to the team.");
+
+    settings.routing.groups.insert(0, group("Electricians", json!({ "members": [people[2].id] })));
+    assert_eq!(why_not_ana(&settings, reply, SUNDAY_NIGHT), "This chat is for the Electricians group.");
 }
 
 #[test]
@@ -134,8 +200,7 @@ fn outgoing_on_call_is_notified_unless_shift_ends_on_schedule() {
     let sam = people[1].id;
     let now = at(SUNDAY_NIGHT);
     let messages = |people: &[Recipient], before| {
-        let rotation =
-            Rotation::for_group(&settings.routing.groups[0], people, settings.local_time_zone()).unwrap();
+        let rotation = Rotation::for_group(&settings.routing.groups[0], people, &settings).unwrap();
         let messages =
             rotation.handoff_messages(Some(before), None, &settings.clock("DE".parse().unwrap(), now), now);
         messages.into_iter().map(|(_, message)| message).collect::<Vec<_>>()
@@ -156,9 +221,7 @@ fn substitute_is_notified_when_shift_is_added_or_canceled() {
     let (settings, usual) = business();
     let now = at(SUNDAY_NIGHT);
     let messages = |before: &[Recipient], after: &[Recipient]| {
-        let rotation = |people| {
-            Rotation::for_group(&settings.routing.groups[0], people, settings.local_time_zone()).unwrap()
-        };
+        let rotation = |people| Rotation::for_group(&settings.routing.groups[0], people, &settings).unwrap();
         rotation(after).schedule_change_messages(
             &rotation(before),
             None,
@@ -300,8 +363,7 @@ fn editing_members_keeps_current_shift() {
         let mut routing = before.routing.clone();
         routing.groups[0].members = members.iter().map(|index: &usize| people[*index].id).collect();
         routing.keep_current_shifts(&before.routing, &before.local_time_zone(), &people, now);
-        let shift =
-            Rotation::for_group(&routing.groups[0], &people, before.local_time_zone()).unwrap().at(now);
+        let shift = Rotation::for_group(&routing.groups[0], &people, &before).unwrap().at(now);
         assert_eq!((&*shift.recipient.unwrap().name, shift.until), (on_call, at("2027-01-25T07:00:00Z")));
     }
 }

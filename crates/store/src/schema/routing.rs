@@ -13,12 +13,13 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::sql::{Id, Instant, Nullable};
+    use crate::sql::{Bool, Id, Instant, Nullable};
     #[sql_name = "duties"]
     shifts (group_id) {
         group_id -> Id,
         recipient_id -> Nullable<Id>,
         until_at -> Instant,
+        is_office_first -> Bool,
     }
 }
 

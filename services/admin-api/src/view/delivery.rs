@@ -182,7 +182,7 @@ impl DeliveryView {
             step: shown_step,
             explanation: explain_away(&delivery)
                 .or(explain_push_delay(&delivery))
-                .or(explain_not_on_call(&delivery))
+                .or(explain_routing(&delivery))
                 .or(delivery.reason.map(|reason| explanation(reason, delivery.code))),
             waits_for_return: explain_away(&delivery).is_some(),
             text_after_s: delivery.text_after_s,
@@ -232,14 +232,10 @@ fn explanation(reason: DeliveryReason, code: Option<i32>) -> Explanation {
     Explanation::new(title.to_owned(), remedy)
 }
 
-fn explain_not_on_call(text: &Delivery) -> Option<Explanation> {
-    let name = text
-        .facts
-        .routing
-        .on_call_name
-        .as_ref()
-        .filter(|_| text.reason == Some(DeliveryReason::RoutedToOthers))?;
-    Some(Explanation::new(format!("{name} is on call."), DeliveryReason::RoutedToOthers.remedy()))
+fn explain_routing(text: &Delivery) -> Option<Explanation> {
+    let is_skipped = text.reason == Some(DeliveryReason::RoutedToOthers);
+    let cause = text.facts.routing.skip_cause.as_ref().filter(|_| is_skipped)?;
+    Some(Explanation::new(cause.explanation(), DeliveryReason::RoutedToOthers.remedy()))
 }
 
 fn explain_away(notice: &Delivery) -> Option<Explanation> {
@@ -312,6 +308,7 @@ mod tests {
     use deskbell_domain::delivery::{NewDelivery, TWILIO};
     use deskbell_domain::notices::kind::NoticeType;
     use deskbell_domain::notices::template_facts::{NoticeFacts, RoutingFacts};
+    use deskbell_domain::routing::SkipCause;
     use deskbell_domain::time::{Clock, SystemClock};
 
     use super::*;
@@ -343,7 +340,10 @@ mod tests {
             provider: TWILIO,
             kind: NoticeKind::Chat(NoticeType::NewChat),
             facts: NoticeFacts {
-                routing: RoutingFacts { on_call_name: Some("Ann".to_owned()), ..RoutingFacts::default() },
+                routing: RoutingFacts {
+                    skip_cause: Some(SkipCause::OnCall("Ann".to_owned())),
+                    ..RoutingFacts::default()
+                },
                 ..NoticeFacts::default()
             },
             suppressed: Some(DeliveryReason::RoutedToOthers),
@@ -352,11 +352,11 @@ mod tests {
         };
         let text = Delivery::planned(planned, SystemClock.now());
         assert_eq!(
-            explain_not_on_call(&text).map(|explanation| explanation.title).as_deref(),
+            explain_routing(&text).map(|explanation| explanation.title).as_deref(),
             Some("Ann is on call.")
         );
         assert!(
-            explain_not_on_call(&Delivery { reason: Some(DeliveryReason::CarrierRefused), ..text }).is_none()
+            explain_routing(&Delivery { reason: Some(DeliveryReason::CarrierRefused), ..text }).is_none()
         );
     }
 }

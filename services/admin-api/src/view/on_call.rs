@@ -42,7 +42,7 @@ impl ShiftView {
         until: Timestamp,
     ) -> Vec<Self> {
         let shifts = settings.routing.groups.iter().flat_map(|group| {
-            let rotation = Rotation::for_group(group, recipients, settings.local_time_zone());
+            let rotation = Rotation::for_group(group, recipients, settings);
             rotation.into_iter().flat_map(move |rotation| rotation.shifts(from, until)).map(|shift| Self {
                 group_id: group.id,
                 recipient: shift.recipient.map(Into::into),
@@ -52,6 +52,30 @@ impl ShiftView {
             })
         });
         shifts.collect()
+    }
+}
+
+/// The people who are notified instead of a group's on-call recipient, because the business is open.
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = OfficeShift)]
+pub(crate) struct OfficeShiftView {
+    group_id: GroupId,
+    /// The group's `business_hours_members`, except those who are away.
+    recipients: Vec<NamedRecipient>,
+    /// Closing time. Null if the business doesn't close.
+    until: Option<Timestamp>,
+}
+
+impl OfficeShiftView {
+    /// Omits the groups that have no one in the office at `at`.
+    pub(crate) fn all(settings: &NotificationSettings, recipients: &[Recipient], at: Timestamp) -> Vec<Self> {
+        let hours = settings.opening_hours.as_ref();
+        let shifts = settings.routing.groups.iter().map(|group| Self {
+            group_id: group.id,
+            recipients: group.office_at(hours, recipients, at).into_iter().map(Into::into).collect(),
+            until: hours.and_then(|hours| hours.next_change(at)),
+        });
+        shifts.filter(|shift| !shift.recipients.is_empty()).collect()
     }
 }
 

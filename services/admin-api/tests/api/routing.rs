@@ -12,6 +12,7 @@ use crate::live::wait_for_frame;
 const TIMEOUT: Duration = Duration::from_secs(15);
 
 on_each_database![
+    business_hours_members_are_kept_when_omitted,
     changing_members_keeps_current_person_on_call,
     routing_is_validated_and_preserved_by_other_settings_updates,
     time_off_returns_affected_shifts_and_covering_ends_own_time_off,
@@ -223,4 +224,39 @@ async fn changing_members_keeps_current_person_on_call(app: TestApp) {
     groups[0]["members"] = json!([members[2], members[1]]);
     admin.put(ROUTING, routing_with(&admin, "groups", groups).await).await.ok(200);
     assert_eq!(on_call().await, "Bo");
+}
+
+async fn business_hours_members_are_kept_when_omitted(app: TestApp) {
+    let admin = app.admin().await;
+    let technician = create_recipient(&admin, "Al", 1, Value::Null).await;
+    let dispatcher = create_recipient(&admin, "Bo", 2, Value::Null).await;
+    let rotation = json!({ "every": "week", "since": "2026-12-21", "at": "08:00" });
+    let group =
+        json!({ "id": Uuid::new_v4(), "name": "Plumbers", "members": [technician], "turns": rotation });
+    let save = async |office: Option<Value>| {
+        let mut group = group.clone();
+        group.as_object_mut().unwrap().extend(office.map(|ids| ("business_hours_members".to_owned(), ids)));
+        admin.put(ROUTING, routing_with(&admin, "groups", json!([group])).await).await
+    };
+    let saved_office =
+        async |office| save(office).await.ok(200)["routing"]["groups"][0]["business_hours_members"].take();
+    let in_office = async || admin.get("/api/v1/on-call").await.ok(200)["office"].take();
+
+    assert_eq!(saved_office(None).await, json!([]));
+    assert_eq!(saved_office(Some(json!([dispatcher]))).await, json!([dispatcher]));
+    assert_eq!(saved_office(None).await, json!([dispatcher]));
+    save(Some(json!([Uuid::new_v4()]))).await.assert_field("/routing/groups/0/business_hours_members");
+    assert_eq!(in_office().await, json!([]), "there are no business hours");
+
+    let all_day = json!([{ "from": "00:00", "to": "24:00" }]);
+    let days = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
+    let weekly: Value = days.into_iter().map(|day| (day, all_day.clone())).collect();
+    let hours = json!({ "opening_hours": { "time_zone": "UTC", "weekly": weekly } });
+    admin.patch("/api/v1/notifications/settings", hours).await.ok(200);
+    assert_eq!(in_office().await[0]["recipients"][0]["name"], "Bo");
+
+    assert_eq!(saved_office(Some(json!([]))).await, json!([]));
+    save(Some(json!([dispatcher]))).await.ok(200);
+    admin.delete(&format!("/api/v1/notifications/recipients/{}", dispatcher.as_str().unwrap())).await.ok(204);
+    assert_eq!(saved_office(None).await, json!([]));
 }

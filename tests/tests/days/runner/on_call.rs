@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use deskbell_domain::Clock as _;
+use deskbell_domain::{Clock as _, Timestamp};
+use deskbell_e2e::EVENTUALLY;
+use deskbell_testkit::wait_until;
 use deskbell_twilio_sim::CallAction;
 use serde_json::{Value, json};
 use uuid::Uuid;
@@ -27,6 +29,38 @@ impl ScriptRunner {
         self.deskbell.admin().await.change_routing(change).await;
     }
 
+    /// `names` is like "Mia, Sam".
+    pub(super) async fn set_office(&mut self, names: &str) {
+        let mut office = Vec::new();
+        for name in names.split(", ") {
+            office.push(self.recipient_id(name).await);
+        }
+        let change = |routing: &mut Value| routing["groups"][0]["business_hours_members"] = json!(office);
+        self.desk().await.change_routing(change).await;
+        self.has_office = true;
+    }
+
+    pub(super) async fn close_for_holiday(&self) {
+        let today = self.clock.now().to_string();
+        let change = |settings: &mut Value| settings["opening_hours"]["holidays"] = json!([today[..10]]);
+        self.desk().await.change_settings(change).await;
+    }
+
+    /// Nothing is due in the database at opening or closing time, so this compares it with the schedule. Returns the
+    /// next closing time. Opening time is also a shift change, which is in the database.
+    pub(super) async fn settle_office(&self) -> Option<Timestamp> {
+        if !self.has_office {
+            return None;
+        }
+
+        let office = self.desk().await.get("/api/v1/on-call").await["office"][0].clone();
+        let database = self.deskbell.database();
+        let has_noticed =
+            async || (database.count("duties WHERE is_office_first").await > 0) == office.is_object();
+        wait_until("opening or closing is noticed", EVENTUALLY, has_noticed).await;
+        office["until"].as_str().map(|until| until.parse().expect("valid time"))
+    }
+
     pub(super) async fn call_immediately(&self) {
         self.deskbell
             .admin()
@@ -42,6 +76,13 @@ impl ScriptRunner {
         let until = self.parse_time(until);
         let time_off = json!({ "recipient_id": self.recipient_id(other).await, "instead_id": self.recipient_id(person).await, "from": from, "until": until });
         self.deskbell.admin().await.post("/api/v1/time-off", &time_off).await;
+    }
+
+    /// `until` is like "until 20:00".
+    pub(super) async fn take_time_off(&self, person: &str, until: &str) {
+        let until = self.parse_time(until.trim_start_matches("until "));
+        let time_off = json!({ "recipient_id": self.recipient_id(person).await, "until": until });
+        self.desk().await.post("/api/v1/time-off", &time_off).await;
     }
 
     /// `how` is a key, or "voicemail".

@@ -11,6 +11,7 @@ use super::{
 use crate::notices::kind::NoticeKind;
 use crate::notices::network_hash::{NetworkHash, UrgentQuotaUsage};
 use crate::notices::policy::Occasion;
+use crate::routing::SkipCause;
 use crate::time::Timestamp;
 
 #[derive(Default, Serialize, Deserialize)]
@@ -43,8 +44,11 @@ struct StoredFacts {
     network: Option<NetworkHash>,
     #[serde(default, skip_serializing_if = "UrgentQuotaUsage::is_available")]
     emergency_share: UrgentQuotaUsage,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    /// How 1.4 and earlier stored [`SkipCause::OnCall`].
+    #[serde(default, skip_serializing)]
     on_duty: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    skip_cause: Option<SkipCause>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     locale: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -103,7 +107,7 @@ impl NoticeFacts {
             waiting_s: stored.waiting_s,
             routing: RoutingFacts {
                 goes_first: stored.goes_first,
-                on_call_name: stored.on_duty.take(),
+                skip_cause: stored.skip_cause.take().or(stored.on_duty.take().map(SkipCause::OnCall)),
                 waits_for_return: stored.waits_for_return,
             },
             length: TextLength::Full,
@@ -121,7 +125,7 @@ impl Serialize for NoticeFacts {
             preview,
             waiting_s,
             goes_first: routing.goes_first,
-            on_duty: routing.on_call_name,
+            skip_cause: routing.skip_cause,
             waits_for_return: routing.waits_for_return,
             ..StoredFacts::from_content(content)
         };

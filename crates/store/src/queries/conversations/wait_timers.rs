@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use deskbell_domain::conversations::ConversationStatus;
-use deskbell_domain::{ConversationId, Timestamp};
+use deskbell_domain::routing::Routing;
+use deskbell_domain::{ConversationId, GroupId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
@@ -36,14 +37,23 @@ pub(crate) async fn recheck_all(conn: &mut Conn, now: Timestamp) -> QueryResult<
     Ok(waiting)
 }
 
-/// Repeats unclaimed emergencies, so the new on-call person is notified.
-pub(crate) async fn recheck_urgent(conn: &mut Conn, now: Timestamp) -> QueryResult<()> {
+/// Repeats a group's unclaimed emergencies, for whoever has just become the first to be notified.
+pub(crate) async fn recheck_urgent(
+    conn: &mut Conn,
+    routing: &Routing,
+    group: GroupId,
+    now: Timestamp,
+) -> QueryResult<()> {
     let waiting = conversations::table
         .filter(conversations::status.eq(ConversationStatus::Waiting))
         .filter(conversations::urgent_since.gt(now.minus(ESCALATION_WINDOW)))
         .order(conversations::id)
-        .select(conversations::id);
-    let waiting: Vec<ConversationId> = locked!(waiting).load(conn).await?;
+        .select((conversations::id, conversations::group_id));
+    let waiting: Vec<(ConversationId, Option<GroupId>)> = locked!(waiting).load(conn).await?;
+
+    let is_in_group = |stored| routing.group(stored).is_some_and(|found| found.id == group);
+    let waiting: Vec<_> =
+        waiting.into_iter().filter(|(_, stored)| is_in_group(*stored)).map(|(id, _)| id).collect();
     recheck(conn, &waiting, now).await?;
     forget_repeats(conn, &waiting).await
 }

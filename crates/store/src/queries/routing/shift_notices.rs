@@ -1,11 +1,13 @@
-//! Notifies people when their shift starts or they're covering for someone. Chat routing never depends on
-//! this.
+//! Notifies people when their shift starts or they're covering for someone, and repeats waiting emergencies for
+//! whoever takes over. Chat routing never depends on this.
 
 use std::time::Duration;
 
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::Country;
+use deskbell_domain::routing::Group;
 use deskbell_domain::routing::on_call::Rotation;
+use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, GroupId, RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
@@ -19,11 +21,48 @@ use super::team::recipients;
 use crate::run_query::RunQueryDsl;
 use crate::schema::shifts;
 
-type ShiftRow = (GroupId, Option<RecipientId>, Timestamp);
+/// Rows older than this are from rotations that were turned off.
+const STALE_AFTER: Duration = Duration::from_secs(3_600);
 
-fn current_shift(group: GroupId, rotation: &Rotation<'_>, now: Timestamp) -> ShiftRow {
-    let shift = rotation.at(now);
-    (group, shift.recipient.map(|person| person.id), shift.until)
+/// Who was notified first in a group at the last check.
+#[derive(Clone, Copy, PartialEq, Eq, Queryable)]
+struct ShiftRow {
+    group_id: GroupId,
+    on_call: Option<RecipientId>,
+    until: Timestamp,
+    is_office_first: bool,
+}
+
+impl ShiftRow {
+    /// `None` if the group has no rotation.
+    fn current(
+        group: &Group,
+        settings: &NotificationSettings,
+        people: &[Recipient],
+        now: Timestamp,
+    ) -> Option<Self> {
+        let shift = Rotation::for_group(group, people, settings)?.at(now);
+        Some(Self {
+            group_id: group.id,
+            on_call: shift.recipient.map(|person| person.id),
+            until: shift.until,
+            is_office_first: !group.office_at(settings.opening_hours.as_ref(), people, now).is_empty(),
+        })
+    }
+
+    fn notified_first<'a>(&'a self, group: &'a Group) -> &'a [RecipientId] {
+        if self.is_office_first { group.office() } else { self.on_call.as_slice() }
+    }
+
+    async fn save(self, conn: &mut Conn) -> QueryResult<()> {
+        let values = (
+            shifts::recipient_id.eq(self.on_call),
+            shifts::until_at.eq(self.until),
+            shifts::is_office_first.eq(self.is_office_first),
+        );
+        let row = diesel::insert_into(shifts::table).values((shifts::group_id.eq(self.group_id), values));
+        row.on_conflict(shifts::group_id).do_update().set(values).execute(conn).await.map(drop)
+    }
 }
 
 pub(crate) async fn has_on_call_changed(conn: &mut Conn, now: Timestamp) -> QueryResult<bool> {
@@ -31,12 +70,12 @@ pub(crate) async fn has_on_call_changed(conn: &mut Conn, now: Timestamp) -> Quer
     if settings.routing.groups.iter().all(|group| group.turns.is_none()) {
         return Ok(false);
     }
+
     let people = recipients::recipients(conn).await?;
-    let notified: Vec<ShiftRow> = shifts::table.load(conn).await?;
-    Ok(settings.routing.groups.iter().any(|group| {
-        let rotation = Rotation::for_group(group, &people, settings.local_time_zone());
-        rotation.is_some_and(|rotation| !notified.contains(&current_shift(group.id, &rotation, now)))
-    }))
+    let stored: Vec<ShiftRow> = shifts::table.load(conn).await?;
+    let mut current =
+        settings.routing.groups.iter().filter_map(|group| ShiftRow::current(group, &settings, &people, now));
+    Ok(current.any(|row| !stored.contains(&row)))
 }
 
 pub(crate) async fn notify_on_call(
@@ -49,30 +88,24 @@ pub(crate) async fn notify_on_call(
         let setup = planning_context(conn, default_country).await?;
         let now = clock.now();
         let settings = &setup.settings;
-        let notified = shifts::table.load::<ShiftRow>(conn).await?;
+        let stored = shifts::table.load::<ShiftRow>(conn).await?;
 
         for group in &settings.routing.groups {
-            let Some(rotation) = Rotation::for_group(group, &setup.recipients, settings.local_time_zone())
-            else {
-                continue;
-            };
+            let Some(current) = ShiftRow::current(group, settings, &setup.recipients, now) else { continue };
+            let Some(rotation) = Rotation::for_group(group, &setup.recipients, settings) else { continue };
+            current.save(conn).await?;
 
-            let (id, on_call, until) = current_shift(group.id, &rotation, now);
-            let values = (shifts::recipient_id.eq(on_call), shifts::until_at.eq(until));
-            let row = diesel::insert_into(shifts::table).values((shifts::group_id.eq(id), values));
-            row.on_conflict(shifts::group_id).do_update().set(values).execute(conn).await?;
+            let before =
+                stored.iter().find(|row| row.group_id == group.id && now.since(row.until) < STALE_AFTER);
+            let already_first = before.map(|row| row.notified_first(group)).unwrap_or_default();
+            if current.notified_first(group).iter().any(|person| !already_first.contains(person)) {
+                wait_timers::recheck_urgent(conn, &settings.routing, group.id, now).await?;
+            }
 
-            // Ignore stale rows from rotations that were disabled long ago.
-            let before = notified
-                .iter()
-                .find(|(group_id, _, until)| *group_id == id && now.since(*until) < STALE_AFTER);
-            let before = before.and_then(|(_, recipient, until)| Some(((*recipient)?, *until)));
-
+            // Opening and closing don't change who is on call, so they send no text.
+            let before = before.and_then(|row| Some((row.on_call?, row.until)));
             let name = if settings.routing.groups.len() > 1 { Some(&*group.name) } else { None };
             let updates = rotation.handoff_messages(before, name, &settings.clock(default_country, now), now);
-            if !updates.is_empty() {
-                wait_timers::recheck_urgent(conn, now).await?;
-            }
             for (to, body) in updates {
                 enqueue(conn, setup.planner(clock).system_notice(NoticeKind::OnCall, to, &body), now).await?;
             }
@@ -98,7 +131,7 @@ pub(crate) async fn notify_substitutes(
 
     let mut planned = Vec::new();
     for group in &settings.routing.groups {
-        let rotation = |people| Rotation::for_group(group, people, settings.local_time_zone());
+        let rotation = |people| Rotation::for_group(group, people, settings);
         let Some((old, new)) = rotation(before).zip(rotation(people)) else { continue };
         let name = if settings.routing.groups.len() > 1 { Some(&*group.name) } else { None };
         let updates = new.schedule_change_messages(&old, name, &settings.clock(default_country, now), now);
@@ -111,5 +144,3 @@ pub(crate) async fn notify_substitutes(
 
     in_transaction!(conn, async |conn| enqueue(conn, planned, now).await).await
 }
-
-const STALE_AFTER: Duration = Duration::from_secs(3_600);

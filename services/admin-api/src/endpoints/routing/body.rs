@@ -28,13 +28,15 @@ impl RoutingBody {
     pub(crate) async fn into_validated(self, state: &AppState, pointer: &str) -> Result<Routing, Problem> {
         let recipients = state.store.recipients().await?;
         let Self { groups, urgent, auto_assignment, incoming_calls } = self;
-        let incoming_calls = match incoming_calls {
-            Some(handling) => handling,
-            None => state.store.settings().await?.settings.routing.incoming_calls,
-        };
+        let stored = state.store.settings().await?.settings.routing;
+
+        let incoming_calls = incoming_calls.unwrap_or(stored.incoming_calls);
+        let mut routing = Routing { groups, urgent, auto_assignment, incoming_calls };
+        routing.keep_omitted_offices(&stored, &recipients);
+
         let invalid =
             |InvalidRouting { field, message }| Problem::invalid_field(format!("{pointer}{field}"), message);
-        Routing { groups, urgent, auto_assignment, incoming_calls }.validated(&recipients).map_err(invalid)
+        routing.validated(&recipients).map_err(invalid)
     }
 }
 
@@ -47,6 +49,8 @@ pub(crate) struct StoredRouting {
     /// The time zone for shift changes and routing previews. Null if the business hasn't set one, in which
     /// case UTC is used.
     time_zone: Option<String>,
+    /// Whether business hours are set. Until they are, `business_hours_members` has no effect.
+    has_business_hours: bool,
     /// Whether a phone number is configured for outgoing calls.
     can_call: bool,
     /// Whether Twilio can notify this server when a recipient presses 1.
@@ -65,12 +69,14 @@ impl StoredRouting {
         let Routing { mut groups, urgent, auto_assignment, incoming_calls } = stored.settings.routing;
         for group in &mut groups {
             group.members = group.members_among(&recipients).iter().map(|member| member.id).collect();
+            group.office = Some(group.office_among(&recipients).iter().map(|member| member.id).collect());
         }
 
         Ok(Self {
             version: stored.version,
             routing: RoutingBody { groups, urgent, auto_assignment, incoming_calls: Some(incoming_calls) },
             time_zone: time_zone.map(String::from),
+            has_business_hours: stored.settings.opening_hours.is_some(),
             can_call: calling.is_some(),
             hears_keys: calling == Some(CallCapability::WithKeypad),
             call_number: state.site.call_number.clone(),

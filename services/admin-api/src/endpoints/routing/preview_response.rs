@@ -8,6 +8,7 @@ use deskbell_domain::notices::staff_reachability::{ChannelStatus, NotificationBl
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::notices::templates::{CallScript, ComposeInput, SmsText};
 use deskbell_domain::phone::Country;
+use deskbell_domain::routing::SkipCause;
 use deskbell_domain::routing::preview::{PreviewInput, Round, RoutingPreview};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_store::StoreResult;
@@ -175,10 +176,10 @@ impl StepBuilder<'_> {
                     });
                 }
                 Err(reason) => {
-                    let explanation = outcome.on_call.map_or_else(
-                        || reason.title().to_owned(),
-                        |other| format!("{} is on call.", other.name),
-                    );
+                    let explanation = outcome
+                        .skip_cause
+                        .as_ref()
+                        .map_or_else(|| reason.title().to_owned(), SkipCause::explanation);
                     not_told.push(SkippedRecipient { recipient: recipient.clone(), reason, explanation });
                 }
             }

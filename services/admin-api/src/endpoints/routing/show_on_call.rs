@@ -7,7 +7,7 @@ use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
 use crate::state::AppState;
-use crate::view::on_call::{ShiftView, TimeOffView};
+use crate::view::on_call::{OfficeShiftView, ShiftView, TimeOffView};
 
 #[derive(Deserialize, Validate, IntoParams)]
 #[serde(deny_unknown_fields)]
@@ -25,6 +25,8 @@ pub(crate) struct TimeRange {
 pub(crate) struct OnCallSchedule {
     /// The shifts in the time range. Empty if no group has a rotation.
     shifts: Vec<ShiftView>,
+    /// The groups whose `business_hours_members` are notified instead of the on-call recipient at `from`.
+    office: Vec<OfficeShiftView>,
     /// All time off that ends after `from`.
     absences: Vec<TimeOffView>,
 }
@@ -53,6 +55,7 @@ pub(crate) async fn handle(
 
     Ok(Json(OnCallSchedule {
         shifts: ShiftView::all(&settings, &recipients, from, until),
+        office: OfficeShiftView::all(&settings, &recipients, from),
         absences: absences
             .into_iter()
             .map(|(recipient, time_off)| TimeOffView::new(recipient, time_off, &recipients))

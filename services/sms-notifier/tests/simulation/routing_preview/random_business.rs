@@ -84,6 +84,11 @@ fn group(clock: &ManualClock, rng: &mut StdRng, people: &[Recipient], index: usi
     let (pages, words) =
         if index == 0 { (json!([]), json!([])) } else { (json!(["/electric"]), json!(["socket"])) };
     let rotation = (rng.random_range(0..4) > 0).then_some(rotation);
-    let group = json!({ "id": GroupId::mint(clock), "name": "Group", "members": members, "turns": rotation, "pages": pages, "words": words });
+    let office: Vec<_> = people
+        .iter()
+        .filter(|_| rotation.is_some() && rng.random_ratio(1, 3))
+        .map(|person| person.id)
+        .collect();
+    let group = json!({ "id": GroupId::mint(clock), "name": "Group", "business_hours_members": office, "members": members, "turns": rotation, "pages": pages, "words": words });
     serde_json::from_value(group).unwrap()
 }
