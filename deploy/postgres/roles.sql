@@ -131,7 +131,7 @@ GRANT SELECT (phone, due_at) ON customer_texts TO admin_api;
 GRANT SELECT (auto_due_at, told_seq), UPDATE (auto_due_at, told_seq) ON conversations TO admin_api;
 GRANT SELECT, INSERT, DELETE ON blocked_numbers TO admin_api;
 GRANT SELECT, INSERT ON messages, notes TO admin_api;
-GRANT UPDATE (files) ON messages TO admin_api;
+GRANT UPDATE (body, files, removed_at, ended_wait_since) ON messages TO admin_api;
 GRANT SELECT, INSERT, UPDATE (conversation_id, seq, keep_until, sms_sid), DELETE ON files TO admin_api;
 GRANT SELECT, INSERT, UPDATE (due_at, notice_id), DELETE ON follow_ups TO admin_api;
 GRANT SELECT, INSERT, UPDATE (lease_until, published_at), DELETE ON outbox TO admin_api;
@@ -153,7 +153,8 @@ GRANT SELECT, INSERT, UPDATE (recipient_id, until_at, is_office_first) ON duties
 GRANT SELECT, INSERT, UPDATE (is_open), DELETE ON offers TO admin_api;
 GRANT SELECT (group_id), UPDATE (group_id) ON conversations TO admin_api;
 GRANT SELECT, UPDATE (body) ON attempts TO admin_api;
-GRANT SELECT ON sender_budgets, reached_limits, form_submissions TO admin_api;
+GRANT SELECT ON sender_budgets, reached_limits TO admin_api;
+GRANT SELECT, UPDATE (sample) ON form_submissions TO admin_api;
 GRANT SELECT, INSERT, UPDATE ON customer_reach TO admin_api;
 GRANT SELECT (conversation_id, phone, created_at, link_expires_at), DELETE ON visitor_keys TO admin_api;
 GRANT SELECT, UPDATE (conversation_id, spent_at, revoked_at), DELETE ON links TO admin_api;
@@ -179,5 +180,5 @@ GRANT SELECT, INSERT (conversation_id), UPDATE (
 ) ON conversation_extras TO admin_api;
 GRANT SELECT, INSERT, UPDATE, DELETE ON hooks, outgoing TO admin_api;
 GRANT SELECT, INSERT, UPDATE (last_used_at), DELETE ON api_tokens TO admin_api;
-GRANT SELECT, DELETE ON search_queue TO admin_api;
+GRANT SELECT, INSERT, DELETE ON search_queue TO admin_api;
 GRANT SELECT, INSERT, UPDATE (words, content) ON search_documents TO admin_api;

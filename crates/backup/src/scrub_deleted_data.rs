@@ -1,5 +1,5 @@
-//! Rewrites the database after a chat is deleted. `secure_delete` overwrites the rows themselves, but not the stale
-//! copies that SQLite leaves in a page's unused space when it moves rows between pages.
+//! Rewrites the database after a chat is deleted or a message is removed. `secure_delete` overwrites the rows
+//! themselves, but not the stale copies that SQLite leaves in a page's unused space when it moves rows between pages.
 
 use std::fs;
 
@@ -13,8 +13,8 @@ use crate::Lock;
 /// Customers' messages wait during the rewrite, and time out after five seconds.
 const DATABASE_BYTES_MAX: u64 = 100_000_000;
 /// Must match the condition of the partial index `audit_deletions`.
-const LATEST_DELETION: &str =
-    "SELECT coalesce(max(at), 0) FROM audit WHERE action IN ('conversation.delete', 'customer.delete')";
+const LATEST_DELETION: &str = "SELECT coalesce(max(at), 0) FROM audit \
+    WHERE action IN ('conversation.delete', 'customer.delete', 'conversation.remove_message')";
 
 impl Lock {
     /// Rewrites the database unless its latest deletion is `handled`. Returns the value to pass next time; start with 0.

@@ -11,6 +11,7 @@ pub mod owner;
 pub mod quick_reply;
 pub mod rating;
 pub mod recovery;
+pub mod removal;
 pub mod search;
 pub mod vcard;
 pub mod visitor_name;

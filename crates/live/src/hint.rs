@@ -33,6 +33,10 @@ pub enum ConversationActivity {
     File {
         seq: i64,
     },
+    /// This message's words and files were removed.
+    Removed {
+        seq: i64,
+    },
     /// The conversation was reassigned, closed or reopened.
     Changed,
     Typing {

@@ -49,6 +49,8 @@ pub enum RoomEvent<'a> {
     Message(&'a Message),
     /// A file was uploaded to or removed from the message with this sequence number.
     File(i64),
+    /// The message with this sequence number was removed.
+    Removed(i64),
     /// Includes the user's id if the author is an admin panel user.
     Typing(Author, Option<UserId>),
     /// One side has seen the messages up to this sequence number.
@@ -102,6 +104,9 @@ impl Rooms {
         self.with_room(hint.conversation_id, |room| match hint.what {
             ConversationActivity::Message { seq } => room.expect(seq),
             ConversationActivity::File { seq } => room.broadcast(0, RoomEvent::File(seq), &self.encoder),
+            ConversationActivity::Removed { seq } => {
+                room.broadcast(0, RoomEvent::Removed(seq), &self.encoder);
+            }
             ConversationActivity::Changed => room.is_stale = true,
             ConversationActivity::Typing { author, agent } => {
                 room.broadcast(0, RoomEvent::Typing(author, agent), &self.encoder);

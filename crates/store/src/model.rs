@@ -24,6 +24,7 @@ pub mod offline_reply;
 pub mod offsite_backup;
 pub mod push;
 pub mod recipient;
+pub mod removal;
 pub mod report;
 pub mod settings_and_audit;
 pub(crate) mod settings_json;

@@ -1,3 +1,4 @@
+use deskbell_domain::conversations::removal::Redactor;
 use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::urgency::is_hazard;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, GroupId, RecipientId, UserId};
@@ -11,6 +12,33 @@ use deskbell_store::model::event::OutboxEvent;
 pub(crate) fn settings_changed(clock: &dyn Clock, trace: RequestTrace) -> OutboxEvent {
     let event = Event::SettingsChanged(SettingsChanged { section: "notifications".to_owned() });
     to_outbox_event(EventId::mint(clock), event, clock, Some(trace))
+}
+
+/// Copies an event that quotes a removed message, with a new ID and without the quotes. `None` for any other event.
+pub(crate) fn redacted(clock: &dyn Clock, payload: &[u8], redactor: &Redactor) -> Option<OutboxEvent> {
+    let mut envelope = Envelope::decode(payload).ok()?;
+    let event = envelope.event.as_mut()?;
+    let name = event.name().as_str().to_owned();
+
+    // The other events keep their IDs, which prevent duplicates. They quote at most a nameless customer's label.
+    let (Event::NewChat(chat)
+    | Event::UrgentChat(chat)
+    | Event::OfflineHours(chat)
+    | Event::UnassignedChat(chat)
+    | Event::CustomerReply(chat)) = event
+    else {
+        return None;
+    };
+
+    let mut quotes = vec![&mut chat.preview, &mut chat.excerpt, &mut chat.urgent_preview, &mut chat.opening];
+    quotes.extend(chat.recap.iter_mut().map(|message| &mut message.excerpt));
+    if !redactor.redact_all(quotes) {
+        return None;
+    }
+
+    let id = EventId::mint(clock);
+    envelope.event_id = id.to_string();
+    Some(OutboxEvent { id, name, payload: envelope.encode_to_bytes().into() })
 }
 
 /// `None` tests all recipients.

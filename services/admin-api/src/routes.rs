@@ -162,6 +162,7 @@ api! {
     User:          conversations::reply,
     User:          conversations::upload_file,
     Admin:         conversations::remove_file,
+    User:          conversations::remove_message,
     User:          conversations::send_offline_replies,
     User:          conversations::stop_texting,
     User:          conversations::record_consent,

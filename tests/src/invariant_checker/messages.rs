@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use deskbell_domain::conversations::channel::FORM_PREFIX;
+use deskbell_domain::conversations::removal::body_after_removal;
 use uuid::Uuid;
 
 use super::{DatabaseSnapshot, Message, Violation};
@@ -37,7 +38,7 @@ fn check_message(sent: &SentMessage, stored: Option<&Vec<&Message>>) -> Option<V
         (None | Some([]), None) => None,
         (None | Some([]), Some(_)) => Some(Violation::Lost(id)),
         (Some([message]), acknowledged) => {
-            if message.body != sent.body {
+            if message.body != sent.body && message.body != body_after_removal(&sent.body) {
                 return Some(Violation::Altered(id));
             }
             let position = (message.conversation_id, message.seq);

@@ -56,6 +56,11 @@ async fn office_is_notified_by_day_and_technician_by_night() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn removed_message_silences_nothing() {
+    assert_script(include_str!("removed_messages.txt"), Setup::standard()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn emergency_without_a_keyword_wakes_someone_from_every_channel() {
     assert_script(include_str!("night_emergencies.txt"), Setup::standard()).await;
 }

@@ -38,6 +38,7 @@ mod post_chat;
 mod push_notifications;
 mod reconciliation;
 mod releases;
+mod remove_message;
 mod reply_side_effects;
 mod round_trips;
 mod routing;

@@ -11,8 +11,8 @@
 //! who doesn't know that the customer is waiting, such as a **New text** from an API token or to a chat with unread
 //! messages ([`Chat::is_answered_by_new_text`]). The store adds it without an event.
 //!
-//! An answered chat needs a reply again if the reply isn't delivered, the chat is transferred or marked urgent, or it's
-//! an emergency that is assigned, released, or passed.
+//! An answered chat needs a reply again if the reply is removed or isn't delivered, the chat is transferred or marked
+//! urgent, or it's an emergency that is assigned, released, or passed.
 //!
 //! An urgent message, an assignment, a transfer, and a failed reply each have a notice of their own. Otherwise, events
 //! only make a chat due, and `notices/policy.rs` decides who is notified, and when.
@@ -44,6 +44,7 @@ pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Re
         Event::Reply { by } => change.reply(by),
         Event::ReplyMissed { seen, request_at } => change.resume_wait(seen, request_at),
         Event::ReplyFailed { seq } => change.fail_reply(seq),
+        Event::ReplyRemoved { waiting_since } => change.remove_reply(waiting_since),
         Event::Spoke { by, seen } => change.speak(by, seen),
         Event::NoReplyNeeded { seen } => {
             change.require_seen(seen)?;
@@ -151,20 +152,34 @@ impl Change {
             return;
         }
 
-        if self.chat.is_urgent(self.now) && self.owner().is_claimed() {
-            // The claimant is told to call, and the check on their claim follows. Even a late failure leaves them time.
-            let handled_at = self.handling.handled_at.max(self.now.minus(CLAIM_CHECK / 2));
-            self.set_handling(Handling { is_confirmed: false, handled_at, ..self.handling });
-        } else {
-            self.hand_off(self.owner().handler());
-        }
-
+        self.lose_contact();
         if self.chat.status == Closed {
             self.open();
             self.chat.waiting_since = None;
         }
         self.chat.undelivered_seq = seq;
         self.make_due();
+    }
+
+    fn remove_reply(&mut self, waiting_since: Timestamp) {
+        if self.chat.status == Closed || self.chat.waiting_since.is_some() {
+            return;
+        }
+
+        self.lose_contact();
+        self.chat.waiting_since = Some(waiting_since);
+        self.make_due();
+    }
+
+    /// The handler keeps the chat, but their reply no longer shows that they reached the customer.
+    fn lose_contact(&mut self) {
+        if self.chat.is_urgent(self.now) && self.owner().is_claimed() {
+            // The check on their claim follows. Even after an old reply, it leaves them time to reach the customer.
+            let handled_at = self.handling.handled_at.max(self.now.minus(CLAIM_CHECK / 2));
+            self.set_handling(Handling { is_confirmed: false, handled_at, ..self.handling });
+        } else {
+            self.hand_off(self.owner().handler());
+        }
     }
 
     fn reopen(&mut self) {

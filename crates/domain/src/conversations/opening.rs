@@ -1,6 +1,7 @@
 //! A customer with no name is known by their digits and opening words: `3006 "Sam its Mike. Drywall..."`.
 
 use super::recovery::without_delay_note;
+use super::removal::MESSAGE_REMOVED;
 use crate::conversations::channel::{
     ANSWERED_CALL, FORM_PREFIX, MISSED_CALL_PREFIX, OPTED_OUT_PREFIX, WORDLESS_EMERGENCY,
 };
@@ -23,7 +24,8 @@ pub fn is_nameless(name: Option<&str>) -> bool {
 /// A message without what Deskbell added to it, such as "(Missed call)".
 pub fn without_markers(body: &str) -> &str {
     let body = without_delay_note(body);
-    MARKERS.iter().find_map(|marker| body.strip_prefix(marker)).unwrap_or(body).trim()
+    let words = MARKERS.iter().find_map(|marker| body.strip_prefix(marker)).unwrap_or(body).trim();
+    if words == MESSAGE_REMOVED { "" } else { words }
 }
 
 /// The words to know a customer by. `None` if their first messages have none.

@@ -71,6 +71,8 @@ pub enum DeliveryReason {
     CarrierRefused,
     /// Suppressed: the customer already read the reply in the chat.
     Seen,
+    /// Suppressed: the reply was removed from the chat.
+    MessageRemoved,
     /// Suppressed: the customer didn't provide a number.
     NoNumber,
     /// Suppressed: the customer's number isn't a mobile number.
@@ -163,6 +165,7 @@ crate::stable_names!(DeliveryReason {
     CarrierBusy = "carrier_busy",
     CarrierRefused = "carrier_refused",
     Seen = "seen",
+    MessageRemoved = "message_removed",
     NoNumber = "no_number",
     NotTextable = "not_textable",
     Country = "country",
@@ -295,6 +298,7 @@ impl DeliveryReason {
                 "The carrier didn't deliver the text.",
                 "Check that the phone is on and has a signal, then send a test notification.",
             ),
+            Self::MessageRemoved => ("The reply was removed before it was sent.", NOTHING),
             Self::Seen => ("The customer already read the reply in the chat.", NOTHING),
             Self::NoNumber => (
                 "The customer didn't leave a phone number.",

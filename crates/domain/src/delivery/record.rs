@@ -151,6 +151,11 @@ impl Delivery {
         urgent + i32::from(!goes_first)
     }
 
+    /// Whether it was to carry replies to the customer, and all of them have been removed since.
+    pub fn has_only_removed_replies(&self) -> bool {
+        self.facts.reply().is_some() && self.facts.preview.is_empty()
+    }
+
     pub fn is_to_customer(&self) -> bool {
         NoticeKind::TO_CUSTOMERS.contains(&self.kind)
     }

@@ -13,7 +13,9 @@ pub use content::{Content, Customer, ReplyFacts, TextPurpose, UndeliveredFacts};
 use super::network_hash::UrgentQuotaUsage;
 use super::policy::Occasion;
 use crate::conversations::opening::{OPENING_CHARS, nameless_label};
+use crate::conversations::removal::Redactor;
 use crate::phone::Country;
+use crate::routing::SkipCause;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoticeFacts {
@@ -32,10 +34,10 @@ pub struct NoticeFacts {
 /// What routing decided about this recipient.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RoutingFacts {
-    /// Whether they're texted first, as the person on call or in the office, or else the handler. With `None`, the owner is.
+    /// Whether they're texted first: they're on call or in the office, or else the handler. With `None`, the owner is.
     pub goes_first: Option<bool>,
     /// Set if routing is why the notice was suppressed.
-    pub skip_cause: Option<crate::routing::SkipCause>,
+    pub skip_cause: Option<SkipCause>,
     /// Whether the notice was postponed until their time off ends.
     pub waits_for_return: bool,
 }
@@ -104,6 +106,29 @@ impl NoticeFacts {
             Content::UndeliveredReply(reply) => reply.ignores_quiet_hours = false,
             _ => {}
         }
+    }
+}
+
+impl NoticeFacts {
+    /// Replaces every quote of a removed message. Returns whether there was one.
+    pub fn redact(&mut self, redactor: &Redactor) -> bool {
+        let mut quotes = vec![&mut self.preview];
+        match &mut self.content {
+            Content::Chat(chat) => {
+                quotes.extend(chat.customer.opening.as_mut());
+                quotes.extend(chat.emergency.cause.as_mut());
+                quotes.extend(chat.recap.iter_mut().map(|message| &mut message.excerpt));
+            }
+            Content::ChatUpdate(customer) | Content::Assignment { customer, .. } => {
+                quotes.extend(customer.opening.as_mut());
+            }
+            // This notice stores a nameless customer's label as their name.
+            Content::UndeliveredReply(reply) => {
+                quotes.extend(reply.customer.name.as_mut().filter(|name| name.contains('"')));
+            }
+            _ => {}
+        }
+        redactor.redact_all(quotes)
     }
 }
 

@@ -24,7 +24,7 @@ impl ChatAfterFailure {
         let needs_text_reply = self.last_seq == failed.reply_seq()
             && failed.facts.reply().is_some_and(|reply| reply.is_reply_to_text);
         let is_unseen = self.seen_by_visitor < failed.reply_seq() || needs_text_reply;
-        is_unseen && (!self.is_closed || is_worth_reopening)
+        is_unseen && !failed.has_only_removed_replies() && (!self.is_closed || is_worth_reopening)
     }
 }
 
@@ -47,6 +47,7 @@ pub fn should_resend(
         && earlier.reason != Some(DeliveryReason::WrongNumber);
 
     earlier.is_definitely_undelivered()
+        && !earlier.has_only_removed_replies()
         // Until the failure is acknowledged, it may still fall back to email.
         && earlier.acknowledged_at.is_some()
         && earlier.reason != Some(DeliveryReason::TooOld)
@@ -55,29 +56,45 @@ pub fn should_resend(
         && (!earlier.facts.is_text_only() || is_for_same_phone)
 }
 
-/// Packs whole replies into one email or as few texts as possible, each with its last sequence number. An
-/// undelivered reply goes first if it fits, because "Did you get that?" is useless alone.
+/// Consecutive replies that go out together.
+#[derive(Debug)]
+pub struct PackedReplies {
+    pub first_seq: Option<i64>,
+    pub last_seq: i64,
+    pub body: String,
+}
+
+impl PackedReplies {
+    pub fn from_delivery(text: Delivery) -> Self {
+        let first_seq = text.facts.reply().and_then(|reply| reply.first_seq);
+        Self { first_seq, last_seq: text.reply_seq(), body: text.facts.preview }
+    }
+}
+
+/// Packs whole replies into one email or as few texts as possible. An undelivered reply goes first if it fits,
+/// because "Did you get that?" is useless alone.
 pub fn pack_replies(
     replies: impl IntoIterator<Item = (i64, String)>,
-    mut undelivered: Option<String>,
+    mut undelivered: Option<PackedReplies>,
     is_text: bool,
-) -> Vec<(i64, String)> {
-    let mut parts: Vec<(i64, String)> = Vec::new();
+) -> Vec<PackedReplies> {
+    let mut parts: Vec<PackedReplies> = Vec::new();
     for (seq, body) in replies {
-        undelivered.take_if(|undelivered| *undelivered == body);
+        undelivered.take_if(|undelivered| undelivered.body == body);
         match parts.last_mut() {
-            Some((last_seq, part)) if !is_text || fits_in_text(&format!("{part}\n{body}")) => {
-                *last_seq = seq;
-                part.extend(["\n", &body]);
+            Some(part) if !is_text || fits_in_text(&format!("{}\n{body}", part.body)) => {
+                part.last_seq = seq;
+                part.body.extend(["\n", &body]);
             }
-            _ => parts.push((seq, body)),
+            _ => parts.push(PackedReplies { first_seq: Some(seq), last_seq: seq, body }),
         }
     }
 
-    if let Some((undelivered, (_, first))) = undelivered.zip(parts.first_mut()) {
-        let both = format!("{undelivered}\n{first}");
+    if let Some((undelivered, first)) = undelivered.zip(parts.first_mut()) {
+        let both = format!("{}\n{}", undelivered.body, first.body);
         if fits_in_text(&both) {
-            *first = both;
+            first.first_seq = undelivered.first_seq;
+            first.body = both;
         }
     }
     parts

@@ -35,6 +35,9 @@ impl CustomerChecks<'_> {
     /// The error says why the text must no longer be sent.
     pub(crate) fn check(&self, text: &Delivery, segments: u32) -> Result<(), DeliveryReason> {
         let chat = text.conversation_id.ok_or(DeliveryReason::WrongNumber)?;
+        if text.has_only_removed_replies() {
+            return Err(DeliveryReason::MessageRemoved);
+        }
         if self.was_seen_in_widget(text, chat) {
             return Err(DeliveryReason::Seen);
         }

@@ -10,7 +10,7 @@ const SHORT_EXCERPT_CHARS: usize = 10;
 /// Maximum excerpt length when only one customer is listed.
 const LONG_EXCERPT_CHARS: usize = 40;
 /// A text shows all of these as `"`.
-const QUOTE_MARKS: [char; 10] = ['"', '“', '”', '„', '‟', '″', '‶', '«', '»', '＂'];
+pub(crate) const QUOTE_MARKS: [char; 10] = ['"', '“', '”', '„', '‟', '″', '‶', '«', '»', '＂'];
 
 /// The customer's name, or an excerpt of their last message if they have none. Both if `is_ambiguous`.
 /// Only stored questions from earlier releases have these excerpts, and erasure must still find them.

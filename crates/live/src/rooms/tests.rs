@@ -73,6 +73,7 @@ fn message(seq: i64) -> Message {
         privacy: None,
         auto: None,
         is_automated: false,
+        removed_at: None,
         urgency: None,
     }
 }

@@ -188,6 +188,7 @@ impl StartConversation {
             privacy: self.privacy(),
             auto: None,
             is_automated: false,
+            removed_at: None,
             urgency: self.urgency,
         }
     }

@@ -136,9 +136,7 @@ fn plan_append(
 ) -> Outcome {
     let key = (command.conversation_id, command.client_message_id);
     if let Some(message) = known.get(&key) {
-        let same = message.author == Author::Visitor
-            && message.body == command.body
-            && message.files == command.files;
+        let same = message.author == Author::Visitor && message.has_content(&command.body, &command.files);
         return if same {
             Ok(IngestedMessage::Duplicate(message.clone()))
         } else {
@@ -173,6 +171,7 @@ fn plan_append(
         privacy: command.privacy,
         auto: None,
         is_automated: false,
+        removed_at: None,
         urgency: command.urgency,
     };
 

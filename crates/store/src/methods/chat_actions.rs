@@ -3,18 +3,21 @@
 use std::collections::HashMap;
 
 use deskbell_domain::phone::Country;
-use deskbell_domain::{Clock, ConversationId, Timestamp, UserId};
+use deskbell_domain::{Clock, ConversationId, MessageId, Timestamp, UserId};
 
 use crate::backend::methods;
+use crate::error::retry_deadlocks;
 use crate::ingest::{Batch, CommittedBatch};
 use crate::model::chat_call::ChatCall;
 use crate::model::conversation::{
-    Assignee, Assignment, ChangeOutcome, Conversation, ConversationChange, FollowUp, NewReply, PassStatus,
-    ReplyOutcome,
+    Assignee, Assignment, ChangeOutcome, Conversation, ConversationChange, FollowUp, Message, NewReply,
+    PassStatus, ReplyOutcome,
 };
 use crate::model::new_text::{NewText, NewTextOutcome, TextPreview};
 use crate::model::offline_reply::{InboundText, TextedChat};
+use crate::model::removal::{RemoveMessage, RemovedMessage};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::{Store, StoreResult};
 
 methods! {
     in chat_actions:
@@ -23,6 +26,11 @@ methods! {
     pub change change_conversation(id: ConversationId, change: ConversationChange, entry: &AuditEntry) -> ChangeOutcome => staff_changes;
     /// Also opens the conversation and ends the wait, unless it's a token's automatic reply.
     pub change create_reply(reply: &NewReply) -> ReplyOutcome => replies;
+
+    pub read message(chat: ConversationId, id: MessageId) -> Option<Message> => remove_message;
+    /// The sequence numbers of a chat's removed messages.
+    pub read removed_seqs(chat: ConversationId) -> Vec<i64> => remove_message;
+    change remove_message_once(request: &RemoveMessage<'_>) -> Option<RemovedMessage> => remove_message;
 
     /// The emergencies whose claimant opted out of texts before reaching the customer.
     pub read abandoned_claims(now: Timestamp) -> Vec<ConversationId> => abandoned_claims;
@@ -60,4 +68,11 @@ methods! {
     pub read open_chat_with_number(phone: &str, default_country: Country, now: Timestamp) -> Option<Conversation> => new_text;
     /// Finds or creates the number's chat and stores the text. Idempotent on the client message ID.
     pub change send_new_text(text: &NewText) -> NewTextOutcome => new_text;
+}
+
+impl Store {
+    /// `None` if the chat has no such message.
+    pub async fn remove_message(&self, request: &RemoveMessage<'_>) -> StoreResult<Option<RemovedMessage>> {
+        retry_deadlocks(|| self.remove_message_once(request)).await
+    }
 }

@@ -41,9 +41,26 @@ pub struct Message {
     /// Set for an API token's automatic reply. It's shown and delivered like a reply, but doesn't count as one.
     pub is_automated: bool,
     pub urgency: Option<MessageUrgency>,
+    pub removed_at: Option<Timestamp>,
 }
 
 impl Message {
+    pub const fn is_removed(&self) -> bool {
+        self.removed_at.is_some()
+    }
+
+    /// False if there's nothing left to remove, as with a call that has no voicemail.
+    pub(crate) fn can_be_removed(&self) -> bool {
+        let is_wordless_call =
+            self.is_call() && self.files.is_empty() && without_markers(&self.body).is_empty();
+        !self.is_removed() && !is_wordless_call
+    }
+
+    /// Whether a request with the same idempotency key is a retry. After a removal, there's nothing to compare.
+    pub(crate) fn has_content(&self, body: &str, files: &Attachments) -> bool {
+        self.is_removed() || (self.body == body && self.files == *files)
+    }
+
     pub fn counts_as_reply(&self) -> bool {
         self.author == Author::Agent && self.auto.is_none() && !self.is_automated
     }
@@ -69,6 +86,9 @@ impl Message {
             None
         } else if self.urgency == Some(MessageUrgency::CanWait) {
             Some(Intent::Acknowledgment)
+        } else if self.is_removed() {
+            // What it asked for is unknown, and its reminders must go on.
+            Some(Intent::Statement)
         } else if may_be_courtesy && needs_no_reply(body) {
             is_acknowledgment(body).then_some(Intent::Acknowledgment)
         } else if may_be_courtesy && self.channel().is_phone() && should_ignore(body, "") {

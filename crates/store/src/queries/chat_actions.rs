@@ -9,5 +9,6 @@ pub(crate) mod follow_ups;
 pub(crate) mod ingest;
 pub(crate) mod new_text;
 pub(crate) mod passing;
+pub(crate) mod remove_message;
 pub(crate) mod replies;
 pub(crate) mod staff_changes;

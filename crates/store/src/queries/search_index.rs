@@ -31,6 +31,12 @@ fn text_sql(id: ConversationId, part: i64) -> String {
     )
 }
 
+/// For a message whose text changed. Triggers queue only new ones.
+pub(crate) async fn queue_message(conn: &mut Conn, chat: ConversationId, seq: i64) -> QueryResult<()> {
+    let insert = sql_query("INSERT INTO search_queue VALUES ($1, $2)");
+    insert.bind::<Id, _>(chat).bind::<BigInt, _>(seq / MESSAGES_PER_PART).execute(conn).await.map(drop)
+}
+
 /// Newest chats first, so that a backlog doesn't delay them.
 pub(crate) async fn unindexed_parts(conn: &mut Conn) -> QueryResult<Vec<ChatPart>> {
     let queued = format!(

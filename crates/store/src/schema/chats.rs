@@ -85,6 +85,10 @@ diesel::table! {
         is_automated -> Bool,
         /// A `MessageUrgency`. Null for imported messages, and those from 1.2 or earlier.
         urgency -> Nullable<Text>,
+        /// When someone removed the message's words and files.
+        removed_at -> Nullable<Instant>,
+        /// For a reply: the start of the wait that it ended, which resumes if the reply is removed.
+        ended_wait_since -> Nullable<Instant>,
     }
 }
 

@@ -22,6 +22,7 @@ pub(crate) mod pass;
 pub(crate) mod preview_new_text;
 pub(crate) mod record_consent;
 pub(crate) mod remove_file;
+pub(crate) mod remove_message;
 pub(crate) mod reopen;
 pub(crate) mod reply;
 pub(crate) mod revoke_links;

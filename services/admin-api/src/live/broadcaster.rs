@@ -145,7 +145,9 @@ impl Broadcaster {
                 self.panels.broadcast(&Frame::json(&ServerFrame::Note { conversation_id }));
             }
             // Followers get these through the room.
-            ConversationActivity::Typing { .. } | ConversationActivity::File { .. } => {}
+            ConversationActivity::Typing { .. }
+            | ConversationActivity::File { .. }
+            | ConversationActivity::Removed { .. } => {}
         }
     }
 

@@ -16,6 +16,7 @@ pub(crate) fn agent_encoder(name_cache: NameCache, addresses: FileUrlSigner) -> 
             Some(Frame::json(&ServerFrame::Message { conversation_id, message }))
         }
         RoomEvent::File(seq) => Some(Frame::json(&ServerFrame::File { conversation_id, seq })),
+        RoomEvent::Removed(seq) => Some(Frame::json(&ServerFrame::Removed { conversation_id, seq })),
         RoomEvent::Typing(author, agent) => {
             let agent = agent.map(|agent| name_cache.names().person(agent));
             Some(Frame::json(&ServerFrame::Typing { conversation_id, author, agent }))

@@ -79,6 +79,14 @@ pub(crate) enum ServerFrame<'a> {
         /// The message.
         message: &'a MessageView,
     },
+    /// A message was removed. Refetch it. This frame can be lost, so also refetch after reconnecting.
+    Removed {
+        /// The ID of the chat.
+        conversation_id: ConversationId,
+        /// The `seq` of the message.
+        #[schema(minimum = 1)]
+        seq: i64,
+    },
     /// A file was uploaded or deleted. Refetch its message. This frame can be lost, so also refetch
     /// periodically while a file is `coming`.
     File {

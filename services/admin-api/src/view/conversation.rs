@@ -7,7 +7,7 @@ use deskbell_domain::conversations::search::SearchMatch;
 use deskbell_domain::conversations::{Author, ConversationStatus, PRESENCE_TTL, Via};
 use deskbell_domain::phone::{Country, tel_uri};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::{ClientMessageId, ConversationId, EventId, GroupId, MessageId, Timestamp};
+use deskbell_domain::{ClientMessageId, ConversationId, EventId, GroupId, MessageId, Timestamp, UserId};
 use deskbell_store::model::conversation::{Assignee, Conversation, Message, Preview};
 use deskbell_store::{Store, StoreResult};
 use serde::Serialize;
@@ -331,9 +331,13 @@ pub(crate) struct MessageView {
     /// The agent who sent the message. Not set for customer messages or replies sent through a chat link.
     #[serde(skip_serializing_if = "Option::is_none")]
     agent: Option<Person>,
-    /// The author's name. Set only for replies sent through a link in a text.
+    /// The author's name. Set only for replies sent by text or through a link in a text.
     #[serde(skip_serializing_if = "Option::is_none")]
     by_link: Option<String>,
+    /// The ID of the user who wrote the reply, including on their linked phone.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    user_id: Option<UserId>,
     /// The channel the message arrived on. Omitted for chat widget messages and team replies. SMS senders can
     /// be spoofed.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -345,6 +349,9 @@ pub(crate) struct MessageView {
     /// Present on an API token's automatic reply. The chat still needs a reply after it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     from_integration: bool,
+    /// Present if the message was removed. Its `body` then says so, and it has no files.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    removed: bool,
     client_message_id: ClientMessageId,
     /// The message text. Always render it as plain text. Can be empty if the message has files.
     body: String,
@@ -368,6 +375,8 @@ impl MessageView {
             author: message.author,
             agent: message.author_id.map(|id| names.person(id)),
             by_link,
+            user_id: names.author_account(message),
+            removed: message.is_removed(),
             via,
             automatic: message.auto.is_some(),
             from_integration: message.is_automated,

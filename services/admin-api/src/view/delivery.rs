@@ -74,7 +74,19 @@ pub(crate) struct DeliveryView {
     shown_at: Option<Timestamp>,
     /// When the recipient viewed the chat after the push notification, or a teammate claimed it.
     seen_at: Option<Timestamp>,
+    /// The replies that it carries. Present only on a text or email to a customer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    replies: Option<ReplyRange>,
     attempts: Vec<AttemptView>,
+}
+
+/// A range of replies, by their `seq` in the chat.
+#[derive(Debug, Serialize, ToSchema)]
+struct ReplyRange {
+    /// Null if the delivery is from version 1.4 or earlier.
+    first_seq: Option<i64>,
+    last_seq: i64,
 }
 
 /// The recipient's details at the time of the notification.
@@ -185,6 +197,10 @@ impl DeliveryView {
                 .or(explain_routing(&delivery))
                 .or(delivery.reason.map(|reason| explanation(reason, delivery.code))),
             waits_for_return: explain_away(&delivery).is_some(),
+            replies: delivery
+                .facts
+                .reply()
+                .map(|text| ReplyRange { first_seq: text.first_seq, last_seq: text.seq }),
             text_after_s: delivery.text_after_s,
             shown_at: delivery.shown_at,
             seen_at: delivery.seen_at,

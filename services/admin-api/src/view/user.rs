@@ -4,6 +4,7 @@ use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use deskbell_store::model::account::SignInStatus;
+use deskbell_store::model::conversation::Message;
 use deskbell_store::model::conversation::{Assignee, Conversation};
 use deskbell_store::model::user::{Teammate, User};
 use deskbell_store::{Store, StoreResult};
@@ -103,6 +104,11 @@ impl Names {
 
     pub(crate) fn linked_user(&self, id: RecipientId) -> Option<UserId> {
         self.recipients.get(&id)?.user_id
+    }
+
+    /// The user who wrote a reply, in the admin panel or on their linked phone.
+    pub(crate) fn author_account(&self, message: &Message) -> Option<UserId> {
+        message.author_id.or_else(|| self.linked_user(message.recipient_id?))
     }
 
     /// One ID per person: a linked recipient's ID becomes its user's.

@@ -52,6 +52,7 @@ mod password_resets;
 mod quick_replies;
 mod reauthentication;
 mod recipients;
+mod remove_message;
 mod report_breakdowns;
 mod reports;
 mod routing;

@@ -53,6 +53,25 @@ pub(crate) struct ListMessagesResponse {
     messages: Vec<MessageView>,
     /// Whether more messages follow this page.
     has_more: bool,
+    /// The `seq` of each message up to `after_seq` that the business has removed. Discard their text and files.
+    /// Omitted if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    removed: Vec<i64>,
+}
+
+/// The removed messages among those that a client already has.
+pub(crate) async fn removed_up_to(
+    state: &AppState,
+    id: ConversationId,
+    seq: i64,
+) -> Result<Vec<i64>, Problem> {
+    if seq == 0 {
+        return Ok(Vec::new());
+    }
+
+    let mut removed = run_query(state.store.removed_seqs(id)).await?;
+    removed.retain(|removed| *removed <= seq);
+    Ok(removed)
 }
 
 /// List messages
@@ -102,5 +121,6 @@ pub(crate) async fn handle(
 
     let messages =
         page.messages.iter().map(|message| MessageView::new(message, &state.files.addresses)).collect();
-    Ok(Json(ListMessagesResponse { messages, has_more: page.has_more }))
+    let removed = removed_up_to(&state, id, query.after_seq).await?;
+    Ok(Json(ListMessagesResponse { messages, has_more: page.has_more, removed }))
 }

@@ -12,6 +12,7 @@ pub(super) fn visitor_encoder(hours: BusinessHours, addresses: FileUrlSigner) ->
     Box::new(move |_, event| match event {
         RoomEvent::Message(message) => Some(message_frame(message, &addresses)),
         RoomEvent::File(seq) => Some(Frame::json(&ServerFrame::File { seq })),
+        RoomEvent::Removed(seq) => Some(Frame::json(&ServerFrame::Removed { seq })),
         RoomEvent::Typing(Author::Visitor, _) => None,
         RoomEvent::Typing(author, _) => Some(Frame::json(&ServerFrame::Typing { author })),
         RoomEvent::Seen(author, seq) => Some(Frame::json(&ServerFrame::Seen { author, seq })),

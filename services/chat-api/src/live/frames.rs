@@ -108,6 +108,13 @@ pub(crate) enum ServerFrame<'a> {
         #[schema(minimum = 1)]
         seq: i64,
     },
+    /// The business removed a message, so discard its text and files. After a reconnection, this frame is sent again
+    /// for each removed message that the client already has.
+    Removed {
+        /// The message's sequence number in the chat.
+        #[schema(minimum = 1)]
+        seq: i64,
+    },
     /// Confirms that the client's message was saved. The matching `message` frame can arrive before or after
     /// this one.
     Ack {

@@ -9,6 +9,7 @@ use super::frame_encoder::state_frame;
 use super::frames::{ClientFrame, ServerFrame};
 use super::session::{Session, SessionContext, problem_frame};
 use crate::background::business_hours::BusinessHours;
+use crate::endpoints::list_messages::removed_up_to;
 use crate::problems::run_query;
 
 /// A connection that ended before the handshake completed.
@@ -61,12 +62,22 @@ pub(super) async fn perform_handshake(
             return Err((connection, Disconnect::Close(CloseCode::TRY_LATER)));
         }
     };
+    let removed = match removed_up_to(&context.state, context.conversation_id, hello.after_seq).await {
+        Ok(removed) => removed,
+        Err(problem) => {
+            connection.send(problem_frame(None, &problem));
+            return Err((connection, Disconnect::Close(CloseCode::TRY_LATER)));
+        }
+    };
     let is_revocable = view.is_opened_by_link;
 
     let (view, state) = subscription.settle(view);
     let hours = BusinessHours::new(context.state.settings.clone(), context.state.clock.clone());
     let sent_seq = send_welcome(&context, &mut connection, &hello, &view);
     connection.send(state_frame(&state, &hours));
+    for seq in removed.into_iter().filter(|seq| *seq <= sent_seq) {
+        connection.send(Frame::json(&ServerFrame::Removed { seq }));
+    }
 
     let token_hash = hello.token_hash;
     let mut cursor = MessageCursor::new(subscription, sent_seq);

@@ -34,6 +34,7 @@ impl ScriptRunner {
             [count, "strangers", "write,", "urgent"] => self.flood(count, body, true).await,
             ["Desk", "answers", customer] => self.reply_in_admin(customer, body).await,
             ["Desk", verb @ ("blocks" | "unblocks")] => self.block(body, verb == "blocks").await,
+            ["Desk", "removes", "the", which] => self.remove_message(body, which == "first").await,
             ["Desk", "closes"] => self.close_flood_chats().await,
             ["Desk", "turns", "on"] => self.call_immediately().await,
             ["Desk", "sets", "turns"] => self.set_rotation(body).await,
@@ -124,6 +125,17 @@ impl ScriptRunner {
     async fn post_action(&self, customer: &str, action: &str) {
         let path = format!("/api/v1/conversations/{}/{action}", self.chats[customer].id);
         self.desk().await.post(&path, &json!({})).await;
+    }
+
+    /// Removes the chat's first message, or else its last.
+    async fn remove_message(&self, customer: &str, is_first: bool) {
+        let path = format!("/api/v1/conversations/{}/messages", self.chats[customer].id);
+        let page = self.desk().await.get(&path).await;
+        let messages = page["messages"].as_array().expect("the page has messages");
+
+        let message = if is_first { messages.first() } else { messages.last() };
+        let id = message.and_then(|message| message["id"].as_str()).expect("the chat has a message");
+        self.desk().await.send(Method::DELETE, &format!("{path}/{id}"), None).await.assert_success();
     }
 
     async fn close_flood_chats(&mut self) {

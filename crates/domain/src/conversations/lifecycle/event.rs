@@ -33,6 +33,10 @@ pub enum Event {
     ReplyFailed {
         seq: i64,
     },
+    /// The reply that ended this wait was removed, and nothing has been written since.
+    ReplyRemoved {
+        waiting_since: Timestamp,
+    },
     /// A teammate called the customer and spoke to them.
     Spoke {
         by: Claimant,

@@ -60,6 +60,8 @@ pub struct UndeliveredFacts {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReplyFacts {
+    /// The sequence number of the first reply that's included. `None` if 1.4 or earlier planned the text.
+    pub first_seq: Option<i64>,
     /// The sequence number of the last reply that's included.
     pub seq: i64,
     pub locale: Option<String>,

@@ -44,8 +44,8 @@ struct StoredFacts {
     network: Option<NetworkHash>,
     #[serde(default, skip_serializing_if = "UrgentQuotaUsage::is_available")]
     emergency_share: UrgentQuotaUsage,
-    /// How 1.4 and earlier stored [`SkipCause::OnCall`].
-    #[serde(default, skip_serializing)]
+    /// [`SkipCause::OnCall`], which was released before the other causes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     on_duty: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     skip_cause: Option<SkipCause>,
@@ -71,6 +71,8 @@ struct StoredFacts {
 
 #[derive(Default, Serialize, Deserialize)]
 struct StoredReply {
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    first_seq: Option<i64>,
     seq: i64,
     locale: Option<String>,
     is_confirmed: bool,
@@ -120,12 +122,18 @@ impl Serialize for NoticeFacts {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let Self { business_name, preview, waiting_s, routing, length: _, content } = self.clone();
 
+        let (on_duty, skip_cause) = match routing.skip_cause {
+            Some(SkipCause::OnCall(name)) => (Some(name), None),
+            other => (None, other),
+        };
+
         let stored = StoredFacts {
             business_name,
             preview,
             waiting_s,
             goes_first: routing.goes_first,
-            skip_cause: routing.skip_cause,
+            on_duty,
+            skip_cause,
             waits_for_return: routing.waits_for_return,
             ..StoredFacts::from_content(content)
         };
@@ -266,6 +274,7 @@ impl StoredFacts {
 impl StoredReply {
     fn from_reply(reply: ReplyFacts) -> Self {
         Self {
+            first_seq: reply.first_seq,
             seq: reply.seq,
             locale: reply.locale,
             is_confirmed: reply.is_confirmed,
@@ -281,6 +290,7 @@ impl StoredReply {
 
     fn into_reply(self) -> ReplyFacts {
         ReplyFacts {
+            first_seq: self.first_seq,
             seq: self.seq,
             locale: self.locale,
             is_confirmed: self.is_confirmed,

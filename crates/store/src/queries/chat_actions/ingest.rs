@@ -153,7 +153,7 @@ fn duplicate_outcome(start: &StartConversation, known: Option<&(Vec<u8>, Message
     let Some((hash, message)) = known else { return Err(IngestError::Conflict) };
     let token_matches = <[u8; 32]>::try_from(hash.as_slice())
         .is_ok_and(|hash| TokenHash::from_bytes(hash).matches(&start.token_hash));
-    if token_matches && message.body == start.body && message.files == start.files {
+    if token_matches && message.has_content(&start.body, &start.files) {
         Ok(IngestedMessage::Duplicate(message.clone()))
     } else {
         Err(IngestError::Conflict)

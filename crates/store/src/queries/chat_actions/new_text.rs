@@ -148,7 +148,8 @@ async fn earlier_outcome(conn: &mut Conn, text: &NewText) -> QueryResult<Option<
 
     Ok(earlier.map(|(message, typed)| {
         let phone = typed.and_then(|typed| extract_number(&typed, text.phone.country()?));
-        let is_same = message.body == text.reply.body && phone.as_deref() == Some(text.phone.as_e164());
+        let is_same = message.has_content(&text.reply.body, &text.reply.files)
+            && phone.as_deref() == Some(text.phone.as_e164());
         if is_same { NewTextOutcome::Duplicate(message) } else { NewTextOutcome::Conflict }
     }))
 }

@@ -54,8 +54,7 @@ pub(crate) async fn create_reply(conn: &mut Conn, reply: &NewReply) -> QueryResu
         if let Some(message) = existing {
             let is_same = message.author == Author::Agent
                 && message.author_id == reply.author_id
-                && message.body == reply.body
-                && message.files == reply.files;
+                && message.has_content(&reply.body, &reply.files);
             let outcome = if is_same { ReplyOutcome::Duplicate(message) } else { ReplyOutcome::Conflict };
             return Err(ReplyAbort::Outcome(outcome));
         }
@@ -119,12 +118,12 @@ async fn write_keeping_wait(conn: &mut Conn, reply: &NewReply, seq: i64) -> Quer
     let if_read = conversations::table.find(id).filter(conversations::seen_by_agent.eq(seq - 1));
     diesel::update(if_read).set(conversations::seen_by_agent.eq(seq)).execute(conn).await?;
     reachability::schedule_check(conn, id, Some(reply.now), reply.now).await?;
-    insert_reply(conn, reply, seq).await
+    insert_reply(conn, reply, seq, None).await
 }
 
 async fn write_reply(conn: &mut Conn, reply: &NewReply, chat: &Conversation) -> QueryResult<Message> {
     reachability::ensure(conn, chat.id, chat.last_seq - 1).await?;
-    let message = insert_reply(conn, reply, chat.last_seq).await?;
+    let message = insert_reply(conn, reply, chat.last_seq, chat.needs_reply_since()).await?;
     let author = reply.author_id.map(Assignee::User).or(reply.recipient_id.map(Assignee::Recipient));
     let by = match author.filter(|_| reply.source == ReplySource::Person) {
         Some(author) => Some(handling::claimant(conn, chat, author, reply.now).await?),
@@ -153,7 +152,12 @@ impl From<diesel::result::Error> for ReplyAbort {
     }
 }
 
-async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
+async fn insert_reply(
+    conn: &mut Conn,
+    reply: &NewReply,
+    seq: i64,
+    ended_wait_since: Option<Timestamp>,
+) -> QueryResult<Message> {
     let rows = reachability::rows(conn, vec![reply.conversation_id]).await?;
     let is_text_only = !reply_visibility::text_only_chats(conn, &rows).await?.is_empty();
 
@@ -170,6 +174,7 @@ async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResul
             messages::created_at.eq(reply.now),
             messages::recipient_id.eq(reply.recipient_id),
             messages::is_automated.eq(reply.source == ReplySource::AutomaticToken),
+            messages::ended_wait_since.eq(ended_wait_since),
             messages::privacy.eq(is_text_only.then_some(TextPrivacy::Withheld)),
         ))
         .returning(Message::as_returning())

@@ -88,6 +88,15 @@ pub(crate) async fn erase_traces(
     purge_dependent_rows(conn, deleted.to_vec()).await
 }
 
+/// The IDs and payloads of the outbox's events that mention a chat, oldest first.
+pub(crate) async fn events_about(
+    conn: &mut Conn,
+    chat: ConversationId,
+) -> QueryResult<Vec<(EventId, Vec<u8>)>> {
+    let events = outbox::table.filter(payload_contains!(chat.to_string()));
+    events.order(outbox::id).select((outbox::id, outbox::payload)).load(conn).await
+}
+
 /// Deletes pending events and marks them as recorded, since the broker may still deliver them.
 async fn erase_events(conn: &mut Conn, conversations: Vec<String>, now: Timestamp) -> QueryResult<()> {
     let mut query = diesel::delete(outbox::table).into_boxed();

@@ -4,7 +4,7 @@ use deskbell_domain::conversations::{Author, PRESENCE_TTL, Via};
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::{Content, NoticeFacts, ReplyFacts};
-use deskbell_domain::offline_replies::failure_recovery::{pack_replies, should_resend};
+use deskbell_domain::offline_replies::failure_recovery::{PackedReplies, pack_replies, should_resend};
 use deskbell_domain::offline_replies::{
     CustomerPresence, Destination, REPLY_WINDOW, ReplyForecast, SEND_DEADLINE, UnseenReplies,
 };
@@ -169,6 +169,7 @@ impl PendingReplies {
         let facts = ReplyFacts {
             has_staff_consent,
             is_unprompted,
+            first_seq: Some(first.seq),
             seq: last.seq,
             locale: chat.locale.clone(),
             is_confirmed: false,
@@ -215,14 +216,19 @@ impl PendingReplies {
         let undelivered = latest_if_undelivered(conn, &self.row)
             .await?
             .filter(|text| should_resend(text, &self.facts, self.seen, self.row.phone_since_seq, clock.now()))
-            .map(|text| text.facts.preview);
+            .map(PackedReplies::from_delivery);
 
         let locale = self.facts.locale.as_deref().unwrap_or_default();
         let label = |reply: &Message| (reply.seq, reply.files.with_localized_label(locale, &reply.body));
         let parts = pack_replies(self.replies.iter().map(label), undelivered, self.timing.can_be_texted);
 
-        for (index, (seq, body)) in parts.into_iter().enumerate() {
-            let facts = ReplyFacts { seq, is_first: self.facts.is_first && index == 0, ..self.facts.clone() };
+        for (index, PackedReplies { first_seq, last_seq: seq, body }) in parts.into_iter().enumerate() {
+            let facts = ReplyFacts {
+                first_seq,
+                seq,
+                is_first: self.facts.is_first && index == 0,
+                ..self.facts.clone()
+            };
             plan_delivery(conn, chat, &body, facts, self.to.clone(), &self.setup, clock).await?;
         }
         Ok(())
@@ -234,12 +240,35 @@ async fn replies_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryRe
         .filter(messages::conversation_id.eq(id))
         .filter(messages::seq.gt(seq))
         .filter(messages::author.eq(Author::Agent))
-        .filter(messages::auto.is_null())
+        .filter(messages::auto.is_null().and(messages::removed_at.is_null()))
         .order(messages::seq)
         .limit(REPLIES_MAX)
         .select(Message::as_select())
         .load(conn)
         .await
+}
+
+/// Writes a text or email again from its remaining replies. Returns false if it never held the `removed` one.
+pub(crate) async fn leave_out(conn: &mut Conn, text: &mut Delivery, removed: &Message) -> QueryResult<bool> {
+    let Some(facts) = text.facts.reply() else { return Ok(false) };
+
+    // Up to 1.4, a text didn't record its first reply.
+    let first_seq = facts.first_seq.or(text.facts.preview.contains(&removed.body).then_some(removed.seq));
+    let Some(first_seq) = first_seq else { return Ok(false) };
+    let is_sendable = removed.author == Author::Agent && removed.auto.is_none();
+    if !is_sendable || !(first_seq..=facts.seq).contains(&removed.seq) {
+        return Ok(false);
+    }
+
+    let locale = facts.locale.as_deref().unwrap_or_default();
+    let later = replies_after(conn, removed.conversation_id, first_seq - 1).await?;
+    let remaining: Vec<String> = later
+        .iter()
+        .filter(|reply| reply.seq <= facts.seq)
+        .map(|reply| reply.files.with_localized_label(locale, &reply.body))
+        .collect();
+    text.facts.preview = remaining.join("\n").chars().take(CHARS_MAX).collect();
+    Ok(true)
 }
 
 /// Returns the chat's latest text or email if the chat has a failure that no one has handled.

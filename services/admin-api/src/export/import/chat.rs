@@ -205,6 +205,7 @@ fn message(
             .context("automatic")?,
         is_automated: is_reply && line.automated,
         urgency: None,
+        removed_at: None,
     })
 }
 

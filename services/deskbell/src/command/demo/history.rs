@@ -194,6 +194,7 @@ fn message(chat: ConversationId, teammate: Option<UserId>, at: Timestamp, body: 
         files: Attachments::default(),
         auto: None,
         is_automated: false,
+        removed_at: None,
         urgency: None,
     }
 }

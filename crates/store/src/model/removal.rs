@@ -1,0 +1,26 @@
+//! A request to remove one message from a chat.
+
+use deskbell_domain::conversations::removal::Redactor;
+use deskbell_domain::{ConversationId, MessageId};
+
+use super::conversation::Message;
+use super::event::OutboxEvent;
+use super::settings_and_audit::AuditEntry;
+
+/// Given an event's payload, returns a copy with a new ID and without the message, or `None` if it has no quote of it.
+pub type RedactEvent<'a> = dyn Fn(&[u8], &Redactor) -> Option<OutboxEvent> + Sync + 'a;
+
+pub struct RemoveMessage<'a> {
+    pub chat: ConversationId,
+    pub id: MessageId,
+    pub entry: &'a AuditEntry,
+    pub redact_event: &'a RedactEvent<'a>,
+}
+
+#[derive(Debug)]
+pub struct RemovedMessage {
+    /// As it is now.
+    pub message: Message,
+    /// Whether a text or email had already carried the reply to the customer.
+    pub was_sent: bool,
+}

@@ -1,0 +1,191 @@
+//! Removes one message's words and files, and every copy of them. Unlike deleting the chat, it cancels no staff
+//! notification and revokes no link.
+
+use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::lifecycle::Event;
+use deskbell_domain::conversations::removal::{MESSAGE_REMOVED, Redactor, body_after_removal};
+use deskbell_domain::delivery::{Delivery, DeliveryState};
+use deskbell_domain::{ConversationId, DeliveryId, EventId, MessageId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use serde_json::json;
+
+use super::conversations::{conversation, erase, lifecycle};
+use super::notices::lock_due::lock_deliveries;
+use super::offline_replies::{reachability, unseen_replies};
+use super::{Conn, audit, events, search_index};
+use crate::model::conversation::{Conversation, Message};
+use crate::model::delivery_lease::NOTIFIER;
+use crate::model::message::is_written_by_person;
+use crate::model::removal::{RemoveMessage, RemovedMessage};
+use crate::run_query::RunQueryDsl;
+use crate::schema::{
+    attempts, deliveries, files, form_submissions, messages, outbound_jobs, outbox, receipt_chats,
+};
+use crate::sql::SqlJson;
+
+/// How many removed replies in a row are looked past to find the wait that the first one ended.
+const REMOVED_RUN_MAX: i64 = 50;
+
+pub(crate) async fn message(
+    conn: &mut Conn,
+    chat: ConversationId,
+    id: MessageId,
+) -> QueryResult<Option<Message>> {
+    let found = messages::table.filter(messages::conversation_id.eq(chat).and(messages::id.eq(id)));
+    found.select(Message::as_select()).first(conn).await.optional()
+}
+
+pub(crate) async fn removed_seqs(conn: &mut Conn, chat: ConversationId) -> QueryResult<Vec<i64>> {
+    let removed =
+        messages::table.filter(messages::conversation_id.eq(chat).and(messages::removed_at.is_not_null()));
+    removed.order(messages::seq).select(messages::seq).load(conn).await
+}
+
+pub(crate) async fn remove_message_once(
+    conn: &mut Conn,
+    request: &RemoveMessage<'_>,
+) -> QueryResult<Option<RemovedMessage>> {
+    in_transaction!(conn, async |conn| {
+        let Some(chat) = conversation::lock(conn, request.chat).await? else { return Ok(None) };
+        let Some(message) = message(conn, chat.id, request.id).await? else { return Ok(None) };
+        if !message.can_be_removed() {
+            return Ok(Some(RemovedMessage { message, was_sent: false }));
+        }
+
+        let now = request.entry.at;
+        let removed = blank(conn, &message, now).await?;
+        forget_copies(conn, &message).await?;
+
+        // Events go first. That waits for one that's being recorded, so that its deliveries are found next.
+        let redactor = Redactor::new(&message.body);
+        reissue_pending_events(conn, request, &redactor).await?;
+        let was_sent = redact_deliveries(conn, &message, &redactor).await?;
+
+        if message.author == Author::Agent {
+            reachability::schedule_check(conn, chat.id, Some(now), now).await?;
+            resume_wait(conn, &chat, now).await?;
+        }
+
+        audit::write_audit(conn, request.entry).await?;
+        Ok(Some(RemovedMessage { message: removed, was_sent }))
+    })
+    .await
+}
+
+/// The sweeper deletes the files once they belong to no chat.
+async fn blank(conn: &mut Conn, message: &Message, now: Timestamp) -> QueryResult<Message> {
+    let attached = files::conversation_id.eq(message.conversation_id).and(files::seq.eq(message.seq));
+    let detached = files::conversation_id.eq(None::<ConversationId>);
+    diesel::update(files::table.filter(attached)).set(detached).execute(conn).await?;
+
+    diesel::update(messages::table.find((message.conversation_id, message.seq)))
+        .set((
+            messages::body.eq(body_after_removal(&message.body)),
+            messages::files.eq(None::<String>),
+            messages::removed_at.eq(now),
+        ))
+        .returning(Message::as_returning())
+        .get_result(conn)
+        .await
+}
+
+/// The search index, webhooks, and emailed transcripts are built again from the chat.
+async fn forget_copies(conn: &mut Conn, message: &Message) -> QueryResult<()> {
+    let chat = message.conversation_id;
+    search_index::queue_message(conn, chat, message.seq).await?;
+
+    let jobs = outbound_jobs::table.filter(outbound_jobs::conversation_id.eq(chat));
+    diesel::update(jobs).set(outbound_jobs::body.eq(None::<String>)).execute(conn).await?;
+
+    // The row stays, so that a retry of the form is still recognized.
+    if message.seq == 1 {
+        let no_answers = form_submissions::sample.eq(SqlJson(json!({})));
+        diesel::update(form_submissions::table.find(chat)).set(no_answers).execute(conn).await?;
+    }
+    Ok(())
+}
+
+/// The broker's copy of an event can't be edited. It's marked as consumed, and a redacted event takes its place.
+async fn reissue_pending_events(
+    conn: &mut Conn,
+    request: &RemoveMessage<'_>,
+    redactor: &Redactor,
+) -> QueryResult<()> {
+    let now = request.entry.at;
+    for (id, payload) in erase::events_about(conn, request.chat).await? {
+        let Some(redacted) = (request.redact_event)(&payload, redactor) else { continue };
+
+        diesel::delete(outbox::table.find(id)).execute(conn).await?;
+        let newly_consumed: Vec<EventId> = events::insert_consumed(conn, NOTIFIER, &[id], now).await?;
+        if !newly_consumed.is_empty() {
+            events::insert_outbox(conn, &redacted, now, now).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns whether the message is a reply that was already texted or emailed.
+async fn redact_deliveries(conn: &mut Conn, message: &Message, redactor: &Redactor) -> QueryResult<bool> {
+    let chat = message.conversation_id;
+    let own = deliveries::table.filter(deliveries::conversation_id.eq(chat));
+    let mut ids: Vec<DeliveryId> = own.select(deliveries::id).load(conn).await?;
+
+    let receipts = receipt_chats::table.filter(receipt_chats::conversation_id.eq(chat));
+    let mentioning =
+        deliveries::table.filter(deliveries::event_id.eq_any(receipts.select(receipt_chats::event_id)));
+    ids.extend(mentioning.select(deliveries::id).load::<DeliveryId>(conn).await?);
+
+    // The lock keeps a notifier from sending one while it's being changed.
+    let mut was_sent = false;
+    for mut delivery in lock_deliveries(conn, ids).await? {
+        if !delivery.is_to_customer() {
+            if delivery.facts.redact(redactor) {
+                save_redacted(conn, &delivery).await?;
+            }
+        } else if unseen_replies::leave_out(conn, &mut delivery, message).await? {
+            was_sent |= !matches!(
+                delivery.state,
+                DeliveryState::Ready
+                    | DeliveryState::Suppressed
+                    | DeliveryState::Failed
+                    | DeliveryState::Undelivered
+            );
+            save_redacted(conn, &delivery).await?;
+        }
+    }
+    Ok(was_sent)
+}
+
+/// Texts that have gone out are replaced whole, since their words were transliterated and cut to fit.
+async fn save_redacted(conn: &mut Conn, delivery: &Delivery) -> QueryResult<()> {
+    let facts = deliveries::facts.eq(SqlJson(json!(delivery.facts)));
+    diesel::update(deliveries::table.find(delivery.id)).set(facts).execute(conn).await?;
+
+    let senders: Vec<DeliveryId> = delivery.bundled_with.into_iter().chain([delivery.id]).collect();
+    let sent = attempts::table.filter(attempts::delivery_id.eq_any(senders));
+    diesel::update(sent).set(attempts::body.eq(MESSAGE_REMOVED)).execute(conn).await.map(drop)
+}
+
+/// If the chat now ends in removed replies, the customer is again waiting as they were before the first of them.
+async fn resume_wait(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> QueryResult<()> {
+    let in_chat = || messages::table.filter(messages::conversation_id.eq(chat.id));
+    let latest: Vec<(Message, Option<Timestamp>)> = in_chat()
+        .filter(is_written_by_person())
+        .order(messages::seq.desc())
+        .limit(REMOVED_RUN_MAX)
+        .select((Message::as_select(), messages::ended_wait_since))
+        .load(conn)
+        .await?;
+
+    let mut removed =
+        latest.iter().take_while(|(message, _)| message.is_removed() && message.counts_as_reply());
+    let Some((reply, since)) = removed.find_map(|(reply, since)| Some((reply, (*since)?))) else {
+        return Ok(());
+    };
+
+    // A wait resumes only once, in case someone then chooses "No reply needed".
+    let used = messages::ended_wait_since.eq(None::<Timestamp>);
+    diesel::update(in_chat().filter(messages::seq.eq(reply.seq))).set(used).execute(conn).await?;
+    lifecycle::apply(conn, chat, Event::ReplyRemoved { waiting_since: since }, now).await.map(drop)
+}

@@ -1,0 +1,87 @@
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+use crate::client::{Client, TestResponse};
+use crate::harness::{Chat, TestApp};
+
+on_each_database![
+    agents_remove_only_their_own_replies,
+    wait_resumes_only_when_no_reply_is_left,
+    removing_a_reply_again_or_retrying_it_changes_nothing,
+];
+
+async fn reply(user: &Client<'_>, chat: &Chat, body: &str) -> Value {
+    let reply = json!({ "client_message_id": Uuid::new_v4(), "body": body });
+    user.post(&chat.path("/messages"), reply).await.ok(201)
+}
+
+async fn remove(user: &Client<'_>, chat: &Chat, message: &Value) -> TestResponse {
+    user.delete(&chat.path(&format!("/messages/{}", message["id"].as_str().unwrap()))).await
+}
+
+async fn waiting_since(user: &Client<'_>, chat: &Chat) -> Value {
+    user.get(&chat.path("")).await.ok(200)["waiting_since"].take()
+}
+
+async fn agents_remove_only_their_own_replies(app: TestApp) {
+    let admin = app.admin().await;
+    let ada = app.agent("Ada").await;
+    let chat = app.chat("Maria", "My card is 4111").await;
+    let customers = admin.get(&chat.path("/messages")).await.ok(200)["messages"][0].take();
+    let admins = reply(&admin, &chat, "Thanks").await;
+    let adas = reply(&ada, &chat, "Gate code 7788").await;
+
+    for message in [&customers, &admins] {
+        remove(&ada, &chat, message).await.assert_problem(403, "forbidden");
+    }
+    remove(&admin, &app.chat("Other", "Hi").await, &adas).await.assert_problem(404, "message_not_found");
+
+    let removed = remove(&ada, &chat, &adas).await.ok(200)["message"].take();
+    assert_eq!((&removed["body"], &removed["removed"]), (&json!("(Message removed)"), &json!(true)));
+    remove(&admin, &chat, &customers).await.ok(200);
+
+    let entries = admin.get("/api/v1/audit").await.ok(200)["entries"].take();
+    let by_admin = entries.as_array().unwrap().iter().find(|entry| entry["detail"]["seq"] == 1).unwrap();
+    assert_eq!(by_admin["actor"], "owner@example.com");
+    assert_eq!(by_admin["detail"], json!({ "seq": 1, "author": "visitor" }));
+}
+
+async fn wait_resumes_only_when_no_reply_is_left(app: TestApp) {
+    let admin = app.admin().await;
+    let chat = app.chat("Maria", "Can you come today?").await;
+    let asked_at = waiting_since(&admin, &chat).await;
+
+    let first = reply(&admin, &chat, "Wrong chat").await;
+    let second = reply(&admin, &chat, "Wrong again").await;
+    remove(&admin, &chat, &first).await.ok(200);
+    assert_eq!(waiting_since(&admin, &chat).await, Value::Null, "a later reply stands");
+    remove(&admin, &chat, &second).await.ok(200);
+    assert_eq!(waiting_since(&admin, &chat).await, asked_at);
+
+    admin.post(&chat.path("/end-wait?seen=3"), json!({})).await.ok(200);
+    remove(&admin, &chat, &reply(&admin, &chat, "Unasked").await).await.ok(200);
+    assert_eq!(waiting_since(&admin, &chat).await, Value::Null, "it had ended no wait");
+
+    let closed = app.chat("Tom", "Hello?").await;
+    let last = reply(&admin, &closed, "Wrong chat").await;
+    app.post_action(&closed, "/close").await;
+    remove(&admin, &closed, &last).await.ok(200);
+    assert_eq!(admin.get(&closed.path("")).await.ok(200)["status"], "closed");
+}
+
+async fn removing_a_reply_again_or_retrying_it_changes_nothing(app: TestApp) {
+    let admin = app.admin().await;
+    let chat = app.chat("Maria", "Hello").await;
+    let request = json!({ "client_message_id": Uuid::new_v4(), "body": "Gate code 7788" });
+    let message = admin.post(&chat.path("/messages"), request.clone()).await.ok(201);
+
+    for _twice in 0..2 {
+        remove(&admin, &chat, &message).await.ok(200);
+    }
+    assert_eq!(admin.post(&chat.path("/messages"), request).await.ok(200)["removed"], true);
+
+    let entries = admin.get("/api/v1/audit").await.ok(200)["entries"].take();
+    let removals =
+        entries.as_array().unwrap().iter().filter(|entry| entry["action"] == "conversation.remove_message");
+    assert_eq!(removals.count(), 1);
+}
