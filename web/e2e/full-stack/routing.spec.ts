@@ -41,3 +41,42 @@ test("rotation is previewed, and a chat texts only the person on call", async ({
   expect(errors).toEqual([]);
   await visitorContext.close();
 });
+
+test("office staff are shown as notified first while the business is open", async ({
+  page,
+  freshHarness: harness,
+}) => {
+  await logIn(page, harness);
+  await page.getByRole("link", { name: "Notifications" }).first().click();
+  await addRecipient(page, "Ana", ANA);
+  await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Routing" }).click();
+
+  await page.getByRole("button", { name: "Set up rotation" }).click();
+  await page.getByRole("button", { name: "Remove Ana" }).click();
+  await expect(page.getByText("Owner takes every shift")).toBeVisible();
+  await page.getByRole("group", { name: "During business hours, notify" }).getByLabel("Ana").check();
+  await expect(page.getByRole("link", { name: "Set business hours" })).toBeVisible();
+  await page.getByRole("button", { name: "Save", exact: true }).click();
+  await expect(page.getByText("Saved", { exact: true })).toBeVisible();
+
+  // The date is real, so the business is open at all times.
+  const days = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
+  const weekly = Object.fromEntries(days.map((day) => [day, [{ from: "00:00", to: "24:00" }]]));
+  await page.evaluate(
+    (body) =>
+      fetch("/api/v1/notifications/settings", {
+        method: "PATCH",
+        headers: { "Content-Type": "application/merge-patch+json" },
+        body,
+      }).then(() => undefined),
+    JSON.stringify({ opening_hours: { time_zone: "UTC", weekly } }),
+  );
+  await page.reload();
+  await expect(page.getByText("During business hours, chats go to Ana instead.")).toBeVisible();
+  await expect(
+    page.getByRole("region", { name: "Routing preview" }).getByRole("listitem").first(),
+  ).toContainText("Text to Ana");
+
+  await page.getByRole("link", { name: "Live Chat" }).first().click();
+  await expect(page.getByRole("list", { name: "On call" })).toContainText("Chats go to Ana");
+});

@@ -15,13 +15,16 @@ const STATES = new WeakMap<FakeDb, OnCallState>();
 
 /** Returns state that tests can mutate. */
 export function onCallOf(db: FakeDb): OnCallState {
-  const stored = STATES.get(db) ?? { shifts: [], absences: [], changedShifts: [] };
+  const stored = STATES.get(db) ?? { shifts: [], office: [], absences: [], changedShifts: [] };
   STATES.set(db, stored);
   return stored;
 }
 
 export const ON_CALL_ROUTES = [
-  route("GET", "/on-call", ({ db }) => ok({ shifts: onCallOf(db).shifts, absences: onCallOf(db).absences })),
+  route("GET", "/on-call", ({ db }) => {
+    const { shifts, office, absences } = onCallOf(db);
+    return ok({ shifts, office, absences });
+  }),
   route("POST", "/time-off", ({ db, body }) => {
     const { recipient_id, instead_id, from, until } = body as Schemas["NewAbsence"];
     const { recipients } = noticesOf(db);

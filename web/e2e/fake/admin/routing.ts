@@ -22,6 +22,7 @@ export function routingOf(db: FakeDb): Schemas["StoredRouting"] {
       share: { on: false, most: 4, back_after_min: 2 },
     },
     time_zone: "America/New_York",
+    has_business_hours: true,
     can_call: true,
     hears_keys: true,
     call_number: "+14155550100",

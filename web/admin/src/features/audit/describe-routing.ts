@@ -51,6 +51,7 @@ function diffGroups(names: NameIndex): ChangeFormatter {
   const diffGroup = diffFields({
     name: ({ from, to }) => [phrase`renamed the group ${quote(from)} to ${quote(to)}`],
     members: diffValue("Members", formatMembers),
+    business_hours_members: diffValue("During business hours, notify", formatMembers, "the person on call"),
     turns: diffRotation,
     pages: diffList("Pages"),
     words: diffList("Keywords", quote),
@@ -64,11 +65,14 @@ function diffGroups(names: NameIndex): ChangeFormatter {
     }
 
     const findGroup = (all: readonly Fields[], { id }: Fields) => all.find((other) => other.id === id);
-    const describeNewGroup = ({ name, members, turns }: Fields) => {
+    const describeNewGroup = ({ name, members, turns, business_hours_members }: Fields) => {
       if (!turns) {
         return phrase`created the group ${quote(name)} with ${formatMembers(members)}`;
       }
-      const description = phrase`created a rotation for ${formatMembers(members)}, changing shifts ${formatCadence(turns)}`;
+      const rotation = phrase`created a rotation for ${formatMembers(members)}, changing shifts ${formatCadence(turns)}`;
+      const description = business_hours_members
+        ? phrase`${rotation}, with ${formatMembers(business_hours_members)} notified during business hours`
+        : rotation;
       return newGroups.length > 1 ? phrase`${description}, in the new group ${quote(name)}` : description;
     };
 

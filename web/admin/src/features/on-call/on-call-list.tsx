@@ -5,7 +5,14 @@ import { Dialog } from "../../ui/dialog.tsx";
 import { CoverShiftDialog } from "./cover-shift-dialog.tsx";
 import styles from "./on-call.module.css";
 import { ScheduleDetails } from "./schedule.tsx";
-import { findOnCall, type Group, type OnCall } from "./shifts.ts";
+import {
+  findOfficeShift,
+  findOnCall,
+  type Group,
+  type NamedRecipient,
+  type OfficeShift,
+  type OnCall,
+} from "./shifts.ts";
 import { describeCoverageGap } from "./strings.ts";
 import TimeOffDialog from "./time-off-dialog.tsx";
 import { type OnCallSchedule, useSchedule } from "./use-schedule.ts";
@@ -35,6 +42,7 @@ export default function OnCallList() {
             }
 
             const isMine = ownRecipient !== undefined && onCall.shift.recipient?.id === ownRecipient.id;
+            const office = findOfficeShift(schedule.office, group, now);
             return (
               <li key={group.id} className={`${styles.onCall} flush`}>
                 <button
@@ -45,7 +53,11 @@ export default function OnCallList() {
                   onClick={() => setDialog("weeks")}
                 >
                   {groups.length > 1 && <bdi>{group.name}: </bdi>}
-                  <OnCallLabel onCall={onCall} isMine={isMine} schedule={schedule} />
+                  {office ? (
+                    <OfficeLabel office={office} group={group} schedule={schedule} />
+                  ) : (
+                    <OnCallLabel onCall={onCall} isMine={isMine} schedule={schedule} />
+                  )}
                 </button>
                 <Button variant="quiet" onClick={() => setDialog(isMine ? "away" : onCall)}>
                   {isMine ? "Add time off" : "Cover shift"}
@@ -86,6 +98,35 @@ function OnCallLabel({
     <>
       <bdi className={styles.name}>{isMine ? "You" : (recipient?.name ?? "No one")}</bdi>
       {` ${isMine ? "are" : "is"} on call${until}${gap ? ` (${gap})` : ""}`}
+    </>
+  );
+}
+
+function OfficeLabel({
+  office,
+  group,
+  schedule,
+}: {
+  office: OfficeShift;
+  group: Group;
+  schedule: OnCallSchedule;
+}) {
+  const { clock, now, shifts, ownRecipient } = schedule;
+  const nameOf = ({ id, name }: NamedRecipient) => (id === ownRecipient?.id ? "you" : name);
+  const names = new Intl.ListFormat("en-US").format(office.recipients.map(nameOf));
+
+  const { until } = office;
+  const next = until && findOnCall(shifts, group, Date.parse(until))?.shift.recipient;
+
+  return (
+    <>
+      Chats go to <bdi className={styles.name}>{names}</bdi>
+      {until && ` until ${clock.formatUpcoming(until, now)}`}
+      {next && (
+        <>
+          , then to <bdi>{nameOf(next)}</bdi>
+        </>
+      )}
     </>
   );
 }

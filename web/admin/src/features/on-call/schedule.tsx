@@ -11,7 +11,7 @@ import { onCallQuery } from "./queries.ts";
 import { ScheduleFallback } from "./schedule-fallback.tsx";
 import { ShiftRow } from "./shift-row.tsx";
 import { type Group, hasStarted, remainingShifts, type TimeOff } from "./shifts.ts";
-import { describeTimeOffRemoval, SHIFT_TOAST_MS } from "./strings.ts";
+import { describeRotation, describeTimeOffRemoval, SHIFT_TOAST_MS } from "./strings.ts";
 import TimeOffDialog from "./time-off-dialog.tsx";
 import { type OnCallSchedule, useAddTimeOff, useRemoveTimeOff, useSchedule } from "./use-schedule.ts";
 
@@ -44,7 +44,7 @@ export function ScheduleDetails({ onAddTimeOff }: { onAddTimeOff: () => void }) 
 }
 
 function RotationSection({ group, schedule }: { group: Group; schedule: OnCallSchedule }) {
-  const { clock, now, groups } = schedule;
+  const { now, groups } = schedule;
   const [showsAll, setShowsAll] = useState(false);
 
   const shifts = remainingShifts(schedule.shifts, group, now).filter(
@@ -54,14 +54,12 @@ function RotationSection({ group, schedule }: { group: Group; schedule: OnCallSc
     return null;
   }
 
-  const { every, since, at } = group.turns;
-  const first = clock.toInstant(`${since}T${at}`);
-  const isLong = every === "day" && shifts.length > COLLAPSED_DAYS;
+  const isLong = group.turns.every === "day" && shifts.length > COLLAPSED_DAYS;
 
   return (
     <Section
       title={groups.length > 1 ? `On call: ${group.name}` : "On call"}
-      text={`Shifts change every ${every === "day" ? "day" : clock.formatWeekday(first)} at ${clock.formatTime(first)}.`}
+      text={describeRotation(group, schedule)}
     >
       <ul className={`lines ${styles.shifts}`}>
         {(isLong && !showsAll ? shifts.slice(0, COLLAPSED_DAYS) : shifts).map((shift) => (

@@ -5,6 +5,7 @@ import type { BusinessClock } from "../../time/business-clock.ts";
 
 export type Shift = Schemas["Shift"];
 export type TimeOff = Schemas["Absence"];
+export type OfficeShift = Schemas["OfficeShift"];
 export type Group = Schemas["Group"];
 export type NamedRecipient = Schemas["NamedRecipient"];
 
@@ -27,6 +28,15 @@ export function remainingShifts(shifts: readonly Shift[], group: Group, now: num
 export function findOnCall(shifts: readonly Shift[], group: Group, now: number): OnCall | undefined {
   const [shift, ...later] = remainingShifts(shifts, group, now);
   return shift && { shift, until: later.find((next) => next.recipient?.id !== shift.recipient?.id)?.from };
+}
+
+/** Who's notified instead of the person on call, until closing time. */
+export function findOfficeShift(
+  office: readonly OfficeShift[],
+  group: Group,
+  now: number,
+): OfficeShift | undefined {
+  return office.find(({ group_id, until }) => group_id === group.id && (!until || Date.parse(until) > now));
 }
 
 export function overlaps(a: Span, b: Span): boolean {

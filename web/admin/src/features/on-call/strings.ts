@@ -1,10 +1,33 @@
 /** Formats shifts for display. */
 import { DAY_MS } from "@deskbell/core/time/calendar.ts";
-import { changedShifts, hasStarted, type Shift, type TimeOff } from "./shifts.ts";
+import { changedShifts, type Group, hasStarted, type Shift, type TimeOff } from "./shifts.ts";
 import type { OnCallSchedule } from "./use-schedule.ts";
 
 export const SHIFT_TOAST_MS = 20_000;
 const MAX_LISTED_SHIFTS = 3;
+
+/** When shifts change, and who's notified instead during business hours. */
+export function describeRotation(
+  group: Group,
+  { clock, recipients, hasBusinessHours }: OnCallSchedule,
+): string {
+  const { turns, members, business_hours_members: office = [] } = group;
+  const sentences: string[] = [];
+
+  if (turns && members.length > 1) {
+    const first = clock.toInstant(`${turns.since}T${turns.at}`);
+    const day = turns.every === "day" ? "day" : clock.formatWeekday(first);
+    sentences.push(`Shifts change every ${day} at ${clock.formatTime(first)}.`);
+  }
+
+  const names = office.flatMap((id) => recipients.find((person) => person.id === id)?.name ?? []);
+  if (hasBusinessHours && names.length > 0) {
+    sentences.push(
+      `During business hours, chats go to ${new Intl.ListFormat("en-US").format(names)} instead.`,
+    );
+  }
+  return sentences.join(" ");
+}
 
 /** Includes the time only if it differs from the usual handoff time or the shift is shorter than a day. */
 export function formatShiftRange(shift: Shift, schedule: OnCallSchedule): string {

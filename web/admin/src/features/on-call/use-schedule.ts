@@ -28,6 +28,7 @@ export function useSchedule() {
     recipients.data && {
       ...onCall.data,
       groups: routing.data.routing.groups,
+      hasBusinessHours: routing.data.has_business_hours,
       clock: new BusinessClock(routing.data.time_zone),
       recipients: recipients.data,
       ownRecipient: recipients.data.find(({ user_id }) => user_id === me.id),

@@ -9,6 +9,7 @@ import { Section } from "../../ui/section.tsx";
 import { receivesTexts } from "../notifications/channel.ts";
 import type { RoutingSectionProps } from "./form.tsx";
 import { GroupMembers } from "./group-members.tsx";
+import { OfficeMembers } from "./office-members.tsx";
 import styles from "./page.module.css";
 import { defaultGroup, withDefaultRotation } from "./rotation.ts";
 import { ShiftFields } from "./shift-fields.tsx";
@@ -65,7 +66,7 @@ export function GroupRotation({
     const reachable = recipients.filter(
       (recipient) => receivesTexts(recipient) || (recipient.verified && recipient.has_device),
     );
-    const members = reachable.length > 1 ? reachable : recipients;
+    const members = reachable.length > 0 ? reachable : recipients;
 
     if (!turns) {
       onChange(withDefaultRotation(group ?? defaultGroup(members), now));
@@ -82,11 +83,10 @@ export function GroupRotation({
       <div className={styles.line}>
         <p>
           {!group && <b>Everyone is notified at the same time.</b>}
-          {group &&
-            (turns ? "The person on call is notified first." : "These people are notified at the same time.")}
+          {group && describeGroup(group, stored.has_business_hours)}
         </p>
         {/* One button for both states, so it keeps focus. */}
-        {!readOnly && (group || recipients.length > 1) && (
+        {!readOnly && (group || recipients.length > 0) && (
           <Button small onClick={toggle}>
             {turns ? `Notify ${isOnlyGroup ? "everyone" : "all members"} instead` : "Set up rotation"}
           </Button>
@@ -97,9 +97,9 @@ export function GroupRotation({
           </Button>
         )}
       </div>
-      {!group && !readOnly && recipients.length < 2 && (
+      {!group && !readOnly && recipients.length === 0 && (
         <p className={styles.soft}>
-          A rotation needs at least two people.{" "}
+          A rotation needs at least one person.{" "}
           <Link to="/notifications" hash="people">
             Add a phone number
           </Link>
@@ -116,6 +116,26 @@ export function GroupRotation({
           timeError={errors[`groups/${index}/turns/at`]}
         />
       )}
+      {turns && recipients.length > 1 && (
+        <OfficeMembers
+          {...editorProps}
+          group={group}
+          hasBusinessHours={stored.has_business_hours}
+          error={errors[`groups/${index}/business_hours_members`]}
+        />
+      )}
     </>
   );
+}
+
+function describeGroup(
+  { turns, business_hours_members: office = [] }: Group,
+  hasBusinessHours: boolean,
+): string {
+  if (!turns) {
+    return "These people are notified at the same time.";
+  }
+  return hasBusinessHours && office.length > 0
+    ? "After hours, the person on call is notified first."
+    : "The person on call is notified first.";
 }

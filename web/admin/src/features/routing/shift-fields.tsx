@@ -24,6 +24,18 @@ export function ShiftFields(props: Props) {
     return null;
   }
 
+  // With no one to hand off to, there are no shift changes to schedule.
+  if (members.length === 1) {
+    return (
+      <p role="status">
+        <b>
+          <bdi>{recipientName(members[0], recipients)}</bdi>
+        </b>{" "}
+        takes every shift, except during time off.
+      </p>
+    );
+  }
+
   const set = (next: Rotation) => onChange(updateGroup(group, { turns: next }, now));
   const { index, until } = shiftAt(turns, members.length, now);
   const name = (at: number) => <bdi>{recipientName(members[at % members.length], recipients)}</bdi>;
@@ -84,14 +96,8 @@ export function ShiftFields(props: Props) {
       <p role="status">
         {isChanged && turns.at && (
           <>
-            <b>{name(index)}</b> is on call now, unless they have time off
-            {members.length > 1 && (
-              <>
-                . {name(index + 1)} takes over on {formatLongDay(until, "UTC")} at {formatTime(until, "UTC")},{" "}
-                {zoneLabel(zone ?? "UTC")}
-              </>
-            )}
-            .{" "}
+            <b>{name(index)}</b> is on call now, unless they have time off. {name(index + 1)} takes over on{" "}
+            {formatLongDay(until, "UTC")} at {formatTime(until, "UTC")}, {zoneLabel(zone ?? "UTC")}.{" "}
           </>
         )}
         Each person gets a text when their shift starts.

@@ -12,7 +12,9 @@ export function NotifiedFirstNote({ groups }: { groups: readonly Group[] }) {
     return null;
   }
 
-  const whoInOnlyGroup = first.turns ? "the person on call is" : "the people you selected are";
+  const hasOffice = (first.business_hours_members ?? []).length > 0;
+  const onDuty = hasOffice ? "your office staff or the person on call is" : "the person on call is";
+  const whoInOnlyGroup = first.turns ? onDuty : "the people you selected are";
   const who = second ? "the chat's group is" : whoInOnlyGroup;
 
   return (
