@@ -300,7 +300,7 @@ describe("files", () => {
 
   test("are refetched after a reconnect", () => {
     const harness = connectedHarness(message(1), photo(2, "here"), photo(3, "coming"), message(4));
-    expect(reads(harness.dispatch(welcome()))).toContainEqual([1, 2]);
+    expect(reads(harness.dispatch(welcome()))).toContainEqual([0, 3]);
   });
 
   test("stay removed when a stale response arrives", () => {

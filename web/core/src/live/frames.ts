@@ -40,6 +40,7 @@ const SHAPES: Record<ServerFrame["type"], Check> = {
   deleted: hasShape({ conversation_id: isString }),
   message: hasShape({ conversation_id: isString, message: isMessage }),
   file: hasShape({ conversation_id: isString, seq: isSeq }),
+  removed: hasShape({ conversation_id: isString, seq: isSeq }),
   typing: hasShape({ conversation_id: isString, author: isAuthor }),
   seen: hasShape({ conversation_id: isString, author: isAuthor, seq: isSeq }),
   delivery: hasShape({ conversation_id: isOptionalString, event_id: isString }),

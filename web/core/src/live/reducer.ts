@@ -158,6 +158,7 @@ function onFrame(step: ReducerStep, frame: ServerFrame): void {
     case "message":
       return onMessage(step, frame.conversation_id, frame.message);
     case "file":
+    case "removed":
       return refetchMessages(step, frame.conversation_id, ({ seq }) => seq === frame.seq);
     case "typing":
       if (frame.author === "visitor") {

@@ -140,18 +140,18 @@ export function loadOlder(step: ReducerStep, id: string): void {
   step.effects.push({ type: "load", conversationId: id, afterSeq, limit: seqBeforeFirst(thread) - afterSeq });
 }
 
-/** After a reconnect: verifies the last local message, loads newer ones, and resubscribes. */
+/** After a reconnect: verifies the last local message, loads newer ones, refetches the rest, and resubscribes. */
 export function resumeThread(step: ReducerStep, id: string): void {
   const thread = step.state.threads[id];
   if (thread?.phase !== "ready") {
     return loadLatest(step, id);
   }
   load(step, id, Math.max(0, thread.upTo - 1));
-  refetchMessages(step, id, ({ seq, files }) => files !== undefined && seq < thread.upTo);
+  refetchMessages(step, id, ({ seq }) => seq < thread.upTo);
   follow(step, id);
 }
 
-/** Refetches loaded messages to update their file states. Nearby messages share a request. */
+/** Refetches loaded messages, which may have been removed or have new file states. Nearby messages share a request. */
 export function refetchMessages(
   step: ReducerStep,
   conversationId: string,

@@ -40,20 +40,25 @@ export function hasGap(thread: Thread): boolean {
   return thread.phase === "ready" && thread.lastSeq > thread.upTo;
 }
 
-/** Merges messages in order. For known messages, only the files are updated. */
+/** Merges messages in order. A known message changes only if its files did, or it was removed. */
 export function withMessages(thread: Thread, incoming: readonly Message[]): Thread {
-  return insertNew(incoming.reduce(mergeFiles, thread), incoming);
+  return insertNew(incoming.reduce(mergeKnown, thread), incoming);
 }
 
 const FILE_STATE_ORDER = ["coming", "here", "removed"];
 
-/** Responses can arrive out of order, so never move a file to an earlier state. */
-function mergeFiles(thread: Thread, { id, files: fetched }: Message): Thread {
-  const index = fetched ? thread.messages.findIndex((message) => message.id === id) : -1;
+/** Responses can arrive out of order, so never restore a removed message, or move a file to an earlier state. */
+function mergeKnown(thread: Thread, incoming: Message): Thread {
+  const { id, files: fetched, removed } = incoming;
+  const index = fetched || removed ? thread.messages.findIndex((message) => message.id === id) : -1;
   const message = thread.messages[index];
-  if (!fetched || !message) {
+  if (!message || message.removed) {
     return thread;
   }
+  if (!fetched) {
+    return { ...thread, messages: thread.messages.with(index, incoming) };
+  }
+
   const files = fetched.map((file) => {
     const existing = message.files?.find((other) => other.id === file.id);
     return existing && FILE_STATE_ORDER.indexOf(existing.state) > FILE_STATE_ORDER.indexOf(file.state)

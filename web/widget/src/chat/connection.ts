@@ -14,7 +14,7 @@ import {
 } from "./outbox.ts";
 import { returningVisitor } from "./returning-visitor.ts";
 import type { Identity, Step } from "./state.ts";
-import { EMPTY_TIMELINE, hasGap } from "./timeline.ts";
+import { EMPTY_TIMELINE, hasGap, withRemoved } from "./timeline.ts";
 
 const WELCOME_TIMEOUT_MS = 10_000;
 const STABLE_AFTER_MS = 10_000;
@@ -164,6 +164,9 @@ export function handleFrame(step: Step, frame: ServerFrame): void {
       return;
     case "file":
       step.state.fileNews += 1;
+      return;
+    case "removed":
+      step.state.timeline = withRemoved(step.state.timeline, [frame.seq]);
       return;
     case "error":
       return handleError(step, frame);

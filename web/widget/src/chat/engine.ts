@@ -42,6 +42,8 @@ export interface Server {
 export interface PollResult {
   messages: readonly Message[];
   hasMore: boolean;
+  /** The `seq` of each earlier message that was removed. */
+  removed?: readonly number[] | undefined;
 }
 
 export interface PersistedState {

@@ -21,6 +21,7 @@ const SCHEMAS: Record<ServerFrame["type"], Record<string, (value: unknown) => bo
   seen: { author: isAuthor, seq: isNumber },
   status: { open: isBoolean, closed: isBoolean },
   file: { seq: isSeq },
+  removed: { seq: isSeq },
   error: { code: isString },
 };
 

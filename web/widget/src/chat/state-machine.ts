@@ -49,7 +49,7 @@ import type {
   Step,
   TimerName,
 } from "./state.ts";
-import { countUnreadAfter, EMPTY_TIMELINE, hasGap } from "./timeline.ts";
+import { countUnreadAfter, EMPTY_TIMELINE, hasGap, withRemoved } from "./timeline.ts";
 
 const TYPING_THROTTLE_MS = 3_000;
 
@@ -141,6 +141,7 @@ function handle(current: Step, event: ChatEvent): void {
         ? handleStored(current, event)
         : handleSendFailure(current, event.clientId, event.refusal);
     case "polled":
+      state.timeline = withRemoved(state.timeline, event.removed);
       for (const message of event.messages) {
         settle(current, message);
       }

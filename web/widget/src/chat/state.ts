@@ -122,7 +122,12 @@ export type ChatEvent =
   | { type: "timer"; name: TimerName }
   | { type: "stored"; clientId: string; message: Message; conversationId?: string }
   | { type: "not_stored"; clientId: string; refusal: RequestFailure }
-  | { type: "polled"; messages: readonly Message[]; hasMore: boolean }
+  | {
+      type: "polled";
+      messages: readonly Message[];
+      hasMore: boolean;
+      removed?: readonly number[] | undefined;
+    }
   | { type: "woke" }
   | { type: "paused" | "resumed" }
   | { type: "informed"; info: WidgetInfo | null };

@@ -41,6 +41,20 @@ export function withMessage(timeline: Timeline, message: Message): Timeline {
   return { messages, upTo };
 }
 
+/** The server's text for a removed message, which the widget translates. */
+export const REMOVED_BODY = "(Message removed)";
+
+/** A message whose content was withheld stays empty, as it does on the server. */
+export function withRemoved(timeline: Timeline, seqs: readonly number[] = []): Timeline {
+  const remove = (message: Message): Message => {
+    const isShown = message.body || message.files;
+    return isShown && seqs.includes(message.seq)
+      ? { ...message, body: REMOVED_BODY, files: undefined }
+      : message;
+  };
+  return seqs.length > 0 ? { ...timeline, messages: timeline.messages.map(remove) } : timeline;
+}
+
 export function hasGap(timeline: Timeline): boolean {
   return timeline.messages.length > timeline.upTo;
 }

@@ -100,8 +100,8 @@ export function createHttpClient(
       if (!isSuccess(response)) {
         return null;
       }
-      const { messages, has_more } = response.body as MessagePage;
-      return { messages: messages.map(toMessage), hasMore: has_more };
+      const { messages, has_more, removed } = response.body as MessagePage;
+      return { messages: messages.map(toMessage), hasMore: has_more, removed };
     },
     async contact({ conversationId, token, given }) {
       const response = await call(`conversations/${conversationId}/contact`, token, given, "PUT");

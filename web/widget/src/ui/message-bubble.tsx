@@ -1,5 +1,7 @@
 /** Renders a pending or stored message. */
+
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { REMOVED_BODY } from "../chat/timeline.ts";
 import { formatTime } from "./format.ts";
 import { isolateNumbers, linkify } from "./linkify.tsx";
 import type { MessageItem } from "./message-items.ts";
@@ -48,6 +50,7 @@ export function MessageBubble({ item, newest, strings, options, act, files, agen
   const pendingState = failed ? undefined : strings.sending;
   const state = phase === "stored" ? storedState : pendingState;
   const formatBody = author === "visitor" ? isolateNumbers : linkify;
+  const withheld = author === "visitor" ? strings.byText : strings.textOnly;
 
   return (
     <div class={`item ${author}${failed ? " failed" : ""}`}>
@@ -58,7 +61,7 @@ export function MessageBubble({ item, newest, strings, options, act, files, agen
       )}
       {(body || !item.files) && (
         <p class="bubble" dir="auto">
-          {body ? formatBody(body) : <i>{author === "visitor" ? strings.byText : strings.textOnly}</i>}
+          {body && body !== REMOVED_BODY ? formatBody(body) : <i>{body ? strings.removed : withheld}</i>}
         </p>
       )}
       {item.files &&

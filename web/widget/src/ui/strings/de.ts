@@ -57,6 +57,7 @@ export const words: Strings = {
   texts: "Wir antworten per SMS, wenn Sie die Seite verlassen.",
   mails: "Wir antworten per E-Mail, wenn Sie die Seite verlassen.",
   byText: "Nachricht von Ihrem Telefon",
+  removed: "(Nachricht entfernt)",
   textOnly: "Aus Datenschutzgründen geht diese Antwort nur an Ihr Handy.",
   end: "Chat beenden",
   endSure: "Diesen Chat von diesem Gerät entfernen?",

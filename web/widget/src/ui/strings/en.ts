@@ -57,6 +57,7 @@ export const words = {
   texts: "We'll text you our reply if you leave this page.",
   mails: "We'll email you our reply if you leave this page.",
   byText: "Message from your phone",
+  removed: "(Message removed)",
   textOnly: "For your privacy, this reply goes only to your phone.",
   end: "End chat",
   endSure: "Remove this chat from this device?",

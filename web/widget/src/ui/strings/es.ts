@@ -57,6 +57,7 @@ export const words: Strings = {
   texts: "Te respondemos por SMS si sales de esta página.",
   mails: "Te respondemos por correo si sales de esta página.",
   byText: "Mensaje desde tu teléfono",
+  removed: "(Mensaje eliminado)",
   textOnly: "Por tu privacidad, esta respuesta solo se envía a tu teléfono.",
   end: "Finalizar chat",
   endSure: "¿Borrar este chat de este dispositivo?",

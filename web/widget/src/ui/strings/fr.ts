@@ -57,6 +57,7 @@ export const words: Strings = {
   texts: "Nous répondrons par SMS si vous quittez cette page.",
   mails: "Nous répondrons par e-mail si vous quittez cette page.",
   byText: "Message depuis votre téléphone",
+  removed: "(Message supprimé)",
   textOnly: "Par souci de confidentialité, cette réponse n'est envoyée que sur votre téléphone.",
   end: "Terminer le chat",
   endSure: "Effacer ce chat de cet appareil ?",

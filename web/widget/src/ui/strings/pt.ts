@@ -57,6 +57,7 @@ export const words: Strings = {
   texts: "Respondemos por SMS se você sair desta página.",
   mails: "Respondemos por e-mail se você sair desta página.",
   byText: "Mensagem do seu telefone",
+  removed: "(Mensagem removida)",
   textOnly: "Para sua privacidade, esta resposta é enviada apenas ao seu celular.",
   end: "Encerrar chat",
   endSure: "Remover este chat deste aparelho?",
