@@ -133,7 +133,7 @@ test("undelivered filter finds old entries", async ({ page, server, db }) => {
     reason: "not_textable",
   });
   await page.goto(`${server.url}/notifications/log`);
-  await chooseFilter(page, "Undelivered only");
+  await page.getByRole("checkbox", { name: "Undelivered only" }).click();
   await expect(logRows(page)).toHaveText([/Maria Keller/]);
   await press(page, "Show more");
   await expect(logRows(page)).toHaveText([/Maria Keller/, /Marcus Bell.*didn't reach the customer/]);
@@ -158,7 +158,7 @@ test("load failure shows an error and can be retried", async ({ page, server, db
   });
   await page.goto(`${server.url}/notifications/log`);
   await expect(logRows(page)).toHaveCount(1);
-  await chooseFilter(page, "All notifications");
+  await chooseFilter(page, "All dates");
   server.down = true;
   await chooseFilter(page, "Last 7 days");
   await expect(deliveryLog(page).getByRole("alert")).toContainText("Couldn't reach the server", {

@@ -42,10 +42,13 @@ test("name placeholder is inserted at the cursor", async ({ page, server, db }) 
   await page.goto(`${server.url}/replies`);
   await page.getByRole("button", { name: "Edit On my way" }).click();
   const text = page.getByRole("dialog").getByLabel("Message");
+  await text.fill("Hello {first_name}!");
+  await expect(page.getByText("Customers will see {first_name} exactly as typed")).toBeVisible();
   await text.fill("Hello !");
   await text.press("ArrowLeft");
   await page.getByRole("button", { name: "Insert {name}" }).click();
   await page.keyboard.type(", we are coming");
+  await expect(page.getByText("exactly as typed")).toBeHidden();
   await page.getByRole("button", { name: "Save" }).click();
   await expect.poll(() => db.quickReplies.replies[0]?.body).toBe("Hello {name}, we are coming!");
 });

@@ -78,6 +78,7 @@ function ReplyForm({ stored, reply, onClose, onAdded }: FormProps) {
   const isFormError = error && !serverErrors.title && !serverErrors.body;
   const showsTitleError = submitted || countChars(title) > TITLE_CHARS_MAX;
   const showsBodyError = submitted || countChars(body) > BODY_CHARS_MAX;
+  const unknownPlaceholder = body.match(/\{+[^{}\n]*\}+/g)?.find((found) => found !== NAME_PLACEHOLDER);
   const saveLabel = reply ? "Save" : "Add";
 
   return (
@@ -103,6 +104,12 @@ function ReplyForm({ stored, reply, onClose, onAdded }: FormProps) {
         error={(showsBodyError ? errors.body : undefined) ?? serverErrors.body}
         onChange={({ target }) => set({ body: target.value })}
       />
+      {unknownPlaceholder && (
+        <Notice kind="warning">
+          Customers will see <bdi>{unknownPlaceholder}</bdi> exactly as typed. The only placeholder is{" "}
+          {NAME_PLACEHOLDER}.
+        </Notice>
+      )}
       <div className={`${styles.name} flush`}>
         <small>
           {NAME_PLACEHOLDER} inserts the customer's first name. If it's unknown, the name and its comma are

@@ -2,6 +2,7 @@
 import { getRouteApi } from "@tanstack/react-router";
 import { useState } from "react";
 import { Button, IconButton } from "../../../ui/button.tsx";
+import { Checkbox } from "../../../ui/checkbox.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Section } from "../../../ui/section.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
@@ -46,6 +47,11 @@ export function DeliveryLog() {
         </>
       }
     >
+      <Checkbox
+        label="Undelivered only"
+        checked={search.missed === true}
+        onChange={(missed) => setFilter({ missed })}
+      />
       <DateField search={search} setFilter={setFilter} />
       {isSearching && (
         <SearchFields

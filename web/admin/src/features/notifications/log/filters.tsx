@@ -24,7 +24,7 @@ interface Props {
   setFilter: SetFilter;
 }
 
-export function DateRangeMenu({ search: { days, missed }, setFilter }: Props) {
+export function DateRangeMenu({ search: { days }, setFilter }: Props) {
   const presetEntry = (id: string) => ({
     label: dateRangeLabel(id),
     checked: id === (days ?? ""),
@@ -40,20 +40,9 @@ export function DateRangeMenu({ search: { days, missed }, setFilter }: Props) {
     <MenuButton
       className={buttonClass("quiet")}
       align="end"
-      entries={[
-        [...Object.keys(DATE_PRESETS).map(presetEntry), oneDay, presetEntry("")],
-        [
-          { label: "All notifications", checked: !missed, run: () => setFilter({ missed: false }) },
-          {
-            label: "Undelivered only",
-            checked: missed === true,
-            run: () => setFilter({ missed: true }),
-          },
-        ],
-      ]}
+      entries={[[...Object.keys(DATE_PRESETS).map(presetEntry), oneDay, presetEntry("")]]}
     >
       {dateRangeLabel(days)}
-      {missed && " · undelivered"}
       <Icon name="down" size={16} />
     </MenuButton>
   );

@@ -1,4 +1,5 @@
 /** Languages and limits for urgent keywords. */
+import { businessCountry } from "@deskbell/core/time/locale.ts";
 
 export const KEYWORDS_MAX = 1_000;
 export const KEYWORD_CHARS_MAX = 60;
@@ -35,4 +36,11 @@ export function languageName(tag: string): string {
   } catch {
     return tag;
   }
+}
+
+/** The language of the business's country comes first, then English, and then the rest by name. */
+export function sortLanguages(tags: readonly string[]): string[] {
+  const local = new Intl.Locale("und", { region: businessCountry() ?? "US" }).maximize().language;
+  const rank = (tag: string) => ["en", local].lastIndexOf(tag);
+  return tags.toSorted((a, b) => rank(b) - rank(a) || languageName(a).localeCompare(languageName(b)));
 }

@@ -9,7 +9,7 @@ import { Section } from "../../../ui/section.tsx";
 import { TagInput } from "../../../ui/tag-input.tsx";
 import { defaultKeywordsQuery } from "../queries.ts";
 import type { SettingsSectionProps } from "./form.tsx";
-import { KEYWORD_CHARS_MAX, languageName, SUGGESTED_LANGUAGES } from "./keyword-languages.ts";
+import { KEYWORD_CHARS_MAX, languageName, SUGGESTED_LANGUAGES, sortLanguages } from "./keyword-languages.ts";
 import styles from "./urgent-keywords.module.css";
 import { findFieldError } from "./validation.ts";
 
@@ -17,7 +17,7 @@ export function UrgentKeywords({ value, set, errors, readOnly }: SettingsSection
   const { data: defaults } = useQuery(defaultKeywordsQuery);
   const lists = value.urgent_words;
   const [added, setAdded] = useState<readonly string[]>([]);
-  const languages = [...Object.keys(lists), ...added.filter((language) => !(language in lists))];
+  const languages = sortLanguages([...new Set([...Object.keys(lists), ...added])]);
   const error = findFieldError(errors, "urgent_words");
 
   const setKeywords = (language: string, keywords: string[]) => {
