@@ -13,7 +13,7 @@ function summarize(...notices: string[]): string {
 }
 
 test("summary lists each person once, with their actual status", () => {
-  expect(summarize("Sam failed", "Sam delivered", "Sam sent mail", "Ana not_sent")).toBe(
+  expect(summarize("Sam failed", "Sam delivered", "Sam sent mail", "Ana failed")).toBe(
     "Texted Sam · 1 person not notified",
   );
   expect(summarize("Sam failed", "Sam sent mail", "Ana queued")).toBe(
@@ -34,8 +34,17 @@ test("push notifications don't count as sent or failed texts", () => {
 });
 
 test("calls don't count as sent or failed texts", () => {
-  expect(summarize("Sam sent", "Sam delivered call", "Ana not_sent")).toBe(
-    "Texted Sam · Called Sam · 1 person not notified",
-  );
+  expect(summarize("Sam sent", "Sam delivered call", "Ana not_sent")).toBe("Texted Sam · Called Sam");
   expect(summarize("Sam failed call", "Sam not_sent")).toBe("No one was texted");
+});
+
+test("a skipped person is mentioned only if the reason needs attention", () => {
+  const others = (is_routine: boolean) =>
+    summarizeNotices([
+      { recipient: { name: "Sam" }, step: "sent", provider: "twilio" },
+      { recipient: { name: "Ana" }, step: "not_sent", provider: "twilio", explanation: { is_routine } },
+    ] as Delivery[]).others;
+
+  expect(others(true)).toBe("");
+  expect(others(false)).toBe("1 person not notified");
 });

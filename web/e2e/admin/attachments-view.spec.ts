@@ -9,7 +9,7 @@ import {
   PDF,
 } from "./attachment-helpers.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
-import { chooseChatAction, replyBox } from "./live-chat-helpers.ts";
+import { replyBox } from "./live-chat-helpers.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 
 test("photo uploads, loads, and is removed without layout shift", async ({ page, server, db }) => {
@@ -102,7 +102,7 @@ test("unplayable recording shows an error, and agents can't remove files", async
 test("delete dialog says when files are erased if backups are off", async ({ page, server, db }) => {
   db.files.storage = { used_bytes: 0, max_bytes: 1e9, backup_days: 0, reads_heic: false };
   await page.goto(`${server.url}/inbox/${db.startChat("Maria", "Hello?").id}`);
-  await chooseChatAction(page, "Delete chat…");
+  await page.getByRole("button", { name: "Delete chat…" }).click();
   await expect(page.getByRole("dialog")).toContainText(
     "The chat and its files will be deleted from the server within a minute.",
   );

@@ -31,7 +31,7 @@ test("chat claimed by text shows its assignee and can be reassigned", async ({ p
   await expect(chatPane(page).locator("header")).toContainText("Assigned to Olga");
   await expect(claimButton).toBeHidden();
   db.addLinkReply(maria, "On my way", "Olga");
-  await expect(chatPane(page)).toContainText("Olga (by text)On my way");
+  await expect(chatPane(page)).toContainText("OlgaOn my way");
   await assignTo(page, "You");
   await expect(assigneeSection(page)).toContainText("You");
 });
@@ -110,7 +110,7 @@ test("deleting a chat is admin-only and updates every tab", async ({ page, conte
   for (const tab of [page, other]) {
     await tab.goto(`${server.url}/inbox/${maria}`);
   }
-  await chooseChatAction(page, "Delete chat…");
+  await page.getByRole("button", { name: "Delete chat…" }).click();
   const dialog = page.getByRole("dialog", { name: "Delete the chat with Maria Keller?" });
   await expectAccessibleEverywhere(page);
   await dialog.getByRole("button", { name: "Delete permanently" }).click();
@@ -123,16 +123,15 @@ test("deleting a chat is admin-only and updates every tab", async ({ page, conte
   db.me = { ...db.me, role: "agent" };
   await page.reload();
   await page.getByRole("link", { name: /^Tom Baker/ }).click();
-  await chatPane(page).getByRole("button", { name: "More" }).click();
-  await expect(page.getByRole("menuitem", { name: "Revoke chat links" })).toBeVisible();
-  await expect(page.getByRole("menuitem", { name: /Delete/ })).toHaveCount(0);
+  await expect(page.getByRole("button", { name: "Revoke chat links" })).toBeVisible();
+  await expect(page.getByRole("button", { name: /Delete/ })).toHaveCount(0);
 });
 
 test("deleting a chat can include the customer's other chats", async ({ page, server, db }) => {
   const { maria } = seedChats(db);
   db.startChat("M. Keller", "Thank you for the new tap!", { email: "maria.keller@example.org" });
   await page.goto(`${server.url}/inbox/${maria}`);
-  await chooseChatAction(page, "Delete chat…");
+  await page.getByRole("button", { name: "Delete chat…" }).click();
   const dialog = page.getByRole("dialog", { name: "Delete the chat with Maria Keller?" });
   await expect(dialog).toContainText("M. Keller");
   await expectAccessibleEverywhere(page);
@@ -145,7 +144,7 @@ test("deleting a chat can include the customer's other chats", async ({ page, se
 test("chat links can be revoked", async ({ page, server, db }) => {
   const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
-  await chooseChatAction(page, "Revoke chat links");
+  await page.getByRole("button", { name: "Revoke chat links" }).click();
   await expect(page.getByText("Chat links revoked")).toBeVisible();
   await expect(page.getByRole("log")).toContainText("revoked the chat links");
 });

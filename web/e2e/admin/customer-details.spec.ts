@@ -23,7 +23,7 @@ test("agent sees previous chats and linked phone numbers and addresses", async (
     "href",
     /maps.*12%20Mill%20Road$/,
   );
-  await expect(customerPane(page)).toContainText("LeaksWhere Ada started the chat");
+  await expect(customerPane(page)).toContainText("harbor.example/services/leaksWhere Ada started the chat");
   const earlier = customerPane(page).getByRole("link", { name: "Bath tap drips" });
   await expect(earlier).toContainText("as A. Whitcombe · Luis Ortega");
   await earlier.click();
@@ -39,7 +39,8 @@ test("reminder shows under Later, notifies when due, and syncs", async ({ page, 
   await spyOnNotifications(context, "granted");
   await page.clock.install();
   await page.goto(`${server.url}/inbox/${id}`);
-  await chooseChatAction(page, "Remind me in an hour");
+  await chooseChatAction(page, "Remind me…");
+  await page.getByRole("button", { name: "In an hour" }).click();
   await expect(chatPane(page)).toContainText(/We'll remind you .* You'll only see it here/);
   await expect(page.locator(LIST_LABELS)).toHaveText(["Replied", "Tom", "Later", "Wei"]);
   await page.getByRole("link", { name: /^Tom\b/ }).click();
@@ -58,10 +59,21 @@ test("reminder shows under Later, notifies when due, and syncs", async ({ page, 
 test("reminder doesn't move a waiting chat to Later", async ({ page, server, db }) => {
   const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
-  await chooseChatAction(page, "Remind me tomorrow");
+  await chooseChatAction(page, "Remind me…");
+  await page.getByRole("button", { name: "Tomorrow at" }).click();
   await expect(chatPane(page)).toContainText(/We'll remind you (tomorrow )?at 8:00/);
   await expect(page.locator(LIST_LABELS).nth(1)).toHaveText("Maria Keller");
   await expect(page.getByRole("heading", { name: "Later" })).toBeHidden();
   await chatPane(page).getByRole("button", { name: "Cancel" }).click();
   await expect.poll(() => db.followUps.size).toBe(0);
+});
+
+test("a customer who texts can be given the name from their earlier chat", async ({ page, server, db }) => {
+  db.startChat("Luis Ortega", "Do you fix dishwashers?", { email: "luis@example.org", minutesAgo: 300 });
+  const { id } = db.startChat("Phone 0177", "It's leaking again", { email: "luis@example.org" });
+  await page.goto(`${server.url}/inbox/${id}`);
+
+  await page.getByRole("button", { name: "Use this name" }).click();
+  await expect(chatPane(page).locator("h1")).toHaveText("Luis Ortega");
+  await expect(page.getByRole("button", { name: "Use this name" })).toBeHidden();
 });

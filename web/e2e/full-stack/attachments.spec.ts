@@ -94,7 +94,7 @@ test("photo survives a dropped connection and a reload, and the owner replies wi
   await logIn(page, harness);
   await page.getByRole("link", { name: /\(photo, voice 0:0/ }).click();
   await expectSize(page.getByRole("img", { name: /^Photo from/ }).first(), [320, 480]);
-  await expect(page.getByRole("img", { name: /^Photo from/ })).toHaveCount(2);
+  await expectSize(page.getByRole("img", { name: /^Your photo/ }), [400, 300]);
   expect(errors.flat()).toEqual([]);
 });
 

@@ -46,8 +46,8 @@ test("New text explains what's missing, and a retry after a lost response is sav
   await expect(page.getByText("recorded that the customer agreed to texts")).toBeVisible();
 
   await page.getByRole("button", { name: "More", exact: true }).click();
-  await page.getByRole("menuitem", { name: "Remind me on a date…" }).click();
-  await dialog.getByLabel("Date").fill("2099-05-04");
+  await page.getByRole("menuitem", { name: "Remind me…" }).click();
+  await dialog.getByLabel("Or choose a date").fill("2099-05-04");
   await dialog.getByRole("button", { name: "Set reminder" }).click();
   await expect(page.getByText(/We'll remind you on May 4, 2099 at 8:00/)).toBeVisible();
 });

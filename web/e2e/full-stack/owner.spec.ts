@@ -88,10 +88,7 @@ test("owner adds a recipient, gets a test text, and replies from the SMS link", 
     "The side door is open.",
     "And the gate.",
   ]);
-  await page
-    .getByText(/more update/)
-    .first()
-    .click();
+  await page.getByRole("log").locator("summary").first().click();
   await expect(page.getByRole("log")).toContainText(/(?<!not )delivered/i, { timeout: SMS_TIMEOUT_MS });
   expect(errors).toEqual([]);
   await visitorContext.close();

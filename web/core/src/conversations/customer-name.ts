@@ -13,6 +13,9 @@ export function customerName({ id, name }: Pick<Conversation, "id" | "name">): s
   return name?.trim() || `Visitor ${digits}`;
 }
 
+/** "Phone 0199" is a placeholder for someone who texted or called. */
+export const isNameless = (name: string | null | undefined) => !name?.trim() || /^Phone \d{4}$/.test(name);
+
 /** Prefixes that aren't first names. */
 const HONORIFICS = /^(mr|mrs|ms|miss|dr|prof|herr|frau|sr|sra|m|mme|the|family)$/i;
 
@@ -20,8 +23,7 @@ const HONORIFICS = /^(mr|mrs|ms|miss|dr|prof|herr|frau|sr|sra|m|mme|the|family)$
  * Accepts only an alphabetic word, so a visitor can't inject a URL or phone number into texts sent by the business.
  */
 export function firstName(name: string | null | undefined): string | null {
-  // "Phone 0199" is a placeholder for someone who texted or called.
-  if (/^Phone \d{4}$/.test(name ?? "")) {
+  if (isNameless(name)) {
     return null;
   }
   const [word = ""] = name?.trim().split(/\s+/) ?? [];

@@ -65,6 +65,8 @@ export function describeChange(
       return `${actorName} reopened the chat`;
     case "conversation.remove_file":
       return `${actorName} removed ${describeFile(detail)}`;
+    case "conversation.remove_message":
+      return `${actorName} removed a message`;
     case "conversation.mail":
       return `${actorName} emailed the transcript to ${targetName}`;
     case "conversation.revoke_links":

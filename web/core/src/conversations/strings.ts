@@ -103,6 +103,13 @@ export function pageName(url: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1) + (from ? ` (${from})` : "");
 }
 
+/** A page's address as people say it: "example.com/contact". A QR code adds where it was scanned. */
+export function pageAddress(url: string): string {
+  const { hostname, pathname, searchParams } = new URL(url);
+  const from = searchParams.get("from");
+  return hostname.replace(/^www\./, "") + pathname.replace(/\/$/, "") + (from ? ` (${from})` : "");
+}
+
 export const FILE_NOUNS: Readonly<Record<ChatFile["kind"], string>> = {
   photo: "photo",
   document: "file",
@@ -144,17 +151,20 @@ export function replyPlaceholder(conversation: Conversation): string {
 }
 
 /** Who wrote a reply. */
-export function replyAuthor({ agent, by_link, from_integration }: Message, userId: string): string {
+export function replyAuthor({ agent, by_link, user_id, from_integration }: Message, userId: string): string {
   if (from_integration) {
     return "Integration";
   }
-  if (agent) {
-    return agent.id === userId ? "You" : agent.name;
+  if ((agent?.id ?? user_id) === userId) {
+    return "You";
   }
-  return by_link ? `${by_link} (by text)` : "By text";
+  return agent?.name ?? by_link ?? "A teammate";
 }
 
 /** The server stores a missed call as a text that starts with this. */
 const CALL_PREFIX = /^\((Missed|Answered) call\)/;
+
+export const isWordlessCall = ({ via, body, files }: Message) =>
+  via === "text" && !files && body.replace(CALL_PREFIX, "") === "";
 
 export const wasTexted = ({ via, body }: Message) => via === "text" && !CALL_PREFIX.test(body);

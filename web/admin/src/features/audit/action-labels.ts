@@ -129,6 +129,9 @@ const CHAT_ACTIONS: Readonly<Record<string, ActionFormatter>> = {
   "conversation.remove_file": (context) => [
     phrase`removed ${describeFile(context.detail)} from ${chat(context)}`,
   ],
+  "conversation.remove_message": (context) => [
+    phrase`removed ${context.detail.author === "agent" ? "a reply" : "a customer's message"} from ${chat(context)}`,
+  ],
   "conversation.revoke_links": (context) => [phrase`revoked links to ${chat(context)}`],
   "customer.delete": ({ detail: { conversations } }) => [
     phrase`deleted a customer and ${conversations === 1 ? "their chat" : `${formatValue(conversations)} chats`}`,

@@ -112,7 +112,7 @@ function Chat({ conversation }: { conversation: Conversation }) {
     <div className={styles.chat}>
       <section className={styles.main} aria-label="Chat">
         <ChatHeader {...shared} closeOrReopen={closeOrReopen} />
-        <FileOverlays chat={conversation.id}>
+        <FileOverlays conversation={conversation}>
           <Messages conversation={conversation} />
         </FileOverlays>
         <ClaimPrompt conversation={conversation} />

@@ -16,7 +16,7 @@ import { useMe } from "../../../app/session.ts";
 import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Button, buttonClass } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { MenuButton } from "../../../ui/menu-button.tsx";
+import { MenuButton, type MenuEntry } from "../../../ui/menu-button.tsx";
 import styles from "./attachments.module.css";
 import { OpenOverlayContext } from "./file-overlays.tsx";
 import { MediaPlayer } from "./media-player.tsx";
@@ -34,8 +34,9 @@ interface AttachmentSource {
 export function Attachments({
   files,
   ours,
+  removeMessage = false,
   ...origin
-}: AttachmentSource & { files: readonly ChatFile[]; ours: boolean }) {
+}: AttachmentSource & { files: readonly ChatFile[]; ours: boolean; removeMessage?: MenuEntry | false }) {
   const fileStore = useFileStore();
   const open = use(OpenOverlayContext);
   const isAdmin = useMe().role === "admin";
@@ -46,7 +47,14 @@ export function Attachments({
       {files.map((file) => {
         const upload = file.state === "coming" ? fileStore.upload(file.id) : undefined;
         const noun = FILE_NOUNS[file.kind];
-        const run = () => open({ removing: file });
+        const removeFile: MenuEntry | false = isAdmin &&
+          file.state === "here" && {
+            icon: "trash",
+            label: `Remove ${noun}…`,
+            danger: true,
+            run: () => open({ removing: file }),
+            ...online,
+          };
 
         return (
           <div key={file.id} className={styles.file}>
@@ -57,11 +65,11 @@ export function Attachments({
                 <AttachmentPlaceholder file={file} ours={ours} {...origin} />
               )}
             </div>
-            {isAdmin && file.state === "here" && (
+            {(removeFile || removeMessage) && (
               <MenuButton
                 label={`Options for this ${noun}`}
                 className={`${buttonClass("icon")} ${styles.options}`}
-                entries={[[{ icon: "trash", label: `Remove ${noun}…`, danger: true, run, ...online }]]}
+                entries={[[removeFile, removeMessage]]}
               >
                 <Icon name="more" />
               </MenuButton>

@@ -1,23 +1,32 @@
-/** Hosts the photo viewer and remove dialog outside the virtualized list, whose rows unmount off screen. */
+/** Hosts the photo viewer and remove dialogs outside the virtualized list, whose rows unmount off screen. */
 
-import type { ChatFile } from "@deskbell/core/api/types.ts";
+import type { ChatFile, Conversation, Message } from "@deskbell/core/api/types.ts";
 import { createContext, lazy, type ReactNode, useState } from "react";
 import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
 import { toastChunkLoadError } from "../../../ui/toast.tsx";
 
 const PhotoViewer = lazy(lazyImport(() => import("./photo-viewer.tsx")));
 const RemoveFileDialog = lazy(lazyImport(() => import("./remove-dialog.tsx")));
+const RemoveMessageDialog = lazy(lazyImport(() => import("../chat/dialogs/remove-message-dialog.tsx")));
 
 export interface OverlayState {
   /** ID of the photo being viewed. */
   viewing?: string;
   removing?: ChatFile;
+  removingMessage?: Message;
 }
 
 export const OpenOverlayContext = createContext<(overlay: OverlayState) => void>(() => undefined);
 
-export function FileOverlays({ chat, children }: { chat: string; children: ReactNode }) {
-  const [{ viewing, removing }, open] = useState<OverlayState>({});
+export function FileOverlays({
+  conversation,
+  children,
+}: {
+  conversation: Conversation;
+  children: ReactNode;
+}) {
+  const chat = conversation.id;
+  const [{ viewing, removing, removingMessage }, open] = useState<OverlayState>({});
   const onLoadError = () => {
     open({});
     toastChunkLoadError();
@@ -26,10 +35,17 @@ export function FileOverlays({ chat, children }: { chat: string; children: React
   return (
     <OpenOverlayContext value={open}>
       {children}
-      {(viewing || removing) && (
+      {(viewing || removing || removingMessage) && (
         <LazyBoundary onLoadError={onLoadError}>
           {viewing && <PhotoViewer chat={chat} id={viewing} open={open} />}
           {removing && <RemoveFileDialog chat={chat} file={removing} onClose={() => open({})} />}
+          {removingMessage && (
+            <RemoveMessageDialog
+              conversation={conversation}
+              message={removingMessage}
+              onClose={() => open({})}
+            />
+          )}
         </LazyBoundary>
       )}
     </OpenOverlayContext>

@@ -1,8 +1,8 @@
-/** The customer's contact details, source page, other chats, and assignee. */
+/** The customer's contact details, source page, other chats, and assignee, and the rare actions on their data. */
 
 import type { Conversation } from "@deskbell/core/api/types.ts";
-import { customerName, firstName } from "@deskbell/core/conversations/customer-name.ts";
-import { assigneeName, pageName, safeHttpUrl } from "@deskbell/core/conversations/strings.ts";
+import { customerName, firstName, isNameless } from "@deskbell/core/conversations/customer-name.ts";
+import { assigneeName, pageAddress, safeHttpUrl } from "@deskbell/core/conversations/strings.ts";
 import { formatPhone } from "@deskbell/core/phone.ts";
 import { formatDayHeading } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
@@ -14,6 +14,7 @@ import { Avatar } from "../../../../ui/avatar.tsx";
 import { Button } from "../../../../ui/button.tsx";
 import { Icon, type IconName } from "../../../../ui/icon.tsx";
 import { LazyBoundary, lazyImport } from "../../../../ui/lazy-import.tsx";
+import { toastError } from "../../../../ui/toast.tsx";
 import type { ChatProps } from "../dialogs/lazy-dialogs.tsx";
 import { OnlineOnlyButton } from "../online-only-button.tsx";
 import styles from "./customer-details.module.css";
@@ -45,7 +46,7 @@ export function CustomerDetails(chat: ChatProps) {
         <DetailRow
           icon="globe"
           href={page}
-          text={page ? pageName(page) : page_url}
+          text={page ? pageAddress(page) : page_url}
           hint={`Where ${firstName(name) ?? "they"} started the chat`}
         />
         {locale && !locale.startsWith("en") && (
@@ -60,8 +61,9 @@ export function CustomerDetails(chat: ChatProps) {
           {phone ? "Edit" : "Add a number"}
         </OnlineOnlyButton>
       </section>
-      <OtherChats conversation={conversation} />
+      <OtherChats {...chat} />
       <AssigneeSection {...chat} />
+      <DataActions {...chat} />
     </div>
   );
 }
@@ -110,13 +112,19 @@ function DetailRow({ icon, href, text, hint }: DetailRowProps) {
 }
 
 /** Flags chats under a different name, because anyone can enter someone else's number. */
-function OtherChats({ conversation }: { conversation: Conversation }) {
+function OtherChats({ conversation, actions }: ChatProps) {
   const me = useMe();
   const { data: others = [] } = useQuery(sameCustomerQuery(conversation));
   const [isExpanded, setExpanded] = useState(false);
   if (others.length === 0) {
     return null;
   }
+
+  const knownName = isNameless(conversation.name) && others.find(({ name }) => !isNameless(name))?.name;
+  const saveName = (name: string) =>
+    void actions
+      .editContact(conversation, { name })
+      .catch((error) => toastError("Couldn't save the name", error));
 
   const describe = (other: Conversation) =>
     [
@@ -131,6 +139,16 @@ function OtherChats({ conversation }: { conversation: Conversation }) {
   return (
     <section>
       <h3>{isEarlier ? "Previous chats" : "Other chats"}</h3>
+      {knownName && (
+        <div className={styles.actions}>
+          <small>
+            This customer gave the name <bdi>{knownName}</bdi> in another chat.
+          </small>
+          <OnlineOnlyButton variant="quiet" className={styles.first} onClick={() => saveName(knownName)}>
+            Use this name
+          </OnlineOnlyButton>
+        </div>
+      )}
       {others.slice(0, isExpanded ? undefined : COLLAPSED_CHAT_COUNT).map((other) => (
         <Link
           key={other.id}
@@ -183,6 +201,32 @@ function AssigneeSection({ conversation, actions, openDialog }: ChatProps) {
           </OnlineOnlyButton>
         )}
       </div>
+    </section>
+  );
+}
+
+function DataActions({ conversation, actions, openDialog }: ChatProps) {
+  const isAdmin = useMe().role === "admin";
+  const revokeLinks = () => {
+    actions.revokeLinks(conversation);
+    openDialog(null);
+  };
+
+  return (
+    <section className={styles.actions}>
+      <OnlineOnlyButton variant="gray" icon="link" className={styles.first} onClick={revokeLinks}>
+        Revoke chat links
+      </OnlineOnlyButton>
+      {isAdmin && (
+        <OnlineOnlyButton
+          variant="gray"
+          icon="trash"
+          className={styles.first}
+          onClick={() => openDialog("delete")}
+        >
+          Delete chat…
+        </OnlineOnlyButton>
+      )}
     </section>
   );
 }

@@ -1,7 +1,9 @@
-/** Sets a follow-up reminder for any date. */
+/** Sets a follow-up reminder for later today, tomorrow, or any date. */
 
-import { DAY_MS, toDateInputValue } from "@deskbell/core/time/calendar.ts";
+import { DAY_MS, inHours, toDateInputValue, tomorrowMorning } from "@deskbell/core/time/calendar.ts";
+import { formatTime } from "@deskbell/core/time/format.ts";
 import { useState } from "react";
+import { Button } from "../../../../ui/button.tsx";
 import { Dialog, FormActions } from "../../../../ui/dialog.tsx";
 import { TextField } from "../../../../ui/field.tsx";
 import { useForm, validateRequired } from "../../../../ui/form.ts";
@@ -19,16 +21,25 @@ export function ReminderDialog({ conversation, onClose }: ChatDialogProps) {
     date: dueAt.getTime() > Date.now() ? undefined : "Choose a date and time in the future.",
     time: validateRequired(time, "Enter a time."),
   };
-  const { form, field } = useForm(errors, null, () => {
-    set(dueAt.toISOString());
+  const remind = (at: string) => {
+    set(at);
     onClose();
-  });
+  };
+  const { form, field } = useForm(errors, null, () => remind(dueAt.toISOString()));
 
   return (
     <Dialog open onClose={onClose} title="Remind me">
       <form className={styles.form} {...form}>
+        <div className={styles.presets}>
+          <Button icon="clock" onClick={() => remind(inHours(1))}>
+            In an hour
+          </Button>
+          <Button icon="sun" onClick={() => remind(tomorrowMorning())}>
+            Tomorrow at {formatTime(tomorrowMorning())}
+          </Button>
+        </div>
         <TextField
-          label="Date"
+          label="Or choose a date"
           type="date"
           min={toDateInputValue(Date.now())}
           {...field("date", date, setDate)}

@@ -2,15 +2,11 @@
 
 import { hasUrgentBadge } from "@deskbell/core/conversations/filter-and-sort.ts";
 import { assigneeName, mayRecordConsent } from "@deskbell/core/conversations/strings.ts";
-import { inHours, tomorrowMorning } from "@deskbell/core/time/calendar.ts";
-import { formatTime } from "@deskbell/core/time/format.ts";
 import { useIsPhone, useIsWide } from "../../../../app/breakpoints.ts";
 import { useDisabledWhenOffline } from "../../../../app/offline-status.ts";
-import { useMe } from "../../../../app/session.ts";
 import { buttonClass } from "../../../../ui/button.tsx";
 import { Icon } from "../../../../ui/icon.tsx";
 import { MenuButton } from "../../../../ui/menu-button.tsx";
-import { useFollowUp } from "../../use-follow-up.ts";
 import type { ChatProps } from "../dialogs/lazy-dialogs.tsx";
 import { usePostChat } from "../use-post-chat.ts";
 
@@ -20,10 +16,8 @@ export function MoreMenu({
   openDialog,
   closeOrReopen,
 }: ChatProps & { closeOrReopen: () => void }) {
-  const isAdmin = useMe().role === "admin";
   const isPhone = useIsPhone();
   const isWide = useIsWide();
-  const remind = useFollowUp(chat.id).set;
   const online = useDisabledWhenOffline();
   const { hasEmail, willAskForRating } = usePostChat(chat);
 
@@ -86,15 +80,7 @@ export function MoreMenu({
             run: () => (isUrgent ? actions.markNotUrgent(chat) : actions.markUrgent(chat)),
             ...online,
           },
-          { icon: "clock", label: "Remind me in an hour", run: () => remind(inHours(1)), ...online },
-          {
-            icon: "sun",
-            label: "Remind me tomorrow",
-            hint: formatTime(tomorrowMorning()),
-            run: () => remind(tomorrowMorning()),
-            ...online,
-          },
-          { icon: "calendar", label: "Remind me on a date…", run: () => openDialog("reminder"), ...online },
+          { icon: "clock", label: "Remind me…", run: () => openDialog("reminder"), ...online },
         ],
         [
           hasEmail && { icon: "mail", label: "Email transcript…", run: () => openDialog("mail"), ...online },
@@ -111,14 +97,6 @@ export function MoreMenu({
             ...online,
           },
           !chat.blocked && { icon: "stop", label: "Block…", run: () => openDialog("block"), ...online },
-          { icon: "link", label: "Revoke chat links", run: () => actions.revokeLinks(chat), ...online },
-          isAdmin && {
-            icon: "trash",
-            label: "Delete chat…",
-            danger: true,
-            run: () => openDialog("delete"),
-            ...online,
-          },
         ],
       ]}
     >

@@ -16,11 +16,8 @@ export function foldUpdates(items: readonly TimelineItem[]): readonly TimelineIt
   return folded;
 }
 
-/** A failed delivery always keeps its own line. */
+/** A failed delivery keeps its own line. So does an auto-reply, since the customer has read it. */
 function isRoutine(item: TimelineItem): boolean {
-  if (item.kind === "message") {
-    return Boolean(item.message.automatic);
-  }
   if (item.kind === "notices") {
     return !summarizeDeliveries(item.deliveries).hasFailed;
   }

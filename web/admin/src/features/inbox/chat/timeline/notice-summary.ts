@@ -1,4 +1,4 @@
-/** Summarizes notifications: "Texted Sam and Ana in 3 sec · 3 people not notified". */
+/** Summarizes notifications: "Texted Sam and Ana in 3 sec". Other people are mentioned only if something went wrong. */
 
 import type { Delivery } from "@deskbell/core/api/types.ts";
 import {
@@ -69,8 +69,9 @@ export function summarizeNotices(deliveries: readonly Delivery[]): {
     parts.push(`Called ${formatNames([...names])}`);
   }
 
-  const count = new Set(rest.map(recipientKey)).size;
-  const hasFailed = rest.some((delivery) => delivery.step === "failed" && !isPush(delivery));
+  const problems = rest.filter(isProblem);
+  const count = new Set(problems.map(recipientKey)).size;
+  const hasFailed = problems.some(({ step }) => step === "failed");
   if (parts.length === 0) {
     return { summary: "No one was texted", others: hasFailed ? "delivery failed" : "", hasFailed };
   }
@@ -79,6 +80,13 @@ export function summarizeNotices(deliveries: readonly Delivery[]): {
     others: count > 0 ? `${count} ${count > 1 ? "people" : "person"} not notified` : "",
     hasFailed,
   };
+}
+
+/** Routing, time off, and quiet hours skip people on purpose. The daily limit and opt-outs need someone's attention. */
+function isProblem(delivery: Delivery): boolean {
+  const { step, explanation } = delivery;
+  const needsAttention = explanation && !explanation.is_routine;
+  return !isPush(delivery) && (step === "failed" || Boolean(needsAttention));
 }
 
 /** Time until the first text was delivered. Empty if it was delayed or some recipients were notified later. */

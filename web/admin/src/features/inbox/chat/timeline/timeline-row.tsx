@@ -3,17 +3,26 @@
 import type { Conversation, Message, Note } from "@deskbell/core/api/types.ts";
 import { customerName } from "@deskbell/core/conversations/customer-name.ts";
 import { describeChange } from "@deskbell/core/conversations/describe-change.ts";
-import { replyAuthor, replyStatusLabel, wasTexted } from "@deskbell/core/conversations/strings.ts";
+import {
+  isWordlessCall,
+  replyAuthor,
+  replyStatusLabel,
+  wasTexted,
+} from "@deskbell/core/conversations/strings.ts";
 import type { Thread } from "@deskbell/core/live/thread.ts";
 import { formatDayHeading, formatTime, formatTimeWithSeconds } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
-import { lazy, memo, useState } from "react";
+import { lazy, memo, use, useState } from "react";
+import { useDisabledWhenOffline } from "../../../../app/offline-status.ts";
 import { useMe } from "../../../../app/session.ts";
 import { usersQuery } from "../../../../conversations/queries.ts";
 import { useNowEverySecond } from "../../../../time/use-now.ts";
+import { buttonClass } from "../../../../ui/button.tsx";
 import { Icon } from "../../../../ui/icon.tsx";
 import { LazyBoundary, lazyImport } from "../../../../ui/lazy-import.tsx";
+import { MenuButton, type MenuEntry } from "../../../../ui/menu-button.tsx";
 import { Attachments } from "../../files/attachments.tsx";
+import { OpenOverlayContext } from "../../files/file-overlays.tsx";
 import { LinkifiedText } from "./linkified-text.tsx";
 import { summarizeDeliveries } from "./notice-summary.ts";
 import { keepSummaryInView, NotifiedTeammates } from "./notified-teammates.tsx";
@@ -73,10 +82,10 @@ interface FoldedUpdatesProps extends Pick<Props, "conversation" | "thread"> {
   items: readonly TimelineItem[];
 }
 
-/** Shows the latest update other than an auto-reply, and expands to all of them. */
+/** Shows the latest update, and expands to all of them. */
 function FoldedUpdates({ items, ...chat }: FoldedUpdatesProps) {
   const [isOpen, setOpen] = useState(false);
-  const latest = items.findLast(({ kind }) => kind !== "message");
+  const latest = items.at(-1);
   const notices = latest?.kind === "notices" && summarizeDeliveries(latest.deliveries);
 
   return (
@@ -97,7 +106,8 @@ function FoldedUpdates({ items, ...chat }: FoldedUpdatesProps) {
           <span>
             {latest?.kind === "change" && <ChangeText item={latest} />}
             {notices && [notices.summary, notices.others].filter(Boolean).join(" · ")}
-            {!latest && "Auto-reply"} · {items.length - 1} more {items.length > 2 ? "updates" : "update"}
+            {" · "}
+            {items.length - 1} more {items.length > 2 ? "updates" : "update"}
           </span>
         )}
         <Icon name="next" size={16} />
@@ -133,9 +143,11 @@ function MessageBubble({ message, isContinued, conversation, thread }: MessageBu
   const { author, agent, body, created_at, files, seq, via } = message;
   const isOutgoing = author === "agent";
   const senderName = isOutgoing ? replyAuthor(message, me.id) : customerName(conversation);
+  const removeMessage = useRemoveMessageEntry(message);
 
   // Don't show a delivery status until all files have uploaded.
-  const hasProgress = seq === thread.lastSeq && !files?.some(({ state }) => state === "coming");
+  const hasProgress =
+    seq === thread.lastSeq && !message.removed && !files?.some(({ state }) => state === "coming");
   // A new reply arrives before the conversation updates, so the status may still describe the previous reply.
   const progress = conversation.last_seq >= seq ? replyStatusLabel(conversation) : "Sent";
 
@@ -145,14 +157,26 @@ function MessageBubble({ message, isContinued, conversation, thread }: MessageBu
         <bdi>{senderName}</bdi>
       </p>
       {body && (
-        <div className={styles.bubble} dir="auto">
-          <LinkifiedText text={body} />
+        <div className={styles.withOptions}>
+          <div className={message.removed ? `${styles.bubble} ${styles.removed}` : styles.bubble} dir="auto">
+            <LinkifiedText text={body} />
+          </div>
+          {removeMessage && (
+            <MenuButton
+              label="Message options"
+              className={`${buttonClass("icon")} ${styles.options}`}
+              entries={[[removeMessage]]}
+            >
+              <Icon name="more" size={18} />
+            </MenuButton>
+          )}
         </div>
       )}
       {files && (
         <Attachments
           files={files}
           ours={isOutgoing}
+          removeMessage={removeMessage}
           from={senderName}
           stored={{ chat: conversation.id, seq, at: created_at }}
         />
@@ -167,6 +191,25 @@ function MessageBubble({ message, isContinued, conversation, thread }: MessageBu
       </p>
     </div>
   );
+}
+
+/** False unless the user can remove the message. */
+function useRemoveMessageEntry(message: Message): MenuEntry | false {
+  const me = useMe();
+  const open = use(OpenOverlayContext);
+  const online = useDisabledWhenOffline();
+
+  const isAllowed = me.role === "admin" || message.user_id === me.id;
+  if (!isAllowed || message.removed || isWordlessCall(message)) {
+    return false;
+  }
+  return {
+    icon: "trash",
+    label: "Remove message…",
+    danger: true,
+    run: () => open({ removingMessage: message }),
+    ...online,
+  };
 }
 
 function NoteEntry({ note }: { note: Note }) {

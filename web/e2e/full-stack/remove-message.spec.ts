@@ -1,0 +1,41 @@
+/** Removing a message, as the customer and the team see it. */
+import { bubbles, replyBox } from "../admin/live-chat-helpers.ts";
+import { expect, test } from "./harness.ts";
+import { collectErrors, logIn, startChat } from "./helpers.ts";
+
+test("a removed message disappears from the open widget, also after it was offline", async ({
+  page,
+  browser,
+  freshHarness: harness,
+}) => {
+  const errors = collectErrors(page);
+  await logIn(page, harness);
+  const [visitorContext, visitor] = await startChat(browser, harness, "My card is 4111");
+  await page.getByRole("link", { name: "My card is 4111" }).click();
+  await replyBox(page).fill("The gate code is 7788");
+  await replyBox(page).press("Enter");
+  await expect(page.getByRole("log")).toContainText("Seen");
+
+  const dialog = page.getByRole("dialog", { name: "Remove this message?" });
+  const askToRemoveLast = async () => {
+    await page.getByRole("button", { name: "Message options" }).last().click();
+    await page.getByRole("menuitem", { name: "Remove message…" }).click();
+  };
+
+  await askToRemoveLast();
+  await expect(dialog).toContainText("The customer has already seen this reply.");
+  await dialog.getByRole("button", { name: "Remove permanently" }).click();
+  await expect(bubbles(page)).toHaveText(["My card is 4111", "(Message removed)"]);
+  await expect(visitor.log).toContainText("(Message removed)");
+  await expect(visitor.log).not.toContainText("7788");
+
+  await visitorContext.setOffline(true);
+  await askToRemoveLast();
+  await dialog.getByRole("button", { name: "Remove permanently" }).click();
+  await expect(page.locator("body")).not.toContainText("4111");
+  await visitorContext.setOffline(false);
+  await expect(visitor.log).not.toContainText("4111");
+
+  expect(errors).toEqual([]);
+  await visitorContext.close();
+});
