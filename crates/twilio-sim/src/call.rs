@@ -12,7 +12,7 @@ use tokio::time::Instant;
 pub(crate) use self::flow::enforce_timeouts;
 use crate::account::DEMO_VOICE_URL;
 use crate::api::is_phone_number;
-use crate::state::{Sim, State};
+use crate::state::{Sim, new_sid};
 use crate::twiml::{Dial, Script};
 use crate::webhooks::Form;
 
@@ -47,9 +47,9 @@ pub(crate) struct PhoneCall {
 
 impl PhoneCall {
     /// A call that has just started ringing.
-    pub fn new(state: &mut State, account_sid: &str, leg: Leg, from: &str, to: &str) -> Self {
+    pub fn new(account_sid: &str, leg: Leg, from: &str, to: &str) -> Self {
         Self {
-            sid: state.new_sid().replace("SM", "CA"),
+            sid: new_sid().replace("SM", "CA"),
             account_sid: account_sid.to_owned(),
             leg,
             from: from.to_owned(),
@@ -164,7 +164,7 @@ pub(crate) async fn place(sim: &Arc<Sim>, new: NewIncomingCall) -> Result<SimCal
         let account_sid = sim.owner_sid(&state);
         let webhooks = state.account.webhooks(&new.to).clone();
         let leg = Leg::Inbound { forwarded_from: new.forwarded_from };
-        let call = PhoneCall::new(&mut state, &account_sid, leg, &new.from, &new.to);
+        let call = PhoneCall::new(&account_sid, leg, &new.from, &new.to);
         state.calls.push(PhoneCall { status_callback: webhooks.status_callback, ..call });
         (state.calls.len() - 1, webhooks.voice_url)
     };

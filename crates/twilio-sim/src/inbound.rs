@@ -11,7 +11,7 @@ use crate::api::{ROOT, is_phone_number};
 use crate::media::{Media, NewMedia};
 use crate::message::{Direction, Message, plan_steps};
 use crate::settings::Outcome;
-use crate::state::{Sim, State};
+use crate::state::{Sim, State, new_sid};
 use crate::webhooks::Form;
 
 const DEMO_REPLY: &str = "This is Twilio's demo reply. Configure this number's webhook to change it.";
@@ -75,7 +75,7 @@ pub(crate) async fn receive(sim: &Sim, sms: NewInbound) -> Result<InboundReceipt
             direction: Direction::Reply,
             service_sid: message.service_sid.clone(),
             steps: plan_steps(&[Queued], &Outcome::default(), Duration::from_millis(behavior.step_ms)),
-            ..Message::new(state.new_sid(), &message.account_sid, &message.to, &message.from, text)
+            ..Message::new(new_sid(), &message.account_sid, &message.to, &message.from, text)
         };
         state.messages.push(reply);
     }
@@ -86,8 +86,8 @@ fn build_message(sms: &NewInbound, account: &str, state: &mut State) -> Result<M
     if !is_phone_number(&sms.from) {
         return Err("from must be a phone number in international format");
     }
-    let sid = state.new_sid();
-    let media = sms.media.iter().map(|new| Media::new(state.new_sid().replace("SM", "ME"), new)).collect();
+    let sid = new_sid();
+    let media = sms.media.iter().map(|new| Media::new(new_sid().replace("SM", "ME"), new)).collect();
     let last = state.messages.iter().rfind(|message| message.to == sms.from);
     let to = sms.to.as_ref().or(last.map(|last| &last.from));
     let to = to.ok_or("to is required because this phone hasn't received any texts yet")?;

@@ -6,8 +6,6 @@ use std::sync::{Arc, Mutex, MutexGuard};
 
 use anyhow::{Context as _, ensure};
 use deskbell_domain::Timestamp;
-use rand::rngs::StdRng;
-use rand::{RngExt as _, SeedableRng as _};
 use secrecy::SecretString;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
@@ -67,7 +65,6 @@ pub(crate) struct State {
     pub callbacks: Vec<CallbackRecord>,
     pub devices: Vec<Device>,
     pub expo: Expo,
-    sids: StdRng,
 }
 
 impl State {
@@ -85,14 +82,13 @@ impl State {
             callbacks: Vec::new(),
             devices: Vec::new(),
             expo: Expo::default(),
-            // SIDs are unordered, like Twilio's, but deterministic.
-            sids: StdRng::seed_from_u64(1),
         }
     }
+}
 
-    pub fn new_sid(&mut self) -> String {
-        format!("SM{:032x}", self.sids.random::<u128>())
-    }
+/// Random, like Twilio's. A SID that repeated after a restart would be dropped as a duplicate.
+pub fn new_sid() -> String {
+    format!("SM{:032x}", rand::random::<u128>())
 }
 
 #[derive(Clone, Debug)]

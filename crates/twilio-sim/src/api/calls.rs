@@ -55,7 +55,7 @@ fn accept(state: &mut State, request: &ApiRequest<'_>) -> Result<PhoneCall, ApiE
     let status_callback = request.param("StatusCallback");
     require(status_callback.is_none_or(is_callback_url), 21609, "The StatusCallback is not a valid URL.")?;
 
-    let call = PhoneCall::new(state, request.account, Leg::Outbound, from, to);
+    let call = PhoneCall::new(request.account, Leg::Outbound, from, to);
     Ok(PhoneCall {
         heard: vec![script.speech.clone()],
         script,

@@ -13,7 +13,7 @@ use crate::account::Registration;
 use crate::message::{Direction, Message, plan_steps};
 use crate::server::{Reply, json_reply};
 use crate::settings::{CallbackMode, Outcome};
-use crate::state::{Sim, State};
+use crate::state::{Sim, State, new_sid};
 use crate::webhooks;
 
 /// The code for a text from an unregistered US number.
@@ -70,7 +70,7 @@ fn accept(state: &mut State, request: &ApiRequest<'_>) -> Result<(Message, Callb
         status_callback: status_callback.map(str::to_owned),
         listed_after: Duration::from_millis(state.behavior.list_visibility_delay_ms),
         steps,
-        ..Message::new(state.new_sid(), request.account, from, to, body)
+        ..Message::new(new_sid(), request.account, from, to, body)
     };
     state.messages.push(message.clone());
     Ok((message, mode))

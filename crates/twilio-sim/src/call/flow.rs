@@ -157,7 +157,7 @@ fn start_dial(sim: &Arc<Sim>, parent: usize, dial: Dial) -> Option<usize> {
     let to = dial.number.clone();
     let timeout = dial.timeout;
     let leg = Leg::Dialed { parent, dial: Box::new(dial), is_bridged: false };
-    let call = PhoneCall::new(&mut state, &account_sid, leg, &from, &to);
+    let call = PhoneCall::new(&account_sid, leg, &from, &to);
     state.calls.push(call);
     enforce_timeouts(sim, state.calls.len() - 1, timeout + DIAL_BUFFER, DIAL_TIME_LIMIT);
     let is_allowed = from == ours || (from == caller && PhoneNumber::parse(&from, Country::US).is_ok());
