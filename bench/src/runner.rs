@@ -1,7 +1,7 @@
 use std::io::Write as _;
 use std::path::PathBuf;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use clap::{Parser, ValueEnum as _};
 
 use crate::connection_holder;
@@ -75,14 +75,26 @@ pub async fn run(options: Options) -> Result<()> {
     eprintln!("starting PostgreSQL and RabbitMQ");
     let bench = Bench { servers: Servers::start(NO_CHECKPOINTS)?, options };
     let mut report = Report::new(bench.options.against.is_none());
+    let mut failed = Vec::new();
     for scenario in scenarios {
-        for round in 1..=scenario.runs(&bench) {
-            for stack in stacks.iter().filter(|stack| scenario.applies_to(stack)) {
-                let samples = scenario.run(&bench, stack).await?;
-                eprintln!("{scenario:?} {round} {}: {}", stack.name(), report.add(stack, &samples));
-            }
+        // A full run takes over an hour, so one failure mustn't cost the other scenarios' results.
+        if let Err(error) = measure(scenario, &bench, &stacks, &mut report).await {
+            eprintln!("{scenario:?} failed: {error:#}");
+            failed.push(scenario);
         }
     }
+
     write!(std::io::stdout(), "{report}")?;
+    ensure!(failed.is_empty(), "these scenarios failed: {failed:?}");
+    Ok(())
+}
+
+async fn measure(scenario: Scenario, bench: &Bench, stacks: &[Stack], report: &mut Report) -> Result<()> {
+    for round in 1..=scenario.runs(bench) {
+        for stack in stacks.iter().filter(|stack| scenario.applies_to(stack)) {
+            let samples = scenario.run(bench, stack).await?;
+            eprintln!("{scenario:?} {round} {}: {}", stack.name(), report.add(stack, &samples));
+        }
+    }
     Ok(())
 }
