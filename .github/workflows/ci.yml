@@ -19,7 +19,8 @@ env:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    # The full suite alone takes 90 minutes on two cores, and a cold cache adds the build.
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v5
         with:
@@ -48,6 +49,18 @@ jobs:
           # The full suite runs nightly and before a release.
           SUITE: ${{ (github.event_name == 'schedule' || startsWith(github.ref, 'refs/tags/v')) && 'test-all' || 'test' }}
           CI_CACHE: ${{ runner.temp }}/deskbell
+
+  # Otherwise a release would be the first time that the image is compiled.
+  nightly-image:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: docker build --file deploy/Dockerfile --target deskbell --tag deskbell:local .
+      - run: docker run --rm deskbell:local --version
 
   package:
     if: startsWith(github.ref, 'refs/tags/v')
