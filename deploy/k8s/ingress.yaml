@@ -1,14 +1,15 @@
 # Uses the cluster's default ingress controller, such as Traefik, and cert-manager. docs/scaling.md lists the controller
 # settings that Deskbell needs.
 #
-# Other controllers ignore the nginx annotations. They keep chat links out of the access log on clusters that still run
-# the retired ingress-nginx.
+# Each controller ignores the other's annotations. Without its own, Traefik also serves these hosts over plain HTTP. The
+# nginx ones keep chat links out of the access log on clusters that still run the retired ingress-nginx.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: deskbell
   annotations:
     cert-manager.io/cluster-issuer: letsencrypt
+    traefik.ingress.kubernetes.io/router.tls: "true"
     nginx.ingress.kubernetes.io/proxy-body-size: 110m
     nginx.ingress.kubernetes.io/enable-access-log: "false"
 spec:
@@ -31,6 +32,7 @@ metadata:
   name: deskbell-panel
   annotations:
     cert-manager.io/cluster-issuer: letsencrypt
+    traefik.ingress.kubernetes.io/router.tls: "true"
     nginx.ingress.kubernetes.io/proxy-body-size: 110m
     nginx.ingress.kubernetes.io/enable-access-log: "false"
 spec:

@@ -4,11 +4,14 @@ kind: Kustomization
 namespace: deskbell
 resources:
   - namespace.yaml
-  - settings.yaml
   - chat-api.yaml
   - admin-api.yaml
   - sms-notifier.yaml
   - ingress.yaml
+# The generated name changes with the contents, so applying new settings restarts the pods.
+configMapGenerator:
+  - name: deskbell-settings
+    files: [deskbell.toml]
 images:
   - name: deskbell
     newName: deskbell

@@ -1,16 +1,15 @@
-# Migrates the database. The previous release works with the new schema, so run this before updating the services:
-#   kubectl --namespace deskbell delete job/migrate --ignore-not-found
-#   kubectl apply --filename deploy/k8s/migrate.yaml && kubectl --namespace deskbell wait --for=condition=complete job/migrate
+# Migrates the database. Run it with migrate.sh.
 apiVersion: batch/v1
 kind: Job
 metadata:
   name: migrate
   namespace: deskbell
 spec:
-  backoffLimit: 6
+  backoffLimit: 0
   template:
     spec:
-      restartPolicy: OnFailure
+      # A restarted pod is deleted when the Job fails, along with the log that says why.
+      restartPolicy: Never
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true

@@ -23,13 +23,9 @@ metadata:
 stringData:
   DATABASE_URL: postgres://admin_api:PASSWORD@postgres.example.internal/deskbell
   AMQP_URL: amqps://admin-api:PASSWORD@rabbitmq.example.internal/deskbell
-  # For emailed transcripts.
+  # For alerts, password resets, and transcripts.
   MAIL_URL: ""
   MAIL_FROM: ""
-  # Used on the first start. After that, change these in the admin panel.
-  ADMIN_EMAIL: owner@example.com
-  ADMIN_PASSWORD: PASSWORD
-  OWNER_PHONE_NUMBER: "+14155552671"
 ---
 apiVersion: v1
 kind: Secret
@@ -43,15 +39,15 @@ stringData:
   TWILIO_PHONE_NUMBER: ""
   MAIL_URL: ""
   MAIL_FROM: ""
----
-# Shared by all three services. Without this Secret, attachments are off.
-apiVersion: v1
-kind: Secret
-metadata:
-  name: deskbell-files
-stringData:
-  DESKBELL__FILES__STORE: s3://bucket/prefix
-  DESKBELL__FILES__S3_ENDPOINT: https://s3.us-east-1.amazonaws.com
-  DESKBELL__FILES__S3_REGION: us-east-1
-  DESKBELL__FILES__S3_ACCESS_KEY: KEY
-  DESKBELL__FILES__S3_SECRET_KEY: SECRET
+# To turn on attachments, create a bucket and uncomment this Secret. All three services share it.
+# ---
+# apiVersion: v1
+# kind: Secret
+# metadata:
+#   name: deskbell-files
+# stringData:
+#   DESKBELL__FILES__STORE: s3://bucket/prefix
+#   DESKBELL__FILES__S3_ENDPOINT: https://s3.us-east-1.amazonaws.com
+#   DESKBELL__FILES__S3_REGION: us-east-1
+#   DESKBELL__FILES__S3_ACCESS_KEY: KEY
+#   DESKBELL__FILES__S3_SECRET_KEY: SECRET
