@@ -59,6 +59,7 @@ impl Snapshot {
             texting::daily_limit,
             texting::late_texts,
             texting::late_emails,
+            texting::failed_email,
             setup::notifications_off,
             setup::texting_not_set_up,
             texting::unconfirmed_texts,

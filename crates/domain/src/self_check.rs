@@ -116,3 +116,13 @@ impl SelfCheckState {
             (is_daily_hour || self.has_unsent_alert) && self.findings.iter().any(is_unsent);
     }
 }
+
+/// An alert or password reset that the email server didn't accept. Such emails bypass the delivery log.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FailedEmail {
+    /// What it was, such as "a password reset".
+    pub purpose: String,
+    /// The server's response, without email addresses.
+    pub reason: String,
+    pub at: Timestamp,
+}

@@ -3,12 +3,15 @@
 use std::sync::OnceLock;
 use std::time::Duration;
 
-use deskbell_domain::{Clock, EventId};
+use deskbell_domain::self_check::FailedEmail;
+use deskbell_domain::{Clock, EventId, Timestamp};
 use deskbell_http::ssrf::{SsrfGuard, UrlRejection};
 use deskbell_mail::{Email, Mailer, SendError};
 use deskbell_runtime::Settings;
+use deskbell_store::Store;
 
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(15);
+const RECORD_TIMEOUT: Duration = Duration::from_secs(2);
 
 pub(crate) struct OutboundClients {
     pub(crate) guard: SsrfGuard,
@@ -59,4 +62,27 @@ pub(crate) async fn send_email(
 ) -> Result<(), SendError> {
     let id = EventId::mint(clock).to_string();
     mailer.send(&Email { id: &id, thread: None, sender_name: "Deskbell", to, subject, body }).await
+}
+
+/// Shows a failure on the Health page until an email is sent. `purpose` is like "a password reset". One success among
+/// the `results` is enough, since the others are then bad addresses.
+pub(crate) async fn record_email_results(
+    store: &Store,
+    purpose: &str,
+    results: &[Result<(), SendError>],
+    now: Timestamp,
+) {
+    let failure = match results.iter().find(|result| result.is_ok()).or(results.first()) {
+        None => return,
+        Some(Ok(())) => None,
+        Some(Err(error)) => {
+            Some(FailedEmail { purpose: purpose.to_owned(), reason: error.to_string(), at: now })
+        }
+    };
+
+    // An alert may be about the database, so this mustn't wait for it.
+    let recorded = tokio::time::timeout(RECORD_TIMEOUT, store.record_email_outcome(failure, now)).await;
+    if !matches!(recorded, Ok(Ok(()))) {
+        tracing::debug!("couldn't record whether an email was sent");
+    }
 }

@@ -6,6 +6,7 @@ use std::time::Duration;
 use deskbell_domain::Timestamp;
 use deskbell_domain::notices::staff_reachability::NotificationBlocker;
 use deskbell_domain::offline_replies::SenderKind;
+use deskbell_domain::self_check::FailedEmail;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_store::model::delivery::NoticeHealth;
@@ -25,6 +26,7 @@ pub struct Snapshot {
     pub notices: NoticeHealth,
     /// `None` if there is no email server.
     pub email_queue: Option<Check>,
+    pub(crate) failed_email: Option<FailedEmail>,
     pub(crate) doctor: Doctor,
     pub(crate) now: Timestamp,
     pub(crate) is_damaged: bool,
@@ -60,6 +62,7 @@ impl Doctor {
 
         Ok(Snapshot {
             email_queue: check_email_queue(store, &notices, now).await?,
+            failed_email: store.failed_email().await?,
             notices,
             doctor: self.clone(),
             now,

@@ -177,6 +177,18 @@ pub(super) fn late_emails(snapshot: &Snapshot) -> Option<Condition> {
     Some(check.into())
 }
 
+/// Amazon SES and Microsoft 365 reject an unverified sender only once they have the whole email, so the check of the
+/// email server passes while every alert is lost.
+pub(super) fn failed_email(snapshot: &Snapshot) -> Option<Condition> {
+    snapshot.doctor.email.as_ref()?;
+    let failure = snapshot.failed_email.as_ref()?;
+
+    let title = format!("couldn't email {}: {}", failure.purpose, failure.reason.trim_end_matches('.'));
+    let remedy = "Check that your email provider lets you send from this address. This warning clears when an email \
+        is sent, so try Forgot password on the login page, or send a test to a recipient who gets emails.";
+    Some(Check::warning(Subject::EmailServer, title).with_remedy(remedy).into())
+}
+
 pub(super) fn unconfirmed_texts(snapshot: &Snapshot) -> Option<Condition> {
     let count = snapshot.notices.unknown;
     let title = format!("couldn't confirm delivery of {}", format_count(count, "text"));

@@ -1,6 +1,6 @@
 //! The self-check's memory, its alerts, and the heartbeat URL.
 
-use deskbell_domain::self_check::{Alert, EmailedChat, SelfCheckState};
+use deskbell_domain::self_check::{Alert, EmailedChat, FailedEmail, SelfCheckState};
 use deskbell_domain::{Clock, RecipientId, Timestamp};
 
 use crate::backend::methods;
@@ -15,6 +15,10 @@ methods! {
     pub heartbeat save_self_check_state(state: &SelfCheckState, version: i64, now: Timestamp) -> Option<i64>;
     pub read emailed_chats() -> Vec<EmailedChat>;
     pub heartbeat save_emailed_chats(chats: Vec<EmailedChat>, now: Timestamp) -> ();
+    /// `None` once any email has been sent since.
+    pub read failed_email() -> Option<FailedEmail>;
+    /// Pass `None` for an email that was sent.
+    pub heartbeat record_email_outcome(failure: Option<FailedEmail>, now: Timestamp) -> ();
     /// Queues the alert with one provider. Returns false if that reaches no one.
     pub change enqueue_alert(alert: &Alert, provider: &str, to: &[RecipientId], clock: &dyn Clock) -> bool;
     /// Once a broken sender works again, retries its texts and stops blaming the recipients' phones.

@@ -1,6 +1,6 @@
-use deskbell_domain::delivery::{DeliveryReason, DeliveryState, TWILIO};
+use deskbell_domain::delivery::{DeliveryReason, DeliveryState, EMAIL, TWILIO};
 use deskbell_domain::notices::planner::Planner;
-use deskbell_domain::self_check::{Alert, EmailedChat, SelfCheckState};
+use deskbell_domain::self_check::{Alert, EmailedChat, FailedEmail, SelfCheckState};
 use deskbell_domain::{Clock, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -17,6 +17,7 @@ use crate::schema::{self, deliveries};
 
 const SELF_CHECK: &str = "self_check";
 const OUTAGE_EMAILS: &str = "outage_emails";
+const FAILED_EMAIL: &str = "failed_email";
 const HEARTBEAT: &str = "heartbeat";
 
 #[derive(Default, Serialize, Deserialize)]
@@ -29,6 +30,12 @@ struct HeartbeatSettings {
 #[serde(default)]
 struct OutageEmails {
     chats: Vec<EmailedChat>,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+struct LatestEmail {
+    failure: Option<FailedEmail>,
 }
 
 pub(crate) async fn self_check_state(conn: &mut Conn) -> QueryResult<(SelfCheckState, i64)> {
@@ -55,6 +62,31 @@ pub(crate) async fn save_emailed_chats(
 ) -> QueryResult<()> {
     let (_, version) = settings::section::<OutageEmails>(conn, OUTAGE_EMAILS).await?;
     settings::save_section(conn, OUTAGE_EMAILS, &OutageEmails { chats }, version, now).await.map(drop)
+}
+
+pub(crate) async fn failed_email(conn: &mut Conn) -> QueryResult<Option<FailedEmail>> {
+    let (latest, _) = settings::section::<LatestEmail>(conn, FAILED_EMAIL).await?;
+    let Some(failure) = latest.failure else { return Ok(None) };
+
+    // The notifier can't write settings, so its successes are read from the delivery log.
+    let sent_since = schema::attempts::table
+        .inner_join(deliveries::table)
+        .filter(schema::attempts::started_at.gt(failure.at))
+        .filter(deliveries::provider.eq(EMAIL).and(deliveries::state.eq(DeliveryState::Sent)));
+    let has_recovered: bool = diesel::select(diesel::dsl::exists(sent_since)).get_result(conn).await?;
+    Ok(if has_recovered { None } else { Some(failure) })
+}
+
+pub(crate) async fn record_email_outcome(
+    conn: &mut Conn,
+    failure: Option<FailedEmail>,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let (latest, version) = settings::section::<LatestEmail>(conn, FAILED_EMAIL).await?;
+    if latest.failure != failure {
+        settings::save_section(conn, FAILED_EMAIL, &LatestEmail { failure }, version, now).await?;
+    }
+    Ok(())
 }
 
 pub(crate) async fn enqueue_alert(

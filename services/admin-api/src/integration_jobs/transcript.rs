@@ -8,6 +8,7 @@ use deskbell_store::model::export::FullConversation;
 use deskbell_store::model::integration::{AttemptResult, OutboundJob};
 
 use super::{chat_deleted, failed, failed_permanently, load_chat};
+use crate::outbound_clients::record_email_results;
 use crate::state::AppState;
 use crate::view::conversation_summary::{ConversationFormatter, is_truncated};
 
@@ -50,6 +51,7 @@ pub(super) async fn send(state: &AppState, job: &OutboundJob) -> StoreResult<Att
     let to = job.address.as_deref().unwrap_or_default();
     let email = Email { id, thread: None, sender_name: &formatter.business_name, to, subject, body };
     let Err(error) = mailer.send(&email).await else {
+        record_email_results(&state.store, "a transcript", &[Ok(())], state.now()).await;
         return Ok(AttemptResult::default());
     };
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_testkit::in_process_service::Database;
-use deskbell_testkit::{SmtpSecurity, SmtpServer, wait_until};
+use deskbell_testkit::{SmtpFault, SmtpSecurity, SmtpServer, wait_until};
 use serde_json::json;
 
 use crate::harness::{ADMIN_EMAIL, ADMIN_PASSWORD, TestApp, postgres_with_admin};
@@ -142,4 +142,23 @@ async fn is_not_offered_without_email() {
     let app = TestApp::on_sqlite().await;
     assert_eq!(app.anonymous().get("/api/v1/setup").await.ok(200)["can_email_resets"], false);
     app.anonymous().post(REQUEST, json!({ "email": ADMIN_EMAIL })).await.assert_problem(409, "not_connected");
+}
+
+#[tokio::test]
+async fn rejected_email_is_reported_until_one_is_sent() {
+    let site = Site::start(postgres_with_admin().await).await;
+    let admin = site.app.admin().await;
+    let is_reported = async |page: &str| {
+        let response = admin.get(&format!("/api/v1/{page}")).await;
+        response.text.to_lowercase().contains("couldn't email a password reset")
+            && response.text.contains("not verified")
+    };
+
+    site.smtp.queue_faults([SmtpFault::Content("554 Message rejected: Email address is not verified")]);
+    site.request(ADMIN_EMAIL).await;
+    wait_until("Health has the server's reason", TIMEOUT, async || is_reported("health").await).await;
+    assert!(is_reported("doctor").await);
+
+    site.request_token(ADMIN_EMAIL).await;
+    wait_until("the warning clears", TIMEOUT, async || !is_reported("health").await).await;
 }

@@ -12,7 +12,7 @@ use deskbell_store::model::user::User;
 use deskbell_store::{Store, StoreResult};
 use futures_util::future::join_all;
 
-use crate::outbound_clients::send_email;
+use crate::outbound_clients::{record_email_results, send_email};
 use crate::state::AppState;
 
 const USERS_MAX: i64 = 1_000;
@@ -56,6 +56,7 @@ impl Contacts {
         for error in results.iter().filter_map(|result| result.as_ref().err()) {
             tracing::warn!(name: "retry", failure = ?error.failure, "couldn't email an alert to an admin");
         }
+        record_email_results(&app.store, "an alert", &results, app.now()).await;
         results.iter().any(Result::is_ok)
     }
 }

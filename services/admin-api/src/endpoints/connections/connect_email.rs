@@ -14,8 +14,7 @@ use validator::Validate;
 
 use super::change::{self, ConnectionChange, Description};
 use crate::connections::Provider;
-use crate::outbound_clients::TIMEOUT;
-use crate::outbound_clients::send_email;
+use crate::outbound_clients::{TIMEOUT, record_email_results, send_email};
 use crate::principal::AdminUser;
 use crate::state::AppState;
 
@@ -96,5 +95,8 @@ async fn send_test(state: &AppState, account: Account, to: &str) -> Result<(), P
         let remedy = email_form_remedy(&server, &error);
         Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "connection_failed", "Couldn't connect")
             .with_detail(format!("Couldn't send a test through {server}. {remedy} Details: {error}"))
-    })
+    })?;
+
+    record_email_results(&state.store, "a test", &[Ok(())], state.now()).await;
+    Ok(())
 }
