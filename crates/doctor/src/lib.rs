@@ -32,7 +32,7 @@ pub use deskbell_offsite::DAYS_KEPT as OFFSITE_BACKUP_DAYS;
 pub use email::email_form_remedy;
 pub use integrations::check_integrations;
 pub use offline_replies::check_text_consent;
-pub use twilio::{ConnectError, NumberChoice, Takeover, TwilioConnector, awaits_registration};
+pub use twilio::{ConnectError, NumberChoice, Takeover, TwilioConnector, awaits_registration, is_us_local};
 
 use std::path::PathBuf;
 use std::time::Duration;

@@ -17,7 +17,7 @@ use url::Url;
 pub use self::connect::{ConnectError, NumberChoice, Takeover, TwilioConnector};
 pub(crate) use self::credentials::{account_refused, check_credentials};
 use self::inventory::Inventory;
-pub use self::registration::awaits_registration;
+pub use self::registration::{awaits_registration, is_us_local};
 use self::webhooks::Target;
 use crate::{Check, Status, Subject};
 

@@ -95,6 +95,15 @@ pub fn lookup_code(code: u32) -> Option<Explanation> {
     Some(Explanation { title: row.title, remedy: row.remedy, class: row.class })
 }
 
+/// Whether a person should read the code's remedy. Otherwise, a retry is enough.
+pub fn needs_attention(code: u32) -> bool {
+    /// The text is retried, but not for as long as a new number's registration can take.
+    const NUMBER_STILL_REGISTERING: u32 = 30_035;
+
+    code == NUMBER_STILL_REGISTERING
+        || lookup_code(code).is_some_and(|error| error.class.needs_human_action())
+}
+
 /// The minimum delay before resending an accepted message that failed with `code`, or `None` if resending
 /// wouldn't help.
 pub fn resend_delay(code: u32, now: Timestamp) -> Option<Duration> {

@@ -21,7 +21,7 @@ pub use client::{
 };
 pub use errors::{
     CHECK_BALANCE, ErrorClass, Explanation, Phase, UNKNOWN_CODE_REMEDY, explain, explain_in,
-    is_account_error, lookup_code, resend_delay,
+    is_account_error, lookup_code, needs_attention, resend_delay,
 };
 pub use message::{Account, Message, MessageStatus};
 pub use number::{Capabilities, IncomingNumber, NumberWebhook};

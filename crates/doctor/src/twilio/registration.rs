@@ -41,6 +41,11 @@ pub fn awaits_registration(check: &Check) -> bool {
     check.remedy.as_ref().is_some_and(|remedy| remedy.contains(MEANWHILE))
 }
 
+/// Whether the number needs an A2P 10DLC campaign.
+pub fn is_us_local(number: &str) -> bool {
+    is_local_in("US", number)
+}
+
 fn is_local_in(country: &str, number: &str) -> bool {
     let actual = PhoneNumber::from_e164_stored(number).ok().and_then(|number| number.country());
     !is_toll_free(number) && actual.is_some_and(|actual| actual.code() == country)

@@ -12,7 +12,7 @@ use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientI
 use deskbell_http::Problem;
 use deskbell_store::Store;
 use deskbell_store::model::delivery::Attempt;
-use deskbell_twilio::{UNKNOWN_CODE_REMEDY, lookup_code};
+use deskbell_twilio::{UNKNOWN_CODE_REMEDY, lookup_code, needs_attention};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -239,11 +239,14 @@ impl DeliveryView {
 /// The provider's code has the more precise title, but only the reason's remedy describes what happens
 /// automatically.
 fn explanation(reason: DeliveryReason, code: Option<i32>) -> Explanation {
-    let (title, remedy) = match code.and_then(|code| u32::try_from(code).ok()).map(lookup_code) {
-        None => (reason.title(), reason.remedy()),
-        Some(None) => (reason.title(), UNKNOWN_CODE_REMEDY),
-        Some(Some(code)) if code.class.needs_human_action() => (code.title, code.remedy),
-        Some(Some(code)) => (code.title, reason.remedy()),
+    let Some(code) = code.and_then(|code| u32::try_from(code).ok()) else {
+        return Explanation::new(reason.title().to_owned(), reason.remedy());
+    };
+
+    let (title, remedy) = match lookup_code(code) {
+        None => (reason.title(), UNKNOWN_CODE_REMEDY),
+        Some(error) if needs_attention(code) => (error.title, error.remedy),
+        Some(error) => (error.title, reason.remedy()),
     };
     Explanation::new(title.to_owned(), remedy)
 }
@@ -342,6 +345,12 @@ mod tests {
         assert_eq!(explain(rejected, Some(30_003)), (unreachable.title, rejected.remedy()), "not retried");
         let unregistered = lookup_code(30_034).unwrap();
         assert_eq!(explain(rejected, Some(30_034)), (unregistered.title, unregistered.remedy));
+        let registering = lookup_code(30_035).unwrap();
+        assert_eq!(
+            explain(busy, Some(30_035)),
+            (registering.title, registering.remedy),
+            "although it's retried"
+        );
         assert_eq!(explain(rejected, Some(39_999)), (rejected.title(), UNKNOWN_CODE_REMEDY));
         assert_eq!(explain(rejected, None), (rejected.title(), rejected.remedy()));
     }

@@ -24,6 +24,8 @@ struct TwilioNumber {
     phone_number: String,
     can_text: bool,
     can_call: bool,
+    /// Whether it's a US local number, which Twilio registers separately from its A2P 10DLC campaign.
+    is_us_local: bool,
     /// The host of another system that receives the number's texts.
     texts_go_to: Option<String>,
     /// The host of another system that answers the number's calls.
@@ -51,6 +53,7 @@ impl From<NumberChoice> for TwilioNumber {
     fn from(
         NumberChoice { phone_number, can_text, can_call, texts_go_to, calls_go_to }: NumberChoice,
     ) -> Self {
-        Self { phone_number, can_text, can_call, texts_go_to, calls_go_to }
+        let is_us_local = deskbell_doctor::is_us_local(&phone_number);
+        Self { is_us_local, phone_number, can_text, can_call, texts_go_to, calls_go_to }
     }
 }

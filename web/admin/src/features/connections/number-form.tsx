@@ -95,6 +95,14 @@ export function NumberForm({ credentials, numbers, current, onConnect, onBack }:
           customers may get no texts.
         </Notice>
       )}
+      {isChange && number?.is_us_local && (
+        <Notice kind="warning">
+          Twilio registers each number separately from its campaign, which can take a day. Carriers block its
+          texts until then, and Deskbell can't check for this, so send a test as soon as you connect. A sole
+          proprietor's campaign can have only one number, so expect a gap: turn on push notifications or email
+          before you swap numbers in the Twilio Console.
+        </Notice>
+      )}
       {isChange && current && (
         <Notice kind="warning">
           Texts and calls to {formatPhone(current)} will keep reaching Deskbell until you release it. Replies

@@ -41,7 +41,7 @@ export function TwilioConnection() {
       {twilio.editable && !hasForm && (
         <AccountActions
           name="Twilio"
-          consequence="No one will get texts or calls, even about emergencies. If another system used this number before, it gets the number back."
+          consequence={describeDisconnect(twilio.former_phone_numbers ?? [])}
           onChange={() => setChanging(true)}
           onDisconnect={changes.disconnect}
         />
@@ -49,6 +49,18 @@ export function TwilioConnection() {
       {!hasForm && <FormerNumbers numbers={twilio.former_phone_numbers ?? []} onRelease={changes.release} />}
     </div>
   );
+}
+
+function describeDisconnect(formerNumbers: readonly string[]): string {
+  const consequence =
+    "No one will get texts or calls, even about emergencies. If another system used this number before, it gets the number back.";
+  if (formerNumbers.length === 0) {
+    return consequence;
+  }
+
+  const former = new Intl.ListFormat("en-US").format(formerNumbers.map((number) => formatPhone(number)));
+  const noun = formerNumbers.length > 1 ? "numbers" : "number";
+  return `${consequence} Texts and calls to your former ${noun}, ${former}, will also stop reaching Deskbell, even if you connect again.`;
 }
 
 function TwilioStatus({ changes: { fix, revert } }: { changes: ReturnType<typeof useTwilioChanges> }) {
