@@ -224,7 +224,7 @@ pub enum Reason {
     NoChat,
     /// Only an emergency can be passed.
     NoEmergency,
-    /// An emergency, or a message that the sender hasn't seen, can't be dismissed.
+    /// **No reply needed** is refused for an emergency, or a message that the sender hasn't seen.
     NeedsReply,
     /// The sender hasn't seen the chat's latest urgent message.
     StillUrgent,

@@ -93,7 +93,7 @@ pub(crate) fn staff_text(sid: &str, text: &StaffText) {
         StaffTextOutcome::Claimed { by: None, .. } => ("claimed the chat", None),
         StaffTextOutcome::Claimed { .. } => ("couldn't claim a teammate's chat", None),
         StaffTextOutcome::Closed(_) => ("was about a closed chat", None),
-        StaffTextOutcome::Dismissed(_) => ("ended the wait", None),
+        StaffTextOutcome::NoReplyNeeded(_) => ("marked as needing no reply", None),
         StaffTextOutcome::MarkedNotUrgent { .. } => ("marked the chat not urgent", None),
         StaffTextOutcome::Blocked(_) => ("blocked the chat", None),
         StaffTextOutcome::Passed { .. } => ("passed the emergency", None),

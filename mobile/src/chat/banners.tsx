@@ -55,7 +55,11 @@ export function Banners({ chat, actions }: Props) {
       {!!undelivered && !isAfterCall && (
         <Notice tone="error" text={`${undelivered}. ${reach.why ?? ""}`}>
           {!!phone_uri && <Button label="Call them" onPress={() => actions.call(phone_uri)} />}
-          <Button label="Done" busy={running === "endWait"} onPress={() => run({ do: "endWait", seen })} />
+          <Button
+            label="Done"
+            busy={running === "markNoReplyNeeded"}
+            onPress={() => run({ do: "markNoReplyNeeded", seen })}
+          />
         </Notice>
       )}
       {reach.state === "night" && (

@@ -50,7 +50,10 @@ export function MoreActions({ chat, actions, onDone }: Props) {
             <Button label="Close chat" onPress={chat.waiting_since ? () => setConfirming(true) : close} />
           )}
           {!!chat.waiting_since && (
-            <Button label="No reply needed" onPress={() => run({ do: "endWait", seen: actions.seen })} />
+            <Button
+              label="No reply needed"
+              onPress={() => run({ do: "markNoReplyNeeded", seen: actions.seen })}
+            />
           )}
           {hasUrgentBadge(chat) && (
             <Button label="Not urgent" onPress={() => run({ do: "markNotUrgent", seen: actions.seen })} />

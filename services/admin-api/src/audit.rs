@@ -69,7 +69,7 @@ pub(crate) fn conversation_entry(
             "conversation.assign"
         }
         ConversationChange::Pass(_) => "conversation.pass",
-        ConversationChange::EndWait { .. } => "conversation.end_wait",
+        ConversationChange::NoReplyNeeded { .. } => "conversation.end_wait",
         ConversationChange::MarkUrgent => "conversation.mark_urgent",
         ConversationChange::NotUrgent { .. } => "conversation.not_urgent",
         ConversationChange::Close { .. } => "conversation.close",

@@ -263,7 +263,7 @@ fn pages() -> Vec<Endpoint> {
         page_route(Method::POST,   "/r/chat/{id}/send-now",                     Link,   || web::to(link_pages::chat_actions::send_now)),
         page_route(Method::POST,   "/r/chat/{id}/stop-texting",                 Link,   || web::to(link_pages::chat_actions::stop_texting)),
         page_route(Method::POST,   "/r/chat/{id}/calls",                        Link,   || web::to(link_pages::chat_actions::log_call)),
-        page_route(Method::POST,   "/r/chat/{id}/end-wait",                     Link,   || web::to(link_pages::chat_actions::end_wait)),
+        page_route(Method::POST,   "/r/chat/{id}/end-wait",                     Link,   || web::to(link_pages::chat_actions::mark_no_reply_needed)),
         page_route(Method::POST,   "/r/chat/{id}/mark-urgent",                  Link,   || web::to(link_pages::chat_actions::mark_urgent)),
         page_route(Method::POST,   "/r/chat/{id}/not-urgent",                   Link,   || web::to(link_pages::chat_actions::mark_not_urgent)),
         page_route(Method::POST,   "/r/chat/{id}/pass",                         Link,   || web::to(link_pages::chat_actions::pass)),

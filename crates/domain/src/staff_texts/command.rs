@@ -9,8 +9,7 @@ const SPAM: &str = "spam";
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
     Claim,
-    /// Marks the chat as needing no reply.
-    Dismiss,
+    NoReplyNeeded,
     NotUrgent,
     Pass,
     Block,
@@ -21,7 +20,7 @@ impl Command {
     pub const fn keyword(self) -> &'static str {
         match self {
             Self::Claim => "1",
-            Self::Dismiss => "0",
+            Self::NoReplyNeeded => "0",
             Self::NotUrgent => "not urgent",
             Self::Pass => PASS,
             Self::Block => SPAM,
@@ -36,7 +35,7 @@ impl Command {
     /// `1`, `0`, `spam`, or `PASS`. People add a reason to the last one: "PASS, I'm out of town".
     pub(super) fn parse_short(text: &str) -> Option<Self> {
         match parse_lone_digit(text) {
-            Some(0) => Some(Self::Dismiss),
+            Some(0) => Some(Self::NoReplyNeeded),
             Some(1) => Some(Self::Claim),
             _ if simplify(text).trim() == SPAM && !text.contains('?') => Some(Self::Block),
             _ => starts_with_pass(text).then_some(Self::Pass),
@@ -56,7 +55,7 @@ impl Command {
     /// Also reads "0 spam", which is only safe where an emergency's alert asked for a command.
     pub(super) fn parse_after_alert(text: &str) -> Option<Self> {
         let starts_with_zero = matches!(split_leading_digit(text), Some((0, _)));
-        Self::parse(text).or(starts_with_zero.then_some(Self::Dismiss))
+        Self::parse(text).or(starts_with_zero.then_some(Self::NoReplyNeeded))
     }
 
     /// The command that a message may have been meant as: "I have to pass", "It's not urgent", "0 spam", or
@@ -68,7 +67,7 @@ impl Command {
         } else if words.ends_with(" not urgent ") {
             Some(Self::NotUrgent)
         } else if matches!(split_leading_digit(message), Some((0, _))) {
-            Some(Self::Dismiss)
+            Some(Self::NoReplyNeeded)
         } else {
             let is_about_email = words.ends_with(" your spam ");
             (words.ends_with(" spam ") && !is_about_email).then_some(Self::Block)

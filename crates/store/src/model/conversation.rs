@@ -196,7 +196,7 @@ pub enum ConversationChange {
     /// Unassigns an emergency, and alerts everyone but this teammate.
     Pass(Assignee),
     /// Marks the last messages as needing no reply. The next message starts a new wait.
-    EndWait {
+    NoReplyNeeded {
         /// Sequence number of the last message that the caller has seen.
         seen: i64,
     },
@@ -204,11 +204,11 @@ pub enum ConversationChange {
     MarkUrgent,
     /// Leaves an ordinary wait.
     NotUrgent {
-        /// As in `EndWait`.
+        /// As in `NoReplyNeeded`.
         seen: i64,
     },
     Close {
-        /// As in `EndWait`; `None` if unknown.
+        /// As in `NoReplyNeeded`; `None` if unknown.
         seen: Option<i64>,
         request_rating: bool,
     },

@@ -98,7 +98,7 @@ pub enum StaffTextOutcome {
     /// The sender sent a command about a chat that is closed.
     Closed(TextedCustomer),
     /// The sender marked the chat as needing no reply.
-    Dismissed(TextedCustomer),
+    NoReplyNeeded(TextedCustomer),
     MarkedNotUrgent {
         customer: TextedCustomer,
         was_urgent: bool,
@@ -209,7 +209,7 @@ impl StaffText {
             Outcome::Sent { customer, .. }
             | Outcome::Claimed { customer, .. }
             | Outcome::Closed(customer)
-            | Outcome::Dismissed(customer)
+            | Outcome::NoReplyNeeded(customer)
             | Outcome::MarkedNotUrgent { customer, .. }
             | Outcome::Blocked(customer)
             | Outcome::Passed { customer, .. }

@@ -214,7 +214,7 @@ async fn handled_or_long_reply_is_not_included_with_next_reply(db: Db) {
     let services = Services::new(db).await;
     let called = services.replied_chat("020 7946 0001").await;
     let long = services.replied_chat("020 7946 0002").await;
-    let done = ConversationChange::EndWait { seen: 2 };
+    let done = ConversationChange::NoReplyNeeded { seen: 2 };
     services
         .admin
         .change_conversation(called.conversation_id, done, &services.db.audit_entry("conversation.end_wait"))
@@ -329,7 +329,7 @@ async fn undelivered_chat_needs_reply_until_handled(db: Db) {
     };
     assert_eq!(waiting().await, [called, unanswered, returned, forgotten]);
 
-    let done = ConversationChange::EndWait { seen: 2 };
+    let done = ConversationChange::NoReplyNeeded { seen: 2 };
     services
         .admin
         .change_conversation(called, done, &services.db.audit_entry("conversation.end_wait"))

@@ -160,9 +160,9 @@ const fn change_made(sms: &StaffText) -> Option<(ConversationId, ConversationCha
         StaffTextOutcome::Claimed { customer, by: None, .. } => {
             Some((customer.conversation.id, ConversationChange::ClaimByLink(sms.sender.id)))
         }
-        StaffTextOutcome::Dismissed(customer) => {
+        StaffTextOutcome::NoReplyNeeded(customer) => {
             let chat = &customer.conversation;
-            Some((chat.id, ConversationChange::EndWait { seen: chat.last_seq }))
+            Some((chat.id, ConversationChange::NoReplyNeeded { seen: chat.last_seq }))
         }
         StaffTextOutcome::Blocked(customer) => Some((customer.conversation.id, ConversationChange::Block)),
         StaffTextOutcome::Passed { customer, .. } => {

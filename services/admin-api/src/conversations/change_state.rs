@@ -64,7 +64,7 @@ pub(crate) async fn broadcast(
         cancel_fallback_texts::on_claim(state, id, by).await;
     }
 
-    if matches!(change, ConversationChange::Close { .. } | ConversationChange::EndWait { .. }) {
+    if matches!(change, ConversationChange::Close { .. } | ConversationChange::NoReplyNeeded { .. }) {
         follow_up::settle(state, id, by).await;
     }
 }

@@ -25,9 +25,13 @@ struct SeenForm {
     seen: i64,
 }
 
-pub(crate) async fn end_wait(state: Data<AppState>, holder: LinkHolder, body: BoundedBody) -> HttpResponse {
+pub(crate) async fn mark_no_reply_needed(
+    state: Data<AppState>,
+    holder: LinkHolder,
+    body: BoundedBody,
+) -> HttpResponse {
     match parse_form::parse(&body) {
-        Ok(SeenForm { seen }) => change(&state, holder, ConversationChange::EndWait { seen }).await,
+        Ok(SeenForm { seen }) => change(&state, holder, ConversationChange::NoReplyNeeded { seen }).await,
         Err(problem) => problem_page(&problem),
     }
 }

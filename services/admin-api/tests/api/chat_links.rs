@@ -410,7 +410,7 @@ async fn no_reply_needed_ends_wait(app: TestApp) {
     assert!(timeline.to_string().contains("conversation.end_wait"), "{timeline}");
 }
 
-async fn unread_message_blocks_close_and_end_wait(app: TestApp) {
+async fn unread_message_blocks_close_and_no_reply_needed(app: TestApp) {
     let (chat, notice) = chat_with_notice(&app).await;
     let client = open_in_new_browser(&app, &notice).await;
     let agent = app.agent("Ada").await;
@@ -556,7 +556,7 @@ on_each_database! {
     urgency_is_corrected_on_the_page,
     emergency_is_passed_on_the_page_or_through_the_api,
     no_reply_needed_ends_wait,
-    unread_message_blocks_close_and_end_wait,
+    unread_message_blocks_close_and_no_reply_needed,
     rejected_reply_keeps_draft,
     phone_numbers_and_emails_are_linkified,
     quick_replies_fill_in_customer_name,

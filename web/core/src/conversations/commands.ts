@@ -5,7 +5,7 @@ import type { Assign, Conversation } from "../api/types.ts";
 export type Command =
   | { do: "claim" | "reopen" | "sendNow" | "markUrgent" | "pass" }
   /** `seen` is the sequence number of the last message displayed. */
-  | { do: "endWait" | "close"; seen: number; ask?: boolean }
+  | { do: "markNoReplyNeeded" | "close"; seen: number; ask?: boolean }
   | { do: "markNotUrgent"; seen: number }
   | { do: "logCall"; seen: number; spoke: boolean }
   | { do: "assign"; to: Assign };
@@ -15,7 +15,7 @@ export async function perform(api: Api, id: string, command: Command): Promise<C
   switch (command.do) {
     case "claim":
       return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/claim", { params }));
-    case "endWait":
+    case "markNoReplyNeeded":
       return unwrap<Conversation>(
         api.POST("/api/v1/conversations/{id}/end-wait", {
           params: { ...params, query: { seen: command.seen } },
@@ -57,7 +57,7 @@ export async function perform(api: Api, id: string, command: Command): Promise<C
 
 export const ERROR_TITLES = {
   claim: "Couldn't claim the chat",
-  endWait: "Couldn't mark the chat as replied",
+  markNoReplyNeeded: "Couldn't mark the chat as needing no reply",
   markUrgent: "Couldn't mark the chat as urgent",
   markNotUrgent: "Couldn't mark the chat as not urgent",
   pass: "Couldn't pass the chat to the team",

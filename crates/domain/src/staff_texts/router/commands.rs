@@ -15,7 +15,7 @@ pub(super) fn without_name(situation: &Situation<'_>, command: Command) -> Decis
 
     match command {
         Command::Claim => claim(situation),
-        Command::Dismiss => dismiss(situation),
+        Command::NoReplyNeeded => mark_no_reply_needed(situation),
         Command::NotUrgent => ask_for_name(situation, command, emergencies(situation)),
         Command::Pass => pass(situation),
         // A blocked customer can't reach anyone, so the sender must say who.
@@ -37,13 +37,13 @@ pub(super) fn with_name(
         Command::Claim => !chat.is_closed,
         // A second "Mike spam" mustn't move on to the other Mike.
         Command::Block => true,
-        Command::Dismiss => chat.wait != WaitKind::None,
+        Command::NoReplyNeeded => chat.wait != WaitKind::None,
         Command::NotUrgent | Command::Pass => chat.is_urgent,
     });
 
     match chats[..] {
         // A half-asleep `0` mustn't silence an emergency, so that takes words.
-        [chat] if command == Command::Dismiss && chat.is_emergency() => {
+        [chat] if command == Command::NoReplyNeeded && chat.is_emergency() => {
             ask_for_name(situation, command, chats)
         }
         [chat] => situation.run(command, chat),
@@ -63,7 +63,7 @@ pub(super) fn ask_for_name(
     }
 
     // An emergency must first be marked not urgent.
-    if command == Command::Dismiss && chats.iter().any(|chat| chat.is_emergency()) {
+    if command == Command::NoReplyNeeded && chats.iter().any(|chat| chat.is_emergency()) {
         return ask_for_name(situation, Command::NotUrgent, prefer(chats, NotifiedChat::is_emergency));
     }
 
@@ -120,15 +120,15 @@ fn claimable<'a>(situation: &Situation<'a>) -> Vec<&'a NotifiedChat> {
     chats
 }
 
-/// Dismissing a chat stops its reminders, so it always takes a name.
-fn dismiss(situation: &Situation<'_>) -> Decision<'static> {
+/// **No reply needed** stops a chat's reminders, so it always takes a name.
+fn mark_no_reply_needed(situation: &Situation<'_>) -> Decision<'static> {
     let last_notified = last_notified(situation);
     let emergencies = emergencies(situation);
 
     if last_notified.iter().any(|chat| chat.is_emergency())
         || (situation.question.is_none() && !last_notified.is_empty())
     {
-        ask_for_name(situation, Command::Dismiss, last_notified)
+        ask_for_name(situation, Command::NoReplyNeeded, last_notified)
     } else if !emergencies.is_empty() {
         ask_for_name(situation, Command::NotUrgent, emergencies)
     } else if situation.question.is_some() {

@@ -52,7 +52,7 @@ fn open_question_never_blocks_a_command() {
         ("0", "NotUrgent? Cyd"),
         ("Cyd not urgent", "NotUrgent Cyd, ask again"),
         ("PASS", "Pass Cyd, ask again"),
-        ("Ben 0", "Dismiss Ben, ask again"),
+        ("Ben 0", "NoReplyNeeded Ben, ask again"),
     ] {
         interrupted().expect(&[step, ("Ada", "Ada < At ten")]);
     }
@@ -169,7 +169,7 @@ fn text_that_resembles_a_command_is_held_until_the_command_or_the_name_follows()
 
     interrupted().expect(&[("Ben it'll pass", "Ben < Ben it'll pass, ask again")]);
     Phone::notified_of(&["Ada"])
-        .expect(&[("Ada 0 spam", "ask Ada"), ("Ada 0", "Dismiss Ada, drop Ada 0 spam")]);
+        .expect(&[("Ada 0 spam", "ask Ada"), ("Ada 0", "NoReplyNeeded Ada, drop Ada 0 spam")]);
 }
 
 #[test]

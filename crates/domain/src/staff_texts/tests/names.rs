@@ -187,7 +187,7 @@ fn name_that_a_nameless_customer_also_gave_is_no_ones_label() {
 
 #[test]
 fn command_with_a_name_that_a_nameless_customer_also_gave_asks_which_chat() {
-    for (text, expected) in [("Hank 1", "Claim?"), ("Hank 0", "Dismiss?"), ("Hank spam", "Block?")] {
+    for (text, expected) in [("Hank 1", "Claim?"), ("Hank 0", "NoReplyNeeded?"), ("Hank spam", "Block?")] {
         let mut phone = introduced_with("This is Hank");
         phone.new_chat("Hank Boyd");
         phone.expect(&[(text, &format!("{expected} Hank Boyd, 0100"))]);

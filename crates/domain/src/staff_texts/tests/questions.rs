@@ -156,5 +156,5 @@ fn per_chat_number_never_needs_a_name() {
 
     on_own_number().expect(&[("I’m driving", "ask Ada"), ("Yes", "Ada < I’m driving")]);
     on_own_number().expect(&[("1", "Claim Ada"), ("Yes", "Ada < Yes"), ("Ada?", "Ada < Ada?")]);
-    on_own_number().expect(&[("0", "Dismiss Ada")]);
+    on_own_number().expect(&[("0", "NoReplyNeeded Ada")]);
 }

@@ -31,12 +31,12 @@ fn reminder_restarts_the_two_hours_only_for_a_team_wait() {
 }
 
 #[test]
-fn dismissing_a_chat_takes_its_name() {
+fn no_reply_needed_takes_a_name() {
     Phone::notified_of(&["Ada", "Robo"]).expect(&[
-        ("0", "Dismiss? Robo"),
-        ("Robo 0", "Dismiss Robo"),
-        ("Ada: 0", "Dismiss? Ada"),
-        ("ada 0.", "Dismiss Ada"),
+        ("0", "NoReplyNeeded? Robo"),
+        ("Robo 0", "NoReplyNeeded Robo"),
+        ("Ada: 0", "NoReplyNeeded? Ada"),
+        ("ada 0.", "NoReplyNeeded Ada"),
     ]);
 }
 

@@ -75,7 +75,7 @@ async fn event(
             Event::Release { customer_wrote_at: unanswered::customer_wrote_at(conn, chat.id).await? }
         }
         ConversationChange::Pass(by) => passing::event(conn, chat, by, now).await?,
-        ConversationChange::EndWait { seen } => {
+        ConversationChange::NoReplyNeeded { seen } => {
             Event::NoReplyNeeded { seen: auto_replies::skip_auto_replies(conn, chat.id, seen).await? }
         }
         ConversationChange::MarkUrgent => {

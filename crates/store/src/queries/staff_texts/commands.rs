@@ -1,4 +1,4 @@
-//! Runs the commands that staff text: claim, dismiss, not urgent, pass, and block. A keypress during a call also claims.
+//! Runs the commands that staff text: claim, no reply needed, not urgent, pass, and block. A keypress during a call also claims.
 
 use std::time::Duration;
 
@@ -35,7 +35,7 @@ pub(super) async fn run(
 
     match command {
         Command::Claim => claim(conn, known, id, sender, now).await,
-        Command::Dismiss => dismiss(conn, known, customer, now).await,
+        Command::NoReplyNeeded => mark_no_reply_needed(conn, known, customer, now).await,
         Command::NotUrgent => mark_not_urgent(conn, thread, customer, now).await,
         Command::Pass => pass(conn, customer, sender, now).await,
         Command::Block => {
@@ -92,7 +92,7 @@ async fn shown_seq(conn: &mut Conn, known: &[NotifiedChat], chat: &Conversation)
 }
 
 /// The customer may have written again, or made the chat urgent, since the sender's last notification.
-async fn dismiss(
+async fn mark_no_reply_needed(
     conn: &mut Conn,
     known: &[NotifiedChat],
     customer: TextedCustomer,
@@ -105,8 +105,8 @@ async fn dismiss(
     }
 
     let seen = shown_seq(conn, known, chat).await?;
-    Ok(match staff_changes::change(conn, chat.id, ConversationChange::EndWait { seen }, now).await? {
-        ChangeOutcome::Done(_) => StaffTextOutcome::Dismissed(customer),
+    Ok(match staff_changes::change(conn, chat.id, ConversationChange::NoReplyNeeded { seen }, now).await? {
+        ChangeOutcome::Done(_) => StaffTextOutcome::NoReplyNeeded(customer),
         _ => refused,
     })
 }

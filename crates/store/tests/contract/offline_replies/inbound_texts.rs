@@ -73,7 +73,7 @@ impl Services {
 async fn receipt_is_sent_once_daily_to_waiting_customers(db: Db) {
     let services = Services::new(db).await;
     let handled = services.start_chat_by_text("+447400123458").await.conversation_id;
-    services.change(handled, ConversationChange::EndWait { seen: 1 }).await;
+    services.change(handled, ConversationChange::NoReplyNeeded { seen: 1 }).await;
     assert_eq!(services.lease_texts().await, []);
 
     let id = services.start_chat_by_text(BORIS).await.conversation_id;

@@ -57,7 +57,7 @@ fn suggest_command(command: Command, options: &[OfferedCustomer], is_per_chat_nu
         Command::Pass => "to hand it off",
         Command::NotUrgent => "if it can wait",
         Command::Block => "to block it",
-        Command::Claim | Command::Dismiss => "if it needs no reply",
+        Command::Claim | Command::NoReplyNeeded => "if it needs no reply",
     };
     format!("{purpose}, text \"{}{}\". Otherwise, ", name.unwrap_or_default(), command.keyword())
 }
@@ -72,7 +72,7 @@ pub(super) fn which_chat(request: &NameRequest, is_per_chat_number: bool, clock:
         let text = with_name(only);
         return match (command, urgent_words) {
             (Command::Claim, _) => format!("to claim the chat with {customer}, text {text}"),
-            (Command::Dismiss, _) => format!("to stop the reminders about {customer}, text {text}"),
+            (Command::NoReplyNeeded, _) => format!("to stop the reminders about {customer}, text {text}"),
             (Command::Pass, _) => format!("to alert everyone else about {customer}, text {text}"),
             (Command::Block, _) => format!("to block {customer}, text {text}"),
             (Command::NotUrgent, None) => format!("if the chat with {customer} can wait, text {text}"),
@@ -89,7 +89,7 @@ pub(super) fn which_chat(request: &NameRequest, is_per_chat_number: bool, clock:
 
     let question = match command {
         Command::Claim | Command::Pass | Command::Block => "which chat?",
-        Command::Dismiss => "which chat needs no reply?",
+        Command::NoReplyNeeded => "which chat needs no reply?",
         Command::NotUrgent => "which chat can wait?",
     };
     let answers = options.iter().zip(descriptions(options, clock));

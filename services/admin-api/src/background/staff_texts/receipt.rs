@@ -111,7 +111,7 @@ fn format_outcome<'a>(
         StaffTextOutcome::Closed(customer) => {
             (Some(customer), format!("the chat with {} is already closed", full_label(customer)))
         }
-        StaffTextOutcome::Dismissed(customer) => {
+        StaffTextOutcome::NoReplyNeeded(customer) => {
             (Some(customer), format!("no more reminders about {}", full_label(customer)))
         }
         StaffTextOutcome::MarkedNotUrgent { customer, label, .. } => {

@@ -16,7 +16,7 @@ use crate::view::conversation::ConversationView;
 
 #[derive(Deserialize, IntoParams, Validate)]
 #[into_params(parameter_in = Query)]
-pub(crate) struct EndWait {
+pub(crate) struct NoReplyNeeded {
     /// The `seq` of the last message you read. If the customer has sent a newer message, the chat is
     /// unchanged.
     #[validate(range(min = 0))]
@@ -27,14 +27,14 @@ pub(crate) struct EndWait {
 ///
 /// The chat stays open. It needs a reply again when the customer sends another message.
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/end-wait", operation_id = "end_wait", tag = "conversations",
-    params(("id" = Uuid, Path), EndWait),
+    params(("id" = Uuid, Path), NoReplyNeeded),
     responses((status = 200, description = "The updated chat.", body = ConversationView))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,
     user: CurrentUser,
     id: Path<ConversationId>,
-    QueryParams(EndWait { seen }): QueryParams<EndWait>,
+    QueryParams(NoReplyNeeded { seen }): QueryParams<NoReplyNeeded>,
 ) -> Result<Json<ConversationView>, Problem> {
-    apply_change::apply(&state, &user, *id, ConversationChange::EndWait { seen }, json!({})).await
+    apply_change::apply(&state, &user, *id, ConversationChange::NoReplyNeeded { seen }, json!({})).await
 }

@@ -128,7 +128,7 @@ impl Business {
             }
             Action::NoReplyNeeded => {
                 let seen = self.read().await;
-                self.change(ConversationChange::EndWait { seen }).await;
+                self.change(ConversationChange::NoReplyNeeded { seen }).await;
                 self.oracle.ended_wait();
             }
             Action::AutomaticReply => {

@@ -20,7 +20,7 @@ export interface ChatActions {
   claim: (conversation: Conversation) => void;
   assign: (conversation: Conversation, to: Assign) => void;
   /** Marks the chat as not needing a reply. */
-  endWait: (conversation: Conversation) => void;
+  markNoReplyNeeded: (conversation: Conversation) => void;
   markUrgent: (conversation: Conversation) => void;
   markNotUrgent: (conversation: Conversation) => void;
   /** Gives up an emergency, and alerts everyone else. */
@@ -137,7 +137,8 @@ export function useChatActions(): ChatActions {
     claim: ({ id }) => mutate({ id, command: { do: "claim" } }),
     assign: ({ id }, to) => mutate({ id, command: { do: "assign", to } }),
     reopen,
-    endWait: ({ id, last_seq }) => mutate({ id, command: { do: "endWait", seen: last_seq } }),
+    markNoReplyNeeded: ({ id, last_seq }) =>
+      mutate({ id, command: { do: "markNoReplyNeeded", seen: last_seq } }),
     markUrgent: ({ id }) => mutate({ id, command: { do: "markUrgent" } }),
     markNotUrgent: ({ id, last_seq }) => mutate({ id, command: { do: "markNotUrgent", seen: last_seq } }),
     pass: ({ id }) => mutate({ id, command: { do: "pass" } }),

@@ -30,7 +30,7 @@ fn after_a_name<'a>(thread: &'a SmsThread<'_>, text: &str) -> Option<Input<'a, '
             Command::Claim => chats.iter().any(|chat| chat.needs_claim() && !chat.is_unannounced),
             Command::NotUrgent => has_emergency,
             Command::Block => false,
-            Command::Dismiss => {
+            Command::NoReplyNeeded => {
                 return chats.iter().any(is_waiting).then_some(Input::UnclearCommand(command, chats));
             }
         };

@@ -57,7 +57,11 @@ export function StatusBanners({
               {phoneUri ? "Call" : "Email"}
             </a>
           )}
-          <OnlineOnlyButton variant="quiet" busy={actions.busy} onClick={() => actions.endWait(conversation)}>
+          <OnlineOnlyButton
+            variant="quiet"
+            busy={actions.busy}
+            onClick={() => actions.markNoReplyNeeded(conversation)}
+          >
             Done
           </OnlineOnlyButton>
         </div>

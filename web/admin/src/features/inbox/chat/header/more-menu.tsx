@@ -65,7 +65,7 @@ export function MoreMenu({
           !!chat.waiting_since && {
             icon: "archive",
             label: "No reply needed",
-            run: () => actions.endWait(chat),
+            run: () => actions.markNoReplyNeeded(chat),
             ...online,
           },
           !!chat.waiting_since && {
