@@ -30,7 +30,7 @@ pub use send_checks::CustomerChecks;
 pub use timing::{
     CustomerPresence, GRACE_MAX, REPLY_WINDOW, SEND_DEADLINE, TEXT_VALIDITY, UnseenReplies, asleep_until,
 };
-pub use undelivered_notice::{UndeliveredReply, explain_undelivered};
+pub use undelivered_notice::{ADMIN_GRACE_PERIOD, UndeliveredReply, explain_undelivered};
 pub use wrong_number::{may_be_from_stranger, says_wrong_number};
 
 #[cfg(test)]

@@ -46,7 +46,7 @@ use crate::notices::kind::NoticeType;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-pub use emergencies::{should_raise_urgent, stays_urgent};
+pub use emergencies::{EMERGENCY_LIFETIME, THIRD_REPEAT, should_raise_urgent, stays_urgent};
 
 /// How long a phone counts as active in a chat after replying.
 pub const ACTIVE_CHAT_WINDOW: Duration = Duration::from_mins(30);

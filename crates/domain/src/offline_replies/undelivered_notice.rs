@@ -15,7 +15,7 @@ use crate::text::labels::quote_excerpt;
 use crate::time::Timestamp;
 
 /// Time for a user who replied in the admin panel to handle the failure there; shorter for urgent chats.
-const ADMIN_GRACE_PERIOD: Duration = Duration::from_secs(15 * 60);
+pub const ADMIN_GRACE_PERIOD: Duration = Duration::from_secs(15 * 60);
 const URGENT_ADMIN_GRACE_PERIOD: Duration = Duration::from_secs(3 * 60);
 /// A recipient who replied within this time is assumed to be awake.
 const AWAKE_WINDOW: Duration = Duration::from_secs(30 * 60);

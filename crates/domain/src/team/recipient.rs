@@ -49,7 +49,7 @@ impl DisabledReason {
 
 crate::stable_names!(DisabledReason { OptedOut = "opted_out", BadNumber = "bad_number" });
 
-const EMAIL_AFTER: Duration = Duration::from_secs(5 * 60);
+pub const EMAIL_AFTER: Duration = Duration::from_secs(5 * 60);
 const URGENT_EMAIL_AFTER: Duration = Duration::from_secs(60);
 
 /// When a recipient is notified by email.
@@ -158,6 +158,19 @@ impl Recipient {
 
     pub fn is_away(&self, now: Timestamp) -> bool {
         self.away_until(now).is_some()
+    }
+
+    /// This person, or their substitute if they're away. The most recently entered time off wins.
+    pub fn or_substitute<'a>(&'a self, recipients: &'a [Self], now: Timestamp) -> Option<&'a Self> {
+        let substitute_for = |away: &&'a Self| {
+            let named = away.time_off_at(now).filter(|entry| entry.substitute.is_some());
+            let id = named.max_by_key(|entry| entry.id)?.substitute?;
+            recipients.iter().find(|other| other.id == id)
+        };
+
+        // Bound the chain, since substitutes can form a cycle.
+        let mut chain = std::iter::successors(Some(self), substitute_for).take(recipients.len());
+        chain.find(|person| !person.is_away(now))
     }
 
     /// A copy for planning emails and pushes, since STOP and a bad number only block texts.

@@ -9,11 +9,12 @@ use crate::ids::TeammateId;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-pub(super) const EMERGENCY_LIFETIME: Duration = Duration::from_hours(12);
+pub const EMERGENCY_LIFETIME: Duration = Duration::from_hours(12);
 /// For this long after an urgent message, further ones belong to the same emergency.
 const SAME_EMERGENCY: Duration = Duration::from_mins(30);
 const SECOND_REPEAT: Duration = Duration::from_mins(10);
-const THIRD_REPEAT: Duration = Duration::from_mins(30);
+/// The last step of an escalation. Later repeats reach no one new.
+pub const THIRD_REPEAT: Duration = Duration::from_mins(30);
 /// This soon after a reply or claim, a statement is probably an address, and its reader is driving there.
 const JUST_HANDLED: Duration = Duration::from_mins(15);
 /// A customer who writes more often than this is asking for someone, even if they give up before the call.

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::notices::policy::THIRD_REPEAT;
 use deskbell_domain::routing::Routing;
 use deskbell_domain::{ConversationId, GroupId, Timestamp};
 use diesel::QueryResult;
@@ -16,7 +17,7 @@ use crate::sql::Bool;
 /// Older waits aren't rechecked when settings change.
 const WAIT_AGE_MAX: Duration = Duration::from_hours(3 * 24);
 /// After this, an emergency has already reached everyone.
-const ESCALATION_WINDOW: Duration = Duration::from_mins(30);
+const ESCALATION_WINDOW: Duration = THIRD_REPEAT;
 
 /// Makes recent waits due, so that they follow new settings. Returns their chats.
 pub(crate) async fn recheck_all(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<ConversationId>> {

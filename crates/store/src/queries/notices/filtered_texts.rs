@@ -7,6 +7,7 @@ use deskbell_domain::delivery::Delivery;
 use deskbell_domain::notices::dispatch::{FilteredChat, is_fresh};
 use deskbell_domain::notices::excerpt::SEPARATOR;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notices::policy::EMERGENCY_LIFETIME;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -20,7 +21,7 @@ use crate::sql::{Bool, unindexed};
 /// Twilio's code for a text that the carrier took for spam.
 pub(super) const FILTERED: i32 = 30_007;
 /// Longer than an emergency repeats.
-const REMEMBERED_FOR: Duration = Duration::from_hours(24);
+const REMEMBERED_FOR: Duration = EMERGENCY_LIFETIME.saturating_mul(2);
 const TEXTS_MAX: i64 = 1_000;
 
 /// Reads nothing if the `due` texts quote only new messages.

@@ -6,6 +6,8 @@ use std::time::Duration;
 
 use deskbell_domain::delivery::{Delivery, DeliveryState, EMAIL};
 use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::offline_replies::ADMIN_GRACE_PERIOD;
+use deskbell_domain::team::recipient::EMAIL_AFTER;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{DeliveryId, Timestamp};
 use diesel::QueryResult;
@@ -23,7 +25,7 @@ use crate::schema::{attempts, deliveries, push_devices, recipients};
 const BATCH_SIZE: i64 = 1_000;
 /// The longest possible grace period: an email waits for its text, and an undelivered-reply notice waits for
 /// a user to call.
-const STAFF_GRACE_MAX: Duration = Duration::from_secs((15 + 5) * 60);
+const STAFF_GRACE_MAX: Duration = ADMIN_GRACE_PERIOD.saturating_add(EMAIL_AFTER);
 
 pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
     // Three things make a schedule wrong. First, the clock moved back, and left stored times in the future.
