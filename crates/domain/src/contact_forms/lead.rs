@@ -48,25 +48,21 @@ impl Lead {
         country: Country,
     ) -> Self {
         let entries = field_roles::assign(&submission.fields, roles, country);
-        let detail = |role: FieldRole| {
-            with_role(&entries, role)
-                .map(|entry| &*entry.field.value)
-                .find(|value| role.accepts(value, country))
-        };
-        let phone = detail(FieldRole::Phone);
-        let email = detail(FieldRole::Email);
-        let messages = with_role(&entries, FieldRole::Message).map(|entry| entry.field.value.clone());
-        let mut others: Vec<_> = entries.iter().filter(|entry| is_listed(entry, [phone, email])).collect();
-        // A link would push answers out of the notification.
-        others.sort_by_key(|entry| entry.field.is_link());
+
+        let name = CustomerName::new(&full_name(&entries));
+        let phone = first_usable(&entries, FieldRole::Phone, country);
+        let email = first_usable(&entries, FieldRole::Email, country);
+
+        let lines = message_lines(&entries, [phone, email]);
+        let answers: String = entries.iter().filter_map(routing_text).collect();
 
         let mut lead = Self {
-            name: CustomerName::new(&full_name(&entries)).map(CustomerName::into_string),
+            name: name.map(CustomerName::into_string),
             phone: phone.and_then(ContactPhone::new).map(ContactPhone::into_string),
             email: email.and_then(ContactEmail::new).map(ContactEmail::into_string),
             page_url: submission.page_url.clone(),
-            body: body(&messages.chain(others.into_iter().map(line)).collect::<Vec<_>>()),
-            answers: shorten(&entries.iter().filter_map(routing_text).collect::<String>(), BODY_MAX_CHARS),
+            body: body(&lines),
+            answers: shorten(&answers, BODY_MAX_CHARS),
             consent_label: consent_label(&entries),
             urgency: urgency::detect(&entries, &settings.urgent_words),
             roles: entries.iter().map(|entry| entry.role).collect(),
@@ -121,27 +117,54 @@ fn with_role<'a>(entries: &'a [Entry<'a>], role: FieldRole) -> impl Iterator<Ite
     entries.iter().filter(move |entry| entry.role == role)
 }
 
-/// Senders often give a name both whole and in parts.
+/// A form can have several phone or email fields, and people put "n/a" in some.
+fn first_usable<'a>(entries: &'a [Entry<'a>], role: FieldRole, country: Country) -> Option<&'a str> {
+    let mut values = with_role(entries, role).map(|entry| &*entry.field.value);
+    values.find(|value| role.accepts(value, country))
+}
+
+/// What the customer wrote comes first, because a notification shows only the start. The other answers follow.
+fn message_lines(entries: &[Entry<'_>], saved_phone_and_email: [Option<&str>; 2]) -> Vec<String> {
+    let messages = with_role(entries, FieldRole::Message).map(|entry| entry.field.value.clone());
+
+    // Links go last, since one would push answers out of the notification.
+    let mut others: Vec<_> = entries.iter().filter(|entry| is_listed(entry, saved_phone_and_email)).collect();
+    others.sort_by_key(|entry| entry.field.is_link());
+
+    messages.chain(others.into_iter().map(line)).collect()
+}
+
+/// Joins the name fields, with the first name first and the last name last.
 fn full_name(entries: &[Entry<'_>]) -> String {
     let mut fields: Vec<&Field> =
         with_role(entries, FieldRole::Name).map(|entry| entry.field).take(NAME_PARTS_MAX).collect();
     fields.sort_by_key(|field| (!field.is_named(FIRST_NAMES), field.is_named(LAST_NAMES)));
+    let parts: Vec<String> = fields.iter().map(|field| preview(&field.value, DETAIL_CHARS_MAX)).collect();
 
+    // Senders often give a name both whole and in parts. Without a whole name, a repeat is real: "Lee Lee".
     let has_whole_name =
         fields.iter().any(|field| !field.is_named(FIRST_NAMES) && !field.is_named(LAST_NAMES));
-    let contains = |whole: &str, part: &str| {
-        has_whole_name
-            && format!(" {} ", simplify(whole).trim()).contains(&format!(" {} ", simplify(part).trim()))
-    };
+    if has_whole_name { without_repeats(parts).join(" ") } else { parts.join(" ") }
+}
 
-    let mut parts: Vec<String> = Vec::new();
-    for part in fields.iter().map(|field| preview(&field.value, DETAIL_CHARS_MAX)) {
-        if !parts.iter().any(|earlier| contains(earlier, &part)) {
-            parts.retain(|earlier| !contains(&part, earlier));
-            parts.push(part);
+/// Leaves out each part whose words another part has too. "Ada" and "Ada King" become "Ada King".
+fn without_repeats(parts: Vec<String>) -> Vec<String> {
+    let mut kept: Vec<String> = Vec::new();
+    for part in parts {
+        if kept.iter().any(|earlier| has_words(earlier, &part)) {
+            continue;
         }
+
+        kept.retain(|earlier| !has_words(&part, earlier));
+        kept.push(part);
     }
-    parts.join(" ")
+    kept
+}
+
+/// Compares whole words, so "Adam" doesn't have "Ada".
+fn has_words(text: &str, words: &str) -> bool {
+    let padded = |text: &str| format!(" {} ", simplify(text).trim());
+    padded(text).contains(&padded(words))
 }
 
 fn confirmed_label<'a>(entry: &Entry<'a>) -> Option<&'a str> {
@@ -192,20 +215,28 @@ fn line(entry: &Entry<'_>) -> String {
     let is_emergency = entry.role == FieldRole::Emergency;
     let is_checked = field.value == "on" || (is_emergency && field.is_checked());
     let value = if is_checked { "Yes" } else { &field.value };
-    match &*field.label {
-        _ if is_emergency && field.is_unlabeled() => format!("Emergency: {value}"),
-        "" => value.to_owned(),
-        question if question.ends_with('?') => format!("{question} {value}"),
-        label => format!("{label}: {value}"),
+
+    let label = &field.label;
+    if is_emergency && field.is_unlabeled() {
+        format!("Emergency: {value}")
+    } else if label.is_empty() {
+        value.to_owned()
+    } else if label.ends_with('?') {
+        format!("{label} {value}")
+    } else {
+        format!("{label}: {value}")
     }
 }
 
 /// A label counts only if the customer said yes to it.
 fn routing_text(entry: &Entry<'_>) -> Option<String> {
     let Field { label, value, .. } = entry.field;
-    let is_answer = matches!(entry.role, FieldRole::Message | FieldRole::Emergency | FieldRole::Other)
-        && !entry.field.is_link();
-    is_answer.then(|| if entry.field.is_yes() { format!("{label}. {value}\n") } else { format!("{value}\n") })
+    let is_answer = matches!(entry.role, FieldRole::Message | FieldRole::Emergency | FieldRole::Other);
+    if !is_answer || entry.field.is_link() {
+        return None;
+    }
+
+    Some(if entry.field.is_yes() { format!("{label}. {value}\n") } else { format!("{value}\n") })
 }
 
 /// Shortens the longest lines first, so that a long message doesn't push out the address.
@@ -213,15 +244,24 @@ fn body(lines: &[String]) -> String {
     if lines.is_empty() {
         return format!("{FORM_PREFIX} No message");
     }
-    let lengths: Vec<usize> = lines.iter().map(|line| line.chars().count()).collect();
-    let fits = |limit: &usize| {
-        FORM_PREFIX.len() + lengths.iter().map(|length| length.min(limit) + 1).sum::<usize>()
-            <= BODY_MAX_CHARS
-    };
-    let limit =
-        (LINE_CHARS_MIN..=BODY_MAX_CHARS).rev().step_by(LINE_CHARS_MIN).find(fits).unwrap_or(LINE_CHARS_MIN);
+
+    let limit = longest_line_that_fits(lines);
     let lines: Vec<String> = lines.iter().map(|line| shorten(line, limit)).collect();
+
+    // With very many fields, even the shortest limit is too long.
     shorten(&format!("{FORM_PREFIX} {}", lines.join("\n")), BODY_MAX_CHARS)
+}
+
+/// The highest limit on a line's length, in steps of [`LINE_CHARS_MIN`], at which all lines fit in one message.
+fn longest_line_that_fits(lines: &[String]) -> usize {
+    let lengths: Vec<usize> = lines.iter().map(|line| line.chars().count()).collect();
+    let body_length = |limit: usize| {
+        let with_separators = lengths.iter().map(|length| limit.min(*length) + 1);
+        FORM_PREFIX.len() + with_separators.sum::<usize>()
+    };
+
+    let mut limits = (LINE_CHARS_MIN..=BODY_MAX_CHARS).rev().step_by(LINE_CHARS_MIN);
+    limits.find(|limit| body_length(*limit) <= BODY_MAX_CHARS).unwrap_or(LINE_CHARS_MIN)
 }
 
 fn shorten(text: &str, max_chars: usize) -> String {

@@ -56,26 +56,49 @@ static FIRST_WORDS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
     phrases.filter_map(|phrase| phrase.split(' ').next()).collect()
 });
 
+/// Works in three steps: recognize a message that's only "Stop", split any other into clauses, and look for a request
+/// in each clause.
 pub fn is_opt_out_request(text: &str) -> bool {
     let text = without_summaries(text);
-    let simplified = simplify(text);
-    let unexplained = strip_any(REASONS, simplified.trim()).unwrap_or(&simplified);
-    if is_one_of(ENTIRE_MESSAGES, &strip_words(COURTESIES, unexplained)) {
+    if is_only_stop(text) {
         return true;
     }
 
-    // A reaction quotes our own text.
-    let text = text.to_lowercase().split(['"', '“', '”', '„', '«', '»']).step_by(2).collect::<String>();
-    let text = text.replace("it if you stopped", ", stop").replace("if you would stop", ", stop");
-    let calls = ["call or ", " or call", "calling and ", "calling or "];
-    let text = calls
-        .iter()
-        .fold(text.replace(" or calling", "").replace(" - ", ","), |text, words| text.replace(words, ""));
-
-    text.split(['.', '!', '?', '\n', ',', ';', '–', '—']).map(simplify).any(|clause| {
-        let words: Vec<_> = clause.split_whitespace().collect();
+    let text = as_plain_orders(&without_quotations(text));
+    text.split(['.', '!', '?', '\n', ',', ';', '–', '—']).map(simplify).any(|sentence_part| {
+        let words: Vec<_> = sentence_part.split_whitespace().collect();
         split_at_conjunctions(&words).into_iter().any(contains_request)
     })
+}
+
+/// Example: "Stop please", or "Wrong number. Stop".
+fn is_only_stop(text: &str) -> bool {
+    let simplified = simplify(text);
+    let without_reason = strip_any(REASONS, simplified.trim()).unwrap_or(&simplified);
+    is_one_of(ENTIRE_MESSAGES, &strip_words(COURTESIES, without_reason))
+}
+
+/// A reaction quotes our own text, which says how to opt out. Every other piece between quotation marks is theirs.
+fn without_quotations(text: &str) -> String {
+    text.to_lowercase().split(['"', '“', '”', '„', '«', '»']).step_by(2).collect()
+}
+
+/// Rewords a request that the lists wouldn't match, so that it's a plain order about texts in a clause of its own.
+fn as_plain_orders(text: &str) -> String {
+    let rewordings = [
+        // Example: "I'd appreciate it if you stopped texting".
+        ("it if you stopped", ", stop"),
+        ("if you would stop", ", stop"),
+        // A dash ends a clause, as a comma does.
+        (" - ", ","),
+        // Example: "Don't call or text me".
+        (" or calling", ""),
+        ("call or ", ""),
+        (" or call", ""),
+        ("calling and ", ""),
+        ("calling or ", ""),
+    ];
+    rewordings.iter().fold(text.to_owned(), |text, (from, to)| text.replace(from, to))
 }
 
 fn split_at_conjunctions<'a>(words: &'a [&'a str]) -> Vec<&'a [&'a str]> {
@@ -103,36 +126,70 @@ fn is_one_activity(words: &[&str]) -> bool {
     }
 }
 
+/// People leave out punctuation, so this tries each run of words that could stand alone as a request.
 fn contains_request(words: &[&str]) -> bool {
-    let phrase = |start: usize, end: usize| words[start..end.min(words.len())].join(" ");
-    let is_end = |at| {
-        at == words.len() || [1, 2].iter().any(|length| is_one_of(CLAUSE_OPENERS, &phrase(at, at + length)))
-    };
-    let ends: Vec<bool> = (0..=words.len()).map(is_end).collect();
-    let is_filler: Vec<bool> = words.iter().map(|word| FILLER_WORDS.contains(word)).collect();
+    let clause = Clause::new(words);
+    let mut starts = (0..words.len()).filter(|start| clause.has_request_word_from(*start));
 
-    (0..words.len()).any(|start| {
-        let first_word = (start..words.len()).take(REQUEST_WORDS_MAX).find(|at| !is_filler[*at]);
-        if first_word.is_none_or(|at| !FIRST_WORDS.contains(words[at])) {
-            return false;
-        }
+    starts.any(|start| {
+        clause.phrases_from(start).any(|phrase| clause.can_stand_alone(start, &phrase) && is_request(&phrase))
+    })
+}
 
-        let is_clear_start = start == 0
-            || has_any("please pls plz", words[start])
-            || is_one_of(REASONS, &phrase(start.saturating_sub(2), start));
-        let may_start = |request: &str| {
-            let is_order = has_any(IMPERATIVES, words[start]) && has_any("me us number", request);
-            let is_final =
-                strip_any("don t|dont|do not|never", request).is_some() && has_any("again", request);
-            is_clear_start || ((is_order || is_final || words[start] == "i") && !is_blocked(&words[..start]))
+/// A clause's words, with the facts about each position that the search would otherwise work out repeatedly.
+struct Clause<'a> {
+    words: &'a [&'a str],
+    is_filler: Vec<bool>,
+    /// Whether a request may end just before this position. It has one more entry than there are words.
+    is_end: Vec<bool>,
+}
+
+impl<'a> Clause<'a> {
+    fn new(words: &'a [&'a str]) -> Self {
+        let is_end = |at: usize| {
+            let rest = &words[at..];
+            let opens_clause =
+                |length: usize| is_one_of(CLAUSE_OPENERS, &rest[..length.min(rest.len())].join(" "));
+            rest.is_empty() || opens_clause(1) || opens_clause(2)
         };
 
-        (start + 1..=words.len())
-            .take(REQUEST_WORDS_MAX)
-            .filter(|end| ends[*end] && is_filler[start..*end].contains(&false))
-            .map(|end| phrase(start, end))
-            .any(|request| may_start(&request) && is_request(&request))
-    })
+        Self {
+            words,
+            is_filler: words.iter().map(|word| FILLER_WORDS.contains(word)).collect(),
+            is_end: (0..=words.len()).map(is_end).collect(),
+        }
+    }
+
+    /// A cheap test that rules out most positions.
+    fn has_request_word_from(&self, start: usize) -> bool {
+        let mut positions = (start..self.words.len()).take(REQUEST_WORDS_MAX);
+        let first_meaningful = positions.find(|at| !self.is_filler[*at]);
+        first_meaningful.is_some_and(|at| FIRST_WORDS.contains(self.words[at]))
+    }
+
+    /// The phrases that begin at `start`, end where a request may, and are more than filler.
+    fn phrases_from(&self, start: usize) -> impl Iterator<Item = String> {
+        let ends = (start + 1..=self.words.len()).take(REQUEST_WORDS_MAX);
+        ends.filter(move |end| self.is_end[*end] && self.is_filler[start..*end].contains(&false))
+            .map(move |end| self.words[start..end].join(" "))
+    }
+
+    /// Whether the phrase at `start` is a sentence of its own, rather than the end of the words before it.
+    fn can_stand_alone(&self, start: usize, phrase: &str) -> bool {
+        let before = &self.words[..start];
+        let first_word = self.words[start];
+
+        // Example: "Wrong number stop texting".
+        let follows_reason = is_one_of(REASONS, &before[start.saturating_sub(2)..].join(" "));
+        if before.is_empty() || follows_reason || has_any("please pls plz", first_word) {
+            return true;
+        }
+
+        // In the middle of a clause, it takes an unmistakable form: "stop texting me", "never text again", or "I ...".
+        let is_order = has_any(IMPERATIVES, first_word) && has_any("me us number", phrase);
+        let is_final = strip_any("don t|dont|do not|never", phrase).is_some() && has_any("again", phrase);
+        (is_order || is_final || first_word == "i") && !is_blocked(before)
+    }
 }
 
 /// Whether the words before a request negate it, ask about it, or direct it at someone or something else.
@@ -143,24 +200,39 @@ fn is_blocked(before: &[&str]) -> bool {
         || nearest.find(|word| !has_any(FILLER, word)).is_some_and(|word| has_any(BLOCKERS, word))
 }
 
-fn is_request(clause: &str) -> bool {
-    let words = clause.split(' ').filter(|word| !FILLER_WORDS.contains(word)).collect::<Vec<_>>().join(" ");
+fn is_request(phrase: &str) -> bool {
+    let meaningful: Vec<_> = phrase.split(' ').filter(|word| !FILLER_WORDS.contains(word)).collect();
+    let meaningful = meaningful.join(" ");
 
-    // "I don't get your texts" and "You never text me" are complaints.
-    let is_complaint =
-        strip_any("i|you|don t you|dont you", clause).is_some() && !has_any("want wish stop again", clause);
-    let is_negated = strip_any(NEGATIONS, &words).is_some_and(|rest| {
-        is_one_of(CONTACT, rest) || is_one_of(TEXTS, strip_any(VERBS, rest).unwrap_or(rest))
-    });
-    let is_removal = strip_any(REMOVALS, &words)
-        .is_some_and(|list| is_one_of(LISTS, strip_any(LIST_KINDS, list).unwrap_or(list)));
-    // "I will stop bugging you"
-    let is_promise = strip_any("i will|i can", &strip_words("ok okay", clause)).is_some();
+    is_one_of(REQUESTS, &meaningful)
+        || is_one_of(EXACT_REQUESTS, &strip_words(COURTESIES, phrase))
+        || forbids_contact(phrase, &meaningful)
+        || asks_for_removal(phrase, &meaningful)
+}
 
-    (is_negated && !is_complaint && !is_promise)
-        || is_one_of(REQUESTS, &words)
-        || (is_removal && has_any("me us number phone", clause) && has_any("from off out", clause))
-        || is_one_of(EXACT_REQUESTS, &strip_words(COURTESIES, clause))
+/// Example: "Stop texting me", or "Don't send me messages". `meaningful` is the phrase without filler.
+fn forbids_contact(phrase: &str, meaningful: &str) -> bool {
+    let Some(forbidden) = strip_any(NEGATIONS, meaningful) else { return false };
+    let object = strip_any(VERBS, forbidden).unwrap_or(forbidden);
+    let is_about_texts = is_one_of(CONTACT, forbidden) || is_one_of(TEXTS, object);
+
+    // Example: "I don't get your texts", or "You never text me".
+    let has_subject = strip_any("i|you|don t you|dont you", phrase).is_some();
+    let is_complaint = has_subject && !has_any("want wish stop again", phrase);
+
+    // Example: "OK I will stop bugging you".
+    let is_promise = strip_any("i will|i can", &strip_words("ok okay", phrase)).is_some();
+
+    is_about_texts && !is_complaint && !is_promise
+}
+
+/// Example: "Take me off your mailing list". `meaningful` is the phrase without filler.
+fn asks_for_removal(phrase: &str, meaningful: &str) -> bool {
+    let Some(place) = strip_any(REMOVALS, meaningful) else { return false };
+    let is_from_a_list = is_one_of(LISTS, strip_any(LIST_KINDS, place).unwrap_or(place));
+    let is_about_sender = has_any("me us number phone", phrase);
+
+    is_from_a_list && is_about_sender && has_any("from off out", phrase)
 }
 
 fn has_any(words: &str, simplified: &str) -> bool {

@@ -66,6 +66,12 @@ impl From<PushText> for RenderedBody {
     }
 }
 
+impl From<CallScript> for RenderedBody {
+    fn from(script: CallScript) -> Self {
+        Self { segments: 1, body: script.to_string() }
+    }
+}
+
 impl Engine {
     /// Commits attempts for at most `limit` due notices, in order of priority. After an error, either
     /// nothing was leased or the leases will expire.
@@ -83,6 +89,8 @@ impl Engine {
     pub async fn reschedule(&self) -> Result<usize, StepError> {
         let now = self.clock().now();
         let postponed = self.store.reschedule(now).await?;
+
+        // Looking first spares an idle poll its write transaction.
         let next = self.store.failover_texts(now).await?;
         let failovers = if next.is_empty() { 0 } else { self.store.schedule_failover(&next, now).await? };
         Ok(postponed + failovers)
@@ -100,87 +108,83 @@ impl Engine {
             return self.prepare_for_customer(delivery, &token);
         }
 
+        // A push notification or a call has no link that works without a login.
         let opens_chat = links_to_chat(delivery) && (delivery.is_text() || delivery.is_email());
-        let link = format!("{}/{}", self.options.admin_url, self.link_path(delivery, summary, &token));
-        let offers_commands = delivery.kind.is_urgent() && self.sms.kind() != SenderKind::OneWay;
-        let country = settings.country.unwrap_or(self.options.default_country);
-        let link = if delivery.is_text() && summary.is_none() {
-            delivery.facts.text_ending(&link, offers_commands, country)
-        } else {
-            link
-        };
+        let ending = self.ending(delivery, summary, &token, settings);
 
         let delay = self.clock().now().since(delivery.created_at);
-        let single_input =
-            ComposeInput::new(delivery.kind, &delivery.facts, delay, &link, settings.other_scripts);
-        let render = |input: &ComposeInput<'_>| match self.channel() {
-            Channel::Sms => RenderedBody::from(SmsText::compose(input)),
-            Channel::Email => EmailText::notice(input, opens_chat).into(),
-            Channel::Push => PushText::notice(input).into(),
-            Channel::Voice => RenderedBody {
-                segments: 1,
-                body: CallScript::notice(input, self.provider.call_capability()).to_string(),
-            },
+        let input = ComposeInput::new(delivery.kind, &delivery.facts, delay, &ending, settings.other_scripts);
+        let body = match summary {
+            None => self.render_single(delivery, input, opens_chat),
+            Some(bundle) => self.render_bundle(delivery, bundle, input, opens_chat),
         };
 
-        let text = match summary {
-            None => {
-                let label = delivery.facts.label();
-                render(&ComposeInput {
-                    customer_name: label.as_deref().or(single_input.customer_name),
-                    ..single_input
-                })
-            }
-            Some(bundle) => {
-                let is_urgent = delivery.kind.is_urgent();
-                let segments = SUMMARY_SEGMENTS + u32::from(bundle.has_quotes || is_urgent);
-                // Quote the latest urgent message: earlier ones may be spam meant to hide it.
-                let (customer_name, preview) = if is_urgent {
-                    (bundle.latest.0.as_deref(), &bundle.urgent_preview())
-                } else {
-                    (None, &bundle.names.join(", "))
-                };
-                render(&ComposeInput {
-                    kind: delivery.kind,
-                    bundle: summary,
-                    max_length: single_input.max_length.min(MaxLength::segments(segments)),
-                    customer_name,
-                    preview,
-                    ..single_input
-                })
-            }
-        };
-
-        self.new_attempt(text, &token, opens_chat, self.options.link_ttl)
+        self.new_attempt(body, &token, opens_chat, self.options.link_ttl)
     }
 
-    /// The admin panel path that a notice links to. Push devices are logged in, so their links need no token.
-    fn link_path(&self, delivery: &Delivery, summary: Option<&BundleSummary>, token: &LinkToken) -> String {
-        let is_test = delivery.kind == NoticeKind::Test;
-        let admin_page = delivery.kind.rules().admin_page;
-
-        if delivery.is_push() {
-            if let Some((path, anchor)) = admin_page {
-                return format!("{}{anchor}", path.trim_end_matches('?'));
-            }
-            if let Some(chat) = delivery.conversation_id
-                && summary.is_none()
-            {
-                return format!("inbox/{chat}");
-            }
-            return if is_test { "phone" } else { "inbox" }.to_owned();
+    /// The link. A text about one chat also says what to do, such as "Text 1 to claim".
+    fn ending(
+        &self,
+        delivery: &Delivery,
+        summary: Option<&BundleSummary>,
+        token: &LinkToken,
+        settings: &NotificationSettings,
+    ) -> String {
+        let link = format!("{}/{}", self.options.admin_url, link_path(delivery, summary, token));
+        if !delivery.is_text() || summary.is_some() {
+            return link;
         }
 
-        // Even a link that opens no chat has the token, because that identifies the text at the provider.
-        let secret = token.reveal();
-        if let Some((path, anchor)) = admin_page {
-            format!("{path}{secret}{anchor}")
-        } else if links_to_chat(delivery) {
-            format!("r/{secret}")
-        } else if is_test {
-            format!("?test={secret}")
-        } else {
-            format!("?{secret}")
+        // No one can reply to a sender that's a name instead of a number.
+        let accepts_replies = self.sms.kind() != SenderKind::OneWay;
+        let offers_commands = delivery.kind.is_urgent() && accepts_replies;
+        let country = settings.country.unwrap_or(self.options.default_country);
+        delivery.facts.text_ending(&link, offers_commands, country)
+    }
+
+    fn render_single(&self, delivery: &Delivery, input: ComposeInput<'_>, opens_chat: bool) -> RenderedBody {
+        // A customer with no name is known by their first words.
+        let label = delivery.facts.label();
+        let customer_name = label.as_deref().or(input.customer_name);
+
+        self.render(&ComposeInput { customer_name, ..input }, opens_chat)
+    }
+
+    fn render_bundle(
+        &self,
+        delivery: &Delivery,
+        bundle: &BundleSummary,
+        input: ComposeInput<'_>,
+        opens_chat: bool,
+    ) -> RenderedBody {
+        let is_urgent = delivery.kind.is_urgent();
+
+        // Quoting what customers wrote takes one more segment than listing their names.
+        let has_quotes = bundle.has_quotes || is_urgent;
+        let max_length = input.max_length.min(MaxLength::segments(SUMMARY_SEGMENTS + u32::from(has_quotes)));
+
+        // Quote the latest urgent message: earlier ones may be spam meant to hide it.
+        let customer_name = if is_urgent { bundle.latest.0.as_deref() } else { None };
+        let preview = if is_urgent { bundle.urgent_preview() } else { bundle.names.join(", ") };
+
+        let kind = delivery.kind;
+        let input = ComposeInput {
+            kind,
+            bundle: Some(bundle),
+            max_length,
+            customer_name,
+            preview: &preview,
+            ..input
+        };
+        self.render(&input, opens_chat)
+    }
+
+    fn render(&self, input: &ComposeInput<'_>, opens_chat: bool) -> RenderedBody {
+        match self.channel() {
+            Channel::Sms => SmsText::compose(input).into(),
+            Channel::Email => EmailText::notice(input, opens_chat).into(),
+            Channel::Push => PushText::notice(input).into(),
+            Channel::Voice => CallScript::notice(input, self.provider.call_capability()).into(),
         }
     }
 
@@ -201,6 +205,38 @@ impl Engine {
             link_expires_at: self.clock().now().plus(link_ttl),
             chat_number: None,
         }
+    }
+}
+
+/// The admin panel path that a notice links to.
+fn link_path(delivery: &Delivery, summary: Option<&BundleSummary>, token: &LinkToken) -> String {
+    if delivery.is_push() {
+        return push_path(delivery, summary);
+    }
+
+    // Even a link that opens no chat has the token, because that identifies the text at the provider.
+    let secret = token.reveal();
+    if let Some((path, anchor)) = delivery.kind.rules().admin_page {
+        format!("{path}{secret}{anchor}")
+    } else if links_to_chat(delivery) {
+        format!("r/{secret}")
+    } else if delivery.kind == NoticeKind::Test {
+        format!("?test={secret}")
+    } else {
+        format!("?{secret}")
+    }
+}
+
+/// Push devices are logged in, so their links need no token.
+fn push_path(delivery: &Delivery, summary: Option<&BundleSummary>) -> String {
+    if let Some((path, anchor)) = delivery.kind.rules().admin_page {
+        return format!("{}{anchor}", path.trim_end_matches('?'));
+    }
+
+    match delivery.conversation_id {
+        Some(chat) if summary.is_none() => format!("inbox/{chat}"),
+        _ if delivery.kind == NoticeKind::Test => "phone".to_owned(),
+        _ => "inbox".to_owned(),
     }
 }
 
