@@ -5,6 +5,7 @@ pub mod auto_assignment;
 pub(crate) mod escalation;
 pub mod failover;
 mod group;
+pub mod office_cover;
 pub mod on_call;
 pub mod preview;
 mod skip_cause;

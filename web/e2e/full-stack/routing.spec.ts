@@ -79,4 +79,11 @@ test("office staff are shown as notified first while the business is open", asyn
 
   await page.getByRole("link", { name: "Live Chat" }).first().click();
   await expect(page.getByRole("list", { name: "On call" })).toContainText("Chats go to Ana");
+
+  await page.getByRole("button", { name: "Chats go to Ana" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Add time off" }).click();
+  const timeOff = page.getByRole("dialog", { name: "Time off" });
+  await timeOff.getByLabel("Teammate").selectOption({ label: "Ana" });
+  await timeOff.getByRole("button", { name: "Save" }).click();
+  await expect(timeOff).toContainText("so the person on call gets chats during business hours.");
 });

@@ -69,14 +69,16 @@ pub fn plan<'a>(
         }];
     }
 
-    let is_texted =
-        |person: &Recipient| matches!(decide(notice, settings, person, now), Disposition::Send { .. });
-    let steps = EscalationSteps::for_notice(notice, settings, recipients, &is_texted, now);
+    let texted_at = |person: &Recipient| match decide(notice, settings, person, now) {
+        Disposition::Send { not_before, .. } => Some(not_before),
+        Disposition::Suppress(_) => None,
+    };
+    let steps = EscalationSteps::for_notice(notice, settings, recipients, &texted_at, now);
 
     let mut phones = HashSet::new();
     let planned = listed.into_iter().map(|recipient| {
         // For someone who wouldn't be texted anyway, the log gives that reason instead of routing.
-        let skip_reason = if is_texted(recipient) { steps.skip_reason(recipient) } else { None };
+        let skip_reason = if texted_at(recipient).is_some() { steps.skip_reason(recipient) } else { None };
         // They may have left the business, so even a test has to be addressed to them.
         let is_stopped_teammate = recipient.user_id.is_some() && !recipient.may_be_notified();
         let disposition = match skip_reason {

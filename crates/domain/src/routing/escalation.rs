@@ -23,6 +23,9 @@ enum Step {
     Unrouted,
 }
 
+/// When a recipient would get the notice if it were routed to them, or `None` if they wouldn't.
+pub(crate) type TextedAt<'a> = dyn Fn(&Recipient) -> Option<Timestamp> + 'a;
+
 /// The people at [`Step::OnCall`].
 enum FirstStep<'a> {
     /// There are no groups, or everyone in the rotation is away.
@@ -38,18 +41,32 @@ impl<'a> FirstStep<'a> {
         group: &Group,
         settings: &NotificationSettings,
         recipients: &'a [Recipient],
-        is_texted: &dyn Fn(&Recipient) -> bool,
+        texted_at: &TextedAt<'_>,
         now: Timestamp,
     ) -> Self {
-        let office = group.office_at(settings.opening_hours.as_ref(), recipients, now);
-        if office.iter().any(|person| !person.is_sms_unreachable() && is_texted(person)) {
-            return Self::Office(office);
+        let rotation = Rotation::for_group(group, recipients, settings);
+        let on_call = rotation.as_ref().and_then(|rotation| rotation.at(now).recipient);
+
+        // A chat that quiet hours would hold until opening time is the office's, not the night shift's.
+        let hours = settings.opening_hours.as_ref();
+        let is_open = |at| hours.is_some_and(|hours| hours.is_open(at));
+        let read_at = if is_open(now) { now } else { on_call.and_then(texted_at).unwrap_or(now) };
+
+        let office = group.office_at(hours, recipients, read_at);
+        let would_be_reached = |person: &&Recipient| {
+            let is_in_time = texted_at(person).is_some_and(|at| is_open(now) || is_open(at));
+            is_in_time && !person.is_away(now) && !person.is_sms_unreachable()
+        };
+        if office.iter().any(would_be_reached) {
+            // Before opening, leave out anyone who would be texted at home.
+            let is_at_work = |person: &&Recipient| is_open(now) || would_be_reached(person);
+            return Self::Office(office.into_iter().filter(is_at_work).collect());
         }
 
-        match Rotation::for_group(group, recipients, settings) {
-            Some(rotation) => rotation.at(now).recipient.map_or(Self::NoOne, Self::OnCall),
-            None => Self::Members(group.members_among(recipients)),
+        if rotation.is_none() {
+            return Self::Members(group.members_among(recipients));
         }
+        on_call.map_or(Self::NoOne, Self::OnCall)
     }
 
     fn includes(&self, person: &Recipient) -> bool {
@@ -74,14 +91,14 @@ pub(crate) struct EscalationSteps<'a> {
 }
 
 impl<'a> EscalationSteps<'a> {
-    /// `is_texted` reports whether a recipient would get the notice if it were routed to them.
     pub(crate) fn for_notice(
         notice: &Notice,
         settings: &NotificationSettings,
         recipients: &'a [Recipient],
-        is_texted: &dyn Fn(&Recipient) -> bool,
+        texted_at: &TextedAt<'_>,
         now: Timestamp,
     ) -> Self {
+        let is_texted = |person: &Recipient| texted_at(person).is_some();
         let handler = recipients.iter().find(|person| notice.is_handled_by(person));
         let mut steps = Self {
             handler,
@@ -98,7 +115,7 @@ impl<'a> EscalationSteps<'a> {
 
         let group = settings.routing.group(notice.group);
         if let Some(group) = group {
-            steps.first = FirstStep::for_group(group, settings, recipients, is_texted, now);
+            steps.first = FirstStep::for_group(group, settings, recipients, texted_at, now);
         }
 
         // The others may have become unreachable since the pass. Its own alert is still only for them.

@@ -62,17 +62,37 @@ impl Group {
         find_all(self.office(), recipients)
     }
 
-    /// The people in the office who are working at `now`. If there are none, the person on call is notified.
+    /// The people in the office who are working at `now`, or their substitutes. If there are none, the person on call
+    /// is notified.
     pub fn office_at<'a>(
         &self,
         hours: Option<&BusinessHours>,
         recipients: &'a [Recipient],
         now: Timestamp,
     ) -> Vec<&'a Recipient> {
-        let mut working = self.office_among(recipients);
-
         // Elsewhere, a business without hours is always open. Here, that would send the office night emergencies.
-        working.retain(|person| !person.is_away(now) && hours.is_some_and(|hours| hours.is_open(now)));
+        if !hours.is_some_and(|hours| hours.is_open(now)) {
+            return Vec::new();
+        }
+
+        let members = self.office_among(recipients).into_iter();
+        let mut working: Vec<_> =
+            members.filter_map(|person| person.or_substitute(recipients, now)).collect();
+
+        let mut seen = HashSet::new();
+        working.retain(|person| seen.insert(person.id));
+        working
+    }
+
+    /// Like [`Self::office_at`], without those whom texts don't reach. A landline can still take calls.
+    pub fn textable_office_at<'a>(
+        &self,
+        hours: Option<&BusinessHours>,
+        recipients: &'a [Recipient],
+        now: Timestamp,
+    ) -> Vec<&'a Recipient> {
+        let mut working = self.office_at(hours, recipients, now);
+        working.retain(|person| person.is_textable() && !person.is_sms_unreachable());
         working
     }
 

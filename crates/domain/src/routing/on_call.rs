@@ -32,8 +32,8 @@ pub struct Rotation<'a> {
     members: Vec<&'a Recipient>,
     recipients: &'a [Recipient],
     zone: TimeZone,
-    /// Whether the group's office takes the chats during business hours.
-    is_after_hours_only: bool,
+    /// The people who take the chats during business hours.
+    office: Vec<&'a Recipient>,
 }
 
 impl<'a> Rotation<'a> {
@@ -46,9 +46,9 @@ impl<'a> Rotation<'a> {
         let turns = group.turns?;
         let members = Some(group.members_among(recipients)).filter(|members| !members.is_empty())?;
 
-        let is_after_hours_only =
-            settings.opening_hours.is_some() && !group.office_among(recipients).is_empty();
-        Some(Self { turns, members, recipients, zone: settings.local_time_zone(), is_after_hours_only })
+        let office =
+            if settings.opening_hours.is_some() { group.office_among(recipients) } else { Vec::new() };
+        Some(Self { turns, members, recipients, zone: settings.local_time_zone(), office })
     }
 
     /// Who is on call from `now` until the next possible change.
@@ -59,7 +59,7 @@ impl<'a> Rotation<'a> {
         let slot = usize::try_from(shift_index.rem_euclid(count.try_into().unwrap_or(1))).unwrap_or(0);
         let scheduled = self.members[slot];
         let mut in_order = self.members.iter().cycle().skip(slot).take(count);
-        let recipient = in_order.find_map(|member| self.resolve_substitute(member, now));
+        let recipient = in_order.find_map(|member| member.or_substitute(self.recipients, now));
         let time_off = self.recipients.iter().flat_map(|person| &person.time_off);
         let edges = time_off.flat_map(|entry| [entry.from, entry.until]).filter(|at| *at > now);
         let covering_for =
@@ -119,7 +119,9 @@ impl<'a> Rotation<'a> {
             Some((id, message))
         });
 
-        let duty = if self.is_after_hours_only { "on after hours" } else { "on" };
+        let is_office_staffed =
+            self.office.iter().any(|person| person.or_substitute(self.recipients, now).is_some());
+        let duty = if is_office_staffed { "on after hours" } else { "on" };
         let takeover = format!("you're {duty} {}{}", until(next), then.unwrap_or_default());
         relieved.into_iter().chain([(new.id, takeover)]).collect()
     }
@@ -178,17 +180,5 @@ impl<'a> Rotation<'a> {
             .into_iter()
             .map(|(to, message, last)| (to, message + &last.map(more).unwrap_or_default()))
             .collect()
-    }
-
-    /// Returns the person, or their substitute if they're away. The most recently entered time off wins.
-    fn resolve_substitute(&self, person: &'a Recipient, now: Timestamp) -> Option<&'a Recipient> {
-        let substitute_for = |away: &&'a Recipient| {
-            let named = away.time_off_at(now).filter(|entry| entry.substitute.is_some());
-            let id = named.max_by_key(|entry| entry.id)?.substitute?;
-            self.recipients.iter().find(|other| other.id == id)
-        };
-        // Bound the chain, since substitutes can form a cycle.
-        let mut chain = std::iter::successors(Some(person), substitute_for).take(self.recipients.len());
-        chain.find(|person| !person.is_away(now))
     }
 }

@@ -3,6 +3,7 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::auto_assignment::{AvailableAgent, UnclaimedChat};
+use super::office_cover::TimeOffChange;
 use super::on_call::Rotation;
 use super::preview::{PreviewInput, preview_routing};
 use super::*;
@@ -11,6 +12,7 @@ use crate::incoming_calls::person_to_ring;
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::recipients::tests::{NOW, recipient, time_off};
 use crate::notices::recipients::{Disposition, Notice, plan};
+use crate::phone::Country;
 use crate::settings::NotificationSettings;
 use crate::team::recipient::{DisabledReason, RecipientRole};
 use crate::team::time_off::TimeOff;
@@ -130,6 +132,72 @@ fn office_takes_the_first_step_only_while_open_and_reachable() {
     people[2].time_off.clear();
     settings.opening_hours = None;
     assert!(burst(&settings, &people).starts_with(on_call_first), "no business hours");
+}
+
+#[test]
+fn substitute_takes_an_office_members_chats_and_calls() {
+    let (settings, mut people) = with_office();
+    let substitute = Some(people[0].id);
+    people[2].time_off.push(TimeOff { substitute, ..time_off(NOW, at("2027-01-01T00:00:00Z")) });
+
+    assert!(notified(&settings, &people, "A new tap").starts_with("0 Ana, 5"));
+    assert_eq!(person_to_ring(&settings, &people, None, at(SUNDAY_NIGHT)).unwrap().name, "Ana");
+}
+
+#[test]
+fn whoever_gains_or_loses_office_hours_is_told_once() {
+    let (mut settings, working) = with_office();
+    let now = at(SUNDAY_NIGHT);
+    let told = |settings: &NotificationSettings, before: &[Recipient], after: &[Recipient]| {
+        let clock = settings.clock(Country::US, now);
+        let change = TimeOffChange { before, after };
+        let messages = change.office_messages(&settings.routing.groups[0], settings, &clock, now);
+        let name = |id| &working.iter().find(|person| person.id == id).unwrap().name;
+        messages.into_iter().map(|(to, text)| format!("{}: {text}", name(to))).collect::<Vec<_>>()
+    };
+    let away = |substitute, from, until| {
+        let mut people = working.clone();
+        people[2].time_off.push(TimeOff { substitute, ..time_off(at(from), at(until)) });
+        people
+    };
+
+    let covered = away(Some(working[0].id), SUNDAY_NIGHT, "2026-12-27T12:00:00Z");
+    let period = "Ben during business hours until Sun 1:00 PM.";
+    assert_eq!(told(&settings, &working, &covered), [format!("Ana: you're covering for {period}")]);
+    assert_eq!(told(&settings, &covered, &working), [format!("Ana: you're no longer covering for {period}")]);
+    assert!(told(&settings, &covered, &covered).is_empty());
+
+    let uncovered = away(None, SUNDAY_NIGHT, "2026-12-27T12:00:00Z");
+    assert_eq!(told(&settings, &working, &uncovered), [format!("Sam: you're covering for {period}")]);
+
+    let while_closed = away(None, "2026-12-28T00:00:00Z", "2026-12-30T00:00:00Z");
+    assert!(told(&settings, &working, &while_closed).is_empty());
+
+    settings.routing.groups[0].office = Some(vec![working[2].id, working[0].id]);
+    assert!(told(&settings, &working, &uncovered).is_empty(), "Ana is still in the office");
+    assert!(told(&settings, &working, &covered).is_empty(), "Ana gets these chats already");
+}
+
+#[test]
+fn chat_held_until_opening_time_goes_to_the_office() {
+    let (mut settings, people) = with_office();
+    let first_for = |settings: &_, kind| {
+        let planned =
+            plan(&Notice::new(NoticeKind::Chat(kind)), settings, &people, at("2026-12-26T23:00:00Z"));
+        let sent = planned.iter().find(|to| matches!(to.disposition, Disposition::Send { .. }));
+        sent.unwrap().recipient.unwrap().name.clone()
+    };
+    let quiet_until = |end: &str| {
+        let weekly = json!({ "saturday": [{ "from": "22:00", "to": end }] });
+        serde_json::from_value(json!({ "time_zone": "UTC", "weekly": weekly })).unwrap()
+    };
+
+    settings.quiet_hours = quiet_until("24:00");
+    assert_eq!(first_for(&settings, NoticeType::OfflineHours), "Ben");
+    assert_eq!(first_for(&settings, NoticeType::UrgentChat), "Sam", "an emergency isn't held");
+
+    settings.quiet_hours = quiet_until("23:30");
+    assert_eq!(first_for(&settings, NoticeType::OfflineHours), "Sam", "it's still after hours then");
 }
 
 #[test]

@@ -60,7 +60,8 @@ impl ShiftView {
 #[schema(as = OfficeShift)]
 pub(crate) struct OfficeShiftView {
     group_id: GroupId,
-    /// The group's `business_hours_members`, except those who are away.
+    /// The group's `business_hours_members` who can be texted. Anyone who is away is left out, or replaced by
+    /// their substitute.
     recipients: Vec<NamedRecipient>,
     /// Closing time. Null if the business doesn't close.
     until: Option<Timestamp>,
@@ -72,7 +73,7 @@ impl OfficeShiftView {
         let hours = settings.opening_hours.as_ref();
         let shifts = settings.routing.groups.iter().map(|group| Self {
             group_id: group.id,
-            recipients: group.office_at(hours, recipients, at).into_iter().map(Into::into).collect(),
+            recipients: group.textable_office_at(hours, recipients, at).into_iter().map(Into::into).collect(),
             until: hours.and_then(|hours| hours.next_change(at)),
         });
         shifts.filter(|shift| !shift.recipients.is_empty()).collect()

@@ -6,6 +6,7 @@ use std::time::Duration;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::Country;
 use deskbell_domain::routing::Group;
+use deskbell_domain::routing::office_cover::TimeOffChange;
 use deskbell_domain::routing::on_call::Rotation;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
@@ -46,7 +47,9 @@ impl ShiftRow {
             group_id: group.id,
             on_call: shift.recipient.map(|person| person.id),
             until: shift.until,
-            is_office_first: !group.office_at(settings.opening_hours.as_ref(), people, now).is_empty(),
+            is_office_first: !group
+                .textable_office_at(settings.opening_hours.as_ref(), people, now)
+                .is_empty(),
         })
     }
 
@@ -134,7 +137,15 @@ pub(crate) async fn notify_substitutes(
         let rotation = |people| Rotation::for_group(group, people, settings);
         let Some((old, new)) = rotation(before).zip(rotation(people)) else { continue };
         let name = if settings.routing.groups.len() > 1 { Some(&*group.name) } else { None };
-        let updates = new.schedule_change_messages(&old, name, &settings.clock(default_country, now), now);
+        let local_clock = settings.clock(default_country, now);
+        let mut updates = new.schedule_change_messages(&old, name, &local_clock, now);
+        updates.extend(TimeOffChange { before, after: people }.office_messages(
+            group,
+            settings,
+            &local_clock,
+            now,
+        ));
+
         for (to, body) in updates {
             if author.is_none_or(|author| author.id != to) {
                 planned.extend(setup.planner(clock).system_notice(NoticeKind::OnCall, to, &body));

@@ -10,7 +10,7 @@ import { useForm } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { hasStarted, type NamedRecipient, type OnCall } from "./shifts.ts";
-import { describeCover, SHIFT_TOAST_MS } from "./strings.ts";
+import { describeCover, describeOffice, SHIFT_TOAST_MS } from "./strings.ts";
 import { UnlinkedAccountNotice } from "./unlinked-account-notice.tsx";
 import { type OnCallSchedule, useAddTimeOff, useRemoveTimeOff } from "./use-schedule.ts";
 
@@ -77,8 +77,12 @@ function CoverShiftForm({
     ),
   );
 
+  const group = schedule.groups.find(({ id }) => id === onCall.shift.group_id);
+  const office = group && describeOffice(group, schedule);
+
   return (
     <form {...form} className="stack">
+      {office && <p>{office}</p>}
       <TextField
         label={`Until${clock.zoneSuffix(now)}`}
         hint={onCall.shift.recipient && `${from.name} will be marked as away until then.`}

@@ -43,6 +43,9 @@ export default function OnCallList() {
 
             const isMine = ownRecipient !== undefined && onCall.shift.recipient?.id === ownRecipient.id;
             const office = findOfficeShift(schedule.office, group, now);
+            const isInOffice = office?.recipients.some(({ id }) => id === ownRecipient?.id) ?? false;
+            const hasDuty = isMine || isInOffice;
+            const coverLabel = office ? "Cover after hours" : "Cover shift";
             return (
               <li key={group.id} className={`${styles.onCall} flush`}>
                 <button
@@ -59,8 +62,8 @@ export default function OnCallList() {
                     <OnCallLabel onCall={onCall} isMine={isMine} schedule={schedule} />
                   )}
                 </button>
-                <Button variant="quiet" onClick={() => setDialog(isMine ? "away" : onCall)}>
-                  {isMine ? "Add time off" : "Cover shift"}
+                <Button variant="quiet" onClick={() => setDialog(hasDuty ? "away" : onCall)}>
+                  {hasDuty ? "Add time off" : coverLabel}
                   {groups.length > 1 && <span className="unseen"> ({group.name})</span>}
                 </Button>
               </li>

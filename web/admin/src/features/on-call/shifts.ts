@@ -39,6 +39,15 @@ export function findOfficeShift(
   return office.find(({ group_id, until }) => group_id === group.id && (!until || Date.parse(until) > now));
 }
 
+/** The people who are notified during business hours, if this recipient is one of them. */
+export function findOffice(
+  recipientId: string,
+  { groups, hasBusinessHours }: { groups: readonly Group[]; hasBusinessHours: boolean },
+): readonly string[] | undefined {
+  const group = groups.find((group) => group.business_hours_members?.includes(recipientId));
+  return hasBusinessHours ? group?.business_hours_members : undefined;
+}
+
 export function overlaps(a: Span, b: Span): boolean {
   return Date.parse(a.from) < Date.parse(b.until) && Date.parse(b.from) < Date.parse(a.until);
 }

@@ -1,17 +1,23 @@
 /** Formats shifts for display. */
 import { DAY_MS } from "@deskbell/core/time/calendar.ts";
-import { changedShifts, type Group, hasStarted, type Shift, type TimeOff } from "./shifts.ts";
+import {
+  changedShifts,
+  findOffice,
+  type Group,
+  hasStarted,
+  isAway,
+  type Shift,
+  type TimeOff,
+} from "./shifts.ts";
 import type { OnCallSchedule } from "./use-schedule.ts";
 
 export const SHIFT_TOAST_MS = 20_000;
 const MAX_LISTED_SHIFTS = 3;
 
 /** When shifts change, and who's notified instead during business hours. */
-export function describeRotation(
-  group: Group,
-  { clock, recipients, hasBusinessHours }: OnCallSchedule,
-): string {
-  const { turns, members, business_hours_members: office = [] } = group;
+export function describeRotation(group: Group, schedule: OnCallSchedule): string {
+  const { turns, members } = group;
+  const { clock } = schedule;
   const sentences: string[] = [];
 
   if (turns && members.length > 1) {
@@ -19,14 +25,42 @@ export function describeRotation(
     const day = turns.every === "day" ? "day" : clock.formatWeekday(first);
     sentences.push(`Shifts change every ${day} at ${clock.formatTime(first)}.`);
   }
+  return [...sentences, describeOffice(group, schedule)].join(" ").trim();
+}
 
-  const names = office.flatMap((id) => recipients.find((person) => person.id === id)?.name ?? []);
-  if (hasBusinessHours && names.length > 0) {
-    sentences.push(
-      `During business hours, chats go to ${new Intl.ListFormat("en-US").format(names)} instead.`,
-    );
+/** Empty unless the group has an office. */
+export function describeOffice(group: Group, schedule: OnCallSchedule): string {
+  const { recipients, absences, hasBusinessHours, now } = schedule;
+  const office = (group.business_hours_members ?? []).flatMap(
+    (id) => recipients.find((person) => person.id === id) ?? [],
+  );
+  if (!hasBusinessHours || office.length === 0) {
+    return "";
   }
-  return sentences.join(" ");
+
+  const names = new Intl.ListFormat("en-US").format(office.map(({ name }) => name));
+  const current = absences.filter(
+    (timeOff) => hasStarted(timeOff, schedule) && Date.parse(timeOff.until) > now,
+  );
+  const covers = current
+    .filter(({ recipient }) => group.business_hours_members?.includes(recipient.id))
+    .map((timeOff) => `${timeOff.recipient.name} is away, so ${describeOfficeCover(timeOff, schedule)}.`);
+  return [`During business hours, chats go to ${names} instead.`, ...new Set(covers)].join(" ");
+}
+
+/** Who gets an office member's chats during their time off, as a clause. Empty for anyone else's time off. */
+export function describeOfficeCover(timeOff: TimeOff, schedule: OnCallSchedule): string {
+  const { recipient, instead } = timeOff;
+  const office = findOffice(recipient.id, schedule);
+  if (!office) {
+    return "";
+  }
+  if (instead) {
+    return `${instead.name} gets chats during business hours`;
+  }
+
+  const hasColleague = office.some((id) => id !== recipient.id && !isAway(id, timeOff, schedule.absences));
+  return `${hasColleague ? "the rest of the office" : "the person on call"} gets chats during business hours`;
 }
 
 /** Includes the time only if it differs from the usual handoff time or the shift is shorter than a day. */
@@ -125,7 +159,10 @@ export function describeTimeOffRemoval(
     return `${shift.recipient?.name ?? "no one"} (${group}${formatShiftRange(shift, { ...schedule, shifts })})`;
   });
   const more = changed.length > MAX_LISTED_SHIFTS ? ` and ${changed.length - MAX_LISTED_SHIFTS} more` : "";
-  const summary = changed.length > 0 ? `On call: ${labels.join(", ")}${more}.` : "No shifts changed.";
+  const unchanged = findOffice(recipient.id, schedule)
+    ? `${recipient.name} gets chats during business hours again.`
+    : "No shifts changed.";
+  const summary = changed.length > 0 ? `On call: ${labels.join(", ")}${more}.` : unchanged;
 
   const counterpart = absences.find(
     (other) =>

@@ -7,7 +7,7 @@ import { FormActions } from "../../ui/dialog.tsx";
 import { SelectField, TextField } from "../../ui/field.tsx";
 import { useForm, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
-import { dayBounds, isAway, type NamedRecipient } from "./shifts.ts";
+import { dayBounds, findOffice, isAway, type NamedRecipient } from "./shifts.ts";
 import { UnlinkedAccountNotice } from "./unlinked-account-notice.tsx";
 import { type OnCallSchedule, useAddTimeOff } from "./use-schedule.ts";
 
@@ -100,7 +100,9 @@ export function TimeOffForm({ schedule, onAdded, onClose }: Props) {
           {...field("instead")}
           value={instead}
         >
-          <option value="">Next in rotation</option>
+          <option value="">
+            {findOffice(who, schedule) ? "Rest of the office, or on call" : "Next in rotation"}
+          </option>
           {recipients
             .filter(({ id }) => id !== who)
             .map((person) => renderOption(person, isAwayToo(person.id) ? " (also away)" : ""))}

@@ -8,6 +8,7 @@ import { Notice } from "../../ui/notice.tsx";
 import styles from "./on-call.module.css";
 import { ShiftRow } from "./shift-row.tsx";
 import { findSwapShift, type Shift } from "./shifts.ts";
+import { describeOfficeCover } from "./strings.ts";
 import { type OnCallSchedule, useAddTimeOff } from "./use-schedule.ts";
 
 type TimeOffResult = Schemas["AbsenceAdded"];
@@ -26,6 +27,7 @@ export function TimeOffSummary({
   const swap = useAddTimeOff();
   const swapShift = swap.data ? undefined : findSwapShift(added, schedule, now);
   const changed = [...added.shifts, ...(swap.data?.shifts ?? [])];
+  const officeCover = describeOfficeCover(added.absence, schedule);
 
   // The clicked button has unmounted, so focus the summary for screen readers.
   const summary = useRef<HTMLDivElement>(null);
@@ -40,7 +42,9 @@ export function TimeOffSummary({
       <div ref={summary} className={`stack ${styles.summary}`} tabIndex={-1}>
         <p>
           {recipient.id === ownRecipient?.id ? "You're" : `${recipient.name} is`} away until{" "}
-          {clock.formatDateTime(until)}. {changed.length === 0 ? "No shifts changed." : "Updated shifts:"}
+          {clock.formatDateTime(until)}
+          {officeCover && `, so ${officeCover}`}.{" "}
+          {changed.length > 0 ? "Updated shifts:" : !officeCover && "No shifts changed."}
         </p>
         {changed.length > 0 && (
           <ul className={`lines ${styles.shifts}`}>

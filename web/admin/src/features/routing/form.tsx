@@ -1,6 +1,6 @@
 /** The routing form: one draft and one save bar for all sections. */
 
-import type { FormEvent } from "react";
+import { type FormEvent, useMemo } from "react";
 import type { SettingsModel } from "../../settings/save.ts";
 import { useVersionedSettings } from "../../settings/use-versioned-settings.tsx";
 import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
@@ -8,7 +8,7 @@ import { Notice } from "../../ui/notice.tsx";
 import { SaveBar } from "../../ui/save-bar.tsx";
 import { toast } from "../../ui/toast.tsx";
 import type { Recipient } from "../notifications/types.ts";
-import { mergeGroups } from "./merge-conflicts.ts";
+import { describeGroups, mergeGroups } from "./merge-conflicts.ts";
 import { routingResource } from "./resource.ts";
 import type { Routing, StoredRouting } from "./types.ts";
 import { type RoutingErrors, serverFieldErrors, validateRouting } from "./validation.ts";
@@ -37,7 +37,14 @@ const routingModel: SettingsModel<StoredRouting, Routing> = {
 };
 
 export function useRoutingForm(stored: StoredRouting, recipients: readonly Recipient[], readOnly: boolean) {
-  const draft = useVersionedSettings(routingModel, stored);
+  const model = useMemo<typeof routingModel>(
+    () => ({
+      ...routingModel,
+      format: (field, { groups }) => (field === "groups" ? describeGroups(groups, recipients) : undefined),
+    }),
+    [recipients],
+  );
+  const draft = useVersionedSettings(model, stored);
   const { changed, error, set } = draft;
 
   const clientErrors = validateRouting(draft.value);
