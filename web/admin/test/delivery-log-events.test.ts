@@ -129,6 +129,13 @@ describe("outcome", () => {
   });
 });
 
+it("counts a skipped text as undelivered if the chat flags it, even if someone else was notified", () => {
+  const explanation = { title: "Ben opted out.", remedy: "Ask Ben to text START.", is_routine: false };
+  const optedOut = deliveryTo("Ben", { step: "not_sent", reason: "opted_out", explanation });
+
+  expect(missedDeliveries([deliveryTo("Sam"), optedOut])).toEqual([optedOut]);
+});
+
 it("falls back to Customer for unnamed chats", () => {
   const event: LogEvent = [deliveryTo("Lena", { customer: "" })];
   expect([eventTitle(event), summarizeEvent(event, Date.parse(AT))]).toEqual([

@@ -23,9 +23,9 @@ test("event row expands to show each recipient and attempt", { tag: "@quick" }, 
   await page.goto(`${server.url}/notifications/log`);
   await expect(logRows(page)).toContainText([
     /Maria Keller.*Urgent chat · didn't reach Luis/,
-    /Tom Becker.*New chat · delivered to Dana Whitfield in 3 sec/,
+    /Tom Becker.*New chat · didn't reach Workshop phone · sent to Dana/,
     /Priya Nair.*Unanswered chat · sent to Luis/,
-    /Salma Haddad.*After-hours chat/,
+    /Salma Haddad.*After-hours chat · delivered to Dana Whitfield in 3 sec/,
     /Test.*Delivered to Dana Whitfield in 3 sec/,
   ]);
   await expect(logRows(page)).toHaveCount(5);
@@ -134,9 +134,13 @@ test("undelivered filter finds old entries", async ({ page, server, db }) => {
   });
   await page.goto(`${server.url}/notifications/log`);
   await page.getByRole("checkbox", { name: "Undelivered only" }).click();
-  await expect(logRows(page)).toHaveText([/Maria Keller/]);
+  await expect(logRows(page)).toHaveText([/Maria Keller/, /Tom Becker/]);
   await press(page, "Show more");
-  await expect(logRows(page)).toHaveText([/Maria Keller/, /Marcus Bell.*didn't reach the customer/]);
+  await expect(logRows(page)).toHaveText([
+    /Maria Keller/,
+    /Tom Becker/,
+    /Marcus Bell.*didn't reach the customer/,
+  ]);
   await expect(page.getByRole("button", { name: "Show more" })).toBeHidden();
 });
 

@@ -47,3 +47,8 @@ export function isForCustomer({ kind }: Delivery): boolean {
 export function receivesTexts({ verified, disabled_reason }: Recipient): boolean {
   return verified && !disabled_reason;
 }
+
+/** Routing, time off, and quiet hours skip people on purpose. The daily limit and opt-outs need someone's attention. */
+export function needsAttention({ explanation }: Delivery): boolean {
+  return explanation ? !explanation.is_routine : false;
+}

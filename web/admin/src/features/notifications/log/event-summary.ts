@@ -1,7 +1,15 @@
 /** Groups deliveries by event and summarizes each event's outcome. */
 
 import { formatLogTime } from "@deskbell/core/time/format.ts";
-import { deliveredAt, isCall, isEmail, isForCustomer, isPush, isUnanswered } from "../channel.ts";
+import {
+  deliveredAt,
+  isCall,
+  isEmail,
+  isForCustomer,
+  isPush,
+  isUnanswered,
+  needsAttention,
+} from "../channel.ts";
 import { NOTICE_KINDS } from "../notice-kinds.ts";
 import { scheduledSendTime } from "../scheduled-time.ts";
 import { DELIVERY_STEPS, STEP_LABELS, stepTitle } from "../strings.ts";
@@ -59,7 +67,7 @@ function relevantDeliveries(event: LogEvent): Delivery[] {
   );
 }
 
-/** Unsent deliveries count only if no one was notified. Otherwise one bad number would flag every event. */
+/** An unsent delivery counts if no one was notified, or if the chat flags it too. */
 export function missedDeliveries(event: LogEvent): Delivery[] {
   const isAnyoneNotified = event.some(countsAsNotified);
   return relevantDeliveries(event).filter((delivery) => {
@@ -73,7 +81,7 @@ export function missedDeliveries(event: LogEvent): Delivery[] {
     ) {
       return false;
     }
-    return delivery.step !== "not_sent" || !isAnyoneNotified;
+    return delivery.step !== "not_sent" || !isAnyoneNotified || needsAttention(delivery);
   });
 }
 

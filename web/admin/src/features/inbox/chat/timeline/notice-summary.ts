@@ -8,6 +8,7 @@ import {
   isPush,
   isText,
   isUnanswered,
+  needsAttention,
 } from "../../../notifications/channel.ts";
 import { deliveryHeading, describeDeliveryOutcome } from "./delivery-outcome.ts";
 
@@ -82,11 +83,8 @@ export function summarizeNotices(deliveries: readonly Delivery[]): {
   };
 }
 
-/** Routing, time off, and quiet hours skip people on purpose. The daily limit and opt-outs need someone's attention. */
 function isProblem(delivery: Delivery): boolean {
-  const { step, explanation } = delivery;
-  const needsAttention = explanation && !explanation.is_routine;
-  return !isPush(delivery) && (step === "failed" || Boolean(needsAttention));
+  return !isPush(delivery) && (delivery.step === "failed" || needsAttention(delivery));
 }
 
 /** Time until the first text was delivered. Empty if it was delayed or some recipients were notified later. */
