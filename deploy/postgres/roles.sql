@@ -44,7 +44,7 @@ GRANT SELECT, INSERT, UPDATE (
 ) ON conversations TO chat_api;
 GRANT SELECT, INSERT (
     conversation_id, seq, id, author, client_message_id, body, created_at, via, files, urgency
-) ON messages TO chat_api;
+), UPDATE (ended_wait_since) ON messages TO chat_api;
 GRANT SELECT, INSERT, UPDATE (conversation_id, seq, keep_until) ON files TO chat_api;
 GRANT SELECT, INSERT, UPDATE (lease_until, published_at), DELETE ON outbox TO chat_api;
 GRANT SELECT, DELETE ON inbox TO chat_api;

@@ -14,6 +14,7 @@ const CUSTOMER: &str = "+14155550101";
 
 e2e_tests! {
     sent_messages_leave_no_trace,
+    message_with_the_same_words_keeps_its_quotes,
 }
 
 services_e2e_tests! {
@@ -52,6 +53,22 @@ async fn sent_messages_leave_no_trace(deskbell: &mut Deployment) {
     let poll = chat.call(Method::GET, "/messages?after_seq=1", &json!({})).await;
     assert_eq!(poll.json()["removed"], json!([1]));
     assert!(ChatLink::open(&link).await.is_ok(), "the link in the notification still works");
+}
+
+async fn message_with_the_same_words_keeps_its_quotes(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    let chat = deskbell.website.start_chat(FirstMessage::new("48 Oak Ave").with_name("Ada")).await;
+    deskbell.first_text(OWNER).await;
+    chat.send("48 Oak Ave").await;
+    admin.reply_now(chat.id, "48 Oak Ave.").await;
+    let quotes = async || deskbell.database().count("attempts WHERE body LIKE '%48 Oak Ave%'").await;
+
+    for seq in [3, 2] {
+        remove(&admin, chat.id, seq).await;
+        assert_eq!(quotes().await, 1);
+    }
+    remove(&admin, chat.id, 1).await;
+    assert_eq!(quotes().await, 0);
 }
 
 async fn unsent_texts_go_out_without_the_removed_words(deskbell: &mut Deployment) {

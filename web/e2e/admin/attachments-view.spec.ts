@@ -96,7 +96,11 @@ test("unplayable recording shows an error, and agents can't remove files", async
   await expect(page.getByRole("log")).toContainText(
     "Your browser can't play this voice message. Ask the sender to type it, or call them.",
   );
-  await expect(page.getByRole("button", { name: "Options for this" })).toHaveCount(0);
+
+  await page.getByRole("button", { name: "Options for this" }).click();
+  await expect(page.getByRole("menuitem")).toHaveText(["Remove message…"]);
+  await page.getByRole("menuitem").click();
+  await expect(page.getByText("Ask an administrator", { exact: true })).toBeVisible();
 });
 
 test("delete dialog says when files are erased if backups are off", async ({ page, server, db }) => {

@@ -22,6 +22,8 @@ mod chat;
 mod event;
 mod urgency;
 
+use std::time::Duration;
+
 pub use change::{Change, Effects, Refusal, Timer, Timers};
 pub use chat::{Assignee, Chat};
 pub use event::{Claimant, Event, MessageKind, NewMessage, Teammate};
@@ -34,6 +36,9 @@ use crate::ids::TeammateId;
 use crate::notices::policy::{Occasion, WaitCheck};
 use crate::time::Timestamp;
 
+/// A reply that's removed later than this was probably meant for its customer, and is removed for privacy.
+const MISTAKE_NOTICED_WITHIN: Duration = Duration::from_mins(15);
+
 pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Result<Change, Refusal> {
     let mut change = Change::new(chat, handling, now);
     match event {
@@ -44,11 +49,15 @@ pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Re
         Event::Reply { by } => change.reply(by),
         Event::ReplyMissed { seen, request_at } => change.resume_wait(seen, request_at),
         Event::ReplyFailed { seq } => change.fail_reply(seq),
-        Event::ReplyRemoved { waiting_since } => change.remove_reply(waiting_since),
+        Event::ReplyRemoved { waiting_since, replied_at } => change.remove_reply(waiting_since, replied_at),
+        Event::FailedReplyRemoved => {
+            change.chat.undelivered_seq = 0;
+            change.effects.drops_undelivered_reply = true;
+        }
         Event::Spoke { by, seen } => change.speak(by, seen),
         Event::NoReplyNeeded { seen } => {
             change.require_seen(seen)?;
-            change.dismiss();
+            change.mark_no_reply_needed();
         }
 
         Event::MarkUrgent { customer_wrote_at } => {
@@ -161,8 +170,17 @@ impl Change {
         self.make_due();
     }
 
-    fn remove_reply(&mut self, waiting_since: Timestamp) {
+    fn remove_reply(&mut self, waiting_since: Timestamp, replied_at: Timestamp) {
         if self.chat.status == Closed || self.chat.waiting_since.is_some() {
+            return;
+        }
+
+        // A reply in the wrong chat claims it too, and an emergency can't wait to find out whether that was meant.
+        // Someone who only made a typo claims it again with their next reply, before anyone is reminded.
+        let was_a_mistake = self.now.since(replied_at) <= MISTAKE_NOTICED_WITHIN;
+        let was_first_reply = self.chat.first_reply_at == Some(replied_at);
+        if was_a_mistake && (was_first_reply || self.chat.is_urgent(self.now)) {
+            self.release(Some(waiting_since));
             return;
         }
 
@@ -230,7 +248,7 @@ impl Change {
             self.claim(by);
         }
         if self.require_seen(seen).is_ok() {
-            self.dismiss();
+            self.mark_no_reply_needed();
         }
         self.record_contact(by.person.id, seen.min(self.chat.last_seq));
     }
@@ -241,10 +259,11 @@ impl Change {
         }
         self.end_wait();
         self.effects.drops_undelivered_reply = true;
+        self.effects.settles_without_reply = true;
         self.record_contact(by, self.chat.last_seq);
     }
 
-    fn dismiss(&mut self) {
+    fn mark_no_reply_needed(&mut self) {
         if self.chat.status == Closed {
             return;
         }
@@ -255,6 +274,7 @@ impl Change {
         self.end_wait();
         self.chat.seen_by_agent = self.chat.last_seq;
         self.effects.drops_undelivered_reply = true;
+        self.effects.settles_without_reply = true;
     }
 
     fn end_wait(&mut self) {

@@ -185,7 +185,7 @@ pub(super) fn revoked_page() -> HttpResponse {
         StatusCode::GONE,
         "This link was revoked",
         "Someone on your team revoked it, or your phone number or email address changed.",
-        "Tap the link in your most recent text, or log in.",
+        "Log in to open the chat. The next text about it will have a new link.",
     )
 }
 

@@ -41,6 +41,8 @@ pub struct Effects {
     pub cancels_assignment_notice: bool,
     /// An undelivered reply was dealt with, so it isn't sent along with the next one.
     pub drops_undelivered_reply: bool,
+    /// The customer needs nothing more, even if the replies so far are removed.
+    pub settles_without_reply: bool,
     /// Moves the mark up to which staff were notified about the customer's messages.
     pub announced_seq: Option<i64>,
 }

@@ -36,7 +36,10 @@ pub enum Event {
     /// The reply that ended this wait was removed, and nothing has been written since.
     ReplyRemoved {
         waiting_since: Timestamp,
+        replied_at: Timestamp,
     },
+    /// The reply that wasn't delivered was removed, so there's nothing left to deliver.
+    FailedReplyRemoved,
     /// A teammate called the customer and spoke to them.
     Spoke {
         by: Claimant,

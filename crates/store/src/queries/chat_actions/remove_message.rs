@@ -5,6 +5,7 @@ use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::removal::{MESSAGE_REMOVED, Redactor, body_after_removal};
 use deskbell_domain::delivery::{Delivery, DeliveryState};
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{ConversationId, DeliveryId, EventId, MessageId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -58,16 +59,25 @@ pub(crate) async fn remove_message_once(
         forget_copies(conn, &message).await?;
 
         // Events go first. That waits for one that's being recorded, so that its deliveries are found next.
-        let redactor = Redactor::new(&message.body);
-        reissue_pending_events(conn, request, &redactor).await?;
-        let was_sent = redact_deliveries(conn, &message, &redactor).await?;
+        let redactor = redactor_for(conn, &message).await?;
+        if message.author == Author::Visitor {
+            reissue_pending_events(conn, request, &redactor).await?;
+        }
+        let changed = redact_deliveries(conn, &message, &redactor).await?;
+        let was_sent = changed.iter().any(has_gone_to_customer);
 
         if message.author == Author::Agent {
             reachability::schedule_check(conn, chat.id, Some(now), now).await?;
             resume_wait(conn, &chat, now).await?;
+            drop_failure(conn, &chat, &changed, now).await?;
         }
 
-        audit::write_audit(conn, request.entry).await?;
+        // Colleagues need to know whether a removed gate code got out.
+        let mut entry = request.entry.clone();
+        let was_seen = message.author == Author::Agent && chat.seen_by_visitor >= message.seq;
+        entry.detail["was_received"] = json!(was_sent || was_seen);
+        audit::write_audit(conn, &entry).await?;
+
         Ok(Some(RemovedMessage { message: removed, was_sent }))
     })
     .await
@@ -106,6 +116,15 @@ async fn forget_copies(conn: &mut Conn, message: &Message) -> QueryResult<()> {
     Ok(())
 }
 
+/// Quotes are found by their words, so one of a message that was sent twice stays until both are removed.
+async fn redactor_for(conn: &mut Conn, removed: &Message) -> QueryResult<Redactor> {
+    let twins = messages::table
+        .filter(messages::conversation_id.eq(removed.conversation_id))
+        .filter(messages::author.eq(removed.author).and(messages::body.eq(&removed.body)));
+    let has_twin: bool = diesel::select(diesel::dsl::exists(twins)).get_result(conn).await?;
+    Ok(Redactor::new(if has_twin { "" } else { &removed.body }))
+}
+
 /// The broker's copy of an event can't be edited. It's marked as consumed, and a redacted event takes its place.
 async fn reissue_pending_events(
     conn: &mut Conn,
@@ -125,8 +144,12 @@ async fn reissue_pending_events(
     Ok(())
 }
 
-/// Returns whether the message is a reply that was already texted or emailed.
-async fn redact_deliveries(conn: &mut Conn, message: &Message, redactor: &Redactor) -> QueryResult<bool> {
+/// Returns the deliveries that held the message, as they are now.
+async fn redact_deliveries(
+    conn: &mut Conn,
+    message: &Message,
+    redactor: &Redactor,
+) -> QueryResult<Vec<Delivery>> {
     let chat = message.conversation_id;
     let own = deliveries::table.filter(deliveries::conversation_id.eq(chat));
     let mut ids: Vec<DeliveryId> = own.select(deliveries::id).load(conn).await?;
@@ -137,24 +160,28 @@ async fn redact_deliveries(conn: &mut Conn, message: &Message, redactor: &Redact
     ids.extend(mentioning.select(deliveries::id).load::<DeliveryId>(conn).await?);
 
     // The lock keeps a notifier from sending one while it's being changed.
-    let mut was_sent = false;
+    let mut changed = Vec::new();
     for mut delivery in lock_deliveries(conn, ids).await? {
-        if !delivery.is_to_customer() {
-            if delivery.facts.redact(redactor) {
-                save_redacted(conn, &delivery).await?;
-            }
-        } else if unseen_replies::leave_out(conn, &mut delivery, message).await? {
-            was_sent |= !matches!(
-                delivery.state,
-                DeliveryState::Ready
-                    | DeliveryState::Suppressed
-                    | DeliveryState::Failed
-                    | DeliveryState::Undelivered
-            );
+        // Only a receipt quotes a reply. Anywhere else, the same words are the customer's.
+        let may_quote = message.author == Author::Visitor || delivery.kind == NoticeKind::ReplyReceipt;
+        let has_changed = if delivery.is_to_customer() {
+            unseen_replies::leave_out(conn, &mut delivery, message).await?
+        } else {
+            may_quote && delivery.facts.redact(redactor)
+        };
+
+        if has_changed {
             save_redacted(conn, &delivery).await?;
+            changed.push(delivery);
         }
     }
-    Ok(was_sent)
+    Ok(changed)
+}
+
+fn has_gone_to_customer(delivery: &Delivery) -> bool {
+    use DeliveryState::{Failed, Ready, Suppressed, Undelivered};
+
+    delivery.is_to_customer() && !matches!(delivery.state, Ready | Suppressed | Failed | Undelivered)
 }
 
 /// Texts that have gone out are replaced whole, since their words were transliterated and cut to fit.
@@ -187,5 +214,32 @@ async fn resume_wait(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> Qu
     // A wait resumes only once, in case someone then chooses "No reply needed".
     let used = messages::ended_wait_since.eq(None::<Timestamp>);
     diesel::update(in_chat().filter(messages::seq.eq(reply.seq))).set(used).execute(conn).await?;
-    lifecycle::apply(conn, chat, Event::ReplyRemoved { waiting_since: since }, now).await.map(drop)
+    lifecycle::apply(
+        conn,
+        chat,
+        Event::ReplyRemoved { waiting_since: since, replied_at: reply.created_at },
+        now,
+    )
+    .await
+    .map(drop)
+}
+
+/// Staff aren't asked to call about an undelivered reply that no longer exists.
+async fn drop_failure(
+    conn: &mut Conn,
+    chat: &Conversation,
+    changed: &[Delivery],
+    now: Timestamp,
+) -> QueryResult<()> {
+    let is_emptied =
+        |text: &Delivery| text.has_only_removed_replies() && text.reply_seq() == chat.undelivered_seq;
+    if !changed.iter().any(is_emptied) {
+        return Ok(());
+    }
+
+    // The mark also stands for any later reply that failed.
+    if unseen_replies::replies_after(conn, chat.id, chat.undelivered_seq).await?.is_empty() {
+        lifecycle::lock_and_apply(conn, chat.id, Event::FailedReplyRemoved, now).await?;
+    }
+    Ok(())
 }

@@ -10,7 +10,7 @@ use super::{Conn, chat_extras, conversation, handling};
 use crate::model::chat_update::ChatUpdate;
 use crate::model::conversation::Conversation;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{chat_handling, conversations, customer_contacts};
+use crate::schema::{chat_handling, conversations, customer_contacts, messages};
 use crate::statement_cache::Prepared;
 
 /// For an event that's never refused. Returns the chat's new state.
@@ -80,6 +80,11 @@ async fn save(conn: &mut Conn, id: ConversationId, before: &Chat, change: &Chang
     if change.effects.drops_undelivered_reply {
         let cleared = customer_contacts::undelivered_reason.eq(None::<&str>);
         diesel::update(customer_contacts::table.find(id)).set(cleared).execute(conn).await?;
+    }
+    if change.effects.settles_without_reply {
+        let replies = messages::conversation_id.eq(id).and(messages::ended_wait_since.is_not_null());
+        let cleared = messages::ended_wait_since.eq(None::<Timestamp>);
+        diesel::update(messages::table.filter(replies)).set(cleared).execute(conn).await?;
     }
     if before.urgent_since.is_some() && change.chat.urgent_since.is_none() && !change.effects.was_false_alarm
     {

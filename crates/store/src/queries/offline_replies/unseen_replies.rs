@@ -235,7 +235,11 @@ impl PendingReplies {
     }
 }
 
-async fn replies_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<Vec<Message>> {
+pub(crate) async fn replies_after(
+    conn: &mut Conn,
+    id: ConversationId,
+    seq: i64,
+) -> QueryResult<Vec<Message>> {
     messages::table
         .filter(messages::conversation_id.eq(id))
         .filter(messages::seq.gt(seq))

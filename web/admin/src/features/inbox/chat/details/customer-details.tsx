@@ -217,6 +217,7 @@ function DataActions({ conversation, actions, openDialog }: ChatProps) {
       <OnlineOnlyButton variant="gray" icon="link" className={styles.first} onClick={revokeLinks}>
         Revoke chat links
       </OnlineOnlyButton>
+      <small>Disables the links that were texted to your team about this chat.</small>
       {isAdmin && (
         <OnlineOnlyButton
           variant="gray"

@@ -4,11 +4,13 @@ import type { Conversation, Message, TimelineEntry } from "@deskbell/core/api/ty
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
 import { api, unwrap } from "../../../../api/client.ts";
+import { conversationQuery } from "../../../../conversations/queries.ts";
 import { useEngine } from "../../../../live/provider.tsx";
 import { ConfirmDialog } from "../../../../ui/confirm-dialog.tsx";
 import { Notice } from "../../../../ui/notice.tsx";
 import { toast } from "../../../../ui/toast.tsx";
 import { isEmail } from "../../../notifications/channel.ts";
+import { useChatActions } from "../../use-chat-actions.ts";
 import { timelineQuery } from "../timeline/timeline-query.ts";
 import styles from "./remove-message-dialog.module.css";
 
@@ -23,6 +25,7 @@ const focusMessages = () => document.querySelector<HTMLElement>("[role=log]")?.f
 export default function RemoveMessageDialog({ conversation, message, onClose }: Props) {
   const { id } = conversation;
   const engine = useEngine();
+  const actions = useChatActions();
   const queries = useQueryClient();
   const { data: timeline } = useQuery({ ...timelineQuery(id), staleTime: 0 });
 
@@ -43,11 +46,22 @@ export default function RemoveMessageDialog({ conversation, message, onClose }: 
 
     engine.dispatch({ type: "reread", conversationId: id });
     void queries.invalidateQueries({ queryKey: ["timeline", id] });
-    void queries.invalidateQueries({ queryKey: ["conversation", id] });
+
     if (was_sent && !sentAs) {
       toast({
         title: "Removed, but already sent",
         text: "The customer was just sent a copy that can't be recalled.",
+      });
+    }
+
+    // The message is gone, so a failure to read the chat again mustn't look like a failure to remove it.
+    const updated = await queries
+      .fetchQuery({ ...conversationQuery(id), staleTime: 0 })
+      .catch(() => undefined);
+    if (updated?.waiting_since && !conversation.waiting_since) {
+      toast({
+        title: "This chat needs a reply again",
+        action: { label: "No reply needed", run: () => actions.markNoReplyNeeded(updated) },
       });
     }
   };

@@ -21,6 +21,7 @@ import { buttonClass } from "../../../../ui/button.tsx";
 import { Icon } from "../../../../ui/icon.tsx";
 import { LazyBoundary, lazyImport } from "../../../../ui/lazy-import.tsx";
 import { MenuButton, type MenuEntry } from "../../../../ui/menu-button.tsx";
+import { toast } from "../../../../ui/toast.tsx";
 import { Attachments } from "../../files/attachments.tsx";
 import { OpenOverlayContext } from "../../files/file-overlays.tsx";
 import { LinkifiedText } from "./linkified-text.tsx";
@@ -193,15 +194,24 @@ function MessageBubble({ message, isContinued, conversation, thread }: MessageBu
   );
 }
 
-/** False unless the user can remove the message. */
+/** False if no one can remove the message. An agent who sees a card number learns whom to ask. */
 function useRemoveMessageEntry(message: Message): MenuEntry | false {
   const me = useMe();
   const open = use(OpenOverlayContext);
   const online = useDisabledWhenOffline();
 
-  const isAllowed = me.role === "admin" || message.user_id === me.id;
-  if (!isAllowed || message.removed || isWordlessCall(message)) {
+  if (message.removed || isWordlessCall(message)) {
     return false;
+  }
+
+  const isAllowed = me.role === "admin" || message.user_id === me.id;
+  if (!isAllowed) {
+    const text = "You can remove only your own replies. An administrator can remove any message.";
+    return {
+      icon: "trash",
+      label: "Remove message…",
+      run: () => toast({ title: "Ask an administrator", text }),
+    };
   }
   return {
     icon: "trash",
