@@ -40,12 +40,14 @@ report '.config/nextest.toml refers to a missing test or module. Update the name
 )"
 report 'Regenerate it: scripts/configuration-docs.sh > docs/configuration.md' \
   "$(scripts/configuration-docs.sh | diff --brief - docs/configuration.md)"
+report 'Regenerate it: scripts/configuration-docs.sh reference > docs/reference/settings.md' \
+  "$(scripts/configuration-docs.sh reference | diff --brief - docs/reference/settings.md)"
 report 'Describe this error code in the OpenAPI document, such as in services/admin-api/src/error_codes.md.' "$(
   grep -rhozP '(Problem|Self)::((conflict|bad_request)\(|new\(\s*StatusCode::\w+,)\s*"\K\w+' crates/http/src/problem.rs services/*-api/src |
     sort -zu | while read -rd '' name; do grep -qF "\`$name\`" web/api-client/openapi/*.json || echo "$name"; done
 )"
 report 'This page of the manual does not exist.' "$(
-  git grep --untracked -ohIP '(?<!\w/)docs/[\w-]+\.md' -- . ':!tests/releases' | sort -u |
+  git grep --untracked -ohIP '(?<!\w/)docs/[\w/-]+\.md' -- . ':!tests/releases' | sort -u |
     while read -r page; do [ -f "$page" ] || echo "$page"; done
 )"
 # Prints the paths in ARCHITECTURE.md's feature table, without extensions.

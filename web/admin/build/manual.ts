@@ -7,22 +7,28 @@ import type { Plugin } from "vite";
 const DOCS = new URL("../../../docs/", import.meta.url);
 const STYLES = ["../../tokens/tokens.css", "manual.css"].map((path) => new URL(path, import.meta.url));
 
-const markdown = new Marked(gfmHeadingId(), {
-  walkTokens(token) {
-    if (token.type === "link") {
-      token.href = token.href.replace(/^([\w-]+)\.md/, "$1.html");
-    }
-  },
-  renderer: {
-    // The rest of the repository isn't served. `false` selects the default rendering.
-    link({ href, tokens }) {
-      return href.startsWith("../") && this.parser.parseInline(tokens);
-    },
-  },
-});
+/** Links are relative to the page, which may be in a subfolder. */
+function createRenderer(page: URL): Marked {
+  const isRelative = (href: string) => !/^([a-z]+:|#|\/)/.test(href);
 
-function renderGuide(source: string): string {
-  const body = markdown.parse(source, { async: false });
+  return new Marked(gfmHeadingId(), {
+    walkTokens(token) {
+      if (token.type === "link" && isRelative(token.href)) {
+        token.href = token.href.replace(/\.md(?=#|$)/, ".html");
+      }
+    },
+    renderer: {
+      // The rest of the repository isn't served. `false` selects the default rendering.
+      link({ href, tokens }) {
+        const leavesManual = isRelative(href) && !new URL(href, page).href.startsWith(DOCS.href);
+        return leavesManual && this.parser.parseInline(tokens);
+      },
+    },
+  });
+}
+
+async function renderPage(file: URL): Promise<string> {
+  const body = createRenderer(file).parse(await readFile(file, "utf8"), { async: false });
   const title = /<h1[^>]*>(.*?)</.exec(body)?.[1] ?? "Manual";
   return `<!doctype html>
 <html lang="en">
@@ -30,8 +36,8 @@ function renderGuide(source: string): string {
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="robots" content="noindex">
 <title>${title} · Deskbell</title>
-<link rel="stylesheet" href="manual.css">
-<nav><a href="/">Deskbell</a> · <a href="README.html">All guides</a></nav>
+<link rel="stylesheet" href="/manual/manual.css">
+<nav><a href="/">Deskbell</a> · <a href="/manual/README.html">All guides</a></nav>
 <main>${body}</main>`;
 }
 
@@ -44,11 +50,11 @@ export function manual(): Plugin {
         this.emitFile({ type: "asset", fileName: `manual/${name}`, source });
 
       const images = new Set<string>();
-      for (const name of await readdir(DOCS)) {
+      for (const name of await readdir(DOCS, { recursive: true })) {
         if (!name.endsWith(".md")) {
           continue;
         }
-        const page = renderGuide(await readFile(new URL(name, DOCS), "utf8"));
+        const page = await renderPage(new URL(name, DOCS));
         emit(name.replace(/md$/, "html"), page);
         for (const [path] of page.matchAll(/(?<=src=")images\/[^"]+/g)) {
           images.add(path);
