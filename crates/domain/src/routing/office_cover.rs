@@ -1,8 +1,9 @@
-//! Tells people when an office member's time off gives them the day's chats, or takes those chats back.
+//! Tells people when they're named to cover for someone in the office, and when that's canceled.
+//!
+//! Only the named substitute is told. Who else takes over depends on the day and on other people's time off, so any
+//! dates that we sent them could turn out to be wrong.
 
 use super::Group;
-use super::on_call::Rotation;
-use crate::business::business_hours::BusinessHours;
 use crate::business::local_time::BusinessClock;
 use crate::ids::RecipientId;
 use crate::settings::NotificationSettings;
@@ -17,15 +18,8 @@ pub struct TimeOffChange<'a> {
     pub after: &'a [Recipient],
 }
 
-/// One person taking an office member's chats during their time off.
-struct Cover<'a> {
-    person: RecipientId,
-    away: &'a Recipient,
-    time_off: &'a TimeOff,
-}
-
 impl TimeOffChange<'_> {
-    /// The messages for people who gain or lose office hours in `group`.
+    /// The messages for substitutes who gain or lose office hours in `group`.
     pub fn office_messages(
         self,
         group: &Group,
@@ -33,57 +27,60 @@ impl TimeOffChange<'_> {
         clock: &BusinessClock,
         now: Timestamp,
     ) -> Vec<(RecipientId, String)> {
-        let covers_before = covers(group, settings, self.before, now);
-        let covers_after = covers(group, settings, self.after, now);
-        let is_among = |cover: &Cover<'_>, others: &[Cover<'_>]| {
-            others.iter().any(|other| (other.person, other.time_off.id) == (cover.person, cover.time_off.id))
-        };
+        if settings.opening_hours.is_none() {
+            return Vec::new();
+        }
 
+        let before = covers(group, self.before, now);
+        let after = covers(group, self.after, now);
         let has_several_groups = settings.routing.groups.len() > 1;
-        let name = if has_several_groups { format!(" ({})", group.name) } else { String::new() };
-        let describe = |Cover { away, time_off, .. }: &Cover<'_>| {
-            let start =
-                (time_off.from > now).then(|| format!(" from {}", clock.format_future(time_off.from)));
-            let end = clock.format_future(time_off.until);
-            format!("{} during business hours{} until {end}{name}.", away.name, start.unwrap_or_default())
-        };
+        let group_name = if has_several_groups { format!(" ({})", group.name) } else { String::new() };
 
-        let gained = covers_after.iter().filter(|cover| !is_among(cover, &covers_before));
-        let gained = gained.map(|cover| (cover.person, format!("you're covering for {}", describe(cover))));
+        let mut messages = Vec::new();
+        for added in after.iter().filter(|new| !before.iter().any(|old| old.time_off == new.time_off)) {
+            let start = added.start(clock, now).map(|start| format!(" from {start}")).unwrap_or_default();
+            let end = clock.format_future(added.time_off.until);
+            let text =
+                format!("you're covering for {} during business hours{start} until {end}", added.away.name);
+            messages.push((added.substitute, format!("{text}{group_name}.")));
+        }
 
-        // Someone whose cover was only replaced by another needs just the new dates.
-        let lost = covers_before.iter().filter(|cover| !is_among(cover, &covers_after));
-        let lost = lost.filter(|cover| !gained.clone().any(|(person, _)| person == cover.person));
-        let lost =
-            lost.map(|cover| (cover.person, format!("you're no longer covering for {}", describe(cover))));
-
-        gained.clone().chain(lost).collect()
+        // People change the dates by adding an entry and removing the old one. The new dates were already sent.
+        for removed in before.iter().filter(|old| !after.iter().any(|new| new.replaces(old))) {
+            let start = removed.start(clock, now).map(|start| format!(" from {start}")).unwrap_or_default();
+            let text = format!("you're no longer covering for {}{start}{group_name}.", removed.away.name);
+            messages.push((removed.substitute, text));
+        }
+        messages
     }
 }
 
-/// Who takes over at the first open moment of each office member's remaining time off.
-fn covers<'a>(
-    group: &Group,
-    settings: &NotificationSettings,
-    recipients: &'a [Recipient],
-    now: Timestamp,
-) -> Vec<Cover<'a>> {
-    let Some(hours) = &settings.opening_hours else { return Vec::new() };
-    let on_call = |at| Rotation::for_group(group, recipients, settings)?.at(at).recipient;
-
-    let cover_for = |away: &'a Recipient, time_off: &'a TimeOff| {
-        let at = first_open_moment(hours, time_off.from.max(now)).filter(|at| *at < time_off.until)?;
-        let is_office_empty = group.office_at(Some(hours), recipients, at).is_empty();
-        let person = if is_office_empty { on_call(at) } else { away.or_substitute(recipients, at) }?;
-
-        // A colleague in the office already gets these chats.
-        (!group.office().contains(&person.id)).then_some(Cover { person: person.id, away, time_off })
-    };
-
-    let office = group.office_among(recipients).into_iter();
-    office.flat_map(|away| away.time_off.iter().filter_map(move |entry| cover_for(away, entry))).collect()
+/// An office member's time off that names a substitute.
+struct Cover<'a> {
+    substitute: RecipientId,
+    away: &'a Recipient,
+    time_off: &'a TimeOff,
 }
 
-fn first_open_moment(hours: &BusinessHours, from: Timestamp) -> Option<Timestamp> {
-    if hours.is_open(from) { Some(from) } else { hours.next_change(from) }
+impl Cover<'_> {
+    /// `None` if it has started.
+    fn start(&self, clock: &BusinessClock, now: Timestamp) -> Option<String> {
+        (self.time_off.from > now).then(|| clock.format_future(self.time_off.from))
+    }
+
+    fn replaces(&self, old: &Self) -> bool {
+        let overlaps = self.time_off.from < old.time_off.until && old.time_off.from < self.time_off.until;
+        overlaps && self.substitute == old.substitute && self.away.id == old.away.id
+    }
+}
+
+/// Leaves out a substitute who works in the office, and so gets its chats anyway.
+fn covers<'a>(group: &Group, recipients: &'a [Recipient], now: Timestamp) -> Vec<Cover<'a>> {
+    let office = group.office_among(recipients).into_iter();
+    let entries = office.flat_map(|away| away.time_off.iter().map(move |time_off| (away, time_off)));
+
+    entries
+        .filter_map(|(away, time_off)| Some(Cover { substitute: time_off.substitute?, away, time_off }))
+        .filter(|cover| cover.time_off.until > now && !group.office().contains(&cover.substitute))
+        .collect()
 }

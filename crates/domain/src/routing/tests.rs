@@ -145,7 +145,7 @@ fn substitute_takes_an_office_members_chats_and_calls() {
 }
 
 #[test]
-fn whoever_gains_or_loses_office_hours_is_told_once() {
+fn substitute_is_told_when_office_cover_is_added_or_canceled() {
     let (mut settings, working) = with_office();
     let now = at(SUNDAY_NIGHT);
     let told = |settings: &NotificationSettings, before: &[Recipient], after: &[Recipient]| {
@@ -155,26 +155,30 @@ fn whoever_gains_or_loses_office_hours_is_told_once() {
         let name = |id| &working.iter().find(|person| person.id == id).unwrap().name;
         messages.into_iter().map(|(to, text)| format!("{}: {text}", name(to))).collect::<Vec<_>>()
     };
-    let away = |substitute, from, until| {
+    let with_time_off = |entries: &[(Option<RecipientId>, &str)]| {
         let mut people = working.clone();
-        people[2].time_off.push(TimeOff { substitute, ..time_off(at(from), at(until)) });
+        let entry =
+            |(substitute, until): &(_, &str)| TimeOff { substitute: *substitute, ..time_off(now, at(until)) };
+        people[2].time_off = entries.iter().map(entry).collect();
         people
     };
+    let morning = (Some(working[0].id), "2026-12-27T12:00:00Z");
+    let covered = with_time_off(&[morning]);
 
-    let covered = away(Some(working[0].id), SUNDAY_NIGHT, "2026-12-27T12:00:00Z");
-    let period = "Ben during business hours until Sun 1:00 PM.";
-    assert_eq!(told(&settings, &working, &covered), [format!("Ana: you're covering for {period}")]);
-    assert_eq!(told(&settings, &covered, &working), [format!("Ana: you're no longer covering for {period}")]);
+    assert_eq!(
+        told(&settings, &working, &covered),
+        ["Ana: you're covering for Ben during business hours until Sun 1:00 PM."]
+    );
+    assert_eq!(told(&settings, &covered, &working), ["Ana: you're no longer covering for Ben."]);
     assert!(told(&settings, &covered, &covered).is_empty());
+    assert!(told(&settings, &working, &with_time_off(&[(None, morning.1)])).is_empty(), "no one was named");
 
-    let uncovered = away(None, SUNDAY_NIGHT, "2026-12-27T12:00:00Z");
-    assert_eq!(told(&settings, &working, &uncovered), [format!("Sam: you're covering for {period}")]);
-
-    let while_closed = away(None, "2026-12-28T00:00:00Z", "2026-12-30T00:00:00Z");
-    assert!(told(&settings, &working, &while_closed).is_empty());
+    let both = with_time_off(&[morning, (morning.0, "2026-12-30T12:00:00Z")]);
+    let mut extended = both.clone();
+    extended[2].time_off.remove(0);
+    assert!(told(&settings, &both, &extended).is_empty(), "Ana still covers");
 
     settings.routing.groups[0].office = Some(vec![working[2].id, working[0].id]);
-    assert!(told(&settings, &working, &uncovered).is_empty(), "Ana is still in the office");
     assert!(told(&settings, &working, &covered).is_empty(), "Ana gets these chats already");
 }
 

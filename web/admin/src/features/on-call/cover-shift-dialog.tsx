@@ -82,7 +82,7 @@ function CoverShiftForm({
 
   return (
     <form {...form} className="stack">
-      {office && <p>{office}</p>}
+      {office && <p>You'll be on call after hours. {office}</p>}
       <TextField
         label={`Until${clock.zoneSuffix(now)}`}
         hint={onCall.shift.recipient && `${from.name} will be marked as away until then.`}

@@ -119,15 +119,18 @@ function OfficeLabel({
   const names = new Intl.ListFormat("en-US").format(office.recipients.map(nameOf));
 
   const { until } = office;
-  const next = until && findOnCall(shifts, group, Date.parse(until))?.shift.recipient;
+  const nextShift = until ? findOnCall(shifts, group, Date.parse(until))?.shift : undefined;
+  const next = nextShift?.recipient;
+  const gap = nextShift && describeCoverageGap(nextShift, schedule);
 
   return (
     <>
       Chats go to <bdi className={styles.name}>{names}</bdi>
       {until && ` until ${clock.formatUpcoming(until, now)}`}
-      {next && (
+      {nextShift && (
         <>
-          , then to <bdi>{nameOf(next)}</bdi>
+          , then to <bdi>{next ? nameOf(next) : "no one"}</bdi>
+          {gap && ` (${gap})`}
         </>
       )}
     </>
