@@ -227,7 +227,7 @@ impl DeliveryReason {
             Self::SameNumber => ("Another recipient with the same number was notified.", NOTHING),
             Self::RecipientDisabled => (
                 "This recipient was turned off because they opted out or can't receive texts.",
-                "Update the number or ask them to text START, then turn the recipient back on.",
+                "If they opted out, ask them to text START. Otherwise, update the number and turn the recipient back on.",
             ),
             Self::SwitchedOff => ("Notifications are turned off.", "Turn them on in Mobile Notifications."),
             Self::Unverified => {
