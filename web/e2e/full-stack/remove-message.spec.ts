@@ -26,7 +26,8 @@ test("a removed message disappears from the open widget, also after it was offli
   await expect(dialog).toContainText("The customer has already seen this reply.");
   await dialog.getByRole("button", { name: "Remove permanently" }).click();
   await expect(bubbles(page)).toHaveText(["My card is 4111", "(Message removed)"]);
-  await expect(page.getByRole("log")).toContainText("removed a reply that the customer had already received");
+  await expect(page.getByRole("log")).toContainText("Customer received it");
+  await expect(page.getByRole("log")).toContainText("which unassigned the chat");
   await expect(visitor.log).toContainText("(Message removed)");
   await expect(visitor.log).not.toContainText("7788");
 

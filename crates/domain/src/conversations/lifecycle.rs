@@ -49,7 +49,9 @@ pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Re
         Event::Reply { by } => change.reply(by),
         Event::ReplyMissed { seen, request_at } => change.resume_wait(seen, request_at),
         Event::ReplyFailed { seq } => change.fail_reply(seq),
-        Event::ReplyRemoved { waiting_since, replied_at } => change.remove_reply(waiting_since, replied_at),
+        Event::ReplyRemoved { waiting_since, replied_at, other_assignee } => {
+            change.remove_reply(waiting_since, replied_at, other_assignee);
+        }
         Event::FailedReplyRemoved => {
             change.chat.undelivered_seq = 0;
             change.effects.drops_undelivered_reply = true;
@@ -170,7 +172,12 @@ impl Change {
         self.make_due();
     }
 
-    fn remove_reply(&mut self, waiting_since: Timestamp, replied_at: Timestamp) {
+    fn remove_reply(
+        &mut self,
+        waiting_since: Timestamp,
+        replied_at: Timestamp,
+        other_assignee: Option<TeammateId>,
+    ) {
         if self.chat.status == Closed || self.chat.waiting_since.is_some() {
             return;
         }
@@ -180,8 +187,13 @@ impl Change {
         let was_a_mistake = self.now.since(replied_at) <= MISTAKE_NOTICED_WITHIN;
         let was_first_reply = self.chat.first_reply_at == Some(replied_at);
         if was_a_mistake && (was_first_reply || self.chat.is_urgent(self.now)) {
-            self.release(Some(waiting_since));
-            return;
+            if other_assignee.is_none() {
+                self.release(Some(waiting_since));
+                return;
+            }
+
+            // The chat was a teammate's all along, so it goes back to them.
+            self.set_handling(Handling { handler_id: other_assignee, ..self.handling });
         }
 
         self.lose_contact();

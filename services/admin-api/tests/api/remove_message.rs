@@ -43,7 +43,10 @@ async fn agents_remove_only_their_own_replies(app: TestApp) {
     let entries = admin.get("/api/v1/audit").await.ok(200)["entries"].take();
     let by_admin = entries.as_array().unwrap().iter().find(|entry| entry["detail"]["seq"] == 1).unwrap();
     assert_eq!(by_admin["actor"], "owner@example.com");
-    assert_eq!(by_admin["detail"], json!({ "seq": 1, "author": "visitor", "was_received": false }));
+    assert_eq!(
+        by_admin["detail"],
+        json!({ "seq": 1, "author": "visitor", "was_received": false, "was_unassigned": false })
+    );
 }
 
 async fn wait_resumes_only_when_no_reply_is_left(app: TestApp) {

@@ -8,7 +8,7 @@ export function describeChange(
   names: ReadonlyMap<string, string>,
 ): string {
   const actorName = names.get(actor) ?? actor;
-  const { to, was_received } = (detail ?? {}) as { to?: unknown; was_received?: unknown };
+  const { to, was_unassigned } = (detail ?? {}) as { to?: unknown; was_unassigned?: unknown };
   const targetName = typeof to === "string" ? (names.get(to) ?? to) : null;
 
   switch (action) {
@@ -66,9 +66,7 @@ export function describeChange(
     case "conversation.remove_file":
       return `${actorName} removed ${describeFile(detail)}`;
     case "conversation.remove_message":
-      return was_received
-        ? `${actorName} removed a reply that the customer had already received`
-        : `${actorName} removed a message`;
+      return `${actorName} removed a message${was_unassigned ? ", which unassigned the chat" : ""}`;
     case "conversation.mail":
       return `${actorName} emailed the transcript to ${targetName}`;
     case "conversation.revoke_links":

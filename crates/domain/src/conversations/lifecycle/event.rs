@@ -37,6 +37,8 @@ pub enum Event {
     ReplyRemoved {
         waiting_since: Timestamp,
         replied_at: Timestamp,
+        /// The assignee, unless they wrote the reply.
+        other_assignee: Option<TeammateId>,
     },
     /// The reply that wasn't delivered was removed, so there's nothing left to deliver.
     FailedReplyRemoved,

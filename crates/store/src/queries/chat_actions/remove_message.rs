@@ -2,16 +2,16 @@
 //! notification and revokes no link.
 
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::lifecycle::Event;
+use deskbell_domain::conversations::lifecycle::{Assignee, Chat, Event};
 use deskbell_domain::conversations::removal::{MESSAGE_REMOVED, Redactor, body_after_removal};
 use deskbell_domain::delivery::{Delivery, DeliveryState};
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::{ConversationId, DeliveryId, EventId, MessageId, Timestamp};
+use deskbell_domain::{ConversationId, DeliveryId, EventId, MessageId, TeammateId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use serde_json::json;
 
-use super::conversations::{conversation, erase, lifecycle};
+use super::conversations::{conversation, erase, handling, lifecycle};
 use super::notices::lock_due::lock_deliveries;
 use super::offline_replies::{reachability, unseen_replies};
 use super::{Conn, audit, events, search_index};
@@ -66,9 +66,11 @@ pub(crate) async fn remove_message_once(
         let changed = redact_deliveries(conn, &message, &redactor).await?;
         let was_sent = changed.iter().any(has_gone_to_customer);
 
+        let mut was_unassigned = false;
         if message.author == Author::Agent {
             reachability::schedule_check(conn, chat.id, Some(now), now).await?;
-            resume_wait(conn, &chat, now).await?;
+            let resumed = resume_wait(conn, &chat, now).await?;
+            was_unassigned = chat.state().assignee().is_some() && resumed.assignee().is_none();
             drop_failure(conn, &chat, &changed, now).await?;
         }
 
@@ -76,6 +78,7 @@ pub(crate) async fn remove_message_once(
         let mut entry = request.entry.clone();
         let was_seen = message.author == Author::Agent && chat.seen_by_visitor >= message.seq;
         entry.detail["was_received"] = json!(was_sent || was_seen);
+        entry.detail["was_unassigned"] = json!(was_unassigned);
         audit::write_audit(conn, &entry).await?;
 
         Ok(Some(RemovedMessage { message: removed, was_sent }))
@@ -195,7 +198,7 @@ async fn save_redacted(conn: &mut Conn, delivery: &Delivery) -> QueryResult<()> 
 }
 
 /// If the chat now ends in removed replies, the customer is again waiting as they were before the first of them.
-async fn resume_wait(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> QueryResult<()> {
+async fn resume_wait(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> QueryResult<Chat> {
     let in_chat = || messages::table.filter(messages::conversation_id.eq(chat.id));
     let latest: Vec<(Message, Option<Timestamp>)> = in_chat()
         .filter(is_written_by_person())
@@ -208,20 +211,26 @@ async fn resume_wait(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> Qu
     let mut removed =
         latest.iter().take_while(|(message, _)| message.is_removed() && message.counts_as_reply());
     let Some((reply, since)) = removed.find_map(|(reply, since)| Some((reply, (*since)?))) else {
-        return Ok(());
+        return Ok(chat.state());
     };
 
     // A wait resumes only once, in case someone then chooses "No reply needed".
     let used = messages::ended_wait_since.eq(None::<Timestamp>);
     diesel::update(in_chat().filter(messages::seq.eq(reply.seq))).set(used).execute(conn).await?;
-    lifecycle::apply(
-        conn,
-        chat,
-        Event::ReplyRemoved { waiting_since: since, replied_at: reply.created_at },
-        now,
-    )
-    .await
-    .map(drop)
+
+    let author = reply.recipient_id.map(Assignee::Recipient).or(reply.author_id.map(Assignee::User));
+    let author = teammate_id(conn, author).await?;
+    let assignee = teammate_id(conn, chat.state().assignee()).await?;
+    let other_assignee = if assignee == author { None } else { assignee };
+
+    let event = Event::ReplyRemoved { waiting_since: since, replied_at: reply.created_at, other_assignee };
+    lifecycle::apply(conn, chat, event, now).await
+}
+
+/// The same person can act through their account or their phone.
+async fn teammate_id(conn: &mut Conn, person: Option<Assignee>) -> QueryResult<Option<TeammateId>> {
+    let Some(person) = person else { return Ok(None) };
+    Ok(Some(handling::teammate(conn, person).await?.id))
 }
 
 /// Staff aren't asked to call about an undelivered reply that no longer exists.

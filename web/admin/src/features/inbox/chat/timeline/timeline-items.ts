@@ -8,10 +8,16 @@ import { getKindInfo } from "../../../notifications/notice-kinds.ts";
 
 type Rating = NonNullable<Conversation["rating"]>;
 
+/** What was recorded when a message was removed. */
+export interface Removal {
+  seq?: number;
+  was_received?: boolean;
+}
+
 export type TimelineItem =
   | { kind: "day"; key: string; at: string }
   /** `follows` is true when the message shares the previous message's author and time label. */
-  | { kind: "message"; key: string; message: Message; follows: boolean }
+  | { kind: "message"; key: string; message: Message; follows: boolean; removal?: Removal | undefined }
   | { kind: "pending"; key: string; pending: PendingReply }
   | { kind: "note"; key: string; note: Note }
   | { kind: "notices"; key: string; deliveries: readonly Delivery[] }
@@ -79,6 +85,11 @@ export function buildTimelineItems(parts: TimelineSources): readonly TimelineIte
     }
   };
 
+  const removals = entries.flatMap((entry) =>
+    entry.type === "change" && entry.action === "conversation.remove_message"
+      ? [entry.detail as Removal]
+      : [],
+  );
   for (const message of messages) {
     appendUntil(Date.parse(message.created_at));
     append(message.created_at, {
@@ -86,6 +97,7 @@ export function buildTimelineItems(parts: TimelineSources): readonly TimelineIte
       key: message.client_message_id,
       message,
       follows: follows(items.at(-1), message),
+      removal: removals.find(({ seq }) => seq === message.seq),
     });
   }
   appendUntil(Number.POSITIVE_INFINITY);

@@ -28,7 +28,7 @@ import { LinkifiedText } from "./linkified-text.tsx";
 import { summarizeDeliveries } from "./notice-summary.ts";
 import { keepSummaryInView, NotifiedTeammates } from "./notified-teammates.tsx";
 import { PendingReplyRow } from "./pending-reply.tsx";
-import type { TimelineItem } from "./timeline-items.ts";
+import type { Removal, TimelineItem } from "./timeline-items.ts";
 import styles from "./timeline-row.module.css";
 
 const PostChatTimelineEntry = lazy(lazyImport(() => import("./post-chat-timeline-entry.tsx")));
@@ -52,6 +52,7 @@ export const TimelineRow = memo(function TimelineRow({ item, isContinued, conver
       return (
         <MessageBubble
           message={item.message}
+          removal={item.removal}
           isContinued={isContinued}
           conversation={conversation}
           thread={thread}
@@ -134,12 +135,13 @@ function AutoReplyEntry({ message: { body, created_at } }: { message: Message })
 
 interface MessageBubbleProps {
   message: Message;
+  removal: Removal | undefined;
   isContinued: boolean;
   conversation: Conversation;
   thread: Thread;
 }
 
-function MessageBubble({ message, isContinued, conversation, thread }: MessageBubbleProps) {
+function MessageBubble({ message, removal, isContinued, conversation, thread }: MessageBubbleProps) {
   const me = useMe();
   const { author, agent, body, created_at, files, seq, via } = message;
   const isOutgoing = author === "agent";
@@ -151,6 +153,10 @@ function MessageBubble({ message, isContinued, conversation, thread }: MessageBu
     seq === thread.lastSeq && !message.removed && !files?.some(({ state }) => state === "coming");
   // A new reply arrives before the conversation updates, so the status may still describe the previous reply.
   const progress = conversation.last_seq >= seq ? replyStatusLabel(conversation) : "Sent";
+
+  // Whoever reads the chat later needs to know whether a removed gate code got out.
+  const fate =
+    isOutgoing && removal && (removal.was_received ? "Customer received it" : "Removed before it was seen");
 
   return (
     <div className={`${styles.message} ${isOutgoing ? styles.fromTeam : ""}`}>
@@ -182,12 +188,13 @@ function MessageBubble({ message, isContinued, conversation, thread }: MessageBu
           stored={{ chat: conversation.id, seq, at: created_at }}
         />
       )}
-      <p className={isContinued && !via ? "unseen" : styles.meta}>
+      <p className={isContinued && !via && !fate ? "unseen" : styles.meta}>
         {isOutgoing && agent?.id !== me.id && <bdi aria-hidden="true">{`${senderName} · `}</bdi>}
         <time dateTime={created_at} title={formatTimeWithSeconds(created_at)}>
           {formatTime(created_at)}
         </time>
         {wasTexted(message) && <span> · by text</span>}
+        {fate && <span> · {fate}</span>}
         {isOutgoing && hasProgress && <span> · {thread.seenByVisitor >= seq ? "Seen" : progress}</span>}
       </p>
     </div>
