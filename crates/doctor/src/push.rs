@@ -1,6 +1,7 @@
 use deskbell_push::service_name;
 use deskbell_store::Store;
 
+use crate::database_contents::query_failed;
 use crate::{Check, Doctor, Subject};
 
 impl Doctor {
@@ -13,7 +14,7 @@ impl Doctor {
 
         let failing = match store.failing_devices().await {
             Ok(failing) => failing,
-            Err(error) => return Check::warning(Subject::Push, format!("couldn't run this check ({error})")),
+            Err(error) => return query_failed(Subject::Push, &error),
         };
         let Some((device, _, name)) = failing.first() else {
             return Check::ok(Subject::Push, "no push delivery issues detected");
