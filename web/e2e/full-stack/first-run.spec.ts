@@ -1,16 +1,8 @@
 /** From an empty database to a texted reply, on a phone, with no credentials in the environment. */
 import { bubbles } from "../admin/live-chat-helpers.ts";
-import { test as base, expect, Harness } from "./harness.ts";
+import { expect } from "./harness.ts";
 import { collectErrors, expectMobileFriendly, PHONE, startChat, waitForSmsLink } from "./helpers.ts";
-
-const test = base.extend<{ newServer: Harness }>({
-  newServer: async ({ network }, use, info) => {
-    info.skip(info.project.metadata.mode !== "embedded", "Separate services use environment variables.");
-    const newServer = await Harness.start("unconfigured", network);
-    await use(newServer);
-    await newServer.stop();
-  },
-});
+import { test } from "./new-server.ts";
 
 test.use({ viewport: PHONE.viewport, timezoneId: "America/Los_Angeles" });
 
