@@ -31,7 +31,7 @@ impl Doctor {
                     Subject::Sms,
                     format!("with these settings, texts are logged but not sent because {reason}"),
                 )
-                .with_remedy("Texts are sent by sms-notifier, so run `deskbell doctor` with its settings."),
+                .with_remedy("Only sms-notifier sends texts and places calls. If these are its settings, add your Twilio account to them."),
             ],
             Ok(SmsProviderSettings::DryRun { reason }) => {
                 let check = Check::warning(Subject::Sms, format!("texts aren't sent because {reason}"));
@@ -153,7 +153,8 @@ impl Doctor {
     pub async fn check_calls(&self, store: &Store) -> Option<Check> {
         store.settings().await.ok()?.settings.routing.urgent.call_after_min?;
         match self.sms.as_ref().ok()? {
-            SmsProviderSettings::DryRun { .. } if !self.has_sms_settings => None,
+            // With separate services, only sms-notifier has the credentials. `check_sms` says so.
+            SmsProviderSettings::DryRun { .. } if self.needs_broker => None,
             SmsProviderSettings::DryRun { reason } => Some(
                 Check::warning(Subject::Calls, format!("calls can't be placed because {reason}"))
                     .with_remedy(

@@ -2,6 +2,7 @@ use std::process::Output;
 
 use deskbell_e2e::{Deployment, EVENTUALLY, Mode, SOON, Service, Setup, e2e_tests, eventually, is_ready};
 use deskbell_testkit::{TestDatabase, shared_servers};
+use serde_json::json;
 
 e2e_tests! {
     healthy_deployment_passes,
@@ -66,6 +67,19 @@ async fn restricted_database_user_gets_skipped_check_note() {
         report.contains("note  Recipients: couldn't run this check") && report.contains("deskbell migrate"),
         "{report}"
     );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn service_without_twilio_credentials_does_not_advise_turning_off_calls() {
+    let deskbell = Deployment::start(Mode::Services, Setup::standard()).await;
+    deskbell.admin().await.change_routing(|routing| routing["urgent"]["call_after_min"] = json!(0)).await;
+
+    let mut command = deskbell.command("deskbell");
+    command.arg("doctor").env_remove("TWILIO_ACCOUNT_SID").env_remove("TWILIO_AUTH_TOKEN");
+    let report = combined_output(&command.output().unwrap());
+
+    assert!(report.contains("Only sms-notifier sends texts and places calls"), "{report}");
+    assert!(!report.contains("calls can't be placed"), "{report}");
 }
 
 fn create_restricted_role(database: &TestDatabase, user: &str, password: &str) {
