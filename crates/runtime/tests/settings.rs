@@ -95,6 +95,7 @@ fn dotenv_accepts_common_syntax_variants() {
     for (input, intended) in [
         ("ADMIN_PASSWORD='pa$$word99'", "pa$$word99"),
         ("ADMIN_PASSWORD='Sun$hine #2027'\r", "Sun$hine #2027"),
+        ("BUSINESS_NAME=x\rADMIN_PASSWORD='pa$sword9'\r", "pa$sword9"),
         ("ADMIN_PASSWORD = \"it's a secret\" # the owner's", "it's a secret"),
         ("ADMIN_PASSWORD=it's a secret # the owner's", "it's a secret"),
         (

@@ -78,6 +78,8 @@ fn parse_problem(file: &SettingsFile, error: &Error) -> SettingProblem {
 /// Whether another parser would substitute a variable or see a comment.
 fn is_ambiguous(entry: &Entry, text: &str) -> bool {
     let line = usize::try_from(entry.line).unwrap_or_default().saturating_sub(1);
+    // The parser also counts a lone carriage return as a line end.
+    let text = text.replace("\r\n", "\n").replace('\r', "\n");
     let raw = text.lines().nth(line).and_then(|line| line.split_once('=')).map_or("", |(_, value)| value);
     match raw.trim_start().chars().next() {
         Some('\'') => false,
