@@ -60,7 +60,7 @@ export default function RemoveMessageDialog({ conversation, message, onClose }: 
       .catch(() => undefined);
     if (updated?.waiting_since && !conversation.waiting_since) {
       toast({
-        title: "This chat needs a reply again",
+        title: "Needs a reply again",
         action: { label: "No reply needed", run: () => actions.markNoReplyNeeded(updated) },
       });
     }
