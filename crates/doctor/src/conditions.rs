@@ -64,6 +64,7 @@ impl Snapshot {
             setup::texting_not_set_up,
             texting::unconfirmed_texts,
             servers::failed_events,
+            servers::failed_ping,
             setup::terms_missing,
             setup::calls_diverted,
             setup::email_settings_missing,

@@ -307,6 +307,12 @@ async fn heartbeat_url_is_tested_and_pinged_only_while_healthy() {
     assert!(!admin.get("/api/v1/audit").await.to_string().contains("/hook"));
     wait_until("the monitor is pinged", SOON, async || monitor.requests().len() > 3).await;
 
+    monitor.queue_statuses([Some(410); 10]);
+    let is_reported =
+        async || admin.get("/api/v1/health").await.to_string().contains("The monitor returned 410");
+    wait_until("Health shows the failed ping", SOON, is_reported).await;
+    wait_until("a good ping clears it", SOON, async || !is_reported().await).await;
+
     // A restart makes the self-check see the chat's URL working.
     deskbell.terminate(Service::AdminApi);
     deskbell.start_all().await;

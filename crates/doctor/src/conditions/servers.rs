@@ -176,6 +176,12 @@ fn broker_unreachable(error: impl std::fmt::Display) -> Check {
     ))
 }
 
+/// The monitor then reports an outage that nothing else here would explain.
+pub(super) fn failed_ping(snapshot: &Snapshot) -> Option<Condition> {
+    let reason = snapshot.failed_ping.as_ref()?;
+    Some(Check::warning(Subject::Alerts, "couldn't ping the heartbeat URL").with_remedy(reason).into())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

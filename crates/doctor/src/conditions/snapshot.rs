@@ -27,6 +27,7 @@ pub struct Snapshot {
     /// `None` if there is no email server.
     pub email_queue: Option<Check>,
     pub(crate) failed_email: Option<FailedEmail>,
+    pub(crate) failed_ping: Option<String>,
     pub(crate) doctor: Doctor,
     pub(crate) now: Timestamp,
     pub(crate) is_damaged: bool,
@@ -63,6 +64,7 @@ impl Doctor {
         Ok(Snapshot {
             email_queue: check_email_queue(store, &notices, now).await?,
             failed_email: store.failed_email().await?,
+            failed_ping: store.failed_ping().await?,
             notices,
             doctor: self.clone(),
             now,

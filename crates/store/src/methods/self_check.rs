@@ -24,5 +24,9 @@ methods! {
     /// Once a broken sender works again, retries its texts and stops blaming the recipients' phones.
     pub change record_sender_status(is_usable: bool, now: Timestamp) -> ();
     pub read heartbeat_url() -> Option<String>;
+    /// Why the latest ping of the heartbeat URL failed.
+    pub read failed_ping() -> Option<String>;
+    /// Pass `None` for a ping that succeeded.
+    pub heartbeat record_ping_outcome(url: &str, failure: Option<String>, now: Timestamp) -> ();
     pub change set_heartbeat_url(url: Option<String>, entry: &AuditEntry) -> ();
 }

@@ -24,6 +24,8 @@ const HEARTBEAT: &str = "heartbeat";
 #[serde(default)]
 struct HeartbeatSettings {
     url: Option<String>,
+    /// Why the latest ping failed, if it did.
+    failure: Option<String>,
 }
 
 #[derive(Default, Serialize, Deserialize)]
@@ -147,6 +149,25 @@ pub(crate) async fn heartbeat_url(conn: &mut Conn) -> QueryResult<Option<String>
     Ok(settings::section::<HeartbeatSettings>(conn, HEARTBEAT).await?.0.url)
 }
 
+pub(crate) async fn failed_ping(conn: &mut Conn) -> QueryResult<Option<String>> {
+    Ok(settings::section::<HeartbeatSettings>(conn, HEARTBEAT).await?.0.failure)
+}
+
+pub(crate) async fn record_ping_outcome(
+    conn: &mut Conn,
+    url: &str,
+    failure: Option<String>,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let (stored, version) = settings::section::<HeartbeatSettings>(conn, HEARTBEAT).await?;
+    let is_current_url = stored.url.as_deref() == Some(url);
+    if is_current_url && stored.failure != failure {
+        settings::save_section(conn, HEARTBEAT, &HeartbeatSettings { failure, ..stored }, version, now)
+            .await?;
+    }
+    Ok(())
+}
+
 pub(crate) async fn set_heartbeat_url(
     conn: &mut Conn,
     url: Option<String>,
@@ -155,7 +176,8 @@ pub(crate) async fn set_heartbeat_url(
     in_transaction!(conn, async |conn| {
         settings::lock(conn).await?;
         let (_, version) = settings::section::<HeartbeatSettings>(conn, HEARTBEAT).await?;
-        settings::save_section(conn, HEARTBEAT, &HeartbeatSettings { url }, version, entry.at).await?;
+        let section = HeartbeatSettings { url, failure: None };
+        settings::save_section(conn, HEARTBEAT, &section, version, entry.at).await?;
         audit::write_audit(conn, entry).await
     })
     .await

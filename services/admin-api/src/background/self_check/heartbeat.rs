@@ -15,7 +15,10 @@ pub(super) async fn ping_if_healthy(app: &AppState) -> anyhow::Result<()> {
     if !is_chat_ready || state.has_unsent_alert || app.find_outage().await.is_some() {
         return Ok(());
     }
-    ping(app, &url).await.map_err(anyhow::Error::msg)
+
+    let result = ping(app, &url).await;
+    bounded(app.store.record_ping_outcome(&url, result.clone().err(), app.now())).await?;
+    result.map_err(anyhow::Error::msg)
 }
 
 /// The error never contains the URL, which is a secret.
