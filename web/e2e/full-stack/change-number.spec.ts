@@ -37,4 +37,5 @@ test("changing and disconnecting a number each say what will stop working", asyn
   await expect(warning).toBeHidden();
   await page.getByLabel("Twilio number").selectOption(FIRST);
   await expect(warning).toBeVisible();
+  await expect(page.getByText("Have your team save it as a contact")).toBeVisible();
 });

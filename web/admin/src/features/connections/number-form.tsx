@@ -106,7 +106,8 @@ export function NumberForm({ credentials, numbers, current, onConnect, onBack }:
       {isChange && current && (
         <Notice kind="warning">
           Texts and calls to {formatPhone(current)} will keep reaching Deskbell until you release it. Replies
-          will come from the new number.
+          will come from the new number. Have your team save it as a contact, or a silenced phone won't ring
+          for an emergency.
         </Notice>
       )}
       {formError && <Notice kind="bad">{formError}</Notice>}
