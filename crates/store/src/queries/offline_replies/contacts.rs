@@ -133,14 +133,7 @@ pub(crate) async fn has_texted_lately(
     at: Timestamp,
 ) -> QueryResult<bool> {
     let earliest = at.minus(THREAD_TIMEOUT);
-    let entered = customer_texts::chats_with_entered_number(conn, phone, earliest, default_country).await?;
-    let entered: Vec<_> = entered.iter().map(|chat| chat.id).collect();
-    let declined_at: Option<Timestamp> = customer_contacts::table
-        .filter(customer_contacts::conversation_id.eq_any(entered).or(customer_contacts::phone.eq(phone)))
-        .filter(customer_contacts::consent_sentence.eq(TextConsent::CheckboxDeclined))
-        .select(diesel::dsl::max(customer_contacts::consent_at))
-        .first(conn)
-        .await?;
+    let declined_at = last_declined_at(conn, phone, earliest, default_country).await?;
     let since = declined_at.map_or(earliest, |at| at.max(earliest));
 
     let texts = customer_contacts::table
@@ -150,6 +143,26 @@ pub(crate) async fn has_texted_lately(
         .filter(not(sql::<Bool>(&reports::is_call_sql())))
         .filter(messages::created_at.gt(since));
     diesel::select(diesel::dsl::exists(texts)).get_result(conn).await
+}
+
+/// When a consent checkbox was last left empty, in the number's own chats or one where it was entered `since` then.
+async fn last_declined_at(
+    conn: &mut Conn,
+    phone: &str,
+    since: Timestamp,
+    default_country: Country,
+) -> QueryResult<Option<Timestamp>> {
+    let entered = customer_texts::chats_with_entered_number(conn, phone, since, default_country).await?;
+    let entered: Vec<_> = entered.iter().map(|chat| chat.id).collect();
+    let declined = customer_contacts::table
+        .filter(customer_contacts::consent_sentence.eq(TextConsent::CheckboxDeclined))
+        .select(diesel::dsl::max(customer_contacts::consent_at));
+
+    // Joined by OR, these conditions make SQLite scan the table whenever `entered` is empty.
+    let where_entered: Option<Timestamp> =
+        declined.filter(customer_contacts::conversation_id.eq_any(entered)).first(conn).await?;
+    let in_own_chats = declined.filter(customer_contacts::phone.eq(phone)).first(conn).await?;
+    Ok(where_entered.max(in_own_chats))
 }
 
 /// Reformatting the same number doesn't count as replacing it.
