@@ -197,6 +197,16 @@ async fn question_about_a_refusal_offers_pass_and_ends_with_it() {
 }
 
 #[tokio::test]
+async fn pass_is_not_offered_to_someone_who_got_no_alert() {
+    let mut system = business().await;
+    announce(&mut system, ADA, BURST_PIPE).await;
+
+    let question = respond_to(&mut system, LEO, "Ada: on my way").await;
+    assert!(question.contains("who gets") && !question.contains("PASS"), "{question}");
+    assert!(respond_to(&mut system, LEO, "PASS").await.contains("nothing changed"));
+}
+
+#[tokio::test]
 async fn first_repeat_after_a_pass_rings_everyone_else() {
     let mut system = mia_has_refused().await;
     system.settings.routing.urgent.call_after_min = Some(3);

@@ -51,7 +51,9 @@ pub(super) async fn may_be_refusal(
 ) -> QueryResult<bool> {
     // A question about a mistyped command already suggests one.
     let is_about_a_message = !matches!(question.doubt, Doubt::MayBeCommand(_));
-    let likeliest = question.options.first().map(|option| &option.customer.conversation);
+    // `PASS` applies only to a chat that the sender was notified about.
+    let likeliest = question.options.first().filter(|option| option.customer.may_open);
+    let likeliest = likeliest.map(|option| &option.customer.conversation);
     let Some(chat) = likeliest.filter(|chat| is_about_a_message && chat.assignee().is_none()) else {
         return Ok(false);
     };
