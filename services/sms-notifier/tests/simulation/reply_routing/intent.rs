@@ -16,7 +16,7 @@ use rand::seq::IndexedRandom as _;
 use rand::{RngExt as _, SeedableRng as _};
 
 use self::Step::*;
-use super::owner::{Owner, Person, tags};
+use super::owner::{Owner, Person, tags, typed_number};
 use super::recording_providers::Received;
 use super::system_under_test::System;
 use super::{CUSTOMERS, EMERGENCY, MOBILES, SEEDS_PER_DATABASE, STAFF, seeds_for};
@@ -225,8 +225,7 @@ impl<'a> Day<'a> {
             Plain(who) => typed.push(self.owner.write(who, "")),
             ByName(who) => typed.push(self.owner.write(who, &format!("{}: ", details(who).0))),
             ByNumber(who) => {
-                let number = details(who).1.unwrap_or("+447400888888").replace("+44", "0");
-                typed.push(self.owner.write(who, &format!("{number}: ")));
+                typed.push(self.owner.write(who, &format!("{}: ", typed_number(details(who).1))));
             }
             ByLabel(who) => typed.push(self.owner.write(Some(who), &format!("{} ", CUSTOMERS[who].0))),
             Answer => typed.extend(self.owner.answer()),

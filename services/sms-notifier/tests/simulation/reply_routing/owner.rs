@@ -34,6 +34,11 @@ pub fn tags(text: &str) -> impl Iterator<Item = usize> {
     text.split('#').skip(1).step_by(2).filter_map(|tag| tag.parse().ok())
 }
 
+/// He makes one up for a customer who left none.
+pub fn typed_number(phone: Option<&str>) -> String {
+    phone.unwrap_or("+447400888888").replace("+44", "0")
+}
+
 fn first_named(text: &str) -> Person {
     (0..CUSTOMERS.len()).filter_map(|who| Some((text.find(CUSTOMERS[who].0)?, who))).min().map(|(_, who)| who)
 }
@@ -111,9 +116,13 @@ impl Owner {
 
         let who = self.texts[first].intended_for;
         let are_for_one_person = quoted.iter().all(|tag| self.texts[*tag].intended_for == who);
-        // Once the question has expired, no rule can tell a name that no customer has from a one-word reply.
+        // Once the question has expired, no rule can tell a name that no customer has from a one-word reply. We've told
+        // him that there's no such customer, by name or by number.
         let is_hopeless = |who: usize| {
-            let is_unknown = question.contains(&format!("no customer named \"{}\"", CUSTOMERS[who].0));
+            let addresses = [CUSTOMERS[who].0.to_owned(), typed_number(CUSTOMERS[who].1)];
+            let is_unknown = addresses
+                .iter()
+                .any(|address| question.contains(&format!("no customer named \"{address}\"")));
             is_unknown && self.texts[first].is_reported
         };
         let Some(who) = who.filter(|who| are_for_one_person && !is_hopeless(*who)) else {

@@ -250,7 +250,9 @@ impl Model {
             teammate.call = *attempt;
         }
         for index in named {
-            let is_first = self.staff[staff].notified_about.insert(index);
+            // A question repeats a name that the sender typed, even if they may not read that chat.
+            let is_question = text.contains("who gets ");
+            let is_first = !is_question && self.staff[staff].notified_about.insert(index);
             let customer = &mut self.customers[index];
             if text.contains(NOT_DELIVERED) {
                 customer.pending_replies.clear();
