@@ -129,6 +129,8 @@ async fn busy_owner_still_gets_receipts(deskbell: &mut Deployment) {
         send_sms(deskbell, OWNER, &format!("Tom: item {item}")).await;
     }
     while widget.frame_of_type("message").await["seq"] != 22 {}
-    send_sms(deskbell, OWNER, "0").await;
-    wait_for_text(deskbell, OWNER, "no question is open").await;
+
+    // The response to this is the same whether or not Tom's chat has been flagged as undelivered by now.
+    send_sms(deskbell, OWNER, "PASS").await;
+    wait_for_text(deskbell, OWNER, "only for urgent chats").await;
 }

@@ -107,6 +107,9 @@ test("chats loaded after a reconnect don't notify", async ({ page, server, db })
 const PERMISSION_PROMPT = "Get notified of new messages on this device?";
 
 async function sendReply(page: Page, text: string): Promise<void> {
+  // The prompt loads just after the first screen, and a test can reply sooner than that.
+  await expect(page.locator('[role="status"] + #content')).toBeAttached();
+
   await replyBox(page).fill(text);
   await page.getByRole("button", { name: "Send" }).click();
   await expect(page.getByRole("log")).toContainText(text);

@@ -31,10 +31,12 @@ function findClippedElements(): string[] {
 function findOverlappingText(): string[] {
   const problems = new Set<string>();
   const lines: { text: Element; left: number; top: number; right: number; bottom: number }[] = [];
+  // A chat's Latest button is meant to float over its messages.
+  const ignored = '.skip, option, textarea, button[class*="latest"]';
   const nodes = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   while (nodes.nextNode()) {
     const text = nodes.currentNode.parentElement;
-    if (!text?.checkVisibility({ visibilityProperty: true }) || text.closest(".skip, option, textarea")) {
+    if (!text?.checkVisibility({ visibilityProperty: true }) || text.closest(ignored)) {
       continue;
     }
     const range = document.createRange();
