@@ -33,9 +33,7 @@ test("chat is found by its note, assigned, and answered from a translated page o
   await assignTo(page, "Will be texted");
   const [phoneContext, phone] = await openIsolatedPage(browser, PHONE);
   const errors = collectErrors(phone);
-  await phone.goto(
-    await waitForSmsLink(harness, `assigned it to you. Text 1 to claim it. "${question.slice(0, 8)}`),
-  );
+  await phone.goto(await waitForSmsLink(harness, `assigned it to you. "${question.slice(0, 8)}`));
   await phone.getByRole("button", { name: "Open chat" }).click();
   await expect(phone.getByText("assigned to you")).toBeVisible();
   await phone.getByLabel("More").click();
