@@ -6,10 +6,15 @@ use super::field::{InputKind, is_among, readable};
 use super::payload::{Payload, short_key};
 
 const ANSWERS_MAX: usize = 500;
-const ANSWER_KEYS: &str = "answer answers response string_value value values";
-const QUESTION_KEYS: &str = "question title label column_name question/title question/text";
+const ANSWER_KEYS: &str = "answer answers response string_value value values field_value fieldValue";
+const QUESTION_KEYS: &str =
+    "question title label field_label fieldLabel column_name question/title question/text";
 /// With any other key, an object may hold something that the customer wrote.
-const UNANSWERED_KEYS: &str = "question title label column_name column_id id key name type required";
+const UNANSWERED_KEYS: &str = "question title label field_label fieldLabel field column_name column_id id field_id \
+    fieldId key name field_name fieldName type field_type fieldType required";
+const ID_KEYS: &str = "column_id name field_name fieldName id field_id fieldId key";
+/// What the customer typed after choosing "Other".
+const WRITE_IN_KEYS: &str = "other_text otherText other_value otherValue";
 /// Groups that describe the form.
 const DEFINITIONS: &str = "definition schema headers _context";
 /// Groups that the website fills in.
@@ -90,20 +95,24 @@ impl Answers {
 /// Reads an object such as `{"label": "Name", "value": "Ada"}`.
 fn question_and_answer(key: &str, node: &Payload) -> Option<Answer> {
     let answer = ANSWER_KEYS.split(' ').find_map(|key| node.get(key));
-    let label = node.text(QUESTION_KEYS);
+    // Beside a name, a `field` with no spaces is only an ID.
+    let field = node.text("field").filter(|field| field.contains(' ') || !node.has("name"));
+    let label = node.text(QUESTION_KEYS).or(field);
     let is_question = match (label, answer) {
-        (Some(_), Some(_)) => node.has("question label id") || !node.has("description answers"),
+        (Some(_), Some(_)) => {
+            node.has("question label field_label fieldLabel id") || !node.has("description answers")
+        }
         (Some(_), None) => {
             node.has("options choices checked selected")
                 || (node.has_only(UNANSWERED_KEYS) && (key.is_empty() || node.has("id")))
         }
-        (None, _) => node.has("answer string_value value") && !node.has("description"),
+        (None, _) => node.has("answer string_value value field_value fieldValue") && !node.has("description"),
     };
     if !is_question || node.has_lead_keys() {
         return None;
     }
 
-    let input_type = node.text("type").unwrap_or_default();
+    let input_type = node.text("type field_type fieldType").unwrap_or_default();
     let options = || node.items("options").chain(node.items("choices"));
     // Tally repeats each checkbox as a field of its own.
     let is_repeat = input_type == "CHECKBOXES"
@@ -112,7 +121,7 @@ fn question_and_answer(key: &str, node: &Payload) -> Option<Answer> {
         return Some(Answer::default());
     }
 
-    let id = node.text("column_id name id key").unwrap_or(key);
+    let id = node.text(ID_KEYS).unwrap_or(key);
     if node.has("checked selected") {
         let value = if node.texts().is_empty() { "" } else { "Yes" };
         return Some(Answer::new(id, label, value.to_owned(), InputKind::Checkbox));
@@ -124,7 +133,8 @@ fn question_and_answer(key: &str, node: &Payload) -> Option<Answer> {
         Some(answer) => answer.texts(),
         None => options().filter(|option| option.has("checked selected")).flat_map(Payload::texts).collect(),
     };
-    let texts: Vec<&str> = chosen.into_iter().map(|id| option_texts.remove(id).unwrap_or(id)).collect();
+    let mut texts: Vec<&str> = chosen.into_iter().map(|id| option_texts.remove(id).unwrap_or(id)).collect();
+    texts.extend(node.text(WRITE_IN_KEYS));
 
     let kind = match InputKind::from_type(input_type) {
         InputKind::Unknown if answer.is_some_and(|answer| answer.has("first")) => InputKind::Name,

@@ -45,6 +45,46 @@ fn elementor_metadata_is_left_out_in_both_modes() {
 }
 
 #[test]
+fn list_of_labels_and_answers_is_read_with_any_of_their_usual_keys() {
+    for [label, value] in [
+        ["field_label", "field_value"],
+        ["field", "value"],
+        ["fieldLabel", "fieldValue"],
+        ["field_name", "field_value"],
+        ["label", "field_value"],
+    ] {
+        for (emergency, is_urgent) in [("Yes", true), ("No", false), ("", false)] {
+            let answers =
+                [["Name", "Ann"], ["Is this an emergency?", emergency], ["Message", "Dripping tap"]];
+            let list = answers
+                .map(|[question, answer]| format!(r#"{{"{label}":"{question}","{value}":"{answer}"}}"#));
+
+            for body in [format!("[{}]", list.join(",")), format!(r#"{{"data":[{}]}}"#, list.join(","))] {
+                let lead = parse(&body);
+                assert_eq!(
+                    (lead.name.as_deref(), lead.urgency.is_some()),
+                    (Some("Ann"), is_urgent),
+                    "{body}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn hazard_is_found_beside_a_field_id_or_in_a_write_in() {
+    for answer in [
+        r#"{"field":"2","name":"Do you smell gas?","value":"Yes"}"#,
+        r#"{"field":"Do you smell gas?","name":"q2","value":"Yes"}"#,
+        r#"{"field":"q2","column_name":"Do you smell gas?","string_value":"Yes"}"#,
+        r#"{"field_label":"Problem","field_value":"Other","other_text":"I smell gas"}"#,
+    ] {
+        let lead = parse(&format!(r#"[{{"field":"Name","value":"Ann"}},{answer}]"#));
+        assert!(lead.urgency.is_some() && lead.body.contains("smell gas"), "{answer}: {}", lead.body);
+    }
+}
+
+#[test]
 fn details_are_found_and_other_fields_are_kept() {
     for (body, expected) in [
         (
