@@ -1,5 +1,5 @@
 //! Prepares a received file for storage. Photos and voice messages are rewritten, at most two at a time per
-//! process. Other files are stored as sent and never loaded into memory.
+//! process. Videos lose their metadata, and other files are stored as sent. Neither is loaded into memory.
 
 use std::fs::File;
 use std::io::{self, Read as _, Seek as _};
@@ -7,7 +7,9 @@ use std::time::Duration;
 
 use deskbell_domain::FileId;
 use deskbell_domain::conversations::files::{FileKind, FileVariant};
-use deskbell_media::{Format, HEAD_BYTES, MediaRejection, SUPPORTS_HEIC, SanitizedFile};
+use deskbell_media::{
+    Format, HEAD_BYTES, MediaRejection, SUPPORTS_HEIC, SanitizedFile, erase_video_metadata,
+};
 use deskbell_store::model::file::FileMetadata;
 use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::time::timeout;
@@ -95,6 +97,10 @@ impl Files {
             }
         }
 
+        if format.is_mp4() {
+            erase_metadata(&received.file).await?;
+        }
+
         let content = Content::AsSent { file: rewound(&received.file)?, bytes: received.bytes, media_type };
         Ok(PreparedFile { kind, content })
     }
@@ -121,6 +127,14 @@ fn classify(format: Format, hint: Option<FileKind>) -> (FileKind, &'static str) 
         }
         Format::Pdf => (FileKind::Document, "application/pdf"),
         Format::VCard => (FileKind::Document, "text/vcard"),
+    }
+}
+
+async fn erase_metadata(file: &File) -> Result<(), FileError> {
+    let mut file = file.try_clone()?;
+    match blocking(move || erase_video_metadata(&mut file)).await {
+        Err(error) if error.kind() == io::ErrorKind::InvalidData => Err(MediaRejection::Unreadable.into()),
+        result => Ok(result?),
     }
 }
 

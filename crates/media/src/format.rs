@@ -22,6 +22,11 @@ pub enum Format {
 impl Format {
     pub const HEIC: Self = Self::OtherImage("image/heic");
 
+    /// Whether it's MP4, or a relative with the same structure.
+    pub fn is_mp4(self) -> bool {
+        matches!(self, Self::Media { audio: "audio/mp4" | "audio/3gpp", .. })
+    }
+
     /// `head` is the file's first [`HEAD_BYTES`].
     pub fn identify(head: &[u8]) -> Option<Self> {
         let head = &head[..head.len().min(HEAD_BYTES)];

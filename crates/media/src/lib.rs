@@ -1,4 +1,5 @@
 //! Identifies untrusted files, and sanitizes photos and recordings by rewriting them with only their pixels or audio.
+//! Videos lose only their metadata.
 //!
 //! All functions detect the format from the content, never the name or declared type. A crafted file can make the
 //! decoders use unbounded memory and time, so servers call them only in a child process (see
@@ -6,10 +7,12 @@
 
 mod format;
 mod photo;
+mod video;
 mod voice;
 
 pub use format::{Format, HEAD_BYTES};
 pub use photo::{SUPPORTS_HEIC, sanitize_photo};
+pub use video::erase_video_metadata;
 pub use voice::sanitize_voice;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -17,7 +17,8 @@ use crate::widget::visitor_auth::VisitorAuth;
 /// Upload a file
 ///
 /// Uploads the contents of a file declared in a message's `files`. Retry until you get a response. Photos and
-/// voice messages are rewritten to remove location, time, and device metadata. Other files are stored as sent.
+/// voice messages are rewritten to remove location, time, and device metadata. MP4 and MOV files lose their
+/// location. Other files are stored as sent.
 #[utoipa::path(
     put,
     path = "/api/v1/conversations/{conversation_id}/files/{file_id}",

@@ -176,6 +176,16 @@ async fn video_audio_and_undecodable_images_are_stored_as_sent() {
 }
 
 #[tokio::test]
+async fn video_loses_its_location() {
+    let app = TestApp::on_sqlite().await;
+    let video = [MP4, b"\0\0\0\x14moov\0\0\0\x0cudta+37."].concat();
+
+    let file = start_and_upload(&app, "video", &video).await.1.json();
+    let stored = app.get(download_path(&file)).await.text;
+    assert_eq!(stored.as_bytes(), [MP4, b"\0\0\0\x14moov\0\0\0\x0cfree\0\0\0\0"].concat());
+}
+
+#[tokio::test]
 async fn first_message_can_have_a_large_video_and_an_empty_body_cancels() {
     let app = TestApp::on_sqlite().await;
     let video = [MP4, &vec![0; 80_000_000]].concat();
