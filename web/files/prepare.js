@@ -9,9 +9,10 @@
 /** @typedef {"not_a_file" | "too_large"} Refusal */
 
 export const FILES_MAX = 10;
-/** Omitting HEIC makes Safari convert those photos itself. */
+/** Omitting HEIC makes Safari convert those photos itself. iPhones ignore `audio/*` (WebKit bug 242110). */
 export const ACCEPT =
-  "image/jpeg,image/png,image/gif,image/webp,image/avif,image/tiff,video/*,audio/*,.amr,application/pdf";
+  "image/jpeg,image/png,image/gif,image/webp,image/avif,image/tiff,video/*,audio/*," +
+  ".mp3,.m4a,.aac,.wav,.ogg,.opus,.amr,application/pdf";
 /** Larger files aren't copied into memory. */
 export const BYTES_MAX = 25_000_000;
 const MEDIA_BYTES_MAX = 100_000_000;
@@ -20,7 +21,7 @@ const OTHER_IMAGE = /^(.{4}ftyp(he[iv]|avi[fs]|mif|msf)|II[*+]\0|MM\0[*+])/s;
 const AUDIO = /^(.{4}ftypM4[AB]|RIFF.{4}WAVE|#!AMR|ID3|\xff[\xe2\xe3\xf0-\xf3\xf8-\xfb])/s;
 const VIDEO_OR_AUDIO = /^(.{4}ftyp|\0.{3}(moov|mdat|wide|free|skip)|.E\xdf\xa3.{0,60}webm|OggS)/s;
 /** nginx rejects bodies over 1 MB by default. */
-const PHOTO_BYTES_MAX = 900_000;
+export const PHOTO_BYTES_MAX = 900_000;
 /** Longest side and JPEG quality, tried in turn until the photo is small enough. */
 const RESIZE_STEPS = /** @type {const} */ ([
   [2048, 0.85],

@@ -1,6 +1,6 @@
 /** Sequential upload queue. Files persist across reloads until the server has them. */
 
-import { BYTES_MAX } from "./prepare.js";
+import { BYTES_MAX, PHOTO_BYTES_MAX } from "./prepare.js";
 
 /** @typedef {import("./prepare.js").Draft} Draft */
 /**
@@ -20,7 +20,7 @@ import { BYTES_MAX } from "./prepare.js";
 const RETENTION_MS = 7 * 86_400_000;
 const RETRY_MIN_MS = 1_000;
 const RETRY_MAX_MS = 30_000;
-/** For large files. A proxy's cross-origin 413 and a file that was moved both look like a network error. */
+/** For files larger than a photo. A proxy's cross-origin 413 and a file that was moved both look like a network error. */
 const FAILURES_MAX = 5;
 /** One minute plus the transfer time at 16 kbit/s. */
 const timeoutMs = (/** @type {Blob} */ blob) => 60_000 + blob.size / 2;
@@ -51,6 +51,11 @@ export class Uploads {
       // A request made on the previous network can hang for minutes.
       this.#request?.abort();
       this.#retryMs = RETRY_MIN_MS;
+      for (const [id, { code }] of this.all) {
+        if (code === "interrupted") {
+          this.retry(id);
+        }
+      }
       void this.#send();
     });
   }
@@ -124,7 +129,9 @@ export class Uploads {
   }
 
   async #send() {
-    const upload = [...this.all.values()].filter(({ chat, state }) => chat && state === "waiting")[0];
+    const waiting = [...this.all.values()].filter(({ chat, state }) => chat && state === "waiting");
+    // A file that keeps failing mustn't hold up the others.
+    const [upload] = waiting.sort((a, b) => (a.failures ?? 0) - (b.failures ?? 0));
     if (this.#request || !upload?.chat) {
       return;
     }
@@ -147,7 +154,8 @@ export class Uploads {
     if (target && !result.status && navigator.onLine) {
       upload.failures = (upload.failures ?? 0) + 1;
     }
-    const isHopeless = !result.status && blob.size > BYTES_MAX && (upload.failures ?? 0) >= FAILURES_MAX;
+    const isHopeless =
+      !result.status && blob.size > PHOTO_BYTES_MAX && (upload.failures ?? 0) >= FAILURES_MAX;
     const outcome = isHopeless ? { state: "failed", code: "interrupted" } : classify(result);
     Object.assign(upload, outcome, { percent: 0 });
     clearTimeout(this.#timer);

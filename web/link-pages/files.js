@@ -21,7 +21,7 @@ const ERROR_MESSAGES = {
   too_large: "This file is too large. The limit is 100 MB for video and audio, and 25 MB for other files.",
   body_too_large: "It's over the server's size limit.",
   too_many_pixels: "The resolution is too high. Send a screenshot of it instead.",
-  interrupted: "The upload keeps failing. Try again, or send a shorter video.",
+  interrupted: "The file may be too large. Try again, or send a smaller one.",
   files_full: "File storage is full. Log in and check Settings > Health.",
   chat_files_full: "This chat has reached its attachment limit.",
 };

@@ -20,6 +20,7 @@ mod public_urls;
 mod push;
 mod sms_provider;
 mod twilio;
+mod upload_limit;
 
 pub use backups::check_archived_backups;
 pub use check::{Check, Status, Subject};
@@ -135,6 +136,7 @@ impl Doctor {
         checks.push(self.check_broker(&broker));
         checks.extend(self.check_settings());
         checks.extend(self.probe_public_urls().await);
+        checks.extend(self.probe_upload_limit().await);
 
         checks.extend(self.check_sms().await);
         checks.extend(self.check_calls(store).await);
@@ -258,6 +260,12 @@ impl Doctor {
     /// Reports public URLs that don't reach their service. Deskbell must be running.
     pub async fn probe_public_urls(&self) -> Vec<Check> {
         public_urls::probe_all(&self.public).await
+    }
+
+    /// Reports a proxy that rejects large attachments.
+    pub async fn probe_upload_limit(&self) -> Option<Check> {
+        self.file_location.as_ref()?;
+        upload_limit::probe(&self.public).await
     }
 
     /// Whether customers can send messages, or `None` if this server can't reach the chat's public URL.

@@ -1,10 +1,11 @@
 use std::process::Output;
 
 use deskbell_e2e::{Deployment, EVENTUALLY, Mode, SOON, Service, Setup, e2e_tests, eventually, is_ready};
-use deskbell_testkit::{TestDatabase, shared_servers};
+use deskbell_testkit::{TestDatabase, WebhookReceiver, shared_servers};
 use serde_json::json;
 
 e2e_tests! {
+    proxy_that_limits_uploads_is_reported,
     healthy_deployment_passes,
     newer_schema_is_reported,
     misdirected_public_url_is_reported,
@@ -181,4 +182,17 @@ async fn failing_migration_is_named_with_its_remedy() {
     database.execute("DROP TABLE password_resets").await;
     let report = combined_output(&deskbell.run_cli(&["doctor"]));
     assert!(report.contains("migrations are pending. Start Deskbell"), "{report}");
+}
+
+async fn proxy_that_limits_uploads_is_reported(deskbell: &mut Deployment) {
+    let finding = "rejects a 2 MB upload";
+    assert!(!combined_output(&deskbell.run_cli(&["doctor"])).contains(finding));
+
+    let proxy = WebhookReceiver::start().await;
+    // The first request is for the widget's script, and the second is the upload.
+    proxy.queue_statuses([Some(200), Some(413)]);
+
+    let output = deskbell.command("deskbell").arg("doctor").env("PUBLIC_CHAT_URL", &proxy.url).output();
+    let report = combined_output(&output.expect("doctor runs"));
+    assert!(report.contains(finding) && report.contains("client_max_body_size"), "{report}");
 }

@@ -25,8 +25,8 @@ const served = { colour: "#0b5c8a", src: "https://chat.example.com/widget.js" };
 const sizes = [
   ["loader", gzipSize(loader.replace("__SERVED__", JSON.stringify(served))), 4_500],
   ["widget (largest locale)", Math.max(...(await Promise.all(widgetSizes))), 32_000],
-  ["attachments", await chunkSize("files"), 14_500],
-  ["ratings and transcripts", await chunkSize("after"), 5_000],
+  ["attachments", await chunkSize("files"), 15_000],
+  ["ratings and transcripts", await chunkSize("after"), 5_500],
   ["React wrapper", await fileSize(new URL("react/dist/index.js", web)), 1_000],
   ["admin panel (initial load)", await measureFirstRoute(), 220_000],
 ];

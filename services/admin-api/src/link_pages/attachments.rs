@@ -6,8 +6,8 @@ use maud::{Markup, html};
 use super::icons::{CAMERA, MICROPHONE, icon};
 
 /// Matches `ACCEPT` in `web/files/prepare.js`.
-const ACCEPT: &str =
-    "image/jpeg,image/png,image/gif,image/webp,image/avif,image/tiff,video/*,audio/*,.amr,application/pdf";
+const ACCEPT: &str = "image/jpeg,image/png,image/gif,image/webp,image/avif,image/tiff,video/*,audio/*,\
+     .mp3,.m4a,.aac,.wav,.ogg,.opus,.amr,application/pdf";
 
 /// `from` completes the accessible label, as in "from Maria, 14:02".
 pub(super) fn attachment(file: &ChatFile, from: &str, is_uploading: bool) -> Markup {

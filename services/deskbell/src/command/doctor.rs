@@ -65,6 +65,7 @@ pub(super) async fn execute(
     checks.extend(doctor.check_settings());
     if is_running {
         checks.extend(doctor.probe_public_urls().await);
+        checks.extend(doctor.probe_upload_limit().await);
     }
 
     checks.extend(doctor.check_sms().await);

@@ -16,7 +16,7 @@ const UPLOAD_ERRORS: Readonly<Record<string, string>> = {
   unreadable_file: "The file is unreadable. Remove it and choose another.",
   too_many_pixels: "The image is too large. Send a screenshot of it instead.",
   body_too_large: "The file is too large to upload. Choose a smaller one.",
-  interrupted: "The upload keeps failing. Try again, or send a shorter video.",
+  interrupted: "The file may be too large. Try again, or send a smaller one.",
   files_full: "File storage is full. See Settings > Health.",
   chat_files_full: "This chat has reached its attachment limit. Type a message instead.",
   files_off: STORAGE_NOT_CONFIGURED,

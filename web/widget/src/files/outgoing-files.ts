@@ -132,8 +132,9 @@ export class OutgoingFiles {
   }
 
   #getTarget(chat: string, id: string): Target | undefined {
-    const { identity, paused } = this.context.snapshot;
-    if (paused || chat !== identity?.conversationId) {
+    const { identity, paused, offline } = this.context.snapshot;
+    // Attempts during an outage would count against the file.
+    if (paused || offline || chat !== identity?.conversationId) {
       return undefined;
     }
     return {

@@ -35,8 +35,7 @@ export const strings = {
     "Diese Datei wird nicht unterstützt. Bitte wählen Sie ein Foto, ein Video, eine Audiodatei oder ein PDF.",
   too_large: "Die Datei ist zu groß. Erlaubt sind 100 MB für Video und Audio, sonst 25 MB.",
   body_too_large: "Die Datei ist zu groß. Bitte wählen Sie eine kleinere.",
-  interrupted:
-    "Das Senden schlägt immer wieder fehl. Versuchen Sie es erneut oder senden Sie ein kürzeres Video.",
+  interrupted: "Die Datei ist vielleicht zu groß. Versuchen Sie es erneut oder senden Sie eine kleinere.",
   too_many_pixels: "Das Bild ist zu groß. Bitte senden Sie einen Screenshot davon.",
   too_many: "Sie können bis zu 10 Dateien auf einmal senden.",
   chat_files_full: "Das Dateilimit für diesen Chat ist erreicht. Bitte schreiben Sie uns.",

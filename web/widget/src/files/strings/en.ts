@@ -34,7 +34,7 @@ export const strings = {
   not_a_file: "This file type isn't supported. Choose a photo, video, audio file, or PDF.",
   too_large: "This file is too large. The limit is 100 MB for video and audio, and 25 MB for other files.",
   body_too_large: "This file is too large. Choose a smaller one.",
-  interrupted: "The upload keeps failing. Try again, or send a shorter video.",
+  interrupted: "The file may be too large. Try again, or send a smaller one.",
   too_many_pixels: "The image is too large. Send a screenshot of it instead.",
   too_many: "You can send up to 10 files at a time.",
   chat_files_full: "This chat has reached its file limit. Type a message instead.",

@@ -35,7 +35,7 @@ export const strings = {
   too_large:
     "Este archivo es demasiado grande. El límite es de 100 MB para video y audio, y de 25 MB para los demás.",
   body_too_large: "Este archivo es demasiado grande. Elige uno más pequeño.",
-  interrupted: "El envío sigue fallando. Inténtalo de nuevo o envía un video más corto.",
+  interrupted: "Puede que el archivo sea muy grande. Inténtalo de nuevo o envía uno más pequeño.",
   too_many_pixels: "La imagen es demasiado grande. Haz una captura de pantalla y envíala.",
   too_many: "Puedes enviar hasta 10 archivos a la vez.",
   chat_files_full: "Este chat alcanzó el límite de archivos. Escríbenos un mensaje.",

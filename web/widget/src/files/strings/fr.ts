@@ -36,7 +36,7 @@ export const strings = {
   too_large:
     "Le fichier est trop volumineux. La limite est de 100 Mo pour la vidéo et l'audio, et de 25 Mo pour le reste.",
   body_too_large: "Le fichier est trop volumineux. Choisissez un fichier plus petit.",
-  interrupted: "L'envoi échoue toujours. Réessayez ou envoyez une vidéo plus courte.",
+  interrupted: "Le fichier est peut-être trop gros. Réessayez ou envoyez-en un plus petit.",
   too_many_pixels: "L'image est trop grande. Envoyez plutôt une capture d'écran.",
   too_many: "Vous pouvez envoyer jusqu'à 10 fichiers à la fois.",
   chat_files_full: "Ce chat a atteint sa limite de fichiers. Écrivez-nous un message.",

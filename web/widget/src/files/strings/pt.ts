@@ -35,7 +35,7 @@ export const strings = {
   too_large:
     "Este arquivo é muito grande. O limite é de 100 MB para vídeo e áudio, e de 25 MB para os demais.",
   body_too_large: "Este arquivo é muito grande. Escolha um menor.",
-  interrupted: "O envio continua falhando. Tente de novo ou envie um vídeo mais curto.",
+  interrupted: "O arquivo pode ser grande demais. Tente de novo ou envie um menor.",
   too_many_pixels: "A imagem é muito grande. Envie uma captura de tela dela.",
   too_many: "Você pode enviar até 10 arquivos por vez.",
   chat_files_full: "Este chat atingiu o limite de arquivos. Digite uma mensagem.",
