@@ -4,10 +4,14 @@ use deskbell_e2e::{
     Chat, Deployment, FirstMessage, MANAGER, OWNER, SENDER, SOON, Service, Setup, e2e_tests, eventually,
 };
 use deskbell_twilio_sim::NewInbound;
+use reqwest::Method;
+use serde_json::{Value, json};
+use uuid::Uuid;
 
 use crate::mms::media;
 
 e2e_tests! {
+    each_reply_keeps_the_name_of_its_authors_account,
     rate_limited_sender_is_notified,
     staff_text_reaches_customer_once,
     log_follows_a_chat_without_personal_data,
@@ -185,4 +189,33 @@ async fn no_reply_claims_a_chat_that_version_1_5_stored_as_passed_by_several(des
     deliver_sms(deskbell, sms(MANAGER, "Ada: Trying to find someone")).await;
     let receipt = deskbell.wait_for_texts(MANAGER, 3).await.remove(2);
     assert!(receipt.body.contains("It's still unclaimed"), "{}", receipt.body);
+}
+
+async fn each_reply_keeps_the_name_of_its_authors_account(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    let chat = deskbell.website.start_chat(FirstMessage::new("My tap drips").with_name("Ada")).await;
+    let path = format!("/api/v1/conversations/{}", chat.id);
+    let reply_by_text = async |body: &str, seq: i64| {
+        deliver_sms(deskbell, sms(OWNER, body)).await;
+        eventually("the reply is stored", SOON, async || {
+            (admin.get(&path).await["last_seq"] == seq).then_some(())
+        })
+        .await;
+    };
+    deskbell.first_text(OWNER).await;
+
+    reply_by_text("Ada which tap is it?", 2).await;
+    let reply = json!({ "client_message_id": Uuid::new_v4(), "body": "We can come at 3" });
+    let from_panel = admin.post(&format!("{path}/messages"), &reply).await;
+
+    let phone = admin.get("/api/v1/notifications/recipients").await["recipients"][0]["id"].take();
+    let phone_path = format!("/api/v1/notifications/recipients/{}", phone.as_str().expect("ID is a string"));
+    let unlink = json!({ "user_id": null });
+    admin.send(Method::PATCH, &phone_path, Some(&unlink)).await.assert_success();
+    reply_by_text("Ada see you then", 4).await;
+
+    let page = chat.call(Method::GET, "/messages", &Value::Null).await.json();
+    let names = [1, 2, 3].map(|index| &page["messages"][index]["author_name"]);
+    let account = &from_panel["agent"]["name"];
+    assert_eq!(names, [account, account, &Value::Null]);
 }

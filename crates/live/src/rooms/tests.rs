@@ -65,6 +65,7 @@ fn message(seq: i64) -> Message {
         id: MessageId::from_uuid(Uuid::nil()),
         author: if seq % 3 == 0 { Author::Agent } else { Author::Visitor },
         author_id: None,
+        author_name: None,
         client_message_id: ClientMessageId::from_uuid(Uuid::nil()),
         body: String::new(),
         files: Default::default(),

@@ -183,6 +183,7 @@ impl StartConversation {
             id: self.message_id,
             author: Author::Visitor,
             author_id: None,
+            author_name: None,
             client_message_id: self.client_message_id,
             body: self.body.clone(),
             files: self.files.clone(),

@@ -163,6 +163,7 @@ fn plan_append(
         id: command.message_id,
         author: Author::Visitor,
         author_id: None,
+        author_name: None,
         client_message_id: command.client_message_id,
         body: command.body,
         files: command.files,

@@ -24,6 +24,8 @@ pub struct Message {
     pub id: MessageId,
     pub author: Author,
     pub author_id: Option<UserId>,
+    /// The name that the customer sees. Only an account has one, since recipients' names aren't written for customers.
+    pub author_name: Option<String>,
     /// Idempotency key, chosen by the sender.
     pub client_message_id: ClientMessageId,
     pub body: String,

@@ -81,7 +81,7 @@ pub enum StaffTextOutcome {
         /// Whether to confirm to the sender which customer got it.
         is_confirmed: bool,
         /// A teammate's reply just before this one.
-        previous_reply: Option<Message>,
+        previous_reply: Option<Box<Message>>,
         outlook: ReplyForecast,
         /// Whether it's too long for a text.
         is_shortened: bool,

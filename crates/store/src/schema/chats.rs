@@ -91,6 +91,8 @@ diesel::table! {
         ended_wait_since -> Nullable<Instant>,
         /// For a website chat's first message: that day's hash of the customer's IP address, if a block may cover it.
         network -> Nullable<BigInt>,
+        /// For a teammate's reply: the name of their account when they wrote it.
+        author_name -> Nullable<Text>,
     }
 }
 

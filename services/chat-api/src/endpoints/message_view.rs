@@ -18,6 +18,10 @@ pub(crate) struct MessageView {
     /// Who sent the message.
     #[schema(schema_with = author_schema)]
     author: Author,
+    /// The name of the teammate who wrote the reply. If it's omitted, show the business's name.
+    #[schema(nullable = false)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    author_name: Option<String>,
     /// The message text. Render it as plain text, never as HTML.
     #[schema(example = "My sink is leaking. Can you come today?")]
     body: String,
@@ -61,6 +65,7 @@ impl MessageView {
             id,
             seq,
             author,
+            author_name: message.author_name.clone(),
             body,
             files,
             created_at,

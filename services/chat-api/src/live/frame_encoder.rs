@@ -28,6 +28,7 @@ fn message_frame(message: &Message, addresses: &FileUrlSigner) -> Frame {
         id: message.id,
         seq: message.seq,
         author: message.author,
+        author_name: message.author_name.as_deref(),
         body: message.body_for_visitor(),
         files: addresses.views(message.files_for_visitor()),
         via: message.via(),

@@ -79,6 +79,10 @@ pub(crate) enum ServerFrame<'a> {
         /// Who sent the message.
         #[schema(schema_with = author_schema)]
         author: Author,
+        /// The name of the teammate who wrote the reply. If it's omitted, show the business's name.
+        #[schema(nullable = false)]
+        #[serde(skip_serializing_if = "Option::is_none")]
+        author_name: Option<&'a str>,
         /// The message text. Render it as plain text, never as HTML.
         body: &'a str,
         /// Attached photos, PDFs, and voice messages. Omitted if there are none.

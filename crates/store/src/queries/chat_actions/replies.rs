@@ -15,7 +15,7 @@ use super::offline_replies::{reachability, reply_visibility};
 use crate::model::conversation::{Assignee, Conversation, Message, NewReply, ReplyOutcome};
 use crate::model::message::is_written_by_person;
 use crate::run_query::RunQueryDsl;
-use crate::schema::{conversations, messages};
+use crate::schema::{conversations, messages, users};
 use crate::sql::Instant;
 
 /// Advances `last_seq` for a new message, and takes the same row lock as ingest.
@@ -124,8 +124,7 @@ async fn write_keeping_wait(conn: &mut Conn, reply: &NewReply, seq: i64) -> Quer
 async fn write_reply(conn: &mut Conn, reply: &NewReply, chat: &Conversation) -> QueryResult<Message> {
     reachability::ensure(conn, chat.id, chat.last_seq - 1).await?;
     let message = insert_reply(conn, reply, chat.last_seq, chat.needs_reply_since()).await?;
-    let author = reply.author_id.map(Assignee::User).or(reply.recipient_id.map(Assignee::Recipient));
-    let by = match author.filter(|_| reply.source == ReplySource::Person) {
+    let by = match person_behind(reply) {
         Some(author) => Some(handling::claimant(conn, chat, author, reply.now).await?),
         None => None,
     };
@@ -138,6 +137,20 @@ async fn write_reply(conn: &mut Conn, reply: &NewReply, chat: &Conversation) -> 
     }
     reachability::schedule_check(conn, reply.conversation_id, Some(reply.now), reply.now).await?;
     Ok(message)
+}
+
+/// `None` for an API token's reply, which its creator didn't write.
+fn person_behind(reply: &NewReply) -> Option<Assignee> {
+    if reply.source != ReplySource::Person {
+        return None;
+    }
+    reply.author_id.map(Assignee::User).or(reply.recipient_id.map(Assignee::Recipient))
+}
+
+async fn author_name(conn: &mut Conn, reply: &NewReply) -> QueryResult<Option<String>> {
+    let Some(person) = person_behind(reply) else { return Ok(None) };
+    let Some(account) = handling::account_of(conn, person).await? else { return Ok(None) };
+    users::table.find(account).select(users::name).first(conn).await.optional()
 }
 
 /// Rolls back the transaction, which releases the sequence number.
@@ -160,6 +173,7 @@ async fn insert_reply(
 ) -> QueryResult<Message> {
     let rows = reachability::rows(conn, vec![reply.conversation_id]).await?;
     let is_text_only = !reply_visibility::text_only_chats(conn, &rows).await?.is_empty();
+    let author_name = author_name(conn, reply).await?;
 
     diesel::insert_into(messages::table)
         .values((
@@ -168,6 +182,7 @@ async fn insert_reply(
             messages::id.eq(reply.id),
             messages::author.eq(Author::Agent),
             messages::author_id.eq(reply.author_id),
+            messages::author_name.eq(author_name),
             messages::client_message_id.eq(reply.client_message_id),
             messages::body.eq(&reply.body),
             messages::files.eq(reply.files.to_json()),

@@ -5,7 +5,7 @@ use std::time::Duration;
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::lifecycle::{Claimant, Teammate};
 use deskbell_domain::conversations::owner::{Handling, Owner};
-use deskbell_domain::{ConversationId, Timestamp};
+use deskbell_domain::{ConversationId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
@@ -79,11 +79,15 @@ pub(crate) async fn record_replier(
     chat: ConversationId,
     replier: Assignee,
 ) -> QueryResult<()> {
-    let account = match replier {
-        Assignee::User(user) => Some(user),
-        Assignee::Recipient(phone) => recipients::linked_user(conn, phone).await?,
-    };
+    let account = account_of(conn, replier).await?;
     diesel::update(table::table.find(chat)).set(table::replier_id.eq(account)).execute(conn).await.map(drop)
+}
+
+pub(crate) async fn account_of(conn: &mut Conn, person: Assignee) -> QueryResult<Option<UserId>> {
+    match person {
+        Assignee::User(user) => Ok(Some(user)),
+        Assignee::Recipient(phone) => recipients::linked_user(conn, phone).await,
+    }
 }
 
 pub(crate) async fn is_assignee(conn: &mut Conn, chat: &Conversation, person: Teammate) -> QueryResult<bool> {

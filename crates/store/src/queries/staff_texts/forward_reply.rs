@@ -108,7 +108,7 @@ pub(super) async fn forward(
         customer,
         messages,
         is_confirmed,
-        previous_reply,
+        previous_reply: previous_reply.map(Box::new),
         outlook,
         is_shortened,
         pass_status,

@@ -191,6 +191,7 @@ fn message(
         id: MessageId::mint(&clock),
         author: line.author,
         author_id: line.user_id.filter(|_| is_reply).map(|user| importer.user(user)),
+        author_name: None,
         client_message_id: ClientMessageId::mint(&clock),
         body: without_nul(&Attachments::parse(line.files)?.with_label(&line.text)),
         created_at: line.at,

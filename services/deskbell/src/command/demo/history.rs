@@ -186,6 +186,7 @@ fn message(chat: ConversationId, teammate: Option<UserId>, at: Timestamp, body: 
         id: MessageId::mint(&clock),
         author: if teammate.is_some() { Author::Agent } else { Author::Visitor },
         author_id: teammate,
+        author_name: None,
         client_message_id: ClientMessageId::mint(&clock),
         body,
         created_at: at,
