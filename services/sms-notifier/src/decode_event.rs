@@ -120,7 +120,7 @@ fn notification(event: &Event) -> Result<Option<Notification>, InvalidField> {
 fn describe_taken(taken: &v1::ChatTaken) -> String {
     let name = truncate_for_storage(&taken.taken_by);
     if taken.not_urgent && name.is_empty() {
-        "the customer says it can wait".to_owned()
+        "the customer says it's not urgent".to_owned()
     } else if taken.not_urgent {
         format!("{name} marked it not urgent")
     } else if taken.closed {

@@ -5,7 +5,7 @@ use crate::conversations::MessageUrgency;
 use crate::conversations::channel::MessageChannel;
 use crate::text::simplify::simplify;
 
-/// The word that our texts ask for, and the messages that the widget's button sends.
+/// The word that our texts ask for, and the condition that they give for it, in each language.
 const CORRECTIONS: [&str; 7] = [
     "later",
     "It can wait",

@@ -11,7 +11,7 @@ use crate::state::AppState;
 
 const BATCH: i64 = 100;
 
-/// Tells whoever was notified that the customer says it can wait.
+/// Tells whoever was notified that the customer called off the emergency.
 pub(super) async fn send_all_clears(state: &AppState) -> StoreResult<()> {
     for id in state.store.all_clears_due(BATCH).await? {
         notify_not_urgent(state, id, None).await?;

@@ -33,6 +33,11 @@ pub(crate) struct SendMessageRequest {
     /// Whether the customer marked the message as urgent. Ignored unless the widget settings have `urgent_allowed`.
     #[serde(default)]
     urgent: bool,
+    /// Whether the customer is calling off an emergency, in any words. Offer this only while the contact details have
+    /// `offer_can_wait` or `offer_no_danger`. Ignored if the message has `urgent` or attachments, or
+    /// reports a hazard such as gas.
+    #[serde(default)]
+    not_urgent: bool,
 }
 
 /// Send a message
@@ -63,7 +68,7 @@ pub(crate) async fn handle(
     http_request: HttpRequest,
     JsonBody(request): JsonBody<SendMessageRequest>,
 ) -> Result<HttpResponse, Problem> {
-    let SendMessageRequest { client_message_id, body, files, urgent } = request;
+    let SendMessageRequest { client_message_id, body, files, urgent, not_urgent } = request;
     let sender = Sender {
         conversation_id: conversation_id.into_inner(),
         token_hash,
@@ -71,7 +76,7 @@ pub(crate) async fn handle(
         trace,
         can_roll_over: RolloverQuery::is_set(&http_request),
     };
-    let draft = Draft { client_message_id, body: &body, files, urgent };
+    let draft = Draft { client_message_id, body: &body, files, urgent, not_urgent };
 
     let StoredMessage { message, status } = send(&state, sender, draft).await?;
     Ok(HttpResponse::build(status).json(MessageView::new(&message, &state.files.addresses)))

@@ -44,7 +44,8 @@ pub(crate) struct Contact {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     offer_urgent_in_s: Option<u64>,
-    /// Present while the chat is urgent only because of a keyword. The message "It can wait" makes it an ordinary chat.
+    /// Present while the chat is urgent only because of a keyword. A message with `not_urgent`, or one that
+    /// says only "It can wait", makes it an ordinary chat.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     offer_can_wait: bool,
     /// Replaces `offer_can_wait` if the customer may have reported gas, carbon monoxide, or fire. The same message works,

@@ -180,6 +180,7 @@ async fn add_to_chat(
         body,
         files: text.files.clone(),
         urgency,
+        calls_off_emergency: false,
         callback,
         privacy: Some(chat.privacy),
         is_reaction,

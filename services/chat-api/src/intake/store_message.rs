@@ -43,6 +43,7 @@ pub(crate) struct Draft<'a> {
     pub(crate) body: &'a str,
     pub(crate) files: Vec<Attachment>,
     pub(crate) urgent: bool,
+    pub(crate) not_urgent: bool,
 }
 
 /// Rate-limits, validates and stores a message. Idempotent by `client_message_id`.
@@ -63,10 +64,18 @@ pub(crate) async fn send(
         .count_stored(sender.network, [body.as_str()].into_iter().chain(files.to_json().as_deref()))?;
 
     let Sender { conversation_id, token_hash, network, trace, can_roll_over } = sender;
-    let Draft { client_message_id, urgent, .. } = draft;
+    let Draft { client_message_id, urgent, not_urgent, .. } = draft;
+    let calls_off_emergency = not_urgent && !urgent && files.is_empty();
     let raises_again = says_it_cannot_wait(body.as_str())
         && run_query(state.store.recently_lowered_at(conversation_id, state.clock.now())).await?.is_some();
-    let urgency = detect_urgency(body.as_str(), urgent || raises_again, &state.settings.current());
+    // A button's words, such as "No danger", may contain an urgent keyword. Only a hazard overrides the button.
+    let ignores_keywords =
+        calls_off_emergency && !is_hazard(body.as_str()) && is_urgent(state, conversation_id).await?;
+    let urgency = if ignores_keywords {
+        None
+    } else {
+        detect_urgency(body.as_str(), urgent || raises_again, &state.settings.current())
+    };
 
     let message = IncomingMessage {
         conversation_id,
@@ -75,6 +84,7 @@ pub(crate) async fn send(
         body,
         files,
         urgency,
+        calls_off_emergency,
         callback: None,
         privacy: None,
         is_silent: false,
@@ -89,6 +99,11 @@ pub(crate) async fn send(
     stored
 }
 
+async fn is_urgent(state: &AppState, id: ConversationId) -> Result<bool, Problem> {
+    let chat = run_query(state.store.conversation(id)).await?;
+    Ok(chat.is_some_and(|chat| chat.is_urgent(state.clock.now())))
+}
+
 pub(crate) struct IncomingMessage {
     pub(crate) conversation_id: ConversationId,
     pub(crate) token_hash: TokenHash,
@@ -96,6 +111,8 @@ pub(crate) struct IncomingMessage {
     pub(crate) body: MessageBody,
     pub(crate) files: Attachments,
     pub(crate) urgency: Option<Urgency>,
+    /// Whether the customer used the button for a false alarm.
+    pub(crate) calls_off_emergency: bool,
     /// Set for a missed call.
     pub(crate) callback: Option<Callback>,
     pub(crate) privacy: Option<TextPrivacy>,
@@ -167,7 +184,8 @@ pub(crate) async fn append(
 
 /// `None` unless the message says that it can wait. After an ordinary reply, "Later" may answer a question.
 async fn correction(state: &AppState, message: &IncomingMessage) -> Result<Option<MessageUrgency>, Problem> {
-    if message.is_silent || !message.files.is_empty() || !says_it_can_wait(message.body.as_str()) {
+    let is_typed = !message.is_silent && message.files.is_empty() && says_it_can_wait(message.body.as_str());
+    if !message.calls_off_emergency && !is_typed {
         return Ok(None);
     }
 

@@ -39,6 +39,11 @@ pub(crate) enum ClientFrame {
         /// `urgent_allowed`.
         #[serde(default)]
         urgent: bool,
+        /// Whether the customer is calling off an emergency, in any words. Offer this only while the contact details have
+        /// `offer_can_wait` or `offer_no_danger`. Ignored if the message has `urgent` or attachments, or
+        /// reports a hazard such as gas.
+        #[serde(default)]
+        not_urgent: bool,
     },
     /// Signals that the customer is typing. Forwarded at most once every 3 seconds.
     Typing {},

@@ -141,8 +141,8 @@ impl Session {
         self.check_token().await?;
 
         match serde_json::from_str(text) {
-            Ok(ClientFrame::Send { client_message_id, body, files, urgent }) => {
-                self.store_message(Draft { client_message_id, body: &body, files, urgent }).await;
+            Ok(ClientFrame::Send { client_message_id, body, files, urgent, not_urgent }) => {
+                self.store_message(Draft { client_message_id, body: &body, files, urgent, not_urgent }).await;
             }
             Ok(ClientFrame::Typing {}) => self.forward_typing(),
             Ok(ClientFrame::Seen { seq }) => self.record_seen(seq).await,

@@ -1,9 +1,9 @@
 //! Reads and locks a chat, and reads its messages.
 
 use deskbell_domain::ConversationId;
-use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::message_input::preview;
 use deskbell_domain::conversations::opening::{OPENING_CHARS, OPENING_MESSAGES, choose_opening, is_nameless};
+use deskbell_domain::conversations::{Author, MessageUrgency};
 use deskbell_domain::offline_replies::sms_sender_name;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::urgency::UrgentKeywords;
@@ -134,6 +134,8 @@ pub(crate) async fn introduction(conn: &mut Conn, chat: &Conversation) -> QueryR
     }
     let first: Vec<files::MessageContent> = messages::table
         .filter(messages::conversation_id.eq(chat.id).and(messages::author.eq(Author::Visitor)))
+        // "There's no danger" says nothing about who they are, or what they wanted.
+        .filter(messages::urgency.is_null().or(messages::urgency.ne(MessageUrgency::Withdrawn)))
         .order(messages::seq)
         .limit(OPENING_MESSAGES)
         .select((messages::body, messages::files))

@@ -196,7 +196,30 @@ async fn concurrent_messages_arrive_in_order_exactly_once(app: TestApp) {
     }
 }
 
+async fn flag_calls_off_a_guessed_emergency_in_any_words(app: TestApp) {
+    for (first, words, not_urgent, ends_urgent) in [
+        ("I smell gas", "There's no danger", true, false),
+        ("I smell gas", "There's no danger", false, true),
+        ("Burst pipe", "The burst pipe was last year", true, false),
+        ("Burst pipe", "I smell gas", true, true),
+        ("Hello", "Burst pipe", true, true),
+    ] {
+        let chat = app.start_chat(&message(first)).await;
+        let mut widget = app.connect_widget(&chat, 1).await;
+
+        let mut frame = send_frame(&Uuid::new_v4().to_string(), words);
+        frame["not_urgent"] = not_urgent.into();
+        widget.send_json(&frame).await;
+        widget.frame_of_type("ack").await;
+
+        let stored = app.store.conversation(chat.id.parse().unwrap()).await.unwrap().unwrap();
+        assert_eq!(stored.urgent_since.is_some(), ends_urgent, "{first}, {words}");
+        assert_eq!(app.messages(&chat).await[1]["body"], words);
+    }
+}
+
 on_each_database!(
+    flag_calls_off_a_guessed_emergency_in_any_words,
     message_is_acknowledged_and_sent_to_all_widgets,
     message_is_idempotent_across_socket_and_http,
     invalid_message_gets_error_and_socket_stays_open,
