@@ -93,6 +93,10 @@ pub struct FirstMessage<'a> {
 }
 
 impl AutoReplyRules {
+    pub(crate) fn emergency_phone(&self) -> Option<String> {
+        self.site.emergency_phone_text(self.settings.country.unwrap_or(self.default_country))
+    }
+
     /// Decides what to send now and when to check again.
     pub fn evaluate(&self, context: &AutoReplyContext, now: Timestamp) -> AutoReplyDecision {
         let is_in_conversation = context.replied_at.is_some_and(|at| now.since(at) <= ACTIVE_CHAT_WINDOW);

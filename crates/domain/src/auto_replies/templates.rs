@@ -39,9 +39,9 @@ impl AutoReplyRules {
         let custom = self.replies.for_kind(kind).texts.get(language.tag);
         let opens = self.opens_at(now).and_then(|at| self.format_opening_time(at, language, now));
         // Isolate the number, or its digit groups would be reversed in right-to-left text.
-        let phone = self.site.emergency_phone.as_ref().map(|phone| {
-            if language.tag == "ar" { format!("\u{2066}{phone}\u{2069}") } else { phone.clone() }
-        });
+        let phone = self
+            .emergency_phone()
+            .map(|phone| if language.tag == "ar" { format!("\u{2066}{phone}\u{2069}") } else { phone });
 
         // The first sentence of `urgent` claims that the team is being notified.
         let skip_count = usize::from(kind == AutoReplyKind::Urgent && !context.is_team_notified);

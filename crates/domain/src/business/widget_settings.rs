@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use url::Url;
 
 use super::hidden_pages::PagePattern;
-use crate::phone::{Country, extract_number};
+use crate::phone::{Country, PhoneNumber, extract_number};
 
 pub const ORIGINS_MAX: usize = 50;
 /// In characters.
@@ -173,6 +173,15 @@ pub struct WidgetSettingsError {
 }
 
 impl WidgetSettings {
+    /// The emergency number as people in `country` write it. A foreign number, or one with words, stays as typed.
+    pub fn emergency_phone_text(&self, country: Country) -> Option<String> {
+        let typed = self.emergency_phone.as_ref()?;
+        match PhoneNumber::parse(typed, country) {
+            Ok(number) if number.country() == Some(country) => Some(number.national()),
+            _ => Some(typed.clone()),
+        }
+    }
+
     pub fn validate(&self) -> Result<(), WidgetSettingsError> {
         let reject = |field, expected: String| Err(WidgetSettingsError { field, expected });
         if self.allowed_origins.len() > ORIGINS_MAX {
@@ -240,6 +249,22 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+
+    #[test]
+    fn emergency_number_is_shown_as_people_write_it() {
+        for (typed, country, shown) in [
+            ("+14155552671", "US", "(415) 555-2671"),
+            ("4155552671", "US", "(415) 555-2671"),
+            ("+493012345678", "DE", "030 12345678"),
+            ("+49 30 12345678", "US", "+49 30 12345678"),
+            ("4155552671 ext. 2", "US", "4155552671 ext. 2"),
+            ("24/7 415 555 2671", "US", "24/7 415 555 2671"),
+        ] {
+            let site =
+                WidgetSettings { emergency_phone: Some(typed.to_owned()), ..WidgetSettings::default() };
+            assert_eq!(site.emergency_phone_text(country.parse().unwrap()).as_deref(), Some(shown));
+        }
+    }
 
     #[test]
     fn origin_is_normalized_to_browser_form() {

@@ -140,14 +140,14 @@ impl Situation<'_> {
 
     fn urgent_receipt(&self) -> Option<AutomaticText> {
         let emergency = self.emergency_to_acknowledge()?;
-        let phone = self.rules.site.emergency_phone.as_deref();
+        let phone = self.rules.emergency_phone();
 
         let body = if self.can_notify_staff {
-            templates::urgent_receipt(self.business(), self.locale, phone, emergency.correction)
+            templates::urgent_receipt(self.business(), self.locale, phone.as_deref(), emergency.correction)
         } else {
             // Saying that we're notifying the team would be untrue.
             let offers_keyword = false;
-            templates::urgent_offer(self.business(), self.locale, phone, offers_keyword)
+            templates::urgent_offer(self.business(), self.locale, phone.as_deref(), offers_keyword)
         };
         Some(AutomaticText { purpose: TextPurpose::UrgentReceipt, body })
     }
@@ -170,7 +170,7 @@ impl Situation<'_> {
             return None;
         }
 
-        let body = templates::file_refusal(self.business(), self.locale, self.phone_to_show());
+        let body = templates::file_refusal(self.business(), self.locale, self.phone_to_show().as_deref());
         Some(AutomaticText { purpose: TextPurpose::FileRefusal, body })
     }
 
@@ -181,7 +181,7 @@ impl Situation<'_> {
             body: templates::receipt(
                 self.business(),
                 self.locale,
-                self.phone_to_show(),
+                self.phone_to_show().as_deref(),
                 self.offers_keyword(),
             ),
         }
@@ -192,9 +192,14 @@ impl Situation<'_> {
         let phone = self.phone_to_show();
 
         let body = if self.due_offer == Some(TextOffer::AfterLater) {
-            templates::later_confirmation(self.business(), self.locale, phone, self.offers_keyword())
+            templates::later_confirmation(
+                self.business(),
+                self.locale,
+                phone.as_deref(),
+                self.offers_keyword(),
+            )
         } else {
-            templates::urgent_offer(self.business(), self.locale, phone, self.offers_keyword())
+            templates::urgent_offer(self.business(), self.locale, phone.as_deref(), self.offers_keyword())
         };
         Some(AutomaticText { purpose, body })
     }
@@ -217,11 +222,11 @@ impl Situation<'_> {
     }
 
     /// The emergency number, after hours or in place of the keyword.
-    fn phone_to_show(&self) -> Option<&str> {
+    fn phone_to_show(&self) -> Option<String> {
         let is_closed = !is_open(self.rules.settings.opening_hours.as_ref(), self.now);
         let replaces_keyword = self.due_offer.is_some() && !self.can_notify_staff;
 
-        if is_closed || replaces_keyword { self.rules.site.emergency_phone.as_deref() } else { None }
+        if is_closed || replaces_keyword { self.rules.emergency_phone() } else { None }
     }
 
     fn times_sent(&self, matches: impl Fn(TextPurpose) -> bool) -> Vec<Timestamp> {

@@ -116,9 +116,8 @@ pub(crate) async fn handle(
     let site = state.settings.site();
     let country = settings.country.unwrap_or(state.default_country);
     let emergency_phone = site
-        .emergency_phone
-        .as_ref()
-        .and_then(|text| Some(EmergencyPhone { text: text.clone(), uri: tel_uri(text, country)? }));
+        .emergency_phone_text(country)
+        .and_then(|text| Some(EmergencyPhone { uri: tel_uri(&text, country)?, text }));
 
     let texting = state.texting(&settings);
     let median = run_query(state.reply_time.median(&state.store, state.clock.now())).await?;

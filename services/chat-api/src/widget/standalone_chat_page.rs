@@ -19,14 +19,15 @@ pub(crate) struct BasePath(pub(crate) String);
 pub(crate) async fn handle(state: Data<AppState>, base: Data<BasePath>) -> HttpResponse {
     let settings = state.settings.current();
     let site = state.settings.site();
-    let phone = site.emergency_phone.as_deref().unwrap_or("");
-    let phone_uri = tel_uri(phone, settings.country.unwrap_or(state.default_country));
+    let country = settings.country.unwrap_or(state.default_country);
+    let phone = site.emergency_phone_text(country).unwrap_or_default();
+    let phone_uri = tel_uri(&phone, country);
     let values = [
         ("{{base}}", &*base.0),
         ("{{colour}}", &site.widget.colour),
         ("{{locale}}", site.widget.locale.as_deref().unwrap_or("")),
         ("{{phone_uri}}", phone_uri.as_deref().unwrap_or("")),
-        ("{{phone}}", phone),
+        ("{{phone}}", &phone),
         ("{{name}}", &settings.business_name),
     ];
 
