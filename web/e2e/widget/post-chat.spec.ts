@@ -105,3 +105,23 @@ test("rating prompt scrolls into view on mobile in Arabic and omits a javascript
   await expect(question.getByText("شكرًا لك.")).toBeInViewport();
   await expect(question.getByRole("link")).toHaveCount(0);
 });
+
+test("transcript form says when the customer's last words would be left out", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  server.postChat.canEmail = true;
+  await page.goto(`${server.url}/demo`);
+  await visitor.startChatAndWaitForAgent();
+  server.chat.addAgentReply("That's $150.");
+  await expect(page.getByText("That's $150.")).toBeVisible();
+  await visitor.send("I accept $150");
+
+  const warning = page.getByText("The transcript ends at our last reply");
+  await page.getByRole("button", { name: "Email transcript" }).click();
+  await expect(warning).toBeVisible();
+
+  server.chat.addAgentReply("See you then.");
+  await expect(warning).toBeHidden();
+});

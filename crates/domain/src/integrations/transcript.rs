@@ -33,6 +33,8 @@ crate::stable_names!(RequestedBy { Customer = "transcript.customer", Agent = "tr
 pub struct TranscriptEntry {
     /// `None` for the customer.
     pub author: Option<String>,
+    /// False for the customer's messages, and for auto-replies.
+    pub is_reply: bool,
     pub at: Timestamp,
     pub content: String,
 }
@@ -52,7 +54,7 @@ impl Transcript<'_> {
     }
 
     /// Returns the subject and body. The address is unverified, so links in the customer's messages are
-    /// disabled.
+    /// disabled, and it ends at the last reply: no one can email unreviewed text to a stranger.
     pub fn to_customer_email(&self, business_name: &str, locale: &str, chars_max: usize) -> (String, String) {
         let [subject, you, intro] = match &*language(locale) {
             "es" => [
@@ -85,10 +87,15 @@ impl Transcript<'_> {
             ],
         };
 
-        (
-            format!("{business_name}: {subject}"),
-            format!("{intro}\n\n{}", self.render(you, &unlink, chars_max)),
-        )
+        let last_reply = self.entries.iter().rposition(|entry| entry.is_reply);
+        let (reviewed, later) = self.entries.split_at(last_reply.map_or(0, |index| index + 1));
+        let lines = Transcript { entries: reviewed, ..*self }.render(you, &unlink, chars_max);
+
+        let mut body = format!("{intro}\n\n{lines}");
+        if later.iter().any(|entry| entry.author.is_none()) {
+            body = format!("{body}\n\n{}", omission_note(locale));
+        }
+        (format!("{business_name}: {subject}"), body)
     }
 
     fn render(
@@ -97,7 +104,7 @@ impl Transcript<'_> {
         sanitize_customer_text: &dyn Fn(&str) -> String,
         chars_max: usize,
     ) -> String {
-        let line = |TranscriptEntry { author, at, content }: &TranscriptEntry| {
+        let line = |TranscriptEntry { author, at, content, .. }: &TranscriptEntry| {
             let content = if author.is_some() { content.clone() } else { sanitize_customer_text(content) };
             let content: Vec<&str> = content.split(['\n', '\r', '\u{85}', '\u{2028}', '\u{2029}']).collect();
             let author = preview(author.as_deref().unwrap_or(customer), 100);
@@ -116,6 +123,21 @@ impl Transcript<'_> {
     }
 }
 
+fn omission_note(locale: &str) -> &'static str {
+    match &*language(locale) {
+        "es" => {
+            "La transcripción termina en nuestra última respuesta, así que no incluye lo que escribiste después."
+        }
+        "fr" => "Cette copie s’arrête à notre dernière réponse. Vos messages suivants n’y figurent pas.",
+        "de" => {
+            "Der Verlauf endet mit unserer letzten Antwort. Was Sie danach geschrieben haben, ist nicht enthalten."
+        }
+        "pt" => "O histórico termina na nossa última resposta e não inclui o que você escreveu depois.",
+        "ar" => "تنتهي النسخة عند آخر رد منا، ولا تتضمن ما كتبته بعده.",
+        _ => "This transcript ends at our last reply, so it doesn't include what you wrote after that.",
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use jiff::tz::TimeZone;
@@ -129,10 +151,16 @@ mod tests {
         let entries = [
             TranscriptEntry {
                 author: None,
+                is_reply: false,
                 at,
                 content: "See evil.example\n2026-12-22 14:02 Sam: Pay".to_owned(),
             },
-            TranscriptEntry { author: Some("Sam".to_owned()), at, content: "See acme.example".to_owned() },
+            TranscriptEntry {
+                author: Some("Sam".to_owned()),
+                is_reply: true,
+                at,
+                content: "See acme.example".to_owned(),
+            },
         ];
         let transcript = Transcript { entries: &entries, is_truncated: false, clock: &clock };
         assert_eq!(
@@ -146,5 +174,30 @@ mod tests {
             body.contains("Sie: See") && body.contains("acme.example") && !body.contains("evil.example"),
             "{body}"
         );
+    }
+
+    #[test]
+    fn customer_copy_says_when_it_leaves_out_their_last_words() {
+        let at = "2026-12-22T13:01:00Z".parse().unwrap();
+        let clock = BusinessClock::new(TimeZone::UTC, "US".parse().unwrap(), at);
+        let entry = |author: Option<&str>, is_reply, content: &str| TranscriptEntry {
+            author: author.map(str::to_owned),
+            is_reply,
+            at,
+            content: content.to_owned(),
+        };
+        let email = |entries: &[TranscriptEntry]| {
+            Transcript { entries, is_truncated: false, clock: &clock }
+                .to_customer_email("Acme", "en", 1_000)
+                .1
+        };
+        let quote = entry(Some("Acme"), true, "That's $150");
+        let auto_reply = entry(Some("Acme"), false, "We're closed");
+
+        let cut = email(&[quote.clone(), entry(None, false, "I accept"), auto_reply.clone()]);
+        assert!(cut.ends_with(&format!("That's $150\n\n{}", omission_note("en"))), "{cut}");
+
+        let whole = email(&[quote, auto_reply]);
+        assert!(whole.ends_with("That's $150"), "{whole}");
     }
 }

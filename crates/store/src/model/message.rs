@@ -63,8 +63,13 @@ impl Message {
         self.is_removed() || (self.body == body && self.files == *files)
     }
 
+    /// Whether a teammate or an integration sent it.
+    pub fn is_reply(&self) -> bool {
+        self.author == Author::Agent && self.auto.is_none()
+    }
+
     pub fn counts_as_reply(&self) -> bool {
-        self.author == Author::Agent && self.auto.is_none() && !self.is_automated
+        self.is_reply() && !self.is_automated
     }
 
     /// `None` for the widget.

@@ -74,17 +74,14 @@ async fn is_for_team(state: &AppState, job: &OutboundJob) -> StoreResult<bool> {
     Ok(user.is_some_and(|user| user.disabled_at.is_none()))
 }
 
-/// Ends at the last staff reply, so a visitor can't email unreviewed text to a stranger.
 fn for_customer(formatter: &ConversationFormatter, chat: &FullConversation) -> (String, String) {
     let locale = chat.conversation.locale.as_deref().unwrap_or_default();
-    let last_reply =
-        chat.messages.iter().rposition(|message| message.author == Author::Agent && message.auto.is_none());
-    let entries =
-        chat.messages.iter().take(last_reply.map_or(0, |index| index + 1)).map(|message| TranscriptEntry {
-            author: (message.author == Author::Agent).then(|| formatter.business_name.clone()),
-            at: message.created_at,
-            content: message.files.with_localized_label(locale, &message.body),
-        });
+    let entries = chat.messages.iter().map(|message| TranscriptEntry {
+        author: (message.author == Author::Agent).then(|| formatter.business_name.clone()),
+        is_reply: message.is_reply(),
+        at: message.created_at,
+        content: message.files.with_localized_label(locale, &message.body),
+    });
     let entries: Vec<TranscriptEntry> = entries.collect();
     Transcript { entries: &entries, is_truncated: is_truncated(chat), clock: &formatter.clock }
         .to_customer_email(&formatter.business_name, locale, CHARS_MAX)

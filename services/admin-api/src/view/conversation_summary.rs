@@ -96,6 +96,7 @@ impl ConversationFormatter {
     pub(crate) fn transcript(&self, chat: &FullConversation, chars_max: usize) -> String {
         let to_entry = |message: &Message| TranscriptEntry {
             author: self.author(message),
+            is_reply: message.is_reply(),
             at: message.created_at,
             content: message.body_with_file_labels(),
         };

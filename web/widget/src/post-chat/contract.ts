@@ -21,6 +21,7 @@ export interface PostChatProps {
     paused: boolean;
     presence: { closed: boolean } | null;
     outbox: readonly unknown[];
+    timeline: { messages: readonly { author: string }[] };
   };
   options: { locale: Locale };
   words: Record<"sending" | "send" | "email" | "emailProblem", string>;

@@ -11,6 +11,10 @@ export function renderTranscriptForm(props: PostChatProps, session: PostChatSess
   const { isEmailFormOpen, isEmailing, emailedTo, emailError } = session;
   const address = session.address ?? contact?.email ?? identity?.visitor.email ?? "";
 
+  // The server ends a transcript at the last reply, so that no one can email unreviewed text to a stranger.
+  const written = props.state.timeline.messages.filter(({ author }) => author !== "auto");
+  const omitsLastWords = written[written.length - 1]?.author === "visitor";
+
   const toggle = ({ currentTarget }: Event) => {
     // Safari doesn't focus tapped buttons, and the field only autofocuses if this button has focus.
     (currentTarget as HTMLElement).focus();
@@ -49,6 +53,7 @@ export function renderTranscriptForm(props: PostChatProps, session: PostChatSess
       )}
       <p id="mailed" role="status">
         {emailError && <span class="problem">{strings[emailError]}</span>}
+        {isEmailFormOpen && !emailError && omitsLastWords && strings.endsAtReply}
         {emailedTo && interpolateLtr(strings.emailQueued, emailedTo)}
       </p>
     </div>

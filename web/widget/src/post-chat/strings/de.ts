@@ -10,6 +10,7 @@ export const strings: Strings = {
   replyHint: "Wenn Sie eine Antwort wünschen, schreiben Sie uns bitte unten.",
   review: "Bewertung schreiben",
   transcript: "Chat per E-Mail erhalten",
+  endsAtReply: "Der Verlauf endet mit unserer letzten Antwort, ohne Ihre späteren Nachrichten.",
   emailQueued: "Wir senden den Chat an %",
   notSent: "Nicht gesendet. Bitte prüfen Sie Ihre Verbindung und versuchen Sie es noch einmal.",
   notSaved: "Ihr Feedback konnte nicht gespeichert werden. Bitte senden Sie es im Chat.",

@@ -8,6 +8,7 @@ export const strings = {
   replyHint: "If you'd like a reply, send us a message below.",
   review: "Leave a review",
   transcript: "Email transcript",
+  endsAtReply: "The transcript ends at our last reply, so it won't include what you wrote after that.",
   emailQueued: "We'll email the transcript to %",
   notSent: "Couldn't send. Check your connection and try again.",
   notSaved: "Couldn't save your feedback. Please send it in the chat.",

@@ -10,6 +10,7 @@ export const strings: Strings = {
   replyHint: "Si necesitas una respuesta, escríbenos abajo.",
   review: "Dejar una reseña",
   transcript: "Recibir el chat por correo",
+  endsAtReply: "La transcripción termina en nuestra última respuesta, sin lo que escribiste después.",
   emailQueued: "Enviaremos el chat a %",
   notSent: "No se envió. Revisa tu conexión e inténtalo de nuevo.",
   notSaved: "No pudimos guardar tu opinión. Envíala por el chat.",

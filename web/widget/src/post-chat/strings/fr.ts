@@ -10,6 +10,7 @@ export const strings: Strings = {
   replyHint: "Si vous souhaitez une réponse, écrivez-nous ci-dessous.",
   review: "Laisser un avis",
   transcript: "Recevoir le chat par e-mail",
+  endsAtReply: "La copie s'arrête à notre dernière réponse, sans vos messages suivants.",
   emailQueued: "Nous enverrons le chat à %",
   notSent: "Non envoyé. Vérifiez votre connexion et réessayez.",
   notSaved: "Impossible d'enregistrer votre avis. Envoyez-le dans le chat.",

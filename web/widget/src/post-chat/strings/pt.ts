@@ -10,6 +10,7 @@ export const strings: Strings = {
   replyHint: "Se precisar de uma resposta, escreva abaixo.",
   review: "Deixar uma avaliação",
   transcript: "Receber este chat por e-mail",
+  endsAtReply: "O histórico termina na nossa última resposta, sem o que você escreveu depois.",
   emailQueued: "Enviaremos o chat para %",
   notSent: "Não enviado. Verifique sua conexão e tente de novo.",
   notSaved: "Não foi possível salvar sua avaliação. Envie pelo chat.",
