@@ -7,6 +7,7 @@ import { Engine } from "../chat/engine.ts";
 import type { ChatState } from "../chat/state.ts";
 import { INITIAL_STATE, unreadCount } from "../chat/state-machine.ts";
 import { type ChatWidget, IDENTITY_KEY, type Launcher, VISITOR_KEY } from "../contract.ts";
+import { trackActivity } from "../ports/activity.ts";
 import { createHttpClient, type Login } from "../ports/http-client.ts";
 import { openSocket } from "../ports/socket.ts";
 import { createBrowserStorage } from "../ports/storage.ts";
@@ -102,6 +103,8 @@ export function start(launcher: Launcher): ChatWidget {
   };
   const files = createFilesLoader(launcher, host, saveChatOwner);
   const postChat = lazyChunk<PostChatPart>(`./after-${POST_CHAT_HASH}.js`, host);
+  // Before `isolateEvents`, which hides key presses from later listeners.
+  const isActive = trackActivity(scheduleRender);
   const openState = options.page ? null : trackOpenState(() => open && act.close());
 
   const act: Actions = {
@@ -145,7 +148,10 @@ export function start(launcher: Launcher): ChatWidget {
       }
     },
     markSeen() {
-      if (open && !document.hidden) {
+      // A reply that's seen isn't texted or emailed, so a screen that no one is at mustn't count.
+      const { contact } = engine.state;
+      const isOnlyChannel = contact && !contact.answers_to && !contact.mails_to;
+      if (open && !document.hidden && (isOnlyChannel || isActive())) {
         engine.dispatch({ type: "looked" });
       }
     },

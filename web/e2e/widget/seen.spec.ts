@@ -1,0 +1,64 @@
+/** A reply that's seen isn't texted, so it counts as seen only if someone is there. */
+import type { Page } from "@playwright/test";
+import type { FakeServer } from "../fake/server.ts";
+import { expect, test } from "../widget-fixtures.ts";
+
+const hasSeenReply = ({ chat }: FakeServer) => chat.received.some(({ type }) => type === "seen");
+
+async function replyAfterThreeMinutes(page: Page, server: FakeServer): Promise<void> {
+  await page.clock.setFixedTime((await page.evaluate(() => Date.now())) + 180_000);
+  server.chat.addAgentReply("On my way");
+  await expect(page.getByText("On my way")).toBeVisible();
+}
+
+test.beforeEach(async ({ page, server }) => {
+  Object.assign(server.chat.info, { contact_first: false, answers_by: ["text"] });
+  await page.goto(`${server.url}/demo`);
+});
+
+test("reply on an unattended computer is seen only when the customer returns", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  await visitor.startChatWithPhone("My pipe burst");
+  await expect(visitor.replyChannelHint).toContainText("we'll text you");
+  await replyAfterThreeMinutes(page, server);
+
+  // Frames arrive in order, so a read receipt would come before this one. A scripted edit isn't activity.
+  await visitor.composer.evaluate((field: HTMLTextAreaElement) => {
+    field.value = "x";
+    field.dispatchEvent(new InputEvent("input"));
+  });
+  await expect.poll(() => server.chat.received.at(-1)?.type).toBe("typing");
+  expect(hasSeenReply(server)).toBe(false);
+
+  await page.keyboard.press("Shift");
+  await expect.poll(() => hasSeenReply(server)).toBe(true);
+});
+
+test("reply is seen right away if there's no other way to reach the customer", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  await visitor.open();
+  await visitor.sendFirstMessage();
+  await page.getByRole("button", { name: "I'll wait here" }).click();
+  await expect(visitor.replyChannelHint).toHaveText("We'll reply here.");
+
+  await replyAfterThreeMinutes(page, server);
+  await expect.poll(() => hasSeenReply(server)).toBe(true);
+});
+
+test.describe("on a touch screen", () => {
+  test.use({ hasTouch: true, isMobile: true });
+
+  test("a visible page counts as active", async ({ page, server, visitor }) => {
+    await visitor.startChatWithPhone("My pipe burst");
+    await expect(visitor.replyChannelHint).toContainText("we'll text you");
+
+    await replyAfterThreeMinutes(page, server);
+    await expect.poll(() => hasSeenReply(server)).toBe(true);
+  });
+});
