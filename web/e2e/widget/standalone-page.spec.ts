@@ -191,3 +191,37 @@ for (const blockSockets of [false, true]) {
       .toEqual([...MESSAGES, "Go ahead with it"]);
   });
 }
+
+test("saving the contact form on the link page keeps consent, but only for that number", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  const text_terms = { terms_url: `${server.url}/terms`, privacy_url: `${server.url}/privacy` };
+  Object.assign(server.chat.info, { sms_consent_required: true, text_terms });
+  await page.goto(createChatLink(server));
+  await clickButton(page, "Open chat");
+  const checkbox = page.getByLabel("Text me about this request");
+
+  await clickButton(page, "Change");
+  await expect(checkbox).toBeChecked();
+  await visitor.submitPhone();
+  await expect.poll(() => server.chat.contactChanges.at(-1)).toEqual({ name: "Maria" });
+  await expect(visitor.replyChannelHint).toContainText("we'll text you");
+
+  await clickButton(page, "Change");
+  const phone = visitor.contactForm.locator("#phone");
+  await phone.fill("4155552671");
+  await expect(checkbox, "it's the same number").toBeChecked();
+  await checkbox.uncheck();
+  await phone.fill("415555267");
+  await phone.fill("4155552671");
+  await expect(checkbox, "typing doesn't override their choice").not.toBeChecked();
+  await clickButton(page, "Cancel");
+
+  await clickButton(page, "Change");
+  await phone.fill("(415) 555-2600");
+  await expect(checkbox).not.toBeChecked();
+  await clickButton(page, "Save");
+  await expect(page.getByRole("form", { name: "(415) 555-2600" }), "texts are offered again").toBeVisible();
+});

@@ -11,8 +11,8 @@ import type { ViewProps } from "./view-props.ts";
 const canUpdateContact = ({ info }: ChatState) => !!info?.answers_by;
 
 function getContactAddress({ contact, identity }: ChatState) {
-  const known = identity?.given ?? contact ?? identity?.visitor;
-  return known?.phone || known?.email;
+  const known = contact ?? identity?.visitor;
+  return identity?.given?.phone || identity?.given?.email || known?.phone || known?.email;
 }
 
 /** Waits until the first message is stored, or the prompt would push "Not sent" out of view. */

@@ -102,7 +102,8 @@ export function Conversation(view: ViewProps) {
 
   const closeContactPrompt = (given?: ContactInput) => {
     // A visitor who was getting texts cleared the checkbox on purpose.
-    setIsNumberNew(!!given?.phone && !state.contact?.answers_to);
+    const hasOptedOut = !!state.contact?.answers_to && given?.phone === state.contact.phone;
+    setIsNumberNew(!!given?.phone && !hasOptedOut);
     setEditingContact(false);
     composer.current?.focus();
   };

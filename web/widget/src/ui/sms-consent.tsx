@@ -26,11 +26,11 @@ export function smsNotice(info: WidgetInfo | null, strings: Strings) {
   );
 }
 
-/** `hasAgreed` must only be true if the visitor checked the box before. */
+/** `hasAgreed` must only be true if the visitor has agreed to texts, now or earlier. */
 export function SmsCheckbox({ strings, hasAgreed }: { strings: Strings; hasAgreed: boolean }) {
   return (
     <label class="consent">
-      <input type="checkbox" id="consent" aria-describedby="terms" defaultChecked={hasAgreed} />
+      <input type="checkbox" id="consent" aria-describedby="terms" checked={hasAgreed} />
       {strings.smsCheckbox}
     </label>
   );

@@ -15,6 +15,8 @@ const EMAIL = /[^\s@]@[^\s@]+\.[^\s@]/;
 /** Some towns have numbers this short. */
 const PHONE_DIGITS_MIN = 5;
 
+const digitsOf = (phone: string) => phone.replace(/\P{N}/gu, "");
+
 /** Only rendered fields are validated. */
 export function useContactFields(
   view: ViewProps,
@@ -49,6 +51,12 @@ export function useContactFields(
   const asksForConsent = !byEmail && info?.sms_consent_required;
   known.phone ??= suggestedPhone;
 
+  // They may have agreed on another device, or by text. That covers only the saved number.
+  const keepsTextedNumber = !!smsNumber && digitsOf(known.phone) === digitsOf(saved?.phone ?? "");
+  const hadAgreed = keepsTextedNumber || (!!smsNumber && !!state.identity?.visitor.sms_consent);
+  /** Once they've used the checkbox, editing the number doesn't change it. */
+  const [consentChoice, setConsentChoice] = useState<boolean>();
+
   useLayoutEffect(() => {
     if (!rejected) {
       return;
@@ -77,7 +85,7 @@ export function useContactFields(
     if (!EMAIL.test(text("email"))) {
       invalid.push("email");
     }
-    if (phone.replace(/\P{N}/gu, "").length < digitsMin) {
+    if (digitsOf(phone).length < digitsMin) {
       invalid.push("phone");
     }
     return invalid.filter(input);
@@ -100,7 +108,11 @@ export function useContactFields(
       email,
       [contactField]: text(contactField),
     });
-    if (!byEmail && isOptInOnly(info)) {
+    const hasUncheckedBox = input("consent")?.checked === false;
+    if (keepsTextedNumber && !hasUncheckedBox) {
+      // Sending the number again would replace the consent that's on record.
+      delete details.phone;
+    } else if (!byEmail && isOptInOnly(info)) {
       // Without a checkbox, this is false. The server takes an omitted field for consent.
       details.sms_consent = !!input("consent")?.checked;
     } else if (receivesReplies && !byEmail) {
@@ -111,8 +123,10 @@ export function useContactFields(
   };
 
   const onInput = ({ target }: Event) => {
-    const { name, value } = target as HTMLInputElement;
-    if (name === "body") {
+    const { id, name, value, checked } = target as HTMLInputElement;
+    if (id === "consent") {
+      setConsentChoice(checked);
+    } else if (name === "body") {
       act.typed(value);
     } else if (name) {
       Object.assign(typed, { [name]: value });
@@ -173,7 +187,7 @@ export function useContactFields(
       {problem(contactField)}
       {asksForConsent && (
         <div class="row">
-          <SmsCheckbox strings={strings} hasAgreed={!!smsNumber && !!state.identity?.visitor.sms_consent} />
+          <SmsCheckbox strings={strings} hasAgreed={consentChoice ?? hadAgreed} />
         </div>
       )}
       {receivesReplies && (
