@@ -147,8 +147,10 @@ export class FakeChat {
     this.#append({ author: "visitor", body, via: "text" });
   }
 
+  /** It's from whoever has the chat, or else from the business. */
   addAgentReply(body: string, files?: ChatFile[]): void {
-    this.#append({ author: "agent", body, ...(files && { files }) });
+    const { agent } = this.status;
+    this.#append({ author: "agent", body, ...(agent && { author_name: agent }), ...(files && { files }) });
   }
 
   addAutoReply(body: string): void {

@@ -238,3 +238,17 @@ test("unavailable conversation falls back to the new chat form", async ({ server
   await expect(page.getByText("Your previous chat is no longer available.")).toBeVisible();
   await expect(page.locator("#name")).toHaveValue("Maria");
 });
+
+test("each reply keeps its author's name when the chat is reassigned", async ({ page, server, visitor }) => {
+  await page.goto(`${server.url}/demo`);
+  await visitor.startChatAndWaitForAgent();
+
+  for (const agent of ["Dana", "Leo", null]) {
+    server.chat.setStatus({ agent });
+    server.chat.addAgentReply("Hello");
+  }
+  server.chat.setStatus({ agent: "Mia" });
+
+  await expect(page.locator(".who")).toContainText("Mia");
+  await expect(page.locator(".agent .meta bdi")).toHaveText(["Dana", "Leo", "Harbor Plumbing"]);
+});

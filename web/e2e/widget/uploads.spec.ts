@@ -76,6 +76,25 @@ test("photo survives reloads and network loss, and arrives once", async ({ page,
   await expect(page.locator(".tray li")).toHaveCount(0);
 });
 
+test("first photo that's picked offline follows its message", async ({ page, server, visitor }) => {
+  const photo = await makeJpeg(page);
+  await page.context().setOffline(true);
+  await chooseFiles(page, photo);
+  await expect(page.getByText("You need to be online to send photos")).toBeVisible();
+  await visitor.sendFirstMessage("Here is the leak");
+  await visitor.composer.fill("Not sent yet");
+  await chooseFiles(page, PDF);
+
+  await page.context().setOffline(false);
+  await expect(page.getByRole("link", { name: /^Your photo/ })).toBeVisible();
+  expect(server.chat.log).toMatchObject([
+    { body: "Here is the leak" },
+    { body: "", files: [{ kind: "photo" }] },
+  ]);
+  await expect(page.locator(".tray li"), "the file that was picked later isn't sent").toHaveCount(1);
+  await expect(visitor.composer).toHaveValue("Not sent yet");
+});
+
 test("rejected file can be retried or removed; its text stays sent", async ({ page, server, visitor }) => {
   server.files.rejections = [
     { status: 503, code: "files_full" },
@@ -128,9 +147,13 @@ test("upload shows progress and can be canceled, and the next file is still sent
   await expect.poll(() => countStoredFiles(page)).toBe(0);
 });
 
-test("large video that a proxy keeps refusing stops blocking other files", async ({ page, server }) => {
+test("video over a proxy's limit blocks no other file, and fails with a reason", async ({
+  page,
+  server,
+  visitor,
+}) => {
   await page.clock.install();
-  const video = Buffer.concat([Buffer.from("\0\0\0\x10ftypmp42"), Buffer.alloc(25_000_000)]);
+  const video = Buffer.concat([Buffer.from("\0\0\0\x10ftypmp42"), Buffer.alloc(1_500_000)]);
   let refusedUrl: string | undefined;
   await page.route(/conversations.*\/files\//, (route) => {
     refusedUrl ??= route.request().url();
@@ -142,7 +165,7 @@ test("large video that a proxy keeps refusing stops blocking other files", async
     await page.clock.runFor(8_000);
     expect(server.files.received).toEqual([PDF]);
   }).toPass({ intervals: [200] });
-  await expect(page.getByRole("alert")).toContainText("The upload keeps failing.");
+  await visitor.waitFor(page.getByRole("alert").filter({ hasText: "The file may be too large." }));
 });
 
 test("files can be dropped and pasted, and copied text pastes as text", async ({ page }) => {

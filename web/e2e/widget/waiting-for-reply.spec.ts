@@ -192,7 +192,9 @@ test("a possible hazard can be called off only as a misunderstanding", async ({ 
   await expect(page.getByRole("button", { name: "It can wait" })).toBeHidden();
 
   await page.getByRole("button", { name: "There's no danger" }).click();
-  await expect.poll(() => server.chat.log.at(-1)?.body).toBe("It can wait");
+  await expect
+    .poll(() => server.chat.received.at(-1))
+    .toMatchObject({ type: "send", body: "There's no danger", not_urgent: true });
 });
 
 test("after hours, Save is the only filled button, with one way to say it's urgent", async ({

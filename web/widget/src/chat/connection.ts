@@ -133,6 +133,8 @@ export function switchConversation(step: Step, next: Identity): void {
   Object.assign(step.state, NO_CONTACT);
   resetTimeline(step, null);
   updatePending(step, ({ phase }) => phase !== "refused", { phase: "queued", attempts: 0 });
+  // The next chat has no emergency to call off.
+  updatePending(step, () => true, { notUrgent: undefined });
 }
 
 export function handleFrame(step: Step, frame: ServerFrame): void {

@@ -46,6 +46,7 @@ export function toMessage(wire: ApiMessage): Message {
     id,
     seq,
     author,
+    authorName: wire.author_name,
     body,
     files,
     createdAt: created_at,

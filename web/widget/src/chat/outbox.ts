@@ -16,8 +16,20 @@ export function toPending(stored: PersistedMessage, foreign: boolean): PendingMe
   return { ...stored, phase: "queued", attempts: 0, foreign };
 }
 
-export function toSendMessage({ clientId, body, urgent, files }: PendingMessage): SendMessageRequest {
-  return { client_message_id: clientId, body, ...(urgent && { urgent }), ...(files && { files }) };
+export function toSendMessage({
+  clientId,
+  body,
+  urgent,
+  notUrgent,
+  files,
+}: PendingMessage): SendMessageRequest {
+  return {
+    client_message_id: clientId,
+    body,
+    ...(urgent && { urgent }),
+    ...(notUrgent && { not_urgent: true }),
+    ...(files && { files }),
+  };
 }
 
 export function findPending({ state }: Step, clientId: string | undefined): PendingMessage | undefined {

@@ -228,8 +228,8 @@ function handleSubmit(current: Step, event: Extract<ChatEvent, { type: "submitte
 
   requeue(current);
   updatePending(current, () => true, { foreign: false });
-  const { clientId, body, urgent, files } = event;
-  enqueue(current, toPending({ clientId, body, urgent, files, writtenAt: current.now }, false));
+  const { clientId, body, urgent, notUrgent, files } = event;
+  enqueue(current, toPending({ clientId, body, urgent, notUrgent, files, writtenAt: current.now }, false));
 
   if (state.connection === "off") {
     connect(current);

@@ -40,6 +40,8 @@ export interface PendingMessage {
   clientId: string;
   body: string;
   urgent: boolean;
+  /** Calls off an emergency that the server guessed. */
+  notUrgent?: boolean | undefined;
   files?: Attachment[] | undefined;
   /** Determines the send order. */
   writtenAt: number;
@@ -133,7 +135,10 @@ export type ChatEvent =
   | { type: "informed"; info: WidgetInfo | null };
 
 /** The fields of a pending message that are saved across page loads. */
-export type PersistedMessage = Pick<PendingMessage, "clientId" | "body" | "urgent" | "files" | "writtenAt">;
+export type PersistedMessage = Pick<
+  PendingMessage,
+  "clientId" | "body" | "urgent" | "notUrgent" | "files" | "writtenAt"
+>;
 
 export type Effect =
   | { type: "connect"; conversationId: string }

@@ -6,6 +6,8 @@ export interface Message {
   seq: number;
   /** "auto" is an auto-reply, which doesn't count as an agent reply. */
   author: "visitor" | "agent" | "auto";
+  /** The teammate who wrote a reply. Without one, it's from the business. */
+  authorName?: string | undefined;
   fromIntegration?: boolean | undefined;
   /** Empty for attachment-only messages, and for SMS messages whose content is withheld. */
   body: string;

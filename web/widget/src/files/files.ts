@@ -71,6 +71,7 @@ export const start: FilesModule["start"] = (host) => {
     },
     tray: () => renderTray(services),
     hint: () => (outgoing.preparing || outgoing.drafts.length ? context.strings.captionHint : undefined),
+    isPreparing: () => outgoing.preparing > 0,
     defer() {
       deferred = outgoing.preparing > 0;
       return deferred;

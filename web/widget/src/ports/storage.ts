@@ -36,8 +36,11 @@ export function createBrowserStorage(onOtherTabChange: () => void): BrowserStora
   return {
     load: () => ({ identity: readIdentity(), outbox: readPending() }),
     saveIdentity: (identity) => writeStorage(IDENTITY_KEY, identity && JSON.stringify(identity)),
-    savePending: ({ clientId, body, urgent, files, writtenAt }) =>
-      writeStorage(PENDING_PREFIX + clientId, JSON.stringify({ clientId, body, urgent, files, writtenAt })),
+    savePending: ({ clientId, body, urgent, notUrgent, files, writtenAt }) =>
+      writeStorage(
+        PENDING_PREFIX + clientId,
+        JSON.stringify({ clientId, body, urgent, notUrgent, files, writtenAt }),
+      ),
     dropPending: (clientId) => writeStorage(PENDING_PREFIX + clientId, null),
     notifyTabs: () => tryOrNull(() => channel?.postMessage(0)),
     draft: () => tryOrNull(() => localStorage.getItem(DRAFT_KEY)) ?? "",

@@ -1,6 +1,7 @@
 /** Asks for contact details and shows how replies will arrive. Only promises channels the server has confirmed. */
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { findPhoneNumbers } from "../../../links/find-links.ts";
+import { pinnedAdvice } from "../chat/emergency.ts";
 import type { ChatState, ContactInput } from "../chat/state.ts";
 import { interpolateLtr } from "./bidi.tsx";
 import { isEmailOnly } from "./reply-channels.ts";
@@ -36,15 +37,22 @@ function findPhoneInMessages({ timeline }: ChatState): string {
   return phone;
 }
 
-export function ContactPrompt(
-  props: ViewProps & { autoFocus: boolean; onDone: (given?: ContactInput) => void },
-) {
-  const { state, strings, act, autoFocus, onDone } = props;
+interface ContactPromptProps extends ViewProps {
+  autoFocus: boolean;
+  /** Called when focus enters the form. */
+  onEnter: () => void;
+  onDone: (given?: ContactInput) => void;
+}
+
+export function ContactPrompt(props: ContactPromptProps) {
+  const { state, strings, act, autoFocus, onEnter, onDone } = props;
   const submit = (given?: ContactInput) => {
     act.give(given);
     onDone(given);
   };
   const dismiss = () => submit();
+  // "I'll wait here" would contradict advice to get outside.
+  const skipLabel = pinnedAdvice(state) ? strings.noThanks : strings.waitHere;
 
   const needsName = false;
   const { form, contact, switchChannel } = useContactFields(
@@ -61,13 +69,13 @@ export function ContactPrompt(
   }, [autoFocus]);
 
   return (
-    <form {...form} class="question" aria-label={strings.contactPrompt}>
+    <form {...form} class="question" onFocusCapture={onEnter} aria-label={strings.contactPrompt}>
       <h3>{strings.contactPrompt}</h3>
       {contact()}
       <div class="row actions">
         {switchChannel}
         <button type="button" class="link" onClick={dismiss}>
-          {getContactAddress(state) ? strings.cancel : strings.waitHere}
+          {getContactAddress(state) ? strings.cancel : skipLabel}
         </button>
         <button type="submit" class="primary">
           {strings.save}

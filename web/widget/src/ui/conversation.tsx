@@ -1,18 +1,20 @@
 /** The message list and its scroll behavior. */
 import { Fragment } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { pinnedAdvice } from "../chat/emergency.ts";
 import type { ContactInput } from "../chat/state.ts";
 import { unreadCount } from "../chat/state-machine.ts";
 import { Composer } from "./composer.tsx";
 import { ContactPrompt, ContactStatus, shouldAskForContact } from "./contact-prompt.tsx";
+import { EmergencyBanner } from "./emergency-banner.tsx";
 import { formatDay, interpolate } from "./format.ts";
 import { Greeting } from "./greeting.tsx";
 import { Icon } from "./icons.tsx";
-import { linkify } from "./linkify.tsx";
 import { MessageBubble } from "./message-bubble.tsx";
-import { buildMessageItems, pinnedAdvice } from "./message-items.ts";
+import { buildMessageItems } from "./message-items.ts";
 import { canOfferTexts, TextOffer } from "./sms-consent.tsx";
 import { StatusNotices } from "./status-notices.tsx";
+import { CallOffOffer, offersCallOff } from "./urgent-offer.tsx";
 import type { ViewProps } from "./view-props.ts";
 
 /** Within this distance, the list counts as scrolled to the bottom. */
@@ -45,6 +47,11 @@ export function Conversation(view: ViewProps) {
   const [isNumberNew, setIsNumberNew] = useState(hasJustStarted);
   const showTextOffer = isNumberNew && canOfferTexts(state) && !showContactPrompt && !hasPostChatForm;
 
+  const hasForm = showContactPrompt || hasPostChatForm;
+  /** Stays set after a field loses focus, so that nothing moves while Save is being tapped. */
+  const [isInForm, setIsInForm] = useState(false);
+  const showCallOff = offersCallOff(state);
+
   if (hasAgentReply && !state.paused) {
     void postChat.load();
   }
@@ -72,6 +79,7 @@ export function Conversation(view: ViewProps) {
     agentTyping,
     showContactPrompt,
     showTextOffer,
+    showCallOff,
     newest?.phase,
   ]);
 
@@ -110,12 +118,8 @@ export function Conversation(view: ViewProps) {
 
   return (
     <>
-      {advice && (
-        <p class="advice alert" role="alert" dir="auto" tabIndex={0}>
-          {linkify(advice.body)}
-        </p>
-      )}
-      <div class={showContactPrompt || hasPostChatForm ? "stage has-form" : "stage"}>
+      <EmergencyBanner {...view} />
+      <div class={`stage${hasForm ? " has-form" : ""}${showContactPrompt && isInForm ? " in-form" : ""}`}>
         <div
           class="scroll"
           ref={scroller}
@@ -150,7 +154,7 @@ export function Conversation(view: ViewProps) {
               <Fragment key={item.key}>
                 {item.newDay && <h3 class="day">{formatDay(item.at, new Date(), options.locale)}</h3>}
                 <MessageBubble
-                  {...{ ...view, item, agent }}
+                  {...{ ...view, item }}
                   newest={item === newest}
                   focusComposer={() => composer.current?.focus()}
                 />
@@ -160,8 +164,14 @@ export function Conversation(view: ViewProps) {
           <p class="typing" role="status">
             {agentTyping && interpolate(strings.typing, agent)}
           </p>
+          <div role="status">{showCallOff && <CallOffOffer {...view} />}</div>
           {showContactPrompt && (
-            <ContactPrompt {...view} autoFocus={editingContact} onDone={closeContactPrompt} />
+            <ContactPrompt
+              {...view}
+              autoFocus={editingContact}
+              onEnter={() => setIsInForm(true)}
+              onDone={closeContactPrompt}
+            />
           )}
           {showTextOffer && <TextOffer {...view} onDone={() => closeContactPrompt()} />}
           {hasAgentReply && postChat.part && <postChat.part.After {...view} words={strings} />}
@@ -173,7 +183,7 @@ export function Conversation(view: ViewProps) {
           </button>
         )}
       </div>
-      <StatusNotices {...view} />
+      <StatusNotices {...view} hasForm={showContactPrompt || showTextOffer} />
       <ContactStatus {...view} isHidden={showTextOffer} onEdit={() => setEditingContact(true)} />
       <Composer {...view} field={composer} />
     </>

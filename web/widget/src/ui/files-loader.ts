@@ -1,5 +1,6 @@
 /** Loads the attachments chunk on first use, and buffers selected files until it's ready. */
 
+import type { Attachment } from "@deskbell/api-client";
 import { ACCEPT } from "../../../files/prepare.js";
 import type { ChatState } from "../chat/state.ts";
 import type { ChunkHost } from "../chunk-host.ts";
@@ -7,7 +8,7 @@ import { FILES_KEY, type Launcher } from "../contract.ts";
 import type { FilesPart } from "../files/contract.ts";
 import { readStorage } from "../ports/storage.ts";
 import { type LazyChunk, lazyChunk } from "./lazy-chunk.ts";
-import { getConnectionError } from "./view-props.ts";
+import { getConnectionError, type PresetMessage } from "./view-props.ts";
 
 /** Filled in by the build. */
 declare const FILES_HASH: string;
@@ -17,6 +18,8 @@ export interface FilesLoader extends LazyChunk<FilesPart> {
   requested?: boolean;
   choose(): void;
   record(): void;
+  /** Takes the attached files for the message being sent. Any that still need the chunk follow in their own message. */
+  hand(): Attachment[] | undefined;
   /** Call before each render. */
   sync(state: ChatState, open: boolean): void;
   clear(): void;
@@ -26,8 +29,11 @@ export function createFilesLoader(
   { frame, host, options }: Launcher,
   chunkHost: ChunkHost,
   onUse: () => void,
+  send: (message: PresetMessage) => void,
 ): FilesLoader {
   let selected: File[] = [];
+  /** Files whose message was sent before the chunk could load, such as while offline. Unset once they've followed it. */
+  let late: File[] | undefined;
   let allowed: boolean | undefined;
   const addFiles = (added: Iterable<File>) => {
     selected = [...selected, ...added];
@@ -70,6 +76,15 @@ export function createFilesLoader(
     window.addEventListener(type, handlePasteOrDrop, true);
   }
 
+  const sendLateFiles = () => {
+    const attachments = late && files.part?.hand();
+    late = undefined;
+    if (attachments) {
+      send({ body: "", files: attachments });
+    }
+    chunkHost.redraw();
+  };
+
   const files: FilesLoader = Object.assign(lazyChunk<FilesPart>(`./files-${FILES_HASH}.js`, chunkHost), {
     choose() {
       // Safari only opens the picker during a user gesture.
@@ -79,6 +94,13 @@ export function createFilesLoader(
     record() {
       addFiles([]);
       void files.load().then(() => files.part?.record());
+    },
+    hand() {
+      if (!files.part && selected.length > 0) {
+        late = [...(late ?? []), ...selected];
+        selected = [];
+      }
+      return files.part?.hand();
     },
     sync(state: ChatState, open: boolean) {
       const { info, timeline, outbox, paused } = state;
@@ -98,10 +120,21 @@ export function createFilesLoader(
         locale: options.locale,
         offline: getConnectionError(state) === "offline",
       });
-      files.part.take(selected);
-      selected = [];
+      // Files that were picked after Send wait until the late ones have left the tray.
+      files.part.take(late ?? selected);
+      if (late) {
+        late = [];
+      } else {
+        selected = [];
+      }
+
+      if (late && !files.part.isPreparing()) {
+        // Not during a render.
+        queueMicrotask(sendLateFiles);
+      }
     },
     clear() {
+      late = undefined;
       selected = [];
       files.part?.clear();
     },

@@ -27,7 +27,7 @@ import { createEventWatcher, emit } from "./public-events.ts";
 import { chime } from "./sound.ts";
 import { getBuiltInStrings, loadStrings } from "./strings.ts";
 import { styles } from "./style.ts";
-import type { Actions, Contact } from "./view-props.ts";
+import type { Actions, Contact, PresetMessage } from "./view-props.ts";
 import { isDifferentVisitor, toPageVisitor } from "./visitor-change.ts";
 
 /** Filled in by the build. */
@@ -101,7 +101,7 @@ export function start(launcher: Launcher): ChatWidget {
     useLayoutEffect,
     useRef,
   };
-  const files = createFilesLoader(launcher, host, saveChatOwner);
+  const files = createFilesLoader(launcher, host, saveChatOwner, sendPreset);
   const postChat = lazyChunk<PostChatPart>(`./after-${POST_CHAT_HASH}.js`, host);
   // Before `isolateEvents`, which hides key presses from later listeners.
   const isActive = trackActivity(scheduleRender);
@@ -119,7 +119,7 @@ export function start(launcher: Launcher): ChatWidget {
       draft = "";
       storage.saveDraft("");
       saveChatOwner();
-      const attachments = files.part?.hand();
+      const attachments = files.hand();
       if (body || attachments) {
         engine.dispatch({
           type: "submitted",
@@ -131,7 +131,7 @@ export function start(launcher: Launcher): ChatWidget {
         });
       }
     },
-    sendPreset: (body, urgent) => engine.dispatch({ type: "submitted", clientId: newId(), body, urgent }),
+    sendPreset,
     give: (given) => engine.dispatch({ type: "contact_given", given }),
     readContact: () => engine.dispatch({ type: "contact_wanted" }),
     retry: (clientId) => engine.dispatch({ type: "retried", clientId }),
@@ -171,6 +171,10 @@ export function start(launcher: Launcher): ChatWidget {
     },
   };
   const verifyIdentity = createIdentityVerifier(api, login, act.readContact, scheduleRender);
+
+  function sendPreset(message: PresetMessage): void {
+    engine.dispatch({ type: "submitted", clientId: newId(), urgent: false, ...message });
+  }
 
   /** Batches updates into one render per frame. */
   function scheduleRender(): void {

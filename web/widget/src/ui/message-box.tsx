@@ -2,6 +2,7 @@
 
 import type { ComponentChildren, TargetedEvent } from "preact";
 import { canRecord } from "../../../files/record.js";
+import { isAwaitingHelp } from "../chat/emergency.ts";
 import { Icon } from "./icons.tsx";
 import { EmergencyLink } from "./status-notices.tsx";
 import { offersEmergency } from "./urgent-offer.tsx";
@@ -34,8 +35,10 @@ interface Props extends ViewProps {
 
 export function MessageBox({ state, strings, files, urgent, setUrgent, idle, children }: Props) {
   const { info } = state;
-  // The emergency button takes the checkbox's place, unless the customer has already checked it.
-  const showsCheckbox = info?.urgent_allowed && (urgent || !offersEmergency(state));
+  const isAlreadyUrgent = isAwaitingHelp(state) && !state.presence?.claimed;
+  // The emergency button takes the checkbox's place. A box that the customer has checked stays.
+  const isCheckboxUseful = !isAlreadyUrgent && !offersEmergency(state);
+  const showsCheckbox = info?.urgent_allowed && (urgent || isCheckboxUseful);
 
   const toggleUrgent = ({ currentTarget }: TargetedEvent<HTMLInputElement>) => {
     setUrgent(!urgent);

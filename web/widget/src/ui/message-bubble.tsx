@@ -11,12 +11,12 @@ interface Props extends ViewProps {
   item: MessageItem;
   /** Whether this is the visitor's latest message, the only one that shows a delivery status. */
   newest: boolean;
-  agent: string;
   focusComposer: () => void;
 }
 
-export function MessageBubble({ item, newest, strings, options, act, files, agent, focusComposer }: Props) {
+export function MessageBubble({ item, newest, state, strings, options, act, files, focusComposer }: Props) {
   const { author, body, at, phase, seen } = item;
+  const agent = item.authorName ?? state.info?.business_name ?? strings.team;
   const showRetry = useRef(false);
   const retryClicked = useRef(false);
   /** If screen readers announced a failure, announce the recovery too. */
@@ -48,7 +48,7 @@ export function MessageBubble({ item, newest, strings, options, act, files, agen
 
   const storedState = seen ? strings.seen : strings.sent;
   const pendingState = failed ? undefined : strings.sending;
-  const state = phase === "stored" ? storedState : pendingState;
+  const status = phase === "stored" ? storedState : pendingState;
   const formatBody = author === "visitor" ? isolateNumbers : linkify;
   const withheld = author === "visitor" ? strings.byText : strings.textOnly;
 
@@ -83,8 +83,13 @@ export function MessageBubble({ item, newest, strings, options, act, files, agen
       )}
       {!showRetry.current && (item.last || newest) && (
         <p class="meta">
+          {author === "agent" && (
+            <span aria-hidden="true">
+              <bdi>{agent}</bdi> ·{" "}
+            </span>
+          )}
           <time dateTime={at.toISOString()}>{formatTime(at, options.locale)}</time>
-          {author === "visitor" && newest && <span aria-hidden={!announceStatus.current}> · {state}</span>}
+          {author === "visitor" && newest && <span aria-hidden={!announceStatus.current}> · {status}</span>}
         </p>
       )}
     </div>

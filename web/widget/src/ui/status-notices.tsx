@@ -1,5 +1,6 @@
 /** Status notices shown with the messages. */
 
+import { isAwaitingHelp } from "../chat/emergency.ts";
 import { isTeammateEngaged } from "../chat/engagement.ts";
 import { isFromTeammate } from "../chat/timeline.ts";
 import { interpolateLtr } from "./bidi.tsx";
@@ -7,8 +8,8 @@ import { interpolate } from "./format.ts";
 import { UrgentOffer } from "./urgent-offer.tsx";
 import { getConnectionError, urgentStatus, type ViewProps } from "./view-props.ts";
 
-export function StatusNotices(view: ViewProps) {
-  const { state, options, strings } = view;
+export function StatusNotices(view: ViewProps & { hasForm?: boolean }) {
+  const { state, options, strings, hasForm } = view;
   const { info, presence, gone, timeline, identity } = state;
   const connectionError = getConnectionError(state);
   const alerted = presence?.alerted;
@@ -25,11 +26,13 @@ export function StatusNotices(view: ViewProps) {
   const hasNotice = unanswered || isAway || (!open && !!info?.emergency_phone);
 
   // The auto-reply already says the same, and repeating it would push the customer's message out of view.
-  const isRedundant =
+  const repeatsAutoReply =
     (isUrgent || (!alerted && state.contact?.offer_urgent_in_s === 0)) &&
     last?.author === "auto" &&
     last.seq !== presence?.safety_seq &&
     last.body.includes(info?.emergency_phone?.text ?? "");
+  // In an emergency, the form is the one next step. Only news interrupts it, such as a claim.
+  const isRedundant = repeatsAutoReply || (isUrgent && hasForm);
 
   return (
     <div ref={announceInitialContent} class="notices" role="status">
@@ -40,7 +43,7 @@ export function StatusNotices(view: ViewProps) {
           {unanswered && <strong>{name ? interpolate(strings.got, name) : strings.gotIt} </strong>}
           {isAway && `${strings.away}. `}
           {alerted && `${urgentStatus(state, strings)} `}
-          <EmergencyLink {...{ info, strings }} />
+          {!isAwaitingHelp(state) && <EmergencyLink {...{ info, strings }} />}
         </p>
       )}
       {!connectionError && <UrgentOffer {...view} />}

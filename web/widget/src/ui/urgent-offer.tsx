@@ -15,7 +15,7 @@ export function offersEmergency(state: ChatState): boolean {
 }
 
 export function UrgentOffer({ state, strings, act }: ViewProps) {
-  const { contact, presence, timeline, outbox } = state;
+  const { contact, presence, timeline } = state;
   const delayS = offerDelayS(state);
   // Servers without `answers_by` have no contact endpoint.
   const isSupported = state.info?.urgent_allowed && !!state.info.answers_by;
@@ -32,27 +32,42 @@ export function UrgentOffer({ state, strings, act }: ViewProps) {
     return () => clearTimeout(timer);
   }, [contact, delayS]);
 
-  // After a possible hazard, we mustn't suggest that it can wait.
-  const mayBeHazard = contact?.offer_no_danger;
-  const isGuess = mayBeHazard || contact?.offer_can_wait;
-  if (presence?.alerted && !presence.closed && isGuess && outbox.length === 0) {
-    return (
-      <p class="notice offer">
-        {mayBeHazard ? strings.misunderstood : strings.notUrgent}
-        <button type="button" class="link" onClick={() => act.sendPreset(strings.canWait, false)}>
-          {mayBeHazard ? strings.noDanger : strings.canWait}
-        </button>
-      </p>
-    );
-  }
   if (!offersEmergency(state)) {
     return null;
   }
   return (
     <p class="notice offer">
       {strings.cantWait}
-      <button type="button" class="link emergency" onClick={() => act.sendPreset(strings.emergency, true)}>
+      <button
+        type="button"
+        class="link emergency"
+        onClick={() => act.sendPreset({ body: strings.emergency, urgent: true })}
+      >
         {strings.emergency}
+      </button>
+    </p>
+  );
+}
+
+export function offersCallOff(state: ChatState): boolean {
+  const { contact, presence, outbox } = state;
+  const isGuess = !!(contact?.offer_no_danger || contact?.offer_can_wait);
+  return (
+    isGuess && !!presence?.alerted && !presence.closed && outbox.length === 0 && !getConnectionError(state)
+  );
+}
+
+/** Follows the messages, where it can't be mistaken for a form's button. */
+export function CallOffOffer({ state, strings, act }: ViewProps) {
+  // After a possible hazard, we mustn't suggest that it can wait.
+  const mayBeHazard = state.contact?.offer_no_danger;
+  const body = mayBeHazard ? strings.noDanger : strings.canWait;
+
+  return (
+    <p class="notice offer call-off">
+      {mayBeHazard ? strings.misunderstood : strings.notUrgent}
+      <button type="button" class="link" onClick={() => act.sendPreset({ body, notUrgent: true })}>
+        {body}
       </button>
     </p>
   );

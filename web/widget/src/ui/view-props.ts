@@ -1,5 +1,5 @@
 /** Props shared by all widget components. */
-import type { ChatState, ContactInput } from "../chat/state.ts";
+import type { ChatState, ContactInput, PendingMessage } from "../chat/state.ts";
 import type { Options } from "../contract.ts";
 import type { PostChatPart } from "../post-chat/contract.ts";
 import type { FilesLoader } from "./files-loader.ts";
@@ -28,10 +28,12 @@ export interface Contact {
   email?: string;
 }
 
+export type PresetMessage = Pick<PendingMessage, "body" | "notUrgent" | "files"> & { urgent?: boolean };
+
 export interface Actions {
   send(body: string, urgent: boolean, contact?: ContactInput): void;
   /** Sends a button's message, leaving the draft and its attachments alone. */
-  sendPreset(body: string, urgent: boolean): void;
+  sendPreset(message: PresetMessage): void;
   /** Saves the customer's contact details. Without any, it dismisses the prompt. */
   give(given?: ContactInput): void;
   /** Refetches the contact details. The response also says which urgency button to offer. */

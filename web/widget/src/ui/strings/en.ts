@@ -24,7 +24,6 @@ export const words = {
   // The server recognizes this message in each language (`urgent_offer.rs`).
   emergency: "This is an emergency",
   notUrgent: "Not an emergency?",
-  // Likewise (`can_wait.rs`).
   canWait: "It can wait",
   misunderstood: "Did we misunderstand?",
   noDanger: "There's no danger",
