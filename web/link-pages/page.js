@@ -324,6 +324,7 @@ form.addEventListener("submit", (event) => {
   const button = event.submitter;
   if (button instanceof HTMLButtonElement && button.name === "quick_reply") {
     field.value = [field.value.trimEnd(), button.value].filter(Boolean).join(" ");
+    find("#more", HTMLDetailsElement).open = false;
     onDraftChange();
   } else {
     void send();

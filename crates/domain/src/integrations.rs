@@ -1,7 +1,8 @@
-//! Webhooks, transcripts, CSV export, and identity verification.
+//! Webhooks, transcripts, review requests, CSV export, and identity verification.
 
 pub mod csv;
 pub mod identity_token;
+pub mod review_request;
 pub mod secrets;
 pub mod transcript;
 pub mod webhook_auth;

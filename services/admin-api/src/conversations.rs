@@ -8,6 +8,7 @@ pub(crate) mod log_call;
 pub(crate) mod notify_teammates;
 pub(crate) mod opt_out;
 pub(crate) mod reply;
+pub(crate) mod review_request;
 
 use deskbell_domain::phone::{PhoneNumber, extract_number};
 use deskbell_http::Problem;

@@ -126,6 +126,7 @@ api! {
         User:         conversations::send_offline_replies,
         User:         conversations::log_call,
         User:         conversations::email_transcript,
+        User:         conversations::show_review_request,
         User:         conversations::block,
         User:         blocked_numbers::list,
         User:         blocked_numbers::block,

@@ -129,7 +129,14 @@ test("agent emails a transcript, sees a rating, and closes without asking for on
   await expect(log).toContainText("Ada rated this chat not helpful: Too late");
   await expect(page.getByRole("link", { name: "Not helpful" })).toBeVisible();
 
-  await chooseChatAction(page, "Close without");
+  db.update(id, { visitor_online: false, seen_by_visitor: 0 });
+  await chatPane(page).getByRole("button", { name: "More", exact: true }).click();
+  const skipRating = page.getByRole("menuitem", { name: "Close without" });
+  await expect(page.getByRole("menu")).toBeVisible();
+  await expect(skipRating, "a customer who only texts isn't asked").toBeHidden();
+
+  db.update(id, { seen_by_visitor: 2 });
+  await skipRating.click();
   await expect(chatPane(page).getByRole("button", { name: "Reopen", exact: true })).toBeVisible();
   expect(db.find(id).was_asked).toBeUndefined();
 });

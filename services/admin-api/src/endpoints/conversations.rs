@@ -30,6 +30,7 @@ pub(crate) mod revoke_links;
 pub(crate) mod send_new_text;
 pub(crate) mod send_offline_replies;
 pub(crate) mod show;
+pub(crate) mod show_review_request;
 pub(crate) mod show_timeline;
 pub(crate) mod stop_texting;
 pub(crate) mod upload_file;

@@ -23,6 +23,7 @@ use super::linkify::linkify;
 use super::status_line::{is_waiting, status_line, texted_summary};
 use super::{CHAT_LIST_PATH, attachments, business_clock, chat_path};
 use crate::conversations::cancel_fallback_texts::on_view;
+use crate::conversations::review_request;
 use crate::principal::LinkHolder;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
@@ -86,6 +87,7 @@ pub(super) async fn show(
         clock: business_clock(state).await?,
         form_id: ClientMessageId::mint(&*state.clock),
         quick_replies: store.quick_replies().await?.replies.into_vec(),
+        review_request: review_request::draft(store, &conversation).await?,
         presence: Presence::at(state.now(), online_until.get(&id).copied()),
         reach: CustomerReachability::new(reach?[0], state.now()),
         conversation,
@@ -137,6 +139,7 @@ struct ChatPage<'a> {
     clock: BusinessClock,
     form_id: ClientMessageId,
     quick_replies: Vec<QuickReply>,
+    review_request: Option<String>,
     presence: Presence,
     reach: CustomerReachability,
     conversation: Conversation,
@@ -351,6 +354,10 @@ impl ChatPage<'_> {
                 @if is_waiting(chat) { (self.action("end-wait", "No reply needed")) }
                 @if is_open && !is_waiting(chat) {
                     (self.action("close", "Close chat"))
+                }
+                // Like a quick reply, it only fills the reply box.
+                @if let Some(request) = &self.review_request && !chat.is_blocked {
+                    button.quiet form="answer" name="quick_reply" value=(request) formnovalidate { "Ask for a review" }
                 }
             }
             @if is_open && !is_urgent {

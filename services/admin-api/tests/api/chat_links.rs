@@ -534,7 +534,25 @@ async fn renewal_is_rate_limited_and_rejects_revoked_links(app: TestApp) {
     assert_eq!(submit_renewal(&app, &revoked, &invalid).await.status, 400);
 }
 
+async fn review_request_is_only_a_draft(app: TestApp) {
+    let (chat, notice) = chat_with_notice(&app).await;
+    let phone = open_in_new_browser(&app, &notice).await;
+    let admin = app.admin().await;
+    let draft = async || admin.get(&chat.path("/review-request")).await.ok(200)["body"].take();
+    assert!(draft().await.is_null() && !phone.get(&chat.page("")).await.text.contains("Ask for a review"));
+
+    let settings = json!({ "version": 0, "ask_rating": false, "review_url": "reviews.example/us", "customer_transcripts": false });
+    admin.put("/api/v1/after-chat", settings).await.ok(200);
+
+    let request = draft().await;
+    assert!(request.as_str().unwrap().ends_with(" https://reviews.example/us"), "{request}");
+    let page = phone.get(&chat.page("")).await.text;
+    assert!(page.contains("Ask for a review") && page.contains(request.as_str().unwrap()), "{page}");
+    assert_eq!(admin.get(&chat.path("")).await.ok(200)["last_seq"], 1);
+}
+
 on_each_database! {
+    review_request_is_only_a_draft,
     used_or_expired_link_can_be_renewed_by_text,
     renewal_is_rate_limited_and_rejects_revoked_links,
     previewing_link_does_not_redeem_it,

@@ -17,7 +17,7 @@ pub(crate) struct PostChatBody {
     pub(super) version: i64,
     /// Whether to ask the customer for a rating when a chat that received a reply is closed.
     pub(super) ask_rating: bool,
-    /// The review link shown after any rating, good or bad.
+    /// The review link shown after any rating, good or bad, and used by **Ask for a review**.
     pub(super) review_url: Option<String>,
     /// Whether customers can request a transcript by email.
     pub(super) customer_transcripts: bool,

@@ -60,13 +60,13 @@ export function RatingsTab() {
         <div className="stack">
           <Switch
             label={LABELS.ask_rating}
-            hint="When you close a chat you've replied to, we'll ask once for a thumbs up or down and an optional comment."
+            hint="When you close a chat you've replied to, the chat widget asks once for a thumbs up or down and an optional comment."
             checked={draft.ask_rating}
             onChange={(ask_rating) => set({ ask_rating })}
           />
           <TextField
             label={LABELS.review_url}
-            hint="Your page on Google or another review site. Shown after both positive and negative ratings, as Google requires."
+            hint="Your page on Google or another review site. Adds “Ask for a review” to each chat's menu. It's also shown after any rating, good or bad, as Google requires."
             inputMode="url"
             autoComplete="off"
             value={draft.review_url ?? ""}

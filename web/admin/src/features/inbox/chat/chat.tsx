@@ -29,6 +29,7 @@ import { CustomerDetails } from "./details/customer-details.tsx";
 import type { ChatDialogName } from "./dialogs/lazy-dialogs.tsx";
 import { ChatHeader } from "./header/header.tsx";
 import { Messages } from "./timeline/messages.tsx";
+import { useReviewRequest } from "./use-review-request.ts";
 
 const ChatDialogs = lazy(lazyImport(() => import("./dialogs/lazy-dialogs.tsx")));
 
@@ -84,6 +85,7 @@ function Chat({ conversation }: { conversation: Conversation }) {
     document.getElementById("composer")?.focus();
   };
   useReplyDeepLink(conversation.id, () => focusComposer("reply"));
+  const askForReview = useReviewRequest(conversation.id, () => focusComposer("reply"));
 
   const closeOrReopen = () => {
     if (conversation.status === "closed") {
@@ -111,7 +113,7 @@ function Chat({ conversation }: { conversation: Conversation }) {
   return (
     <div className={styles.chat}>
       <section className={styles.main} aria-label="Chat">
-        <ChatHeader {...shared} closeOrReopen={closeOrReopen} />
+        <ChatHeader {...shared} closeOrReopen={closeOrReopen} askForReview={askForReview} />
         <FileOverlays conversation={conversation}>
           <Messages conversation={conversation} />
         </FileOverlays>

@@ -18,12 +18,11 @@ import { Icon } from "../../../../ui/icon.tsx";
 import { ChatOfferBadge } from "../../../on-call/chat-offer-badge.tsx";
 import { routingQuery } from "../../../on-call/queries.ts";
 import { isFocusLost } from "../../is-focus-lost.ts";
-import type { ChatProps } from "../dialogs/lazy-dialogs.tsx";
 import { OnlineOnlyButton } from "../online-only-button.tsx";
 import styles from "./header.module.css";
-import { MoreMenu } from "./more-menu.tsx";
+import { type HeaderProps, MoreMenu } from "./more-menu.tsx";
 
-export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
+export function ChatHeader(props: HeaderProps) {
   const { conversation, openDialog, closeOrReopen } = props;
   const { phone, phone_uri, status, blocked } = conversation;
   const isPhone = useIsPhone();

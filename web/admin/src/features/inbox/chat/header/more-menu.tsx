@@ -10,16 +10,22 @@ import { MenuButton } from "../../../../ui/menu-button.tsx";
 import type { ChatProps } from "../dialogs/lazy-dialogs.tsx";
 import { usePostChat } from "../use-post-chat.ts";
 
+export interface HeaderProps extends ChatProps {
+  closeOrReopen: () => void;
+  askForReview: () => void;
+}
+
 export function MoreMenu({
   conversation: chat,
   actions,
   openDialog,
   closeOrReopen,
-}: ChatProps & { closeOrReopen: () => void }) {
+  askForReview,
+}: HeaderProps) {
   const isPhone = useIsPhone();
   const isWide = useIsWide();
   const online = useDisabledWhenOffline();
-  const { hasEmail, willAskForRating } = usePostChat(chat);
+  const { hasEmail, canAskForReview, willAskForRating } = usePostChat(chat);
 
   const isOpen = chat.status !== "closed";
   const isUrgent = hasUrgentBadge(chat);
@@ -83,6 +89,7 @@ export function MoreMenu({
           { icon: "clock", label: "Remind me…", run: () => openDialog("reminder"), ...online },
         ],
         [
+          canAskForReview && { icon: "link", label: "Ask for a review", run: askForReview, ...online },
           hasEmail && { icon: "mail", label: "Email transcript…", run: () => openDialog("mail"), ...online },
           mayRecordConsent(chat) && {
             icon: "sms",
