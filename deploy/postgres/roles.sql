@@ -133,6 +133,8 @@ GRANT SELECT (auto_due_at, told_seq), UPDATE (auto_due_at, told_seq) ON conversa
 GRANT SELECT, INSERT, DELETE ON blocked_numbers TO admin_api;
 GRANT SELECT, INSERT ON messages, notes TO admin_api;
 GRANT UPDATE (body, files, removed_at, ended_wait_since) ON messages TO admin_api;
+GRANT UPDATE (body) ON notes TO admin_api;
+GRANT UPDATE (is_first_response) ON chat_calls TO admin_api;
 GRANT SELECT, INSERT, UPDATE (conversation_id, seq, keep_until, sms_sid), DELETE ON files TO admin_api;
 GRANT SELECT, INSERT, UPDATE (due_at, notice_id), DELETE ON follow_ups TO admin_api;
 GRANT SELECT, INSERT, UPDATE (lease_until, published_at), DELETE ON outbox TO admin_api;

@@ -131,6 +131,8 @@ pub struct ReportChat {
     pub responder: Uuid,
     /// Whether the chat is open and has no reply yet.
     pub is_waiting: bool,
+    /// Whether its wait ended without any response, as with **No reply needed**.
+    pub needed_no_reply: bool,
     pub was_urgent: bool,
     pub source: ChatSource,
     pub step: FunnelStep,
@@ -138,20 +140,25 @@ pub struct ReportChat {
 }
 
 impl ReportChat {
-    pub fn wait_bucket(&self, now: Timestamp) -> WaitBucket {
+    /// `None` if the chat needed no reply.
+    pub fn wait_bucket(&self, now: Timestamp) -> Option<WaitBucket> {
+        if self.needed_no_reply {
+            return None;
+        }
         let Some(wait_s) = self.wait_s else {
             let is_overdue = self.started_s < cutoff_s(now, UNANSWERED_AFTER);
-            return if is_overdue { WaitBucket::Never } else { WaitBucket::Still };
+            return Some(if is_overdue { WaitBucket::Never } else { WaitBucket::Still });
         };
+
         let fits = |bucket: &WaitBucket| bucket.upper_bound_s().is_some_and(|limit| wait_s <= limit);
-        WaitBucket::ALL.into_iter().find(fits).unwrap_or(WaitBucket::Longer)
+        Some(WaitBucket::ALL.into_iter().find(fits).unwrap_or(WaitBucket::Longer))
     }
 
-    /// A chat with no reply is slow as soon as it passes the threshold.
+    /// A chat that needs a reply is slow as soon as it passes the threshold.
     pub fn is_slow(&self, now: Timestamp) -> bool {
         match self.wait_s {
             Some(wait_s) => u64::from(wait_s) > SLOW_AFTER.as_secs(),
-            None => self.started_s < cutoff_s(now, SLOW_AFTER),
+            None => !self.needed_no_reply && self.started_s < cutoff_s(now, SLOW_AFTER),
         }
     }
 }

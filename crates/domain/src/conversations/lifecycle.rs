@@ -45,6 +45,7 @@ pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Re
         Event::ReplyMissed { seen, request_at } => change.resume_wait(seen, request_at),
         Event::ReplyFailed { seq } => change.fail_reply(seq),
         Event::ReplyRemoved { waiting_since, assignee } => change.remove_reply(waiting_since, assignee),
+        Event::FirstReplyRemoved { next_at } => change.chat.first_reply_at = next_at,
         Event::FailedReplyRemoved => {
             change.chat.undelivered_seq = 0;
             change.effects.drops_undelivered_reply = true;

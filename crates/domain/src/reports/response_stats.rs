@@ -10,7 +10,7 @@ pub struct ResponseStats {
     pub chats: usize,
     /// The number of chats with a reply.
     pub replied: usize,
-    /// The number of chats that waited over 15 minutes, including those that still have no reply.
+    /// The number of chats that waited over 15 minutes, including those that still need a reply.
     pub slow: usize,
     /// The median time to the first reply, in seconds. Null if no chat has a reply.
     #[cfg_attr(feature = "openapi", schema(required = true))]

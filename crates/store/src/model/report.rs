@@ -6,6 +6,9 @@ use uuid::Uuid;
 
 use crate::sql::{Id, Integer, Nullable, Text};
 
+pub(crate) const NO_RESPONSE: &str = "-1";
+pub(crate) const NO_REPLY_NEEDED: &str = "-2";
+
 /// Texts that the provider accepted or may have accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TextUsage {
@@ -41,7 +44,8 @@ pub(crate) struct ChatGroup {
     pub(crate) traits: i32,
     #[diesel(sql_type = Nullable<Id>)]
     pub(crate) responder: Option<UserId>,
-    /// Each chat's start and wait in seconds, as in `1700000000 45,1700000900 -1`. A wait of -1 means no response.
+    /// Each chat's start and wait in seconds, as in `1700000000 45,1700000900 -1`. Without a
+    /// response, the wait is [`NO_RESPONSE`] or [`NO_REPLY_NEEDED`].
     #[diesel(sql_type = Nullable<Text>)]
     pub(crate) times: Option<String>,
 }
@@ -54,6 +58,7 @@ impl ChatGroup {
         Some(ReportChat {
             started_s: started_s.parse().ok()?,
             wait_s: wait_s.parse().ok(),
+            needed_no_reply: wait_s == NO_REPLY_NEEDED,
             responder: self.responder.map_or(Uuid::nil(), UserId::as_uuid),
             rating: digit(ChatTrait::Rating).checked_sub(1).and_then(|index| Rating::ALL.get(index).copied()),
             step: *FunnelStep::ALL.get(digit(ChatTrait::Step))?,

@@ -6,6 +6,7 @@ pub(crate) mod abandoned_claims;
 pub(crate) mod assignment;
 pub(crate) mod chat_calls;
 pub(crate) mod ended_waits;
+mod first_response;
 pub(crate) mod follow_ups;
 pub(crate) mod ingest;
 pub(crate) mod new_text;

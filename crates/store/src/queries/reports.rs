@@ -14,10 +14,10 @@ use diesel::dsl::{count_star, sql, sum};
 use diesel::prelude::*;
 use diesel::result::Error::DeserializationError;
 use diesel::sql_types::{BigInt, Nullable, Text};
-use first_response::IS_FIRST_CALL;
+use first_response::{IS_FIRST_CALL, NEEDED_NO_REPLY};
 
 use super::{Conn, Db, PAGE_SQL, instant_sql, seconds_sql, uuid_sql, wait_sql};
-use crate::model::report::{ChatGroup, ChatTrait, TextUsage};
+use crate::model::report::{ChatGroup, ChatTrait, NO_REPLY_NEEDED, NO_RESPONSE, TextUsage};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries};
 
@@ -80,7 +80,9 @@ fn chats_sql(period: &Period) -> String {
 
 fn times_sql(response: &FirstResponse) -> String {
     let started_s = seconds_sql("conversations.created_at");
-    format!("string_agg({started_s} || ' ' || coalesce({}, -1), ',')", response.wait_s())
+    let no_wait = format!("CASE WHEN {NEEDED_NO_REPLY} THEN {NO_REPLY_NEEDED} ELSE {NO_RESPONSE} END");
+    let wait_s = format!("CASE WHEN {} IS NULL THEN {no_wait} ELSE {} END", response.at, response.wait_s());
+    format!("string_agg({started_s} || ' ' || {wait_s}, ',')")
 }
 
 fn decode_groups(groups: Vec<ChatGroup>) -> QueryResult<Vec<ReportChat>> {

@@ -113,7 +113,9 @@ impl ConversationFormatter {
     pub(crate) fn summary(&self, record: &FullConversation) -> ConversationSummary {
         let chat = record.conversation.clone();
         let extras = record.extras.clone();
-        let reply = record.messages.iter().find(|message| message.counts_as_reply());
+        let is_counted = |reply: &Message| chat.first_reply_at.is_some_and(|first| reply.created_at >= first);
+        let mut replies = record.messages.iter().filter(|message| message.counts_as_reply());
+        let reply = replies.find(|reply| !reply.is_removed() || is_counted(reply));
         let number = |raw: String| {
             PhoneNumber::parse(&raw, self.clock.country()).map_or(raw, |number| number.as_e164().to_owned())
         };

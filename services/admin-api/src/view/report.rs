@@ -43,7 +43,7 @@ pub(crate) struct Report {
     not_urgent: ResponseStats,
     /// Every source, in a fixed order.
     sources: Vec<SourceStats>,
-    /// Chat counts for every response time bucket, fastest first.
+    /// Chat counts for every response time bucket, fastest first. Chats that needed no reply aren't in any.
     waited: Vec<ResponseTimeCount>,
     /// Chat counts by time of week. Includes only windows in which a chat started.
     cells: Vec<HeatmapCell>,
@@ -170,7 +170,7 @@ impl ReportData {
         let waited = |waited: WaitBucket| ResponseTimeCount {
             waited,
             up_to_s: waited.upper_bound_s(),
-            chats: self.count(|chat| chat.wait_bucket(now) == waited),
+            chats: self.count(|chat| chat.wait_bucket(now) == Some(waited)),
         };
         let step = |step| FunnelStepCount {
             step,
@@ -262,7 +262,8 @@ impl ReportData {
             let count =
                 cells.entry(cell).or_insert(HeatmapCell { weekday, hour, chats: 0, over_15_min: 0, slow: 0 });
             count.chats += 1;
-            count.over_15_min += usize::from(chat.wait_bucket(self.now).is_over_15_minutes());
+            count.over_15_min +=
+                usize::from(chat.wait_bucket(self.now).is_some_and(WaitBucket::is_over_15_minutes));
             count.slow += usize::from(chat.is_slow(self.now));
         }
         cells.into_values().collect()

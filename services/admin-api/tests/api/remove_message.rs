@@ -1,3 +1,6 @@
+use std::time::Duration;
+
+use deskbell_domain::conversations::Author;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
@@ -5,6 +8,7 @@ use crate::client::{Client, TestResponse};
 use crate::harness::{Chat, TestApp};
 
 on_each_database![
+    reply_that_was_removed_unseen_is_not_the_first_response,
     agents_remove_only_their_own_replies,
     wait_resumes_only_when_no_reply_is_left,
     whoever_removes_a_reply_says_whether_one_is_still_needed,
@@ -104,4 +108,35 @@ async fn removing_a_reply_again_or_retrying_it_changes_nothing(app: TestApp) {
     let removals =
         entries.as_array().unwrap().iter().filter(|entry| entry["action"] == "conversation.remove_message");
     assert_eq!(removals.count(), 1);
+}
+
+async fn reply_that_was_removed_unseen_is_not_the_first_response(app: TestApp) {
+    let admin = app.admin().await;
+    let ada = app.agent("Ada").await;
+    let report = async || admin.get("/api/v1/reports?days=2&count_calls=true").await.ok(200);
+    let minute = Duration::from_secs(60);
+
+    let chat = app.chat("Maria", "Can you come today?").await;
+    app.clock.advance(minute);
+    let mistake = reply(&admin, &chat, "Wrong chat").await;
+    app.clock.advance(minute);
+    let real = reply(&ada, &chat, "At 3").await;
+    app.clock.advance(minute);
+    admin.post(&chat.path("/calls"), json!({ "spoke": true, "seen": 3 })).await.ok(200);
+
+    remove(&admin, &chat, &mistake).await.ok(200);
+    let after = report().await;
+    assert_eq!((&after["totals"]["median_s"], &after["teammates"][0]["name"]), (&json!(120), &json!("Ada")));
+
+    remove(&admin, &chat, &real).await.ok(200);
+    assert_eq!(report().await["totals"]["median_s"], 180, "the call is all that's left");
+
+    let seen = app.chat("Tom", "What's the code?").await;
+    let code = reply(&admin, &seen, "7788").await;
+    app.store.mark_seen(seen.id, Author::Visitor, 2).await.unwrap();
+    admin
+        .delete(&seen.path(&format!("/messages/{}?needs_reply=false", code["id"].as_str().unwrap())))
+        .await
+        .ok(200);
+    assert_eq!(report().await["totals"]["replied"], 2, "a reply that's removed for privacy still counts");
 }

@@ -244,7 +244,29 @@ async fn incomplete_or_invalid_filter_is_rejected(app: TestApp) {
     }
 }
 
+async fn chat_that_needed_no_reply_is_not_a_slow_wait(app: TestApp) {
+    app.post_action(&app.chat("Ada", "Never mind").await, "/end-wait?seen=1").await;
+    let ignored = app.chat("Ben", "Hello?").await;
+    app.post_action(&ignored, "/close").await;
+    app.clock.advance(Duration::from_hours(2));
+
+    let admin = app.admin().await;
+    let report = admin.get("/api/v1/reports?days=2").await.ok(200);
+    assert_eq!((&report["totals"]["chats"], &report["totals"]["slow"]), (&json!(2), &json!(1)));
+    let never = report["waited"].as_array().unwrap().iter().find(|bucket| bucket["waited"] == "never");
+    assert_eq!(never.unwrap()["chats"], 1);
+
+    let [from, to] = ["from", "to"].map(|end| report[end].as_str().unwrap());
+    for filter in ["slow=true", "waited=never"] {
+        let listed = admin.get(&format!("/api/v1/conversations?from={from}&to={to}&{filter}")).await.ok(200);
+        let ids: Vec<_> =
+            listed["conversations"].as_array().unwrap().iter().map(|chat| &chat["id"]).collect();
+        assert_eq!(ids, [&json!(ignored.id)], "{filter}");
+    }
+}
+
 on_each_database! {
+    chat_that_needed_no_reply_is_not_a_slow_wait,
     figures_match_independent_count_and_filtered_chats,
     incomplete_or_invalid_filter_is_rejected,
 }

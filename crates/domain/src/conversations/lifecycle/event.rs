@@ -38,6 +38,10 @@ pub enum Event {
         waiting_since: Timestamp,
         assignee: Option<TeammateId>,
     },
+    /// The first reply was removed, and didn't answer the customer. `next_at` is the time of the next one.
+    FirstReplyRemoved {
+        next_at: Option<Timestamp>,
+    },
     /// The reply that wasn't delivered was removed, so there's nothing left to deliver.
     FailedReplyRemoved,
     /// A teammate called the customer and spoke to them.

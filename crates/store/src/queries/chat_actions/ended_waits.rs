@@ -50,18 +50,20 @@ pub(crate) async fn preview_removal(
 }
 
 /// Settles the wait that removing `message` brings up. Removing an earlier reply later can't bring it up again.
+/// Returns whether the customer is waiting again.
 pub(super) async fn settle(
     conn: &mut Conn,
     chat: &Conversation,
     message: &Message,
     needs_reply: bool,
     now: Timestamp,
-) -> QueryResult<()> {
-    let Some(wait) = ended_wait(conn, message).await? else { return Ok(()) };
+) -> QueryResult<bool> {
+    let Some(wait) = ended_wait(conn, message).await? else { return Ok(false) };
     let settled = messages::ended_wait_since.eq(None::<Timestamp>);
     diesel::update(messages::table.find((chat.id, wait.seq))).set(settled).execute(conn).await?;
 
-    if needs_reply && is_answered(chat) {
+    let restarts = needs_reply && is_answered(chat);
+    if restarts {
         let assignee = match chat.assignee() {
             Some(assignee) => Some(handling::teammate(conn, assignee).await?.id),
             None => None,
@@ -69,7 +71,7 @@ pub(super) async fn settle(
         lifecycle::apply(conn, chat, Event::ReplyRemoved { waiting_since: wait.since, assignee }, now)
             .await?;
     }
-    Ok(())
+    Ok(restarts)
 }
 
 fn is_answered(chat: &Conversation) -> bool {
@@ -93,7 +95,7 @@ async fn ended_wait(conn: &mut Conn, removed: &Message) -> QueryResult<Option<En
 }
 
 /// Whether the customer saw the reply in the widget, or it went out by text or email.
-async fn has_arrived(conn: &mut Conn, chat: &Conversation, reply: &Message) -> QueryResult<bool> {
+pub(super) async fn has_arrived(conn: &mut Conn, chat: &Conversation, reply: &Message) -> QueryResult<bool> {
     if chat.seen_by_visitor >= reply.seq {
         return Ok(true);
     }

@@ -14,7 +14,7 @@ use serde_json::json;
 use super::conversations::{conversation, erase, lifecycle};
 use super::notices::lock_due::lock_deliveries;
 use super::offline_replies::{reachability, unseen_replies};
-use super::{Conn, audit, ended_waits, events, search_index};
+use super::{Conn, audit, ended_waits, events, first_response, search_index};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::delivery_lease::NOTIFIER;
 use crate::model::removal::{RemoveMessage, RemovedMessage};
@@ -52,6 +52,7 @@ pub(crate) async fn remove_message_once(
 
         let now = request.entry.at;
         let by_default = ended_waits::preview_removal(conn, &message, now).await?.needs_reply;
+        let had_arrived = ended_waits::has_arrived(conn, &chat, &message).await?;
         let removed = blank(conn, &message, now).await?;
         forget_copies(conn, &message).await?;
 
@@ -65,9 +66,13 @@ pub(crate) async fn remove_message_once(
 
         if message.author == Author::Agent {
             reachability::schedule_check(conn, chat.id, Some(now), now).await?;
-            ended_waits::settle(conn, &chat, &message, request.needs_reply.unwrap_or(by_default), now)
-                .await?;
+            let needs_reply = request.needs_reply.unwrap_or(by_default);
+            let is_waiting_again = ended_waits::settle(conn, &chat, &message, needs_reply, now).await?;
             drop_failure(conn, &chat, &changed, now).await?;
+
+            if is_waiting_again || !had_arrived {
+                first_response::discount(conn, &chat, &message, now).await?;
+            }
         }
 
         // Colleagues need to know whether a removed gate code got out.

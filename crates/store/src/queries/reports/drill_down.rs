@@ -12,8 +12,8 @@ use diesel::sql_types::{Bool, Text};
 use uuid::Uuid;
 
 use super::{
-    Db, FirstResponse, IS_FIRST_CALL, IS_IMPORTED, IS_STAFF_STARTED, PAGE_SQL, instant_sql, period_sql,
-    seconds_sql, source_sql, top_pages_sql, uuid_sql,
+    Db, FirstResponse, IS_FIRST_CALL, IS_IMPORTED, IS_STAFF_STARTED, NEEDED_NO_REPLY, PAGE_SQL, instant_sql,
+    period_sql, seconds_sql, source_sql, top_pages_sql, uuid_sql,
 };
 use crate::schema::conversations;
 
@@ -69,7 +69,7 @@ pub(crate) fn condition(
     }
 }
 
-/// The index of a chat's response-time bucket.
+/// The index of a chat's response-time bucket, or null if it needed no reply.
 fn wait_bucket_sql(filter: &ReportFilter, response: &FirstResponse) -> String {
     let at = &response.at;
     let wait_s = response.wait_s();
@@ -81,7 +81,7 @@ fn wait_bucket_sql(filter: &ReportFilter, response: &FirstResponse) -> String {
         [WaitBucket::Longer, WaitBucket::Never, WaitBucket::Still].map(|bucket| bucket as u8);
     format!(
         "CASE {}WHEN {at} IS NOT NULL THEN {longer} \
-         WHEN conversations.created_at < {cutoff} THEN {never} ELSE {still} END",
+         WHEN {NEEDED_NO_REPLY} THEN NULL WHEN conversations.created_at < {cutoff} THEN {never} ELSE {still} END",
         within.collect::<String>()
     )
 }
@@ -89,7 +89,10 @@ fn wait_bucket_sql(filter: &ReportFilter, response: &FirstResponse) -> String {
 fn is_slow_sql(filter: &ReportFilter, response: &FirstResponse) -> String {
     let wait_s = response.wait_s();
     let cutoff = instant_sql(cutoff_s(filter.now, SLOW_AFTER));
-    format!("coalesce({wait_s} > {}, conversations.created_at < {cutoff})", SLOW_AFTER.as_secs())
+    format!(
+        "coalesce({wait_s} > {}, conversations.created_at < {cutoff} AND NOT {NEEDED_NO_REPLY})",
+        SLOW_AFTER.as_secs()
+    )
 }
 
 /// Matches [`Period::cell_at`].

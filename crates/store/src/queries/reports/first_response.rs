@@ -5,9 +5,13 @@ use super::wait_sql;
 const WRITTEN_AT: &str = "conversations.first_reply_at";
 const WRITTEN_BY: &str = "(SELECT coalesce(author_id, recipient_id) FROM messages \
     WHERE conversation_id = conversations.id AND seq > 1 AND author = 'agent' AND auto IS NULL AND NOT is_automated \
+    AND (removed_at IS NULL OR created_at >= conversations.first_reply_at) \
     ORDER BY seq LIMIT 1)";
 pub(super) const IS_FIRST_CALL: &str =
     "chat_calls.conversation_id = conversations.id AND chat_calls.is_first_response";
+/// The wait ended without a reply or a call. Closing a chat doesn't end its wait.
+pub(super) const NEEDED_NO_REPLY: &str = "(conversations.first_reply_at IS NULL AND conversations.waiting_since IS NULL \
+    AND NOT EXISTS (SELECT 1 FROM chat_calls AS calls WHERE calls.conversation_id = conversations.id AND calls.is_first_response))";
 
 pub(crate) struct FirstResponse {
     /// Null if there's no response.
