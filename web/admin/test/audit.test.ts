@@ -60,12 +60,6 @@ test("names a chat's customer and links to the chat while it exists", () => {
   expect(rows(existing, deleted).map(({ chat }) => chat)).toEqual(["9", undefined]);
 });
 
-test("falls back to Customer for unnamed chats", () => {
-  expect(summaries(entry("conversation.close", {}, { customer: "" }))).toEqual([
-    "Dana closed the chat with Customer",
-  ]);
-});
-
 test("diffs quick replies against the previous entry", () => {
   const saves = ["Hello Prices", "Hello", "Hello Bye", "Bye Hello", "Bye Hi", "Bye Hi", ""];
   const entries = saves.map((titles) =>

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { resolveDateRange } from "../src/features/notifications/log/date-ranges.ts";
 import {
-  eventTitle,
   groupByEvent,
   type LogEvent,
   missedDeliveries,
@@ -154,14 +153,6 @@ it("counts a chat that arrived while notifications were off as undelivered", () 
   const skipped = deliveryTo("Sam", { kind: "urgent_chat", step: "not_sent", reason: "switched_off" });
 
   expect(missedDeliveries([skipped], NOW)).toEqual([skipped]);
-});
-
-it("falls back to Customer for unnamed chats", () => {
-  const event: LogEvent = [deliveryTo("Lena", { customer: "" })];
-  expect([eventTitle(event), summarizeEvent(event, NOW)]).toEqual([
-    "Customer",
-    "New chat · delivered to Lena in 3 sec",
-  ]);
 });
 
 it("date ranges run from midnight to midnight", () => {

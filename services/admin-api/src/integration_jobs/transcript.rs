@@ -93,7 +93,6 @@ fn for_business(formatter: &ConversationFormatter, record: &FullConversation) ->
         [("Name", &chat.name), ("Phone", &chat.phone), ("Email", &chat.email), ("Page", &chat.page_url)];
     let details: String =
         details.iter().filter_map(|(label, value)| Some(format!("{label}: {}\n", value.as_ref()?))).collect();
-    let subject =
-        format!("{}: chat with {}", formatter.business_name, chat.name.as_deref().unwrap_or("a customer"));
+    let subject = format!("{}: chat with {}", formatter.business_name, chat.display_name());
     (subject, format!("{details}\n{}", formatter.transcript(record, CHARS_MAX)).trim_start().to_owned())
 }

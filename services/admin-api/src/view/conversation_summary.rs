@@ -101,11 +101,7 @@ impl ConversationFormatter {
             content: message.body_with_file_labels(),
         };
         let entries: Vec<TranscriptEntry> = chat.messages.iter().map(to_entry).collect();
-        let customer = chat
-            .conversation
-            .name
-            .as_ref()
-            .map_or("Customer".to_owned(), |name| format!("{name} (customer)"));
+        let customer = format!("{} (customer)", chat.conversation.display_name());
         Transcript { entries: &entries, is_truncated: is_truncated(chat), clock: &self.clock }
             .to_text(&customer, chars_max)
     }

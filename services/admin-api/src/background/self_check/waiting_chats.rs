@@ -126,7 +126,7 @@ async fn may_texts_fail(app: &AppState, outage: Option<Cause>) -> anyhow::Result
 /// Omits the message if a damaged database can't provide it.
 async fn describe(app: &AppState, chat: &Conversation) -> String {
     let label = if chat.is_urgent(app.now()) { "URGENT, from" } else { "From" };
-    let mut lines = vec![format!("{label}: {}", chat.name.as_deref().unwrap_or("a customer"))];
+    let mut lines = vec![format!("{label}: {}", chat.display_name())];
     lines.extend(chat.phone.as_ref().map(|phone| format!("Phone: {phone}")));
     if let Ok(Some(message)) = bounded(reason_for_wait(app, chat)).await {
         let quote: String = message.body.chars().take(QUOTE_CHARS_MAX).collect();

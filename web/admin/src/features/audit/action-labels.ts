@@ -23,8 +23,13 @@ export interface ActionContext {
 export type ActionFormatter = (context: ActionContext) => readonly Sentence[];
 
 const targetName = ({ entry, names }: ActionContext) => names.get(entry.target) ?? "someone";
-const customer = ({ entry }: ActionContext) =>
-  entry.customer === "" ? "Customer" : (entry.customer ?? "a customer");
+const customer = ({ entry }: ActionContext) => entry.customer ?? "a customer";
+const describeRemoved = ({ detail }: ActionContext) => {
+  if (detail.note_id) {
+    return "an internal note";
+  }
+  return detail.author === "agent" ? "a reply" : "a customer's message";
+};
 const chat = (context: ActionContext) =>
   typeof context.entry.customer === "string" ? phrase`the chat with ${customer(context)}` : phrase`a chat`;
 

@@ -1,5 +1,6 @@
 /** Lists recent transcript emails that failed to send. */
 
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
 import { formatDueTime } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
@@ -26,7 +27,7 @@ export function FailedTranscripts() {
                 {formatDueTime(created_at, now)}{" "}
                 {conversation_id && (
                   <Link to="/inbox/$id" params={{ id: conversation_id }}>
-                    Chat with <bdi>{customer_name ?? "a customer"}</bdi>
+                    Chat with <bdi>{customerName({ id: conversation_id, name: customer_name ?? null })}</bdi>
                   </Link>
                 )}{" "}
                 to <bdi>{address}</bdi>

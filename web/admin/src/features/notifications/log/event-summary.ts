@@ -108,8 +108,7 @@ export function eventTitle(event: LogEvent): string {
 }
 
 function customerName(event: LogEvent): string | undefined {
-  const customer = event.find((delivery) => typeof delivery.customer === "string")?.customer;
-  return customer === "" ? "Customer" : customer;
+  return event.find((delivery) => delivery.customer)?.customer;
 }
 
 /** "Urgent chat · delivered to Lena in 3 sec", "New chat · didn't reach Ben · sent to Lena". */
