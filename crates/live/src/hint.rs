@@ -50,7 +50,7 @@ pub enum ConversationActivity {
         /// The last message seen.
         seq: i64,
     },
-    /// An agent added an internal note.
+    /// An agent added or removed an internal note.
     Noted,
     /// The customer opened or left the chat on the website.
     VisitorPresence,

@@ -105,6 +105,7 @@ api! {
         User:         conversations::pass,
         User:         conversations::list_notes,
         User:         conversations::add_note,
+        User:         conversations::remove_note,
         User:         conversations::show_timeline,
         User:         conversations::upload_file,
         Admin:        conversations::remove_file,

@@ -1,5 +1,5 @@
 /** Removing a message, as the customer and the team see it. */
-import { bubbles, replyBox } from "../admin/live-chat-helpers.ts";
+import { bubbles, noteButton, replyBox } from "../admin/live-chat-helpers.ts";
 import { expect, test } from "./harness.ts";
 import { collectErrors, logIn, startChat } from "./helpers.ts";
 
@@ -43,5 +43,23 @@ test("a removed message disappears from the open widget, also after it was offli
   await expect(visitor.log).not.toContainText("4111");
 
   expect(errors).toEqual([]);
+  await visitorContext.close();
+});
+
+test("an internal note can be removed", async ({ page, browser, freshHarness: harness }) => {
+  await logIn(page, harness);
+  const [visitorContext] = await startChat(browser, harness, "Can I pay by card?");
+  await page.getByRole("link", { name: "Can I pay by card?" }).click();
+  await noteButton(page).click();
+  await page.keyboard.type("Card 4111");
+  await page.keyboard.press("Enter");
+
+  await page.getByRole("button", { name: "Note options" }).click();
+  await page.getByRole("menuitem", { name: "Remove note…" }).click();
+  await page.getByRole("button", { name: "Remove permanently" }).click();
+
+  await expect(page.getByRole("log")).toContainText("(Note removed)");
+  await expect(page.getByRole("log")).toContainText("removed an internal note");
+  await expect(page.locator("body")).not.toContainText("4111");
   await visitorContext.close();
 });

@@ -9,6 +9,7 @@ use crate::notices::excerpt::SEPARATOR;
 use crate::text::labels::QUOTE_MARKS;
 
 pub const MESSAGE_REMOVED: &str = "(Message removed)";
+pub const NOTE_REMOVED: &str = "(Note removed)";
 const ELLIPSIS: &str = "...";
 
 /// What a removed message says instead. It keeps the prefix that records how it arrived.

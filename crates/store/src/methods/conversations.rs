@@ -10,7 +10,7 @@ use deskbell_domain::integrations::identity_token::VerifiedCustomer;
 use deskbell_domain::notices::network_hash::{DailySecret, NetworkHash, UrgentQuotaUsage};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::urgency::can_wait::CorrectionOffer;
-use deskbell_domain::{Clock, ConversationId, MessageId, Timestamp, UserId};
+use deskbell_domain::{Clock, ConversationId, MessageId, NoteId, Timestamp, UserId};
 
 use crate::backend::{Store, methods};
 use crate::error::{StoreResult, retry_deadlocks};
@@ -71,6 +71,9 @@ methods! {
     pub change cancel_urgent_mark(message_id: MessageId) -> usize => network_quotas;
 
     pub change add_note(note: &Note) -> NoteOutcome => notes;
+    pub read note(chat: ConversationId, id: NoteId) -> Option<Note> => notes;
+    /// Returns the note as it is now. Removing it again changes nothing.
+    pub change remove_note(note: &Note, entry: &AuditEntry) -> Note => notes;
     pub read notes(id: ConversationId, limit: i64) -> Vec<Note> => notes;
 
     /// `None` unless the customer is waiting and may make their chat urgent.

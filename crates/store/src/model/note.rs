@@ -1,3 +1,4 @@
+use deskbell_domain::conversations::removal::NOTE_REMOVED;
 use deskbell_domain::{ClientNoteId, ConversationId, NoteId, Timestamp, UserId};
 use diesel::prelude::*;
 
@@ -14,6 +15,12 @@ pub struct Note {
     pub author_id: UserId,
     pub body: String,
     pub created_at: Timestamp,
+}
+
+impl Note {
+    pub fn is_removed(&self) -> bool {
+        self.body == NOTE_REMOVED
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

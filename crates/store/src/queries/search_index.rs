@@ -37,6 +37,11 @@ pub(crate) async fn queue_message(conn: &mut Conn, chat: ConversationId, seq: i6
     insert.bind::<Id, _>(chat).bind::<BigInt, _>(seq / MESSAGES_PER_PART).execute(conn).await.map(drop)
 }
 
+/// For a note whose text changed. Notes are indexed with a chat's first message.
+pub(crate) async fn queue_notes(conn: &mut Conn, chat: ConversationId) -> QueryResult<()> {
+    queue_message(conn, chat, 1).await
+}
+
 /// Newest chats first, so that a backlog doesn't delay them.
 pub(crate) async fn unindexed_parts(conn: &mut Conn) -> QueryResult<Vec<ChatPart>> {
     let queued = format!(

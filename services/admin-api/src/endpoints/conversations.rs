@@ -24,6 +24,7 @@ pub(crate) mod preview_removal;
 pub(crate) mod record_consent;
 pub(crate) mod remove_file;
 pub(crate) mod remove_message;
+pub(crate) mod remove_note;
 pub(crate) mod reopen;
 pub(crate) mod reply;
 pub(crate) mod revoke_links;

@@ -124,7 +124,7 @@ pub(crate) enum ServerFrame<'a> {
         /// The ID of the event that triggered the notification.
         event_id: EventId,
     },
-    /// A note was added. Refetch the chat's notes.
+    /// A note was added or removed. Refetch the chat's notes.
     Note {
         /// The ID of the chat.
         conversation_id: ConversationId,

@@ -14,6 +14,9 @@ pub(crate) struct NoteView {
     author: Person,
     /// The note text. Render it as plain text.
     body: String,
+    /// Present if the note was removed. Its `body` then says so.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    removed: bool,
     created_at: Timestamp,
 }
 
@@ -23,6 +26,7 @@ impl NoteView {
             id: note.id,
             client_note_id: note.client_note_id,
             author: names.person(note.author_id),
+            removed: note.is_removed(),
             body: note.body,
             created_at: note.created_at,
         }

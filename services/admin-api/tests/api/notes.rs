@@ -54,7 +54,29 @@ async fn search_matches_notes_and_returns_snippets(app: TestApp) {
     );
 }
 
+async fn removed_note_is_gone_from_the_list_and_search(app: TestApp) {
+    let ada = app.agent("Ada").await;
+    let chat = app.chat("Maria", "Hello").await;
+    let request = json!({ "client_note_id": Uuid::new_v4(), "body": "Mastercard 5555" });
+    let note = ada.post(&chat.path("/notes"), request.clone()).await.ok(201);
+    let path = format!("/notes/{}", note["id"].as_str().unwrap());
+    app.store.update_search_index().await.unwrap();
+
+    app.agent("Bo").await.delete(&chat.path(&path)).await.assert_problem(403, "forbidden");
+    ada.delete(&app.chat("Tom", "Hi").await.path(&path)).await.assert_problem(404, "note_not_found");
+
+    let removed = ada.delete(&chat.path(&path)).await.ok(200);
+    assert_eq!((&removed["body"], &removed["removed"]), (&json!("(Note removed)"), &json!(true)));
+    assert_eq!(app.admin().await.delete(&chat.path(&path)).await.ok(200), removed);
+    assert_eq!(ada.post(&chat.path("/notes"), request).await.ok(200), removed, "a retry doesn't restore it");
+
+    assert_eq!(ada.get(&chat.path("/notes")).await.ok(200), json!({ "notes": [removed] }));
+    app.store.update_search_index().await.unwrap();
+    assert_eq!(ada.get("/api/v1/conversations?q=mastercard").await.ok(200)["conversations"], json!([]));
+}
+
 on_each_database! {
+    removed_note_is_gone_from_the_list_and_search,
     search_matches_notes_and_returns_snippets, note_is_idempotent_and_appears_in_timeline,
     invalid_note_is_rejected,
 }

@@ -8,7 +8,7 @@ export function describeChange(
   names: ReadonlyMap<string, string>,
 ): string {
   const actorName = names.get(actor) ?? actor;
-  const { to, was_unassigned } = (detail ?? {}) as { to?: unknown; was_unassigned?: unknown };
+  const { to, was_unassigned, note_id } = (detail ?? {}) as Record<string, unknown>;
   const targetName = typeof to === "string" ? (names.get(to) ?? to) : null;
 
   switch (action) {
@@ -66,6 +66,9 @@ export function describeChange(
     case "conversation.remove_file":
       return `${actorName} removed ${describeFile(detail)}`;
     case "conversation.remove_message":
+      if (note_id) {
+        return `${actorName} removed an internal note`;
+      }
       return `${actorName} removed a message${was_unassigned ? ", which unassigned the chat" : ""}`;
     case "conversation.mail":
       return `${actorName} emailed the transcript to ${targetName}`;

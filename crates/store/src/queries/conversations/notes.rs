@@ -1,9 +1,11 @@
-use deskbell_domain::ConversationId;
+use deskbell_domain::conversations::removal::NOTE_REMOVED;
+use deskbell_domain::{ConversationId, NoteId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::{Conn, conversation};
+use super::{Conn, audit, conversation, search_index};
 use crate::model::note::{Note, NoteOutcome};
+use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
 use crate::schema::notes;
 
@@ -24,7 +26,8 @@ pub(crate) async fn add_note(conn: &mut Conn, note: &Note) -> QueryResult<NoteOu
             .select(Note::as_select())
             .first(conn)
             .await?;
-        let is_same = existing.author_id == note.author_id && existing.body == note.body;
+        let has_same_text = existing.body == note.body || existing.is_removed();
+        let is_same = existing.author_id == note.author_id && has_same_text;
         Ok(if is_same { NoteOutcome::Duplicate(existing) } else { NoteOutcome::Conflict })
     })
     .await
@@ -44,6 +47,25 @@ pub(crate) async fn insert(conn: &mut Conn, note: &Note) -> QueryResult<usize> {
         .do_nothing()
         .execute(conn)
         .await
+}
+
+pub(crate) async fn note(conn: &mut Conn, chat: ConversationId, id: NoteId) -> QueryResult<Option<Note>> {
+    let found = notes::table.find(id).filter(notes::conversation_id.eq(chat));
+    found.select(Note::as_select()).first(conn).await.optional()
+}
+
+pub(crate) async fn remove_note(conn: &mut Conn, note: &Note, entry: &AuditEntry) -> QueryResult<Note> {
+    in_transaction!(conn, async |conn| {
+        conversation::lock(conn, note.conversation_id).await?;
+
+        let with_text = notes::table.find(note.id).filter(notes::body.ne(NOTE_REMOVED));
+        if diesel::update(with_text).set(notes::body.eq(NOTE_REMOVED)).execute(conn).await? > 0 {
+            search_index::queue_notes(conn, note.conversation_id).await?;
+            audit::write_audit(conn, entry).await?;
+        }
+        Ok(Note { body: NOTE_REMOVED.to_owned(), ..note.clone() })
+    })
+    .await
 }
 
 /// Returns the latest notes, oldest first.

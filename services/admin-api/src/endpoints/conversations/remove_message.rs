@@ -16,6 +16,9 @@ use crate::view::conversation::MessageView;
 use crate::view::user::Names;
 use crate::{audit, outbox_events};
 
+/// Also used for notes. A SQLite database is rewritten after this action, to erase stale copies of the text.
+pub(super) const AUDIT_ACTION: &str = "conversation.remove_message";
+
 #[derive(Deserialize, Validate, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
@@ -60,12 +63,7 @@ pub(crate) async fn handle(
     }
 
     let detail = json!({ "seq": message.seq, "author": message.author });
-    let entry = state.audit_entry(
-        &user.actor(),
-        "conversation.remove_message",
-        audit::conversation_target(chat),
-        detail,
-    );
+    let entry = state.audit_entry(&user.actor(), AUDIT_ACTION, audit::conversation_target(chat), detail);
     let clock = &*state.clock;
     let request = RemoveMessage {
         chat,

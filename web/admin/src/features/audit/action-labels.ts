@@ -135,7 +135,7 @@ const CHAT_ACTIONS: Readonly<Record<string, ActionFormatter>> = {
     phrase`removed ${describeFile(context.detail)} from ${chat(context)}`,
   ],
   "conversation.remove_message": (context) => [
-    phrase`removed ${context.detail.author === "agent" ? "a reply" : "a customer's message"} from ${chat(context)}`,
+    phrase`removed ${describeRemoved(context)} from ${chat(context)}`,
   ],
   "conversation.revoke_links": (context) => [phrase`revoked links to ${chat(context)}`],
   "customer.delete": ({ detail: { conversations } }) => [

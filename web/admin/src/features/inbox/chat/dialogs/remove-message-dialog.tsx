@@ -2,7 +2,7 @@
 
 import type { Conversation, Message, TimelineEntry } from "@deskbell/core/api/types.ts";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
-import { useEffect, useRef, useState } from "react";
+import { useState } from "react";
 import { api, unwrap } from "../../../../api/client.ts";
 import { useEngine } from "../../../../live/provider.tsx";
 import { Checkbox } from "../../../../ui/checkbox.tsx";
@@ -12,14 +12,13 @@ import { toast } from "../../../../ui/toast.tsx";
 import { isEmail } from "../../../notifications/channel.ts";
 import { timelineQuery } from "../timeline/timeline-query.ts";
 import styles from "./remove-message-dialog.module.css";
+import { useFocusAfterRemoval } from "./use-focus-after-removal.ts";
 
 interface Props {
   conversation: Conversation;
   message: Message;
   onClose: () => void;
 }
-
-const focusMessages = () => document.querySelector<HTMLElement>("[role=log]")?.focus();
 
 export default function RemoveMessageDialog({ conversation, message, onClose }: Props) {
   const { id } = conversation;
@@ -44,16 +43,14 @@ export default function RemoveMessageDialog({ conversation, message, onClose }: 
   const [choice, setChoice] = useState<boolean>();
   const needsReply = preview?.can_restart_wait ? (choice ?? preview.needs_reply) : undefined;
 
-  // The button that opened the dialog is removed along with the message.
-  const isRemoved = useRef(false);
-  useEffect(() => () => void (isRemoved.current && setTimeout(focusMessages)), []);
+  const onRemoved = useFocusAfterRemoval();
 
   const remove = async () => {
     const params = { path, query: needsReply === undefined ? {} : { needs_reply: needsReply } };
     const { was_sent } = await unwrap(
       api.DELETE("/api/v1/conversations/{id}/messages/{message_id}", { params }),
     );
-    isRemoved.current = true;
+    onRemoved();
 
     engine.dispatch({ type: "reread", conversationId: id });
     void queries.invalidateQueries({ queryKey: ["timeline", id] });

@@ -12,8 +12,7 @@ import {
 import type { Thread } from "@deskbell/core/live/thread.ts";
 import { formatDayHeading, formatTime, formatTimeWithSeconds } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
-import { lazy, memo, use, useState } from "react";
-import { useDisabledWhenOffline } from "../../../../app/offline-status.ts";
+import { lazy, memo, useState } from "react";
 import { useMe } from "../../../../app/session.ts";
 import { usersQuery } from "../../../../conversations/queries.ts";
 import { useNowEverySecond } from "../../../../time/use-now.ts";
@@ -21,15 +20,14 @@ import { buttonClass } from "../../../../ui/button.tsx";
 import { Icon } from "../../../../ui/icon.tsx";
 import { LazyBoundary, lazyImport } from "../../../../ui/lazy-import.tsx";
 import { MenuButton, type MenuEntry } from "../../../../ui/menu-button.tsx";
-import { toast } from "../../../../ui/toast.tsx";
 import { Attachments } from "../../files/attachments.tsx";
-import { OpenOverlayContext } from "../../files/file-overlays.tsx";
 import { LinkifiedText } from "./linkified-text.tsx";
 import { summarizeDeliveries } from "./notice-summary.ts";
 import { keepSummaryInView, NotifiedTeammates } from "./notified-teammates.tsx";
 import { PendingReplyRow } from "./pending-reply.tsx";
 import type { Removal, TimelineItem } from "./timeline-items.ts";
 import styles from "./timeline-row.module.css";
+import { useRemoveEntry } from "./use-remove-entry.ts";
 
 const PostChatTimelineEntry = lazy(lazyImport(() => import("./post-chat-timeline-entry.tsx")));
 
@@ -146,7 +144,8 @@ function MessageBubble({ message, removal, isContinued, conversation, thread }: 
   const { author, agent, body, created_at, files, seq, via } = message;
   const isOutgoing = author === "agent";
   const senderName = isOutgoing ? replyAuthor(message, me.id) : customerName(conversation);
-  const removeMessage = useRemoveMessageEntry(message);
+  const removeEntry = useRemoveEntry("message", message.user_id, { removingMessage: message });
+  const removeMessage = !message.removed && !isWordlessCall(message) && removeEntry;
 
   // Don't show a delivery status until all files have uploaded.
   const hasProgress =
@@ -168,15 +167,7 @@ function MessageBubble({ message, removal, isContinued, conversation, thread }: 
           <div className={message.removed ? `${styles.bubble} ${styles.removed}` : styles.bubble} dir="auto">
             <LinkifiedText text={body} />
           </div>
-          {removeMessage && (
-            <MenuButton
-              label="Message options"
-              className={`${buttonClass("icon")} ${styles.options}`}
-              entries={[[removeMessage]]}
-            >
-              <Icon name="more" size={18} />
-            </MenuButton>
-          )}
+          {removeMessage && <OptionsMenu label="Message options" entry={removeMessage} />}
         </div>
       )}
       {files && (
@@ -201,44 +192,27 @@ function MessageBubble({ message, removal, isContinued, conversation, thread }: 
   );
 }
 
-/** False if no one can remove the message. An agent who sees a card number learns whom to ask. */
-function useRemoveMessageEntry(message: Message): MenuEntry | false {
-  const me = useMe();
-  const open = use(OpenOverlayContext);
-  const online = useDisabledWhenOffline();
-
-  if (message.removed || isWordlessCall(message)) {
-    return false;
-  }
-
-  const isAllowed = me.role === "admin" || message.user_id === me.id;
-  if (!isAllowed) {
-    const text = "You can remove only your own replies. An administrator can remove any message.";
-    return {
-      icon: "trash",
-      label: "Remove message…",
-      run: () => toast({ title: "Ask an administrator", text }),
-    };
-  }
-  return {
-    icon: "trash",
-    label: "Remove message…",
-    danger: true,
-    run: () => open({ removingMessage: message }),
-    ...online,
-  };
+function OptionsMenu({ label, entry }: { label: string; entry: MenuEntry }) {
+  return (
+    <MenuButton label={label} className={`${buttonClass("icon")} ${styles.options}`} entries={[[entry]]}>
+      <Icon name="more" size={18} />
+    </MenuButton>
+  );
 }
 
 function NoteEntry({ note }: { note: Note }) {
+  const removeNote = useRemoveEntry("note", note.author.id, { removingNote: note });
+
   return (
     <div className={styles.note}>
-      <p className={styles.noteHead}>
+      <div className={styles.noteHead}>
         <Icon name="note" size={16} />
         <strong>
           <bdi>{note.author.name}</bdi>
         </strong>
         <span>internal note, {formatTime(note.created_at)}</span>
-      </p>
+        {!note.removed && <OptionsMenu label="Note options" entry={removeNote} />}
+      </div>
       <div className={styles.noteBody} dir="auto">
         <LinkifiedText text={note.body} />
       </div>
