@@ -8,11 +8,16 @@ use std::time::Duration;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use bytes::Bytes;
+use deskbell_bus::Hint;
+use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Author;
 use deskbell_http::{ClientIp, NetworkKey, Problem};
 use deskbell_live::hint::ConversationActivity;
-use deskbell_live::{CloseCode, Connection, Disconnect, Event, hint, reject_connection};
+use deskbell_live::{CloseCode, Connection, Disconnect, Event, Frame, QueuedFrame, hint, reject_connection};
+use serde_json::json;
 use tokio::net::TcpStream;
+use tokio::sync::broadcast;
+use tokio::sync::broadcast::error::RecvError;
 use tokio::time::Instant;
 
 use crate::access::{find_link_holder, require_same_origin};
@@ -56,6 +61,7 @@ impl PageConnection {
 
     async fn follow(&self, connection: &mut Connection<TcpStream>) -> Disconnect {
         let id = self.holder.conversation_id;
+        let mut hints = self.state.bus.hints();
         let subscription = self.state.live.rooms.subscribe(id, connection.guard().mailbox());
         match self.state.store.live_views(&[id]).await {
             Ok(mut views) => match views.pop() {
@@ -67,7 +73,16 @@ impl PageConnection {
 
         let mut typed_at: Option<Instant> = None;
         loop {
-            match connection.next().await {
+            let event = tokio::select! {
+                event = connection.next() => event,
+                () = chat_changed(&mut hints, id) => {
+                    let frame = Frame::json(&json!({ "type": "changed" }));
+                    connection.guard().mailbox().post(QueuedFrame { room: Some(id), seq: 0, frame });
+                    continue;
+                }
+            };
+
+            match event {
                 Event::Frames(frames) => {
                     // The link may have been revoked since the page connected.
                     match self.has_access().await {
@@ -90,5 +105,21 @@ impl PageConnection {
     async fn has_access(&self) -> Result<bool, Problem> {
         let LinkHolder { browser, conversation_id, .. } = self.holder;
         Ok(find_link_holder(&self.state, browser, conversation_id).await? == Some(self.holder))
+    }
+}
+
+/// Waits for a change that the chat's room doesn't report, such as a claim.
+async fn chat_changed(hints: &mut broadcast::Receiver<Hint>, id: ConversationId) {
+    loop {
+        let received = match hints.recv().await {
+            Ok(received) => received,
+            Err(RecvError::Lagged(_)) => return,
+            Err(RecvError::Closed) => std::future::pending().await,
+        };
+
+        let Some(about) = hint::parse_conversation(&received) else { continue };
+        if about.conversation_id == id && about.what == ConversationActivity::Changed {
+            return;
+        }
     }
 }

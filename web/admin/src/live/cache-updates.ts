@@ -23,6 +23,7 @@ export function applyLiveUpdate(update: LiveUpdate, context: UpdateContext): voi
       invalidate(queries, ["counts"]);
       invalidate(queries, ["follow-ups"]);
       invalidate(queries, ["conversation"]);
+      invalidate(queries, ["same-customer"]);
       return invalidate(queries, ["timeline"]);
     case "changed": {
       const { id } = update.conversation;
@@ -65,6 +66,7 @@ export function updateConversation(queries: QueryClient, conversation: Conversat
   cacheConversation(queries, conversation, userId);
   invalidate(queries, ["follow-ups"]);
   invalidate(queries, ["counts"]);
+  refreshListsOfOtherChats(queries, conversation.id);
   if (!cached || affectsTimeline(cached, conversation)) {
     invalidate(queries, ["timeline", conversation.id]);
   }
@@ -79,6 +81,15 @@ export function purgeConversation(queries: QueryClient, id: string, userId: stri
   invalidate(queries, ["follow-ups"]);
   invalidate(queries, ["same-customer"]);
   void queries.resetQueries({ queryKey: ["conversation", id] });
+}
+
+/** They quote the chat's first message, which may have been removed. */
+function refreshListsOfOtherChats(queries: QueryClient, id: string): void {
+  for (const [queryKey, chats] of queries.getQueriesData<Conversation[]>({ queryKey: ["same-customer"] })) {
+    if (chats?.some((chat) => chat.id === id)) {
+      void queries.invalidateQueries({ queryKey });
+    }
+  }
 }
 
 function affectsTimeline(before: Conversation, after: Conversation): boolean {

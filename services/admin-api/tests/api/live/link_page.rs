@@ -55,7 +55,20 @@ async fn socket_requires_link_cookie_and_same_origin(app: TestApp) {
     }
 }
 
+async fn page_hears_of_a_claim(app: TestApp) {
+    let (chat, notice) = chat_with_notice(&app).await;
+    let client = open_in_new_browser(&app, &notice).await;
+    let mut page = open_page(&app, &chat, &client).await;
+    // The page is following the chat once its own typing comes back.
+    page.send_text("typing").await;
+    wait_for_frame(&mut page, "typing", |_| true).await;
+
+    app.post_action(&chat, "/claim").await;
+    assert_eq!(wait_for_frame(&mut page, "changed", |_| true).await, json!({ "type": "changed" }));
+}
+
 on_each_database! {
+    page_hears_of_a_claim,
     page_receives_own_chat_until_link_is_revoked,
     page_sends_read_receipts_and_typing,
     socket_requires_link_cookie_and_same_origin,
