@@ -4,6 +4,7 @@ import { Problem } from "@deskbell/core/api/problem.ts";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
+import { useChangedValues } from "../../settings/use-changed-values.ts";
 import { Checkbox, CheckboxGroup } from "../../ui/checkbox.tsx";
 import { Dialog, FormActions } from "../../ui/dialog.tsx";
 import { SelectField, TextField } from "../../ui/field.tsx";
@@ -44,7 +45,9 @@ interface Props {
   onClose: () => void;
 }
 
-export function WebhookDialog({ webhook, onSaved, onClose }: Props) {
+export function WebhookDialog({ webhook: latest, onSaved, onClose }: Props) {
+  // Edits are relative to the webhook as it was when the dialog opened.
+  const [webhook] = useState(latest);
   const [url, setUrl] = useState(webhook?.url ?? "");
   const [events, setEvents] = useState<WebhookEvent[]>(webhook?.events ?? ["chat.started", "chat.closed"]);
   const [format, setFormat] = useState<Format>(webhook?.format ?? "automatic");
@@ -54,17 +57,17 @@ export function WebhookDialog({ webhook, onSaved, onClose }: Props) {
   // Otherwise the server chooses, in case the URL is now an ntfy topic.
   const isFormatChanged = format !== "automatic" && format !== webhook?.format;
 
+  const endpoint = { url: url.trim(), events };
+  const changed = useChangedValues(endpoint);
+
   const save = useMutation({
     mutationFn: () => {
-      const body = {
-        url: url.trim(),
-        events,
-        ...(isFormatChanged && { format }),
-        ...(!keepsAuth && { auth: toAuth(auth) }),
-      };
+      const options = { ...(isFormatChanged && { format }), ...(!keepsAuth && { auth: toAuth(auth) }) };
       if (!webhook) {
-        return unwrap<Webhook>(api.POST("/api/v1/webhooks", { body }));
+        return unwrap<Webhook>(api.POST("/api/v1/webhooks", { body: { ...endpoint, ...options } }));
       }
+
+      const body = { ...changed, ...options };
       return unwrap<Webhook>(
         api.PATCH("/api/v1/webhooks/{id}", { params: { path: { id: webhook.id } }, body }),
       );

@@ -7,6 +7,7 @@ import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { meQuery } from "../../app/session.ts";
+import { useChangedValues } from "../../settings/use-changed-values.ts";
 import { Dialog, FormActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useForm, validateRequired } from "../../ui/form.ts";
@@ -39,13 +40,14 @@ export function RoleDialog({ member, open, onClose }: Props) {
 function RoleForm({ member, onClose }: Omit<Props, "open">) {
   const [name, setName] = useState(member.name);
   const [role, setRole] = useState(member.role);
+  const changed = useChangedValues({ name, role });
 
   const save = useMutation({
     mutationFn: () =>
       unwrap(
         api.PATCH("/api/v1/users/{id}", {
           params: { path: { id: member.id } },
-          body: { ...(name !== member.name && { name }), ...(role !== member.role && { role }) },
+          body: changed,
         }),
       ),
     onSuccess: async () => {
@@ -54,7 +56,7 @@ function RoleForm({ member, onClose }: Omit<Props, "open">) {
     },
   });
 
-  const submit = () => (name === member.name && role === member.role ? onClose() : save.mutate());
+  const submit = () => (Object.keys(changed).length === 0 ? onClose() : save.mutate());
   const { form, field, formError } = useForm(
     { name: validateRequired(name, "Enter their name.") },
     save.error,

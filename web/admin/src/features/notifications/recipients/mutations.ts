@@ -1,5 +1,6 @@
 /** Recipient mutations. Reordering is optimistic and reverts if the request fails. */
 import type { Schemas } from "@deskbell/api-client/admin";
+import { formatPhone } from "@deskbell/core/phone.ts";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { api, unwrap } from "../../../api/client.ts";
 import { moveItem } from "../../../ui/reorder.ts";
@@ -24,13 +25,40 @@ export function useAddRecipient() {
   });
 }
 
+interface Edit {
+  id: string;
+  change: EditRecipient;
+  /** The number on screen, if it may differ from the cached one. */
+  shownPhone?: string;
+}
+
 export function useEditRecipient() {
   const queries = useQueryClient();
+
+  /** A teammate may have replaced the number that the user is confirming. */
+  const requireSameNumber = async ({ id, shownPhone }: Edit) => {
+    const phoneIn = (recipients: readonly Recipient[] = []) =>
+      recipients.find((other) => other.id === id)?.phone;
+    const shown = shownPhone ?? phoneIn(queries.getQueryData(queryKey));
+    const saved = phoneIn(await queries.fetchQuery({ ...recipientsQuery, staleTime: 0 }));
+
+    if (shown && saved && shown !== saved) {
+      throw new Error(
+        `Someone changed this number to ${formatPhone(saved)}. Check it, then confirm it again.`,
+      );
+    }
+  };
+
   return useMutation({
-    mutationFn: ({ id, change }: { id: string; change: EditRecipient }) =>
-      unwrap<Recipient>(
+    mutationFn: async (edit: Edit) => {
+      const { id, change } = edit;
+      if (change.verified && !change.phone) {
+        await requireSameNumber(edit);
+      }
+      return unwrap<Recipient>(
         api.PATCH("/api/v1/notifications/recipients/{id}", { params: { path: { id } }, body: change }),
-      ),
+      );
+    },
     onSuccess: (edited) => {
       queries.setQueryData(queryKey, (cached) =>
         cached?.map((recipient) => (recipient.id === edited.id ? edited : recipient)),

@@ -4,6 +4,7 @@ import { Problem } from "@deskbell/core/api/problem.ts";
 import type { Member } from "@deskbell/core/api/types.ts";
 import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
+import { useChangedValues } from "../../../settings/use-changed-values.ts";
 import { Checkbox, CheckboxGroup } from "../../../ui/checkbox.tsx";
 import { Dialog, FormActions } from "../../../ui/dialog.tsx";
 import { SelectField, TextField } from "../../../ui/field.tsx";
@@ -79,7 +80,20 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
   const add = useAddRecipient();
   const edit = useEditRecipient();
   const mutation = recipient ? edit : add;
-  const isNewNumber = recipient !== null && phone.trim() !== recipient.phone;
+
+  const values = {
+    name: name.trim(),
+    phone: phone.trim(),
+    email: address,
+    email_when: address ? emailWhen : "never",
+    user_id: userId,
+    role,
+    types: types && [...types],
+    quiet_hours: hours.value,
+    verified,
+  };
+  const changed = useChangedValues(values);
+  const isNewNumber = recipient !== null && "phone" in changed;
 
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
@@ -89,23 +103,20 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
       return focusFirstInvalid(event.currentTarget);
     }
 
-    const values = {
-      name: name.trim(),
-      phone: phone.trim(),
-      email: address,
-      email_when: address ? emailWhen : "never",
-      user_id: userId,
-      role,
-      types: types && [...types],
-      quiet_hours: hours.value,
-      verified,
-    };
+    // On a phone, the rejected field may be scrolled out of view.
+    const form = event.currentTarget;
+    const onError = () => focusFirstInvalid(form);
 
-    const done = { onSuccess: onClose };
     if (recipient) {
-      return edit.mutate({ id: recipient.id, change: values }, done);
+      // The server unconfirms a new number, unless it comes with the confirmation.
+      const change = isNewNumber ? { ...changed, verified } : changed;
+      return edit.mutate(
+        { id: recipient.id, change, shownPhone: values.phone },
+        { onSuccess: onClose, onError },
+      );
     }
     add.mutate(values, {
+      onError,
       onSuccess: ({ id }) => {
         onClose();
         onAdded?.(id);
@@ -129,7 +140,6 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
 
   return (
     <form className="stack" onSubmit={submit} noValidate>
-      {isFormError && <Notice kind="bad">{error.message}</Notice>}
       <TextField
         label="Name"
         autoComplete={recipient ? "off" : "name"}
@@ -236,6 +246,7 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
         </CheckboxGroup>
       )}
       <QuietHoursField hours={hours} submitted={submitted} />
+      {isFormError && <Notice kind="bad">{error.message}</Notice>}
       <FormActions
         submitLabel={mutation.isPending ? "Saving…" : submitLabel}
         busy={mutation.isPending}
