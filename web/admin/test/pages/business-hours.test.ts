@@ -66,7 +66,11 @@ test("toggling a switch twice keeps the hours", async ({ db }) => {
     await expectSaved();
   }
   await click("switch", "Always open");
-  await save();
+  await press("Save", await saveBar());
+  const warning = await find("dialog", "Delete your hours and holidays?");
+  expect(orgOf(db).settings.opening_hours).toBeTruthy();
+
+  await press("Delete and save", warning);
   await expectText("Open 24/7.");
   expect(orgOf(db).settings.opening_hours ?? null).toBeNull();
 });
@@ -113,7 +117,11 @@ test.for([
   await expectSaved();
   await edit();
   expect(within(await saveBar()).getByRole("status").textContent).toBe(`Unsaved changes: ${changed}`);
-  await save();
+  await press("Save", await saveBar());
+  if (changed.includes("Always open")) {
+    await press("Delete and save");
+  }
+  await expectSaved();
   expect(await field("Time zone")).toHaveValue(zone);
   expect(orgOf(db).settings.time_zone).toBe(changed.includes("Time zone") ? zone : undefined);
 });

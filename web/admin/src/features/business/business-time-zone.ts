@@ -18,6 +18,12 @@ export function getBusinessTimeZone({
   return businessHours?.time_zone ?? time_zone ?? local_time_zone ?? null;
 }
 
+/** The zone that the server schedules in. An administrator may be traveling, so it's never the browser's. */
+export function useBusinessTimeZone(): string {
+  const { data: settings } = useQuery(settingsQuery);
+  return (settings && getBusinessTimeZone(settings)) ?? "UTC";
+}
+
 /** If the server was configured only by environment variables, adopts the first administrator's browser time zone. */
 export default function TimeZoneInitializer(): null {
   const isAdmin = useMe().role === "admin";

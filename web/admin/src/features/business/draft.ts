@@ -8,6 +8,7 @@ import type { Settings, SettingsValues } from "../notifications/types.ts";
 import { getBusinessTimeZone } from "./business-time-zone.ts";
 import { DAYS, dayName, defaultHours, fromWire, type Hours, toWire } from "./hours.ts";
 
+export const ALWAYS_OPEN = "Always open";
 const TIME_ZONE = "Time zone";
 
 export interface Draft {
@@ -54,7 +55,7 @@ function changedLabels(base: Settings, current: Draft): string[] {
     ? []
     : DAYS.filter((day) => !isEqual(oldHours.weekly[day], newHours.weekly[day]));
   const others = {
-    "Always open": before.alwaysOpen !== current.alwaysOpen,
+    [ALWAYS_OPEN]: before.alwaysOpen !== current.alwaysOpen,
     Holidays: !current.alwaysOpen && !isEqual(oldHours.holidays, newHours.holidays),
     "Business name": before.name !== current.name,
     Country: before.country !== current.country,

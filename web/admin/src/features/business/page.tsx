@@ -1,7 +1,8 @@
 /** The Business page: name, country, time zone, and hours. */
 import { useSuspenseQuery } from "@tanstack/react-query";
-import type { FormEvent } from "react";
+import { type FormEvent, useState } from "react";
 import { useMe } from "../../app/session.ts";
+import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
 import { Notice } from "../../ui/notice.tsx";
@@ -10,7 +11,7 @@ import { SaveBar } from "../../ui/save-bar.tsx";
 import { Section } from "../../ui/section.tsx";
 import { settingsQuery } from "../notifications/queries.ts";
 import { CountryField } from "./country-field.tsx";
-import { type Draft, useDraft } from "./draft.ts";
+import { ALWAYS_OPEN, type Draft, useDraft } from "./draft.ts";
 import { EMERGENCY_PHONE, useEmergencyPhone } from "./emergency-phone.ts";
 import { HolidaysSection } from "./holidays-section.tsx";
 import { type Day, dayName, fromWire, validateHours } from "./hours.ts";
@@ -30,10 +31,15 @@ export function BusinessPage() {
   const nameError = draft.name.trim() === "" ? "Enter your business name." : undefined;
   const validationError = firstError(hoursErrors) ?? nameError;
 
+  const deletesHours = draft.alwaysOpen && saved !== null;
+  const [isConfirming, setConfirming] = useState(false);
+
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
     if (validationError) {
       focusFirstInvalid(event.currentTarget);
+    } else if (deletesHours && changed.includes(ALWAYS_OPEN)) {
+      setConfirming(true);
     } else if (changed.length > 0) {
       save();
     } else if (phone.isChanged) {
@@ -81,6 +87,18 @@ export function BusinessPage() {
           saveError={saveError && <Notice kind="bad">{saveError}</Notice>}
         />
       </form>
+      <ConfirmDialog
+        open={isConfirming}
+        onClose={() => setConfirming(false)}
+        title="Delete your hours and holidays?"
+        action="Delete and save"
+        onConfirm={async () => save()}
+      >
+        <p>
+          Always open replaces your business hours and holidays. To use them later, you'll have to enter them
+          again.
+        </p>
+      </ConfirmDialog>
       {saving.dialog}
       {phone.dialog}
     </main>

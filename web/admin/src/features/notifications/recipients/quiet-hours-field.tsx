@@ -1,7 +1,7 @@
 /** A recipient's quiet hours: the business default or a custom schedule. */
 import { useState } from "react";
-import { browserTimeZone } from "../../../time/zones.ts";
 import { RadioGroup } from "../../../ui/radio-group.tsx";
+import { useBusinessTimeZone } from "../../business/business-time-zone.ts";
 import {
   DEFAULT_SCHEDULE,
   formatQuietHours,
@@ -42,6 +42,8 @@ interface Props {
 
 export function QuietHoursField({ hours, submitted, customLabel = "Custom" }: Props) {
   const { value, schedule, errors, set } = hours;
+  const businessTimeZone = useBusinessTimeZone();
+
   const handleChange = (next: QuietSchedule) => {
     const canApply = value && Object.keys(validateSchedule(next)).length === 0;
     set(canApply ? { ...value, weekly: scheduleToWeekly(next) } : value, next);
@@ -60,7 +62,7 @@ export function QuietHoursField({ hours, submitted, customLabel = "Custom" }: Pr
           option === "company"
             ? set(null, null)
             : set(
-                { time_zone: browserTimeZone(), weekly: scheduleToWeekly(DEFAULT_SCHEDULE) },
+                { time_zone: businessTimeZone, weekly: scheduleToWeekly(DEFAULT_SCHEDULE) },
                 DEFAULT_SCHEDULE,
               )
         }

@@ -1,9 +1,9 @@
 /** Hours during which only urgent texts are sent. */
 
-import { browserTimeZone } from "../../../time/zones.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Section } from "../../../ui/section.tsx";
 import { Switch } from "../../../ui/switch.tsx";
+import { useBusinessTimeZone } from "../../business/business-time-zone.ts";
 import type { QuietHours as Hours } from "../types.ts";
 import type { SettingsSectionProps } from "./form.tsx";
 import {
@@ -26,6 +26,7 @@ export function QuietHoursSection({
   invalidSchedule,
   setInvalidSchedule,
 }: SettingsSectionProps) {
+  const businessTimeZone = useBusinessTimeZone();
   const hours = value.quiet_hours ?? null;
   const schedule = hours && (invalidSchedule ?? scheduleFromWeekly(hours.weekly));
   const serverError = findFieldError(errors, "quiet_hours");
@@ -54,7 +55,7 @@ export function QuietHoursSection({
             setHours(
               on
                 ? (stored.quiet_hours ?? {
-                    time_zone: browserTimeZone(),
+                    time_zone: businessTimeZone,
                     weekly: scheduleToWeekly(DEFAULT_SCHEDULE),
                   })
                 : null,
