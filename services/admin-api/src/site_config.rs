@@ -30,6 +30,8 @@ pub(crate) struct SiteConfig {
     pub(crate) native_push_disabled_reason: Option<&'static str>,
     pub(crate) push_services: ServiceAllowlist,
     pub(crate) call_number: Option<String>,
+    /// The business's Twilio numbers, in E.164 form.
+    pub(crate) own_numbers: Vec<String>,
 }
 
 impl SiteConfig {
@@ -48,6 +50,7 @@ impl SiteConfig {
             chat_retention_days: settings.retention.conversations_days,
             doctor: Doctor::new(settings).for_single_service(),
             call_number: settings.sms_provider().ok().and_then(|provider| provider.call_number()),
+            own_numbers: settings.sms_provider().map(|provider| provider.own_numbers()).unwrap_or_default(),
             push_disabled_reason: settings.push_contact().err(),
             native_push_disabled_reason: settings.native_push_disabled_reason(),
             push_services: ServiceAllowlist::new(&settings.push.services),

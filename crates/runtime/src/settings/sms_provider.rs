@@ -52,6 +52,19 @@ impl SmsProviderSettings {
         }
     }
 
+    /// Every number of ours that's known from the settings, in E.164 form.
+    pub fn own_numbers(&self) -> Vec<String> {
+        let Self::Twilio(current) = self else { return Vec::new() };
+
+        let mut numbers = Vec::new();
+        for account in current.former.iter().chain([&**current]) {
+            numbers.extend(account.sender.e164_number());
+            numbers.extend(account.call_number.clone());
+            numbers.extend(account.chat_numbers.clone());
+        }
+        numbers
+    }
+
     /// The caller ID, if the provider places calls.
     pub fn call_number(&self) -> Option<String> {
         match self {

@@ -79,6 +79,8 @@ pub(crate) async fn handle(
     }
 
     let phone = parse_phone(&state, &body.phone).await?;
+    refuse_own_number(&state, &phone)?;
+
     let existing = state.store.recipients().await?;
     if existing.len() >= RECIPIENTS_MAX {
         return Err(Problem::conflict(
@@ -121,6 +123,16 @@ pub(super) async fn parse_phone(state: &AppState, raw: &str) -> Result<PhoneNumb
     let country = configured.unwrap_or(state.site.default_country);
     PhoneNumber::parse(raw, country)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/phone", error.to_string()))
+}
+
+/// No one would read its texts.
+pub(super) fn refuse_own_number(state: &AppState, phone: &PhoneNumber) -> Result<(), Problem> {
+    if state.site.own_numbers.iter().any(|own| own == phone.as_e164()) {
+        let message =
+            "This is your business's Twilio number. Enter the mobile number that should get the texts.";
+        return Err(Problem::invalid(message).with_field("/phone", message));
+    }
+    Ok(())
 }
 
 /// A blank address is allowed only if email notifications are set to `Never`.

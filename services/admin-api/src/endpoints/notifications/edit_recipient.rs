@@ -15,7 +15,7 @@ use serde::{Deserialize, Deserializer};
 use utoipa::ToSchema;
 use validator::{Validate, ValidationError};
 
-use super::add_recipient::{one_line, parse_email, parse_phone, require_user};
+use super::add_recipient::{one_line, parse_email, parse_phone, refuse_own_number, require_user};
 use crate::audit;
 use crate::principal::AdminUser;
 use crate::problems::{no_such_recipient, number_taken};
@@ -89,12 +89,16 @@ pub(crate) async fn handle(
         return Err(Problem::conflict("user_disabled", detail));
     }
 
-    let has_new_number = phone.as_ref().is_some_and(|phone| *phone != existing.phone);
+    let new_number = phone.as_ref().filter(|phone| **phone != existing.phone);
+    if let Some(phone) = new_number {
+        refuse_own_number(&state, phone)?;
+    }
+
     let has_new_address =
         body.email.as_ref().is_some_and(|email| email.is_some() && *email != existing.email);
     let is_newly_verified = body.verified == Some(true) && existing.verified_at.is_none();
     // Recipients get links that open chats without a login.
-    if has_new_number || has_new_address || is_newly_verified {
+    if new_number.is_some() || has_new_address || is_newly_verified {
         admin.require_recent_auth(now)?;
     }
 
