@@ -8,6 +8,7 @@ mod group;
 pub mod office_cover;
 pub mod on_call;
 pub mod preview;
+pub mod removal;
 mod skip_cause;
 mod validation;
 
@@ -128,6 +129,23 @@ impl Routing {
                 same.iter().flat_map(|old| old.members_among(recipients)).map(|person| person.id).collect();
             group.keep_current_shift(&members, zone, now);
         }
+    }
+
+    /// Takes a recipient out of every rotation, without changing who else is on call. `recipients` still includes them.
+    pub fn remove_from_rotations(
+        &mut self,
+        id: RecipientId,
+        zone: &TimeZone,
+        recipients: &[Recipient],
+        now: Timestamp,
+    ) {
+        let before = self.clone();
+        for group in self.groups.iter_mut().filter(|group| group.turns.is_some()) {
+            group
+                .members
+                .retain(|member| *member != id && recipients.iter().any(|person| person.id == *member));
+        }
+        self.keep_current_shifts(&before, zone, recipients, now);
     }
 
     /// Gives each group that omits its office the one that it has in `stored`.

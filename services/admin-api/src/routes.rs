@@ -74,6 +74,7 @@ api! {
         User:         notifications::show_recipient,
         Admin:        notifications::edit_recipient,
         Admin:        notifications::remove_recipient,
+        User:         notifications::preview_recipient_removal,
         Admin:        notifications::reorder_recipients,
         Admin:        notifications::parse_phone,
         Admin:        routing::place_test_call,

@@ -152,11 +152,6 @@ test("rotation requires a shift time and shows on the Recipients tab", async ({ 
   await expect(page.getByText("3 people can be texted")).toContainText(
     "the person on call is notified first",
   );
-  await clickButton(page, "More actions for Sam");
-  await page.getByRole("menuitem", { name: "Remove" }).click();
-  await expect(page.getByRole("dialog", { name: "Remove Sam?" })).toContainText(
-    "Sam is on call now and is in a rotation. The next person in the rotation will cover.",
-  );
 });
 
 test("missing calling setup and time zone show warnings", async ({ page, server, db }) => {

@@ -77,6 +77,12 @@ test("office staff are shown as notified first while the business is open", asyn
     page.getByRole("region", { name: "Routing preview" }).getByRole("listitem").first(),
   ).toContainText("Text to Ana");
 
+  await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Recipients" }).click();
+  await page.getByRole("button", { name: "More actions for Ana" }).click();
+  await page.getByRole("menuitem", { name: "Remove" }).click();
+  await expect(page.getByRole("dialog")).toContainText("Right now, Owner would be notified about new chats.");
+  await page.keyboard.press("Escape");
+
   await page.getByRole("link", { name: "Live Chat" }).first().click();
   await expect(page.getByRole("list", { name: "On call" })).toContainText("Chats go to Ana");
 

@@ -6,6 +6,7 @@ use super::auto_assignment::{AvailableAgent, UnclaimedChat};
 use super::office_cover::TimeOffChange;
 use super::on_call::Rotation;
 use super::preview::{PreviewInput, preview_routing};
+use super::removal::preview_removal;
 use super::*;
 use crate::conversations::owner::Owner;
 use crate::incoming_calls::person_to_ring;
@@ -112,6 +113,56 @@ fn with_office() -> (NotificationSettings, Vec<Recipient>) {
     settings.opening_hours = serde_json::from_value(hours).unwrap();
     settings.routing.groups[0].office = Some(vec![people[2].id]);
     (settings, people)
+}
+
+/// Positions in the list of people.
+const ANA: usize = 0;
+const SAM: usize = 1;
+const BEN: usize = 2;
+
+/// When each of the person's duties next comes up, and who would get its ordinary and urgent chats.
+fn without(person: usize, settings: &NotificationSettings, people: &[Recipient]) -> Vec<String> {
+    let names = |ids: &[RecipientId]| {
+        let notified = people.iter().filter(|person| ids.contains(&person.id));
+        notified.map(|person| &*person.name).collect::<Vec<_>>().join(" ")
+    };
+
+    let coverage = preview_removal(people[person].id, settings, people, at(SUNDAY_NIGHT)).coverage;
+    let lines = coverage.iter().map(|duty| {
+        let day_and_time = &duty.at.to_string()[5..16];
+        format!("{day_and_time} {} / {}", names(&duty.notified.ordinary), names(&duty.notified.urgent))
+    });
+    lines.collect()
+}
+
+#[test]
+fn removal_preview_names_who_takes_over_each_duty() {
+    let (mut settings, people) = business();
+    assert_eq!(without(SAM, &settings, &people), ["12-27T02:00 Ana / Ana"]);
+    assert_eq!(without(BEN, &settings, &people), ["01-04T07:00 Sam / Sam"]);
+
+    settings.routing.groups[0].members = vec![people[SAM].id];
+    assert_eq!(without(SAM, &settings, &people), ["12-27T02:00 Ana / Ana"], "only the owner, not everyone");
+    assert!(without(BEN, &settings, &people).is_empty());
+
+    let (mut settings, people) = with_office();
+    settings.routing.groups[0].members = vec![people[SAM].id];
+    assert_eq!(without(BEN, &settings, &people), ["12-27T02:00 Sam / Sam"]);
+    assert_eq!(without(SAM, &settings, &people), ["12-27T18:00 Ana / Ana"]);
+}
+
+#[test]
+fn removal_preview_warns_if_urgent_chats_lose_their_owner_step() {
+    let (settings, mut people) = business();
+    let loses_backup = |person: usize, people: &[Recipient]| {
+        preview_removal(people[person].id, &settings, people, NOW).loses_backup
+    };
+
+    assert!(loses_backup(ANA, &people) && !loses_backup(SAM, &people));
+
+    people[SAM].role = RecipientRole::Owner;
+    people[BEN].role = RecipientRole::Owner;
+    assert!(!loses_backup(ANA, &people));
 }
 
 #[test]

@@ -9,6 +9,7 @@ pub(crate) mod list_deliveries;
 pub(crate) mod list_recipients;
 pub(crate) mod parse_phone;
 pub(crate) mod patch_settings;
+pub(crate) mod preview_recipient_removal;
 pub(crate) mod preview_text;
 pub(crate) mod remove_recipient;
 pub(crate) mod reorder_recipients;

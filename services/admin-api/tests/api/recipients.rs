@@ -3,6 +3,7 @@ use std::time::Duration;
 use deskbell_domain::Clock as _;
 use deskbell_store::model::inbound_sms::{InboundSmsOutcome, SmsKeyword};
 use deskbell_store::model::staff_text::InboundSms;
+use deskbell_testkit::in_process_service::Database;
 use serde_json::{Value, json};
 
 use crate::client::Client;
@@ -227,7 +228,39 @@ async fn audit_log_masks_numbers(app: TestApp) {
     assert!(audit.text.contains("+1••••••••71") && !audit.text.contains("41555526"), "{audit:?}");
 }
 
+async fn removal_preview_says_who_is_left(app: TestApp) {
+    let admin = app.admin().await;
+    let verified = |name, phone| json!({ "name": name, "phone": phone, "role": "manager", "verified": true });
+    let mo = create_recipient(&admin, verified("Mo", "+14155552671")).await;
+    let preview = async || admin.get(&format!("{}/removal", path_of(&mo))).await.ok(200)["coverage"].take();
+
+    assert_eq!(
+        preview().await,
+        json!([{ "group": null, "at": null, "notified": [], "notified_if_urgent": [] }])
+    );
+
+    let ann = create_recipient(&admin, verified("Ann", "+14155552673")).await;
+    assert_eq!(preview().await[0]["notified"], json!([{ "id": ann["id"], "name": "Ann" }]));
+}
+
+#[tokio::test]
+async fn own_twilio_number_is_refused() {
+    let twilio = [
+        ("TWILIO_ACCOUNT_SID", "AC00000000000000000000000000000000"),
+        ("TWILIO_AUTH_TOKEN", "token"),
+        ("TWILIO_PHONE_NUMBER", "+14155552600"),
+    ];
+    let app = TestApp::with(Database::sqlite(), &twilio).await;
+    let admin = app.admin().await;
+
+    admin.post(PATH, recipient("Office", "(415) 555-2600")).await.assert_field("/phone");
+
+    let path = path_of(&create_recipient(&admin, recipient("Mo", "+14155552671")).await);
+    admin.patch(&path, json!({ "phone": "415 555 2600" })).await.assert_field("/phone");
+}
+
 on_each_database! {
+    removal_preview_says_who_is_left,
     one_recipient_is_shown_as_in_the_list,
     agents_see_masked_numbers,
     parse_phone_validates_without_saving,

@@ -72,6 +72,7 @@ export const NOTIFICATION_ROUTES = [
     notices.recipients = notices.recipients.filter(({ id }) => id !== params.id);
     return noContent;
   }),
+  route("GET", "/notifications/recipients/{id}/removal", () => ok({ coverage: [], loses_backup: false })),
   route("PUT", "/notifications/recipients/order", ({ db, body }) => {
     const notices = noticesOf(db);
     const ids = body.ids as string[];

@@ -51,15 +51,7 @@ pub(crate) async fn remove_from_rotations(
     let people = recipients::recipients(conn).await?;
 
     let mut changed = stored.settings.clone();
-    for group in changed.routing.groups.iter_mut().filter(|group| group.turns.is_some()) {
-        group.members.retain(|member| *member != id && people.iter().any(|person| person.id == *member));
-    }
-    changed.routing.keep_current_shifts(
-        &stored.settings.routing,
-        &stored.settings.local_time_zone(),
-        &people,
-        now,
-    );
+    changed.routing.remove_from_rotations(id, &stored.settings.local_time_zone(), &people, now);
 
     if changed.routing != stored.settings.routing {
         settings::save_settings(conn, &changed, stored.version, now).await?;

@@ -11,8 +11,8 @@ import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { recipientsQuery } from "../notifications/queries.ts";
+import { RemovalImpact } from "../notifications/recipients/removal-impact.tsx";
 import { removeAndRefresh } from "../notifications/recipients/remove-dialog.tsx";
-import { RotationImpact } from "../notifications/recipients/routing-notes.tsx";
 import styles from "./disable-dialog.module.css";
 import { accessQuery, destinationsOf } from "./remaining-access.ts";
 import { setActive } from "./set-active.ts";
@@ -85,7 +85,7 @@ export function DisableDialog({ member: { id, name, email }, open, onClose }: Pr
             onChange={setRemovesNumber}
           />
         )}
-        {phone && stopsTexts && removesNumber && <RotationImpact recipient={phone} />}
+        {phone && stopsTexts && removesNumber && <RemovalImpact recipient={phone} />}
         {recipients && !phone && (
           <p>
             No phone is linked to their account. If they get texts, remove their number in Mobile

@@ -5,8 +5,8 @@ import { useState } from "react";
 import { Checkbox } from "../../ui/checkbox.tsx";
 import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
 import { toast } from "../../ui/toast.tsx";
+import { RemovalImpact } from "../notifications/recipients/removal-impact.tsx";
 import { removeAndRefresh } from "../notifications/recipients/remove-dialog.tsx";
-import { RotationImpact } from "../notifications/recipients/routing-notes.tsx";
 import type { Recipient } from "../notifications/types.ts";
 import { revokeInvitation } from "./add-teammate.ts";
 
@@ -44,7 +44,7 @@ export function RevokeDialog({ invitation, recipient, open, onClose }: Props) {
           onChange={setShouldRemove}
         />
       )}
-      {recipient && shouldRemove && <RotationImpact recipient={recipient} />}
+      {recipient && shouldRemove && <RemovalImpact recipient={recipient} />}
     </ConfirmDialog>
   );
 }

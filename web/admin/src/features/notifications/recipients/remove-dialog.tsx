@@ -6,7 +6,7 @@ import { onCallQuery, routingQuery } from "../../on-call/queries.ts";
 import { recipientsQuery } from "../queries.ts";
 import type { Recipient } from "../types.ts";
 import { removeRecipient } from "./mutations.ts";
-import { RotationImpact } from "./routing-notes.tsx";
+import { RemovalImpact } from "./removal-impact.tsx";
 
 interface Props {
   recipient: Recipient;
@@ -36,7 +36,7 @@ export function RemoveRecipientDialog({ recipient, open, onClose }: Props) {
         {recipient.has_device && " and push notifications"}, and links in earlier texts will stop working.
         Their history stays in the delivery log.
       </p>
-      <RotationImpact recipient={recipient} />
+      <RemovalImpact recipient={recipient} />
     </ConfirmDialog>
   );
 }
