@@ -60,6 +60,18 @@ test("names a chat's customer and links to the chat while it exists", () => {
   expect(rows(existing, deleted).map(({ chat }) => chat)).toEqual(["9", undefined]);
 });
 
+test("a customer with no name has the same one as in texts", () => {
+  expect(
+    summaries(
+      entry(
+        "conversation.close",
+        {},
+        { customer: "", target: "conversation:019b0000-0000-7000-8000-abcd00000eed" },
+      ),
+    ),
+  ).toEqual(["Dana closed the chat with Visitor 4821"]);
+});
+
 test("diffs quick replies against the previous entry", () => {
   const saves = ["Hello Prices", "Hello", "Hello Bye", "Bye Hello", "Bye Hi", "Bye Hi", ""];
   const entries = saves.map((titles) =>

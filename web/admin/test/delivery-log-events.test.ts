@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { resolveDateRange } from "../src/features/notifications/log/date-ranges.ts";
 import {
+  eventTitle,
   groupByEvent,
   type LogEvent,
   missedDeliveries,
@@ -153,6 +154,16 @@ it("counts a chat that arrived while notifications were off as undelivered", () 
   const skipped = deliveryTo("Sam", { kind: "urgent_chat", step: "not_sent", reason: "switched_off" });
 
   expect(missedDeliveries([skipped], NOW)).toEqual([skipped]);
+});
+
+it("a customer with no name has the same one as in texts", () => {
+  const event: LogEvent = [
+    deliveryTo("Lena", { customer: "", conversation_id: "019b0000-0000-7000-8000-abcd00000eed" }),
+  ];
+  expect([eventTitle(event), summarizeEvent(event, NOW)]).toEqual([
+    "Visitor 4821",
+    "New chat · delivered to Lena in 3 sec",
+  ]);
 });
 
 it("date ranges run from midnight to midnight", () => {

@@ -7,7 +7,6 @@ use std::time::Duration;
 use super::channel_plan::plan_all_channels;
 use super::recipients::{ChatChanges, Disposition, Notice, RecipientPlan, plan, recheck};
 use crate::conversations::Via;
-use crate::conversations::visitor_name::visitor_name;
 use crate::delivery::{CALL, DRY_RUN, Delivery, DeliveryReason, EMAIL, NewDelivery};
 use crate::ids::{ConversationId, EventId, RecipientId};
 use crate::notices::bundling::BATCH_DELAY;
@@ -143,7 +142,7 @@ impl Planner<'_> {
         };
 
         Delivery {
-            recipient_name: name.map_or_else(|| visitor_name(chat), str::to_owned),
+            recipient_name: name.unwrap_or("Customer").to_owned(),
             recipient_role: CUSTOMER_ROLE.to_owned(),
             phone: to.map(|to| to.address).unwrap_or_default(),
             ..Delivery::planned(planned, self.now)

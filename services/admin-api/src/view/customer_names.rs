@@ -3,11 +3,10 @@
 use std::collections::HashMap;
 
 use deskbell_domain::ConversationId;
-use deskbell_domain::conversations::visitor_name::visitor_name;
 use deskbell_http::Problem;
 use deskbell_store::Store;
 
-/// Falls back from the name to the email address, the phone number, then "Visitor 4821". Omits deleted
+/// Falls back from the name to the email address, the phone number, then an empty string. Omits deleted
 /// conversations.
 pub(crate) async fn load_customer_names(
     store: &Store,
@@ -16,8 +15,6 @@ pub(crate) async fn load_customer_names(
     let chats = store.conversations_by_ids(&ids.collect::<Vec<_>>()).await?;
     Ok(chats
         .into_iter()
-        .map(|chat| {
-            (chat.id, chat.name.or(chat.email).or(chat.phone).unwrap_or_else(|| visitor_name(chat.id)))
-        })
+        .map(|chat| (chat.id, chat.name.or(chat.email).or(chat.phone).unwrap_or_default()))
         .collect())
 }

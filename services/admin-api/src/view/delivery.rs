@@ -37,7 +37,7 @@ pub(crate) struct DeliveryView {
     id: DeliveryId,
     event_id: EventId,
     pub(crate) conversation_id: Option<ConversationId>,
-    /// The customer's name, falling back to their email address or phone number, then one like `Visitor 4821`.
+    /// The customer's name, falling back to their email address or phone number, then an empty string.
     /// Included only in the delivery log.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]

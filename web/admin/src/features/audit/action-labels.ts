@@ -1,4 +1,5 @@
 /** Formats each audit action as a phrase that follows the actor's name. */
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
 import { describeFile } from "@deskbell/core/conversations/strings.ts";
 import { describeAutoReplies } from "./describe-auto-replies.ts";
 import { INTEGRATION_ACTIONS } from "./describe-integrations.ts";
@@ -23,7 +24,8 @@ export interface ActionContext {
 export type ActionFormatter = (context: ActionContext) => readonly Sentence[];
 
 const targetName = ({ entry, names }: ActionContext) => names.get(entry.target) ?? "someone";
-const customer = ({ entry }: ActionContext) => entry.customer ?? "a customer";
+const customer = ({ entry: { customer: name, target } }: ActionContext) =>
+  typeof name === "string" ? customerName({ id: target.replace("conversation:", ""), name }) : "a customer";
 const describeRemoved = ({ detail }: ActionContext) => {
   if (detail.note_id) {
     return "an internal note";

@@ -1,5 +1,6 @@
 /** Groups deliveries by event and summarizes each event's outcome. */
 
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
 import { formatLogTime } from "@deskbell/core/time/format.ts";
 import {
   deliveredAt,
@@ -104,18 +105,20 @@ export function missedDeliveries(event: LogEvent, now: number): Delivery[] {
 
 /** The customer's name, or the notification kind if there's no chat. */
 export function eventTitle(event: LogEvent): string {
-  return customerName(event) ?? NOTICE_KINDS[event[0].kind].title;
+  return customerOf(event) ?? NOTICE_KINDS[event[0].kind].title;
 }
 
-function customerName(event: LogEvent): string | undefined {
-  return event.find((delivery) => delivery.customer)?.customer;
+function customerOf(event: LogEvent): string | undefined {
+  const { conversation_id: id, customer } =
+    event.find((delivery) => typeof delivery.customer === "string") ?? {};
+  return id ? customerName({ id, name: customer ?? null }) : customer;
 }
 
 /** "Urgent chat · delivered to Lena in 3 sec", "New chat · didn't reach Ben · sent to Lena". */
 export function summarizeEvent(event: LogEvent, now: number): string {
   const [missed, ...more] = missedDeliveries(event, now);
   const summary = missed ? describeMissed([missed, ...more], event) : describeNotified(event, now);
-  if (customerName(event)) {
+  if (customerOf(event)) {
     return `${NOTICE_KINDS[event[0].kind].title} · ${summary}`;
   }
   return summary.charAt(0).toUpperCase() + summary.slice(1);
