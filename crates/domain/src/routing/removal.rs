@@ -29,7 +29,7 @@ pub struct FirstNotified {
 
 #[derive(Debug)]
 pub struct RemovalPreview<'a> {
-    /// For each group, the recipient's next time on duty during business hours, and after hours if that has another
+    /// For each group, the recipient's next shift during business hours, and after hours if that has another
     /// outcome. Empty if no chats would go to them first.
     pub coverage: Vec<Coverage<'a>>,
     /// Whether they're the owner step of an urgent chat, and no one would take their place.
@@ -58,7 +58,7 @@ pub fn preview_removal<'a>(
         let after = Chats { group, settings: &without, recipients: &others };
         let changes = before.routing_changes(now);
 
-        for at in before.times_on_duty(id, &changes) {
+        for at in before.times_notified_first(id, &changes) {
             coverage.push(Coverage { group, at, notified: after.first_notified(at) });
         }
 
@@ -100,19 +100,19 @@ impl Chats<'_> {
     }
 
     /// The first of `times` when the recipient is notified first and the business is open, and the first when it's closed.
-    fn times_on_duty(&self, id: RecipientId, times: &[Timestamp]) -> Vec<Timestamp> {
-        let is_on_duty = |at: &Timestamp| {
+    fn times_notified_first(&self, id: RecipientId, times: &[Timestamp]) -> Vec<Timestamp> {
+        let is_notified_first = |at: &Timestamp| {
             let FirstNotified { ordinary, urgent } = self.first_notified(*at);
             ordinary.contains(&id) || urgent.contains(&id)
         };
         let first_while = |open: bool| {
             let hours = self.settings.opening_hours.as_ref();
-            times.iter().copied().filter(|at| is_open(hours, *at) == open).find(is_on_duty)
+            times.iter().copied().filter(|at| is_open(hours, *at) == open).find(is_notified_first)
         };
 
-        let mut on_duty: Vec<Timestamp> = [true, false].into_iter().filter_map(first_while).collect();
-        on_duty.sort_unstable();
-        on_duty
+        let mut found: Vec<Timestamp> = [true, false].into_iter().filter_map(first_while).collect();
+        found.sort_unstable();
+        found
     }
 
     fn first_notified(&self, at: Timestamp) -> FirstNotified {

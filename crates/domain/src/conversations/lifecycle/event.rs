@@ -38,7 +38,7 @@ pub enum Event {
         waiting_since: Timestamp,
         assignee: Option<TeammateId>,
     },
-    /// The first reply was removed, and didn't answer the customer. `next_at` is the time of the next one.
+    /// The first reply was removed, and doesn't count as a response. `next_at` is the time of the next one.
     FirstReplyRemoved {
         next_at: Option<Timestamp>,
     },

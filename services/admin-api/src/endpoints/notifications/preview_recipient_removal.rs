@@ -12,7 +12,7 @@ use crate::view::on_call::NamedRecipient;
 /// Who would get a recipient's chats if they were removed.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct RecipientRemovalPreview {
-    /// For each group, the recipient's next time on duty during business hours, and after hours if the outcome differs.
+    /// For each group, the recipient's next shift during business hours, and after hours if the outcome differs.
     /// Empty if no chats go to them first in the next 100 days.
     coverage: Vec<CoverageView>,
     /// Whether urgent chats escalate to the recipient as the owner, and no one would take their place.
