@@ -30,6 +30,8 @@ methods! {
     pub change record_keypress(attempt: AttemptId, call: &Delivery, now: Timestamp) -> () => calls;
     /// Whether another sender has used this database or is about to.
     pub read has_other_sender(sender: &str) -> bool => budgets;
+    /// Whether a notifier has announced this sender.
+    pub read is_known_sender(sender: &str) -> bool => budgets;
     pub change budget(sender: &str) -> SenderBudget => budgets;
     /// Records a sender's capabilities for texting customers. `is_only_sender` clears those of other senders.
     pub change announce_sender(sender: &str, kind: Option<SenderKind>, is_only_sender: bool) -> () => budgets;

@@ -243,6 +243,11 @@ async fn removal_preview_says_who_is_left(app: TestApp) {
     assert_eq!(preview().await[0]["notified"], json!([{ "id": ann["id"], "name": "Ann" }]));
 }
 
+async fn number_that_only_the_notifier_knows_is_refused(app: TestApp) {
+    app.store.announce_sender("+14155552600", None, true).await.unwrap();
+    app.admin().await.post(PATH, recipient("Office", "(415) 555-2600")).await.assert_field("/phone");
+}
+
 #[tokio::test]
 async fn own_twilio_number_is_refused() {
     let twilio = [
@@ -261,6 +266,7 @@ async fn own_twilio_number_is_refused() {
 
 on_each_database! {
     removal_preview_says_who_is_left,
+    number_that_only_the_notifier_knows_is_refused,
     one_recipient_is_shown_as_in_the_list,
     agents_see_masked_numbers,
     parse_phone_validates_without_saving,

@@ -78,6 +78,10 @@ pub(crate) async fn has_other_sender(conn: &mut Conn, sender: &str) -> QueryResu
     diesel::select(diesel::dsl::exists(others)).get_result(conn).await
 }
 
+pub(crate) async fn is_known_sender(conn: &mut Conn, sender: &str) -> QueryResult<bool> {
+    diesel::select(diesel::dsl::exists(dsl::sender_budgets.find(sender))).get_result(conn).await
+}
+
 /// Records the provider's error that opened the circuit.
 pub(crate) async fn record_circuit_code(
     conn: &mut Conn,

@@ -79,7 +79,7 @@ pub(crate) async fn handle(
     }
 
     let phone = parse_phone(&state, &body.phone).await?;
-    refuse_own_number(&state, &phone)?;
+    refuse_own_number(&state, &phone).await?;
 
     let existing = state.store.recipients().await?;
     if existing.len() >= RECIPIENTS_MAX {
@@ -126,8 +126,12 @@ pub(super) async fn parse_phone(state: &AppState, raw: &str) -> Result<PhoneNumb
 }
 
 /// No one would read its texts.
-pub(super) fn refuse_own_number(state: &AppState, phone: &PhoneNumber) -> Result<(), Problem> {
-    if state.site.own_numbers.iter().any(|own| own == phone.as_e164()) {
+pub(super) async fn refuse_own_number(state: &AppState, phone: &PhoneNumber) -> Result<(), Problem> {
+    let number = phone.as_e164();
+    let is_configured = state.site.own_numbers.iter().any(|own| own == number);
+
+    // As a separate service, admin-api may not have the Twilio settings. The notifier records its number.
+    if is_configured || state.store.is_known_sender(number).await? {
         let message =
             "This is your business's Twilio number. Enter the mobile number that should get the texts.";
         return Err(Problem::invalid(message).with_field("/phone", message));

@@ -91,7 +91,7 @@ pub(crate) async fn handle(
 
     let new_number = phone.as_ref().filter(|phone| **phone != existing.phone);
     if let Some(phone) = new_number {
-        refuse_own_number(&state, phone)?;
+        refuse_own_number(&state, phone).await?;
     }
 
     let has_new_address =
