@@ -67,4 +67,19 @@ impl Event {
             | Self::AnswerReceipt(_) => None,
         }
     }
+
+    pub(crate) const fn chat_mut(&mut self) -> Option<&mut ChatEvent> {
+        match self {
+            Self::NewChat(chat)
+            | Self::UrgentChat(chat)
+            | Self::OfflineHours(chat)
+            | Self::CustomerReply(chat)
+            | Self::UnassignedChat(chat) => Some(chat),
+            Self::TestNotification(_)
+            | Self::SettingsChanged(_)
+            | Self::LinkRequested(_)
+            | Self::ChatTaken(_)
+            | Self::AnswerReceipt(_) => None,
+        }
+    }
 }

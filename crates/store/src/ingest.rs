@@ -7,9 +7,7 @@ mod command;
 mod plan;
 mod writer;
 
-pub use command::{
-    AppendMessage, EncodeEvent, IngestError, IngestedMessage, PendingEvent, StartConversation, Visitor,
-};
+pub use command::{AppendMessage, IngestError, IngestedMessage, StartConversation, Visitor};
 pub use writer::{IngestLimits, IngestWriter};
 
 pub(crate) use command::Outcome;

@@ -22,8 +22,7 @@ mod statement_cache;
 pub use backend::{MigrationStatus, Store, StoreOptions};
 pub use error::{StoreError, StoreResult};
 pub use ingest::{
-    AppendMessage, EncodeEvent, IngestError, IngestLimits, IngestWriter, IngestedMessage, PendingEvent,
-    StartConversation, Visitor,
+    AppendMessage, IngestError, IngestLimits, IngestWriter, IngestedMessage, StartConversation, Visitor,
 };
 pub use model::conversation::NewUrgentMark;
 pub use model::delivery_lease::{

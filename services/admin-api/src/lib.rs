@@ -25,7 +25,6 @@ mod live;
 mod login;
 mod openapi;
 mod outbound_clients;
-mod outbox_events;
 mod pagination;
 mod principal;
 mod problems;

@@ -2,6 +2,5 @@
 
 pub(crate) mod customer_texts;
 pub(crate) mod first_message;
-pub(crate) mod outbox_events;
 pub(crate) mod store_message;
 pub(crate) mod urgent_chat_limits;

@@ -24,7 +24,6 @@ mod widget;
 
 #[cfg(not(test))]
 pub use application::Application;
-pub use intake::outbox_events::wait_event;
 pub use openapi::document as openapi_document;
 #[cfg(not(test))]
 pub use standalone::run;

@@ -18,7 +18,6 @@ mod application;
 mod background;
 mod concurrency_slots;
 pub mod consumer;
-pub mod decode_event;
 mod dispatcher;
 pub mod engine;
 pub mod fault_injection;

@@ -1,6 +1,3 @@
-use std::fmt;
-use std::sync::Arc;
-
 use deskbell_domain::conversations::channel::ChatOrigin;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::lifecycle::MessageKind;
@@ -9,39 +6,13 @@ use deskbell_domain::integrations::identity_token::VerifiedCustomer;
 use deskbell_domain::notices::network_hash::NetworkHash;
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::team::bearer_token::TokenHash;
-use deskbell_domain::{
-    ClientMessageId, ConversationId, EventId, GroupId, MessageId, Timestamp, auto_replies,
-};
+use deskbell_domain::{ClientMessageId, ConversationId, GroupId, MessageId, Timestamp, auto_replies};
+use deskbell_events::NewEvent;
+use deskbell_events::chat::ChatDetails;
 
 use crate::error::StoreError;
 use crate::model::conversation::Message;
 use crate::model::event::OutboxEvent;
-
-/// Encodes an event once its message's sequence number is known.
-pub type EncodeEvent = Arc<dyn Fn(i64) -> Vec<u8> + Send + Sync>;
-
-/// An event written together with the message that raises it.
-#[derive(Clone)]
-pub struct PendingEvent {
-    pub event_id: EventId,
-    pub name: &'static str,
-    pub encode: EncodeEvent,
-}
-
-impl fmt::Debug for PendingEvent {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("PendingEvent")
-            .field("event_id", &self.event_id)
-            .field("name", &self.name)
-            .finish_non_exhaustive()
-    }
-}
-
-impl PendingEvent {
-    pub(crate) fn into_event(self, seq: i64) -> OutboxEvent {
-        OutboxEvent { id: self.event_id, name: self.name.to_owned(), payload: (self.encode)(seq) }
-    }
-}
 
 /// The customer's own details, already validated.
 #[derive(Clone, Debug, Default)]
@@ -64,6 +35,19 @@ pub struct Visitor {
     pub verified: Option<VerifiedCustomer>,
 }
 
+impl Visitor {
+    pub fn chat_details(&self, id: ConversationId) -> ChatDetails<'_> {
+        ChatDetails {
+            id,
+            name: self.name.as_deref(),
+            locale: self.locale.as_deref(),
+            page_url: self.page_url.as_deref(),
+            group_id: self.group_id,
+            assignee: None,
+        }
+    }
+}
+
 #[derive(Clone, Debug)]
 pub struct StartConversation {
     /// Used only if the conversation is new.
@@ -80,7 +64,8 @@ pub struct StartConversation {
     /// When the reminder is due, if reminders are on.
     pub repeat_at: Option<Timestamp>,
     pub urgency: Option<MessageUrgency>,
-    pub event: PendingEvent,
+    /// Already encoded, to keep that work off the single writer.
+    pub event: OutboxEvent,
 }
 
 #[derive(Clone, Debug)]
@@ -102,7 +87,7 @@ pub struct AppendMessage {
     pub is_acknowledgment: bool,
     pub urgency: Option<MessageUrgency>,
     /// Set for an urgent message. Not raised if the conversation recently triggered an urgent notice.
-    pub urgent_event: Option<PendingEvent>,
+    pub urgent_event: Option<NewEvent>,
     /// Raises the event regardless, because an emergency has become a safety hazard.
     pub raises_priority: bool,
     /// Whether the sender will start a new chat if this is a request and the chat has expired.

@@ -180,7 +180,7 @@ fn plan_append(
     if effects.raises_urgent_notice
         && let Some(event) = command.urgent_event
     {
-        plan.events.push(event.into_event(message.seq));
+        plan.events.push(event.with_seq(message.seq).into());
     }
     known.insert(key, message.clone());
     plan.messages.push(message.clone());

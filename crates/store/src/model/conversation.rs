@@ -8,6 +8,7 @@ use deskbell_domain::reports::ReportFilter;
 use deskbell_domain::{
     ClientMessageId, ConversationId, EventId, GroupId, MessageId, RecipientId, Timestamp, UserId,
 };
+use deskbell_events::chat::ChatDetails;
 use diesel::prelude::*;
 
 use crate::schema::{conversations, follow_ups};
@@ -60,6 +61,17 @@ impl Conversation {
     /// What staff call the customer.
     pub fn display_name(&self) -> String {
         self.name.clone().unwrap_or_else(|| visitor_name(self.id))
+    }
+
+    pub fn details(&self) -> ChatDetails<'_> {
+        ChatDetails {
+            id: self.id,
+            name: self.name.as_deref(),
+            locale: self.locale.as_deref(),
+            page_url: self.page_url.as_deref(),
+            group_id: self.group_id,
+            assignee: self.assignee(),
+        }
     }
 
     pub(crate) const fn state(&self) -> Chat {

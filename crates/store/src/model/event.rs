@@ -1,4 +1,5 @@
 use deskbell_domain::{DeadLetterId, EventId, Timestamp};
+use deskbell_events::NewEvent;
 use diesel::prelude::*;
 
 use crate::schema::{dead_letters, outbox};
@@ -10,6 +11,12 @@ pub struct OutboxEvent {
     /// Also its routing key.
     pub name: String,
     pub payload: Vec<u8>,
+}
+
+impl From<NewEvent> for OutboxEvent {
+    fn from(event: NewEvent) -> Self {
+        Self { id: event.id, name: event.name().as_str().to_owned(), payload: event.encode() }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]

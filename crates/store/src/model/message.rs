@@ -11,6 +11,7 @@ use deskbell_domain::conversations::{Author, MessageUrgency, TextPrivacy, Via};
 use deskbell_domain::notices::policy::Intent;
 use deskbell_domain::staff_texts::{is_definite_auto_reply, should_ignore};
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId, Timestamp, UserId};
+use deskbell_events::chat::MessageDetails;
 use diesel::prelude::*;
 
 use crate::schema::messages;
@@ -47,6 +48,11 @@ pub struct Message {
 }
 
 impl Message {
+    pub fn details(&self) -> MessageDetails<'_> {
+        let Self { id, seq, urgency, created_at, .. } = *self;
+        MessageDetails { id, seq, body: &self.body, files: &self.files, urgency, created_at }
+    }
+
     pub const fn is_removed(&self) -> bool {
         self.removed_at.is_some()
     }

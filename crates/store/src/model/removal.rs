@@ -1,22 +1,18 @@
 //! A request to remove one message from a chat.
 
-use deskbell_domain::conversations::removal::Redactor;
-use deskbell_domain::{ConversationId, MessageId};
+use deskbell_domain::{Clock, ConversationId, MessageId};
 
 use super::conversation::Message;
-use super::event::OutboxEvent;
 use super::settings_and_audit::AuditEntry;
 
-/// Given an event's payload, returns a copy with a new ID and without the message, or `None` if it has no quote of it.
-pub type RedactEvent<'a> = dyn Fn(&[u8], &Redactor) -> Option<OutboxEvent> + Sync + 'a;
-
+#[derive(Debug)]
 pub struct RemoveMessage<'a> {
     pub chat: ConversationId,
     pub id: MessageId,
     /// Whether the customer still needs a reply. `None` is [`RemovalPreview::needs_reply`].
     pub needs_reply: Option<bool>,
     pub entry: &'a AuditEntry,
-    pub redact_event: &'a RedactEvent<'a>,
+    pub clock: &'a dyn Clock,
 }
 
 #[derive(Debug)]

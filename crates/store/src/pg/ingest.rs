@@ -28,7 +28,7 @@ pub(crate) async fn insert_starts(
     starts: &[&StartConversation],
     lease_until: Timestamp,
 ) -> QueryResult<(HashSet<ConversationId>, Vec<OutboxEvent>)> {
-    let events: Vec<OutboxEvent> = starts.iter().map(|start| start.event.clone().into_event(1)).collect();
+    let events: Vec<OutboxEvent> = starts.iter().map(|start| start.event.clone()).collect();
     let first_messages: Vec<_> = starts.iter().map(|start| start.first_message()).collect();
     let conversations: Vec<_> = starts.iter().map(|start| ConversationInsert::new(start)).collect();
     let messages: Vec<_> = first_messages
@@ -40,7 +40,7 @@ pub(crate) async fn insert_starts(
         events.iter().zip(starts).map(|(event, start)| OutboxInsert::new(event, start.now, lease_until));
     let outbox: Vec<_> = outbox.collect();
     let (ids, event_ids): (Vec<_>, Vec<_>) =
-        starts.iter().map(|start| (start.conversation_id, start.event.event_id)).unzip();
+        starts.iter().map(|start| (start.conversation_id, start.event.id)).unzip();
 
     let statement = Statement::default()
         .sql("WITH fresh AS (")

@@ -1,6 +1,5 @@
 //! Runs the notification policy on the chats that are due.
 
-use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::lifecycle::{Chat, Event};
 use deskbell_domain::conversations::opening::choose_opening;
@@ -11,6 +10,8 @@ use deskbell_domain::notices::policy::{
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::urgency::offer::waited_since;
+use deskbell_domain::{Clock, Timestamp};
+use deskbell_events::chat::{DueNotice, wait_event};
 use diesel::QueryResult;
 
 use super::business::settings;
@@ -22,7 +23,7 @@ use super::{Conn, events};
 use crate::decision_log;
 use crate::model::conversation::{Conversation, Message};
 use crate::model::event::OutboxEvent;
-use crate::model::wait::{BuildWaitEvent, CheckedWaits, DueNotice};
+use crate::model::wait::CheckedWaits;
 
 /// Messages are scanned for keywords inside the transaction. After this much text, other chats wait for the next.
 const BATCH_BYTES_MAX: usize = 30_000;
@@ -33,7 +34,7 @@ pub(crate) async fn check_waits(
     lease_until: Timestamp,
     limit: i64,
     default_country: Country,
-    build_event: &BuildWaitEvent<'_>,
+    clock: &dyn Clock,
 ) -> QueryResult<CheckedWaits> {
     if !lock_due::has_due_chats(conn, now).await? {
         return Ok(CheckedWaits::default());
@@ -60,8 +61,7 @@ pub(crate) async fn check_waits(
             loaded.find_unannounced(conn, has_new_messages).await?;
             bytes += loaded.requests.iter().map(|message| message.body.len()).sum::<usize>();
 
-            let CheckedChat { event, next_at } =
-                loaded.check(conn, stored, default_country, build_event).await?;
+            let CheckedChat { event, next_at } = loaded.check(conn, stored, default_country, clock).await?;
             checked.next_at = earliest(checked.next_at, next_at);
             if let Some(event) = event {
                 events::insert_outbox(conn, &event, now, lease_until).await?;
@@ -204,7 +204,7 @@ impl<'a> LoadedWait<'a> {
         conn: &mut Conn,
         stored: Chat,
         default_country: Country,
-        build_event: &BuildWaitEvent<'_>,
+        clock: &dyn Clock,
     ) -> QueryResult<CheckedChat> {
         let Self { chat, now, .. } = *self;
         let mut check = self.wait.check(self.settings, now);
@@ -214,7 +214,7 @@ impl<'a> LoadedWait<'a> {
             .await?;
 
         let event = match check.notice {
-            Some(notice) => self.event(conn, notice, default_country, build_event).await?,
+            Some(notice) => self.event(conn, notice, default_country, clock).await?,
             None => None,
         };
         Ok(CheckedChat { event, next_at: earliest(check.repeat_at, check.announce_at) })
@@ -241,7 +241,7 @@ impl<'a> LoadedWait<'a> {
         conn: &mut Conn,
         notice: WaitNotice,
         default_country: Country,
-        build_event: &BuildWaitEvent<'_>,
+        clock: &dyn Clock,
     ) -> QueryResult<Option<OutboxEvent>> {
         let Self { chat, settings, now, .. } = *self;
         let urgent_message =
@@ -268,23 +268,25 @@ impl<'a> LoadedWait<'a> {
         };
 
         let introduction = conversation::introduction(conn, chat).await?;
-        let event = build_event(&DueNotice {
-            conversation: chat,
+        let due = DueNotice {
+            chat: chat.details(),
             notice,
             owner: self.wait.owner(now),
+            reminders_sent: chat.reminders_sent,
             passed_by: self.wait.passer_to_skip(notice, now),
-            trigger,
-            quoted,
+            trigger: trigger.details(),
+            quoted: quoted.iter().map(Message::details).collect(),
             opening: choose_opening(&introduction),
-            urgent_message: urgent_message.as_ref(),
+            urgent_message: urgent_message.as_ref().map(Message::details),
             callback,
             blocked_network: self.blocked_network,
             settings,
             now,
-        });
+        };
+        let event = wait_event(clock, &due);
 
         decision_log::due_notice(chat.id, event.id, notice);
-        Ok(Some(event))
+        Ok(Some(event.into()))
     }
 
     /// The messages that the notice is about.

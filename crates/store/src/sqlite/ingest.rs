@@ -32,10 +32,9 @@ pub(crate) async fn insert_starts(
         }
 
         insert_message(conn, MessageInsert::first(&start.first_message(), start)).await?;
-        let event = start.event.clone().into_event(1);
-        insert_outbox(conn, &event, start.now, lease_until).await?;
+        insert_outbox(conn, &start.event, start.now, lease_until).await?;
         inserted.insert(start.conversation_id);
-        events.push(event);
+        events.push(start.event.clone());
     }
 
     Ok((inserted, events))

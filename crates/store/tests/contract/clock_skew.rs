@@ -76,7 +76,7 @@ async fn clock_correction_does_not_delay_reminders(db: Db) {
         let corrected = db.store.conversation(chat.conversation_id).await.unwrap().unwrap();
         assert_eq!(corrected.waiting_since, Some(correct_time), "{ahead_s} s ahead");
         assert_eq!(corrected.urgent_since, Some(correct_time), "{ahead_s} s ahead");
-        let repeat = ["Escalation: Hello? It smells of gas"];
+        let repeat = ["Escalation: Hello? / It smells of gas"];
         assert_eq!(due_after_s(&db, 180).await, repeat);
 
         // A check while the clock is a year ahead uses up every repeat.

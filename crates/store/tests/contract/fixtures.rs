@@ -1,7 +1,5 @@
 //! Test fixtures: plausible, unique values for tests to adjust.
 
-use std::sync::Arc;
-
 use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::delivery::{DeliveryRecipient, NewDelivery};
@@ -12,10 +10,12 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::{Recipient, RecipientRole};
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{ClientMessageId, Clock, ConversationId, DeliveryId, EventId, MessageId, UserId};
+use deskbell_events::NewEvent;
+use deskbell_events::v1::{ChatEvent, Event};
 use deskbell_store::model::conversation::{Message, NewReply};
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::model::user::User;
-use deskbell_store::{AppendMessage, IngestError, IngestedMessage, PendingEvent, StartConversation, Visitor};
+use deskbell_store::{AppendMessage, IngestError, IngestedMessage, StartConversation, Visitor};
 use uuid::Uuid;
 
 use crate::test_database::Db;
@@ -27,13 +27,8 @@ pub fn random_hash() -> TokenHash {
     TokenHash::from_bytes(bytes.try_into().expect("two UUIDs are 32 bytes"))
 }
 
-/// An event whose payload contains its message's sequence number.
-pub fn pending_event(clock: &dyn Clock, name: &'static str) -> PendingEvent {
-    PendingEvent {
-        event_id: EventId::mint(clock),
-        name,
-        encode: Arc::new(|seq| format!("message {seq}").into_bytes()),
-    }
+fn new_chat_event(clock: &dyn Clock) -> OutboxEvent {
+    NewEvent::new(EventId::mint(clock), clock.now(), Event::NewChat(ChatEvent::default())).into()
 }
 
 pub fn start(db: &Db, body: &str) -> StartConversation {
@@ -52,7 +47,7 @@ pub fn start_with_clock(clock: &dyn Clock, body: &str) -> StartConversation {
         now: clock.now(),
         repeat_at: None,
         urgency: None,
-        event: pending_event(clock, "new_chat"),
+        event: new_chat_event(clock),
     }
 }
 
@@ -78,7 +73,11 @@ pub fn append(db: &Db, to: &StartConversation, body: &str) -> AppendMessage {
 pub fn urgent_append(db: &Db, to: &StartConversation, body: &str) -> AppendMessage {
     AppendMessage {
         urgency: Some(MessageUrgency::Guessed),
-        urgent_event: Some(pending_event(&db.clock, "urgent_chat")),
+        urgent_event: Some(NewEvent::new(
+            EventId::mint(&db.clock),
+            db.now(),
+            Event::UrgentChat(ChatEvent::default()),
+        )),
         ..append(db, to, body)
     }
 }
@@ -88,7 +87,7 @@ pub fn retried_start(clock: &dyn Clock, first: &StartConversation) -> StartConve
     StartConversation {
         conversation_id: ConversationId::mint(clock),
         message_id: MessageId::mint(clock),
-        event: pending_event(clock, "new_chat"),
+        event: new_chat_event(clock),
         ..first.clone()
     }
 }

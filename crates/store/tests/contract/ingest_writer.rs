@@ -1,22 +1,23 @@
 //! The ingest writer: batching, limits and shutdown.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, mpsc as threads};
+use std::sync::mpsc as threads;
 use std::time::Duration;
 
+use deskbell_events::v1::Envelope;
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::{
-    AppendMessage, IngestError, IngestLimits, IngestWriter, IngestedMessage, PendingEvent, StartConversation,
+    AppendMessage, IngestError, IngestLimits, IngestWriter, IngestedMessage, StartConversation,
 };
 use deskbell_testkit::wait_until;
 use futures_util::future::join_all;
 use futures_util::poll;
+use tokio::runtime::Builder;
 use tokio::sync::mpsc;
 use tokio::task::JoinHandle;
 
 use crate::fixtures::{
-    append, create_chat, expect_created, expect_repeated, pending_event, retried_append, retried_start,
-    start, urgent_append,
+    append, create_chat, expect_created, expect_repeated, retried_append, retried_start, start, urgent_append,
 };
 use crate::test_database::Db;
 
@@ -44,36 +45,26 @@ fn writer(db: &Db, limits: IngestLimits) -> Writer {
     Writer { handle, task, committed }
 }
 
-/// A command that blocks the writer in the middle of a batch until it is released.
-struct Blocker {
-    command: StartConversation,
-    reached: threads::Receiver<()>,
-    release: threads::Sender<()>,
+/// A writer that takes nothing from its queue until it's resumed, so that commands share a batch.
+struct PausedWriter {
+    handle: IngestWriter,
+    resume: threads::Sender<()>,
 }
 
-fn blocker(db: &Db) -> Blocker {
-    let (reached_tx, reached) = threads::channel();
-    let (release, released) = threads::channel();
-    let reached_tx = Mutex::new(reached_tx);
-    let released = Mutex::new(released);
-    let encode = move |_| {
-        reached_tx.lock().unwrap().send(()).unwrap();
-        released.lock().unwrap().recv().unwrap();
-        Vec::new()
+fn paused_writer(db: &Db, limits: IngestLimits) -> PausedWriter {
+    // This runtime's tasks run only while a thread drives it.
+    let runtime = Builder::new_current_thread().enable_all().build().unwrap();
+    let Writer { handle, task, .. } = {
+        let _context = runtime.enter();
+        writer(db, limits)
     };
-    let event = PendingEvent { encode: Arc::new(encode), ..pending_event(&db.clock, "new_chat") };
-    Blocker { command: StartConversation { event, ..start(db, "wait") }, reached, release }
-}
 
-impl Blocker {
-    /// Returns once the writer is blocked.
-    fn block(&self, writer: &Writer) -> JoinHandle<Result<IngestedMessage, IngestError>> {
-        let handle = writer.handle.clone();
-        let command = self.command.clone();
-        let task = tokio::spawn(async move { handle.start(command).await });
-        self.reached.recv_timeout(Duration::from_secs(20)).expect("the writer should reach the blocker");
-        task
-    }
+    let (resume, resumed) = threads::channel();
+    std::thread::spawn(move || {
+        resumed.recv().unwrap();
+        runtime.block_on(task).unwrap();
+    });
+    PausedWriter { handle, resume }
 }
 
 async fn concurrent_writes_leave_no_sequence_gaps(db: Db) {
@@ -111,10 +102,8 @@ async fn concurrent_writes_leave_no_sequence_gaps(db: Db) {
 }
 
 async fn duplicates_within_batch_are_detected(db: Db) {
-    let writer = writer(&db, IngestLimits::default());
+    let writer = paused_writer(&db, IngestLimits::default());
     let chat = create_chat(&db, "Hello").await;
-    let blocker = blocker(&db);
-    let blocked_task = blocker.block(&writer);
 
     let first = start(&db, "A");
     let rewritten = StartConversation { body: "B".to_owned(), ..retried_start(&db.clock, &first) };
@@ -132,7 +121,7 @@ async fn duplicates_within_batch_are_detected(db: Db) {
         poll!(&mut starts).is_pending() && poll!(&mut appends).is_pending(),
         "all commands should be queued"
     );
-    blocker.release.send(()).unwrap();
+    writer.resume.send(()).unwrap();
 
     let [one, two, three] = <[_; 3]>::try_from(starts.await).unwrap();
     let stored = expect_created(one);
@@ -143,24 +132,20 @@ async fn duplicates_within_batch_are_detected(db: Db) {
     assert_eq!((expect_repeated(two), stored.seq), (stored, 2));
     assert_eq!(three, Err(IngestError::Conflict));
     assert_eq!(expect_created(four).seq, 3);
-    expect_created(blocked_task.await.unwrap());
     assert_eq!(db.count("outbox WHERE name = 'urgent_chat'").await, 1);
-    assert_eq!(db.count("conversations").await, 3);
+    assert_eq!(db.count("conversations").await, 2);
 }
 
 async fn start_and_append_can_share_batch(db: Db) {
-    let writer = writer(&db, IngestLimits::default());
-    let blocker = blocker(&db);
-    let blocked_task = blocker.block(&writer);
+    let writer = paused_writer(&db, IngestLimits::default());
     // The second message's conversation is created in the same batch.
     let chat = start(&db, "one");
     let mut start = Box::pin(writer.handle.start(chat.clone()));
     let mut more = Box::pin(writer.handle.append(append(&db, &chat, "two")));
     assert!(poll!(&mut start).is_pending() && poll!(&mut more).is_pending());
-    blocker.release.send(()).unwrap();
+    writer.resume.send(()).unwrap();
     assert_eq!(expect_created(start.await).seq, 1);
     assert_eq!(expect_created(more.await).seq, 2);
-    expect_created(blocked_task.await.unwrap());
 }
 
 async fn only_new_events_are_forwarded(db: Db) {
@@ -178,13 +163,9 @@ async fn only_new_events_are_forwarded(db: Db) {
 
     let mut forwarded = Vec::new();
     writer.committed.recv_many(&mut forwarded, 100).await;
-    let expected = [
-        (chat.event.event_id, "new_chat", b"message 1".to_vec()),
-        (urgent.urgent_event.unwrap().event_id, "urgent_chat", b"message 3".to_vec()),
-    ];
-    let found: Vec<_> =
-        forwarded.iter().map(|event| (event.id, event.name.as_str(), event.payload.clone())).collect();
-    assert_eq!(found, expected);
+    assert_eq!(forwarded, [chat.event, urgent.urgent_event.unwrap().with_seq(3).into()]);
+    let urgent = Envelope::decode(&forwarded[1].payload).unwrap().event.unwrap();
+    assert_eq!(urgent.chat().unwrap().seq, 3);
 
     // They are also in the outbox, leased to the first publisher.
     assert_eq!(db.store.lease_outbox(db.in_s(29), db.in_s(60), 10).await.unwrap(), []);
@@ -206,18 +187,15 @@ async fn events_stay_in_outbox_when_channel_is_full(db: Db) {
 
 async fn full_queue_rejects_immediately(db: Db) {
     let limits = IngestLimits { batch_max: 1, queue_max: 3, ..IngestLimits::default() };
-    let writer = writer(&db, limits);
-    let blocker = blocker(&db);
-    let blocked_task = blocker.block(&writer);
+    let writer = paused_writer(&db, limits);
     let mut sending = Box::pin(join_all((0..10).map(|_| writer.handle.start(start(&db, "Hello")))));
     assert!(poll!(&mut sending).is_pending(), "queued commands should be pending");
-    blocker.release.send(()).unwrap();
+    writer.resume.send(()).unwrap();
     let outcomes = sending.await;
     let stored = outcomes.iter().filter(|outcome| matches!(outcome, Ok(IngestedMessage::Created(_)))).count();
     let rejected = outcomes.iter().filter(|outcome| **outcome == Err(IngestError::Overloaded)).count();
     assert_eq!((stored, rejected), (3, 7));
-    expect_created(blocked_task.await.unwrap());
-    assert_eq!(db.count("messages").await, 4);
+    assert_eq!(db.count("messages").await, 3);
 }
 
 async fn writer_drains_queue_on_shutdown(db: Db) {
@@ -233,10 +211,8 @@ async fn writer_drains_queue_on_shutdown(db: Db) {
 }
 
 async fn failed_message_does_not_fail_batch(db: Db) {
-    let writer = writer(&db, IngestLimits::default());
+    let writer = paused_writer(&db, IngestLimits::default());
     let chat = create_chat(&db, "Hello").await;
-    let blocker = blocker(&db);
-    let blocked_task = blocker.block(&writer);
     // A duplicate event id can only be our own bug, and must not fail the rest of the batch.
     let broken = StartConversation { event: chat.event.clone(), ..start(&db, "broken") };
     let mut starts = Box::pin(join_all(
@@ -244,14 +220,13 @@ async fn failed_message_does_not_fail_batch(db: Db) {
     ));
     let mut more = Box::pin(writer.handle.append(append(&db, &chat, "three")));
     assert!(poll!(&mut starts).is_pending() && poll!(&mut more).is_pending());
-    blocker.release.send(()).unwrap();
+    writer.resume.send(()).unwrap();
 
     let [one, broken, two] = <[_; 3]>::try_from(starts.await).unwrap();
     assert_eq!((expect_created(one).body, expect_created(two).body), ("one".to_owned(), "two".to_owned()));
     assert!(matches!(broken, Err(IngestError::Unavailable(_))));
     assert_eq!(expect_created(more.await).seq, 2);
-    expect_created(blocked_task.await.unwrap());
-    assert_eq!((db.count("conversations").await, db.count("outbox").await), (4, 4));
+    assert_eq!((db.count("conversations").await, db.count("outbox").await), (3, 3));
 }
 
 async fn locked_conversation_does_not_block_others(db: Db) {
@@ -267,14 +242,12 @@ async fn locked_conversation_does_not_block_others(db: Db) {
     assert!(poll!(&mut alone).is_pending());
     expect_created(writer.handle.append(append(&db, &free, "one")).await);
 
-    let blocker = blocker(&db);
-    let blocked_task = blocker.block(&writer);
-    let mut in_a_batch = Box::pin(writer.handle.append(append(&db, &held, "two")));
-    let mut same_batch = Box::pin(writer.handle.append(append(&db, &free, "two")));
+    let paused = paused_writer(&db, IngestLimits::default());
+    let mut in_a_batch = Box::pin(paused.handle.append(append(&db, &held, "two")));
+    let mut same_batch = Box::pin(paused.handle.append(append(&db, &free, "two")));
     assert!(poll!(&mut in_a_batch).is_pending() && poll!(&mut same_batch).is_pending());
-    blocker.release.send(()).unwrap();
+    paused.resume.send(()).unwrap();
     assert_eq!(expect_created(same_batch.await).seq, 3);
-    expect_created(blocked_task.await.unwrap());
     assert!(poll!(&mut alone).is_pending() && poll!(&mut in_a_batch).is_pending());
 
     drop(lock);

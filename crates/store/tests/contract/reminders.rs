@@ -6,13 +6,13 @@ use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::{DisabledReason, Recipient, RecipientRole};
+use deskbell_events::v1::Envelope;
 use deskbell_store::model::conversation::ConversationChange;
 use deskbell_store::model::event::OutboxEvent;
-use deskbell_store::model::wait::DueNotice;
 use deskbell_store::{AppendMessage, StartConversation, Store};
 use futures_util::future::join_all;
 
-use crate::fixtures::{append, event, expect_created, recipient, reply, start};
+use crate::fixtures::{append, expect_created, recipient, reply, start};
 use crate::test_database::Db;
 
 on_both_databases![
@@ -39,14 +39,14 @@ async fn start_waiting_chat(db: &Db) -> StartConversation {
 
 /// Returns the events that were due, and a summary of each: its occasion and the messages that it quotes.
 pub async fn poll_reminders(db: &Db, store: &Store) -> (Vec<OutboxEvent>, Vec<String>) {
-    let summaries = std::sync::Mutex::new(Vec::new());
-    let build = |due: &DueNotice<'_>| {
-        let bodies: Vec<_> = due.quoted.iter().map(|message| &*message.body).collect();
-        summaries.lock().unwrap().push(format!("{:?}: {}", due.notice.occasion, bodies.join(" ")));
-        event(db, "unassigned_chat")
+    let summarize = |event: &OutboxEvent| {
+        let event = Envelope::decode(&event.payload).unwrap().event.unwrap();
+        let chat = event.chat().unwrap();
+        format!("{:?}: {}", chat.occasion(), chat.preview)
     };
-    let checked = store.check_waits(db.now(), db.in_s(30), 5, Country::US, &build).await.unwrap();
-    (checked.events, summaries.into_inner().unwrap())
+    let checked = store.check_waits(db.now(), db.in_s(30), 5, Country::US, &db.clock).await.unwrap();
+    let summaries = checked.events.iter().map(summarize).collect();
+    (checked.events, summaries)
 }
 
 pub async fn due_after_s(db: &Db, seconds: u64) -> Vec<String> {
@@ -102,7 +102,7 @@ async fn added_messages_notify_once(db: Db) {
     customer_sends("I live at").await;
     assert!(due_after_s(&db, 29).await.is_empty());
     customer_sends("12 Elm Street.").await;
-    assert_eq!(due_after_s(&db, 1).await, ["Message: Hello? I live at 12 Elm Street."]);
+    assert_eq!(due_after_s(&db, 1).await, ["Message: Hello? / I live at / 12 Elm Street."]);
     assert!(due_after_s(&db, 60).await.is_empty());
 
     customer_sends("Hello?").await;
@@ -174,7 +174,7 @@ async fn message_after_reply_starts_new_wait(db: Db) {
     let since = db.now().minus(std::time::Duration::from_secs(2));
     let waiting = db.store.conversation(chat.conversation_id).await.unwrap().unwrap();
     assert_eq!(waiting.waiting_since, Some(since), "the wait starts at the first unanswered message");
-    assert_eq!(due_after_s(&db, 28).await, ["Message: After five. Or at noon."]);
+    assert_eq!(due_after_s(&db, 28).await, ["Message: After five. / Or at noon."]);
 }
 
 async fn thank_you_does_not_start_wait(db: Db) {

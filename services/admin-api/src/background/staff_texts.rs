@@ -10,6 +10,7 @@ use deskbell_domain::conversations::files::FileKind;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, ConversationId, EventId, Timestamp};
+use deskbell_events::admin::reply_receipt;
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
 use deskbell_store::model::conversation::{Assignee, ConversationChange};
@@ -19,11 +20,11 @@ use deskbell_store::model::staff_text::{SettleStaffText, StaffText, StaffTextOut
 use deskbell_store::{Store, StoreResult};
 use serde_json::json;
 
+use crate::audit;
 use crate::audit::Actor;
 use crate::conversations::{change_state, reply};
 use crate::state::AppState;
 use crate::view::user::Names;
-use crate::{audit, outbox_events};
 
 const BATCH: i64 = 100;
 
@@ -56,14 +57,15 @@ async fn notify_undelivered_file(state: &AppState) -> StoreResult<()> {
         );
 
         // Using the file key as the event ID makes this idempotent.
-        let event = outbox_events::reply_receipt(
+        let event = reply_receipt(
             &*state.clock,
             EventId::from_uuid(file.as_uuid()),
             sender,
             Some(id),
             receipt,
             false,
-        );
+        )
+        .into();
         if state.store.write_unaudited_event(&event, state.now(), state.lease_until()).await? {
             state.publish(event);
         }
@@ -131,7 +133,7 @@ fn receipt_and_audit_entry(
 ) -> (Option<OutboxEvent>, Option<AuditEntry>) {
     let receipt = receipt::build(sms, names, business_clock);
     let event = receipt.map(|(chat, receipt)| {
-        outbox_events::reply_receipt(
+        reply_receipt(
             clock,
             EventId::mint(clock),
             sms.sender.id,
@@ -139,6 +141,7 @@ fn receipt_and_audit_entry(
             receipt,
             sms.is_in_thread,
         )
+        .into()
     });
 
     let name = &sms.sender.name;

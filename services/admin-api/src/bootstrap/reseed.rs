@@ -7,6 +7,7 @@
 use deskbell_domain::Clock;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::{Recipient, RecipientRole};
+use deskbell_events::admin::settings_changed;
 use deskbell_http::RequestTrace;
 use deskbell_runtime::settings::FirstStartSettings;
 use deskbell_store::model::settings_and_audit::VersionedSettings;
@@ -14,7 +15,6 @@ use deskbell_store::{SettingsChange, Store};
 
 use super::{initial_notice_types, initial_recipients, initial_settings};
 use crate::audit::{self, Actor};
-use crate::outbox_events;
 
 pub(super) async fn run(
     config: &FirstStartSettings,
@@ -69,7 +69,7 @@ async fn reseed_settings(
             "settings:notifications",
             detail,
         ),
-        event: &outbox_events::settings_changed(clock, RequestTrace::generate()),
+        event: &settings_changed(clock).traced(RequestTrace::generate().traceparent()).into(),
         now: clock.now(),
         lease_until: clock.now(),
     };

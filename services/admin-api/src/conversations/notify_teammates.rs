@@ -5,12 +5,11 @@ use std::time::Duration;
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::owner::OWNERSHIP;
 use deskbell_domain::{ConversationId, DeliveryId, RecipientId};
-use deskbell_events::v1::ChatTaken;
+use deskbell_events::admin::{Resolution, chat_taken};
 use deskbell_http::Problem;
 use deskbell_store::StoreResult;
 use deskbell_store::model::conversation::{Assignee, Conversation};
 
-use crate::outbox_events;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::user::Names;
@@ -50,12 +49,9 @@ async fn try_notify(state: &AppState, id: ConversationId, claimer: Assignee) -> 
         return Ok(());
     }
 
-    let news = ChatTaken {
-        taken_by: name_of(claimer, &names).to_owned(),
-        closed: is_closed,
-        ..ChatTaken::default()
-    };
-    Ok(send(state, &conversation, other_recipients(&notified, claimer, &names), &news).await?)
+    let by = name_of(claimer, &names);
+    let resolution = if is_closed { Resolution::Closed { by } } else { Resolution::Claimed { by } };
+    Ok(send(state, &conversation, other_recipients(&notified, claimer, &names), resolution).await?)
 }
 
 /// `by` is `None` for the customer. Safe to repeat.
@@ -69,27 +65,27 @@ pub(crate) async fn notify_not_urgent(
 
     // A claimant may still be on the way, long after their last notification.
     let since = state.now().minus(if by.is_some() { NOTIFIED_WITHIN } else { OWNERSHIP });
-    let mut notified = state.store.urgent_notice_recipients(id, since).await?;
+    let notified = state.store.urgent_notice_recipients(id, since).await?;
 
-    let mut news = ChatTaken { not_urgent: true, ..ChatTaken::default() };
-    if let Some(by) = by {
-        let names = Names::load(&state.store).await?;
-        notified = other_recipients(&notified, by, &names).collect();
-        name_of(by, &names).clone_into(&mut news.taken_by);
-    }
+    let Some(by) = by else {
+        return send(state, &chat, notified, Resolution::NotUrgent { by: None }).await;
+    };
 
-    send(state, &chat, notified, &news).await
+    let names = Names::load(&state.store).await?;
+    let resolution = Resolution::NotUrgent { by: Some(name_of(by, &names)) };
+    send(state, &chat, other_recipients(&notified, by, &names), resolution).await
 }
 
 async fn send(
     state: &AppState,
     chat: &Conversation,
     notified: impl IntoIterator<Item = (RecipientId, DeliveryId)>,
-    news: &ChatTaken,
+    resolution: Resolution<'_>,
 ) -> StoreResult<()> {
-    let news = ChatTaken { opening: state.store.opening_words(chat).await?, ..news.clone() };
+    let opening = state.store.opening_words(chat).await?;
     for (recipient, delivery_id) in notified {
-        let event = outbox_events::chat_claimed(&*state.clock, delivery_id, recipient, chat, news.clone());
+        let event =
+            chat_taken(&*state.clock, delivery_id, recipient, chat.details(), &opening, resolution).into();
         let lease_until = state.lease_until();
         if state.store.write_unaudited_event(&event, state.now(), lease_until).await? {
             state.publish(event);

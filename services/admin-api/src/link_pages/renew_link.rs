@@ -6,6 +6,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use deskbell_domain::EventId;
 use deskbell_domain::team::recipient::Recipient;
+use deskbell_events::admin::link_requested;
 use deskbell_http::{BoundedBody, Problem, RequestTrace};
 use maud::html;
 use serde::Deserialize;
@@ -15,7 +16,6 @@ use super::layout::{error_page, page, problem_page};
 use super::parse_form;
 use super::show_landing_page::{not_found_page, parse_token, revoked_page};
 use crate::audit::{self, Actor};
-use crate::outbox_events;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 
@@ -66,8 +66,8 @@ async fn respond(
     let conversation = state.store.conversation(link.conversation_id).await?;
     let conversation = conversation.ok_or_else(no_such_conversation)?;
     let opening = state.store.opening_words(&conversation).await?;
-    let event =
-        outbox_events::link_requested(&*state.clock, request_id, recipient.id, &conversation, opening, trace);
+    let event = link_requested(&*state.clock, request_id, recipient.id, conversation.details(), opening);
+    let event = event.traced(trace.traceparent()).into();
     let actor = Actor::link_recipient(&recipient.name);
     let target = audit::conversation_target(conversation.id);
     let entry = state.audit_entry(&actor, "link.renew", target, json!({}));

@@ -133,16 +133,8 @@ async fn import_is_complete_idempotent_and_sends_no_notices(new: TestApp) {
         .await;
     assert_eq!(notified.unwrap(), 0);
     let later = done.oldest.unwrap().plus(Duration::from_secs(3_600));
-    assert_eq!(
-        new.store
-            .check_waits(later, later, 9, Country::US, &|_| panic!(
-                "an imported chat must not trigger a reminder"
-            ))
-            .await
-            .unwrap()
-            .chats,
-        0
-    );
+    let checked = new.store.check_waits(later, later, 9, Country::US, &*new.clock).await.unwrap();
+    assert_eq!(checked.chats, 0, "an imported chat must not trigger a reminder");
 }
 
 async fn export_spans_multiple_pages(app: TestApp) {

@@ -10,9 +10,10 @@ use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::team::bearer_token::{SessionToken, TokenHash, VisitorToken};
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, ManualClock, MessageId, UserId};
+use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_store::model::user::{Session, User};
-use deskbell_store::{AppendMessage, PendingEvent, StartConversation, Visitor};
+use deskbell_store::{AppendMessage, StartConversation, Visitor};
 use deskbell_testkit::in_process_service::{Database, Service, ServiceParts, TestService, memory_bus};
 use futures_util::FutureExt as _;
 use futures_util::future::LocalBoxFuture;
@@ -170,7 +171,7 @@ impl TestApp {
             now: clock.now(),
             repeat_at: Some(clock.now().plus(Duration::from_secs(5 * 60))),
             urgency: (opening == Opening::Urgent).then_some(MessageUrgency::Guessed),
-            event: PendingEvent { event_id, name: "new_chat", encode: Arc::new(|_| Vec::new()) },
+            event: OutboxEvent { id: event_id, name: "new_chat".to_owned(), payload: Vec::new() },
         };
         self.store.start_conversation(start).await.unwrap();
         // The chat's own event is not under test.

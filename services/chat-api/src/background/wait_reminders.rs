@@ -13,8 +13,6 @@ use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::{Store, StoreResult};
 use tokio::sync::mpsc;
 
-use crate::intake::outbox_events::wait_event;
-
 pub(crate) const SCHEDULE: Schedule = Schedule::every(Duration::from_secs(1)).starting_now();
 /// Maximum conversations per transaction. Each takes a dozen queries, and its customer can't write until all are done.
 const BATCH_SIZE: u8 = 8;
@@ -36,9 +34,7 @@ impl WaitReminders {
             let lease_until = now.plus(self.publish_lease);
             let checked = self
                 .store
-                .check_waits(now, lease_until, BATCH_SIZE.into(), self.default_country, &|due| {
-                    wait_event(due, &*self.clock)
-                })
+                .check_waits(now, lease_until, BATCH_SIZE.into(), self.default_country, &*self.clock)
                 .await?;
 
             for event in checked.events {

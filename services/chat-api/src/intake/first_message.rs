@@ -5,17 +5,16 @@ use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::first_message::notice_for_first_message;
 use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
+use deskbell_domain::notices::template_facts::Callback;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::urgency::detect::Urgency;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, Timestamp};
-use deskbell_events::v1::{Callback, ChatEvent};
+use deskbell_events::chat::{MessageEvent, first_message};
 use deskbell_http::{Problem, RequestTrace};
 use deskbell_store::{StartConversation, Visitor};
 
-use crate::intake::outbox_events::EventContext;
 use crate::intake::store_message::{StoredMessage, finish_write};
-use crate::intake::urgent_chat_limits::Source;
-use crate::intake::{outbox_events, urgent_chat_limits};
+use crate::intake::urgent_chat_limits::{self, Source};
 use crate::problems::run_query;
 use crate::state::AppState;
 
@@ -72,7 +71,7 @@ async fn build_command(
     let conversation_id = ConversationId::mint(clock);
     let message_id = MessageId::mint(clock);
 
-    let from_blocked_network = match visitor.network {
+    let is_network_blocked = match visitor.network {
         Some(network) if !urgency.is_some_and(Urgency::is_hazard) => {
             run_query(state.store.is_network_blocked(network, now)).await?
         }
@@ -81,24 +80,23 @@ async fn build_command(
 
     let shares = state.emergency_limiter.shares_for(source, &settings, now).await?;
     let network = urgent_chat_limits::event_network_hash(source, &shares);
-    let usage = match urgency {
+    let quota_usage = match urgency {
         Some(urgency) => state.emergency_limiter.count(urgency, message_id, shares, now).await?,
         None => UrgentQuotaUsage::Available,
     };
 
     let notice = notice_for_first_message(urgency, &settings, now);
-    let chat = ChatEvent {
-        network,
-        from_blocked_network,
+    let message = MessageEvent {
+        chat: visitor.chat_details(conversation_id),
+        message_id,
+        received_at: delayed_since.unwrap_or(now),
+        quotes: Quotes::new(&[files.with_label(body.as_str())]),
         callback,
-        emergency_share: outbox_events::encode_quota_usage(usage),
-        ..outbox_events::chat_event_for_visitor(
-            conversation_id,
-            message_id,
-            &visitor,
-            Quotes::new(&[files.with_label(body.as_str())]),
-        )
+        network,
+        is_network_blocked,
+        quota_usage,
     };
+    let event = first_message(clock, message, notice).traced(trace.traceparent());
 
     Ok(StartConversation {
         conversation_id,
@@ -111,10 +109,6 @@ async fn build_command(
         now,
         repeat_at: settings.new_chat_reminder_at(notice.urgency.is_some(), now),
         urgency: urgency.map(Into::into),
-        event: outbox_events::first_message_event(
-            EventContext { clock, now: delayed_since.unwrap_or(now), trace },
-            notice,
-            chat,
-        ),
+        event: event.into(),
     })
 }

@@ -10,20 +10,21 @@ use deskbell_domain::conversations::{ConversationStatus, MessageUrgency, TextPri
 use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
 use deskbell_domain::notices::policy::should_raise_urgent;
+use deskbell_domain::notices::template_facts::Callback;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::urgency::can_wait::says_it_can_wait;
 use deskbell_domain::urgency::detect::{Urgency, detect_urgency};
 use deskbell_domain::urgency::is_hazard;
 use deskbell_domain::urgency::offer::says_it_cannot_wait;
-use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
-use deskbell_events::v1::{Callback, ChatEvent, Handler};
+use deskbell_domain::{ClientMessageId, ConversationId, MessageId, Timestamp};
+use deskbell_events::NewEvent;
+use deskbell_events::chat::{MessageEvent, urgent_message};
 use deskbell_http::{NetworkKey, Problem, RequestTrace};
 use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_store::model::conversation::{Conversation, Message};
-use deskbell_store::{AppendMessage, IngestError, IngestedMessage, PendingEvent};
+use deskbell_store::{AppendMessage, IngestError, IngestedMessage};
 use tokio::time::timeout;
 
-use crate::intake::outbox_events::{self, EventContext};
 use crate::intake::urgent_chat_limits::Source;
 use crate::problems::{STORAGE_TIMEOUT, conversation_not_found, ingest_problem, run_query, storage_timeout};
 use crate::state::AppState;
@@ -135,9 +136,8 @@ pub(crate) async fn append(
     let message_id = MessageId::mint(clock);
 
     let urgency = if message.is_silent { None } else { message.urgency };
-    let context = EventContext { clock, now, trace };
     let UrgentOutcome { urgent_event, raises_priority } = match urgency {
-        Some(urgency) => build_urgent_event(state, context, urgency, source, message_id, &message).await?,
+        Some(urgency) => build_urgent_event(state, urgency, source, message_id, &message, now).await?,
         None => UrgentOutcome::default(),
     };
     let correction = if urgency.is_none() { correction(state, &message).await? } else { None };
@@ -166,7 +166,7 @@ pub(crate) async fn append(
         body: message.body.into_string(),
         files: message.files,
         urgency: urgency.map(Into::into).or(correction),
-        urgent_event,
+        urgent_event: urgent_event.map(|event| event.traced(trace.traceparent())),
         raises_priority,
         can_roll_over: message.can_roll_over,
     };
@@ -219,7 +219,7 @@ async fn write(state: &AppState, command: AppendMessage) -> Result<IngestedMessa
 #[derive(Default)]
 struct UrgentOutcome {
     /// `None` if the message isn't urgent or the chat is blocked.
-    urgent_event: Option<PendingEvent>,
+    urgent_event: Option<NewEvent>,
     /// Whether the message reports a hazard in a chat that was urgent for a lesser reason.
     raises_priority: bool,
 }
@@ -227,11 +227,11 @@ struct UrgentOutcome {
 /// Builds the event for an urgent message. Only this rare path reads the conversation.
 async fn build_urgent_event(
     state: &AppState,
-    context: EventContext<'_>,
     urgency: Urgency,
     source: Source,
     message_id: MessageId,
     message: &IncomingMessage,
+    now: Timestamp,
 ) -> Result<UrgentOutcome, Problem> {
     let conversation = run_query(state.store.conversation(message.conversation_id)).await?;
     let conversation = conversation.ok_or_else(conversation_not_found)?;
@@ -248,42 +248,41 @@ async fn build_urgent_event(
 
     let count_against_quota = async {
         let notifies_staff =
-            is_closed || raises_priority || should_raise_urgent(conversation.urgent_since, context.now);
+            is_closed || raises_priority || should_raise_urgent(conversation.urgent_since, now);
         if !notifies_staff {
             // Staff were just notified about this conversation and won't be again, so don't count it.
             return Ok(UrgentQuotaUsage::ReserveSpent);
         }
-        let networks =
-            state.emergency_limiter.shares_for(source, &state.settings.current(), context.now).await?;
-        state.emergency_limiter.count(urgency, message_id, networks, context.now).await
+        let networks = state.emergency_limiter.shares_for(source, &state.settings.current(), now).await?;
+        state.emergency_limiter.count(urgency, message_id, networks, now).await
     };
     let (usage, quotes, owner) = tokio::join!(
         count_against_quota,
         urgent_quotes(state, &conversation, message),
-        run_query(state.store.owner(&conversation, context.now)),
+        run_query(state.store.owner(&conversation, now)),
     );
 
     let blocked_network = if urgency.is_hazard() || matches!(source, Source::Phone(_)) {
         None
     } else {
-        run_query(state.store.blocked_network_of(&conversation, context.now)).await?
+        run_query(state.store.blocked_network_of(&conversation, now)).await?
     };
-    let chat = outbox_events::chat_event(&conversation, message_id, quotes?);
-    let chat = outbox_events::with_blocked_network(chat, blocked_network);
-    let owner = owner?;
-    // No one has claimed a new emergency, and a chat that it reopens has no handler.
-    let handler = if is_closed { None } else { owner.handler() };
-    let chat = ChatEvent {
-        handler: Some(Handler {
-            id: handler.map(|id| id.to_string()).unwrap_or_default(),
-            ..Handler::default()
-        }),
-        emergency_share: outbox_events::encode_quota_usage(usage?),
+    let event = MessageEvent {
+        chat: conversation.details(),
+        message_id,
+        received_at: now,
+        quotes: quotes?,
         callback: message.callback.clone(),
-        ..chat
+        network: blocked_network,
+        is_network_blocked: blocked_network.is_some(),
+        quota_usage: usage?,
     };
 
-    let urgent_event = Some(outbox_events::urgent_message_event(context, urgency, chat));
+    // A chat that the emergency reopens has no handler.
+    let owner = owner?;
+    let handler = if is_closed { None } else { owner.handler() };
+
+    let urgent_event = Some(urgent_message(&*state.clock, event, urgency, handler));
     Ok(UrgentOutcome { urgent_event, raises_priority })
 }
 

@@ -101,8 +101,8 @@ impl EmergencyLimiter {
     }
 }
 
-/// The network's hash for an event; 0 for loopback and private addresses, which are proxies shared by many.
-pub(crate) fn event_network_hash(source: Source, shares: &[NetworkQuota]) -> i64 {
+/// The network's hash for an event; `None` for loopback and private addresses, which are proxies shared by many.
+pub(crate) fn event_network_hash(source: Source, shares: &[NetworkQuota]) -> Option<NetworkHash> {
     let is_private = match source {
         Source::Phone(_) | Source::Form(_) => false,
         Source::Network(NetworkKey::V4(address)) => {
@@ -110,7 +110,7 @@ pub(crate) fn event_network_hash(source: Source, shares: &[NetworkQuota]) -> i64
         }
         Source::Network(NetworkKey::V6(upper)) => upper == 0 || upper >> 57 == UNIQUE_LOCAL,
     };
-    shares.first().filter(|_| !is_private).map_or(0, |share| share.network.as_number())
+    shares.first().filter(|_| !is_private).map(|share| share.network)
 }
 
 /// Senders can be forged, so all phones together count as one wide network, as do all forms. Its reserve renews

@@ -54,7 +54,8 @@ async fn disabled_reminder_resumes_when_reenabled(app: TestApp) {
     save_types(&app, &["new_chat"], 0).await;
     app.clock.advance(MINUTE * 5);
     let now = app.clock.now();
-    app.store.check_waits(now, now, 10, Country::US, &|_| panic!("reminders are off")).await.unwrap();
+    let checked = app.store.check_waits(now, now, 10, Country::US, &*app.clock).await.unwrap();
+    assert_eq!(checked.events, [], "reminders are off");
     app.clock.advance(MINUTE * 5);
     save_types(&app, &["new_chat", "unassigned_chat"], 1).await;
     let reminder = next_reminder(&mut events).await;

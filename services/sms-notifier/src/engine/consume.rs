@@ -9,6 +9,7 @@ use deskbell_domain::notices::planner::{Notification, Planner};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{DeadLetterId, EventId, Timestamp};
+use deskbell_events::{DecodedEvent, InvalidEvent, decode_event};
 use deskbell_live::hint::NoticeHint;
 use deskbell_store::model::delivery_lease::{NOTIFIER, PlanEvent};
 use deskbell_store::model::event::DeadLetter;
@@ -17,7 +18,6 @@ use deskbell_store::{LeasedAttempt, LeasedBatch};
 use super::hints::hint_for_leased;
 use super::lease::{self, lease_request};
 use super::{Engine, StepError};
-use crate::decode_event::{DecodedEvent, InvalidEvent, decode_event};
 use crate::fault_injection::FaultPoint;
 
 /// An undecoded broker message.

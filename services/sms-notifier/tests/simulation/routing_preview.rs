@@ -7,7 +7,6 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use async_trait::async_trait;
-use deskbell_chat_api::wait_event;
 use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::delivery::{CALL, ProviderStatus, SendOutcome, TWILIO};
 use deskbell_domain::notices::first_message::notice_for_first_message;
@@ -23,13 +22,14 @@ use deskbell_domain::urgency::detect::{Urgency, detect_urgency};
 use deskbell_domain::{
     ClientMessageId, Clock as _, ConversationId, EventId, ManualClock, MessageId, Timestamp,
 };
-use deskbell_events::v1::{ChatEvent, Envelope, Event};
+use deskbell_events::NewEvent;
+use deskbell_events::v1::{ChatEvent, Event};
 use deskbell_sms_notifier::engine::{Engine, RawEvent};
 use deskbell_sms_notifier::fault_injection::Faults;
 use deskbell_sms_notifier::providers::{Provider, SendRequest, SendResult, SmsProvider};
 use deskbell_store::model::conversation::ConversationChange;
 use deskbell_store::model::settings_and_audit::AuditEntry;
-use deskbell_store::{PendingEvent, StartConversation, Store, StoreOptions, Visitor};
+use deskbell_store::{StartConversation, Store, StoreOptions, Visitor};
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
 
@@ -175,14 +175,13 @@ async fn simulate_notices(
     let calls = texts.with_provider(provider(CALL));
     let start = first_message(clock, settings, scenario);
     let id = start.conversation_id;
-    let mut events = vec![(start.event.encode)(1)];
+    let mut events = vec![start.event.payload.clone()];
     let mut next_check_at = start.repeat_at;
     store.start_conversation(start).await.unwrap();
     while clock.now().since(scenario.at) < COMPARISON_WINDOW {
         let now = clock.now();
         if next_check_at.is_some_and(|at| at <= now) {
-            let checked =
-                store.check_waits(now, now, 1, Country::US, &|due| wait_event(due, &**clock)).await.unwrap();
+            let checked = store.check_waits(now, now, 1, Country::US, &**clock).await.unwrap();
             next_check_at = checked.next_at;
             events.extend(checked.events.into_iter().map(|event| event.payload));
         }
@@ -243,7 +242,6 @@ fn first_message(
         NoticeType::OfflineHours => Event::OfflineHours(chat),
         _ => Event::NewChat(chat),
     };
-    let bytes = Envelope::new(event_id.as_uuid(), now.as_micros(), event).encode_to_bytes().to_vec();
     StartConversation {
         conversation_id,
         message_id,
@@ -255,11 +253,7 @@ fn first_message(
         now,
         repeat_at: settings.new_chat_reminder_at(raised.urgency.is_some(), now),
         urgency: raised.urgency.is_some().then_some(MessageUrgency::Guessed),
-        event: PendingEvent {
-            event_id,
-            name: raised.kind.as_str(),
-            encode: Arc::new(move |_| bytes.clone()),
-        },
+        event: NewEvent::new(event_id, now, event).into(),
     }
 }
 

@@ -136,12 +136,14 @@ async fn reissue_pending_events(
 ) -> QueryResult<()> {
     let now = request.entry.at;
     for (id, payload) in erase::events_about(conn, request.chat).await? {
-        let Some(redacted) = (request.redact_event)(&payload, redactor) else { continue };
+        let Some(redacted) = deskbell_events::chat::redacted(request.clock, &payload, redactor) else {
+            continue;
+        };
 
         diesel::delete(outbox::table.find(id)).execute(conn).await?;
         let newly_consumed: Vec<EventId> = events::insert_consumed(conn, NOTIFIER, &[id], now).await?;
         if !newly_consumed.is_empty() {
-            events::insert_outbox(conn, &redacted, now, now).await?;
+            events::insert_outbox(conn, &redacted.into(), now, now).await?;
         }
     }
     Ok(())

@@ -71,8 +71,8 @@ pub(crate) async fn finish_start(
     if start.visitor.is_blocked {
         let chat = Chat::started(start.now);
         lifecycle::apply_loaded(conn, id, chat, Handling::default(), Event::BlockedForm, start.now).await?;
-        diesel::delete(outbox::table.find(start.event.event_id)).execute(conn).await?;
-        events.retain(|event| event.id != start.event.event_id);
+        diesel::delete(outbox::table.find(start.event.id)).execute(conn).await?;
+        events.retain(|event| event.id != start.event.id);
     }
     Ok(())
 }

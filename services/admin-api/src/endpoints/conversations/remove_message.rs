@@ -10,11 +10,11 @@ use serde_json::json;
 use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
+use crate::audit;
 use crate::principal::CurrentUser;
 use crate::state::AppState;
 use crate::view::conversation::MessageView;
 use crate::view::user::Names;
-use crate::{audit, outbox_events};
 
 /// Also used for notes. A SQLite database is rewritten after this action, to erase stale copies of the text.
 pub(super) const AUDIT_ACTION: &str = "conversation.remove_message";
@@ -64,14 +64,7 @@ pub(crate) async fn handle(
 
     let detail = json!({ "seq": message.seq, "author": message.author });
     let entry = state.audit_entry(&user.actor(), AUDIT_ACTION, audit::conversation_target(chat), detail);
-    let clock = &*state.clock;
-    let request = RemoveMessage {
-        chat,
-        id,
-        needs_reply,
-        entry: &entry,
-        redact_event: &|payload, redactor| outbox_events::redacted(clock, payload, redactor),
-    };
+    let request = RemoveMessage { chat, id, needs_reply, entry: &entry, clock: &*state.clock };
     let removed = state.store.remove_message(&request).await?.ok_or_else(no_such_message)?;
 
     if removed.message.is_removed() {

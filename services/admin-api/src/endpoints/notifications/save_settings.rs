@@ -1,14 +1,15 @@
 use actix_web::web::{Data, Json};
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_events::admin::settings_changed;
 use deskbell_http::{Problem, RequestTrace, StrictJsonBody};
 use deskbell_live::hint;
 use deskbell_store::model::settings_and_audit::{SettingsChange, VersionedSettings};
 use serde_json::Value;
 
 use super::settings_body::SettingsBody;
+use crate::audit;
 use crate::principal::{AdminUser, CurrentUser};
 use crate::state::AppState;
-use crate::{audit, outbox_events};
 
 /// Replace notification settings
 ///
@@ -67,7 +68,7 @@ pub(crate) async fn change_settings(
 
     let detail = audit::diff(&as_json(&before.settings), &as_json(settings));
     let entry = state.audit_entry(&admin.actor(), action, "settings:notifications", detail);
-    let event = outbox_events::settings_changed(&*state.clock, trace);
+    let event = settings_changed(&*state.clock).traced(trace.traceparent()).into();
     let now = state.now();
     let lease_until = state.lease_until();
     let change = SettingsChange { settings, version, entry: &entry, event: &event, now, lease_until };

@@ -3,13 +3,14 @@
 use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_domain::{EventId, RecipientId};
+use deskbell_events::admin::test_notification;
 use deskbell_http::{JsonBody, Problem, RequestTrace};
+use deskbell_store::model::event::OutboxEvent;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::outbox_events;
 use crate::principal::AdminUser;
 use crate::state::AppState;
 
@@ -46,7 +47,8 @@ pub(crate) async fn handle(
     }
     state.limits.tests.check(&())?;
 
-    let event = outbox_events::test_notification(&*state.clock, body.recipient_id, admin.id, trace);
+    let event = test_notification(&*state.clock, body.recipient_id, admin.id);
+    let event = OutboxEvent::from(event.traced(trace.traceparent()));
     let event_id = event.id;
     let detail = json!({ "event_id": event_id, "recipient_id": body.recipient_id });
     let entry = state.audit_entry(&admin.actor(), "notifications.test", format!("event:{event_id}"), detail);

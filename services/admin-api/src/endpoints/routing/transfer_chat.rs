@@ -8,12 +8,12 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
+use crate::audit;
 use crate::conversations::load_view;
 use crate::principal::CurrentUser;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
-use crate::{audit, outbox_events};
 
 const MESSAGES_CHECKED: u16 = 200;
 
@@ -61,7 +61,14 @@ pub(crate) async fn handle(
     state.limits.transfers.check(&user.id)?;
 
     let first = store.topic_message(&chat).await?.ok_or_else(no_such_conversation)?;
-    let event = outbox_events::chat_transferred(clock, &chat, &first, group.id, trace);
+    let event = deskbell_events::chat::transferred(
+        clock,
+        chat.details(),
+        first.details(),
+        group.id,
+        chat.is_urgent(clock.now()),
+    );
+    let event = event.traced(trace.traceparent()).into();
     let entry = audit::entry(
         clock,
         &user.actor(),

@@ -9,6 +9,7 @@ use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::SetupCode;
 use deskbell_domain::team::user::UserRole;
+use deskbell_events::admin::settings_changed;
 use deskbell_http::{ClientIp, JsonBody, Problem, RequestTrace};
 use deskbell_live::hint;
 use deskbell_store::SettingsChange;
@@ -25,7 +26,7 @@ use crate::credentials::passwords::NewPassword;
 use crate::login::sessions;
 use crate::login::sessions::LoginMethod;
 use crate::state::AppState;
-use crate::{audit, bootstrap, outbox_events};
+use crate::{audit, bootstrap};
 
 /// Details of the business and its first user.
 #[derive(Deserialize, Validate, ToSchema)]
@@ -93,7 +94,7 @@ pub(crate) async fn handle(
     let renamed =
         json!({ "business_name": { "from": before.settings.business_name, "to": settings.business_name } });
     let settings_entry = state.audit_entry(&actor, "settings.update", "settings:notifications", renamed);
-    let event = outbox_events::settings_changed(&*state.clock, trace);
+    let event = settings_changed(&*state.clock).traced(trace.traceparent()).into();
     let change = SettingsChange {
         settings: &settings,
         version: before.version,

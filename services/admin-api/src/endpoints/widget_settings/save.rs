@@ -1,14 +1,15 @@
 use actix_web::web::{Data, Json};
 use deskbell_domain::phone::contains_valid_number;
+use deskbell_events::admin::settings_changed;
 use deskbell_http::{JsonBody, Problem, RequestTrace};
 use deskbell_live::hint;
 use deskbell_store::model::widget_settings::{VersionedWidgetSettings, WidgetSettingsChange};
 use serde_json::{Value, json};
 
 use super::body::WidgetSettingsBody;
+use crate::audit;
 use crate::principal::AdminUser;
 use crate::state::AppState;
-use crate::{audit, outbox_events};
 
 /// Update widget settings
 ///
@@ -35,7 +36,7 @@ pub(crate) async fn handle(
 
     let detail = audit::diff(&as_json(&before), &as_json(&requested));
     let entry = state.audit_entry(&admin.actor(), "site.update", "settings:site", detail);
-    let event = outbox_events::settings_changed(&*state.clock, trace);
+    let event = settings_changed(&*state.clock).traced(trace.traceparent()).into();
     let change = WidgetSettingsChange {
         business_name: &requested.business_name,
         settings: &requested.settings,

@@ -1,7 +1,5 @@
 //! Stores and reads customers' messages the way chat-api does.
 
-use std::sync::Arc;
-
 use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::conversations::TextPrivacy;
@@ -12,10 +10,12 @@ use deskbell_domain::urgency::can_wait::says_it_can_wait;
 use deskbell_domain::urgency::detect::{PhoneMessage, Urgency, detect_urgency};
 use deskbell_domain::urgency::offer::says_it_cannot_wait;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, MessageId};
-use deskbell_events::v1::{ChatEvent, Envelope, Event};
+use deskbell_events::NewEvent;
+use deskbell_events::v1::{ChatEvent, Event};
 use deskbell_store::model::conversation::{Assignee, Message, NewReply};
+use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::model::new_text::{NewText, NewTextOutcome};
-use deskbell_store::{AppendMessage, PendingEvent, StartConversation, Visitor};
+use deskbell_store::{AppendMessage, StartConversation, Visitor};
 
 use super::CUSTOMERS;
 use super::system_under_test::System;
@@ -118,9 +118,8 @@ impl System {
             ..ChatEvent::default()
         };
         let event = if urgent { Event::UrgentChat(chat) } else { Event::NewChat(chat) };
-        let kind = event.name().as_str();
-        let bytes = Envelope::new(event_id.as_uuid(), now.as_micros(), event).encode_to_bytes().to_vec();
-        self.events.push(bytes.clone());
+        let event = OutboxEvent::from(NewEvent::new(event_id, now, event));
+        self.events.push(event.payload.clone());
         let start = StartConversation {
             conversation_id: id,
             message_id: MessageId::mint(clock),
@@ -136,7 +135,7 @@ impl System {
             now,
             repeat_at: self.settings.new_chat_reminder_at(urgent, now),
             urgency: urgent.then_some(MessageUrgency::Guessed),
-            event: PendingEvent { event_id, name: kind, encode: Arc::new(move |_| bytes.clone()) },
+            event,
         };
         self.store.start_conversation(start).await.unwrap();
         self.chats.push((customer, id));
@@ -165,7 +164,7 @@ impl System {
         urgency: Option<Urgency>,
     ) -> ConversationId {
         let urgent_event = if urgency.is_some() { Some(self.urgent_event(id, body).await) } else { None };
-        let urgent_bytes = urgent_event.as_ref().map(|event| (event.encode)(0));
+        let urgent_bytes = urgent_event.clone().map(NewEvent::encode);
         let correction = says_it_can_wait(body).then_some(MessageUrgency::Withdrawn);
         let message = AppendMessage {
             conversation_id: id,
@@ -196,7 +195,7 @@ impl System {
         self.settings.urgent_words.matches(body).is_some()
     }
 
-    async fn urgent_event(&self, id: ConversationId, body: &str) -> PendingEvent {
+    async fn urgent_event(&self, id: ConversationId, body: &str) -> NewEvent {
         let chat = self.store.conversation(id).await.unwrap().unwrap();
         let earlier = self.store.unanswered_messages(&chat, self.clock.now()).await.unwrap();
         let bodies: Vec<_> = earlier.iter().map(|message| &*message.body).chain([body]).collect();
@@ -207,8 +206,6 @@ impl System {
             preview: bodies.join(" / "),
             ..ChatEvent::default()
         });
-        let event_id = EventId::mint(&*self.clock);
-        let bytes = Envelope::new(event_id.as_uuid(), self.clock.now().as_micros(), event).encode_to_bytes();
-        PendingEvent { event_id, name: "urgent_chat", encode: Arc::new(move |_| bytes.to_vec()) }
+        NewEvent::new(EventId::mint(&*self.clock), self.clock.now(), event)
     }
 }

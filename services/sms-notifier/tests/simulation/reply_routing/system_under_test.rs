@@ -4,7 +4,6 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use deskbell_admin_api::settle_staff_text;
-use deskbell_chat_api::wait_event;
 use deskbell_domain::delivery::{CALL, PUSH, ProviderStatus, TWILIO};
 use deskbell_domain::phone::{Country, PhoneNumber};
 use deskbell_domain::settings::NotificationSettings;
@@ -230,8 +229,7 @@ impl System {
 
     pub async fn check_waits(&mut self) {
         let now = self.clock.now();
-        let checked =
-            self.store.check_waits(now, now, BATCH, Country::US, &|due| wait_event(due, &*self.clock)).await;
+        let checked = self.store.check_waits(now, now, BATCH, Country::US, &*self.clock).await;
         self.events.extend(checked.unwrap().events.into_iter().map(|event| event.payload));
     }
 

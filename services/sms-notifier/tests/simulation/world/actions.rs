@@ -1,7 +1,5 @@
 //! The actions of each simulated actor.
 
-use std::sync::Arc;
-
 use deskbell_bus::Event;
 use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::delivery::{EMAIL, PUSH};
@@ -14,7 +12,7 @@ use deskbell_relay::publish_batch;
 use deskbell_sms_notifier::consumer::{acknowledge, collect_batch, consume_batch};
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::model::offline_reply::InboundText;
-use deskbell_store::{PendingEvent, StartConversation, Visitor};
+use deskbell_store::{StartConversation, Visitor};
 use futures_util::FutureExt as _;
 
 use super::{Chat, ChatHistory, World};
@@ -29,7 +27,7 @@ impl World {
         let is_urgent = if self.cap == 1 { self.roll(4) > 0 } else { self.roll(4) == 0 };
         let kind = if is_urgent { NoticeType::UrgentChat } else { NoticeType::NewChat };
         let bytes = self.encode_chat_event(kind, event_id, conversation_id, message_id);
-        let event = PendingEvent { event_id, name: kind.as_str(), encode: Arc::new(move |_| bytes.clone()) };
+        let event = OutboxEvent { id: event_id, name: kind.as_str().to_owned(), payload: bytes };
         let token_hash = VisitorToken::generate(&mut *self.rng.lock().unwrap()).hash();
         let phone = format!("+44740012345{}", self.started.len());
         let is_by_text = self.is_multi_day && self.started.len() % 2 == 1;
@@ -78,8 +76,7 @@ impl World {
         }
         // Sometimes the process dies before passing its event to the relay.
         if self.roll(4) > 0 {
-            let payload = (event.encode)(1);
-            self.relay_queue.push(OutboxEvent { id: event_id, name: event.name.to_owned(), payload });
+            self.relay_queue.push(event);
         }
     }
 

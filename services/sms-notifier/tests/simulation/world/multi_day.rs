@@ -3,7 +3,6 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use deskbell_chat_api::wait_event;
 use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
@@ -116,12 +115,7 @@ impl World {
         let clock = &*self.clock;
         let now = self.clock.now();
         let lease_until = now.plus(Duration::from_secs(30));
-        let raised = self
-            .store
-            .check_waits(now, lease_until, 100, Country::US, &|due| wait_event(due, clock))
-            .await
-            .unwrap()
-            .events;
+        let raised = self.store.check_waits(now, lease_until, 100, Country::US, clock).await.unwrap().events;
         // Sometimes the process dies before passing its events to the relay.
         if self.roll(4) > 0 {
             self.relay_queue.extend(raised);
