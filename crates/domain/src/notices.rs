@@ -5,6 +5,7 @@ pub mod budget;
 pub mod bundling;
 pub mod call_limits;
 mod channel_plan;
+pub mod composer;
 pub mod dispatch;
 pub mod excerpt;
 pub mod first_message;

@@ -8,7 +8,6 @@ mod hints;
 mod inbound;
 mod inbound_recovery;
 mod lease;
-mod offline_replies;
 mod opt_out_replay;
 mod poll_status;
 mod reconcile;
@@ -234,10 +233,6 @@ impl Engine {
     }
 
     fn jitter(&self) -> Jitter {
-        Jitter(self.with_rng(StdRng::random))
-    }
-
-    fn with_rng<T>(&self, draw: impl FnOnce(&mut StdRng) -> T) -> T {
-        draw(&mut self.rng.lock().expect("RNG lock is not poisoned"))
+        Jitter(self.rng.lock().expect("RNG lock is not poisoned").random())
     }
 }

@@ -1,20 +1,26 @@
 //! Decides whether each due notice is sent, bundled, delayed, or dropped.
 //!
-//! The store reads the rows, runs [`Dispatch`], and writes the result in one transaction under the sender's
+//! The store reads the rows, calls [`decide`], and writes the result in one transaction under the sender's
 //! lock.
 
+mod batch;
 mod blocked_networks;
 mod bundle;
+mod candidates;
 mod daily_cap;
 mod filtered;
+mod lease_request;
 mod recap;
 mod recent_texts;
 mod recheck;
 mod send_order;
 mod urgent_history;
 
+pub use batch::{BusinessSnapshot, Decisions, DueBatch, DueCustomerTexts, UnsentOutcome};
 pub use bundle::{Bundle, can_be_bundled};
+pub use candidates::Candidates;
 pub use filtered::FilteredChat;
+pub use lease_request::LeaseRequest;
 pub use recap::SentText;
 pub use recent_texts::RecentTexts;
 pub use recheck::{LatestNotices, RecheckContext, is_fresh};
@@ -25,93 +31,35 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use self::send_order::{ORDER_RECHECK_DELAY, must_wait_for};
-use super::budget::{Admission, CapWarning, EMAILS_PER_DAY, SenderBudget, SpendRules};
-use super::bundling::{BundleSummary, FloodRules};
+use super::budget::{Admission, CapWarning, SenderBudget, SpendRules};
 use super::call_limits::{RecentCalls, UrgentCall};
 use super::kind::FULL_TEXT_SEGMENTS;
 use super::template_facts::TextLength;
 use crate::delivery::{
-    Channel, Delivery, DeliveryPolicy, DeliveryReason, NewAttempt, NewDelivery, Transition, begin_attempt,
-    cancel_obsolete, fail_if_expired, hold_back, postpone, suppress,
+    Channel, Delivery, DeliveryReason, NewAttempt, Transition, begin_attempt, cancel_obsolete,
+    fail_if_expired, hold_back, postpone, suppress,
 };
 use crate::ids::DeliveryId;
 use crate::offline_replies::CustomerChecks;
-use crate::phone::Country;
-use crate::settings::NotificationSettings;
-use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
 
 const OPT_OUT_REPLAY_WAIT: Duration = Duration::from_secs(5);
 
-/// Composes the text of a delivery or a bundle.
-pub type PrepareText<'a> =
-    dyn Fn(&Delivery, Option<&BundleSummary>, &NotificationSettings) -> NewAttempt + Send + Sync + 'a;
+/// Notices to staff go first. Texts to customers use the capacity that's left.
+pub fn decide(
+    request: &LeaseRequest<'_>,
+    business: &BusinessSnapshot,
+    budget: SenderBudget,
+    batch: DueBatch<'_>,
+) -> Decisions {
+    let mut dispatch = Dispatch::new(request, business, budget, batch.unsaved, batch.unfinished);
 
-/// Plans the notices about the daily cap.
-pub type PlanCapWarning<'a> =
-    dyn Fn(CapWarning, &NotificationSettings, &[Recipient]) -> Vec<NewDelivery> + Send + Sync + 'a;
-
-pub struct LeaseRequest<'a> {
-    /// The sender whose budget is charged.
-    pub sender: &'a str,
-    /// The sender's per-chat numbers. Each represents one chat on a recipient's phone.
-    pub chat_numbers: &'a [String],
-    /// Only these providers' notices are leased; the rest are left to notifiers with credentials for them.
-    pub providers: &'a [&'a str],
-    pub limit: usize,
-    pub urgent_only: bool,
-    /// Send time per segment. The daily cap comes from the stored settings.
-    pub segment_time: Duration,
-    /// Rate limit per phone.
-    pub flood: FloodRules,
-    /// Sets the attempt's lease and the maximum age of notices.
-    pub policy: &'a DeliveryPolicy,
-    pub now: Timestamp,
-    /// Used if the business hasn't set a country.
-    pub default_country: Country,
-    pub prepare: &'a PrepareText<'a>,
-    pub plan_cap_warning: &'a PlanCapWarning<'a>,
-}
-
-impl LeaseRequest<'_> {
-    pub fn is_email(&self) -> bool {
-        Channel::of(self.sender) == Channel::Email
+    dispatch.dispatch_to_staff(batch.to_staff, &batch.chats, batch.recent_texts);
+    if let Some(DueCustomerTexts { texts, checks }) = batch.to_customers {
+        dispatch.dispatch_to_customers(texts, checks);
     }
 
-    /// Whether the delivery uses the channel being leased: text, email, push, or call.
-    pub fn is_same_channel(&self, delivery: &Delivery) -> bool {
-        delivery.channel() == Channel::of(self.sender)
-    }
-
-    fn rules(&self, settings: &NotificationSettings) -> SpendRules {
-        // A low cap is meant for texts: emails are free, and calls have their own limits.
-        let cap_min = if Channel::of(self.sender) == Channel::Sms { 0 } else { EMAILS_PER_DAY };
-        SpendRules {
-            segment_time: self.segment_time,
-            daily_cap: settings.daily_cap_segments.max(cap_min),
-            today: settings.day_at(self.now),
-        }
-    }
-}
-
-/// The settings and recipients as read in one transaction.
-#[derive(Debug, Default)]
-pub struct BusinessSnapshot {
-    pub settings: NotificationSettings,
-    pub recipients: Vec<Recipient>,
-}
-
-/// The outcome for a due notice that isn't sent now.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum UnsentOutcome {
-    /// Waits for a bundle, the end of quiet hours or tomorrow's cap.
-    HeldBack,
-    /// No longer needed.
-    Canceled,
-    /// Expired, or over the cap and useless by tomorrow.
-    Dropped,
-    /// Stays due for a later batch.
-    StillDue,
+    dispatch.finish()
 }
 
 /// What to do with a due notice instead of sending it.
@@ -134,48 +82,17 @@ impl Unsent {
     }
 }
 
-/// Merges newly planned deliveries that are due into `due`, by priority and up to the limit. Returns the rest.
-pub fn merge_due(
-    due: &mut Vec<Delivery>,
-    planned: Vec<Delivery>,
-    request: &LeaseRequest<'_>,
-) -> Vec<Delivery> {
-    let is_due = |delivery: &Delivery| {
-        delivery.next_at.is_some_and(|at| at <= request.now)
-            && request.providers.contains(&&*delivery.provider)
-    };
-    let (due_now, mut later): (Vec<_>, Vec<_>) = planned.into_iter().partition(is_due);
-
-    // The stored deliveries are already in order.
-    let needs_sorting = !due_now.is_empty();
-    let mut candidates: Vec<(bool, Delivery)> = due.drain(..).map(|delivery| (false, delivery)).collect();
-    candidates.extend(due_now.into_iter().map(|delivery| (true, delivery)));
-    if needs_sorting {
-        candidates.sort_by_key(|(_, delivery)| (delivery.priority(), delivery.next_at));
-    }
-
-    // A stored delivery that doesn't fit stays due in the database, but a new one has yet to be saved.
-    for (is_new, delivery) in candidates {
-        if due.len() < request.limit {
-            due.push(delivery);
-        } else if is_new {
-            later.push(delivery);
-        }
-    }
-    later
-}
-
-/// The decisions of one batch. A stored notice that is in neither `granted` nor `unsent` is unchanged, and stays due.
-pub struct Dispatch<'a> {
+/// The decisions so far.
+struct Dispatch<'a> {
     request: &'a LeaseRequest<'a>,
     business: &'a BusinessSnapshot,
     /// Candidates that are not stored yet.
-    unsaved: &'a HashSet<DeliveryId>,
+    unsaved: HashSet<DeliveryId>,
     /// Texts from earlier batches that are being sent or are about to be retried.
-    unfinished: &'a [Delivery],
-    pub budget: SenderBudget,
-    pub granted: Vec<(Bundle, NewAttempt)>,
-    pub unsent: Vec<(Delivery, UnsentOutcome)>,
+    unfinished: Vec<Delivery>,
+    budget: SenderBudget,
+    granted: Vec<(Bundle, NewAttempt)>,
+    unsent: Vec<(Delivery, UnsentOutcome)>,
     /// When sending can resume, if the budget delayed a notice.
     wait_until: Option<Timestamp>,
     /// Whether a text is waiting for an earlier one to the same number.
@@ -185,12 +102,12 @@ pub struct Dispatch<'a> {
 }
 
 impl<'a> Dispatch<'a> {
-    pub fn new(
+    const fn new(
         request: &'a LeaseRequest<'a>,
         business: &'a BusinessSnapshot,
         budget: SenderBudget,
-        unsaved: &'a HashSet<DeliveryId>,
-        unfinished: &'a [Delivery],
+        unsaved: HashSet<DeliveryId>,
+        unfinished: Vec<Delivery>,
     ) -> Self {
         Self {
             request,
@@ -208,12 +125,7 @@ impl<'a> Dispatch<'a> {
     }
 
     /// Processes notices to staff, in order.
-    pub fn dispatch_to_staff(
-        &mut self,
-        due: Vec<Delivery>,
-        context: &RecheckContext,
-        mut recent: RecentTexts,
-    ) {
+    fn dispatch_to_staff(&mut self, due: Vec<Delivery>, context: &RecheckContext, mut recent: RecentTexts) {
         // Set aside the notices that are obsolete or early, and combine the rest into texts.
         let mut texts = Vec::new();
         let mut calls = context.calls.clone();
@@ -277,8 +189,7 @@ impl<'a> Dispatch<'a> {
         }
     }
 
-    /// Processes texts to customers, using the send capacity left after staff notices.
-    pub fn dispatch_to_customers(&mut self, due: Vec<Delivery>, mut checks: CustomerChecks<'_>) {
+    fn dispatch_to_customers(&mut self, due: Vec<Delivery>, mut checks: CustomerChecks<'_>) {
         let request = self.request;
         let settings = checks.texting.settings;
         let rules = request.rules(settings);
@@ -289,7 +200,7 @@ impl<'a> Dispatch<'a> {
                 break;
             }
 
-            let attempt = (request.prepare)(&delivery, None, settings);
+            let attempt = request.composer.compose(&delivery, None, settings);
             if let Err(reason) = checks.check(&delivery, attempt.segments) {
                 let unsent = Unsent::canceled(&delivery, reason);
                 self.record_unsent(delivery, &unsent);
@@ -323,7 +234,7 @@ impl<'a> Dispatch<'a> {
     }
 
     /// Returns the daily cap warning that is now due, if any, and records it in the budget.
-    pub fn cap_warning(&mut self) -> Option<CapWarning> {
+    fn cap_warning(&mut self) -> Option<CapWarning> {
         if self.has_neared_customer_cap && !self.request.is_email() {
             return Some(CapWarning::CustomersNear);
         }
@@ -334,20 +245,16 @@ impl<'a> Dispatch<'a> {
         if is_about_texts { warning } else { None }
     }
 
-    /// When to lease again, if a due notice was left waiting.
-    pub fn resume_at(&self) -> Option<Timestamp> {
-        let recheck_at = self.is_keeping_order.then(|| self.request.now.plus(ORDER_RECHECK_DELAY));
-        self.wait_until.or(recheck_at)
-    }
+    fn finish(mut self) -> Decisions {
+        let request = self.request;
+        let planner = request.planner.planner(&self.business.settings, &self.business.recipients);
+        let cap_warnings = self.cap_warning().map(|warning| planner.daily_limit(warning)).unwrap_or_default();
 
-    /// Every delivery that has to be written.
-    pub fn decided(&self) -> impl Iterator<Item = &Delivery> {
-        let sending = self.granted.iter().flat_map(|(text, _)| text.deliveries());
-        sending.chain(self.unsent.iter().map(|(delivery, _)| delivery))
-    }
+        let recheck_at = self.is_keeping_order.then(|| request.now.plus(ORDER_RECHECK_DELAY));
+        let resume_at = self.wait_until.or(recheck_at);
 
-    pub fn count(&self, outcome: UnsentOutcome) -> usize {
-        self.unsent.iter().filter(|(_, actual)| *actual == outcome).count()
+        let Self { granted, unsent, budget, unsaved, .. } = self;
+        Decisions { granted, unsent, budget, cap_warnings, resume_at, unsaved }
     }
 
     fn is_behind_another_text(&self, text: &Delivery) -> bool {
@@ -426,7 +333,7 @@ impl<'a> Dispatch<'a> {
         text.delivery.facts.length = length;
         text.redact_filtered(&context.filtered, settings.country.unwrap_or(request.default_country));
         text.name_visitors();
-        (request.prepare)(&text.delivery, text.summary(settings, request).as_ref(), settings)
+        request.composer.compose(&text.delivery, text.summary(settings, request).as_ref(), settings)
     }
 
     /// A configuration error pauses sending, by opening the budget's circuit breaker. An urgent notice's first attempt

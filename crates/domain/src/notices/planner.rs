@@ -45,6 +45,22 @@ pub struct Planner<'a> {
     pub now: Timestamp,
 }
 
+/// The part of a [`Planner`] that comes from the server. The store adds the rest, as read in its transaction.
+#[derive(Clone, Copy)]
+pub struct PlannerOptions<'a> {
+    pub sms_provider: &'static str,
+    pub has_email: bool,
+    pub bundles_backlog: bool,
+    pub clock: &'a dyn Clock,
+}
+
+impl<'a> PlannerOptions<'a> {
+    pub fn planner(self, settings: &'a NotificationSettings, recipients: &'a [Recipient]) -> Planner<'a> {
+        let Self { sms_provider, has_email, bundles_backlog, clock } = self;
+        Planner { settings, recipients, sms_provider, has_email, bundles_backlog, clock, now: clock.now() }
+    }
+}
+
 /// A notice about a chat, before it has a recipient.
 #[derive(Clone, Copy, Debug)]
 pub struct ChatNotice<'a> {

@@ -1,8 +1,9 @@
 //! The delivery queue and its budgets.
 
-use deskbell_domain::delivery::{Delivery, DeliveryPolicy};
+use deskbell_domain::delivery::{Delivery, DeliveryPolicy, NewDelivery};
 use deskbell_domain::notices::budget::SenderBudget;
 use deskbell_domain::notices::call_limits::CallCapability;
+use deskbell_domain::notices::planner::PlannerOptions;
 use deskbell_domain::notices::staff_reachability::ChannelStatus;
 use deskbell_domain::offline_replies::{EmailAudience, SenderKind};
 use deskbell_domain::{AttemptId, Clock, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
@@ -11,7 +12,7 @@ use crate::backend::{Store, methods};
 use crate::error::StoreResult;
 use crate::model::conversation::Conversation;
 use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth};
-use crate::model::delivery_lease::{AppliedChange, DeliveryChange, PlanUnreachable};
+use crate::model::delivery_lease::{AppliedChange, DeliveryChange};
 use crate::model::settings_and_audit::AuditEntry;
 
 methods! {
@@ -107,7 +108,10 @@ methods! {
         providers: &[&str], now: Timestamp, policy: &DeliveryPolicy, limit: i64,
     ) -> Vec<Attempt> => status_lookups;
 
-    pub change plan_unreachable_notices(now: Timestamp, plan: &PlanUnreachable<'_>) -> usize => staff_reachability;
+    pub change plan_unreachable_notices(options: PlannerOptions<'_>) -> usize => staff_reachability;
+
+    /// For tests. Other deliveries are stored by the query that makes their change.
+    pub change enqueue_planned(planned: &[NewDelivery], now: Timestamp) -> () => enqueue;
 }
 
 impl Store {

@@ -1,28 +1,80 @@
 //! Inputs and results of the notifier's queries.
 
 use deskbell_domain::delivery::{
-    AttemptEvent, AttemptOutcome, Delivery, DeliveryPolicy, NewAttempt, NewDelivery, Progress,
+    AttemptEvent, AttemptOutcome, Channel, Delivery, DeliveryPolicy, NewAttempt, NewDelivery, Progress,
 };
-use deskbell_domain::notices::dispatch::{Bundle, BusinessSnapshot, Dispatch, UnsentOutcome};
-use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::notices::dispatch::{Bundle, BusinessSnapshot, Decisions, UnsentOutcome};
+use deskbell_domain::notices::planner::{Planner, PlannerOptions};
 use deskbell_domain::{AttemptId, ConversationId, EventId, Timestamp};
+use deskbell_events::DecodedEvent;
 
 /// The notifier's consumer name in `consumed_events`.
 pub const NOTIFIER: &str = "sms-notifier";
 
-pub type PlanEvent<'a> =
-    dyn Fn(EventId, &NotificationSettings, &[Recipient]) -> Vec<NewDelivery> + Send + Sync + 'a;
+/// Events to record as consumed, in the transaction that plans their deliveries.
+pub struct EventBatch<'a> {
+    pub consumer: &'a str,
+    pub events: &'a [DecodedEvent],
+    pub now: Timestamp,
+    pub planner: PlannerOptions<'a>,
+}
 
-/// Plans the notices to teammates about a recipient who has become unreachable.
-pub type PlanUnreachable<'a> =
-    dyn Fn(&Recipient, &NotificationSettings, &[Recipient]) -> Vec<NewDelivery> + Send + Sync + 'a;
+impl EventBatch<'_> {
+    pub(crate) fn ids(&self) -> Vec<EventId> {
+        self.events.iter().map(|event| event.event_id).collect()
+    }
+
+    /// Plans the deliveries for the events that are new.
+    pub(crate) fn plan(
+        &self,
+        new: &[EventId],
+        business: &BusinessSnapshot,
+    ) -> (Vec<RecordedEvent>, Vec<Delivery>) {
+        let now = self.now;
+        let planner = Planner { now, ..self.planner.planner(&business.settings, &business.recipients) };
+
+        let mut recorded = Vec::new();
+        let mut planned = Vec::new();
+        for event in new.iter().filter_map(|id| self.events.iter().find(|event| event.event_id == *id)) {
+            let notices = match &event.notification {
+                Some(notification) => {
+                    planner.event(event.event_id, notification, event.occurred_at.unwrap_or(now))
+                }
+                None => Vec::new(),
+            };
+            recorded.push(RecordedEvent::new(event, &notices));
+            planned.extend(notices.into_iter().map(|notice| Delivery::planned(notice, now)));
+        }
+        (recorded, planned)
+    }
+}
 
 /// An event that was recorded for the first time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RecordedEvent {
     pub event_id: EventId,
+    pub conversation_id: Option<ConversationId>,
     pub deliveries: usize,
+    pub has_push_or_call: bool,
+    /// Whether there was no one to notify.
+    pub has_no_recipient: bool,
+}
+
+impl RecordedEvent {
+    fn new(event: &DecodedEvent, planned: &[NewDelivery]) -> Self {
+        let is_push_or_call =
+            |delivery: &NewDelivery| matches!(Channel::of(delivery.provider), Channel::Push | Channel::Voice);
+        Self {
+            event_id: event.event_id,
+            conversation_id: event
+                .notification
+                .as_ref()
+                .and_then(|notification| notification.conversation_id),
+            deliveries: planned.len(),
+            has_push_or_call: planned.iter().any(is_push_or_call),
+            has_no_recipient: planned.iter().any(|delivery| delivery.recipient.is_none()),
+        }
+    }
 }
 
 /// A delivery whose attempt is committed: the request may start.
@@ -77,7 +129,7 @@ pub struct AppliedChange {
 }
 
 impl LeasedBatch {
-    pub(crate) fn from_dispatch(dispatch: Dispatch<'_>, lease_until: Timestamp) -> Self {
+    pub(crate) fn new(decisions: Decisions, lease_until: Timestamp) -> Self {
         let leased = |(text, attempt): (Bundle, NewAttempt)| LeasedAttempt {
             delivery: text.delivery,
             attempt_id: attempt.id,
@@ -86,27 +138,10 @@ impl LeasedBatch {
             lease_until,
         };
         Self {
-            abandoned: dispatch.count(UnsentOutcome::Dropped),
-            deferred: dispatch.count(UnsentOutcome::HeldBack),
-            wait_until: dispatch.resume_at(),
-            attempts: dispatch.granted.into_iter().map(leased).collect(),
+            abandoned: decisions.count(UnsentOutcome::Dropped),
+            deferred: decisions.count(UnsentOutcome::HeldBack),
+            wait_until: decisions.resume_at,
+            attempts: decisions.granted.into_iter().map(leased).collect(),
         }
     }
-}
-
-/// Plans the deliveries for new events and counts them per event.
-pub(crate) fn plan_events(
-    business: &BusinessSnapshot,
-    events: Vec<EventId>,
-    plan: &PlanEvent<'_>,
-    now: Timestamp,
-) -> (Vec<RecordedEvent>, Vec<Delivery>) {
-    let mut planned = Vec::new();
-    let recorded = events.into_iter().map(|event_id| {
-        let notices = plan(event_id, &business.settings, &business.recipients);
-        let deliveries = notices.len();
-        planned.extend(notices.into_iter().map(|notice| Delivery::planned(notice, now)));
-        RecordedEvent { event_id, deliveries }
-    });
-    (recorded.collect(), planned)
 }

@@ -1,17 +1,18 @@
 //! Plans events' deliveries and leases due ones. The budget is reserved and the attempt committed before any request.
 
-use std::collections::HashSet;
-
 use deskbell_domain::delivery::{Delivery, NewAttempt};
 use deskbell_domain::notices::budget::SenderBudget;
-use deskbell_domain::notices::dispatch::{Bundle, BusinessSnapshot, Dispatch, LeaseRequest, merge_due};
-use deskbell_domain::{AttemptId, ConversationId, EventId, Timestamp};
+use deskbell_domain::notices::dispatch::{
+    Bundle, BusinessSnapshot, Candidates, Decisions, DueBatch, DueCustomerTexts, LeaseRequest, decide,
+};
+use deskbell_domain::offline_replies::{EmailAudience, OfflineReplyPolicy, SenderKind};
+use deskbell_domain::{AttemptId, ConversationId, Timestamp};
 use diesel::QueryResult;
 
 use super::business::settings;
-use super::events::{self, insert_consumed};
-use super::integrations::{enqueue, webhooks};
-use super::notices::enqueue::{enqueue, insert_deliveries, planning_context};
+use super::events::insert_consumed;
+use super::integrations::{enqueue as webhook_jobs, webhooks};
+use super::notices::enqueue::{enqueue, insert_deliveries};
 use super::notices::transitions::write_deliveries;
 use super::notices::{budgets, chat_numbers, dispatch_context, lock_due};
 use super::offline_replies::{customer_links, send_checks};
@@ -19,8 +20,63 @@ use super::team::recipients;
 use super::{Conn, PipelinedConn};
 use crate::decision_log;
 use crate::model::bulk_rows::{AttemptInsert, LinkChatInsert, LinkInsert};
-use crate::model::delivery_lease::{LeasedBatch, PlanEvent, RecordedEvent, plan_events};
+use crate::model::delivery_lease::{EventBatch, LeasedBatch, RecordedEvent};
 use crate::schema::{attempts, link_chats, links};
+
+/// The usual path: records events, plans their notices, and leases what is due, all in one transaction.
+pub(crate) async fn record_and_lease(
+    conn: &mut Conn,
+    batch: &EventBatch<'_>,
+    request: &LeaseRequest<'_>,
+) -> QueryResult<(Vec<RecordedEvent>, LeasedBatch)> {
+    let ids = batch.ids();
+
+    in_transaction!(conn, async |conn| {
+        let (budget, new_events, due, stored, people, listeners) = run_all!(
+            conn,
+            budgets::budget(conn, request.sender),
+            insert_consumed(conn, batch.consumer, &ids, request.now),
+            lock_due::notices(conn, request),
+            settings::settings(conn),
+            recipients::recipients(conn),
+            webhooks::listeners(conn),
+        )?;
+
+        let business = BusinessSnapshot { settings: stored.settings, recipients: people };
+        let (recorded, planned) = batch.plan(&new_events, &business);
+
+        webhook_jobs::for_notices(conn, &listeners, &planned, request.now).await?;
+        let lease = grant(conn, request, &business, budget, due, &planned).await?;
+        Ok((recorded, lease))
+    })
+    .await
+}
+
+/// Records events and inserts their deliveries, for a later [`lease`]. Skips the events that are already recorded.
+pub(crate) async fn record_events(
+    conn: &mut Conn,
+    batch: &EventBatch<'_>,
+) -> QueryResult<Vec<RecordedEvent>> {
+    let ids = batch.ids();
+
+    in_transaction!(conn, async |conn| {
+        let (new_events, stored, people, listeners) = run_all!(
+            conn,
+            insert_consumed(conn, batch.consumer, &ids, batch.now),
+            settings::settings(conn),
+            recipients::recipients(conn),
+            webhooks::listeners(conn),
+        )?;
+
+        let business = BusinessSnapshot { settings: stored.settings, recipients: people };
+        let (recorded, planned) = batch.plan(&new_events, &business);
+
+        webhook_jobs::for_notices(conn, &listeners, &planned, batch.now).await?;
+        insert_deliveries(conn, &planned).await?;
+        Ok(recorded)
+    })
+    .await
+}
 
 /// Commits attempts for the due deliveries that fit the budget, highest priority first.
 pub(crate) async fn lease(conn: &mut Conn, request: &LeaseRequest<'_>) -> QueryResult<LeasedBatch> {
@@ -34,100 +90,109 @@ pub(crate) async fn lease(conn: &mut Conn, request: &LeaseRequest<'_>) -> QueryR
         )?;
 
         let business = BusinessSnapshot { settings: stored.settings, recipients: people };
-        grant(conn, request, budget, business, due, Vec::new()).await
+        grant(conn, request, &business, budget, due, &[]).await
     })
     .await
 }
 
-/// The fast path: records events, plans their notices and leases what is due, all in one transaction.
-pub(crate) async fn record_and_lease(
-    conn: &mut Conn,
-    consumer: &str,
-    events: &[EventId],
-    plan: &PlanEvent<'_>,
-    request: &LeaseRequest<'_>,
-) -> QueryResult<(Vec<RecordedEvent>, LeasedBatch)> {
-    in_transaction!(conn, async |conn| {
-        let (budget, new_events, due, stored, people, listeners) = run_all!(
-            conn,
-            budgets::budget(conn, request.sender),
-            insert_consumed(conn, consumer, events, request.now),
-            lock_due::notices(conn, request),
-            settings::settings(conn),
-            recipients::recipients(conn),
-            webhooks::listeners(conn),
-        )?;
-
-        let business = BusinessSnapshot { settings: stored.settings, recipients: people };
-        let (recorded, planned) = plan_events(&business, new_events, plan, request.now);
-
-        enqueue::for_notices(conn, &listeners, &planned, request.now).await?;
-        let lease = grant(conn, request, budget, business, due, planned).await?;
-        Ok((recorded, lease))
-    })
-    .await
-}
-
-/// Rechecks the due deliveries and starts those that fit the budget. Inserts `planned` in its resulting state.
+/// Starts the due deliveries that are still needed and fit the budget. `planned` aren't stored yet, so each is
+/// written only once, in its resulting state.
 async fn grant(
     conn: &mut Conn,
     request: &LeaseRequest<'_>,
+    business: &BusinessSnapshot,
     budget: SenderBudget,
-    business: BusinessSnapshot,
-    mut due: Vec<Delivery>,
-    planned: Vec<Delivery>,
+    stored: Vec<Delivery>,
+    planned: &[Delivery],
 ) -> QueryResult<LeasedBatch> {
-    let new: HashSet<_> = planned.iter().map(|delivery| delivery.id).collect();
-    let later = merge_due(&mut due, planned.clone(), request);
+    let Candidates { due, later } = Candidates::new(stored, planned, request);
     if due.is_empty() {
         insert_deliveries(conn, &later).await?;
         return Ok(LeasedBatch::default());
     }
 
-    let unfinished = dispatch_context::unfinished_texts(conn, &due, request).await?;
-    let (customer_replies, mut staff_notices): (Vec<_>, Vec<_>) =
-        due.into_iter().partition(Delivery::is_to_customer);
-    dispatch_context::add_bundle_members(conn, &mut staff_notices, request).await?;
-    let conversations =
-        dispatch_context::conversation_states(conn, &staff_notices, &planned, request).await?;
-    let recent = dispatch_context::recent_texts(conn, &staff_notices, request).await?;
+    let batch = load(conn, request, business, due, planned).await?;
+    let mut decisions = decide(request, business, budget, batch);
+    write(conn, request, &mut decisions, &later).await?;
 
-    let mut dispatch = Dispatch::new(request, &business, budget, &new, &unfinished);
-    dispatch.dispatch_to_staff(staff_notices, &conversations, recent);
-    for (text, attempt) in &mut dispatch.granted {
-        attempt.chat_number = chat_numbers::assign(conn, text, request).await?;
+    Ok(LeasedBatch::new(decisions, request.now.plus(request.policy.lease)))
+}
+
+async fn load<'a>(
+    conn: &mut Conn,
+    request: &LeaseRequest<'_>,
+    business: &'a BusinessSnapshot,
+    due: Vec<Delivery>,
+    planned: &[Delivery],
+) -> QueryResult<DueBatch<'a>> {
+    let unfinished = dispatch_context::unfinished_texts(conn, &due, request).await?;
+
+    let (to_customers, mut to_staff): (Vec<_>, Vec<_>) = due.into_iter().partition(Delivery::is_to_customer);
+    dispatch_context::add_bundle_members(conn, &mut to_staff, request).await?;
+
+    Ok(DueBatch {
+        chats: dispatch_context::conversation_states(conn, &to_staff, planned, request).await?,
+        recent_texts: dispatch_context::recent_texts(conn, &to_staff, request).await?,
+        to_staff,
+        to_customers: load_customer_texts(conn, request, business, to_customers).await?,
+        unfinished,
+        unsaved: planned.iter().map(|delivery| delivery.id).collect(),
+    })
+}
+
+async fn load_customer_texts<'a>(
+    conn: &mut Conn,
+    request: &LeaseRequest<'_>,
+    business: &'a BusinessSnapshot,
+    texts: Vec<Delivery>,
+) -> QueryResult<Option<DueCustomerTexts<'a>>> {
+    if texts.is_empty() {
+        return Ok(None);
     }
 
-    if !customer_replies.is_empty() {
-        let setup = planning_context(conn, request.default_country).await?;
-        let checks = send_checks::load(conn, &customer_replies, setup.rules(), request).await?;
-        dispatch.dispatch_to_customers(customer_replies, checks);
-        for (text, attempt) in dispatch.granted.iter().filter(|(text, _)| text.delivery.is_to_customer()) {
+    let (sender, email) =
+        run_all!(conn, budgets::announced::<SenderKind>(conn), budgets::announced::<EmailAudience>(conn))?;
+    let policy = OfflineReplyPolicy {
+        settings: &business.settings,
+        recipients: &business.recipients,
+        default_country: request.default_country,
+        sender,
+        email,
+    };
+
+    let checks = send_checks::load(conn, &texts, policy, request).await?;
+    Ok(Some(DueCustomerTexts { texts, checks }))
+}
+
+async fn write(
+    conn: &mut Conn,
+    request: &LeaseRequest<'_>,
+    decisions: &mut Decisions,
+    later: &[Delivery],
+) -> QueryResult<()> {
+    for (text, attempt) in &mut decisions.granted {
+        if text.delivery.is_to_customer() {
             customer_links::add_link(conn, &text.delivery, attempt, request.now).await?;
+        } else {
+            attempt.chat_number = chat_numbers::assign(conn, text, request).await?;
         }
     }
 
-    let warning = dispatch.cap_warning();
-    let (inserted, updated): (Vec<_>, Vec<_>) =
-        dispatch.decided().partition(|delivery| new.contains(&delivery.id));
+    let inserted: Vec<_> = decisions.to_insert().chain(later).collect();
+    let updated: Vec<_> = decisions.to_update().collect();
     for delivery in &updated {
         decision_log::delivery(delivery);
     }
     run_all!(
         conn,
-        insert_deliveries(conn, inserted.into_iter().chain(&later)),
+        insert_deliveries(conn, inserted),
         write_deliveries(conn, &updated),
-        insert_attempts(conn, &dispatch.granted, request.now),
-        insert_links(conn, &dispatch.granted),
-        budgets::save(conn, request.sender, &dispatch.budget),
+        insert_attempts(conn, &decisions.granted, request.now),
+        insert_links(conn, &decisions.granted),
+        budgets::save(conn, request.sender, &decisions.budget),
     )?;
 
-    if let Some(warning) = warning {
-        let planned = (request.plan_cap_warning)(warning, &business.settings, &business.recipients);
-        enqueue(conn, planned, request.now).await?;
-    }
-
-    Ok(LeasedBatch::from_dispatch(dispatch, request.now.plus(request.policy.lease)))
+    enqueue(conn, decisions.cap_warnings.clone(), request.now).await
 }
 
 async fn insert_attempts(
@@ -157,31 +222,4 @@ async fn insert_links(conn: &mut impl PipelinedConn, granted: &[(Bundle, NewAtte
         insert_rows!(conn, link_chats::table, rows, link_chats::conversation_id as ConversationId)?;
     }
     Ok(())
-}
-
-/// Records events for `consumer` and inserts their deliveries in one transaction. Skips those already recorded.
-pub(crate) async fn record_events(
-    conn: &mut Conn,
-    consumer: &str,
-    events: &[EventId],
-    now: Timestamp,
-    plan: &PlanEvent<'_>,
-) -> QueryResult<Vec<RecordedEvent>> {
-    in_transaction!(conn, async |conn| {
-        let (inserted, stored, people, listeners) = run_all!(
-            conn,
-            events::insert_consumed(conn, consumer, events, now),
-            settings::settings(conn),
-            recipients::recipients(conn),
-            webhooks::listeners(conn),
-        )?;
-
-        let business = BusinessSnapshot { settings: stored.settings, recipients: people };
-        let (recorded, planned) = plan_events(&business, inserted, plan, now);
-
-        enqueue::for_notices(conn, &listeners, &planned, now).await?;
-        insert_deliveries(conn, &planned).await?;
-        Ok(recorded)
-    })
-    .await
 }

@@ -13,7 +13,7 @@ use deskbell_store::{RecipientEditOutcome, SettingsChange};
 use deskbell_testkit::wait_until;
 use futures_util::future::join_all;
 
-use crate::delivery_leases::{lease_due, link_hash};
+use crate::delivery_leases::{lease_due, link_token};
 use crate::fixtures::{NEW_CHAT, create_chat, event, plan_notices, random_hash, recipient, start, user};
 use crate::test_database::Db;
 
@@ -91,7 +91,7 @@ async fn change_phone(db: &Db, person: &Recipient, number: u32) {
 async fn send_links(db: &Db, person: &Recipient, count: usize) -> Vec<TokenHash> {
     plan_notices(db, person, NEW_CHAT, count).await;
     let attempts = lease_due(db).await;
-    attempts.iter().map(|attempt| TokenHash::from_bytes(link_hash(&attempt.delivery))).collect()
+    attempts.iter().map(|attempt| link_token(attempt).hash()).collect()
 }
 
 async fn open(db: &Db, link: TokenHash, browser: TokenHash) -> OpenLinkOutcome {

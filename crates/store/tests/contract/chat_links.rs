@@ -6,7 +6,7 @@ use deskbell_store::model::link::OpenLinkOutcome;
 use deskbell_store::{LeasedAttempt, Store};
 use futures_util::future::join_all;
 
-use crate::delivery_leases::{lease_due, link_hash};
+use crate::delivery_leases::{lease_due, link_token};
 use crate::fixtures::{NEW_CHAT, plan_notices, random_hash, recipient};
 use crate::test_database::Db;
 
@@ -26,7 +26,7 @@ async fn send_links(db: &Db, count: usize) -> Vec<LeasedAttempt> {
 }
 
 fn token(attempt: &LeasedAttempt) -> TokenHash {
-    TokenHash::from_bytes(link_hash(&attempt.delivery))
+    link_token(attempt).hash()
 }
 
 async fn open(db: &Db, store: &Store, token: TokenHash) -> OpenLinkOutcome {

@@ -1,15 +1,23 @@
 //! Events become deliveries exactly once, using the current settings and recipients.
 
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::collections::BTreeSet;
 
-use deskbell_domain::EventId;
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState, NewDelivery};
+use deskbell_domain::notices::planner::Notification;
+use deskbell_domain::notices::recipients::Notice;
+use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::team::recipient::RecipientRole::{Manager, Owner};
+use deskbell_domain::team::recipient::RecipientRole::{self, Manager, Owner};
+use deskbell_domain::{ConversationId, EventId};
+use deskbell_events::DecodedEvent;
+use deskbell_store::Store;
 use deskbell_store::model::delivery::DeliveryFilter;
+use deskbell_store::model::delivery_lease::EventBatch;
 use futures_util::future::join_all;
 
-use crate::fixtures::{NEW_CHAT, delivery, plan_deliveries, plan_notices, recipient};
+use crate::fixtures::{
+    NEW_CHAT, delivery, plan_deliveries, plan_notices, planner_options, recipient, record_events,
+};
 use crate::test_database::Db;
 
 on_both_databases![
@@ -23,15 +31,34 @@ on_both_databases![
     delivery_log_paginates_and_filters,
 ];
 
+async fn add_recipient(db: &Db, role: RecipientRole, number: u32) {
+    let person = recipient(db, role, number);
+    assert!(db.store.add_recipient(&person, &db.audit_entry("recipient.add")).await.unwrap());
+}
+
+/// Returns each new event with its number of deliveries.
+async fn record_new_chats(db: &Db, store: &Store, ids: &[EventId]) -> Vec<(EventId, usize)> {
+    let event = |&event_id| {
+        let notification = Notification {
+            notice: Notice::new(NEW_CHAT),
+            conversation_id: Some(ConversationId::mint(&db.clock)),
+            facts: NoticeFacts::first_message(Some("Ann"), "Hi"),
+        };
+        DecodedEvent { event_id, occurred_at: None, notification: Some(notification) }
+    };
+    let events: Vec<_> = ids.iter().map(event).collect();
+
+    let batch =
+        EventBatch { consumer: "notifier", events: &events, now: db.now(), planner: planner_options(db) };
+    let recorded = store.record_events(&batch).await.unwrap();
+    recorded.into_iter().map(|event| (event.event_id, event.deliveries)).collect()
+}
+
 async fn event_is_planned_once(db: Db) {
-    let owner = recipient(&db, Owner, 1);
+    add_recipient(&db, Owner, 1).await;
     let first = EventId::mint(&db.clock);
     let second = EventId::mint(&db.clock);
-    let plan = |event_id, _: &NotificationSettings, _: &[_]| vec![delivery(&db, event_id, &owner, NEW_CHAT)];
-    let record = async |events: &[EventId]| {
-        let recorded = db.store.record_events("notifier", events, db.now(), &plan).await.unwrap();
-        recorded.into_iter().map(|event| (event.event_id, event.deliveries)).collect::<Vec<_>>()
-    };
+    let record = async |events: &[EventId]| record_new_chats(&db, &db.store, events).await;
     assert_eq!(record(&[first, first]).await, [(first, 1)], "duplicates within a batch are ignored");
     assert_eq!(record(&[second, first]).await, [(second, 1)]);
     assert_eq!(record(&[first, second]).await, []);
@@ -40,48 +67,39 @@ async fn event_is_planned_once(db: Db) {
 }
 
 async fn concurrently_recorded_event_is_planned_once(db: Db) {
-    let owner = recipient(&db, Owner, 1);
+    add_recipient(&db, Owner, 1).await;
     let events: Vec<_> = (0..10).map(|_| EventId::mint(&db.clock)).collect();
     let other = db.open_second_store();
-    let planned = AtomicUsize::new(0);
-    let plan = |event_id, _: &NotificationSettings, _: &[_]| {
-        planned.fetch_add(1, Ordering::Relaxed);
-        vec![delivery(&db, event_id, &owner, NEW_CHAT)]
-    };
     let record = async |number: usize| {
         let store = if number.is_multiple_of(2) { &db.store } else { &other };
         let mut batch = events.clone();
         batch.rotate_left(number);
-        store.record_events("notifier", &batch, db.now(), &plan).await.unwrap().len()
+        record_new_chats(&db, store, &batch).await.into_iter().map(|(_, planned)| planned).sum::<usize>()
     };
-    let recorded: usize = join_all((0..10).map(record)).await.into_iter().sum();
-    assert_eq!((recorded, planned.into_inner()), (10, 10));
+    let planned: usize = join_all((0..10).map(record)).await.into_iter().sum();
+    assert_eq!(planned, 10);
     assert_eq!(db.count("deliveries").await, 10);
 }
 
 async fn events_are_deduplicated_per_consumer(db: Db) {
     let event_id = EventId::mint(&db.clock);
     for consumer in ["notifier", "archive"] {
-        let recorded =
-            db.store.record_events(consumer, &[event_id], db.now(), &|_, _, _| Vec::new()).await.unwrap();
-        assert_eq!(recorded.len(), 1);
+        assert_eq!(record_events(&db, consumer, &[event_id]).await, [event_id]);
     }
 }
 
 async fn planner_gets_current_settings_and_recipients(db: Db) {
     let settings = NotificationSettings { business_name: "Acme".to_owned(), ..Default::default() };
     db.save_settings(&settings, 0).await;
-    let manager = recipient(&db, Manager, 2);
-    let owner = recipient(&db, Owner, 3);
-    assert!(db.store.add_recipient(&manager, &db.audit_entry("recipient.add")).await.unwrap());
-    assert!(db.store.add_recipient(&owner, &db.audit_entry("recipient.add")).await.unwrap());
-    let event_id = EventId::mint(&db.clock);
-    let plan = |event_id, current: &NotificationSettings, recipients: &[_]| {
-        assert_eq!((current, recipients), (&settings, [owner.clone(), manager.clone()].as_slice()));
-        recipients.iter().map(|person| delivery(&db, event_id, person, NEW_CHAT)).collect()
-    };
-    let recorded = db.store.record_events("notifier", &[event_id], db.now(), &plan).await.unwrap();
-    assert_eq!(recorded[0].deliveries, 2);
+    add_recipient(&db, Manager, 2).await;
+    add_recipient(&db, Owner, 3).await;
+
+    record_new_chats(&db, &db.store, &[EventId::mint(&db.clock)]).await;
+
+    let planned = db.store.deliveries(&DeliveryFilter::default(), 10).await.unwrap();
+    let planned: BTreeSet<_> =
+        planned.iter().map(|text| (&*text.recipient_name, &*text.facts.business_name)).collect();
+    assert_eq!(planned, BTreeSet::from([("Person 2", "Acme"), ("Person 3", "Acme")]));
 }
 
 async fn replayed_event_does_not_duplicate_delivery(db: Db) {
@@ -96,8 +114,15 @@ async fn replayed_event_does_not_duplicate_delivery(db: Db) {
 
 async fn planned_delivery_round_trips(db: Db) {
     let owner = recipient(&db, Owner, 1);
-    let row =
-        NewDelivery { due_at: db.in_s(90), ..delivery(&db, EventId::mint(&db.clock), &owner, NEW_CHAT) };
+    let facts = NoticeFacts {
+        business_name: "Bücher & Söhne".to_owned(),
+        ..NoticeFacts::first_message(Some("Ann \"Bee\""), "Where is my order? 📦")
+    };
+    let row = NewDelivery {
+        due_at: db.in_s(90),
+        facts,
+        ..delivery(&db, EventId::mint(&db.clock), &owner, NEW_CHAT)
+    };
     plan_deliveries(&db, vec![row.clone()]).await;
     let stored = db.store.conversation_deliveries(row.conversation_id.unwrap(), 10).await.unwrap();
     let [stored] = <[_; 1]>::try_from(stored).unwrap();

@@ -2,7 +2,7 @@ use deskbell_domain::{DeadLetterId, EventId};
 use deskbell_store::model::event::{DeadLetter, OutboxEvent};
 use futures_util::future::join_all;
 
-use crate::fixtures::event;
+use crate::fixtures::{event, record_events};
 use crate::test_database::Db;
 
 on_both_databases![
@@ -24,7 +24,7 @@ fn dead_letter(db: &Db, event_id: Option<EventId>) -> DeadLetter {
 }
 
 async fn was_already_recorded(db: &Db, event_id: EventId) -> bool {
-    db.store.record_events("notifier", &[event_id], db.now(), &|_, _, _| Vec::new()).await.unwrap().is_empty()
+    record_events(db, "notifier", &[event_id]).await.is_empty()
 }
 
 async fn dead_letter_round_trips(db: Db) {

@@ -7,7 +7,6 @@ use deskbell_domain::delivery::{DeliveryReason, DeliveryState, NewDelivery, Send
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_domain::{ConversationId, EventId};
@@ -17,7 +16,7 @@ use deskbell_store::model::delivery::DeliveryFilter;
 use deskbell_store::model::link::OpenLinkOutcome;
 use serde_json::json;
 
-use crate::delivery_leases::{LeaseOptions, SENDER, lease_due, link_hash, stored_delivery};
+use crate::delivery_leases::{LeaseOptions, SENDER, lease_due, link_token, stored_delivery, summary};
 use crate::delivery_transitions::{accepted, apply_change, send_result};
 use crate::fixtures::{
     NEW_CHAT, URGENT_CHAT, create_chat, delivery, plan_deliveries, plan_notices, random_hash, recipient,
@@ -237,12 +236,12 @@ async fn deferred_notices_are_bundled(db: Db) {
     // One at a time, since a lease's limit may fall anywhere.
     let lease = LeaseOptions { limit: 1, ..LeaseOptions::default() }.lease(&db, &db.store).await;
     let [attempt] = <[_; 1]>::try_from(lease.attempts).unwrap();
-    assert_eq!(attempt.body, "To Person 1 of 3");
+    assert_eq!(summary(&attempt), "To Person 1 of 3");
     assert_eq!(lease_due(&db).await, [], "nothing is left for a second text");
     let bundled: i64 = db.count("deliveries WHERE state = 'suppressed' AND reason = 'overtaken'").await;
     assert_eq!(bundled, 2);
 
-    let token = TokenHash::from_bytes(link_hash(&attempt.delivery));
+    let token = link_token(&attempt).hash();
     let browser = random_hash();
     let used =
         db.store.open_link(token, browser, db.now(), &|_, _| db.audit_entry("link.open")).await.unwrap();
@@ -264,7 +263,7 @@ async fn retried_bundle_covers_only_waiting_chats(db: Db) {
     db.store.create_reply(&reply(&db, answered, None, "On our way")).await.unwrap();
     db.advance_s(600);
     let [again] = <[_; 1]>::try_from(lease_due(&db).await).unwrap();
-    assert_eq!(again.body, "To Person 1 of 2");
+    assert_eq!(summary(&again), "To Person 1 of 2");
     assert_ne!(again.delivery.conversation_id, first);
 }
 
@@ -287,7 +286,7 @@ async fn failed_bundle_is_retried_despite_rate_limit(db: Db) {
     let mut sent = Vec::new();
     for _ in 0..3 {
         let request = LeaseOptions { segment_time: Duration::from_secs(1), ..LeaseOptions::default() };
-        sent.extend(request.lease(&db, &db.store).await.attempts.into_iter().map(|attempt| attempt.body));
+        sent.extend(request.lease(&db, &db.store).await.attempts.iter().map(summary));
         db.advance_s(5);
     }
     sent.sort_unstable();
@@ -303,14 +302,14 @@ async fn urgent_notice_is_not_bundled(db: Db) {
         ..delivery(&db, EventId::mint(&db.clock), &owner, URGENT_CHAT)
     };
     plan_deliveries(&db, vec![urgent]).await;
-    let bodies: Vec<String> = lease_due(&db).await.into_iter().map(|attempt| attempt.body).collect();
+    let bodies: Vec<String> = lease_due(&db).await.iter().map(summary).collect();
     assert_eq!(bodies, ["To Person 1", "To Person 1 of 3"]);
 }
 
 /// Leases what is due, with a flood limit of three texts per phone.
 async fn bodies(db: &Db) -> Vec<String> {
     let lease = LeaseOptions { texts_max: 3, ..LeaseOptions::default() }.lease(db, &db.store).await;
-    lease.attempts.into_iter().map(|attempt| attempt.body).collect()
+    lease.attempts.iter().map(summary).collect()
 }
 
 async fn flood_is_limited_to_one_text_every_two_minutes(db: Db) {

@@ -1,23 +1,29 @@
 //! Due deliveries are leased by priority, and the attempt is committed before any request.
 
+use std::sync::Mutex;
 use std::time::Duration;
 
+use deskbell_domain::EventId;
 use deskbell_domain::delivery::{
-    Delivery, DeliveryPolicy, DeliveryReason, DeliveryState, NewAttempt, NewDelivery,
+    Channel, Delivery, DeliveryPolicy, DeliveryReason, DeliveryState, NewDelivery,
 };
-use deskbell_domain::notices::budget::CapWarning;
-use deskbell_domain::notices::bundling::{BundleSummary, FloodRules};
+use deskbell_domain::notices::bundling::FloodRules;
+use deskbell_domain::notices::composer::Composer;
 use deskbell_domain::notices::dispatch::LeaseRequest;
-use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::notices::planner::PlannerOptions;
+use deskbell_domain::offline_replies::SenderKind;
+use deskbell_domain::phone::Country;
+use deskbell_domain::team::bearer_token::LinkToken;
 use deskbell_domain::team::recipient::RecipientRole::{Manager, Owner};
-use deskbell_domain::{AttemptId, DeliveryId, EventId};
 use deskbell_store::model::delivery::DeliveryFilter;
 use deskbell_store::{LeasedAttempt, LeasedBatch, Store};
 use futures_util::future::join_all;
+use rand::SeedableRng as _;
+use rand::rngs::StdRng;
 
-use crate::fixtures::{NEW_CHAT, URGENT_CHAT, delivery, plan_deliveries, plan_notices, recipient};
+use crate::fixtures::{
+    NEW_CHAT, URGENT_CHAT, delivery, plan_deliveries, plan_notices, planner_options, random_hash, recipient,
+};
 use crate::test_database::Db;
 
 on_both_databases![
@@ -39,13 +45,12 @@ pub struct LeaseOptions {
     pub limit: usize,
     pub urgent_only: bool,
     pub sender: &'static str,
-    pub segments: u32,
     pub segment_time: Duration,
     pub expire_after: Duration,
     /// Texts per phone in ten minutes; 0 is unlimited.
     pub texts_max: usize,
-    /// Whether recipients are texted about the daily cap.
-    pub warns_about_cap: bool,
+    /// If false, warnings about the daily cap are planned for a provider that no test leases.
+    pub sends_cap_warnings: bool,
 }
 
 impl Default for LeaseOptions {
@@ -55,69 +60,63 @@ impl Default for LeaseOptions {
             providers: TWILIO,
             limit: 1_000,
             urgent_only: false,
-            segments: 1,
             segment_time: Duration::ZERO,
             expire_after: DeliveryPolicy::default().expire_after,
             texts_max: 0,
-            warns_about_cap: false,
+            sends_cap_warnings: false,
         }
     }
 }
 
 impl LeaseOptions {
     pub async fn lease(&self, db: &Db, store: &Store) -> LeasedBatch {
-        let prepare =
-            |delivery: &Delivery, summary: Option<&BundleSummary>, _: &NotificationSettings| NewAttempt {
-                id: AttemptId::mint(&db.clock),
-                body: match summary {
-                    None => format!("To {}", delivery.recipient_name),
-                    Some(summary) => format!("To {} of {}", delivery.recipient_name, summary.customers),
-                },
-                stored_body: format!("To {}, without the link", delivery.recipient_name),
-                reference: delivery.id.to_string(),
-                segments: self.segments,
-                link_hash: Some(link_hash_for(delivery.id, delivery.attempts + 1)),
-                chat_number: None,
-                link_expires_at: db.in_s(3_600),
-            };
-        let plan_cap_warning = |_: CapWarning, _: &NotificationSettings, people: &[Recipient]| {
-            let notified = people.iter().filter(|_| self.warns_about_cap);
-            let event_id = EventId::mint(&db.clock);
-            notified
-                .map(|person| NewDelivery {
-                    conversation_id: None,
-                    ..delivery(db, event_id, person, NoticeKind::DailyLimit)
-                })
-                .collect()
-        };
         let request = LeaseRequest {
             chat_numbers: &[],
             sender: self.sender,
-            providers: self.providers,
+            providers: self.providers.to_vec(),
             limit: self.limit,
             urgent_only: self.urgent_only,
             segment_time: self.segment_time,
             flood: FloodRules { texts_max: self.texts_max },
             policy: &DeliveryPolicy { expire_after: self.expire_after, ..DeliveryPolicy::default() },
             now: db.now(),
-            default_country: "US".parse().unwrap(),
-            prepare: &prepare,
-            plan_cap_warning: &plan_cap_warning,
+            default_country: Country::US,
+            composer: Composer {
+                channel: Channel::of(self.sender),
+                sender_kind: SenderKind::TwoWay,
+                call_capability: None,
+                admin_url: "",
+                link_ttl: Duration::from_secs(3_600),
+                chat_url: "",
+                customer_link_ttl: Duration::from_secs(3_600),
+                default_country: Country::US,
+                rng: &Mutex::new(StdRng::from_seed(*random_hash().as_bytes())),
+                clock: &db.clock,
+            },
+            planner: PlannerOptions {
+                sms_provider: if self.sends_cap_warnings { "twilio" } else { "dry_run" },
+                ..planner_options(db)
+            },
         };
         store.lease(&request).await.unwrap()
     }
 }
 
-/// The hash of the link in a delivery's latest text.
-pub fn link_hash(delivery: &Delivery) -> [u8; 32] {
-    link_hash_for(delivery.id, delivery.attempts)
+/// The token of the link in a text or email.
+pub fn link_token(attempt: &LeasedAttempt) -> LinkToken {
+    let mut parts =
+        attempt.body.split(|letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter));
+    parts.find_map(|part| LinkToken::parse(part).ok()).expect("the text should have a link")
 }
 
-fn link_hash_for(id: DeliveryId, attempt: i32) -> [u8; 32] {
-    let mut hash = [0; 32];
-    hash[..16].copy_from_slice(id.as_uuid().as_bytes());
-    hash[16] = u8::try_from(attempt).unwrap();
-    hash
+/// The recipient, followed by the number of chats if the text is a bundle: `To Person 1 of 3`.
+pub fn summary(attempt: &LeasedAttempt) -> String {
+    let to = &attempt.delivery.recipient_name;
+    let before_count = attempt.body.split_once(" chats waiting").map(|(before, _)| before);
+    match before_count.and_then(|before| before.rsplit(' ').next()) {
+        Some(chats) => format!("To {to} of {chats}"),
+        None => format!("To {to}"),
+    }
 }
 
 pub async fn lease_due(db: &Db) -> Vec<LeasedAttempt> {
@@ -191,20 +190,13 @@ async fn attempt_is_committed_before_sending(db: Db) {
     assert_eq!((delivery.state, delivery.attempts), (DeliveryState::Sending, 1));
     assert_eq!(delivery.next_at, Some(db.in_s(30)), "next_at is the lease expiry");
     assert_eq!((attempt.id, attempt.delivery_id, attempt.number), (leased.attempt_id, delivery.id, 1));
-    assert_eq!(
-        (attempt.body.as_str(), leased.body.as_str()),
-        ("To Person 1, without the link", "To Person 1")
-    );
+    let token = link_token(&leased);
+    assert_eq!(attempt.body, leased.body.replace(&token.reveal(), &format!("{}…", token.reference())));
     assert_eq!((attempt.segments, attempt.started_at, attempt.ended_at), (1, db.now(), None));
     assert_eq!((attempt.outcome, attempt.sid, attempt.status, attempt.code), (None, None, None, None));
-    assert_eq!(attempt.reference, delivery.id.to_string());
+    assert_eq!(attempt.reference, token.reference());
 
-    let link = db
-        .store
-        .peek_link(deskbell_domain::team::bearer_token::TokenHash::from_bytes(link_hash(&leased.delivery)))
-        .await
-        .unwrap()
-        .expect("link should exist");
+    let link = db.store.peek_link(token.hash()).await.unwrap().expect("link should exist");
     assert_eq!((link.attempt_id, Some(link.conversation_id)), (leased.attempt_id, delivery.conversation_id));
     assert_eq!((Some(link.recipient_id), link.expires_at), (delivery.recipient_id, db.in_s(3_600)));
     assert_eq!(db.store.delivery_attempts(&[delivery]).await.unwrap().len(), 1);

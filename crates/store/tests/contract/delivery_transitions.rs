@@ -14,7 +14,9 @@ use deskbell_store::{AttemptEnd, DeliveryChange, LeasedAttempt};
 use futures_util::future::join_all;
 
 use crate::delivery_leases::{LeaseOptions, SENDER, in_flight, lease_due, stored_delivery};
-use crate::fixtures::{NEW_CHAT, delivery, plan_deliveries, plan_notices, recipient};
+use crate::fixtures::{
+    NEW_CHAT, delivery, plan_deliveries, plan_notices, plan_two_segment_notices, recipient,
+};
 use crate::test_database::Db;
 
 on_both_databases![
@@ -109,10 +111,9 @@ async fn accepted_outcome_is_recorded(db: Db) {
 }
 
 async fn rate_limited_attempt_refunds_segments_once(db: Db) {
-    plan_notices(&db, &recipient(&db, Owner, 1), NEW_CHAT, 2).await;
-    let request = LeaseOptions { segments: 3, ..LeaseOptions::default() };
-    let attempts = request.lease(&db, &db.store).await.attempts;
-    assert_eq!(db.store.budget(SENDER).await.unwrap().segments, 6);
+    plan_two_segment_notices(&db, &recipient(&db, Owner, 1), 2).await;
+    let attempts = lease_due(&db).await;
+    assert_eq!(db.store.budget(SENDER).await.unwrap().segments, 4);
 
     let limited = || {
         let outcome = SendOutcome::RateLimited { retry_after: Some(Duration::from_secs(5)) };
@@ -126,13 +127,13 @@ async fn rate_limited_attempt_refunds_segments_once(db: Db) {
     );
     twice.0.unwrap();
     twice.1.unwrap();
-    assert_eq!(db.store.budget(SENDER).await.unwrap().segments, 3);
+    assert_eq!(db.store.budget(SENDER).await.unwrap().segments, 2);
     let delivery = stored_delivery(&db, &attempts[0]).await;
     assert_eq!((delivery.state, delivery.next_at), (DeliveryState::Ready, Some(db.in_s(5))));
     assert_eq!(delivery.reason, Some(DeliveryReason::RateLimited));
 
     db.advance_s(5);
-    let [again] = <[_; 1]>::try_from(request.lease(&db, &db.store).await.attempts).unwrap();
+    let [again] = <[_; 1]>::try_from(lease_due(&db).await).unwrap();
     assert_eq!((again.delivery.id, again.delivery.attempts), (delivery.id, 2));
     let (row, delivery) = db.store.attempt(again.attempt_id).await.unwrap().unwrap();
     assert_eq!((row.number, delivery.attempts), (2, 2));

@@ -2,7 +2,6 @@
 
 use deskbell_domain::delivery::{NewDelivery, SendOutcome};
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_domain::{DeadLetterId, EventId};
@@ -11,11 +10,11 @@ use deskbell_store::model::event::{DeadLetter, OutboxEvent};
 use deskbell_store::model::link::OpenLinkOutcome;
 use deskbell_store::{LeasedAttempt, StartConversation};
 
-use crate::delivery_leases::{SENDER, lease_due, link_hash, stored_delivery};
+use crate::delivery_leases::{SENDER, lease_due, link_token, stored_delivery, summary};
 use crate::delivery_transitions::{accepted, send_result};
 use crate::fixtures::{
     NEW_CHAT, append, create_chat, delivery, event, expect_created, plan_deliveries, random_hash, recipient,
-    start,
+    record_events, start,
 };
 use crate::test_database::Db;
 
@@ -55,12 +54,7 @@ async fn pending_events_are_deleted_and_marked_recorded(db: Db) {
     assert_eq!(db.store.event_name(ada_event).await.unwrap(), None);
     assert!(db.store.event_name(ben_event).await.unwrap().is_some());
     // The broker still delivers events that it had already accepted.
-    let recorded = db
-        .store
-        .record_events(NOTIFIER, &[ada_event, ben_event], db.now(), &|_, _, _| Vec::new())
-        .await
-        .unwrap();
-    assert_eq!(recorded.iter().map(|event| event.event_id).collect::<Vec<_>>(), [ben_event]);
+    assert_eq!(record_events(&db, NOTIFIER, &[ada_event, ben_event]).await, [ben_event]);
 }
 
 async fn dead_letters_are_erased_by_chat_id_email_and_phone(db: Db) {
@@ -129,7 +123,7 @@ async fn bundle_retry_covers_remaining_customer(db: Db) {
             db.advance_s(3_600);
             let [again] = <[_; 1]>::try_from(lease_due(&db).await).unwrap();
             assert_eq!(again.delivery.conversation_id, Some(other.conversation_id));
-            assert_eq!(again.body, "To Person 1", "retry mentions only the remaining customer");
+            assert_eq!(summary(&again), "To Person 1", "retry mentions only the remaining customer");
             db.store.apply_delivery_changes(SENDER, &[accepted(&db, again.attempt_id)]).await.unwrap();
         }
         erase(&db, &[&other]).await;
@@ -149,7 +143,7 @@ async fn sent_bundle_is_reassigned_and_its_body_cleared(db: Db) {
         assert_eq!((&*attempt.body, delivery.conversation_id), ("", Some(remaining.conversation_id)));
         assert_eq!(lease_due(&db).await, [], "erasing sends no texts");
 
-        let token = TokenHash::from_bytes(link_hash(&text.delivery));
+        let token = link_token(&text).hash();
         let browser = random_hash();
         let used =
             db.store.open_link(token, browser, db.now(), &|_, _| db.audit_entry("link.open")).await.unwrap();

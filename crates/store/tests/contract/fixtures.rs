@@ -4,15 +4,17 @@ use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::delivery::{DeliveryRecipient, NewDelivery};
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notices::planner::PlannerOptions;
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::{Recipient, RecipientRole};
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{ClientMessageId, Clock, ConversationId, DeliveryId, EventId, MessageId, UserId};
-use deskbell_events::NewEvent;
 use deskbell_events::v1::{ChatEvent, Event};
+use deskbell_events::{DecodedEvent, NewEvent};
 use deskbell_store::model::conversation::{Message, NewReply};
+use deskbell_store::model::delivery_lease::EventBatch;
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::model::user::User;
 use deskbell_store::{AppendMessage, IngestError, IngestedMessage, StartConversation, Visitor};
@@ -164,9 +166,10 @@ pub fn delivery(db: &Db, event_id: EventId, to: &Recipient, kind: NoticeKind) ->
         }),
         provider: "twilio",
         kind,
+        // Short enough for one segment. Copies of one message would count as spam.
         facts: NoticeFacts {
-            business_name: "Bücher & Söhne".to_owned(),
-            ..NoticeFacts::first_message(Some("Ann \"Bee\""), &format!("Where is my order {event_id}? 📦"))
+            business_name: "Bücher".to_owned(),
+            ..NoticeFacts::first_message(Some("Ann"), &format!("Order {}", &event_id.to_string()[24..]))
         },
         suppressed: None,
         due_at: db.now(),
@@ -184,9 +187,20 @@ pub async fn plan_deliveries(db: &Db, rows: Vec<NewDelivery>) {
         db.store.add_recipient(&person, &db.audit_entry("recipient.add")).await.unwrap();
     }
     let event_id = rows.first().expect("rows should not be empty").event_id;
-    let recorded =
-        db.store.record_events("notifier", &[event_id], db.now(), &|_, _, _| rows.clone()).await.unwrap();
-    assert_eq!(recorded.len(), 1);
+    assert_eq!(record_events(db, "notifier", &[event_id]).await, [event_id]);
+    db.store.enqueue_planned(&rows, db.now()).await.unwrap();
+}
+
+pub fn planner_options(db: &Db) -> PlannerOptions<'_> {
+    PlannerOptions { sms_provider: "twilio", has_email: false, bundles_backlog: false, clock: &db.clock }
+}
+
+/// Records events that notify no one, and returns those that were new.
+pub async fn record_events(db: &Db, consumer: &str, ids: &[EventId]) -> Vec<EventId> {
+    let event = |&event_id| DecodedEvent { event_id, occurred_at: None, notification: None };
+    let events: Vec<_> = ids.iter().map(event).collect();
+    let batch = EventBatch { consumer, events: &events, now: db.now(), planner: planner_options(db) };
+    db.store.record_events(&batch).await.unwrap().into_iter().map(|event| event.event_id).collect()
 }
 
 /// Each notice has its own event.
@@ -194,6 +208,14 @@ pub async fn plan_notices(db: &Db, to: &Recipient, kind: NoticeKind, count: usiz
     for _ in 0..count {
         let event_id = EventId::mint(&db.clock);
         plan_deliveries(db, vec![delivery(db, event_id, to, kind)]).await;
+    }
+}
+
+pub async fn plan_two_segment_notices(db: &Db, to: &Recipient, count: usize) {
+    for _ in 0..count {
+        let mut notice = delivery(db, EventId::mint(&db.clock), to, NEW_CHAT);
+        notice.facts.preview = "My sink drips. ".repeat(10);
+        plan_deliveries(db, vec![notice]).await;
     }
 }
 

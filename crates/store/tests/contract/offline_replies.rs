@@ -26,7 +26,7 @@ use deskbell_store::model::staff_text::InboundSms;
 use deskbell_store::{LeasedAttempt, StartConversation, Store};
 use deskbell_testkit::postgres_roles::{ROLES, apply_roles};
 
-use crate::delivery_leases::{LeaseOptions, SENDER, link_hash};
+use crate::delivery_leases::{LeaseOptions, SENDER, link_token};
 use crate::delivery_transitions::rejected;
 use crate::fixtures::{NEW_CHAT, create_chat, plan_notices, random_hash, recipient, reply};
 use crate::roles::store_as;
@@ -356,7 +356,7 @@ async fn undelivered_chat_needs_reply_until_handled(db: Db) {
 async fn customer_link_works_until_reported_as_wrong_number(db: Db) {
     let services = Services::new(db).await;
     let id = services.replied_chat(BORIS).await.conversation_id;
-    let link = TokenHash::from_bytes(link_hash(&services.lease_texts().await[0].delivery));
+    let link = link_token(&services.lease_texts().await[0]).hash();
     let key = random_hash();
     let now = services.db.now();
     let another = services.replied_chat(BORIS).await.conversation_id;
@@ -477,7 +477,7 @@ async fn emails_stop_when_unsubscribed_or_disabled(db: Db) {
     let sent = services.lease_emails().await;
     assert_eq!(previews(&sent), [("boris@example.com", "At ten")]);
     let again = replied_chat("boris@example.com").await;
-    let link = TokenHash::from_bytes(link_hash(&sent[0].delivery));
+    let link = link_token(&sent[0]).hash();
     services.chat.decline_customer_link(link, OptOutReason::WrongNumber, services.db.now()).await.unwrap();
     assert_eq!(services.lease_emails().await, []);
     assert_eq!(services.undelivered_reason(mistyped).await, Some(DeliveryReason::WrongAddress));

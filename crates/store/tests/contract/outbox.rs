@@ -7,7 +7,7 @@ use deskbell_domain::EventId;
 use deskbell_store::model::event::OutboxEvent;
 use futures_util::future::join_all;
 
-use crate::fixtures::event;
+use crate::fixtures::{event, record_events};
 use crate::test_database::Db;
 
 on_both_databases![
@@ -94,7 +94,7 @@ async fn unconsumed_events_are_republished(db: Db) {
     let lost = events[1].id;
     let unpublished = events[2].id;
     db.store.mark_published(&[recorded, lost], db.now()).await.unwrap();
-    db.store.record_events("notifier", &[recorded], db.now(), &|_, _, _| Vec::new()).await.unwrap();
+    record_events(&db, "notifier", &[recorded]).await;
     assert_eq!(lease_all(&db).await, HashSet::from([unpublished]));
 
     let republish = async || db.store.republish_unrecorded(Duration::from_secs(10), db.now()).await.unwrap();
@@ -122,10 +122,7 @@ async fn only_consumed_events_are_purged(db: Db) {
     let lost = events[1].id;
     let unpublished = events[2].id;
     db.store.mark_published(&[recorded, lost], db.now()).await.unwrap();
-    db.store
-        .record_events("notifier", &[recorded, unpublished], db.now(), &|_, _, _| Vec::new())
-        .await
-        .unwrap();
+    record_events(&db, "notifier", &[recorded, unpublished]).await;
     db.advance_s(10);
     let long_ago = db.now().minus(Duration::from_secs(60));
     assert_eq!(db.store.purge_events(long_ago, long_ago).await.unwrap(), 0);
@@ -135,8 +132,6 @@ async fn only_consumed_events_are_purged(db: Db) {
     assert_eq!(db.count("outbox").await, 2);
     assert_eq!(db.count("inbox").await, 1);
     let all_ids = [recorded, lost, unpublished];
-    let newly_recorded =
-        db.store.record_events("notifier", &all_ids, db.now(), &|_, _, _| Vec::new()).await.unwrap();
-    let newly_recorded: Vec<_> = newly_recorded.into_iter().map(|event| event.event_id).collect();
+    let newly_recorded = record_events(&db, "notifier", &all_ids).await;
     assert_eq!(newly_recorded, [recorded, lost], "a purged event counts as new");
 }

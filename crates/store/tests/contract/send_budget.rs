@@ -11,8 +11,8 @@ use deskbell_store::LeasedBatch;
 use deskbell_store::model::delivery::DeliveryFilter;
 use futures_util::future::join_all;
 
-use crate::delivery_leases::{LeaseOptions, SENDER, lease_due};
-use crate::fixtures::{NEW_CHAT, URGENT_CHAT, plan_notices, recipient};
+use crate::delivery_leases::{LeaseOptions, SENDER, lease_due, summary};
+use crate::fixtures::{NEW_CHAT, URGENT_CHAT, plan_notices, plan_two_segment_notices, recipient};
 use crate::test_database::Db;
 
 on_both_databases![
@@ -40,9 +40,8 @@ async fn update_cap(db: &Db, daily_cap_segments: u32) {
 async fn only_one_concurrent_lease_gets_last_segment(db: Db) {
     set_cap(&db, 20).await;
     let owner = recipient(&db, Owner, 1);
-    plan_notices(&db, &owner, NEW_CHAT, 1).await;
-    let most = LeaseOptions { segments: 14, ..LeaseOptions::default() }.lease(&db, &db.store).await;
-    assert_eq!(most.attempts.len(), 1);
+    plan_notices(&db, &owner, NEW_CHAT, 14).await;
+    assert_eq!(lease_due(&db).await.len(), 14);
     plan_notices(&db, &owner, NEW_CHAT, 100).await;
 
     let other = db.open_second_store();
@@ -60,8 +59,8 @@ async fn only_one_concurrent_lease_gets_last_segment(db: Db) {
 
 async fn sender_is_limited_to_one_message_at_a_time(db: Db) {
     let second = Duration::from_secs(1);
-    plan_notices(&db, &recipient(&db, Owner, 1), NEW_CHAT, 20).await;
-    let request = LeaseOptions { segments: 2, segment_time: second, ..LeaseOptions::default() };
+    plan_two_segment_notices(&db, &recipient(&db, Owner, 1), 20).await;
+    let request = LeaseOptions { segment_time: second, ..LeaseOptions::default() };
     let leases = join_all((0..10).map(|_| request.lease(&db, &db.store))).await;
     assert_eq!(leases.iter().map(|lease| lease.attempts.len()).sum::<usize>(), 1);
     for lease in &leases {
@@ -85,7 +84,9 @@ async fn cap_defers_notices_and_reserves_urgent_budget(db: Db) {
     let lease = LeaseOptions::default().lease(&db, &db.store).await;
     assert_eq!((lease.attempts.len(), lease.deferred, lease.wait_until), (15, 1, None));
     let ready = DeliveryFilter { states: vec![DeliveryState::Ready], ..Default::default() };
-    let [delivery] = <[_; 1]>::try_from(db.store.deliveries(&ready, 10).await.unwrap()).unwrap();
+    let mut ready = db.store.deliveries(&ready, 10).await.unwrap();
+    ready.retain(|delivery| delivery.kind == NEW_CHAT);
+    let [delivery] = <[_; 1]>::try_from(ready).unwrap();
     assert_eq!(delivery.reason, Some(DeliveryReason::DailyCap));
     assert_eq!(db.store.notice_health(db.now()).await.unwrap().over_cap, 1);
 
@@ -97,7 +98,7 @@ async fn cap_defers_notices_and_reserves_urgent_budget(db: Db) {
     plan_notices(&db, &owner, URGENT_CHAT, 1).await;
     assert_eq!(lease_due(&db).await, []);
     db.advance_s(1);
-    let bodies: Vec<String> = lease_due(&db).await.into_iter().map(|attempt| attempt.body).collect();
+    let bodies: Vec<String> = lease_due(&db).await.iter().map(summary).collect();
     assert_eq!(bodies, ["To Person 1 of 4"]);
     assert_eq!(db.store.budget(SENDER).await.unwrap().segments, 17, "the rest of the reserve is untouched");
 }
@@ -111,7 +112,7 @@ async fn capped_notices_are_bundled_next_day(db: Db) {
     db.clock.set(midnight.minus(Duration::from_secs(1)));
     assert_eq!(lease_due(&db).await, []);
     db.advance_s(601);
-    let bodies: Vec<String> = lease_due(&db).await.into_iter().map(|attempt| attempt.body).collect();
+    let bodies: Vec<String> = lease_due(&db).await.iter().map(summary).collect();
     assert_eq!(bodies, ["To Person 1 of 3"]);
 }
 
@@ -124,7 +125,7 @@ async fn raising_cap_releases_deferred_notices(db: Db) {
     update_cap(&db, 100).await;
     db.advance_s(1);
     assert_eq!(db.store.reschedule(db.now()).await.unwrap(), 2);
-    let bodies: Vec<String> = lease_due(&db).await.into_iter().map(|attempt| attempt.body).collect();
+    let bodies: Vec<String> = lease_due(&db).await.iter().map(summary).collect();
     assert_eq!(bodies, ["To Person 1 of 2"]);
 }
 
@@ -151,7 +152,7 @@ async fn zero_cap_defers_notices_and_shows_in_health(db: Db) {
 
 async fn owner_is_notified_once_when_cap_is_reached(db: Db) {
     set_cap(&db, 20).await;
-    let request = LeaseOptions { warns_about_cap: true, ..LeaseOptions::default() };
+    let request = LeaseOptions { sends_cap_warnings: true, ..LeaseOptions::default() };
     let warning_count = async || db.count("deliveries WHERE kind = 'daily_limit'").await;
     let owner = recipient(&db, Owner, 1);
     plan_notices(&db, &owner, NEW_CHAT, 15).await;

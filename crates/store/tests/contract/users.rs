@@ -2,17 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
-use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::UserId;
+use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::team::recipient::RecipientRole::{Manager, Owner};
 use deskbell_domain::team::recipient::{DisabledReason, Recipient};
-use deskbell_domain::{EventId, UserId};
 use deskbell_store::RecipientEditOutcome;
 use deskbell_store::model::inbound_sms::SmsKeyword;
 use deskbell_store::model::user::{Session, User};
 use futures_util::future::join_all;
 
-use crate::fixtures::{delivery, random_hash, recipient, user};
+use crate::fixtures::{planner_options, random_hash, recipient, user};
 use crate::inbound_sms::receive_keyword;
 use crate::test_database::Db;
 
@@ -121,11 +120,7 @@ async fn unreachable_recipient_is_reported_once_per_opt_out(db: Db) {
     for person in [&owner, &manager] {
         db.store.add_recipient(person, &db.audit_entry("recipient.add")).await.unwrap();
     }
-    let plan = |unreachable: &Recipient, _: &NotificationSettings, recipients: &[Recipient]| {
-        assert_eq!((unreachable.id, recipients.len()), (manager.id, 2));
-        vec![delivery(&db, EventId::mint(&db.clock), &owner, NoticeKind::RecipientUnreachable)]
-    };
-    let notify = async || db.store.plan_unreachable_notices(db.now(), &plan).await.unwrap();
+    let notify = async || db.store.plan_unreachable_notices(planner_options(&db)).await.unwrap();
     assert_eq!(notify().await, 0);
     for [stop, start] in [["SM1", "SM2"], ["SM3", "SM4"]] {
         receive_keyword(&db, &db.store, &manager, stop, SmsKeyword::Stop).await;

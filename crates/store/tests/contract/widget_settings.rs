@@ -12,7 +12,7 @@ use futures_util::future::join_all;
 
 use crate::delivery_leases::{LeaseOptions, SENDER};
 use crate::delivery_transitions::{accepted, send_result};
-use crate::fixtures::{NEW_CHAT, URGENT_CHAT, event, plan_notices, recipient};
+use crate::fixtures::{NEW_CHAT, URGENT_CHAT, event, plan_notices, plan_two_segment_notices, recipient};
 use crate::test_database::Db;
 
 on_both_databases![
@@ -143,12 +143,12 @@ async fn reordering_requires_each_recipient_exactly_once(db: Db) {
 
 async fn daily_usage_counts_sent_and_possibly_sent_segments(db: Db) {
     let owner = recipient(&db, Owner, 1);
-    let request = LeaseOptions { segments: 2, ..LeaseOptions::default() };
-    plan_notices(&db, &owner, NEW_CHAT, 1).await;
+    let request = LeaseOptions::default();
+    plan_two_segment_notices(&db, &owner, 1).await;
     let yesterday = request.lease(&db, &db.store).await.attempts.remove(0);
     db.store.apply_delivery_changes(SENDER, &[accepted(&db, yesterday.attempt_id)]).await.unwrap();
     db.advance_s(86_400);
-    plan_notices(&db, &owner, NEW_CHAT, 3).await;
+    plan_two_segment_notices(&db, &owner, 3).await;
     let today = request.lease(&db, &db.store).await.attempts;
     assert_eq!(today.len(), 3);
     // One is ambiguous, one was not sent, and one is in flight.

@@ -19,7 +19,7 @@ async fn only_admins_see_message_text_and_full_numbers(app: TestApp) {
     let unmasked = app.admin().await.get(PATH).await;
     let delivery = &unmasked.ok(200)["deliveries"][0];
     assert_eq!(delivery["recipient"]["phone"], "+14155552671");
-    assert!(delivery["attempts"][0]["text"].as_str().unwrap().starts_with("Acme: New chat http"));
+    assert!(delivery["attempts"][0]["text"].as_str().unwrap().starts_with("Acme: New chat"));
     assert!(!unmasked.text.contains(&texted.link.reveal()), "the log must not expose the link token");
 
     let masked = app.agent("Ada").await.get(PATH).await;

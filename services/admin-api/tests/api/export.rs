@@ -13,6 +13,7 @@ use uuid::Uuid;
 
 use crate::access::add_recipient;
 use crate::fake_notifier;
+use crate::fake_notifier::planner_options;
 use crate::harness::TestApp;
 
 const FULL_EXPORT_PATH: &str = "/api/v1/export/everything";
@@ -125,13 +126,8 @@ async fn import_is_complete_idempotent_and_sends_no_notices(new: TestApp) {
     };
     assert_eq!(preserved_lines(&admin.get(FULL_EXPORT_PATH).await.text), preserved_lines(&file));
     assert_eq!(admin.get("/api/v1/reports").await.ok(200)["chats"], 0);
-    let notified = new
-        .store
-        .plan_unreachable_notices(new.clock.now(), &|_, _, _| {
-            panic!("an imported opt-out must not trigger a notice")
-        })
-        .await;
-    assert_eq!(notified.unwrap(), 0);
+    let notified = new.store.plan_unreachable_notices(planner_options(&new)).await.unwrap();
+    assert_eq!(notified, 0, "an imported opt-out must not trigger a notice");
     let later = done.oldest.unwrap().plus(Duration::from_secs(3_600));
     let checked = new.store.check_waits(later, later, 9, Country::US, &*new.clock).await.unwrap();
     assert_eq!(checked.chats, 0, "an imported chat must not trigger a reminder");

@@ -4,18 +4,25 @@ use std::sync::Mutex;
 use std::time::Duration;
 
 use deskbell_domain::delivery::{
-    AttemptEvent, AttemptOutcome, Delivery, DeliveryPolicy, DeliveryState, Jitter, Lookup, NewAttempt,
-    NewDelivery, ProviderStatus, SendOutcome, StatusReport,
+    AttemptEvent, AttemptOutcome, Channel, DeliveryPolicy, DeliveryState, Jitter, Lookup, NewDelivery,
+    ProviderStatus, SendOutcome, StatusReport,
 };
-use deskbell_domain::notices::bundling::{BundleSummary, FloodRules};
+use deskbell_domain::notices::bundling::FloodRules;
+use deskbell_domain::notices::composer::Composer;
 use deskbell_domain::notices::dispatch::LeaseRequest;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notices::planner::PlannerOptions;
 use deskbell_domain::notices::template_facts::NoticeFacts;
-use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::offline_replies::SenderKind;
+use deskbell_domain::phone::Country;
 use deskbell_domain::team::bearer_token::LinkToken;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{AttemptId, Clock as _, ConversationId, EventId};
-use deskbell_store::{AttemptEnd, DeliveryChange};
+use deskbell_events::DecodedEvent;
+use deskbell_store::model::delivery_lease::{EventBatch, NOTIFIER};
+use deskbell_store::{AttemptEnd, DeliveryChange, LeasedAttempt};
+use rand::SeedableRng as _;
+use rand::rngs::StdRng;
 
 use crate::harness::TestApp;
 
@@ -77,59 +84,61 @@ async fn plan(
     delay: Duration,
 ) {
     let now = app.clock.now();
-    let plan = |event_id: EventId, _: &_, recipients: &[Recipient]| {
-        let business_name = "Acme".to_owned();
-        let preview = "Hello".to_owned();
-        let facts = NoticeFacts { business_name, preview, ..NoticeFacts::default() };
-        let to = |recipient: &Recipient| NewDelivery {
-            event_id,
-            conversation_id: chat,
-            recipient: Some(recipient.into()),
-            due_at: now.plus(delay),
-            ..NewDelivery::new("twilio", kind, facts.clone(), &*app.clock)
-        };
-        recipients.iter().map(to).collect()
+    let business_name = "Acme".to_owned();
+    let preview = "Hello".to_owned();
+    let facts = NoticeFacts { business_name, preview, ..NoticeFacts::default() };
+    let to = |recipient: &Recipient| NewDelivery {
+        event_id: event,
+        conversation_id: chat,
+        recipient: Some(recipient.into()),
+        due_at: now.plus(delay),
+        ..NewDelivery::new("twilio", kind, facts.clone(), &*app.clock)
     };
-    app.store.record_events("sms-notifier", &[event], now, &plan).await.unwrap();
+    let planned: Vec<_> = app.store.recipients().await.unwrap().iter().map(to).collect();
+
+    let events = &[DecodedEvent { event_id: event, occurred_at: None, notification: None }];
+    let batch = EventBatch { consumer: NOTIFIER, events, now, planner: planner_options(app) };
+    app.store.record_events(&batch).await.unwrap();
+    app.store.enqueue_planned(&planned, now).await.unwrap();
+}
+
+pub(crate) fn planner_options(app: &TestApp) -> PlannerOptions<'_> {
+    PlannerOptions { sms_provider: "twilio", has_email: false, bundles_backlog: false, clock: &*app.clock }
 }
 
 async fn send_due(app: &TestApp) -> Vec<SentNotice> {
-    let now = app.clock.now();
-    let sent = Mutex::new(Vec::new());
-    let prepare = |delivery: &Delivery, _: Option<&BundleSummary>, _: &NotificationSettings| {
-        let id = AttemptId::mint(&*app.clock);
-        let link = LinkToken::generate(&mut rand::rng());
-        let body = format!("Acme: New chat http://panel.example/r/{}", link.reveal());
-        let attempt = NewAttempt {
-            id,
-            stored_body: link.redact(&body),
-            body,
-            reference: link.reference(),
-            segments: 1,
-            link_hash: Some(*link.hash().as_bytes()),
-            chat_number: None,
-            link_expires_at: now.plus(LINK_TTL),
-        };
-        let recipient_name = delivery.recipient_name.clone();
-        sent.lock().unwrap().push(SentNotice { recipient_name, attempt_id: id, link });
-        attempt
-    };
     let request = LeaseRequest {
         chat_numbers: &[],
         sender: SENDER,
-        providers: &["twilio"],
+        providers: vec!["twilio"],
         limit: 100,
         urgent_only: false,
         segment_time: Duration::ZERO,
         flood: FloodRules { texts_max: 0 },
         policy: &DeliveryPolicy::default(),
-        now,
-        default_country: "US".parse().unwrap(),
-        prepare: &prepare,
-        plan_cap_warning: &|_, _, _| Vec::new(),
+        now: app.clock.now(),
+        default_country: Country::US,
+        composer: Composer {
+            channel: Channel::Sms,
+            sender_kind: SenderKind::TwoWay,
+            call_capability: None,
+            admin_url: "http://panel.example",
+            link_ttl: LINK_TTL,
+            chat_url: "http://chat.example",
+            customer_link_ttl: LINK_TTL,
+            default_country: Country::US,
+            rng: &Mutex::new(StdRng::from_rng(&mut rand::rng())),
+            clock: &*app.clock,
+        },
+        planner: planner_options(app),
     };
-    app.store.lease(&request).await.unwrap();
-    sent.into_inner().unwrap()
+
+    let sent = |attempt: LeasedAttempt| {
+        let mut parts = attempt.body.split(['/', '=', ' ', '\n']);
+        let link = parts.find_map(|part| LinkToken::parse(part).ok()).expect("the text should have a link");
+        SentNotice { recipient_name: attempt.delivery.recipient_name, attempt_id: attempt.attempt_id, link }
+    };
+    app.store.lease(&request).await.unwrap().attempts.into_iter().map(sent).collect()
 }
 
 /// Simulates the provider accepting the text.

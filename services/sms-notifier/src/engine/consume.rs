@@ -1,23 +1,18 @@
 //! Turns events into deliveries, in the transaction that records them as consumed.
 
-use std::collections::HashMap;
 use std::sync::Once;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::Ordering;
 
-use deskbell_domain::delivery::Channel;
-use deskbell_domain::notices::planner::{Notification, Planner};
-use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::team::recipient::Recipient;
-use deskbell_domain::{DeadLetterId, EventId, Timestamp};
+use deskbell_domain::DeadLetterId;
+use deskbell_domain::notices::planner::PlannerOptions;
 use deskbell_events::{DecodedEvent, InvalidEvent, decode_event};
 use deskbell_live::hint::NoticeHint;
-use deskbell_store::model::delivery_lease::{NOTIFIER, PlanEvent};
+use deskbell_store::model::delivery_lease::{EventBatch, NOTIFIER, RecordedEvent};
 use deskbell_store::model::event::DeadLetter;
 use deskbell_store::{LeasedAttempt, LeasedBatch};
 
 use super::hints::hint_for_leased;
-use super::lease::{self, lease_request};
-use super::{Engine, StepError};
+use super::{Engine, StepError, lease};
 use crate::fault_injection::FaultPoint;
 
 /// An undecoded broker message.
@@ -86,60 +81,48 @@ impl Engine {
             return Ok(ConsumedBatch::default());
         }
 
-        let now = self.clock().now();
-        let ids: Vec<EventId> = events.iter().map(|event| event.event_id).collect();
-        let notifications: HashMap<EventId, (&Notification, Timestamp)> = events
-            .iter()
-            .filter_map(|event| {
-                Some((event.event_id, (event.notification.as_ref()?, event.occurred_at.unwrap_or(now))))
-            })
-            .collect();
-
-        let provider = self.planning_provider().await?;
-        let has_push_or_call = AtomicBool::new(false);
-        let plan: &PlanEvent<'_> = &|event_id, settings, recipients| {
-            let Some((notification, occurred_at)) = notifications.get(&event_id) else { return Vec::new() };
-            let planner = Planner { now, ..self.planner(provider, settings, recipients) };
-            let planned = planner.event(event_id, notification, *occurred_at);
-            if planned.iter().any(|delivery| delivery.recipient.is_none()) {
-                tracing::warn!(
-                    "no one to text about this chat; add a phone number under Mobile Notifications > \
-                     Recipients"
-                );
-            }
-
-            let plans_push_or_call = planned
-                .iter()
-                .any(|delivery| matches!(Channel::of(delivery.provider), Channel::Push | Channel::Voice));
-            has_push_or_call.fetch_or(plans_push_or_call, Ordering::Relaxed);
-            planned
+        let batch = EventBatch {
+            consumer: NOTIFIER,
+            events,
+            now: self.clock().now(),
+            planner: self.planner_options(self.planning_provider().await?),
         };
-
-        let (recorded, lease) = if slots == 0 || notifications.is_empty() {
-            (self.store.record_events(NOTIFIER, &ids, now, plan).await?, LeasedBatch::default())
+        let notifies_anyone = events.iter().any(|event| event.notification.is_some());
+        let (recorded, lease) = if slots > 0 && notifies_anyone {
+            self.store.record_and_lease(&batch, &self.lease_request(slots, false)).await?
         } else {
-            let request = lease_request!(self, slots, false);
-            self.store.record_and_lease(NOTIFIER, &ids, plan, &request).await?
+            (self.store.record_events(&batch).await?, LeasedBatch::default())
         };
-        if has_push_or_call.load(Ordering::Relaxed) {
+
+        self.report(&recorded, &lease);
+
+        let planned: usize = recorded.iter().map(|event| event.deliveries).sum();
+        let is_from_batch =
+            |leased: &&LeasedAttempt| events.iter().any(|event| event.event_id == leased.delivery.event_id);
+        let started = lease.attempts.iter().filter(is_from_batch).count();
+        Ok(ConsumedBatch { has_unleased: started < planned, attempts: lease.attempts })
+    }
+
+    /// Tells the other channels, the admin panels, and the operator what was committed.
+    fn report(&self, recorded: &[RecordedEvent], lease: &LeasedBatch) {
+        if recorded.iter().any(|event| event.has_push_or_call) {
             self.push_or_call_planned.notify_waiters();
         }
 
-        let planned_hints = recorded.iter().filter(|event| event.deliveries > 0).map(|event| {
-            let conversation_id =
-                notifications.get(&event.event_id).and_then(|(notification, _)| notification.conversation_id);
-            NoticeHint { conversation_id, event_id: event.event_id }
-        });
+        let planned_hints = recorded
+            .iter()
+            .filter(|event| event.deliveries > 0)
+            .map(|event| NoticeHint { conversation_id: event.conversation_id, event_id: event.event_id });
         self.send_hints(planned_hints.chain(lease.attempts.iter().map(hint_for_leased)));
 
-        lease::log_unsent(&lease);
-        let fresh = u64::try_from(recorded.len()).unwrap_or(u64::MAX);
-        metrics::counter!("events_recorded_total").increment(fresh);
-
-        let planned: usize = recorded.iter().map(|event| event.deliveries).sum();
-        let is_from_batch = |leased: &&LeasedAttempt| notifications.contains_key(&leased.delivery.event_id);
-        let started = lease.attempts.iter().filter(is_from_batch).count();
-        Ok(ConsumedBatch { has_unleased: started < planned, attempts: lease.attempts })
+        for _ in recorded.iter().filter(|event| event.has_no_recipient) {
+            tracing::warn!(
+                "no one to text about this chat; add a phone number under Mobile Notifications > Recipients"
+            );
+        }
+        lease::log_unsent(lease);
+        metrics::counter!("events_recorded_total")
+            .increment(u64::try_from(recorded.len()).unwrap_or(u64::MAX));
     }
 
     /// The provider to plan deliveries for: this notifier's, unless it cannot send and others can.
@@ -159,15 +142,12 @@ impl Engine {
         }
     }
 
-    pub(super) fn planner<'a>(
-        &'a self,
-        sms_provider: &'static str,
-        settings: &'a NotificationSettings,
-        recipients: &'a [Recipient],
-    ) -> Planner<'a> {
-        let clock = self.clock();
-        let has_email = self.is_email_enabled.load(Ordering::Relaxed);
-        let bundles_backlog = self.options.flood.texts_max > 0;
-        Planner { settings, recipients, sms_provider, has_email, bundles_backlog, clock, now: clock.now() }
+    pub(super) fn planner_options(&self, sms_provider: &'static str) -> PlannerOptions<'_> {
+        PlannerOptions {
+            sms_provider,
+            has_email: self.is_email_enabled.load(Ordering::Relaxed),
+            bundles_backlog: self.options.flood.texts_max > 0,
+            clock: self.clock(),
+        }
     }
 }

@@ -1,10 +1,20 @@
+use std::sync::Mutex;
+
+use rand::SeedableRng as _;
+use rand::rngs::StdRng;
+
 use super::*;
-use crate::delivery::{DeliveryState, TWILIO};
-use crate::ids::{AttemptId, ConversationId, EventId};
+use crate::delivery::{DeliveryPolicy, DeliveryState, NewDelivery, TWILIO};
+use crate::ids::{ConversationId, EventId};
+use crate::notices::bundling::FloodRules;
+use crate::notices::composer::Composer;
 use crate::notices::kind::{NoticeKind, NoticeType};
+use crate::notices::planner::PlannerOptions;
 use crate::notices::policy::Occasion;
 use crate::notices::recipients::tests::{NOW, recipient};
 use crate::notices::template_facts::NoticeFacts;
+use crate::offline_replies::SenderKind;
+use crate::phone::Country;
 use crate::team::recipient::RecipientRole;
 use crate::time::{Clock, ManualClock};
 
@@ -67,10 +77,11 @@ impl Fixture {
     /// Returns the number of notices in each text and the outcomes of the unsent notices.
     fn dispatch(mut self) -> (Vec<usize>, Vec<(UnsentOutcome, Option<DeliveryReason>)>) {
         let flood = FloodRules { texts_max: self.texts_max };
+        let clock = &ManualClock::new(NOW);
         let request = LeaseRequest {
             sender: "+15005550006",
             chat_numbers: &[],
-            providers: &[TWILIO],
+            providers: vec![TWILIO],
             limit: self.limit,
             urgent_only: false,
             segment_time: self.segment_time,
@@ -78,26 +89,34 @@ impl Fixture {
             policy: &DeliveryPolicy::default(),
             now: NOW,
             default_country: Country::US,
-            prepare: &|_, _, _| NewAttempt {
-                id: AttemptId::mint(&ManualClock::new(NOW)),
-                body: String::new(),
-                stored_body: String::new(),
-                reference: String::new(),
-                segments: 1,
-                link_hash: None,
-                link_expires_at: NOW,
-                chat_number: None,
+            composer: Composer {
+                channel: Channel::Sms,
+                sender_kind: SenderKind::TwoWay,
+                call_capability: None,
+                admin_url: "",
+                link_ttl: HOUR,
+                chat_url: "",
+                customer_link_ttl: HOUR,
+                default_country: Country::US,
+                rng: &Mutex::new(StdRng::seed_from_u64(0)),
+                clock,
             },
-            plan_cap_warning: &|_, _, _| Vec::new(),
+            planner: PlannerOptions { sms_provider: TWILIO, has_email: false, bundles_backlog: false, clock },
         };
         self.conversations.urgent_history = UrgentHistory::new(self.earlier_urgent);
-        let new = self.due.iter().map(|delivery| delivery.id).collect();
         let count = self.due.len();
-        let later = merge_due(&mut Vec::new(), self.due.clone(), &request);
+        let later = Candidates::new(Vec::new(), &self.due, &request).later;
         assert_eq!(later.len(), count.saturating_sub(self.limit), "selection respects the limit");
-        let mut dispatch = Dispatch::new(&request, &self.business, self.budget, &new, &self.unfinished);
-        dispatch.dispatch_to_staff(self.due, &self.conversations, RecentTexts::new(flood, &[], &[]));
-        assert_eq!(dispatch.decided().count(), count, "every new notice must be saved");
+        let batch = DueBatch {
+            unsaved: self.due.iter().map(|delivery| delivery.id).collect(),
+            to_staff: self.due,
+            chats: self.conversations,
+            recent_texts: RecentTexts::new(flood, &[], &[]),
+            to_customers: None,
+            unfinished: self.unfinished,
+        };
+        let dispatch = decide(&request, &self.business, self.budget, batch);
+        assert_eq!(dispatch.to_insert().count(), count, "every new notice must be saved");
         assert!(dispatch.granted.iter().all(|(text, _)| text.delivery.state == DeliveryState::Sending));
         (
             dispatch.granted.iter().map(|(text, _)| text.deliveries().count()).collect(),

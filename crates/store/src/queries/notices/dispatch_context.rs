@@ -60,7 +60,7 @@ pub(crate) async fn add_bundle_members(
         .filter(deliveries::state.eq(DeliveryState::Ready).and(is_due))
         .filter(unindexed(deliveries::recipient_id.eq_any(people)))
         .filter(deliveries::id.ne_all(candidate_ids.clone()))
-        .filter(deliveries::provider.eq_any(request.providers))
+        .filter(deliveries::provider.eq_any(&request.providers))
         .filter(has_known_kind())
         .limit(BUNDLED_MAX)
         .select(deliveries::id)
@@ -285,7 +285,7 @@ pub(crate) async fn recent_texts(
     due: &[Delivery],
     request: &LeaseRequest<'_>,
 ) -> QueryResult<RecentTexts> {
-    let LeaseRequest { flood, providers, now, .. } = *request;
+    let LeaseRequest { flood, ref providers, now, .. } = *request;
     let rate_limited = due.iter().filter(|delivery| delivery.kind.rules().lane.is_some());
     let people: BTreeSet<_> = rate_limited.filter_map(|delivery| delivery.recipient_id).collect();
     let people = Vec::from_iter(people);

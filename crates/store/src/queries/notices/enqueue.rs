@@ -33,6 +33,14 @@ pub(crate) async fn enqueue(conn: &mut Conn, planned: Vec<NewDelivery>, now: Tim
     insert_deliveries(conn, &deliveries).await
 }
 
+pub(crate) async fn enqueue_planned(
+    conn: &mut Conn,
+    planned: &[NewDelivery],
+    now: Timestamp,
+) -> QueryResult<()> {
+    enqueue(conn, planned.to_vec(), now).await
+}
+
 pub(crate) async fn insert_deliveries<'a>(
     conn: &mut impl PipelinedConn,
     planned: impl IntoIterator<Item = &'a Delivery>,

@@ -33,7 +33,7 @@ pub(crate) async fn notices(
         .filter(deliveries::state.eq(DeliveryState::Ready))
         .filter(deliveries::next_at.le(request.now))
         .filter(deliveries::priority.lt(priority_limit))
-        .filter(deliveries::provider.eq_any(request.providers))
+        .filter(deliveries::provider.eq_any(&request.providers))
         .filter(has_known_kind())
         .order((deliveries::priority, deliveries::next_at))
         .limit(i64::try_from(request.limit).unwrap_or(i64::MAX))

@@ -2,9 +2,10 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::DRY_RUN;
+use deskbell_domain::notices::planner::PlannerOptions;
 use deskbell_domain::notices::staff_reachability::{ChannelStatus, NotificationBlocker};
 use deskbell_domain::offline_replies::{EmailAudience, SenderKind};
-use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::team::recipient::{DisabledReason, Recipient};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use serde::{Deserialize, Serialize};
@@ -12,7 +13,6 @@ use serde::{Deserialize, Serialize};
 use super::business::settings;
 use super::enqueue::enqueue;
 use super::{Conn, budgets, deliveries, team};
-use crate::model::delivery_lease::PlanUnreachable;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{push_devices, recipients};
 
@@ -60,8 +60,7 @@ pub(crate) async fn set_can_notify(conn: &mut Conn, urgent: bool, now: Timestamp
 /// Plans a notice each time a recipient becomes unreachable. Returns the number of deliveries.
 pub(crate) async fn plan_unreachable_notices(
     conn: &mut Conn,
-    now: Timestamp,
-    plan: &PlanUnreachable<'_>,
+    options: PlannerOptions<'_>,
 ) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
         let changed = team::recipients::take_reachability_changes(conn).await?;
@@ -75,11 +74,20 @@ pub(crate) async fn plan_unreachable_notices(
 
         let settings = settings::settings(conn).await?.settings;
         let people = team::recipients::recipients(conn).await?;
-        let planned = unreachable.iter().flat_map(|unreachable| plan(unreachable, &settings, &people));
-        let planned: Vec<_> = planned.collect();
+        let planner = options.planner(&settings, &people);
+
+        let mut planned = Vec::new();
+        for recipient in unreachable {
+            tracing::warn!(
+                recipient.id = %recipient.id,
+                reason = recipient.disabled_reason.map(DisabledReason::as_str),
+                "recipient is no longer reachable by text; see the delivery log"
+            );
+            planned.extend(planner.recipient_unreachable(recipient));
+        }
 
         let count = planned.len();
-        enqueue(conn, planned, now).await?;
+        enqueue(conn, planned, planner.now).await?;
         Ok(count)
     })
     .await

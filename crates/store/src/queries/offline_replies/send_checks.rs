@@ -81,7 +81,7 @@ async fn recently_sent(
     let sent: Vec<(Delivery, i32, Timestamp)> = attempts::table
         .inner_join(deliveries::table)
         .filter(within(LIMITS_WINDOW))
-        .filter(deliveries::provider.eq_any(request.providers))
+        .filter(deliveries::provider.eq_any(&request.providers))
         .filter(within(LONGEST_DAY).or(deliveries::phone.eq_any(numbers)))
         .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
