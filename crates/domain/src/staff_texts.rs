@@ -1,14 +1,16 @@
-//! Decides which customer, if any, a staff text is for. The rules are in `router.rs`.
+//! Decides which customer, if any, a staff text is for. The rules are in `router.rs`, and our response is in `receipt.rs`.
 
 mod command;
 mod doubt;
 mod introductions;
 mod label;
 mod name_matching;
+pub mod outcome;
 mod parse_choice;
 mod phone_auto_replies;
 mod question;
 mod reactions;
+pub mod receipt;
 mod router;
 mod sms_thread;
 mod thread_state;

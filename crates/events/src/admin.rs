@@ -4,7 +4,8 @@ use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::planner::Notification;
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_domain::notices::template_facts::{Content, NoticeFacts};
-use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, RecipientId, UserId};
+use deskbell_domain::staff_texts::receipt::Receipt;
+use deskbell_domain::{Clock, DeliveryId, EventId, RecipientId, UserId};
 
 use crate::NewEvent;
 use crate::chat::ChatDetails;
@@ -136,14 +137,13 @@ pub fn reply_receipt(
     clock: &dyn Clock,
     id: EventId,
     recipient: RecipientId,
-    conversation: Option<ConversationId>,
-    receipt: String,
+    receipt: Receipt,
     in_thread: bool,
 ) -> NewEvent {
     let event = Event::AnswerReceipt(AnswerReceipt {
-        conversation_id: or_empty(conversation),
+        conversation_id: or_empty(receipt.chat),
         recipient_id: recipient.to_string(),
-        receipt,
+        receipt: receipt.text,
         in_thread,
     });
     NewEvent::new(id, clock.now(), event)

@@ -7,11 +7,11 @@ use std::cell::RefCell;
 
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::notices::policy::WaitNotice;
+use deskbell_domain::staff_texts::outcome::{StaffText, StaffTextOutcome};
 use deskbell_domain::{ConversationId, EventId};
 use futures_util::future::BoxFuture;
 
 use crate::StoreResult;
-use crate::model::staff_text::{StaffText, StaffTextOutcome};
 
 /// The name to use in `RUST_LOG`.
 const TARGET: &str = "deskbell_decisions";

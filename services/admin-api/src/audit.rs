@@ -8,6 +8,8 @@ use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_store::model::user::User;
 use serde_json::{Map, Value, json};
 
+pub(crate) use deskbell_store::model::settings_and_audit::conversation_target;
+
 #[derive(Clone, Debug)]
 pub(crate) struct Actor {
     id: Option<UserId>,
@@ -21,14 +23,6 @@ impl Actor {
 
     pub(crate) fn link_recipient(recipient_name: &str) -> Self {
         Self { id: None, name: format!("{recipient_name} (by SMS link)") }
-    }
-
-    pub(crate) fn sms_sender(recipient_name: &str) -> Self {
-        Self { id: None, name: format!("{recipient_name} (by SMS)") }
-    }
-
-    pub(crate) fn call_recipient(recipient_name: &str) -> Self {
-        Self { id: None, name: format!("{recipient_name} (by call)") }
     }
 
     pub(crate) fn system(name: &str) -> Self {
@@ -63,24 +57,7 @@ pub(crate) fn conversation_entry(
     change: ConversationChange,
     detail: Value,
 ) -> AuditEntry {
-    let action = match change {
-        ConversationChange::Claim(_) | ConversationChange::ClaimByLink(_) => "conversation.claim",
-        ConversationChange::Assign(_) | ConversationChange::TakeOver(_) | ConversationChange::Release => {
-            "conversation.assign"
-        }
-        ConversationChange::Pass(_) => "conversation.pass",
-        ConversationChange::NoReplyNeeded { .. } => "conversation.end_wait",
-        ConversationChange::MarkUrgent => "conversation.mark_urgent",
-        ConversationChange::NotUrgent { .. } => "conversation.not_urgent",
-        ConversationChange::Close { .. } => "conversation.close",
-        ConversationChange::Reopen => "conversation.reopen",
-        ConversationChange::Block => "conversation.block",
-    };
-    entry(clock, actor, action, conversation_target(id), detail)
-}
-
-pub(crate) fn conversation_target(id: ConversationId) -> String {
-    format!("conversation:{id}")
+    entry(clock, actor, change.audit_action(), conversation_target(id), detail)
 }
 
 pub(crate) fn target_conversation_id(entry: &AuditEntry) -> Option<ConversationId> {

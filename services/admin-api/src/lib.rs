@@ -40,7 +40,6 @@ mod view;
 pub use access::Access;
 #[cfg(not(test))]
 pub use application::Application;
-pub use background::staff_texts::settle_staff_text;
 pub use bootstrap::{create_admin, generate_password, setup_link};
 pub use export::excluded_data::EXCLUDED;
 pub use export::import::{ImportOptions, ImportSummary, import};

@@ -15,6 +15,7 @@ use crate::schema::{conversations, follow_ups};
 
 pub use super::message::Message;
 pub use deskbell_domain::conversations::lifecycle::Assignee;
+pub use deskbell_domain::staff_texts::outcome::PassStatus;
 
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = conversations)]
@@ -236,6 +237,20 @@ impl ConversationChange {
             Assignee::Recipient(id) => Self::ClaimByLink(id),
         }
     }
+
+    pub const fn audit_action(self) -> &'static str {
+        match self {
+            Self::Claim(_) | Self::ClaimByLink(_) => "conversation.claim",
+            Self::Assign(_) | Self::TakeOver(_) | Self::Release => "conversation.assign",
+            Self::Pass(_) => "conversation.pass",
+            Self::NoReplyNeeded { .. } => "conversation.end_wait",
+            Self::MarkUrgent => "conversation.mark_urgent",
+            Self::NotUrgent { .. } => "conversation.not_urgent",
+            Self::Close { .. } => "conversation.close",
+            Self::Reopen => "conversation.reopen",
+            Self::Block => "conversation.block",
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -268,17 +283,6 @@ pub enum ChangeOutcome {
     /// Passing the emergency would alert no one.
     NoOneToAlert,
     NotFound,
-}
-
-/// Whether a teammate can pass a chat to the rest of the team.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PassStatus {
-    Available,
-    /// It was passed and is unclaimed, and a reply from them won't change that.
-    Passed,
-    /// It was passed and a teammate took it, and a reply from them won't change that.
-    TakenOver,
-    Unavailable,
 }
 
 #[derive(Clone, Debug)]

@@ -1,6 +1,6 @@
 use deskbell_domain::conversations::quick_reply::QuickReplies;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::{AuditId, Clock, Timestamp, UserId};
+use deskbell_domain::{AuditId, Clock, ConversationId, Timestamp, UserId};
 use diesel::prelude::*;
 use serde_json::Value;
 
@@ -51,6 +51,11 @@ impl AuditEntry {
             detail: Value::Null,
         }
     }
+}
+
+/// The `target` of an entry about a chat.
+pub fn conversation_target(id: ConversationId) -> String {
+    format!("conversation:{id}")
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -1,20 +1,17 @@
 //! Texts from staff, and what became of them.
 
 use deskbell_domain::conversations::files::{Attachments, MmsPart};
-use deskbell_domain::offline_replies::ReplyForecast;
 use deskbell_domain::phone::Country;
-use deskbell_domain::staff_texts::{Command, Doubt, Reason, StaffTextState};
-use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::staff_texts::StaffTextState;
+use deskbell_domain::staff_texts::outcome::{ERASED, StaffText, StaffTextOutcome};
 use deskbell_domain::{Clock, ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
+use serde_json::json;
 
-use super::conversation::{Assignee, Conversation, Message, PassStatus};
+use super::conversation::{Assignee, ConversationChange, Message};
 use super::event::OutboxEvent;
-use super::settings_and_audit::AuditEntry;
+use super::settings_and_audit::{AuditEntry, conversation_target};
 use crate::schema::staff_texts;
-
-/// Stands for words that were erased along with a chat.
-pub const ERASED: &str = "(deleted)";
 
 #[derive(Clone, Debug)]
 pub struct InboundSms<'a> {
@@ -70,172 +67,55 @@ impl StaffTextRow {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum StaffTextOutcome {
-    /// Nothing was done: the SMS was automatic, or is a matter for [`StaffText::open_question`].
-    Quiet,
-    /// The SMS, or the texts held for a choice, were added to a chat.
-    Sent {
-        customer: TextedCustomer,
-        messages: Vec<Message>,
-        /// Whether to confirm to the sender which customer got it.
-        is_confirmed: bool,
-        /// A teammate's reply just before this one.
-        previous_reply: Option<Box<Message>>,
-        outlook: ReplyForecast,
-        /// Whether it's too long for a text.
-        is_shortened: bool,
-        /// What the receipt says about passing the emergency.
-        pass_status: PassStatus,
-    },
-    /// The sender claimed the chat, or tried to.
-    Claimed {
-        customer: TextedCustomer,
-        /// Set if someone else had already claimed it.
-        by: Option<Assignee>,
-        can_pass: bool,
-    },
-    /// The sender sent a command about a chat that is closed.
-    Closed(TextedCustomer),
-    /// The sender marked the chat as needing no reply.
-    NoReplyNeeded(TextedCustomer),
-    /// The sender tried to finish an emergency that isn't theirs.
-    NeedsClaim {
-        customer: TextedCustomer,
-        label: String,
-        can_claim: bool,
-    },
-    MarkedNotUrgent {
-        customer: TextedCustomer,
-        was_urgent: bool,
-        /// What the sender types to mean this customer.
-        label: String,
-    },
-    /// The sender reported the chat as spam.
-    Blocked {
-        customer: TextedCustomer,
-        covers_network: bool,
-    },
-    Passed(TextedCustomer),
-    /// The sender tried to pass an emergency, and nothing changed.
-    NoOneToAlert(TextedCustomer),
-    NeedsName(NameRequest),
-    Declined(Reason),
-    /// The SMS was discarded. Holds the customer that the sender was last notified about.
-    UnsupportedAttachment(Option<TextedCustomer>),
-}
-
-/// Asks the sender which customer gets their texts.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SmsQuestion {
-    pub options: Vec<OfferedCustomer>,
-    /// The texts that an answer sends.
-    pub held: Vec<String>,
-    pub doubt: Doubt,
-    /// Whether to explain how to address a customer.
-    pub has_tip: bool,
-    /// Whether to offer `PASS`, since the held text may be the sender's refusal of an emergency.
-    pub can_pass: bool,
-}
-
-impl SmsQuestion {
-    pub(crate) fn chats(&self) -> Vec<ConversationId> {
-        self.options.iter().map(|option| option.customer.conversation.id).collect()
-    }
-}
-
-/// Asks the sender to repeat a command with a customer's name.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NameRequest {
-    pub command: Command,
-    pub options: Vec<OfferedCustomer>,
-    /// What made the only option urgent, unless a carrier filtered it.
-    pub urgent_words: Option<String>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OfferedCustomer {
-    /// What the sender types to choose them.
-    pub label: String,
-    pub customer: TextedCustomer,
-}
-
-/// A customer that a recipient was notified about, with identifying details.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct TextedCustomer {
-    pub conversation: Conversation,
-    /// A nameless customer's first messages.
-    pub introduction: Vec<String>,
-    /// The customer's last message that the recipient was sent, and when it was written.
-    pub last_message: Option<(String, Timestamp)>,
-    /// Whether the name is not enough: the recipient was never sent it, or another customer may share it.
-    pub needs_excerpt: bool,
-    /// False if the recipient was never notified of the chat, so they get no link to it.
-    pub may_open: bool,
-    /// Whether the recipient can block the chat by text.
-    pub may_be_spam: bool,
-}
-
-#[derive(Clone, Debug)]
-pub struct StaffText {
-    pub sender: Recipient,
-    pub outcome: StaffTextOutcome,
-    /// The texts to report as not sent.
-    pub unsent: Vec<String>,
-    /// Whether the text's first line was a command or an answer, and the rest was left out.
-    pub has_unsent_lines: bool,
-    /// The chats that the previous question offered, which the unsent texts may be for.
-    pub offered_before: Vec<ConversationId>,
-    /// The question that ends the response.
-    pub open_question: Option<SmsQuestion>,
-    /// Whether the SMS was sent to a per-chat number.
-    pub is_in_thread: bool,
-    /// Whether this was a keypress during a call rather than an SMS.
-    pub is_keypress: bool,
-    /// If true, further texts get no response.
-    pub is_rate_limit_reached: bool,
-}
-
-impl StaffText {
-    /// The customers that the response may name or quote.
-    pub(crate) fn chats(&self) -> Vec<ConversationId> {
-        let mut chats = self.outcome_chats();
-        chats.extend(self.open_question.iter().flat_map(SmsQuestion::chats));
-        chats
-    }
-
-    /// The chats that the text was about, or may be.
-    pub(crate) fn outcome_chats(&self) -> Vec<ConversationId> {
-        use StaffTextOutcome as Outcome;
-        match &self.outcome {
-            Outcome::Quiet => self.open_question.iter().flat_map(SmsQuestion::chats).collect(),
-            Outcome::Declined(_) | Outcome::UnsupportedAttachment(None) => Vec::new(),
-            Outcome::Sent { customer, .. }
-            | Outcome::Claimed { customer, .. }
-            | Outcome::Closed(customer)
-            | Outcome::NoReplyNeeded(customer)
-            | Outcome::NeedsClaim { customer, .. }
-            | Outcome::MarkedNotUrgent { customer, .. }
-            | Outcome::Blocked { customer, .. }
-            | Outcome::Passed(customer)
-            | Outcome::NoOneToAlert(customer)
-            | Outcome::UnsupportedAttachment(Some(customer)) => vec![customer.conversation.id],
-            Outcome::NeedsName(request) => {
-                request.options.iter().map(|option| option.customer.conversation.id).collect()
-            }
-        }
-    }
-}
-
-/// Builds the event that tells the sender the outcome of their SMS, and the audit entry, if any.
-pub type DescribeStaffText<'a> =
-    dyn Fn(&StaffText) -> (Option<OutboxEvent>, Option<AuditEntry>) + Send + Sync + 'a;
-
+#[derive(Debug)]
 pub struct SettleStaffText<'a> {
     pub clock: &'a dyn Clock,
     /// Used if the company has not set a country.
     pub default_country: Country,
     /// End of the caller's lease on the event.
     pub lease_until: Timestamp,
-    pub describe: &'a DescribeStaffText<'a>,
+}
+
+#[derive(Debug)]
+pub struct SettledText {
+    pub text: StaffText,
+    /// The replies that it added to a chat.
+    pub messages: Vec<Message>,
+    /// Already in the outbox.
+    pub receipt: Option<OutboxEvent>,
+}
+
+impl SettledText {
+    /// The change that a command made.
+    pub const fn change(&self) -> Option<(ConversationId, ConversationChange)> {
+        let sender = self.text.sender.id;
+        match &self.text.outcome {
+            StaffTextOutcome::Claimed { customer, by: None, .. } => {
+                Some((customer.id, ConversationChange::ClaimByLink(sender)))
+            }
+            StaffTextOutcome::NoReplyNeeded(customer) => {
+                Some((customer.id, ConversationChange::NoReplyNeeded { seen: customer.chat.last_seq }))
+            }
+            StaffTextOutcome::Blocked { customer, .. } => Some((customer.id, ConversationChange::Block)),
+            StaffTextOutcome::Passed(customer) => {
+                Some((customer.id, ConversationChange::Pass(Assignee::Recipient(sender))))
+            }
+            StaffTextOutcome::MarkedNotUrgent { customer, was_urgent: true, .. } => {
+                Some((customer.id, ConversationChange::NotUrgent { seen: customer.chat.last_seq }))
+            }
+            _ => None,
+        }
+    }
+
+    pub(crate) fn audit_entry(&self, clock: &dyn Clock) -> Option<AuditEntry> {
+        let (id, change) = self.change()?;
+        let channel = if self.text.is_keypress { "call" } else { "SMS" };
+        let actor = format!("{} (by {channel})", self.text.sender.name);
+
+        Some(AuditEntry {
+            target: conversation_target(id),
+            detail: json!({}),
+            ..AuditEntry::new(clock, actor, change.audit_action())
+        })
+    }
 }

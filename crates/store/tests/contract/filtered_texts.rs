@@ -52,5 +52,5 @@ async fn assignment_and_question_leave_out_filtered_words() {
     let settled = settle_with_details(&db, &store_as("admin_api", &db), "SM1").await.unwrap();
     let customer = &settled.open_question.unwrap().options[0].customer;
     assert!(customer.introduction.is_empty() && customer.last_message.is_none(), "{customer:?}");
-    assert_eq!(customer.conversation.name.as_deref(), Some("Phone 0199"));
+    assert_eq!(customer.name.as_deref(), Some("Phone 0199"));
 }

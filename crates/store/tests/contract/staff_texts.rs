@@ -8,16 +8,15 @@ use deskbell_domain::delivery::NewDelivery;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::Country;
 use deskbell_domain::staff_texts::Reason;
+use deskbell_domain::staff_texts::outcome::{StaffText, StaffTextOutcome};
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
-use deskbell_store::model::staff_text::{InboundSms, SettleStaffText, StaffText, StaffTextOutcome};
+use deskbell_store::model::staff_text::{InboundSms, SettleStaffText};
 use deskbell_store::{StartConversation, Store};
 use futures_util::future::join_all;
 
 use crate::delivery_leases::lease_due;
-use crate::fixtures::{
-    NEW_CHAT, append, create_chat, delivery, event, expect_created, plan_deliveries, recipient,
-};
+use crate::fixtures::{NEW_CHAT, append, create_chat, delivery, expect_created, plan_deliveries, recipient};
 use crate::reminders::due_after_s;
 use crate::test_database::Db;
 
@@ -33,7 +32,7 @@ on_both_databases![
     texts_from_before_a_restore_are_reported_together,
     reply_after_a_restore_must_name_its_customer,
     messages_not_texted_to_recipient_still_need_reply,
-    receipts_to_auto_responder_are_capped,
+    receipts_to_one_phone_are_capped,
 ];
 
 /// A recipient who was texted about a conversation.
@@ -71,14 +70,9 @@ pub async fn settle(db: &Db, store: &Store, sid: &str) -> Option<StaffTextOutcom
 }
 
 pub async fn settle_with_details(db: &Db, store: &Store, sid: &str) -> Option<StaffText> {
-    let describe = |_: &StaffText| (Some(event(db, "answer_receipt")), Some(db.audit_entry("test")));
-    let options = SettleStaffText {
-        clock: &db.clock,
-        default_country: Country::default(),
-        lease_until: db.now(),
-        describe: &describe,
-    };
-    store.settle_staff_text(sid, &options).await.unwrap().map(|(reply, _)| reply)
+    let options =
+        SettleStaffText { clock: &db.clock, default_country: Country::default(), lease_until: db.now() };
+    store.settle_staff_text(sid, &options).await.unwrap().map(|settled| settled.text)
 }
 
 async fn concurrent_settles_store_one_reply(db: Db) {
@@ -173,7 +167,7 @@ async fn question_from_earlier_release_is_asked_again(db: Db) {
     let StaffTextOutcome::Sent { customer, .. } = send(&db, &person, &asked.options[1].label).await else {
         panic!("the label didn't send the text")
     };
-    assert_eq!(customer.conversation.id, chat.conversation_id);
+    assert_eq!(customer.id, chat.conversation_id);
 }
 
 async fn reply_to_deleted_customer_reaches_no_one_else(db: Db) {
@@ -247,22 +241,16 @@ async fn messages_not_texted_to_recipient_still_need_reply(db: Db) {
     assert_eq!((answered.waiting_since, answered.seen_by_agent), (None, answered.last_seq));
 }
 
-async fn receipts_to_auto_responder_are_capped(db: Db) {
+async fn receipts_to_one_phone_are_capped(db: Db) {
     let (person, _) = notified_recipient(&db).await;
-    notify_of_new_chat(&db, &person).await;
     let mut receipts = 0;
     for number in 0..30 {
         db.advance_s(15);
         let sid = format!("SM{number}");
-        receive_reply(&db, &db.store, &person, &sid, &format!("Ticket {number}: we are closed")).await;
-        let describe = |_: &StaffText| (Some(event(&db, "answer_receipt")), None);
-        let options = SettleStaffText {
-            clock: &db.clock,
-            default_country: Country::default(),
-            lease_until: db.now(),
-            describe: &describe,
-        };
-        let (_, receipt) = db.store.settle_staff_text(&sid, &options).await.unwrap().unwrap();
+        receive_reply(&db, &db.store, &person, &sid, "1").await;
+        let options =
+            SettleStaffText { clock: &db.clock, default_country: Country::default(), lease_until: db.now() };
+        let receipt = db.store.settle_staff_text(&sid, &options).await.unwrap().unwrap().receipt;
         receipts += usize::from(receipt.is_some());
     }
     assert_eq!(receipts, 20);

@@ -1,5 +1,6 @@
 use std::collections::HashMap;
 
+use deskbell_domain::team::names::{FORMER_RECIPIENT, FORMER_USER};
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{RecipientId, Timestamp, UserId};
@@ -95,11 +96,11 @@ impl Names {
     }
 
     pub(crate) fn user_name(&self, id: UserId) -> &str {
-        self.teammates.get(&id).map_or("a former user", |teammate| teammate.name.as_str())
+        self.teammates.get(&id).map_or(FORMER_USER, |teammate| teammate.name.as_str())
     }
 
     pub(crate) fn recipient(&self, id: RecipientId) -> &str {
-        self.recipients.get(&id).map_or("a former recipient", |recipient| &recipient.name)
+        self.recipients.get(&id).map_or(FORMER_RECIPIENT, |recipient| &recipient.name)
     }
 
     pub(crate) fn linked_user(&self, id: RecipientId) -> Option<UserId> {

@@ -10,6 +10,7 @@ use deskbell_domain::conversations::opening::{
 };
 use deskbell_domain::delivery::{Delivery, DeliveryState};
 use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::staff_texts::outcome::ERASED;
 use deskbell_domain::text::labels::{escape_name, escape_quotes, label, quote_briefly, quote_excerpt};
 use deskbell_domain::{ConversationId, EventId, Timestamp};
 use diesel::QueryResult;
@@ -20,7 +21,6 @@ use super::erase_staff_texts::reword;
 use super::{Conn, events, files};
 use crate::model::delivery::delivery_columns;
 use crate::model::delivery_lease::NOTIFIER;
-use crate::model::staff_text::ERASED;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, deliveries, messages, outbox, receipt_chats};
 use crate::sql::substr;

@@ -2,6 +2,7 @@
 
 use deskbell_domain::delivery::{Delivery, DeliveryState};
 use deskbell_domain::staff_texts::StaffTextState;
+use deskbell_domain::staff_texts::outcome::ERASED;
 use deskbell_domain::{ConversationId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -10,7 +11,6 @@ use serde_json::json;
 use super::{Conn, events};
 use crate::model::delivery::delivery_columns;
 use crate::model::delivery_lease::NOTIFIER;
-use crate::model::staff_text::ERASED;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, dead_letters, deliveries, outbox, receipt_chats, staff_texts};
 use crate::sql::SqlJson;

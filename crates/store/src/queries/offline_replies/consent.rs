@@ -10,7 +10,7 @@ use diesel::prelude::*;
 use super::{Conn, audit, reachability};
 use crate::model::conversation::Conversation;
 use crate::model::offline_reply::OfflineReplyRow;
-use crate::model::settings_and_audit::AuditEntry;
+use crate::model::settings_and_audit::{AuditEntry, conversation_target};
 use crate::run_query::RunQueryDsl;
 use crate::schema::customer_contacts;
 
@@ -98,7 +98,7 @@ pub(crate) async fn record_by_staff(
         .execute(conn)
         .await?;
 
-    audit::write_audit(conn, &AuditEntry { target: format!("conversation:{id}"), ..entry.clone() }).await
+    audit::write_audit(conn, &AuditEntry { target: conversation_target(id), ..entry.clone() }).await
 }
 
 /// Does nothing without a number.

@@ -5,6 +5,7 @@ use std::time::Duration;
 use deskbell_domain::conversations::lifecycle::{Event, apply};
 use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::staff_texts::outcome::{StaffTextOutcome, TextedCustomer};
 use deskbell_domain::staff_texts::{Command, NotifiedChat, Reason, SmsThread};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
@@ -13,7 +14,6 @@ use super::chat_actions::{passing, staff_changes};
 use super::conversations::{blocked_networks, conversation, handling, lifecycle, read_marks, unanswered};
 use super::{Conn, notified_chats};
 use crate::model::conversation::{Assignee, ChangeOutcome, Conversation, ConversationChange, PassStatus};
-use crate::model::staff_text::{StaffTextOutcome, TextedCustomer};
 
 pub(super) async fn run(
     conn: &mut Conn,
@@ -24,23 +24,25 @@ pub(super) async fn run(
     now: Timestamp,
 ) -> QueryResult<StaffTextOutcome> {
     let known = thread.chats;
-    conversation::lock(conn, id).await?;
-    let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
+    let Some(chat) = conversation::lock(conn, id).await? else {
         return Ok(StaffTextOutcome::Declined(Reason::NoChat));
     };
+    let customer = notified_chats::customer_of(conn, known, &chat, sender).await?;
 
     // A teammate may have closed or blocked the chat since the notification, so don't reopen it.
-    if customer.conversation.status == ConversationStatus::Closed {
+    if chat.status == ConversationStatus::Closed {
         return Ok(StaffTextOutcome::Closed(customer));
     }
 
     match command {
         Command::Claim => claim(conn, known, id, sender, now).await,
-        Command::NoReplyNeeded | Command::Done if !customer.conversation.is_urgent(now) => {
-            mark_no_reply_needed(conn, known, customer, now).await
+        Command::NoReplyNeeded | Command::Done if !chat.is_urgent(now) => {
+            mark_no_reply_needed(conn, known, &chat, customer, now).await
         }
-        Command::NoReplyNeeded | Command::Done => finish_emergency(conn, thread, customer, sender, now).await,
-        Command::NotUrgent => mark_not_urgent(conn, thread, customer, now).await,
+        Command::NoReplyNeeded | Command::Done => {
+            finish_emergency(conn, thread, &chat, customer, sender, now).await
+        }
+        Command::NotUrgent => mark_not_urgent(conn, thread, &chat, customer, now).await,
         Command::Pass => pass(conn, customer, sender, now).await,
         Command::Block => {
             staff_changes::change(conn, id, ConversationChange::Block, now).await?;
@@ -64,11 +66,11 @@ async fn claim(
         mark_read(conn, known, chat, now).await?;
     }
 
-    let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
+    let Some(chat) = conversation::conversation(conn, id).await? else {
         return Ok(StaffTextOutcome::Declined(Reason::NoChat));
     };
-    let pass_status =
-        passing::pass_status(conn, &customer.conversation, Assignee::Recipient(sender), now).await?;
+    let customer = notified_chats::customer_of(conn, known, &chat, sender).await?;
+    let pass_status = passing::pass_status(conn, &chat, Assignee::Recipient(sender), now).await?;
     Ok(StaffTextOutcome::Claimed { customer, by, can_pass: pass_status == PassStatus::Available })
 }
 
@@ -101,10 +103,10 @@ async fn shown_seq(conn: &mut Conn, known: &[NotifiedChat], chat: &Conversation)
 async fn mark_no_reply_needed(
     conn: &mut Conn,
     known: &[NotifiedChat],
+    chat: &Conversation,
     customer: TextedCustomer,
     now: Timestamp,
 ) -> QueryResult<StaffTextOutcome> {
-    let chat = &customer.conversation;
     let seen = shown_seq(conn, known, chat).await?;
 
     Ok(match staff_changes::change(conn, chat.id, ConversationChange::NoReplyNeeded { seen }, now).await? {
@@ -117,21 +119,21 @@ async fn mark_no_reply_needed(
 async fn finish_emergency(
     conn: &mut Conn,
     thread: &SmsThread<'_>,
+    chat: &Conversation,
     customer: TextedCustomer,
     sender: RecipientId,
     now: Timestamp,
 ) -> QueryResult<StaffTextOutcome> {
-    let chat = customer.conversation.clone();
-    let by = handling::claimant(conn, &chat, Assignee::Recipient(sender), now).await?;
-    let handling = handling::load(conn, &chat, now).await?;
+    let by = handling::claimant(conn, chat, Assignee::Recipient(sender), now).await?;
+    let handling = handling::load(conn, chat, now).await?;
 
     if handling.owner(chat.status, now) != Owner::Claimed(by.person.id) {
         let can_claim = apply(chat.state(), handling, Event::Claim(by), now).is_ok();
-        return Ok(StaffTextOutcome::NeedsClaim { label: label(thread, &chat), customer, can_claim });
+        return Ok(StaffTextOutcome::NeedsClaim { label: label(thread, &customer), customer, can_claim });
     }
 
     // Unless the claim is confirmed too, the customer's next message would bring back its check and the team's alerts.
-    let outcome = mark_no_reply_needed(conn, thread.chats, customer, now).await?;
+    let outcome = mark_no_reply_needed(conn, thread.chats, chat, customer, now).await?;
     if matches!(outcome, StaffTextOutcome::NoReplyNeeded(_)) {
         lifecycle::lock_and_apply(conn, chat.id, Event::Spoke { by, seen: chat.last_seq }, now).await?;
     }
@@ -139,8 +141,8 @@ async fn finish_emergency(
 }
 
 /// What the sender types to mean this customer.
-fn label(thread: &SmsThread<'_>, chat: &Conversation) -> String {
-    thread.choices(&[chat.id]).pop().map_or_else(|| chat.display_name(), |choice| choice.label)
+fn label(thread: &SmsThread<'_>, customer: &TextedCustomer) -> String {
+    thread.choices(&[customer.id]).pop().map_or_else(|| customer.display_name(), |choice| choice.label)
 }
 
 async fn pass(
@@ -149,11 +151,14 @@ async fn pass(
     sender: RecipientId,
     now: Timestamp,
 ) -> QueryResult<StaffTextOutcome> {
-    let chat = &customer.conversation;
-
     Ok(
-        match staff_changes::change(conn, chat.id, ConversationChange::Pass(Assignee::Recipient(sender)), now)
-            .await?
+        match staff_changes::change(
+            conn,
+            customer.id,
+            ConversationChange::Pass(Assignee::Recipient(sender)),
+            now,
+        )
+        .await?
         {
             ChangeOutcome::Done(_) => StaffTextOutcome::Passed(customer),
             ChangeOutcome::NoOneToAlert => StaffTextOutcome::NoOneToAlert(customer),
@@ -168,14 +173,14 @@ async fn pass(
 async fn mark_not_urgent(
     conn: &mut Conn,
     thread: &SmsThread<'_>,
+    chat: &Conversation,
     customer: TextedCustomer,
     now: Timestamp,
 ) -> QueryResult<StaffTextOutcome> {
-    let chat = &customer.conversation;
     let id = chat.id;
     let known = thread.chats;
     let was_urgent = chat.urgent_since.is_some();
-    let label = label(thread, chat);
+    let label = label(thread, &customer);
 
     // That a teammate has read a message doesn't mean that the sender has.
     let notified_at =

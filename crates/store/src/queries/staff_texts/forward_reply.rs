@@ -1,15 +1,13 @@
 //! Forwards staff texts to a chat.
 
-use std::time::Duration;
-
 use deskbell_domain::conversations::ReplySource;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::DeliveryState;
-use deskbell_domain::notices::templates::fits_in_text;
-use deskbell_domain::offline_replies::ReplyForecast;
+use deskbell_domain::staff_texts::outcome::{EarlierReply, StaffTextOutcome};
+use deskbell_domain::staff_texts::receipt::ForwardedTexts;
 use deskbell_domain::staff_texts::{NotifiedChat, Reason};
 use deskbell_domain::{ClientMessageId, Clock, ConversationId, MessageId, RecipientId, Timestamp};
 use diesel::QueryResult;
@@ -19,16 +17,16 @@ use super::chat_actions::{passing, replies};
 use super::conversations::{conversation, handling, unanswered};
 use super::offline_replies::unseen_replies;
 use super::{Conn, files, notified_chats};
-use crate::model::conversation::{Assignee, Message, NewReply, PassStatus};
+use crate::model::conversation::{Assignee, Message, NewReply};
 use crate::model::message::is_written_by_person;
-use crate::model::staff_text::{SettleStaffText, StaffTextOutcome};
+use crate::model::staff_text::SettleStaffText;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{deliveries, messages};
 
-/// Minimum time between receipts saying that a text is held until morning.
-const HELD_RECEIPT_COOLDOWN: Duration = Duration::from_secs(10 * 60);
-/// A teammate's reply is pointed out for this long, since both may be answering the same notification.
-const OVERLAP: Duration = Duration::from_hours(2);
+pub(super) struct Forwarded {
+    pub(super) outcome: StaffTextOutcome,
+    pub(super) messages: Vec<Message>,
+}
 
 /// Adds the sender's texts to the chat as replies.
 pub(super) async fn forward(
@@ -38,8 +36,8 @@ pub(super) async fn forward(
     sender: RecipientId,
     texts: &[(&str, &Attachments)],
     options: &SettleStaffText<'_>,
-    is_confirmed: bool,
-) -> QueryResult<StaffTextOutcome> {
+    needs_receipt: bool,
+) -> QueryResult<Forwarded> {
     let needed_claim = match conversation::lock(conn, id).await? {
         Some(chat) if known.iter().any(|known| known.id == id && known.is_newly_urgent) => {
             handling::owner(conn, &chat, options.clock.now()).await? != Owner::Claimed(sender.into())
@@ -71,48 +69,25 @@ pub(super) async fn forward(
         replies::resume_wait(conn, &unseen, options.clock.now()).await?;
     }
 
-    let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
-        return Ok(StaffTextOutcome::Declined(Reason::NoChat));
+    let Some(chat) = conversation::conversation(conn, id).await? else {
+        return Ok(Forwarded { outcome: StaffTextOutcome::Declined(Reason::NoChat), messages });
     };
 
     let now = options.clock.now();
-    let is_continuation = last_reply.as_ref().is_some_and(|last| {
-        last.recipient_id == Some(sender) && now.since(last.created_at) < HELD_RECEIPT_COOLDOWN
-    });
     let (outlook, is_texted) =
         unseen_replies::outlook(conn, id, options.clock, options.default_country).await?;
-    let is_shortened =
-        is_texted && messages.iter().any(|message| !fits_in_text(&message.body_with_file_labels()));
-    let is_confirmed = match outlook {
-        ReplyForecast::Sent => is_confirmed,
-        ReplyForecast::Held(_) => is_confirmed || !is_continuation,
-        // The failure gets a notification of its own.
-        ReplyForecast::Undeliverable => false,
-    };
-
-    let previous_reply = last_reply.filter(|last| {
-        customer.may_open && last.recipient_id != Some(sender) && now.since(last.created_at) < OVERLAP
-    });
-
-    // The reply that takes an emergency may be a refusal, so its sender hears that the chat is now theirs.
-    let took_emergency = needed_claim && customer.conversation.needs_reply_since().is_none();
-    let pass_status =
-        match passing::pass_status(conn, &customer.conversation, Assignee::Recipient(sender), now).await? {
-            PassStatus::Available if !took_emergency => PassStatus::Unavailable,
-            status => status,
-        };
-    let is_confirmed =
-        is_confirmed || (pass_status != PassStatus::Unavailable && outlook != ReplyForecast::Undeliverable);
-
-    Ok(StaffTextOutcome::Sent {
-        customer,
-        messages,
-        is_confirmed,
-        previous_reply: previous_reply.map(Box::new),
+    let forwarded = ForwardedTexts {
+        sender,
+        customer: notified_chats::customer_of(conn, known, &chat, sender).await?,
+        texts: messages.iter().map(Message::body_with_file_labels).collect(),
+        needs_receipt,
+        last_reply,
         outlook,
-        is_shortened,
-        pass_status,
-    })
+        is_texted,
+        needed_claim,
+        pass_status: passing::pass_status(conn, &chat, Assignee::Recipient(sender), now).await?,
+    };
+    Ok(Forwarded { outcome: forwarded.outcome(now), messages })
 }
 
 /// The messages that the reply doesn't answer. `None` if it answers nothing: its sender was never told about the
@@ -144,7 +119,7 @@ async fn unseen_messages(
 }
 
 /// Returns the last message if it's a reply.
-async fn last_reply(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
+async fn last_reply(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<EarlierReply>> {
     let last: Option<Message> = messages::table
         .filter(messages::conversation_id.eq(id))
         .filter(is_written_by_person())
@@ -153,7 +128,13 @@ async fn last_reply(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<M
         .first(conn)
         .await
         .optional()?;
-    Ok(last.filter(|last| last.author == Author::Agent))
+
+    Ok(last.filter(|last| last.author == Author::Agent).map(|reply| EarlierReply {
+        user_id: reply.author_id,
+        recipient_id: reply.recipient_id,
+        text: reply.body_with_file_labels(),
+        at: reply.created_at,
+    }))
 }
 
 fn new_reply(

@@ -2,6 +2,7 @@
 
 use deskbell_domain::offline_replies::chat_matching::THREAD_TIMEOUT;
 use deskbell_domain::staff_texts::names_customer;
+use deskbell_domain::staff_texts::outcome::StaffText;
 use deskbell_domain::{ConversationId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -9,7 +10,7 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::{Conn, other_chats};
-use crate::model::staff_text::{StaffText, StaffTextRow};
+use crate::model::staff_text::StaffTextRow;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{receipt_chats, staff_texts};
 use crate::sql::SqlJson;

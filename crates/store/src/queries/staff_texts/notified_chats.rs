@@ -11,6 +11,7 @@ use deskbell_domain::notices::dispatch::FilteredChat;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::offline_replies::sms_sender_name;
+use deskbell_domain::staff_texts::outcome::TextedCustomer;
 use deskbell_domain::staff_texts::{Activity, NotifiedChat, may_address};
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
@@ -23,7 +24,8 @@ use super::notices::{chat_numbers, filtered_texts};
 use super::reply_targets::describe;
 use super::team::recipients;
 use super::{Conn, files, other_chats};
-use crate::model::staff_text::TextedCustomer;
+use crate::model::conversation::Conversation;
+use crate::model::settings_and_audit::conversation_target;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, audit, deliveries, links, messages};
 
@@ -121,7 +123,7 @@ async fn without_revoked(
         .filter(links::revoked_at.is_not_null())
         .select(links::conversation_id);
     // A chat that was only in a summary has no link of its own to mark as revoked.
-    let target = |id: &ConversationId| format!("conversation:{id}");
+    let target = |id: &ConversationId| conversation_target(*id);
     let revocations = audit::table
         .filter(audit::target.eq_any(chats.iter().map(target).collect::<Vec<_>>()))
         .filter(audit::action.eq("conversation.revoke_links"))
@@ -143,20 +145,33 @@ pub(crate) async fn customer(
     phone: RecipientId,
 ) -> QueryResult<Option<TextedCustomer>> {
     let Some(conversation) = conversation::conversation(conn, id).await? else { return Ok(None) };
-    let introduction = conversation::introduction(conn, &conversation).await?;
+    customer_of(conn, known, &conversation, phone).await.map(Some)
+}
+
+pub(super) async fn customer_of(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    conversation: &Conversation,
+    phone: RecipientId,
+) -> QueryResult<TextedCustomer> {
+    let id = conversation.id;
+    let introduction = conversation::introduction(conn, conversation).await?;
 
     let is_unannounced = known.iter().any(|chat| chat.id == id && chat.is_unannounced);
     if is_unannounced {
         let people = recipients::recipients(conn).await?;
         let can_read_all_chats = people.iter().any(|person| person.id == phone && person.user_id.is_some());
-        return Ok(Some(TextedCustomer {
+        return Ok(TextedCustomer {
+            id,
+            name: conversation.name.clone(),
+            chat: conversation.state(),
+
             introduction: if can_read_all_chats { introduction } else { Vec::new() },
-            conversation,
             last_message: None,
             needs_excerpt: false,
             may_open: false,
             may_be_spam: false,
-        }));
+        });
     }
 
     let notified_at =
@@ -182,29 +197,31 @@ pub(crate) async fn customer(
 
     let may_be_spam = known.iter().any(|chat| chat.id == id && chat.may_be_spam());
     let mut customer = TextedCustomer {
+        id,
+        name: conversation.name.clone(),
+        chat: conversation.state(),
+
         needs_excerpt,
         introduction,
         last_message,
-        conversation,
         may_open: true,
         may_be_spam,
     };
     if let Some(filtered) = filtered_texts::filtered_chat(conn, id, notified_at).await? {
-        omit_filtered_words(&mut customer, &filtered);
+        omit_filtered_words(&mut customer, conversation.phone.as_deref(), &filtered);
     }
-    Ok(Some(customer))
+    Ok(customer)
 }
 
 /// The carrier would filter a question that quotes them too, and the sender wouldn't know that their reply is held.
-fn omit_filtered_words(customer: &mut TextedCustomer, filtered: &FilteredChat) {
+fn omit_filtered_words(customer: &mut TextedCustomer, phone: Option<&str>, filtered: &FilteredChat) {
     customer.introduction.retain(|message| !filtered.quoted(message));
     customer.last_message.take_if(|(message, _)| filtered.quoted(message));
 
     // The repeats showed a number in place of those words.
-    let chat = &mut customer.conversation;
-    if let (None, Some(phone)) = (&chat.name, &chat.phone) {
+    if let (None, Some(phone)) = (&customer.name, phone) {
         let digits: String = phone.chars().filter(char::is_ascii_digit).collect();
-        chat.name = Some(sms_sender_name(&digits));
+        customer.name = Some(sms_sender_name(&digits));
     }
 }
 

@@ -1,5 +1,6 @@
 //! Gathers what our questions to staff show: the customers to choose from, and a few of their words.
 
+use deskbell_domain::staff_texts::outcome::{NameRequest, OfferedCustomer, SmsQuestion};
 use deskbell_domain::staff_texts::{Choice, Command, Doubt, Question, may_address};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
@@ -10,7 +11,6 @@ use super::notices::filtered_texts;
 use super::sms_threads::Thread;
 use super::{Conn, notified_chats};
 use crate::model::conversation::{Assignee, PassStatus};
-use crate::model::staff_text::{NameRequest, OfferedCustomer, SmsQuestion};
 
 /// "Who gets these texts?"
 pub(super) async fn who_gets(
@@ -24,7 +24,7 @@ pub(super) async fn who_gets(
     // If we ask although a text starts with this name, the sender may mean someone else by it.
     let mut options = offered(conn, thread, sender, &question.options).await?;
     for OfferedCustomer { customer, .. } in &mut options {
-        let name = customer.conversation.name.as_deref();
+        let name = customer.name.as_deref();
         customer.needs_excerpt |= held.iter().any(|text| may_address(text, name, None));
     }
 
@@ -38,16 +38,10 @@ pub(super) async fn may_be_refusal(
     sender: RecipientId,
     now: Timestamp,
 ) -> QueryResult<bool> {
-    // A question about a mistyped command already suggests one.
-    let is_about_a_message = !matches!(question.doubt, Doubt::MayBeCommand(_));
-    // `PASS` applies only to a chat that the sender was notified about.
-    let likeliest = question.options.first().filter(|option| option.customer.may_open);
-    let likeliest = likeliest.map(|option| &option.customer.conversation);
-    let Some(chat) = likeliest.filter(|chat| is_about_a_message && chat.assignee().is_none()) else {
-        return Ok(false);
-    };
+    let Some(id) = question.chat_to_offer_pass_for() else { return Ok(false) };
+    let Some(chat) = conversation::conversation(conn, id).await? else { return Ok(false) };
 
-    Ok(passing::pass_status(conn, chat, Assignee::Recipient(sender), now).await? == PassStatus::Available)
+    Ok(passing::pass_status(conn, &chat, Assignee::Recipient(sender), now).await? == PassStatus::Available)
 }
 
 /// "Which chat is this command about?"
@@ -63,9 +57,10 @@ pub(super) async fn which_chat(
 
     // Whoever calls off an emergency should first read what made it one.
     let mut urgent_words = None;
-    if let (Command::NotUrgent, [only]) = (command, &options[..]) {
-        let chat = &only.customer.conversation;
-        let message = conversation::topic_message(conn, chat).await?;
+    if let (Command::NotUrgent, [only]) = (command, &options[..])
+        && let Some(chat) = conversation::conversation(conn, only.customer.id).await?
+    {
+        let message = conversation::topic_message(conn, &chat).await?;
         let filtered = filtered_texts::filtered_chat(conn, chat.id, now).await?;
         let was_filtered = |words: &str| filtered.as_ref().is_some_and(|chat| chat.quoted(words));
         urgent_words =

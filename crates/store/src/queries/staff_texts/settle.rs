@@ -1,36 +1,32 @@
 //! Processes SMS replies from staff.
 
 use std::slice::from_ref;
-use std::time::Duration;
 
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::staff_texts::outcome::{StaffText, StaffTextOutcome};
+use deskbell_domain::staff_texts::receipt::{self, ATTACHMENT_RECEIPT_COOLDOWN, RATE_WINDOW, ReceiptQuota};
 use deskbell_domain::staff_texts::{
-    Command, Decision, Doubt, HeldTexts, Reason, ReplyAction, StaffTextState, is_same_text, may_address,
-    route, should_ignore, tick, without_number,
+    Command, Decision, Doubt, HeldTexts, Reason, ReplyAction, StaffTextState, is_same_text, route,
+    should_ignore, tick, without_number,
 };
 use deskbell_domain::team::recipient::Recipient;
-use deskbell_domain::{ConversationId, RecipientId, Timestamp};
+use deskbell_domain::{ConversationId, EventId, RecipientId, Timestamp};
+use deskbell_events::admin::reply_receipt;
 use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::settings;
-use super::forward_reply::forward;
+use super::forward_reply::{Forwarded, forward};
 use super::notices::recipient_activity;
 use super::sms_threads::{Thread, save_state, take_daily_tip};
-use super::team::recipients;
+use super::team::{recipients, users};
 use super::{Conn, audit, commands, events, mentions, notified_chats, questions, stale_replies};
 use crate::decision_log;
 use crate::model::event::OutboxEvent;
-use crate::model::staff_text::{SettleStaffText, SmsQuestion, StaffText, StaffTextOutcome, StaffTextRow};
+use crate::model::staff_text::{SettleStaffText, SettledText, StaffTextRow};
 use crate::run_query::RunQueryDsl;
 use crate::schema::staff_texts;
 use crate::statement_cache::Prepared;
-
-/// Minimum time between receipts saying that attachments weren't delivered.
-const ATTACHMENT_RECEIPT_COOLDOWN: Duration = Duration::from_secs(15 * 60);
-
-/// Texts beyond this many within `RATE_WINDOW` get no receipt, to prevent auto-responder loops.
-const RECEIPTS_MAX: i64 = 20;
-const RATE_WINDOW: Duration = Duration::from_secs(10 * 60);
 
 pub(crate) async fn pending_staff_texts(conn: &mut Conn, limit: i64) -> QueryResult<Vec<String>> {
     staff_texts::table
@@ -54,7 +50,7 @@ pub(crate) async fn settle_staff_text(
     conn: &mut Conn,
     sid: &str,
     options: &SettleStaffText<'_>,
-) -> QueryResult<Option<(StaffText, Option<OutboxEvent>)>> {
+) -> QueryResult<Option<SettledText>> {
     in_transaction!(conn, async |conn| {
         let unsettled =
             || staff_texts::table.find(sid).filter(staff_texts::state.ne(StaffTextState::Settled));
@@ -67,38 +63,54 @@ pub(crate) async fn settle_staff_text(
         let row = unsettled().select(StaffTextRow::as_select()).first(conn).await.optional()?;
         let Some(sms) = row else { return Ok(None) };
 
-        let recent = if sms.is_held() {
-            0
-        } else {
-            count_recent(conn, &sms).await? - allowance(conn, &sender, sms.received_at).await?
-        };
-        let mut reply = process(conn, sender, &sms, options).await?;
-        reply.is_rate_limit_reached |= recent == RECEIPTS_MAX;
-        decision_log::staff_text(sid, &reply);
+        let settings = settings::settings(conn).await?.settings;
+        let quota = receipt_quota(conn, &sender, &sms).await?;
+        let mut settled = process(conn, sender, &sms, &settings, options).await?;
+        settled.text.is_rate_limit_reached |= quota == ReceiptQuota::Last;
+        decision_log::staff_text(sid, &settled.text);
 
-        let (event, entry) = (options.describe)(&reply);
-        let is_within_limit = recent <= RECEIPTS_MAX;
-        let event = if is_within_limit { event } else { None };
+        if quota != ReceiptQuota::UsedUp {
+            settled.receipt = receipt_event(conn, &settled.text, &settings, options).await?;
+        }
 
-        mentions::record(conn, &sms, &reply, event.as_ref().map(|event| event.id), options.clock.now())
+        let now = options.clock.now();
+        mentions::record(conn, &sms, &settled.text, settled.receipt.as_ref().map(|event| event.id), now)
             .await?;
-        if let Some(event) = &event {
-            events::insert_outbox(conn, event, options.clock.now(), options.lease_until).await?;
+        if let Some(event) = &settled.receipt {
+            events::insert_outbox(conn, event, now, options.lease_until).await?;
         }
-        if let Some(entry) = &entry {
-            audit::write_audit(conn, entry).await?;
+        if let Some(entry) = settled.audit_entry(options.clock) {
+            audit::write_audit(conn, &entry).await?;
         }
 
-        Ok(Some((reply, event)))
+        Ok(Some(settled))
     })
     .await
 }
 
-/// Texts that don't count toward the limit: two per customer reply, since choosing the customer takes
-/// another.
-async fn allowance(conn: &mut Conn, sender: &Recipient, now: Timestamp) -> QueryResult<i64> {
-    let replies = recipient_activity::replies(conn, sender, now, RATE_WINDOW).await?.len();
-    Ok(2 * i64::try_from(replies).unwrap_or(i64::MAX).min(RECEIPTS_MAX))
+async fn receipt_event(
+    conn: &mut Conn,
+    text: &StaffText,
+    settings: &NotificationSettings,
+    options: &SettleStaffText<'_>,
+) -> QueryResult<Option<OutboxEvent>> {
+    let clock = options.clock;
+    let names = users::team_names(conn).await?;
+    let business_clock = settings.clock(options.default_country, clock.now());
+
+    let Some(receipt) = receipt::compose(text, &names, &business_clock) else { return Ok(None) };
+    Ok(Some(reply_receipt(clock, EventId::mint(clock), text.sender.id, receipt, text.is_in_thread).into()))
+}
+
+/// A held text was counted when it arrived.
+async fn receipt_quota(conn: &mut Conn, sender: &Recipient, sms: &StaffTextRow) -> QueryResult<ReceiptQuota> {
+    if sms.is_held() {
+        return Ok(ReceiptQuota::Available);
+    }
+
+    let texts = usize::try_from(count_recent(conn, sms).await?).unwrap_or(usize::MAX);
+    let replies = recipient_activity::replies(conn, sender, sms.received_at, RATE_WINDOW).await?.len();
+    Ok(ReceiptQuota::of(texts, replies))
 }
 
 /// Recent texts from the phone in this thread, including this one.
@@ -118,8 +130,9 @@ async fn process(
     conn: &mut Conn,
     sender: Recipient,
     sms: &StaffTextRow,
+    settings: &NotificationSettings,
     options: &SettleStaffText<'_>,
-) -> QueryResult<StaffText> {
+) -> QueryResult<SettledText> {
     let now = options.clock.now();
     let text = sms.body.trim();
     let has_files = !sms.files.is_empty();
@@ -140,7 +153,8 @@ async fn process(
         if !stale.quotes.is_empty() {
             reply.outcome = StaffTextOutcome::Declined(Reason::Stale(stale.cause));
         }
-        return Ok(StaffText { unsent: stale.quotes, ..reply });
+        reply.unsent = stale.quotes;
+        return Ok(SettledText { text: reply, messages: Vec::new(), receipt: None });
     }
 
     let as_of = if sms.is_held() { now } else { sms.received_at };
@@ -150,8 +164,7 @@ async fn process(
     }
 
     mark_settled(conn, from_ref(sms)).await?;
-    let business_name = settings::settings(conn).await?.settings.business_name;
-    let text = if should_ignore(text, &business_name) { "" } else { text };
+    let text = if should_ignore(text, &settings.business_name) { "" } else { text };
 
     if let Some(chat) = sms.conversation_id {
         reply.outcome =
@@ -167,7 +180,7 @@ async fn process(
         return apply(conn, &thread, sms, decision, reply, options).await;
     }
 
-    Ok(reply)
+    Ok(SettledText { text: reply, messages: Vec::new(), receipt: None })
 }
 
 async fn apply(
@@ -177,7 +190,7 @@ async fn apply(
     Decision { action, state, held, has_unsent_lines }: Decision<'_>,
     mut reply: StaffText,
     options: &SettleStaffText<'_>,
-) -> QueryResult<StaffText> {
+) -> QueryResult<SettledText> {
     let chats = &thread.chats;
     let sender = sms.recipient_id;
     let now = options.clock.now();
@@ -193,6 +206,7 @@ async fn apply(
     let mut quoted: Vec<_> = kept.iter().map(StaffTextRow::label).collect();
     let mut doubt = (held == HeldTexts::AskAgain).then_some(Doubt::StillHeld);
     let mut holds_this_text = false;
+    let mut messages = Vec::new();
 
     reply.outcome = match action {
         ReplyAction::Ignore => StaffTextOutcome::Quiet,
@@ -205,9 +219,16 @@ async fn apply(
         ReplyAction::Forward { chat, text, without_name, needs_receipt } => {
             reply.unsent.retain(|unsent| !is_same_text(unsent, text) && !is_same_text(unsent, without_name));
             let needs_receipt = needs_receipt || !thread.held.is_empty();
-            forward(conn, chats, chat, sender, &[(text, &sms.files)], options, needs_receipt).await?
+            let forwarded =
+                forward(conn, chats, chat, sender, &[(text, &sms.files)], options, needs_receipt).await?;
+            messages = forwarded.messages;
+            forwarded.outcome
         }
-        ReplyAction::Select(chat) => send_held(conn, thread, chat, sender, options).await?,
+        ReplyAction::Select(chat) => {
+            let forwarded = send_held(conn, thread, chat, sender, options).await?;
+            messages = forwarded.messages;
+            forwarded.outcome
+        }
         ReplyAction::Ask { text, doubt: reason } => {
             if let Some(text) = text {
                 let hold = (staff_texts::state.eq(StaffTextState::Held), staff_texts::body.eq(text));
@@ -219,8 +240,7 @@ async fn apply(
             StaffTextOutcome::Quiet
         }
         ReplyAction::Decline(reason) => {
-            let is_for_us = matches!(reason, Reason::Discarded | Reason::AskedForHelp | Reason::NoEmergency);
-            if !is_for_us && !sms.is_held() {
+            if !reason.is_addressed_to_deskbell() && !sms.is_held() {
                 reply.unsent.push(sms.label());
             }
             reply.is_rate_limit_reached = state.is_last_dead_end();
@@ -231,25 +251,13 @@ async fn apply(
     if let (Some(question), Some(doubt)) = (state.question(), doubt) {
         let mut question = questions::who_gets(conn, thread, sender, question, quoted, doubt).await?;
         question.has_tip = holds_this_text
-            && would_tip_help(thread, sms, &question)
+            && question.would_tip_help(&thread.as_sms_thread(), &sms.body)
             && take_daily_tip(conn, sms, now).await?;
         question.can_pass =
             holds_this_text && questions::may_be_refusal(conn, &question, sender, now).await?;
         reply.open_question = Some(question);
     }
-    Ok(reply)
-}
-
-/// The tip says to start with the customer's name. A per-chat number needs none.
-fn would_tip_help(thread: &Thread, sms: &StaffTextRow, question: &SmsQuestion) -> bool {
-    let names_a_customer =
-        thread.chats.iter().any(|chat| may_address(&sms.body, chat.name.as_deref(), chat.phone.as_deref()));
-    let has_tried_a_name =
-        names_a_customer || matches!(question.doubt, Doubt::NoMatch(_) | Doubt::GuessedName);
-    let has_room =
-        question.held.len() == 1 && !matches!(question.doubt, Doubt::DuringOurCall | Doubt::MayBeCommand(_));
-
-    !has_tried_a_name && has_room && sms.chat_number.is_none()
+    Ok(SettledText { text: reply, messages, receipt: None })
 }
 
 /// Sends the texts that the open question is about.
@@ -259,12 +267,12 @@ async fn send_held(
     chat: ConversationId,
     sender: RecipientId,
     options: &SettleStaffText<'_>,
-) -> QueryResult<StaffTextOutcome> {
+) -> QueryResult<Forwarded> {
     let Thread { chats, held, .. } = thread;
     mark_settled(conn, held).await?;
 
     let Some(chosen) = chats.iter().find(|known| known.id == chat) else {
-        return Ok(StaffTextOutcome::Declined(Reason::NoChat));
+        return Ok(Forwarded { outcome: StaffTextOutcome::Declined(Reason::NoChat), messages: Vec::new() });
     };
     let texts: Vec<_> = held.iter().map(|held| (without_number(&held.body, chosen), &held.files)).collect();
 

@@ -1,7 +1,8 @@
 use std::collections::HashMap;
 
+use deskbell_domain::team::names::TeamNames;
 use deskbell_domain::team::user::UserRole;
-use deskbell_domain::{Timestamp, UserId};
+use deskbell_domain::{RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::dsl::max;
 use diesel::prelude::*;
@@ -11,7 +12,7 @@ use crate::model::account::{SignInStatus, SignInStatuses};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::model::user::{Teammate, User};
 use crate::run_query::RunQueryDsl;
-use crate::schema::{passkeys, sessions, totp, users};
+use crate::schema::{passkeys, recipients, sessions, totp, users};
 use crate::sql::coalesce;
 
 pub(crate) async fn count_users(conn: &mut Conn) -> QueryResult<i64> {
@@ -43,6 +44,15 @@ pub(crate) async fn users(conn: &mut Conn, limit: i64) -> QueryResult<Vec<User>>
 
 pub(crate) async fn teammates(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Teammate>> {
     users::table.order(users::id).limit(limit).select(Teammate::as_select()).load(conn).await
+}
+
+pub(crate) async fn team_names(conn: &mut Conn) -> QueryResult<TeamNames> {
+    let (users, recipients) = run_all!(
+        conn,
+        users::table.select((users::id, users::name)).load::<(UserId, String)>(conn),
+        recipients::table.select((recipients::id, recipients::name)).load::<(RecipientId, String)>(conn),
+    )?;
+    Ok(TeamNames { users: users.into_iter().collect(), recipients: recipients.into_iter().collect() })
 }
 
 pub(crate) async fn user_by_email(conn: &mut Conn, email: &str) -> QueryResult<Option<User>> {

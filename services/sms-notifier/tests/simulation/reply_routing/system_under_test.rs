@@ -3,7 +3,6 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use deskbell_admin_api::settle_staff_text;
 use deskbell_domain::delivery::{CALL, PUSH, ProviderStatus, TWILIO};
 use deskbell_domain::phone::{Country, PhoneNumber};
 use deskbell_domain::settings::NotificationSettings;
@@ -19,6 +18,7 @@ use deskbell_sms_notifier::providers::ReceivedSms;
 use deskbell_store::model::conversation::ConversationChange;
 use deskbell_store::model::inbound_sms::SmsKeyword;
 use deskbell_store::model::settings_and_audit::AuditEntry;
+use deskbell_store::model::staff_text::SettleStaffText;
 use deskbell_store::{Store, StoreOptions};
 use serde_json::json;
 
@@ -156,9 +156,13 @@ impl System {
     async fn settle_staff_texts(&mut self) {
         let overdue = self.store.overdue_staff_texts(self.clock.now()).await.unwrap();
         for sid in self.store.pending_staff_texts(BATCH).await.unwrap().into_iter().chain(overdue) {
-            let settled =
-                settle_staff_text(&self.store, &*self.clock, Country::US, self.clock.now(), &sid).await;
-            self.events.extend(settled.unwrap().and_then(|(_, receipt)| receipt).map(|event| event.payload));
+            let options = SettleStaffText {
+                clock: &*self.clock,
+                default_country: Country::US,
+                lease_until: self.clock.now(),
+            };
+            let settled = self.store.settle_staff_text(&sid, &options).await.unwrap();
+            self.events.extend(settled.and_then(|settled| settled.receipt).map(|event| event.payload));
         }
     }
 

@@ -1,39 +1,55 @@
-//! Builds receipt texts for staff SMS replies.
-
-use deskbell_domain::business::local_time::BusinessClock;
-use deskbell_domain::conversations::recovery::Staleness;
-use deskbell_domain::notices::templates::REPLY_CHARS_MAX;
-use deskbell_domain::offline_replies::ReplyForecast;
-use deskbell_domain::staff_texts::{Command, Reason};
-use deskbell_domain::text::labels::quote_excerpt;
-use deskbell_store::model::conversation::{Assignee, Conversation, Message, PassStatus};
-use deskbell_store::model::staff_text::{ERASED, StaffText, StaffTextOutcome, TextedCustomer};
+//! The words of a receipt. The composer adds the link that follows them.
 
 use super::labels::{full_label, full_name};
 use super::question::{self, quote_all};
-use crate::view::user::Names;
+use crate::business::local_time::BusinessClock;
+use crate::conversations::files::{Attachment, FileKind};
+use crate::conversations::lifecycle::Assignee;
+use crate::conversations::recovery::Staleness;
+use crate::ids::ConversationId;
+use crate::notices::templates::REPLY_CHARS_MAX;
+use crate::offline_replies::ReplyForecast;
+use crate::staff_texts::outcome::{
+    ERASED, EarlierReply, PassStatus, StaffText, StaffTextOutcome, TextedCustomer,
+};
+use crate::staff_texts::{Command, Reason};
+use crate::team::names::TeamNames;
+use crate::text::labels::quote_excerpt;
 
-/// Returns the receipt and its chat, or `None` if there's nothing to report.
-pub(super) fn build<'a>(
-    reply: &'a StaffText,
-    names: &Names,
-    clock: &BusinessClock,
-) -> Option<(Option<&'a Conversation>, String)> {
+#[derive(Debug)]
+pub struct Receipt {
+    /// The chat that its link opens. Without one, the link opens the chat list.
+    pub chat: Option<ConversationId>,
+    pub text: String,
+}
+
+/// `None` if there's nothing to report.
+pub fn compose(reply: &StaffText, names: &TeamNames, clock: &BusinessClock) -> Option<Receipt> {
     const RATE_LIMIT_WARNING: &str =
         "too many texts. Any more may be dropped without notice. Use the chat links for 15 minutes";
-    match (format_response(reply, names, clock), reply.is_rate_limit_reached) {
-        (receipt, false) => receipt,
-        (Some((chat, receipt)), true) => Some((chat, format!("{RATE_LIMIT_WARNING}. This one: {receipt}"))),
-        (None, true) => Some((None, format!("{RATE_LIMIT_WARNING}. All chats:"))),
+
+    let response = format_response(reply, names, clock);
+    if !reply.is_rate_limit_reached {
+        return response;
     }
+
+    Some(match response {
+        Some(Receipt { chat, text }) => {
+            Receipt { chat, text: format!("{RATE_LIMIT_WARNING}. This one: {text}") }
+        }
+        None => Receipt { chat: None, text: format!("{RATE_LIMIT_WARNING}. All chats:") },
+    })
+}
+
+/// Files are fetched after their text is forwarded, so a failed file needs a separate receipt.
+pub fn file_not_delivered(chat: ConversationId, customer: Option<&str>, files: &[Attachment]) -> Receipt {
+    let what = if files.iter().all(|file| file.kind == FileKind::Photo) { "photo" } else { "file" };
+    let customer = customer.unwrap_or("the customer");
+    Receipt { chat: Some(chat), text: format!("{what} not delivered to {customer}. Send it in the chat:") }
 }
 
 /// What happened, what wasn't sent, and then any question.
-fn format_response<'a>(
-    reply: &'a StaffText,
-    names: &Names,
-    clock: &BusinessClock,
-) -> Option<(Option<&'a Conversation>, String)> {
+fn format_response(reply: &StaffText, names: &TeamNames, clock: &BusinessClock) -> Option<Receipt> {
     let (customer, mut receipt) = match (format_outcome(reply, names, clock), &reply.open_question) {
         (None, None) => return None,
         (None, Some(question)) => {
@@ -61,14 +77,14 @@ fn format_response<'a>(
         receipt += &format!(". {label}:");
     }
 
-    let linked_chat = customer.filter(|customer| customer.may_open).map(|customer| &customer.conversation);
-    Some((linked_chat, receipt))
+    let chat = customer.filter(|customer| customer.may_open).map(|customer| customer.id);
+    Some(Receipt { chat, text: receipt })
 }
 
 /// `None` if the outcome needs no words.
 fn format_outcome<'a>(
     reply: &'a StaffText,
-    names: &Names,
+    names: &TeamNames,
     clock: &BusinessClock,
 ) -> Option<(Option<&'a TextedCustomer>, String)> {
     Some(match &reply.outcome {
@@ -80,7 +96,7 @@ fn format_outcome<'a>(
         }
         StaffTextOutcome::Sent {
             customer,
-            messages,
+            texts,
             previous_reply,
             outlook,
             is_shortened,
@@ -89,7 +105,7 @@ fn format_outcome<'a>(
         } => {
             let mut notes = previous_reply
                 .as_ref()
-                .map_or_else(String::new, |message| earlier_reply_note(message, names, clock));
+                .map_or_else(String::new, |earlier| earlier_reply_note(earlier, names, clock));
             if *is_shortened {
                 notes += &format!(". Texts are shortened to {REPLY_CHARS_MAX} characters plus a link");
             }
@@ -99,13 +115,13 @@ fn format_outcome<'a>(
                 PassStatus::TakenOver => ". Your teammate still has it",
                 PassStatus::Unavailable => "",
             };
-            let subject = what_was_sent(customer, messages, reply);
+            let subject = what_was_sent(customer, texts, reply);
             (Some(customer), subject + &format_forwarded(&full_label(customer), *outlook, &notes, clock))
         }
         StaffTextOutcome::Claimed { customer, by, can_pass } => {
             let who = match by {
                 None => "you",
-                Some(Assignee::User(id)) => names.user_name(*id),
+                Some(Assignee::User(id)) => names.user(*id),
                 Some(Assignee::Recipient(id)) => names.recipient(*id),
             };
             let offer = if *can_pass { ". Can't go? Text PASS" } else { "" };
@@ -212,13 +228,12 @@ fn explain(reason: Reason, reply: &StaffText) -> &'static str {
 }
 
 /// Empty for a single text, unless it may have been meant as the answer to our question: "Ben please".
-fn what_was_sent(customer: &TextedCustomer, messages: &[Message], reply: &StaffText) -> String {
+fn what_was_sent(customer: &TextedCustomer, texts: &[String], reply: &StaffText) -> String {
     let likeliest = reply.open_question.as_ref().and_then(|question| question.options.first());
-    let may_be_answer =
-        likeliest.is_some_and(|option| option.customer.conversation.id == customer.conversation.id);
+    let may_be_answer = likeliest.is_some_and(|option| option.customer.id == customer.id);
 
-    match messages {
-        [message] if may_be_answer => format!("{} ", quote_all(&[message.body_with_file_labels()])),
+    match texts {
+        [_] if may_be_answer => format!("{} ", quote_all(texts)),
         [] | [_] => String::new(),
         several => format!("{} texts ", several.len()),
     }
@@ -248,8 +263,8 @@ fn link_label(settled: &StaffTextOutcome) -> Option<String> {
 }
 
 /// Names the teammate assigned to the chat, if any.
-fn assignee_note(customer: &TextedCustomer, reply: &StaffText, names: &Names) -> String {
-    match customer.conversation.assignee() {
+fn assignee_note(customer: &TextedCustomer, reply: &StaffText, names: &TeamNames) -> String {
+    match customer.chat.assignee() {
         Some(Assignee::Recipient(id)) if id != reply.sender.id => {
             format!(". {} is assigned to {}", full_name(customer), names.recipient(id))
         }
@@ -258,12 +273,12 @@ fn assignee_note(customer: &TextedCustomer, reply: &StaffText, names: &Names) ->
 }
 
 /// Quotes a teammate's earlier reply, so the two don't promise different things.
-fn earlier_reply_note(message: &Message, names: &Names, clock: &BusinessClock) -> String {
-    let who = match (message.author_id, message.recipient_id) {
-        (Some(user), _) => names.user_name(user),
+fn earlier_reply_note(reply: &EarlierReply, names: &TeamNames, clock: &BusinessClock) -> String {
+    let who = match (reply.user_id, reply.recipient_id) {
+        (Some(user), _) => names.user(user),
         (None, Some(recipient)) => names.recipient(recipient),
         (None, None) => "Someone",
     };
-    let time = clock.format_past(message.created_at);
-    format!(". {who} replied at {time}: {}", quote_excerpt(&message.body_with_file_labels()))
+    let time = clock.format_past(reply.at);
+    format!(". {who} replied at {time}: {}", quote_excerpt(&reply.text))
 }

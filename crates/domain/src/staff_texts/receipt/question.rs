@@ -1,11 +1,10 @@
 //! Words the questions that ask a teammate which customer they mean.
 
-use deskbell_domain::business::local_time::BusinessClock;
-use deskbell_domain::staff_texts::{Command, Doubt};
-use deskbell_domain::text::labels::{escape_quotes, quote};
-use deskbell_store::model::staff_text::{NameRequest, OfferedCustomer, SmsQuestion, TextedCustomer};
-
 use super::labels::{descriptions, full_label, full_name};
+use crate::business::local_time::BusinessClock;
+use crate::staff_texts::outcome::{NameRequest, OfferedCustomer, SmsQuestion, TextedCustomer};
+use crate::staff_texts::{Command, Doubt};
+use crate::text::labels::{escape_quotes, quote};
 
 const QUOTE_CHARS: usize = 30;
 /// Shared among all the quotes in a list, so that the options always fit.
@@ -47,7 +46,7 @@ fn suggest_command(command: Command, options: &[OfferedCustomer], is_per_chat_nu
         return "to finish a chat, text the customer's name and \"done\". Otherwise, ".to_owned();
     }
 
-    let is_urgent = |option: &&OfferedCustomer| option.customer.conversation.urgent_since.is_some();
+    let is_urgent = |option: &&OfferedCustomer| option.customer.chat.urgent_since.is_some();
     let needs_urgent_chat = matches!(command, Command::Pass | Command::NotUrgent);
     let likeliest = options.iter().find(|option| !needs_urgent_chat || is_urgent(option));
     let label = likeliest.filter(|_| !is_per_chat_number).map(|option| &*option.label);
@@ -129,9 +128,7 @@ pub(super) fn advice(question: &SmsQuestion) -> String {
 /// With a second urgent chat, a bare `PASS` would only draw another question.
 fn offer_to_pass(options: &[OfferedCustomer]) -> String {
     match options {
-        [likeliest, others @ ..]
-            if others.iter().any(|other| other.customer.conversation.urgent_since.is_some()) =>
-        {
+        [likeliest, others @ ..] if others.iter().any(|other| other.customer.chat.urgent_since.is_some()) => {
             format!(". Can't go? Text \"{} PASS\"", likeliest.label)
         }
         _ => ". Can't go? Text PASS".to_owned(),

@@ -1,14 +1,14 @@
 //! What questions and receipts call a customer.
 
-use deskbell_domain::business::local_time::BusinessClock;
-use deskbell_domain::conversations::ConversationStatus;
-use deskbell_domain::conversations::opening::{
+use crate::business::local_time::BusinessClock;
+use crate::conversations::ConversationStatus;
+use crate::conversations::opening::{
     OPENING_CHARS, choose_detail, choose_opening, is_nameless, nameless_label, quote_opening, without_markers,
 };
-use deskbell_domain::text::labels::{
+use crate::staff_texts::outcome::{OfferedCustomer, TextedCustomer};
+use crate::text::labels::{
     common_prefix_len, escape_name, escape_quotes, quote_briefly, quote_excerpt, short_name,
 };
-use deskbell_store::model::staff_text::{OfferedCustomer, TextedCustomer};
 
 /// What follows each offered label, so that the sender can tell who it is: ` ("My sink drips", URGENT)`. The
 /// parentheses set it apart from what they should type.
@@ -28,7 +28,7 @@ pub(super) fn descriptions(offered: &[OfferedCustomer], clock: &BusinessClock) -
 
 /// Empty if the label says enough.
 fn hints(OfferedCustomer { label, customer }: &OfferedCustomer, offered: &[OfferedCustomer]) -> Vec<String> {
-    let name = customer.conversation.name.as_deref();
+    let name = customer.name.as_deref();
     if is_nameless(name) {
         return Vec::from_iter(opening_among(customer, offered));
     }
@@ -65,7 +65,7 @@ fn opening_among(customer: &TextedCustomer, offered: &[OfferedCustomer]) -> Opti
 }
 
 fn remark(customer: &TextedCustomer) -> Option<&'static str> {
-    let chat = &customer.conversation;
+    let chat = &customer.chat;
     if chat.status == ConversationStatus::Closed {
         return Some("closed");
     }
@@ -73,12 +73,12 @@ fn remark(customer: &TextedCustomer) -> Option<&'static str> {
 }
 
 pub(super) fn full_name(customer: &TextedCustomer) -> String {
-    escape_name(&customer.conversation.display_name())
+    escape_name(&customer.display_name())
 }
 
 /// The label for a single customer, where the full name fits.
 pub(super) fn full_label(customer: &TextedCustomer) -> String {
-    let name = customer.conversation.display_name();
+    let name = customer.display_name();
     let opening = choose_opening(&customer.introduction);
     if let Some(label) = opening.and_then(|opening| nameless_label(Some(&name), opening, OPENING_CHARS)) {
         return label;
