@@ -44,8 +44,6 @@ export class FakeServer {
   /** How many upcoming messages to store and then drop the connection without responding. */
   responsesToDrop = 0;
   requests: string[] = [];
-  /** Simulates a release without contact details, links, or `seen_seq`. */
-  isOldRelease = false;
   /** The `seen_seq` of each successful poll. */
   polls: (string | null)[] = [];
   /** The only valid chat link token. */
@@ -168,22 +166,14 @@ export class FakeServer {
     response.end(html.replace(/{{(\w+)}}/g, (_, name) => this.chatPage[name] ?? ""));
   }
 
-  #info(): object {
-    const { answers_by, text_terms, contact_first, files_allowed, reads_heic, ...oldInfo } = this.chat.info;
-    return this.isOldRelease ? oldInfo : this.chat.info;
-  }
-
   #listMessages(request: IncomingMessage, json: SendJson): void {
     const query = new URL(request.url ?? "/", this.url).searchParams;
-    if (this.isOldRelease && query.has("seen_seq")) {
-      return json(400, { code: "invalid_query" });
-    }
     this.polls.push(query.get("seen_seq"));
     json(200, { messages: this.chat.log.slice(Number(query.get("after_seq"))), has_more: false });
   }
 
   #handleContact(request: IncomingMessage, json: SendJson, change?: string): void {
-    if (this.isOldRelease || request.headers.authorization !== `Bearer ${this.chat.token}`) {
+    if (request.headers.authorization !== `Bearer ${this.chat.token}`) {
       return json(404, { code: "conversation_not_found" });
     }
     if (change) {
@@ -193,7 +183,7 @@ export class FakeServer {
   }
 
   #handlePostChat(request: IncomingMessage, json: SendJson, action: string, text = ""): void {
-    if (this.isOldRelease || request.headers.authorization !== `Bearer ${this.chat.token}`) {
+    if (request.headers.authorization !== `Bearer ${this.chat.token}`) {
       return json(404, { code: "conversation_not_found" });
     }
     json(...this.postChat.respond(this.chat, action, text));
@@ -220,7 +210,7 @@ export class FakeServer {
     const json = (status: number, body: object) =>
       void response.writeHead(status, { "Content-Type": "application/json" }).end(JSON.stringify(body));
     if (path === "/api/v1/widget") {
-      return json(200, this.#info());
+      return json(200, this.chat.info);
     }
     if (path.endsWith("/after-chat")) {
       return this.#handlePostChat(request, json, "after-chat");

@@ -230,16 +230,6 @@ test("polling reports only viewed messages as seen", async ({ page, server, visi
   await expect.poll(nextPoll).toBe("2");
 });
 
-test("older server gets the pre-chat form and compatible polls", async ({ page, server, visitor }) => {
-  server.isOldRelease = server.chat.blockSockets = true;
-  await visitor.startChat();
-  await expect.poll(() => server.chat.log.length).toBe(1);
-  server.chat.addAgentReply("On my way");
-  await visitor.catchUpWith(server.chat);
-  await expect(page.locator(".reach")).toHaveText("We'll reply here.");
-  expect(server.requests.join()).not.toContain("/contact");
-});
-
 test.describe("on a phone with the keyboard up", () => {
   test.use({ viewport: { width: 360, height: 400 } });
   test.beforeEach(async ({ server, visitor }) => {

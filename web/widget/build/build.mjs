@@ -116,12 +116,6 @@ async function emitChunk(name, source = name) {
   return contentHash(code);
 }
 
-// Pages that were opened before an upgrade still request these. See legacy/README.md.
-for (const name of ["later", "login"]) {
-  const code = await readFile(new URL(`legacy/${name}.min.js`, root));
-  await emit(`widget/${name}-${contentHash(code)}.js`, code);
-}
-
 const widgetCode = await bundleJsx("src/ui/main.tsx", "build/jsx.mjs", {
   STRINGS_HASH: JSON.stringify(stringsHash),
   FILES_HASH: JSON.stringify(await emitChunk("files")),
@@ -131,11 +125,6 @@ const extras = await bundle("src/loader-extras/extras.ts", { format: "esm", ...L
 // The widget embeds the hashes of its strings and chunks, so this hash covers them too.
 const hash = contentHash(widgetCode + extras);
 await emit(`widget/extras-${hash}.js`, extras);
-// Older loaders still request this file.
-await emit(
-  `widget/near-misses-${hash}.js`,
-  await bundle("src/loader-extras/correct-settings.ts", { format: "esm" }),
-);
 for (const [locale, module] of modules) {
   const file = `widget/words-${locale}-${stringsHash}.js`;
   await emit(file, module);

@@ -1,7 +1,7 @@
 /** Corrects slightly malformed settings, or warns once in the console. */
 import type { Settings } from "../contract.ts";
 
-/** Returns the intended setting, if recognizable. Older loaders import it by this name. */
+/** Returns the intended setting, if recognizable. */
 type Parser = (value: string, name: string) => Settings | undefined;
 
 /** Normalizes any CSS color through a canvas. Also accepts hex without the `#`. */

@@ -65,7 +65,6 @@ export function createHttpClient(
         ...toSendMessage(pending),
         ...visitor,
         ...(lacksConsent && { sms_consent: false }),
-        // Older servers reject this field.
         ...(customer_token && { customer_token }),
         visitor_token: token,
         page_url: location.href.replace(/#.*/, "").slice(0, PAGE_URL_MAX),
@@ -91,12 +90,7 @@ export function createHttpClient(
     },
     async poll(conversationId, token, afterSeq, seenSeq) {
       const page = `conversations/${conversationId}/messages?after_seq=${afterSeq}&limit=${PAGE_SIZE}`;
-      let response = await call(`${page}&seen_seq=${seenSeq}`, token);
-      // Older servers reject `seen_seq`.
-      if (response?.status === 400) {
-        response = await call(page, token);
-      }
-
+      const response = await call(`${page}&seen_seq=${seenSeq}`, token);
       if (!isSuccess(response)) {
         return null;
       }

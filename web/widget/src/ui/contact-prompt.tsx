@@ -8,9 +8,6 @@ import { isEmailOnly } from "./reply-channels.ts";
 import { useContactFields } from "./use-contact-fields.tsx";
 import type { ViewProps } from "./view-props.ts";
 
-/** Older servers don't accept contact details after the first message. */
-const canUpdateContact = ({ info }: ChatState) => !!info?.answers_by;
-
 function getContactAddress({ contact, identity }: ChatState) {
   const known = contact ?? identity?.visitor;
   return identity?.given?.phone || identity?.given?.email || known?.phone || known?.email;
@@ -23,7 +20,7 @@ export function shouldAskForContact(state: ChatState): boolean {
   const needsConsent = state.info?.sms_consent_required || state.identity?.replaces;
   const lacksConsent = needsConsent && !!state.identity?.visitor.phone;
   const isIncomplete = !getContactAddress(state) || !!lacksConsent;
-  return canUpdateContact(state) && isActive && !state.identity?.asked && isIncomplete;
+  return !!state.info && isActive && !state.identity?.asked && isIncomplete;
 }
 
 /** Returns the last phone number the visitor typed in a message. */
@@ -114,7 +111,7 @@ interface ContactStatusProps extends ViewProps {
 
 export function ContactStatus({ state, strings, act, isHidden, onEdit }: ContactStatusProps) {
   const { identity, contact, contactRefused, info } = state;
-  const isEditable = canUpdateContact(state);
+  const isEditable = !!state.info;
   const address = getContactAddress(state);
 
   /** Announce after the first message and after changes, not every time the widget opens. */

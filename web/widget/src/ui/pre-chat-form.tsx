@@ -11,8 +11,8 @@ export function PreChatForm(view: ViewProps) {
   const { state, strings, draft, act, files } = view;
   const { info } = state;
   const [urgent, setUrgent] = useState(false);
-  // Older servers omit `contact_first` and can't accept a number later. Assume an unreachable server is one.
-  const contactFirst = info ? info.contact_first !== false : state.unreachable;
+  // Without a connection, the prompt that follows the first message wouldn't appear.
+  const contactFirst = info ? info.contact_first : state.unreachable;
   const { form, field, problem, nameInput, contact, switchChannel, known } = useContactFields(
     view,
     contactFirst,
