@@ -26,11 +26,11 @@ import {
 import { teamQuery } from "../features/team/queries.ts";
 import { siteQuery } from "../features/widget-settings/queries.ts";
 import { lazyImport } from "../ui/lazy-import.tsx";
-import { findRedirect } from "./legacy-redirects.ts";
 import { queryClient } from "./query-client.ts";
 import { NotFound, RouteError, RoutePending } from "./route-fallbacks.tsx";
 import { redirectIfLoggedIn, requireAdmin, requireSession } from "./session.ts";
 import { Shell } from "./shell.tsx";
+import { findTextedPage } from "./texted-links.ts";
 
 /**
  * Only provides types for links. Pages do the validation, which keeps it and its strings out of the initial bundle.
@@ -43,7 +43,7 @@ const lazyPage: typeof lazyRouteComponent = (load, name) => lazyRouteComponent(l
 
 const root = createRootRoute({
   beforeLoad: ({ location }): void => {
-    const page = findRedirect(location);
+    const page = findTextedPage(location);
     if (page) {
       throw redirect({ href: page + location.href.slice(location.pathname.length), replace: true });
     }
