@@ -53,7 +53,7 @@ pub struct Options {
     #[arg(long, value_name = "DIRECTORY")]
     pub against: Option<PathBuf>,
     /// Directory containing the baseline, with its dependencies installed.
-    #[arg(long, alias = "seed-peer", default_value = "bench/baseline")]
+    #[arg(long, default_value = "bench/baseline")]
     pub baseline: PathBuf,
     /// Runs as the child process that holds idle connections.
     #[arg(long, hide = true)]

@@ -71,7 +71,6 @@ pub enum Scenario {
     /// Page latency in a small and a large database.
     Pages,
     /// Report latency and idle CPU use with a year of chats.
-    #[value(alias = "numbers")]
     Reports,
     /// Memory, connections, and WAL size during a long mixed load.
     Soak,
