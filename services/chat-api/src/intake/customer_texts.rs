@@ -97,13 +97,15 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
     }
 
     let stored = match found {
-        Some(chat) => match add_to_chat(state, text, chat, is_blocked, body(state, text, is_stale)?).await {
-            Err(problem) if problem.code() == CONVERSATION_EXPIRED => {
-                let expired = run_query(state.store.conversation(chat.id)).await?;
-                start_chat(state, text, is_stale, expired).await?
+        Some(chat) => {
+            match add_to_chat(state, text, chat, is_blocked, message_body(state, text, is_stale)?).await {
+                Err(problem) if problem.code() == CONVERSATION_EXPIRED => {
+                    let expired = run_query(state.store.conversation(chat.id)).await?;
+                    start_chat(state, text, is_stale, expired).await?
+                }
+                outcome => outcome?,
             }
-            outcome => outcome?,
-        },
+        }
         None if is_blocked => return run_query(state.store.discard_text(text)).await,
         None => start_chat(state, text, is_stale, None).await?,
     };
@@ -218,7 +220,7 @@ async fn start_chat(
         && state.texting(&state.settings.current()).textable_number(text.number()).is_ok();
     let first = FirstMessage {
         client_message_id: text.id,
-        body: body(state, text, is_stale)?,
+        body: message_body(state, text, is_stale)?,
         delayed_since: is_stale.then_some(text.received_at),
         files: text.files.clone(),
         visitor,
@@ -247,16 +249,24 @@ async fn consent_without_keypress(
     Ok(Some(if is_texting_us { TextConsent::CallAfterText } else { TextConsent::CallDeclined }))
 }
 
-fn body(state: &AppState, text: &InboundText, is_stale: bool) -> Result<MessageBody, Problem> {
-    let is_only_key = text.emergency_key == Some(EmergencyKey::Pressed) && is_wordless_call(&text.body);
-    let words = if is_only_key { WORDLESS_EMERGENCY } else { &text.body };
+/// What the chat shows for a text or call. One that's processed late says when it arrived.
+fn message_body(state: &AppState, text: &InboundText, is_stale: bool) -> Result<MessageBody, Problem> {
+    let has_only_pressed_key =
+        text.emergency_key == Some(EmergencyKey::Pressed) && is_wordless_call(&text.body);
+    let words = if has_only_pressed_key { WORDLESS_EMERGENCY } else { &text.body };
+
     // A note would turn a thanks or a reaction into a request.
-    if is_stale && !needs_no_reply(words) && !should_ignore(words, "") {
+    let needs_delay_note = is_stale && !needs_no_reply(words) && !should_ignore(words, "");
+    if needs_delay_note {
         let clock = state.settings.current().clock(state.default_country, state.clock.now());
-        if let Ok(dated) = MessageBody::parse(&with_delay_note(words, text.received_at, &clock)) {
-            return Ok(dated);
+        let noted = with_delay_note(words, text.received_at, &clock);
+
+        // If the note makes it too long, the customer's words matter more.
+        if let Ok(body) = MessageBody::parse(&noted) {
+            return Ok(body);
         }
     }
+
     MessageBody::parse_with_files(words, &text.files).map_err(Problem::internal)
 }
 

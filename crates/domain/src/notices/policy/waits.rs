@@ -49,26 +49,32 @@ impl Wait {
             && !self.is_emergency(settings, request.at)
     }
 
+    /// The reminders about a question, or about a request that arrived before the chat had a handler.
     fn request_reminders(&self, settings: &NotificationSettings) -> Vec<WaitNotice> {
         let Some(request) = self.reminded_request() else { return Vec::new() };
-        let from = request.at.max(self.handling.handled_at);
-        if self.is_emergency(settings, from) {
-            // It has already escalated.
+
+        // A claim or an assignment restarts the clock.
+        let waiting_since = request.at.max(self.handling.handled_at);
+        let has_escalated = self.is_emergency(settings, waiting_since);
+        if has_escalated {
             return Vec::new();
         }
 
-        let team = |at| WaitNotice::new(at, Occasion::TeamReminder, Audience::Team);
+        // No one has picked up the request, so the team is reminded twice.
+        let to_team = |at| WaitNotice::new(at, Occasion::TeamReminder, Audience::Team);
         if !self.was_handled_after(request) {
-            let first = settings.reminder_after(from, Duration::ZERO);
-            return vec![team(first), team(settings.reminder_after(first, TEAM_GAP))];
+            let first = settings.reminder_after(waiting_since, Duration::ZERO);
+            let second = settings.reminder_after(first, TEAM_GAP);
+            return vec![to_team(first), to_team(second)];
         }
 
-        let at = settings.reminder_after(from, TEAM_GAP);
+        // Someone has, so there's one reminder. If their reply failed, that has its own notification, and only they
+        // are reminded.
+        let at = settings.reminder_after(waiting_since, TEAM_GAP);
         if self.has_undelivered_reply {
-            // The failure has a notification of its own.
             vec![WaitNotice::new(at, Occasion::HandlerReminder, Audience::Handler)]
         } else {
-            vec![team(at)]
+            vec![to_team(at)]
         }
     }
 

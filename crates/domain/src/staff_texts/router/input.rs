@@ -43,7 +43,7 @@ impl<'a, 't> Input<'a, 't> {
 
         for_us
             .or(address.map(Self::Addressed))
-            .or_else(|| Answer::unknown_name(situation, text).map(Self::Answer))
+            .or_else(|| Answer::parse_unlisted_name(situation, text).map(Self::Answer))
             .unwrap_or(Self::Plain)
     }
 

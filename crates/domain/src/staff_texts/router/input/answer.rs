@@ -42,17 +42,25 @@ impl<'t> Answer<'t> {
         is_choice.then_some(Self::Digit)
     }
 
-    /// A mistyped name must not join the held texts, or a customer would get it.
-    pub(super) fn unknown_name(situation: &Situation<'_>, text: &'t str) -> Option<Self> {
+    /// Reads an answer that looks like a name, but isn't any customer's. It must not join the held texts, or a
+    /// customer would get it.
+    pub(super) fn parse_unlisted_name(situation: &Situation<'_>, text: &'t str) -> Option<Self> {
         let thread = situation.thread;
-        let (name, is_for_all) = split_all(text);
-        if !situation.holds_own_words() || thread.is_dedicated || !may_be_name(thread, name) {
+
+        // A per-chat number asks for yes or no.
+        let has_asked_for_name = situation.holds_own_words() && !thread.is_dedicated;
+        if !has_asked_for_name {
             return None;
         }
 
-        // "Carla", for the nameless customer who wrote "Hi, Carla at Lakeside".
-        let was_mentioned = !thread.mentioning(name).is_empty();
-        Some(if was_mentioned { Self::Name { name, is_for_all } } else { Self::UnknownName(name) })
+        let (name, is_for_all) = split_all(text);
+        if !may_be_name(thread, name) {
+            return None;
+        }
+
+        // "Carla" does choose the nameless customer who wrote "Hi, Carla at Lakeside".
+        let is_in_introduction = !thread.mentioning(name).is_empty();
+        Some(if is_in_introduction { Self::Name { name, is_for_all } } else { Self::UnknownName(name) })
     }
 }
 
