@@ -4,13 +4,16 @@ use std::error::Error;
 use std::fmt;
 use std::time::Duration;
 
+use backon::{ExponentialBuilder, Retryable as _};
 use tokio::time::{Instant, timeout_at};
 use tokio_util::sync::CancellationToken;
 
 use crate::exit::format_chain;
 
-const INITIAL_DELAY: Duration = Duration::from_millis(100);
-const MAX_DELAY: Duration = Duration::from_secs(5);
+const BACKOFF: ExponentialBuilder = ExponentialBuilder::new()
+    .with_min_delay(Duration::from_millis(100))
+    .with_max_delay(Duration::from_secs(5))
+    .without_max_times();
 
 /// `?` converts any error to [`AttemptError::Transient`].
 #[derive(Debug)]
@@ -80,36 +83,27 @@ where
     Fut: Future<Output = Result<T, AttemptError>>,
 {
     let deadline = Instant::now() + limit;
-    let mut delay = INITIAL_DELAY;
+    let bounded_attempt = || {
+        let attempt = timeout_at(deadline, attempt());
+        async { attempt.await.unwrap_or_else(|_elapsed| Err(anyhow::anyhow!("timed out").into())) }
+    };
 
-    loop {
-        let outcome = tokio::select! {
-            outcome = timeout_at(deadline, attempt()) => outcome,
-            () = shutdown.cancelled() => return Err(StartError::Interrupted),
-        };
-        let source = match outcome {
-            Ok(Ok(value)) => return Ok(value),
-            Ok(Err(AttemptError::Permanent(source))) => {
-                return Err(StartError::Rejected { what: what.to_owned(), source });
-            }
-            Ok(Err(AttemptError::Transient(source))) => source,
-            Err(_elapsed) => anyhow::anyhow!("timed out"),
-        };
+    let attempts = bounded_attempt
+        .retry(BACKOFF)
+        .when(|error| matches!(error, AttemptError::Transient(_)))
+        .adjust(|_, delay| delay.filter(|delay| Instant::now() + *delay < deadline))
+        .notify(|(AttemptError::Transient(source) | AttemptError::Permanent(source)), delay| {
+            tracing::warn!(
+                name: "retry",
+                error = format_chain(source.as_ref()),
+                retry_delay_ms = u64::try_from(delay.as_millis()).unwrap_or(u64::MAX),
+                "failed to connect to {what}; retrying"
+            );
+        });
+    let outcome = shutdown.run_until_cancelled(attempts).await.ok_or(StartError::Interrupted)?;
 
-        if Instant::now() + delay >= deadline {
-            return Err(StartError::Unavailable { what: what.to_owned(), limit, source });
-        }
-
-        tracing::warn!(
-            name: "retry",
-            error = format_chain(source.as_ref()),
-            retry_delay_ms = u64::try_from(delay.as_millis()).unwrap_or(u64::MAX),
-            "failed to connect to {what}; retrying"
-        );
-        tokio::select! {
-            () = tokio::time::sleep(delay) => {}
-            () = shutdown.cancelled() => return Err(StartError::Interrupted),
-        }
-        delay = (delay * 2).min(MAX_DELAY);
-    }
+    outcome.map_err(|error| match error {
+        AttemptError::Transient(source) => StartError::Unavailable { what: what.to_owned(), limit, source },
+        AttemptError::Permanent(source) => StartError::Rejected { what: what.to_owned(), source },
+    })
 }

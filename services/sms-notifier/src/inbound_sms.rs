@@ -6,17 +6,19 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use backon::{ExponentialBuilder, Retryable as _};
 use tokio::sync::{Notify, Semaphore};
-use tokio::time::{sleep, timeout};
+use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
 use crate::engine::{Engine, StepError};
 
 /// Twilio's timeout is 15 s, including the time to connect.
 const WEBHOOK_TIMEOUT: Duration = Duration::from_secs(12);
-/// The first retry delay; it doubles each time.
-const RETRY_DELAY_MIN: Duration = Duration::from_millis(100);
-const RETRY_DELAY_MAX: Duration = Duration::from_secs(1);
+const BACKOFF: ExponentialBuilder = ExponentialBuilder::new()
+    .with_min_delay(Duration::from_millis(100))
+    .with_max_delay(Duration::from_secs(1))
+    .without_max_times();
 const CATCH_UP_MAX: Duration = Duration::from_secs(2);
 const CONCURRENCY_MAX: usize = 100;
 
@@ -42,13 +44,14 @@ impl InboundSmsReceiver {
     }
 
     /// Retries for as long as Twilio waits. On failure or overload, triggers a read of the list.
-    pub(crate) async fn persist<T>(
+    pub(crate) async fn persist<T, Attempt: Future<Output = Result<T, StepError>>>(
         &self,
-        attempt: impl AsyncFn() -> Result<T, StepError>,
+        attempt: impl FnMut() -> Attempt,
     ) -> Result<T, Box<dyn Error + Send + Sync>> {
         let done = async {
             let _slot = self.slots.try_acquire()?;
-            Ok(timeout(WEBHOOK_TIMEOUT, retry_transient(attempt)).await??)
+            let attempts = attempt.retry(BACKOFF).when(StepError::is_transient);
+            Ok(timeout(WEBHOOK_TIMEOUT, attempts).await??)
         };
         done.await.inspect_err(|_| {
             self.is_behind.store(true, Ordering::Relaxed);
@@ -86,16 +89,5 @@ impl InboundSmsReceiver {
                 None => return,
             };
         }
-    }
-}
-
-async fn retry_transient<T>(attempt: impl AsyncFn() -> Result<T, StepError>) -> Result<T, StepError> {
-    let mut delay = RETRY_DELAY_MIN;
-    loop {
-        match attempt().await {
-            Err(error) if error.is_transient() => sleep(delay).await,
-            done => return done,
-        }
-        delay = (delay * 2).min(RETRY_DELAY_MAX);
     }
 }
