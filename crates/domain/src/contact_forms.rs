@@ -4,6 +4,7 @@
 //! [`Lead`] once each field has a [`FieldRole`].
 
 mod answers;
+mod charset;
 mod field;
 mod field_roles;
 mod lead;
@@ -17,6 +18,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+pub use self::charset::MultipartField;
 pub use self::field::Field;
 pub use self::field_roles::{ChosenRole, FieldRole};
 pub use self::lead::Lead;

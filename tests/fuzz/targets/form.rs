@@ -11,7 +11,7 @@ use deskbell_fuzz::{SETTINGS, stretch};
 libfuzzer_sys::fuzz_target!(|input: &[u8]| read(input));
 
 fn read(input: &[u8]) {
-    let Ok(mut payload) = Payload::parse(&stretch(input, 200_000)) else { return };
+    let Ok(mut payload) = Payload::parse(&stretch(input, 200_000), None) else { return };
     let files = payload.take_inline_files();
     let submission = Submission::read(&payload, "Zm9ybS1rZXk");
     let mut lead = Lead::new(&submission, &ChosenRoles::new(), &SETTINGS, Country::US);

@@ -15,6 +15,7 @@ const URL_ENCODED: &str = "application/x-www-form-urlencoded";
 
 e2e_tests! {
     lead_notifies_once_in_any_encoding_and_is_texted_only_with_consent,
+    lead_is_read_in_its_declared_charset,
     lead_who_opted_out_is_to_be_called,
     only_the_current_url_accepts_leads,
     photos_are_attached_and_refused_files_do_not_cost_the_lead,
@@ -67,6 +68,32 @@ async fn lead_notifies_once_in_any_encoding_and_is_texted_only_with_consent(desk
     admin.post(&format!("/api/v1/conversations/{id}/consent"), &json!({})).await;
     admin.reply_now(id, "See you then").await;
     assert!(deskbell.first_text(ADA).await.body.contains("Is ten OK?\nSee you then"));
+}
+
+async fn lead_is_read_in_its_declared_charset(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    let url = create_url(&admin).await;
+    let part = |name: &str, headers: &str, value: &[u8]| {
+        let head = format!("--b\r\nContent-Disposition: form-data; name=\"{name}\"\r\n{headers}\r\n");
+        [head.as_bytes(), value, b"\r\n"].concat()
+    };
+    let multipart = [
+        part("name", "", b"Ren\xe9e"),
+        part("message", "Content-Type: text/plain; charset=UTF-8\r\n", "Évier".as_bytes()),
+        part("_charset_", "", b"windows-1252"),
+        b"--b--\r\n".to_vec(),
+    ];
+    let request = client().post(&url).header("content-type", "multipart/form-data; boundary=b");
+    assert_eq!(request.body(multipart.concat()).send().await.expect("chat-api responds").status(), 200);
+
+    // The same words are a duplicate, whichever way they're encoded.
+    let latin1 = format!("{URL_ENCODED}; charset=\"ISO-8859-1\"");
+    assert_eq!(submit(&url, &latin1, "name=Ren%E9e&message=%C9vier").await, 200);
+
+    let (id, _) = only_chat(&admin).await;
+    let messages = admin.get(&format!("/api/v1/conversations/{id}/messages")).await["messages"].take();
+    assert_eq!(messages[0]["body"], "(Form) Évier");
+    assert_eq!(deskbell.database().count("conversations WHERE name = 'Renée' AND last_seq = 1").await, 1);
 }
 
 async fn lead_who_opted_out_is_to_be_called(deskbell: &mut Deployment) {

@@ -7,6 +7,7 @@ use indexmap::IndexMap;
 use percent_encoding::percent_decode;
 use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess, Visitor};
 
+use super::charset::{self, MultipartField};
 use super::field::is_among;
 
 /// Values beyond these limits are skipped.
@@ -24,14 +25,22 @@ pub enum Payload {
 }
 
 impl Payload {
-    /// Recognizes JSON by its content, because many scripts send it with the wrong type.
-    pub fn parse(body: &[u8]) -> serde_json::Result<Self> {
+    /// Recognizes JSON by its content, because many scripts send it with the wrong type. JSON is always UTF-8.
+    pub fn parse(body: &[u8], charset: Option<&str>) -> serde_json::Result<Self> {
         let body = body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body).trim_ascii();
         if matches!(body, [b'{' | b'[', ..]) {
             return Self::from_json(&String::from_utf8_lossy(body));
         }
-        let pairs = body.split(|byte| *byte == b'&').map(|pair| pair.splitn(2, |byte| *byte == b'='));
-        Ok(Self::from_pairs(pairs.map(|mut parts| (url_decode(parts.next()), url_decode(parts.next())))))
+
+        let fields = body.split(|byte| *byte == b'&').take(NODES_MAX).map(|pair| {
+            let mut parts = pair.splitn(2, |byte| *byte == b'=');
+            (url_decode(parts.next()), url_decode(parts.next()))
+        });
+        Ok(Self::from_pairs(charset::decode_url_encoded(fields.collect(), charset)))
+    }
+
+    pub fn from_multipart(fields: Vec<MultipartField>, charset: Option<&str>) -> Self {
+        Self::from_pairs(charset::decode_multipart(fields, charset))
     }
 
     pub(super) fn from_json(json: &str) -> serde_json::Result<Self> {
@@ -43,7 +52,7 @@ impl Payload {
     }
 
     /// Takes names and values, with nested names in brackets. A repeated name makes a list.
-    pub fn from_pairs(pairs: impl IntoIterator<Item = (String, String)>) -> Self {
+    pub(super) fn from_pairs(pairs: impl IntoIterator<Item = (String, String)>) -> Self {
         let mut root = Self::Group(IndexMap::new());
         let mut nodes = 0;
         for (name, value) in pairs.into_iter().take(NODES_MAX) {
@@ -194,12 +203,10 @@ pub(super) fn short_key(key: &str) -> &str {
     &key[..key.floor_char_boundary(KEY_BYTES_MAX)]
 }
 
-/// Values that aren't UTF-8 are read as Latin-1, which older servers send.
-fn url_decode(part: Option<&[u8]>) -> String {
+fn url_decode(part: Option<&[u8]>) -> Vec<u8> {
     let spaced: Vec<u8> =
         part.unwrap_or_default().iter().map(|byte| if *byte == b'+' { b' ' } else { *byte }).collect();
-    String::from_utf8(percent_decode(&spaced).collect())
-        .unwrap_or_else(|error| error.into_bytes().into_iter().map(char::from).collect())
+    percent_decode(&spaced).collect()
 }
 
 /// JavaScript cuts text in the middle of an emoji, and the remaining `\ud83d` isn't valid JSON.

@@ -12,7 +12,7 @@ use crate::urgency::detect::Urgency;
 const KEY: &str = "Zm9ybS1rZXk";
 
 fn read(body: &str) -> Submission {
-    Submission::read(&Payload::parse(body.as_bytes()).unwrap(), KEY)
+    Submission::read(&Payload::parse(body.as_bytes(), None).unwrap(), KEY)
 }
 
 fn parse_with(body: &str, roles: &ChosenRoles) -> Lead {
@@ -99,7 +99,7 @@ fn details_are_found_and_other_fields_are_kept() {
             r#"{"fields":[{"label":"Name","value":"Ada"},{"label":"Pets?","value":true}]}"#,
             "Ada||||(Form) Pets? Yes",
         ),
-        ("form[name]=Ren%E9e&form[date]=May+4&g-recaptcha-response=x", "Renée||||(Form) Date: May 4"),
+        ("form[name]=Ren%C3%A9e&form[date]=May+4&g-recaptcha-response=x", "Renée||||(Form) Date: May 4"),
         (
             "item[6]=Ada&item[7]=a@b.example&Gate+password=12",
             "||a@b.example||(Form) Field 6: Ada\nGate password: 12",
@@ -352,9 +352,34 @@ fn deep_names_and_long_lists_do_not_multiply() {
 #[test]
 fn inline_files_are_taken_out_of_the_answers() {
     let mut payload =
-        Payload::parse(br#"{"photos":["data:image/png;base64,AQID"],"message":"data: none"}"#).unwrap();
+        Payload::parse(br#"{"photos":["data:image/png;base64,AQID"],"message":"data: none"}"#, None).unwrap();
     assert_eq!(payload.take_inline_files(), [[1, 2, 3]]);
     assert_eq!(Submission::read(&payload, KEY).fields.len(), 1);
+}
+
+#[test]
+fn values_are_read_in_the_declared_charset() {
+    for (body, charset, name) in [
+        ("name=Ren%C3%A9e", None, "Renée"),
+        ("name=Ren%E9e", Some("ISO-8859-1"), "Renée"),
+        ("name=O%92Hara&_charset_=windows-1252", None, "O’Hara"),
+        ("_charset_=Shift_JIS&name=%93%63%92%86", None, "田中"),
+        ("_charset_=windows-1252&name=Ren%C3%A9e", Some("utf-8"), "Renée"),
+        ("name=Ren%C3%A9e&_charset_=", Some("unheard-of"), "Renée"),
+        ("name=Ren%C3%A9e", Some("UTF-16"), "Renée"),
+        ("name=Ren%E9e", None, "Ren\u{fffd}e"),
+        (r#"{"name":"Renée"}"#, Some("ISO-8859-1"), "Renée"),
+    ] {
+        let payload = Payload::parse(body.as_bytes(), charset).unwrap();
+        assert_eq!(payload.text("name"), Some(name), "{body} in {charset:?}");
+        assert!(payload.has_only("name"), "{body}");
+    }
+}
+
+#[test]
+fn multipart_names_are_not_decoded_twice() {
+    let field = MultipartField { name: "Pièce".to_owned(), value: b"Entr\xe9e".to_vec(), charset: None };
+    assert_eq!(Payload::from_multipart(vec![field], Some("windows-1252")).text("Pièce"), Some("Entrée"));
 }
 
 proptest! {

@@ -9,9 +9,10 @@ use std::time::Duration;
 use actix_multipart::{Field, Multipart};
 use actix_web::error::PayloadError;
 use actix_web::http::header::CONTENT_ENCODING;
+use actix_web::mime::{CHARSET, Mime};
 use actix_web::web::{self, Bytes};
 use actix_web::{HttpMessage as _, HttpRequest};
-use deskbell_domain::contact_forms::{Payload, Submission};
+use deskbell_domain::contact_forms::{MultipartField, Payload, Submission};
 use deskbell_domain::conversations::files::{FileKind, MEDIA_BYTES_MAX};
 use deskbell_http::Problem;
 use futures_util::stream::{self, LocalBoxStream};
@@ -53,13 +54,14 @@ pub(super) async fn read(
         return Err(Problem::unsupported_media_type("send the body without Content-Encoding"));
     }
 
+    let charset = request.mime_type().ok().flatten().as_ref().and_then(declared_charset);
     let mut memory = Memory::default();
     let mut payload = if request.content_type().eq_ignore_ascii_case("multipart/form-data") {
-        let pairs = read_multipart(request, body, &mut memory, files).await?;
-        off_worker(memory.bytes(), move || Payload::from_pairs(pairs)).await?
+        let fields = read_multipart(request, body, &mut memory, files).await?;
+        off_worker(memory.bytes(), move || Payload::from_multipart(fields, charset.as_deref())).await?
     } else {
         let body = read_plain(body, &mut memory).await?;
-        let parsed = off_worker(memory.bytes(), move || Payload::parse(&body)).await?;
+        let parsed = off_worker(memory.bytes(), move || Payload::parse(&body, charset.as_deref())).await?;
         parsed.map_err(|error| Problem::bad_request("invalid_json", error.to_string()))?
     };
 
@@ -125,24 +127,24 @@ async fn read_multipart(
     body: web::Payload,
     memory: &mut Memory,
     files: &mut FormFiles<'_>,
-) -> Result<Vec<(String, String)>, Problem> {
+) -> Result<Vec<MultipartField>, Problem> {
     let bytes_max = Rc::new(Cell::new(PREAMBLE_BYTES_MAX));
     let mut parts = Multipart::new(request.headers(), bounded(body, Rc::clone(&bytes_max))).take(PARTS_MAX);
-    let mut pairs = Vec::new();
+    let mut fields = Vec::new();
 
     while let Some(mut part) = parts.try_next().await.map_err(broken)? {
         bytes_max.set(BODY_BYTES_MAX);
 
         let file_name = part.content_disposition().and_then(|header| header.get_filename());
         if file_name.is_none_or(str::is_empty) {
-            pairs.push(read_text(&mut part, memory).await?);
+            fields.push(read_text(&mut part, memory).await?);
         } else if !read_file(part, files).await {
             // A file that never ends doesn't cost the answers in front of it.
             break;
         }
     }
 
-    Ok(pairs)
+    Ok(fields)
 }
 
 /// Returns whether the part was read to its end.
@@ -155,7 +157,7 @@ async fn read_file(part: Field, files: &mut FormFiles<'_>) -> bool {
     !is_broken.get()
 }
 
-async fn read_text(part: &mut Field, memory: &mut Memory) -> Result<(String, String), Problem> {
+async fn read_text(part: &mut Field, memory: &mut Memory) -> Result<MultipartField, Problem> {
     let name = part.name().unwrap_or_default();
     let name = name[..name.floor_char_boundary(PART_NAME_BYTES_MAX)].to_owned();
     memory.grow(name.len()).await?;
@@ -166,7 +168,13 @@ async fn read_text(part: &mut Field, memory: &mut Memory) -> Result<(String, Str
         memory.grow(kept.len()).await?;
         text.extend_from_slice(kept);
     }
-    Ok((name, String::from_utf8_lossy(&text).into_owned()))
+
+    let charset = part.content_type().and_then(declared_charset);
+    Ok(MultipartField { name, value: text, charset })
+}
+
+fn declared_charset(content_type: &Mime) -> Option<String> {
+    content_type.get_param(CHARSET).map(|charset| charset.to_string())
 }
 
 fn broken(error: impl Display) -> Problem {
