@@ -32,6 +32,8 @@ impl Bus {
     }
 
     /// Returns `Ok` only once the event is durably queued. Takes no longer than the publish timeout.
+    ///
+    /// The other end is `run` in `services/sms-notifier/src/consumer.rs`.
     pub async fn publish(&self, event: &Event) -> Result<(), PublishError> {
         let started = Instant::now();
         let result = if event.body.len() > MAX_EVENT_BODY_BYTES {

@@ -85,7 +85,8 @@ pub struct PresentUser {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Work {
-    /// A text, call, or keypress from a customer or a teammate.
+    /// A text, call, or keypress from a customer or a teammate. Wakes `settle_all` in admin-api's
+    /// `background/staff_texts.rs`, and `process_batch` in chat-api's `intake/customer_texts.rs`.
     IncomingText,
     /// A customer's text that may need a receipt or safety advice.
     AutomaticText,

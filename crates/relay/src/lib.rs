@@ -63,7 +63,7 @@ impl From<&Settings> for RelaySettings {
 
 #[derive(Debug)]
 pub struct Relay {
-    /// Committed events go in here; when it is full, leave them to the sweeper.
+    /// Committed events go in here, and `Worker::drain` publishes them. When it is full, leave them to the sweeper.
     pub events: mpsc::Sender<OutboxEvent>,
     /// Ends once `shutdown` is canceled and the queue is drained, or all senders are dropped.
     pub task: JoinHandle<()>,

@@ -12,6 +12,8 @@ use crate::to_bus_event;
 const RETRY_AFTER: Duration = Duration::from_secs(1);
 
 /// Publishes a batch and returns how many events the broker confirmed. The rest stay in the outbox for the sweeper.
+///
+/// `publish` is [`Bus::publish`](deskbell_bus::Bus::publish), except in simulations.
 pub async fn publish_batch<F, Fut>(
     store: &Store,
     clock: &dyn Clock,

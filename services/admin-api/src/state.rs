@@ -84,7 +84,8 @@ impl AppState {
         self.now().plus(self.site.publish_lease)
     }
 
-    /// Hands a committed event to the relay. If its queue is full, a sweeper publishes it.
+    /// Hands a committed event to the relay: see `Worker::drain` in `crates/relay/src/lib.rs`. If its queue is full, a
+    /// sweeper publishes it.
     pub(crate) fn publish(&self, event: OutboxEvent) {
         let _left_to_the_sweeper = self.outbox.try_send(event);
     }

@@ -21,7 +21,8 @@ const RETRY_DELAY: Duration = Duration::from_millis(500);
 /// Bounded because the event itself may be crashing the process.
 const DELIVERY_COUNT_MAX: u32 = DELIVERY_LIMIT + 4;
 
-/// Sends notices that are already due through `lane`, and signals `wake` if any remain.
+/// Sends notices that are already due through `lane`, and signals `wake` if any remain. The events come from
+/// [`Bus::publish`], which each service's relay calls.
 pub(crate) async fn run(
     engine: Engine,
     bus: Bus,

@@ -43,6 +43,7 @@ pub(crate) struct Lane {
     engine: Engine,
     options: LaneOptions,
     slots: Slots,
+    /// [`settle`] records these.
     completed: mpsc::Sender<CompletedAttempt>,
 }
 

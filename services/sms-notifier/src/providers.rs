@@ -118,7 +118,7 @@ pub trait Provider: Debug + Send + Sync {
     /// The stable name, as stored and shown.
     fn name(&self) -> &'static str;
 
-    /// Makes one request, without retries.
+    /// Never repeats a request that may have been accepted. For texts, see [`Twilio`] in `providers/twilio.rs`.
     async fn send(&self, request: &SendRequest<'_>) -> SendResult;
 
     /// Fetches the status of an accepted message; `None` if the provider doesn't respond.

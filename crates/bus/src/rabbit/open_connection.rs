@@ -34,7 +34,7 @@ impl OpenConnection {
         &self.connection
     }
 
-    /// Queues the event and waits for its confirm.
+    /// Queues the event for `Publisher::run` in `publisher.rs`, and waits for its confirm.
     pub(super) async fn publish(&self, event: &Event) -> Result<(), PublishError> {
         let (done, result) = oneshot::channel();
         let job = Job { event: event.clone(), done };

@@ -84,6 +84,7 @@ impl IngestWriter {
         self.submit(Command::Append(Box::new(command))).await
     }
 
+    /// Queues the command for [`run`], and waits until its batch is committed.
     async fn submit(&self, command: Command) -> Outcome {
         let (done, outcome) = oneshot::channel();
         self.queue.try_send(Job { command, done }).map_err(|_| IngestError::Overloaded)?;
@@ -150,6 +151,8 @@ impl BatchWriter {
         match self.store.commit_batch(Batch::from_commands(commands, self.limits.publish_lease)).await {
             Ok(written) => {
                 let locked = send_outcomes(jobs, written.outcomes);
+
+                // The relay publishes these: see `Worker::drain` in `crates/relay/src/lib.rs`.
                 for event in written.events {
                     if self.committed.try_send(event).is_err() {
                         metrics::counter!("outbox_left_to_sweeper_total").increment(1);

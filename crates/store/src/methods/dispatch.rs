@@ -5,7 +5,6 @@ use deskbell_domain::notices::dispatch::LeaseRequest;
 use crate::backend::methods;
 use crate::model::delivery_lease::{EventBatch, LeasedBatch, RecordedEvent};
 
-// The queries are in `queries/dispatch.rs`.
 methods! {
     in dispatch:
 
