@@ -118,7 +118,10 @@ pub static FLOOD_MEMORY: Metric =
 pub static SQLITE_IDLE_MEMORY: Metric = metric("One process: idle memory", "MB", Target::None);
 pub static SQLITE_IDLE_CPU: Metric = metric("One process: idle CPU", "% of a core", Target::AtMost(0.3));
 pub static SQLITE_SMS: Metric = metric("One process: POST to SMS, p50", "ms", Target::None);
-pub static SQLITE_INGEST: Metric = metric("One process: new chats stored while texting", "1/s", Target::None);
+pub static SQLITE_INGEST: Metric =
+    metric("One process: new chats stored, 16 connections", "1/s", Target::None);
+pub static SQLITE_INGEST_TEXTS: Metric = metric("One process: texts sent meanwhile", "1/s", Target::None);
+pub static SQLITE_INGEST_CPU: Metric = metric("One process: CPU per chat", "µs", Target::None);
 
 pub static ONE_NOTIFIER: Metric = metric("Backlog at 200 ms per text, 1 notifier", "1/s", Target::None);
 pub static TWO_NOTIFIERS: Metric = metric("Backlog at 200 ms per text, 2 notifiers", "1/s", Target::None);

@@ -8,6 +8,7 @@ mod incoming_texts;
 mod ingest;
 mod message_latency;
 mod one_process;
+mod one_process_ingest;
 mod page_loads;
 mod pagination;
 mod queue_drain;
@@ -64,8 +65,10 @@ pub enum Scenario {
     Sockets,
     /// POST-to-SMS latency under light and heavy upload load.
     Photos,
-    /// Idle cost, SMS latency, and throughput of one process on SQLite.
+    /// Idle cost and SMS latency of one process on SQLite.
     Sqlite,
+    /// Maximum throughput of one process on SQLite, texts included.
+    SqliteIngest,
     /// Backlog throughput with one, two, and four notifiers.
     Notifiers,
     /// Page latency in a small and a large database.
@@ -87,13 +90,14 @@ impl Scenario {
     }
 
     pub const fn applies_to(self, stack: &Stack) -> bool {
-        use Scenario::{Browser, Notifiers, Pages, Photos, Polling, Reports, Soak, Sockets, Sqlite, Texts};
+        use Scenario::{
+            Browser, Notifiers, Pages, Photos, Polling, Reports, Soak, Sockets, Sqlite, SqliteIngest, Texts,
+        };
         match self {
             // This one runs its own echo server.
             Sockets => !stack.is_baseline(),
-            Browser | Texts | Polling | Photos | Sqlite | Notifiers | Pages | Reports | Soak => {
-                stack.is_deskbell()
-            }
+            Browser | Texts | Polling | Photos | Sqlite | SqliteIngest | Notifiers | Pages | Reports
+            | Soak => stack.is_deskbell(),
             _ => true,
         }
     }
@@ -115,6 +119,7 @@ impl Scenario {
             Self::Sockets => websockets::run(bench).await,
             Self::Photos => uploads::run(bench, stack).await,
             Self::Sqlite => one_process::run(bench, stack).await,
+            Self::SqliteIngest => one_process_ingest::run(bench, stack).await,
             Self::Notifiers => queue_drain::run_scaled_out(bench, stack).await,
             Self::Pages => pagination::run(bench, stack).await,
             Self::Reports => reports::run(bench, stack).await,

@@ -42,7 +42,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
 }
 
 /// In microseconds.
-fn cpu_per_message(before: Option<Duration>, after: Option<Duration>, load: &LoadResult) -> f64 {
+pub(super) fn cpu_per_message(before: Option<Duration>, after: Option<Duration>, load: &LoadResult) -> f64 {
     let used = after.zip(before).map_or(f64::NAN, |(after, before)| (after - before).as_secs_f64());
     used * 1e6 / load.messages()
 }

@@ -6,10 +6,8 @@ use anyhow::{Result, ensure};
 use tokio::time::sleep;
 
 use super::idle_memory::megabytes;
-use super::ingest::WARMUP;
 use super::sms_latency::measure_after_warmup;
 use super::{Bench, Sample};
-use crate::load_generator::{StopAfter, closed_loop};
 use crate::metrics;
 use crate::procfs::{cpu_time, memory};
 use crate::stack::{Deployment, Installation, Stack};
@@ -30,14 +28,10 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
 
     let texts = measure_after_warmup(bench, &mut running.twilio, running.chat, stack).await?;
     ensure!(texts.count() as u64 == bench.options.rate * bench.options.seconds, "texts are missing");
-    let request = stack.request(running.chat);
-    let until = StopAfter::Elapsed(Duration::from_secs(bench.options.seconds));
-    let load = closed_loop(running.chat, bench.options.connections, request, WARMUP, until, || {}).await?;
     Ok(vec![
         (&metrics::SQLITE_IDLE_MEMORY, idle_memory),
         (&metrics::SQLITE_IDLE_CPU, idle_cpu),
         (&metrics::SQLITE_SMS, texts.quantile_ms(0.5)),
-        (&metrics::SQLITE_INGEST, load.per_second()),
     ])
 }
 
