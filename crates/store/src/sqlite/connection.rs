@@ -12,11 +12,12 @@ use diesel::connection::{AnsiTransactionManager, TransactionManager as _};
 use diesel_async::pooled_connection::deadpool::{Object, Pool, PoolError};
 use diesel_async::sync_connection_wrapper::SyncConnectionWrapper;
 
-use super::statement_thread::StatementThread;
+use super::statement_thread::{StatementThread, on_calling_thread};
 
 pub(crate) type Conn = SyncConnectionWrapper<SqliteConnection, StatementThread>;
 
-/// Takes the write lock up front, so that the transaction cannot fail midway because of a concurrent write.
+/// Takes the write lock up front, so that the transaction cannot fail midway because of a concurrent write. Only
+/// the start can wait for a lock, and only the commit waits for a disk flush.
 pub(crate) async fn transaction<T, E, W>(conn: &mut Conn, work: W) -> Result<T, E>
 where
     W: AsyncFnOnce(&mut Conn) -> Result<T, E>,
@@ -24,7 +25,7 @@ where
 {
     conn.spawn_blocking(|conn| AnsiTransactionManager::begin_transaction_sql(conn, "BEGIN IMMEDIATE"))
         .await?;
-    let result = work(conn).await;
+    let result = on_calling_thread(work(conn)).await;
     if result.is_ok() {
         conn.spawn_blocking(AnsiTransactionManager::commit_transaction).await?;
     } else {

@@ -7,6 +7,7 @@ use diesel_async::pooled_connection::deadpool::PoolError;
 use tokio::sync::watch;
 use tokio::time::Instant;
 
+use super::statement_thread::on_calling_thread;
 use super::{PooledConnection, SqlitePools};
 
 #[diesel::declare_sql_function]
@@ -42,7 +43,8 @@ impl SqlitePools {
     /// Counts changed rows, because most polls take the writer and then find nothing to write.
     pub(crate) async fn release(&self, mut connection: PooledConnection, access: Access) {
         if access != Access::Read {
-            let rows = diesel::select(total_changes()).get_result::<i64>(&mut *connection).await;
+            let count = async { diesel::select(total_changes()).get_result::<i64>(&mut *connection).await };
+            let rows = on_calling_thread(count).await;
             let is_unchanged = rows.is_ok_and(|rows| self.changes.rows.swap(rows, Ordering::Relaxed) == rows);
             if access == Access::Change && !is_unchanged {
                 self.changes.last_at.send_replace(Instant::now());

@@ -1,4 +1,4 @@
-//! The thread that runs a SQLite connection's statements.
+//! Decides which thread runs a SQLite connection's statements.
 
 use std::error::Error;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -8,8 +8,21 @@ use diesel_async::sync_connection_wrapper::SpawnBlocking;
 use futures_util::FutureExt as _;
 use futures_util::future::BoxFuture;
 use tokio::sync::oneshot;
+use tokio::task::coop::consume_budget;
 
 type Job = Box<dyn FnOnce() + Send>;
+
+tokio::task_local! {
+    static ON_CALLING_THREAD: ();
+}
+
+/// Runs the statements of `work` without a thread switch, which takes longer than most of them.
+///
+/// This blocks an async thread, so it's only for statements that wait for neither a lock nor a disk flush. Only the
+/// single writer uses it, so at most one thread is blocked at a time.
+pub(super) fn on_calling_thread<F: Future>(work: F) -> impl Future<Output = F::Output> {
+    ON_CALLING_THREAD.scope((), work)
+}
 
 pub(crate) enum StatementThread {
     /// A thread that ends with the connection. Its queue stays short because callers await each statement.
@@ -31,6 +44,11 @@ impl SpawnBlocking for StatementThread {
         R: Send + 'static,
     {
         match self {
+            Self::Dedicated(_) if ON_CALLING_THREAD.try_get().is_ok() => {
+                let result = task();
+                // Lets other tasks run during a long transaction.
+                consume_budget().map(|()| Ok(result)).boxed()
+            }
             Self::Dedicated(jobs) => {
                 let (sender, result) = oneshot::channel();
                 let _reported_by_result = jobs.send(Box::new(move || drop(sender.send(task()))));
