@@ -1,4 +1,4 @@
-//! SQLite: one writer, several readers, write-ahead log. Every commit is synced before it is acknowledged.
+//! SQLite: one writer, several readers, write-ahead log. Every change is synced before it is acknowledged.
 
 mod connection;
 mod ingest;
@@ -23,7 +23,9 @@ use std::time::{Duration, Instant};
 use deskbell_domain::conversations::search::{Term, TermGroup};
 use deskbell_domain::{EventId, Timestamp};
 use diesel::connection::SimpleConnection as _;
-use diesel::{Connection as _, ConnectionError, ExpressionMethods as _, QueryResult, SqliteConnection};
+use diesel::{
+    Connection as _, ConnectionError, ExpressionMethods as _, QueryDsl as _, QueryResult, SqliteConnection,
+};
 use diesel_async::pooled_connection::deadpool::Pool;
 use diesel_async::pooled_connection::{AsyncDieselConnectionManager, ManagerConfig, RecyclingMethod};
 use diesel_async::{AsyncConnection as _, SimpleAsyncConnection as _};
@@ -91,7 +93,8 @@ macro_rules! insert_rows {
 macro_rules! update_rows {
     ($conn:expr, $table:path, $rows:expr) => {{
         for row in $rows {
-            diesel_async::RunQueryDsl::execute(diesel::update($table.find(row.id)).set(row), $conn).await?;
+            let update = $crate::statement_cache::Prepared(diesel::update($table.find(row.id)).set(row));
+            diesel_async::RunQueryDsl::execute(update, $conn).await?;
         }
         Ok(())
     }};
@@ -311,7 +314,18 @@ pub(crate) async fn commit_without_flush(_: &mut Conn) -> QueryResult<()> {
     Ok(())
 }
 
+/// Commits without waiting for the disk. If a power failure loses the mark, the event is published again and its
+/// consumers deduplicate it.
 pub(crate) async fn mark_published(conn: &mut Conn, ids: &[EventId], now: Timestamp) -> QueryResult<()> {
-    let mark = diesel::update(outbox::table).filter(outbox::id.eq_any(ids)).set(outbox::published_at.eq(now));
-    diesel_async::RunQueryDsl::execute(mark, conn).await.map(drop)
+    let published = outbox::table.filter(outbox::id.eq_any(ids.to_vec()));
+    let mark = diesel::update(published).set(outbox::published_at.eq(now));
+
+    // One job, so that no other statement can run before the setting is restored.
+    conn.spawn_blocking(|conn| {
+        conn.batch_execute("PRAGMA synchronous = NORMAL")?;
+        let marked = diesel::RunQueryDsl::execute(mark, conn);
+        conn.batch_execute("PRAGMA synchronous = FULL")?;
+        marked.map(drop)
+    })
+    .await
 }
