@@ -14,6 +14,7 @@ use crate::model::marker::Marker;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{self, deliveries};
+use crate::sql::unindexed;
 
 const SELF_CHECK: &str = "self_check";
 const OUTAGE_EMAILS: &str = "outage_emails";
@@ -74,7 +75,7 @@ pub(crate) async fn failed_email(conn: &mut Conn) -> QueryResult<Option<FailedEm
     let sent_since = schema::attempts::table
         .inner_join(deliveries::table)
         .filter(schema::attempts::started_at.gt(failure.at))
-        .filter(deliveries::provider.eq(EMAIL).and(deliveries::state.eq(DeliveryState::Sent)));
+        .filter(deliveries::provider.eq(EMAIL).and(unindexed(deliveries::state.eq(DeliveryState::Sent))));
     let has_recovered: bool = diesel::select(diesel::dsl::exists(sent_since)).get_result(conn).await?;
     Ok(if has_recovered { None } else { Some(failure) })
 }

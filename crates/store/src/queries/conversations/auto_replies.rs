@@ -19,6 +19,7 @@ use crate::model::conversation::{Conversation, Message};
 use crate::model::message::{is_by_phone, is_written_by_person};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversation_extras, conversations, deliveries, messages};
+use crate::sql::unindexed;
 
 const ACCEPTED_STATES: [DeliveryState; 3] =
     [DeliveryState::Accepted, DeliveryState::Sent, DeliveryState::Delivered];
@@ -177,7 +178,7 @@ async fn was_staff_notified(conn: &mut Conn, id: ConversationId, since: Timestam
     let accepted = deliveries::table
         .filter(deliveries::id.eq_any(sent_ids))
         .filter(deliveries::provider.ne_all([EMAIL, DRY_RUN]))
-        .filter(deliveries::state.eq_any(ACCEPTED_STATES));
+        .filter(unindexed(deliveries::state.eq_any(ACCEPTED_STATES)));
     Ok(accepted.count().get_result::<i64>(conn).await? > 0)
 }
 

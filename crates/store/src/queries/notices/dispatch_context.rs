@@ -268,7 +268,7 @@ async fn latest(
         .or(deliveries::next_at.le(now));
     let rows: Vec<Delivery> = deliveries::table
         .filter(deliveries::conversation_id.eq_any(chats.to_vec()))
-        .filter(deliveries::state.eq_any(ACTIVE_STATES))
+        .filter(unindexed(deliveries::state.eq_any(ACTIVE_STATES)))
         .filter(has_known_kind())
         .filter(is_not_deferred)
         .select(delivery_columns())
@@ -386,7 +386,7 @@ pub(crate) async fn unfinished_texts(
         .inner_join(deliveries::table)
         .filter(is_recent.and(attempts::number.eq(1)))
         .filter(deliveries::phone.eq_any(phones))
-        .filter(deliveries::state.eq_any([DeliveryState::Sending, DeliveryState::Ready]))
+        .filter(unindexed(deliveries::state.eq_any([DeliveryState::Sending, DeliveryState::Ready])))
         .filter(has_known_kind())
         .select(delivery_columns())
         .load(conn)

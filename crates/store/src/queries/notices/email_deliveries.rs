@@ -15,7 +15,7 @@ use crate::decision_log;
 use crate::model::delivery::delivery_columns;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries, sender_budgets};
-use crate::sql::Bool;
+use crate::sql::{Bool, unindexed};
 
 /// Email stays enabled this long after an email-capable notifier's last heartbeat, to cover a restart.
 const ANNOUNCEMENT_TTL: Duration = Duration::from_secs(120);
@@ -113,7 +113,7 @@ pub(crate) async fn already_texted(conn: &mut Conn, due: &[Delivery]) -> QueryRe
     let sent_ids: Vec<DeliveryId> = texts.iter().map(sent_id).collect();
     let arrived = deliveries::table
         .filter(deliveries::id.eq_any(sent_ids))
-        .filter(deliveries::state.eq(DeliveryState::Delivered));
+        .filter(unindexed(deliveries::state.eq(DeliveryState::Delivered)));
     let arrived: Vec<DeliveryId> = arrived.select(deliveries::id).load(conn).await?;
     texts.retain(|text| arrived.contains(&sent_id(text)));
 

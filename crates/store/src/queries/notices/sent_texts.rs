@@ -9,6 +9,7 @@ use diesel::prelude::*;
 use super::Conn;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries};
+use crate::sql::unindexed;
 
 /// Missing an older text does little harm: its message is quoted a second time.
 const TEXTS_MAX: i64 = 500;
@@ -25,7 +26,7 @@ pub(super) async fn recapped_by(conn: &mut Conn, due: &[Delivery]) -> QueryResul
     deliveries::table
         .inner_join(attempts::table)
         .filter(deliveries::conversation_id.eq_any(chats).and(deliveries::provider.eq_any(providers)))
-        .filter(deliveries::state.eq_any([Accepted, Sent, Delivered, Simulated]))
+        .filter(unindexed(deliveries::state.eq_any([Accepted, Sent, Delivered, Simulated])))
         .filter(attempts::number.eq(deliveries::attempts))
         .order(deliveries::updated_at.desc())
         .limit(TEXTS_MAX)
