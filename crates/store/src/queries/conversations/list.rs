@@ -1,4 +1,4 @@
-//! The inbox list. Keyset pagination keeps a page's cost independent of the number of conversations.
+//! The inbox list. Keyset pagination keeps a page's cost independent of the number of past conversations.
 
 use std::collections::HashMap;
 
@@ -19,7 +19,7 @@ use crate::model::conversation::{
 };
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, messages};
-use crate::sql::{Instant, substr};
+use crate::sql::{Instant, substr, unindexed};
 
 const PREVIEW_CHARS: i32 = 120;
 /// The customer has an unanswered message. Literal SQL, because a partial index is used only by queries that
@@ -36,6 +36,10 @@ const ONLY_UNDELIVERED: &str = "conversations.unreached_seq > 0 AND conversation
 const OWNER: &str = "coalesce(conversations.assignee_id, \
     CASE WHEN conversations.status = 'open' THEN conversations.taker_id END, '00000000-0000-0000-0000-000000000000')";
 const NO_OWNER: &str = "'00000000-0000-0000-0000-000000000000'";
+
+/// `coalesce` only avoids the index. Few chats are waiting, so it's faster to sort them than to look for them among
+/// all chats, newest first.
+const UNINDEXED_LAST_MESSAGE_AT: &str = "coalesce(conversations.last_message_at, conversations.created_at)";
 
 #[derive(Clone, Copy)]
 enum WaitKind {
@@ -110,7 +114,8 @@ async fn page(
 ) -> QueryResult<Vec<Conversation>> {
     let mut query = conversations::table.select(Conversation::as_select()).into_boxed();
     if let Some(status) = filter.status {
-        query = query.filter(conversations::status.eq(status));
+        let has_status = conversations::status.eq(status);
+        query = if wait.is_some() { query.filter(unindexed(has_status)) } else { query.filter(has_status) };
     }
     if let Some(wait) = wait {
         query = query.filter(sql::<Bool>(wait.sql().0));
@@ -148,6 +153,9 @@ async fn page(
     };
 
     query = match filter.order {
+        ConversationOrder::Recent if wait.is_some() => {
+            query.order((sql::<Instant>(UNINDEXED_LAST_MESSAGE_AT).desc(), conversations::id.desc()))
+        }
         ConversationOrder::Recent => {
             query.order((conversations::last_message_at.desc(), conversations::id.desc()))
         }
