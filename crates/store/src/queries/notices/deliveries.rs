@@ -1,5 +1,5 @@
-use crate::sql::Bool;
 use std::collections::HashMap;
+use std::time::Duration;
 
 use deskbell_domain::delivery::{
     CALL, DRY_RUN, Delivery, DeliveryReason, DeliveryState, EMAIL, NON_SMS_PROVIDERS, PUSH,
@@ -20,6 +20,7 @@ use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth, TextFailure,
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, dead_letters, deliveries, outbox};
+use crate::sql::Bool;
 
 pub(crate) async fn lost_attempts(
     conn: &mut Conn,
@@ -80,6 +81,10 @@ pub(crate) fn has_known_kind() -> diesel::dsl::EqAny<deliveries::kind, [NoticeKi
     deliveries::kind.eq_any(NoticeKind::ALL)
 }
 
+/// `created_at` has no index, so a search from a given time also starts at an ID. That ID can be older, because a
+/// bundle takes on a later notice when its own chat is deleted.
+const ID_DRIFT_MAX: Duration = Duration::from_hours(7 * 24);
+
 /// Newest first; ids sort by time.
 pub(crate) async fn deliveries(
     conn: &mut Conn,
@@ -104,7 +109,8 @@ pub(crate) async fn deliveries(
         query = query.filter(search::delivery_condition(text));
     }
     if let Some(from) = filter.from {
-        query = query.filter(deliveries::created_at.ge(from));
+        let first_id = DeliveryId::lowest_at(from.minus(ID_DRIFT_MAX));
+        query = query.filter(deliveries::created_at.ge(from).and(deliveries::id.ge(first_id)));
     }
     if let Some(until) = filter.until {
         query = query.filter(deliveries::created_at.lt(until));
