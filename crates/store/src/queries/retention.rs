@@ -1,7 +1,7 @@
 use deskbell_domain::delivery::DeliveryState;
 use deskbell_domain::{AuditId, ConversationId, DeadLetterId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
-use diesel::dsl::sql;
+use diesel::dsl::{exists, not, sql};
 use diesel::prelude::*;
 
 use super::Conn;
@@ -10,7 +10,7 @@ use super::conversations::erase_older_receipts::OlderReceipts;
 use super::search_index::BATCH_BYTES_MAX;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{
-    audit, conversations, dead_letters, deliveries, follow_ups, links, opened_chats, receipt_chats,
+    audit, conversations, dead_letters, deliveries, follow_ups, links, opened_chats, outbox, receipt_chats,
     visitor_keys,
 };
 use crate::sql::BigInt;
@@ -70,8 +70,19 @@ pub(crate) async fn purge_deliveries(conn: &mut Conn, before: Timestamp) -> Quer
     purge_batch!(conn, deliveries::id as DeliveryId, deliveries::created_at.lt(before).and(is_settled))
 }
 
+/// Keeps a row while any copy of its receipt exists, because deleting a chat finds the receipt only by that row.
 pub(crate) async fn purge_receipt_chats(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    purge_batch!(conn, receipt_chats::event_id as EventId, receipt_chats::created_at.lt(before))
+    let event = receipt_chats::event_id;
+    let has_copy = exists(deliveries::table.filter(deliveries::event_id.eq(event)).select(deliveries::id))
+        .or(exists(outbox::table.filter(outbox::id.eq(event)).select(outbox::id)))
+        .or(exists(
+            dead_letters::table.filter(dead_letters::event_id.eq(event.nullable())).select(dead_letters::id),
+        ));
+    purge_batch!(
+        conn,
+        receipt_chats::event_id as EventId,
+        receipt_chats::created_at.lt(before).and(not(has_copy))
+    )
 }
 
 pub(crate) async fn purge_audit_log(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {

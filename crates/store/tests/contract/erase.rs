@@ -197,8 +197,15 @@ async fn prompts_naming_customer_are_deleted(db: Db) {
         }
         db.advance_s(60);
     }
+    upgrade_from_1_3(&db).await;
     erase(&db, &[&ada]).await;
     assert_eq!(db.count("deliveries").await, 2, "prompts with similar names are kept");
+}
+
+/// Repeats the migration that finds the receipts with no record of their chats.
+async fn upgrade_from_1_3(db: &Db) {
+    db.execute("DELETE FROM __diesel_schema_migrations WHERE version = '20270105000008'").await;
+    assert_eq!(db.store.migrate().await.unwrap().len(), 1);
 }
 
 async fn queued_question_is_sent_without_the_customer(db: Db) {
@@ -212,6 +219,7 @@ async fn queued_question_is_sent_without_the_customer(db: Db) {
     unconsumed.payload = question.facts.preview.clone().into_bytes();
     db.store.write_unaudited_event(&unconsumed, db.now(), db.now()).await.unwrap();
     plan_deliveries(&db, vec![question]).await;
+    upgrade_from_1_3(&db).await;
     erase(&db, &[&ann]).await;
     assert_eq!(
         lease_due(&db).await[0].delivery.facts.preview,
@@ -234,6 +242,7 @@ async fn queued_question_loses_quotes_of_any_length(db: Db) {
         question.conversation_id = Some(ann.conversation_id);
         asked.clone_into(&mut question.facts.preview);
         plan_deliveries(&db, vec![question]).await;
+        upgrade_from_1_3(&db).await;
         erase(&db, &[&ann]).await;
         let attempt = lease_due(&db).await.remove(0);
         assert_eq!(attempt.delivery.facts.preview, expected);

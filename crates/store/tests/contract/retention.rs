@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::delivery::NewDelivery;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_store::model::conversation::FollowUp;
 use deskbell_testkit::wait_until;
@@ -20,6 +21,7 @@ on_both_databases![
     concurrently_updated_conversation_is_kept,
     chat_is_kept_for_its_reminder,
     an_unsettled_delivery_stays,
+    receipt_stays_findable_until_its_last_copy_is_gone,
     purge_spans_multiple_batches,
 ];
 
@@ -81,6 +83,21 @@ async fn an_unsettled_delivery_stays(db: Db) {
     assert_eq!(db.store.purge_deliveries(db.in_s(1)).await.unwrap(), 1);
     assert!(db.store.attempt(attempts[0].attempt_id).await.unwrap().is_none());
     assert!(db.store.attempt(attempts[1].attempt_id).await.unwrap().is_some());
+}
+
+async fn receipt_stays_findable_until_its_last_copy_is_gone(db: Db) {
+    let receipt = event(&db, "answer_receipt");
+    db.store.write_unaudited_event(&receipt, db.now(), db.now()).await.unwrap();
+    db.execute("INSERT INTO receipt_chats SELECT id, id, created_at FROM outbox").await;
+    assert_eq!(db.store.purge_receipt_chats(db.in_s(1)).await.unwrap(), 0, "the event is in the outbox");
+
+    let text = delivery(&db, receipt.id, &recipient(&db, Owner, 1), NoticeKind::ReplyReceipt);
+    plan_deliveries(&db, vec![text]).await;
+    db.execute("DELETE FROM outbox").await;
+    assert_eq!(db.store.purge_receipt_chats(db.in_s(1)).await.unwrap(), 0, "the text is in the log");
+
+    db.execute("DELETE FROM deliveries").await;
+    assert_eq!(db.store.purge_receipt_chats(db.in_s(1)).await.unwrap(), 1);
 }
 
 async fn purge_spans_multiple_batches(db: Db) {

@@ -161,11 +161,12 @@ async fn erase_text_bodies(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryR
     let bundle_ids: Vec<DeliveryId> = bundle_ids.into_iter().flatten().collect();
 
     let own = deliveries::table.filter(deliveries::conversation_id.eq_any(keys)).select(deliveries::id);
-    let mentions_chat = attempts::id.eq_any(linked).or(attempts::delivery_id.eq_any(bundle_ids));
-    diesel::update(attempts::table.filter(mentions_chat.or(attempts::delivery_id.eq_any(own))))
-        .set(attempts::body.eq(""))
-        .execute(conn)
-        .await?;
+
+    // Joined with `OR`, these conditions would make both databases read every text.
+    let blank = || diesel::update(attempts::table).set(attempts::body.eq(""));
+    blank().filter(attempts::id.eq_any(linked)).execute(conn).await?;
+    blank().filter(attempts::delivery_id.eq_any(bundle_ids)).execute(conn).await?;
+    blank().filter(attempts::delivery_id.eq_any(own)).execute(conn).await?;
     Ok(())
 }
 

@@ -9,13 +9,13 @@ use deskbell_domain::conversations::opening::{
     OPENING_CHARS, nameless_label, quote_opening, without_markers,
 };
 use deskbell_domain::delivery::{Delivery, DeliveryState};
-use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::staff_texts::outcome::ERASED;
 use deskbell_domain::text::labels::{escape_name, escape_quotes, label, quote_briefly, quote_excerpt};
 use deskbell_domain::{ConversationId, EventId, Timestamp};
 use diesel::QueryResult;
-use diesel::dsl::{exists, min, not};
+use diesel::dsl::{exists, min};
 use diesel::prelude::*;
+use uuid::Uuid;
 
 use super::erase_staff_texts::reword;
 use super::{Conn, events, files};
@@ -25,6 +25,8 @@ use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, deliveries, messages, outbox, receipt_chats};
 use crate::sql::substr;
 
+/// A migration lists each older receipt in `receipt_chats` under this ID.
+const UNKNOWN_CHAT: ConversationId = ConversationId::from_uuid(Uuid::max());
 /// Enough of a message to cover the excerpt in a choice prompt.
 const LABEL_SOURCE_CHARS: i32 = 100;
 /// Excerpt length in legacy choice prompts, which have no names.
@@ -56,18 +58,22 @@ impl OlderReceipts {
             .await?;
         let Some(first_chat_at) = first_chat_at else { return Ok(Self::default()) };
 
+        let older = || {
+            let unknown = receipt_chats::conversation_id.eq(UNKNOWN_CHAT);
+            receipt_chats::table.filter(unknown).select(receipt_chats::event_id)
+        };
+        if !diesel::select(exists(older())).get_result::<bool>(conn).await? {
+            return Ok(Self::default());
+        }
+
         let mut events: Vec<(EventId, Vec<u8>)> = outbox::table
-            .filter(outbox::name.eq(NoticeKind::ReplyReceipt))
-            .filter(not(exists(receipt_chats::table.filter(receipt_chats::event_id.eq(outbox::id)))))
+            .filter(outbox::id.eq_any(older()))
             .select((outbox::id, outbox::payload))
             .load(conn)
             .await?;
         let mut deliveries: Vec<Delivery> = deliveries::table
-            .filter(deliveries::kind.eq(NoticeKind::ReplyReceipt))
+            .filter(deliveries::event_id.eq_any(older()))
             .filter(deliveries::created_at.ge(first_chat_at))
-            .filter(not(exists(
-                receipt_chats::table.filter(receipt_chats::event_id.eq(deliveries::event_id)),
-            )))
             .select(delivery_columns())
             .load(conn)
             .await?;

@@ -77,7 +77,7 @@ async fn record_receipt(
     chats.sort_unstable();
     chats.dedup();
 
-    // A receipt with no row would be taken for one from an earlier release.
+    // Version 1.5, which may share this database, takes a receipt with no row for one from 1.3.
     if chats.is_empty() {
         chats.push(ConversationId::from_uuid(Uuid::nil()));
     }
