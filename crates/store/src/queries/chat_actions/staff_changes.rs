@@ -109,7 +109,7 @@ pub(crate) async fn release_all(conn: &mut Conn, holder: Assignee, now: Timestam
     let phone = holder.recipient_id();
 
     // Lock in ID order, as ingest does.
-    let assigned: Vec<ConversationId> = conversations::table
+    let assigned = conversations::table
         .filter(
             conversations::assignee_id
                 .eq(user)
@@ -117,12 +117,16 @@ pub(crate) async fn release_all(conn: &mut Conn, holder: Assignee, now: Timestam
         )
         .filter(conversations::status.eq_any(ConversationStatus::NOT_CLOSED))
         .order(conversations::id)
-        .select(conversations::id)
-        .load(conn)
-        .await?;
+        .select(Conversation::as_select());
+    let assigned: Vec<Conversation> = locked!(assigned).load(conn).await?;
 
-    for id in assigned {
-        change(conn, id, ConversationChange::Release, now).await?;
+    // Someone who never closes a chat has thousands, and only the urgent ones need their last message.
+    for chat in assigned {
+        let customer_wrote_at = match chat.urgent_since {
+            Some(_) => unanswered::customer_wrote_at(conn, chat.id).await?,
+            None => None,
+        };
+        lifecycle::apply(conn, &chat, Event::Release { customer_wrote_at }, now).await?;
     }
     Ok(())
 }
