@@ -4,7 +4,7 @@ use deskbell_domain::ConversationId;
 use deskbell_domain::delivery::{AttemptOutcome, NON_SMS_PROVIDERS};
 use deskbell_domain::reports::FunnelStep;
 use diesel::QueryResult;
-use diesel::dsl::sql;
+use diesel::dsl::{sql, sum};
 use diesel::prelude::*;
 use serde_json::Value;
 
@@ -32,13 +32,13 @@ pub(crate) async fn export_chats(
 ) -> QueryResult<Vec<FullConversation>> {
     let mut found = page(conn, which).await?;
     let mut message_count = 0;
-    found.retain(|(chat, _)| {
+    found.retain(|(chat, ..)| {
         let has_room = message_count < MESSAGES_MAX;
         message_count += chat.last_seq.min(messages_max);
         has_room
     });
 
-    let ids: Vec<ConversationId> = found.iter().map(|(chat, _)| chat.id).collect();
+    let ids: Vec<ConversationId> = found.iter().map(|(chat, ..)| chat.id).collect();
     let mut extras = chat_extras::extras_by_conversation(conn, &ids).await?;
     let chat_messages: Vec<Message> = messages::table
         .filter(messages::conversation_id.eq_any(ids.clone()).and(messages::seq.le(messages_max)))
@@ -59,10 +59,9 @@ pub(crate) async fn export_chats(
 
     let mut calls = chat_calls::chat_calls(conn, &ids).await?;
     let mut contacts = contacts(conn, ids.clone()).await?;
-    let mut numbers = group_by_chat(chat_numbers(conn, ids.clone()).await?, |(chat, _)| *chat);
-    let texts = group_by_chat(texts(conn, ids).await?, |(chat, _)| *chat);
+    let mut numbers = group_by_chat(chat_numbers(conn, ids).await?, |(chat, _)| *chat);
 
-    let exported = found.into_iter().map(|(conversation, step)| FullConversation {
+    let exported = found.into_iter().map(|(conversation, step, segments)| FullConversation {
         extras: extras.remove(&conversation.id).unwrap_or_default(),
         messages: chat_messages.remove(&conversation.id).unwrap_or_default(),
         notes: chat_notes.remove(&conversation.id).unwrap_or_default(),
@@ -76,21 +75,30 @@ pub(crate) async fn export_chats(
             .map(|(_, number)| number)
             .collect(),
         step: FunnelStep::ALL[step.unsigned_abs() as usize],
-        segments: texts
-            .get(&conversation.id)
-            .into_iter()
-            .flatten()
-            .map(|(_, segments)| i64::from(*segments))
-            .sum(),
+        segments: segments.unwrap_or(0),
         conversation,
     });
     Ok(exported.collect())
 }
 
-async fn page(conn: &mut Conn, which: ChatSelection<'_>) -> QueryResult<Vec<(Conversation, i32)>> {
-    let mut query = conversations::table
-        .select((Conversation::as_select(), sql::<Integer>(&reports::FirstResponse::written().funnel_step())))
-        .into_boxed();
+/// Each chat with its funnel step and its SMS segments.
+async fn page(
+    conn: &mut Conn,
+    which: ChatSelection<'_>,
+) -> QueryResult<Vec<(Conversation, i32, Option<i64>)>> {
+    let step = sql::<Integer>(&reports::FirstResponse::written().funnel_step());
+
+    // A subquery, because both databases would read every text to join them with a page of chats.
+    let free = AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free());
+    let segments = attempts::table
+        .inner_join(deliveries::table)
+        .filter(deliveries::conversation_id.eq(conversations::id.nullable()))
+        .filter(deliveries::provider.ne_all(NON_SMS_PROVIDERS))
+        .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
+        .select(sum(attempts::segments))
+        .single_value();
+
+    let mut query = conversations::table.select((Conversation::as_select(), step, segments)).into_boxed();
     match which {
         ChatSelection::One(id) => query = query.filter(conversations::id.eq(id)),
         ChatSelection::After(after, counted) => {
@@ -125,17 +133,6 @@ async fn chat_numbers(
         .filter(chat_numbers::conversation_id.eq_any(ids))
         .order(chat_numbers::recipient_id)
         .select((chat_numbers::conversation_id, ChatNumber::as_select()))
-        .load(conn)
-        .await
-}
-
-async fn texts(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<Vec<(Option<ConversationId>, i32)>> {
-    let free = AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free());
-    attempts::table
-        .inner_join(deliveries::table)
-        .filter(deliveries::conversation_id.eq_any(ids).and(deliveries::provider.ne_all(NON_SMS_PROVIDERS)))
-        .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
-        .select((deliveries::conversation_id, attempts::segments))
         .load(conn)
         .await
 }
