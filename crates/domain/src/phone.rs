@@ -81,7 +81,7 @@ impl PhoneNumber {
             return Err(PhoneError::PremiumRate);
         }
 
-        let e164 = number.format().mode(Mode::E164).to_string();
+        let e164 = format!("+{}{}", number.code().value(), number.national());
         // The parser drops only one zero after the country code; further zeros leave an undialable number.
         if !phonenumber::parse(None, &e164).is_ok_and(|number| number.is_valid()) {
             return Err(PhoneError::Invalid);

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::phone::{Country, PhoneNumber};
+use crate::phone::PhoneNumber;
 use crate::text::clean_input::is_invisible;
 
 /// Tells Excel that the file is UTF-8.
@@ -15,8 +15,6 @@ const LAST_COLUMN: &str = "end_of_file";
 pub struct CsvFormat {
     pub columns: &'static [&'static str],
     pub separator: char,
-    /// Used to parse numbers in columns whose name ends in `phone`.
-    pub country: Country,
 }
 
 impl CsvFormat {
@@ -25,7 +23,7 @@ impl CsvFormat {
         format!("{BYTE_ORDER_MARK}{}", names.join(&self.separator.to_string()))
     }
 
-    /// Takes the cells from an object's fields.
+    /// Takes the cells from an object's fields. E.164 numbers get spaces in a column whose name ends in `phone`.
     pub fn row(&self, object: &Value) -> String {
         let mut row = "\r\n".to_owned();
         for column in self.columns {
@@ -45,7 +43,7 @@ impl CsvFormat {
 
     fn cell(&self, column: &str, text: &str) -> String {
         if column.ends_with("phone")
-            && let Ok(number) = PhoneNumber::parse(text, self.country)
+            && let Ok(number) = PhoneNumber::from_e164_stored(text)
         {
             return format!("\"{}\"", number.spaced());
         }
@@ -72,17 +70,13 @@ mod tests {
 
     #[test]
     fn formulas_are_escaped() {
-        let table = CsvFormat {
-            columns: &["name", "phone", "count"],
-            separator: ',',
-            country: "US".parse().unwrap(),
-        };
+        let table = CsvFormat { columns: &["name", "phone", "count"], separator: ',' };
         for (name, phone, row) in [
             ("a;=1+1;b, +2", "a;\"=1", r#""a;'=1+1;b, +2","a;'""=1",7,"#),
-            ("=1+1", "(415) 555-2671", r#""'=1+1","+1 415 555 2671",7,"#),
+            ("=1+1", "+14155552671", r#""'=1+1","+1 415 555 2671",7,"#),
             ("\t @SUM(A1)", "+1+1", "\"\t' @SUM(A1)\",\"'+1+1\",7,"),
             ("+14155552671", "-2+cmd|' /C calc'!A0", r#""'+14155552671","'-2+cmd|' /C calc'!A0",7,"#),
-            ("Zoë \"Z\",\n=2", "+44 7400 123456", "\"Zoë \"\"Z\"\",\n'=2\",\"+44 7400 123456\",7,"),
+            ("Zoë \"Z\",\n=2", "+447400123456", "\"Zoë \"\"Z\"\",\n'=2\",\"+44 7400 123456\",7,"),
         ] {
             assert_eq!(table.row(&json!({ "name": name, "phone": phone, "count": 7 })), format!("\r\n{row}"));
         }

@@ -90,7 +90,7 @@ async fn write_csv(
     ) -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
     let formatter = load_formatter(&download.state).await?;
-    let table = CsvFormat { columns, separator, country: formatter.clock.country() };
+    let table = CsvFormat { columns, separator };
     download.send(&table.header()).await?;
 
     let mut has_rows = false;
