@@ -3,12 +3,13 @@
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::search::SearchDocument;
 use diesel::dsl::sql;
-use diesel::{QueryResult, sql_query};
+use diesel::{QueryResult, QueryableByName, sql_query};
 
-use super::{Conn, WORDS_TYPE_SQL, lock_name, uuid_sql};
+use super::{Conn, WORDS_TYPE_SQL, lock_name};
 use crate::model::conversation::ChatPart;
 use crate::run_query::RunQueryDsl;
 use crate::sql::{BigInt, Id, Text};
+use crate::statement_cache::Prepared;
 
 /// Must match the triggers.
 const MESSAGES_PER_PART: i64 = 200;
@@ -17,18 +18,22 @@ const BATCH_PARTS_MAX: usize = 50;
 pub(crate) const BATCH_BYTES_MAX: usize = 30_000;
 pub(super) const NOTES_MAX: i64 = 500;
 
-/// An SQL expression for the text of a part.
-fn text_sql(id: ConversationId, part: i64) -> String {
-    let id = uuid_sql(id.as_uuid());
-    let first = part * MESSAGES_PER_PART;
+/// An SQL expression for the text of part `$2` of chat `$1`.
+fn text_sql() -> String {
     format!(
         "concat_ws('\n', \
-            (SELECT concat_ws('\n', name, email, phone) FROM conversations WHERE id = {id} AND {part} = 0), \
+            (SELECT concat_ws('\n', name, email, phone) FROM conversations WHERE id = $1 AND $2 = 0), \
             (SELECT string_agg(body, '\n' ORDER BY id) FROM (SELECT id, body FROM notes \
-                WHERE conversation_id = {id} AND {part} = 0 ORDER BY id DESC LIMIT {NOTES_MAX}) AS latest), \
-            (SELECT string_agg(body, '\n' ORDER BY seq) FROM messages \
-                WHERE conversation_id = {id} AND seq >= {first} AND seq < {first} + {MESSAGES_PER_PART} AND auto IS NULL))"
+                WHERE conversation_id = $1 AND $2 = 0 ORDER BY id DESC LIMIT {NOTES_MAX}) AS latest), \
+            (SELECT string_agg(body, '\n' ORDER BY seq) FROM messages WHERE conversation_id = $1 \
+                AND seq >= $2 * {MESSAGES_PER_PART} AND seq < ($2 + 1) * {MESSAGES_PER_PART} AND auto IS NULL))"
     )
+}
+
+#[derive(QueryableByName)]
+struct PartText {
+    #[diesel(sql_type = Text)]
+    text: String,
 }
 
 /// For a message whose text changed. Triggers queue only new ones.
@@ -50,8 +55,9 @@ pub(crate) async fn unindexed_parts(conn: &mut Conn) -> QueryResult<Vec<ChatPart
     let mut parts = Vec::new();
     let mut bytes = 0;
     for (conversation_id, number) in sql::<(Id, BigInt)>(&queued).load(conn).await? {
-        let text: String =
-            diesel::select(sql::<Text>(&text_sql(conversation_id, number))).get_result(conn).await?;
+        let select = sql_query(format!("SELECT {} AS text", text_sql()));
+        let select = select.bind::<Id, _>(conversation_id).bind::<BigInt, _>(number);
+        let PartText { text } = Prepared(select).get_result(conn).await?;
         bytes += text.len();
         parts.push(ChatPart { conversation_id, number, text });
         if bytes > BATCH_BYTES_MAX {
@@ -75,22 +81,26 @@ pub(crate) async fn index_parts(conn: &mut Conn, parts: &[(ChatPart, SearchDocum
 }
 
 async fn index_part(conn: &mut Conn, part: &ChatPart, document: &SearchDocument) -> QueryResult<()> {
-    let id = uuid_sql(part.conversation_id.as_uuid());
-    let number = part.number;
-
     // One statement sees one snapshot, so it removes exactly the changes that the text includes.
-    let dequeue = sql_query(format!(
-        "DELETE FROM search_queue WHERE conversation_id = {id} AND part = {number} AND {} = $1",
-        text_sql(part.conversation_id, number)
-    ));
-    if dequeue.bind::<Text, _>(&part.text).execute(conn).await? == 0 {
+    let dequeue =
+        format!("DELETE FROM search_queue WHERE conversation_id = $1 AND part = $2 AND {} = $3", text_sql());
+    let dequeue = sql_query(dequeue)
+        .bind::<Id, _>(part.conversation_id)
+        .bind::<BigInt, _>(part.number)
+        .bind::<Text, _>(&part.text);
+    if Prepared(dequeue).execute(conn).await? == 0 {
         return Ok(());
     }
 
-    let upsert = sql_query(format!(
+    let upsert = format!(
         "INSERT INTO search_documents (conversation_id, part, words, content) \
-         SELECT id, {number}, CAST($1 AS {WORDS_TYPE_SQL}), $2 FROM conversations WHERE id = {id} \
+         SELECT id, $1, CAST($2 AS {WORDS_TYPE_SQL}), $3 FROM conversations WHERE id = $4 \
          ON CONFLICT (conversation_id, part) DO UPDATE SET words = excluded.words, content = excluded.content"
-    ));
-    upsert.bind::<Text, _>(&document.words).bind::<Text, _>(&document.content).execute(conn).await.map(drop)
+    );
+    let upsert = sql_query(upsert)
+        .bind::<BigInt, _>(part.number)
+        .bind::<Text, _>(&document.words)
+        .bind::<Text, _>(&document.content)
+        .bind::<Id, _>(part.conversation_id);
+    Prepared(upsert).execute(conn).await.map(drop)
 }
