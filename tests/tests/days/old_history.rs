@@ -20,6 +20,8 @@ const FEW_CHATS: u32 = 2_000;
 const MANY_CHATS: u32 = FEW_CHATS * 10;
 /// Below this, counts depend on timing and the depth of indexes.
 const NOISE_PAGES: u64 = 30;
+/// A deletion descends every index of its table.
+const DELETE_NOISE_PAGES: u64 = 100;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn old_open_chats_are_not_scanned_on_sqlite() {
@@ -69,7 +71,8 @@ fn scans(few: &PageReads, many: &PageReads) -> String {
     assert!(before > 0 && after > 0, "no reads were counted");
     let lines = many.iter().filter_map(|(statement, pages)| {
         let before = few.get(statement).copied().unwrap_or(0);
-        (*pages > 2 * before.max(NOISE_PAGES)).then(|| format!("{before} -> {pages} pages: {statement}\n"))
+        let noise = if statement.starts_with("DELETE") { DELETE_NOISE_PAGES } else { NOISE_PAGES };
+        (*pages > 2 * before.max(noise)).then(|| format!("{before} -> {pages} pages: {statement}\n"))
     });
     lines.collect()
 }

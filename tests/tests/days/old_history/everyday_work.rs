@@ -1,9 +1,14 @@
-//! A chat, a texted reply, a customer's text, a call, a form, an emergency, the admin panel, and an idle minute.
+//! A chat, a texted reply, a customer's text, a call, a form, emergencies, the admin panel, a deletion, and an idle
+//! minute.
 
+use deskbell_domain::{Clock as _, SystemClock};
 use deskbell_e2e::{Admin, Chat, ChatLink, Deployment, EVENTUALLY, FirstMessage, OWNER, SENDER, client};
 use deskbell_testkit::wait_until;
 use deskbell_twilio_sim::{CallAction, NewInbound, NewIncomingCall};
+use reqwest::Method;
 use serde_json::json;
+
+use super::seed;
 
 const ADA: &str = "+14155550101";
 const TEXTER: &str = "+14155550102";
@@ -30,6 +35,12 @@ pub async fn play(deskbell: &Deployment) {
     chat.send_urgent("A pipe burst").await;
     wait_for_text(deskbell, OWNER, "burst").await;
     use_admin_panel(&admin, &chat).await;
+
+    let emergency = alert_large_team(deskbell, &admin).await;
+    admin.post(&format!("/api/v1/conversations/{}/claim", emergency.id), &json!({})).await;
+    let same_customer = format!("/api/v1/conversations/{}?same_customer=true", chat.id);
+    admin.send(Method::DELETE, &same_customer, None).await.assert_success();
+
     for _ in 0..IDLE_SELF_CHECKS {
         deskbell.wait_for_self_checks(0).await;
     }
@@ -73,8 +84,13 @@ async fn use_admin_panel(admin: &Admin, chat: &Chat) {
     for page in [
         "health",
         "conversations",
+        "conversations?needs_answer=true",
+        "conversations?needs_answer=true&order=waiting",
+        "conversations?urgent=true",
         "conversations/waiting-count",
         "conversations/text-preview?phone=4155550105",
+        "notifications/deliveries",
+        &format!("notifications/deliveries?from={}", SystemClock.now()),
     ] {
         admin.get(&format!("/api/v1/{page}")).await;
     }
@@ -82,6 +98,20 @@ async fn use_admin_panel(admin: &Admin, chat: &Chat) {
         admin.get(&format!("/api/v1/conversations/{}{part}", chat.id)).await;
     }
     admin.reply_now(chat.id, "On our way").await;
+}
+
+/// SQLite may choose another index for a longer list of IDs.
+async fn alert_large_team(deskbell: &Deployment, admin: &Admin) -> Chat {
+    seed::add_managers(&deskbell.database()).await;
+    let mut auto_replies = admin.get("/api/v1/auto-replies").await;
+    auto_replies["urgent"]["on"] = json!(true);
+    admin.send(Method::PUT, "/api/v1/auto-replies", Some(&auto_replies)).await.assert_success();
+
+    let chat = deskbell.website.start_chat(FirstMessage::new("The basement is flooding")).await;
+
+    let has_auto_reply = async || chat.read().await.len() > 1;
+    wait_until("the customer hears that the team was notified", EVENTUALLY, has_auto_reply).await;
+    chat
 }
 
 async fn text(deskbell: &Deployment, from: &str, body: &str) {

@@ -44,8 +44,17 @@ pub async fn take(database: &Database) -> PageReads {
             SQLITE_READS.lock().expect("lock isn't poisoned").remove(path).unwrap_or_default()
         }
     };
-    reads.retain(|statement, _| !statement.starts_with("SELECT json_"));
+    reads.retain(|statement, _| !is_from_test(statement) && !ends_retention_sweep(statement));
     reads
+}
+
+fn is_from_test(statement: &str) -> bool {
+    statement.starts_with("SELECT json_") || statement.contains("FROM seed")
+}
+
+/// The sweep looks for more to delete just after the test has seen its last deletion.
+fn ends_retention_sweep(statement: &str) -> bool {
+    statement.replace(['"', '`'], "").contains("WHERE (audit.at <")
 }
 
 async fn take_from_postgres(database: &Database) -> PageReads {

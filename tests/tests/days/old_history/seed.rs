@@ -7,6 +7,7 @@ use deskbell_testkit::wait_until;
 const AGE_S: u32 = 40 * 86_400;
 const EXPIRED_AGE_S: u32 = 1_000 * 86_400;
 const CHAT_INTERVAL_S: u32 = 600;
+const MANAGERS: u32 = 15;
 
 /// SQL that fills the tables from one named `seed`.
 #[derive(Clone, Copy)]
@@ -37,6 +38,14 @@ pub async fn add_history(database: &Database, history: History, chats: u32) {
     }
     let expired_at = database.seconds_ago(EXPIRED_AGE_S);
     database.execute(&format!("UPDATE audit SET at = {expired_at} WHERE target = 'conversation:1'")).await;
+}
+
+pub async fn add_managers(database: &Database) {
+    let managers = format!(
+        "INSERT INTO recipients (id, name, phone, role, types, position, verified_at, created_at) \
+         SELECT id, 'Manager ' || n, '+1415555' || (3000 + n), 'manager', 'null', n, at, at FROM seed WHERE n <= {MANAGERS}"
+    );
+    database.execute(&managers).await;
 }
 
 /// The hourly sweep also runs at startup. It ends with the audit log, where one entry has expired.

@@ -22,6 +22,8 @@ SELECT second_id, second_id, id, 'Customer', 'manager', phone, 'twilio', 'custom
 INSERT INTO attempts (id, delivery_id, number, body, reference, segments, started_at, ended_at, outcome, sid, status)
 SELECT id, id, 1, 'Acme: Hello', 'Hello', 1, created_at, created_at, 'accepted', 'SM' || phone, 'delivered' FROM deliveries;
 
+INSERT INTO receipt_chats (event_id, conversation_id, created_at) SELECT second_id, id, at FROM seed;
+
 INSERT INTO customer_reach (conversation_id, told_seq, phone, delivery_id, texted_at, looked_at)
 SELECT id, 2, phone, second_id, at, at FROM seed;
 
