@@ -4,6 +4,7 @@ mod api_docs;
 mod body;
 mod body_schema;
 mod client_ip;
+mod conditional_get;
 mod connection_limit;
 mod dependency_checks;
 mod get_or_head;
@@ -31,6 +32,7 @@ mod web_files;
 
 pub use body::{BodyLimit, BoundedBody};
 pub use client_ip::{ClientIp, IsOwnAddress, NetworkKey, TrustedProxies};
+pub use conditional_get::conditional_get;
 pub use connection_limit::connections_max;
 pub use dependency_checks::Dependency;
 pub use get_or_head::get_or_head;

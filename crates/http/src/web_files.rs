@@ -3,12 +3,11 @@
 use std::fmt::Display;
 
 use actix_web::body::MessageBody;
-use actix_web::http::header::{
-    self, AcceptEncoding, ContentEncoding, Encoding, EntityTag, Header as _, IfNoneMatch,
-};
+use actix_web::http::header::{self, AcceptEncoding, ContentEncoding, Encoding, EntityTag, Header as _};
 use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
 
 use crate::Problem;
+use crate::conditional_get::client_has;
 
 #[derive(Debug)]
 pub struct WebFiles {
@@ -47,11 +46,7 @@ impl<Body: MessageBody + Clone + 'static, Tag: Display> WebFile<Body, Tag> {
     pub fn respond(&self, request: &HttpRequest, cache_control: &'static str) -> HttpResponse {
         let (coding, content) = self.negotiate_encoding(request);
         let tag = EntityTag::new_strong(format!("{}-{}", self.tag, coding.as_str()));
-        let is_not_modified = match IfNoneMatch::parse(request) {
-            Ok(IfNoneMatch::Any) => true,
-            Ok(IfNoneMatch::Items(known)) => known.iter().any(|known| known.weak_eq(&tag)),
-            Err(_) => false,
-        };
+        let is_not_modified = client_has(request, &tag);
 
         let mut response = if is_not_modified { HttpResponse::NotModified() } else { HttpResponse::Ok() };
         response

@@ -4,10 +4,10 @@ use Access::{Admin, AdminSession, Anyone, Link, User, UserSession};
 use actix_web::body::BoxBody;
 use actix_web::dev::{ServiceRequest, ServiceResponse};
 use actix_web::http::Method;
-use actix_web::middleware::{Next, from_fn};
+use actix_web::middleware::{Compress, Next, from_fn};
 use actix_web::web::{self, ServiceConfig};
 use actix_web::{Error, Resource, Route};
-use deskbell_http::{DocumentedRoute, get_or_head};
+use deskbell_http::{DocumentedRoute, conditional_get, get_or_head};
 use indexmap::IndexMap;
 
 use crate::access::{Access, authorize};
@@ -20,6 +20,9 @@ use crate::{admin_panel, link_pages};
 
 /// The catch-all route, for paths that no other route matches. GET and HEAD only.
 const CATCH_ALL: &str = "/{place:.*}";
+/// The schedule is large, and starts at the current time, so polls for it are never a 304. Other responses aren't
+/// compressed, because their size could reveal a token or a signed URL.
+const COMPRESSED_PATH: &str = "/api/v1/on-call";
 
 #[derive(Clone)]
 pub struct Endpoint {
@@ -326,10 +329,16 @@ pub(crate) fn configure(config: &mut ServiceConfig) {
 impl Endpoint {
     fn gated(&self) -> Route {
         let access = self.access;
-        let route = if self.method == Method::GET {
-            (self.handler)().guard(get_or_head())
-        } else {
-            (self.handler)().method(self.method.clone())
+        let route = (self.handler)();
+        let route = match self.method {
+            Method::GET if self.path == COMPRESSED_PATH => {
+                route.guard(get_or_head()).wrap(Compress::default())
+            }
+            Method::GET if self.path.starts_with("/api/") => {
+                route.guard(get_or_head()).wrap(from_fn(conditional_get))
+            }
+            Method::GET => route.guard(get_or_head()),
+            _ => route.method(self.method.clone()),
         };
         route.wrap(from_fn(move |request, next| require_access(access, request, next)))
     }

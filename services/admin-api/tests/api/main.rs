@@ -30,6 +30,7 @@ mod bundle_links;
 mod chat_links;
 mod claim_notices;
 mod client;
+mod conditional_requests;
 mod deliveries;
 mod due_messages;
 mod erase_customer;
