@@ -90,7 +90,7 @@ test("cover can't outlast the shift, and the banner tracks schedule changes", as
     onCallOf(db).absences.push({ id: randomUUID(), recipient, ...span });
   }
   replaceShift(db, 1, shift(null, span.from, span.until, ben), shift(ben, span.until, monday(0)));
-  await page.clock.fastForward("01:01");
+  await page.clock.fastForward("02:01");
   await expect(banner).toContainText(
     "No one is on call until 5:00 PM (all members are away, so everyone is notified)",
   );

@@ -3,6 +3,7 @@
 import type { paths } from "@deskbell/api-client/admin";
 import { Problem, parseProblem } from "@deskbell/core/api/problem.ts";
 import createClient, { type Middleware } from "openapi-fetch";
+import { withConditionalGet } from "./conditional-get.ts";
 import { fetchOrReuse } from "./early-responses.ts";
 import { requestReauth } from "./reauth.ts";
 
@@ -46,7 +47,7 @@ const reauthMiddleware: Middleware = {
 
 export const api = createClient<paths>({
   baseUrl: location.origin,
-  fetch: fetchOrReuse,
+  fetch: withConditionalGet(fetchOrReuse),
   credentials: "same-origin",
 });
 // Response middleware runs in reverse order.

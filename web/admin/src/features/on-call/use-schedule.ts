@@ -13,12 +13,14 @@ import { recipientsQuery } from "../notifications/queries.ts";
 import { onCallQuery, routingQuery } from "./queries.ts";
 import type { TimeOff } from "./shifts.ts";
 
+/** Notices when the business opens, and teammates' changes in case live events don't arrive. */
+const POLL_INTERVAL_MS = 2 * MINUTE_MS;
+
 /** The schedule is undefined until all queries load. It includes future shifts, so handoffs need no refetch. */
 export function useSchedule() {
   const me = useMe();
   const routing = useQuery(routingQuery);
-  // Poll for teammates' changes in case live events don't arrive.
-  const onCall = useQuery({ ...onCallQuery, refetchInterval: MINUTE_MS });
+  const onCall = useQuery({ ...onCallQuery, refetchInterval: POLL_INTERVAL_MS });
   const recipients = useQuery(recipientsQuery);
   // Only triggers rerenders. Its value is stale after a phone wakes from sleep.
   useNow();
