@@ -3,7 +3,7 @@ SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 
-.PHONY: help run demo check test test-all test-web test-mobile test-compose lint rules advisories bench chaos simulate fuzz fuzz-inputs web setup package package-test
+.PHONY: help run demo check test test-all test-web test-mobile test-compose lint rules advisories bench chaos simulate fuzz fuzz-inputs screenshots web setup package package-test
 
 help: ## List these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -69,6 +69,9 @@ package: ## Build a Debian package and a tarball in target/package
 
 package-test: package ## Install and test the package on a minimal Debian system (requires root, debootstrap, and systemd-nspawn)
 	@scripts/package-test.sh
+
+screenshots: web ## Redraw docs/images from the demo (ARGS is passed to Playwright)
+	@scripts/screenshots.sh $(ARGS)
 
 web: ## Build the chat widget and admin panel, if Node.js is installed
 	@scripts/web.sh
