@@ -83,18 +83,18 @@ fn is_plain_insert(query: &str) -> bool {
 #[derive(Default)]
 struct ReadCounter {
     path: String,
-    bytes_at_start: u64,
+    at_start: ThreadIo,
 }
 
 impl Instrumentation for ReadCounter {
     fn on_connection_event(&mut self, event: InstrumentationEvent<'_>) {
         match event {
             InstrumentationEvent::StartEstablishConnection { url, .. } => url.clone_into(&mut self.path),
-            InstrumentationEvent::StartQuery { .. } => self.bytes_at_start = bytes_read_by_thread(),
+            InstrumentationEvent::StartQuery { .. } => self.at_start = ThreadIo::now(),
             InstrumentationEvent::FinishQuery { query, .. } => {
-                let pages = bytes_read_by_thread().saturating_sub(self.bytes_at_start) / SQLITE_PAGE_BYTES;
+                let pages = ThreadIo::now().bytes_scanned_since(&self.at_start) / SQLITE_PAGE_BYTES;
                 let query = query.to_string();
-                // Skips batches such as `COMMIT`, which may copy the whole log.
+                // Skips batches such as `COMMIT`.
                 let Some((sql, _)) = query.split_once(" -- binds") else { return };
                 let mut reads = SQLITE_READS.lock().expect("lock isn't poisoned");
                 let most =
@@ -106,8 +106,28 @@ impl Instrumentation for ReadCounter {
     }
 }
 
-fn bytes_read_by_thread() -> u64 {
-    let counters = std::fs::read_to_string("/proc/thread-self/io").expect("Linux counts a thread's reads");
-    let bytes = counters.lines().find_map(|line| line.strip_prefix("rchar: ")?.parse().ok());
-    bytes.expect("the counters include rchar")
+/// The bytes that this thread has read and written so far.
+#[derive(Default)]
+struct ThreadIo {
+    read: u64,
+    written: u64,
+}
+
+impl ThreadIo {
+    fn now() -> Self {
+        let counters = std::fs::read_to_string("/proc/thread-self/io").expect("Linux counts a thread's I/O");
+        let counter = |label: &str| {
+            let bytes = counters.lines().find_map(|line| line.strip_prefix(label)?.parse().ok());
+            bytes.expect("the counter is listed")
+        };
+        Self { read: counter("rchar: "), written: counter("wchar: ") }
+    }
+
+    /// A write outside a transaction may end with a checkpoint, which copies the log to the database. Copying writes
+    /// as much as it reads, and scanning doesn't.
+    fn bytes_scanned_since(&self, start: &Self) -> u64 {
+        let read = self.read - start.read;
+        let written = self.written - start.written;
+        read.saturating_sub(written)
+    }
 }
