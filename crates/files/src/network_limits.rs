@@ -117,6 +117,7 @@ mod tests {
             upload(2, 0).refund(9_000_000);
         }
         assert_eq!((0..200).filter(|host| upload(2, *host).charge(9_000_000).is_ok()).count(), 4);
-        upload(3, 0).charge(9_000_000).unwrap();
+        // By chance, one other subnet may share a rate limiter's cell with the first.
+        assert!((3..6).any(|subnet| upload(subnet, 0).charge(9_000_000).is_ok()));
     }
 }
