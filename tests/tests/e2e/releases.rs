@@ -62,7 +62,8 @@ releases! {
     v1_2_0: "1.2.0" and export_imports,
     v1_3_0: "1.3.0" and export_imports,
     v1_4_0: "1.4.0" and export_imports,
-    newest: "1.5.0" and export_imports,
+    v1_5_0: "1.5.0" and export_imports,
+    newest: "2.0.0" and export_imports,
 }
 
 fn releases_folder() -> PathBuf {
