@@ -69,7 +69,7 @@ async fn take_from_postgres(database: &Database) -> PageReads {
     database.execute(&format!("SELECT pg_stat_statements_reset(0, {DATABASE_ID})")).await;
     statements
         .into_iter()
-        .filter(|statement| !is_plain_insert(&statement.query))
+        .filter(|statement| !is_plain_insert(&statement.query) && !deletes_chats(&statement.query))
         .map(|Statement { query, pages }| (query, pages))
         .collect()
 }
@@ -78,6 +78,12 @@ async fn take_from_postgres(database: &Database) -> PageReads {
 /// table reads 50 to 500 catalog pages.
 fn is_plain_insert(query: &str) -> bool {
     query.starts_with("INSERT") && !query.contains("SELECT")
+}
+
+/// This count depends on the connection too: planning the cascades to a dozen tables reads up to 1,100 catalog pages.
+/// SQLite's runs still count them.
+fn deletes_chats(query: &str) -> bool {
+    query.starts_with(r#"DELETE FROM "conversations" "#)
 }
 
 #[derive(Default)]
