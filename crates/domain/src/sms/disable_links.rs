@@ -18,7 +18,7 @@ pub(crate) fn unlink(text: &str) -> String {
 pub(crate) fn is_email(word: &str) -> bool {
     let address = word
         .trim_start_matches(['(', '<', '"'])
-        .trim_end_matches([' ', '.', ',', ';', '!', '?', ')', '>', '"']);
+        .trim_end_matches([' ', '.', ',', ':', ';', '!', '?', ')', '>', '"']);
     let is_dotted = |part: &str, symbols: &str| {
         part.split('.').all(|label| {
             label.starts_with(|c: char| c.is_ascii_alphanumeric())
@@ -109,6 +109,8 @@ pub(crate) mod tests {
             ("www.evil.com", "www. evil. com"),
             ("HTTP://localhost:8080", "HTTP: //localhost: 8080"),
             ("Use j.doe@gmail.com, or (a@b.co.uk).", "Use j.doe@gmail.com, or (a@b.co.uk)."),
+            ("From j.doe@gmail.com: it leaks", "From j.doe@gmail.com: it leaks"),
+            ("a@evil.com:80 a@evil.com:/x", "a@evil. com: 80 a@evil. com: /x"),
             ("a@evil.com/x evil.com@x", "a@evil. com/x evil. com@x"),
             ("192.168.0.1/x", "192. 168. 0. 1/x"),
             ("1.2.com", "1.2. com"),

@@ -196,11 +196,12 @@ fn debug_output_redacts_body() {
     assert_eq!(format!("{:?}", SmsText::compose(&input(None, "secret"))), "SmsText(1 segments)");
 }
 
-/// Arbitrary input, much of it resembling links.
+/// Arbitrary input, much of it resembling links and email addresses.
 fn any_text() -> impl Strategy<Value = String> {
     let piece = prop_oneof![
         any::<String>(),
         "[a-z0-9.:/@ -]{0,30}",
+        r"[ (]?[a-z]{1,9}(\.[a-z]{1,9})?@[a-z]{1,9}\.[a-z]{2,3}[ .:)-]?",
         Just("https://".to_owned()),
         Just(LINK.to_owned()),
         Just("．。…․𝐞𝐯𝐢𝐥🔥€[]".to_owned()),
