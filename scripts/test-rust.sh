@@ -13,6 +13,9 @@ threads=$((2 * $(nproc)))
 export NEXTEST_TEST_THREADS=$threads
 if [ "$DESKBELL_TEST_SUITE" = all ]; then exec cargo nextest run --no-fail-fast; fi
 
+# A push shouldn't fail by chance, so only `make test-all` draws new cases for property tests.
+export PROPTEST_RNG_SEED=${PROPTEST_RNG_SEED:-1}
+
 # nextest starts a process for each test, and loading phone number patterns and keywords costs more than most tests do.
 # So the unit, store, and API tests share one process per binary, and with it the limit on open files.
 export RUST_TEST_THREADS=$((threads < 8 ? threads : 8))
