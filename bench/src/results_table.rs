@@ -79,11 +79,8 @@ impl fmt::Display for Report {
             let mark = met.map_or("", |met| if met { "✓" } else { "✗" });
             let baseline =
                 if row.baseline.is_empty() { String::new() } else { format_value(median(&row.baseline)) };
-            let ratio = row
-                .ratio()
-                .filter(|ratio| ratio.is_finite())
-                .map(|ratio| format!("{ratio:.2}"))
-                .unwrap_or_default();
+            let ratio =
+                row.ratio().filter(|ratio| ratio.is_finite()).map_or_default(|ratio| format!("{ratio:.2}"));
             let name = row.metric.name;
             let unit = row.metric.unit;
             let ours = format_value(median(&row.ours));

@@ -78,9 +78,6 @@ impl Deployment {
     /// Sets up the database (migrated in services mode), broker, and Twilio simulator, without starting any
     /// service.
     pub async fn prepare(mode: Mode, setup: Setup) -> Self {
-        // Creating a client installs the TLS provider, which the callback client needs.
-        let _installed = http_client::client();
-
         let folder = tempfile::tempdir().expect("temp directory is created");
         let addresses = Addresses::allocate();
         let ledger = Arc::new(Ledger::default());

@@ -1,4 +1,3 @@
-use std::sync::Once;
 use std::time::Duration;
 
 use reqwest::header::{HeaderMap, LOCATION, SET_COOKIE};
@@ -9,11 +8,6 @@ use serde_json::Value;
 const TIMEOUT: Duration = Duration::from_secs(10);
 
 pub fn client() -> Client {
-    static PROVIDER: Once = Once::new();
-    PROVIDER.call_once(|| {
-        // An error only means that a provider is already installed.
-        let _installed = rustls::crypto::ring::default_provider().install_default();
-    });
     Client::builder()
         .timeout(TIMEOUT)
         // Plain HTTP only, and loading the root certificates costs more than a request.

@@ -133,8 +133,7 @@ pub(crate) async fn check_email_queue(
             true,
         )
     } else if let Some((email, rejection)) = store.oldest_overdue_email(now.minus(OVERDUE_AFTER)).await? {
-        let detail =
-            rejection.map(|message| format!(": {}", message.trim_end_matches('.'))).unwrap_or_default();
+        let detail = rejection.map_or_default(|message| format!(": {}", message.trim_end_matches('.')));
         let title =
             format!("an email has been queued for {} min{detail}", now.since(email.due_at).as_secs() / 60);
         (

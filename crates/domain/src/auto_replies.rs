@@ -31,6 +31,8 @@ const URGENT_LATE_AFTER: Duration = Duration::from_secs(5 * 60);
 const OVERDUE_MAX: Duration = Duration::from_secs(2 * 60);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "diesel", derive(diesel::expression::AsExpression, diesel::deserialize::FromSqlRow))]
+#[cfg_attr(feature = "diesel", diesel(sql_type = diesel::sql_types::Text))]
 pub enum AutoReplyKind {
     Closed,
     Urgent,

@@ -2,7 +2,7 @@
 //!
 //! PostgreSQL stores IDs, timestamps, and documents as `uuid`, `timestamptz`, and `jsonb`; SQLite as 16
 //! bytes, microseconds, and text. Enums are text in both. A value that can't be decoded is an error, never a
-//! default.
+//! default. Each type also derives `AsExpression` and `FromSqlRow` where it's defined.
 
 use std::io::Write as _;
 
@@ -38,22 +38,8 @@ pub struct Json;
 impl SqlOrd for Id {}
 impl SqlOrd for Instant {}
 
-/// Makes a type usable in queries and rows without a derive at its definition.
-macro_rules! column {
-    ($type:ty as $sql:ident) => {
-        const _: () = {
-            #[derive(AsExpression, FromSqlRow)]
-            #[diesel(foreign_derive, sql_type = $sql)]
-            #[expect(dead_code, reason = "only names the type for the derives")]
-            struct Proxy($type);
-        };
-    };
-}
-
 macro_rules! ids {
     ($($id:ident)*) => {$(
-        column!($id as Id);
-
         impl FromSql<Id, Pg> for $id {
             fn from_sql(value: PgValue<'_>) -> deserialize::Result<Self> {
                 Ok(Self(Uuid::from_slice(value.as_bytes())?))
@@ -91,8 +77,6 @@ ids! {
 /// Enums are stored as their stable names.
 macro_rules! enums {
     ($($type:ty)*) => {$(
-        column!($type as Text);
-
         impl<DB: Backend> FromSql<Text, DB> for $type
         where
             String: FromSql<Text, DB>,
@@ -123,8 +107,6 @@ enums! {
     offline_replies::EmailAudience offline_replies::SenderKind offline_replies::TextConsent
     crate::staff_texts::StaffTextState
 }
-
-column!(Timestamp as Instant);
 
 /// Microseconds from the Unix epoch to PostgreSQL's, 2000-01-01.
 const PG_EPOCH_US: i64 = 946_684_800 * 1_000_000;

@@ -38,6 +38,8 @@ pub const POSTED_AFTER_ANSWER: Duration = Duration::from_secs(30);
 const HIDDEN_CALLER_IDS: [&str; 5] = ["+266696687", "+2562533", "+7378742833", "+86282452253", "+8656696"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "diesel", derive(diesel::expression::AsExpression, diesel::deserialize::FromSqlRow))]
+#[cfg_attr(feature = "diesel", diesel(sql_type = diesel::sql_types::Text))]
 pub enum CallState {
     /// A teammate's phone is ringing.
     Ringing,
@@ -50,6 +52,8 @@ crate::stable_names!(CallState { Ringing = "ringing", Answered = "answered", Mis
 /// How a call between a teammate and a customer went.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "diesel", derive(diesel::expression::AsExpression, diesel::deserialize::FromSqlRow))]
+#[cfg_attr(feature = "diesel", diesel(sql_type = diesel::sql_types::Text))]
 pub enum CallOutcome {
     /// The teammate called and reached the customer.
     Spoke,

@@ -237,6 +237,8 @@ pub enum Reason {
 
 /// How far a teammate's text has been processed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "diesel", derive(diesel::expression::AsExpression, diesel::deserialize::FromSqlRow))]
+#[cfg_attr(feature = "diesel", diesel(sql_type = diesel::sql_types::Text))]
 pub enum StaffTextState {
     New,
     /// Waiting for its sender to say who it's for.

@@ -14,6 +14,8 @@ pub const CLOCK_SKEW_MAX: Duration = Duration::from_secs(5);
 /// An RFC 3339 timestamp in UTC, with microsecond precision.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(value_type = String, format = DateTime))]
+#[cfg_attr(feature = "diesel", derive(diesel::expression::AsExpression, diesel::deserialize::FromSqlRow))]
+#[cfg_attr(feature = "diesel", diesel(sql_type = crate::diesel_mappings::Instant))]
 pub struct Timestamp(i64);
 
 #[derive(Debug, thiserror::Error)]

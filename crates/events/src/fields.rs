@@ -12,7 +12,7 @@ const STORED_CHARS_MAX: usize = 200;
 pub(crate) struct InvalidField(&'static str);
 
 pub(crate) fn or_empty(value: Option<impl ToString>) -> String {
-    value.map(|value| value.to_string()).unwrap_or_default()
+    value.map_or_default(|value| value.to_string())
 }
 
 pub(crate) fn parse_id<Id: FromStr>(text: &str, field: &'static str) -> Result<Id, InvalidField> {

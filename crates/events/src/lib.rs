@@ -19,6 +19,7 @@ pub use name::EventName;
 pub use new_event::NewEvent;
 
 /// Version 1 of the schema, generated from `proto-schemas/deskbell/events/v1`.
+#[expect(clippy::useless_borrows_in_formatting, reason = "pbjson generates them")]
 pub mod v1 {
     pub use self::envelope::Event;
 

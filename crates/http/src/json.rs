@@ -69,8 +69,7 @@ fn check_media_type(request: &HttpRequest) -> Result<(), Problem> {
         .get(header::CONTENT_TYPE)
         .and_then(|value| value.to_str().ok())
         .and_then(|value| value.split(';').next())
-        .map(str::trim)
-        .unwrap_or_default();
+        .map_or_default(str::trim);
     let is_merge_patch =
         request.method() == Method::PATCH && essence.eq_ignore_ascii_case("application/merge-patch+json");
     if is_merge_patch || essence.eq_ignore_ascii_case("application/json") {

@@ -95,7 +95,6 @@ impl SsrfGuard {
 
     /// Builds a client that ignores redirects, which could bypass the guard, and proxy environment variables.
     pub fn client(&self, timeout: Duration) -> reqwest::Result<reqwest::Client> {
-        deskbell_runtime::tls::install_provider();
         let client = reqwest::Client::builder().timeout(timeout).redirect(reqwest::redirect::Policy::none());
         let client = client.dns_resolver(Arc::new(self.clone())).no_proxy();
         client.user_agent(concat!("deskbell/", env!("CARGO_PKG_VERSION"))).build()

@@ -95,7 +95,7 @@ impl OffsiteBackups {
             folder: &folder,
             temp_folder,
             listed: &listed,
-            known: previous.map(|manifest| manifest.files).unwrap_or_default(),
+            known: previous.map_or_default(|manifest| manifest.files),
             now,
             skipped: &mut skipped,
         };

@@ -12,7 +12,6 @@ pub mod shutdown;
 pub mod startup_retry;
 mod tasks;
 pub mod telemetry;
-pub mod tls;
 mod wakeup;
 
 pub use periodic::{Job, Schedule, poll_delay};

@@ -7,7 +7,7 @@ use anyhow::Context;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio_util::sync::CancellationToken;
 
-use crate::{Settings, exit, metrics, shutdown, telemetry, tls};
+use crate::{Settings, exit, metrics, shutdown, telemetry};
 
 /// With a lower limit, a busy website's chat connections can exhaust the file descriptors.
 const OPEN_FILES_RECOMMENDED: u64 = 4_096;
@@ -62,7 +62,6 @@ where
     tracing::info!("loaded settings from {}", settings.sources());
 
     raise_open_file_limit();
-    tls::install_provider();
 
     let mut builder = tokio::runtime::Builder::new_multi_thread();
     if settings.process.worker_threads > 0 {

@@ -58,10 +58,11 @@ impl Process {
     }
 }
 
-/// Cargo builds examples beside the tests.
+/// Examples are in `target/<profile>/examples`, and tests are somewhere below `target/<profile>`.
 fn example() -> PathBuf {
-    let deps = std::env::current_exe().unwrap();
-    deps.ancestors().nth(2).unwrap().join("examples/minimal-service")
+    let test = std::env::current_exe().unwrap();
+    let mut candidates = test.ancestors().map(|folder| folder.join("examples/minimal-service"));
+    candidates.find(|path| path.is_file()).expect("examples should be built")
 }
 
 #[test]

@@ -1,6 +1,7 @@
 use diesel::QueryResult;
 use diesel::backend::Backend;
 use diesel::query_builder::{AstPass, Query, QueryFragment, QueryId};
+use diesel::query_dsl::RunQueryDslSupport;
 
 /// Lets Diesel cache a statement whose SQL has few variants. Diesel otherwise prepares every `UPDATE` again,
 /// which costs a round trip.
@@ -22,6 +23,8 @@ impl<Change> QueryId for Prepared<Change> {
     type QueryId = ();
     const HAS_STATIC_QUERY_ID: bool = false;
 }
+
+impl<Change> RunQueryDslSupport for Prepared<Change> {}
 
 impl<Change: Query> Query for Prepared<Change> {
     type SqlType = Change::SqlType;

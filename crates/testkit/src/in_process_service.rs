@@ -80,7 +80,6 @@ impl TestService {
         bus: Bus,
         settings: &[(&str, &str)],
     ) -> Self {
-        deskbell_runtime::tls::install_provider();
         let store = Store::open(&StoreOptions::new(database.url())).expect("invalid database URL");
         if matches!(*database, Database::External(_)) {
             store.migrate().await.expect("migration failed");
@@ -209,7 +208,6 @@ impl Database {
     /// Copies the named template, calling `seed` to populate it on first use.
     pub async fn seeded_postgres(template: &str, seed: impl AsyncFnOnce(&Store, &ManualClock)) -> Arc<Self> {
         let prepare = async |url: &str| {
-            deskbell_runtime::tls::install_provider();
             let store = Store::open(&StoreOptions::new(url)).expect("invalid database URL");
             store.migrate().await.expect("migration failed");
             apply_roles(url);

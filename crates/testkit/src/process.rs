@@ -91,7 +91,7 @@ pub(crate) fn log_to<'a>(path: &Path, command: &'a mut Command) -> io::Result<&'
 /// Finds a workspace binary built with the running test's profile. Panics if it's missing.
 pub fn workspace_binary(name: &str) -> PathBuf {
     let test = std::env::current_exe().expect("failed to locate the test executable");
-    // Tests are in `target/<profile>/deps`, binaries one level up.
+    // Binaries are in `target/<profile>`, and tests are somewhere below it.
     let path = test.ancestors().skip(1).map(|folder| folder.join(name)).find(|path| path.is_file());
     path.unwrap_or_else(|| panic!("{name} has not been built; run the tests with scripts/test.sh"))
 }

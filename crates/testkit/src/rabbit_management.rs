@@ -12,7 +12,7 @@ const TIMEOUT: Duration = Duration::from_secs(30);
 const AUTHORIZATION: &str = "Basic Z3Vlc3Q6Z3Vlc3Q=";
 
 pub(crate) fn request(port: u16, method: &str, path: &str, body: Option<&Value>) -> Result<String> {
-    let body = body.map(Value::to_string).unwrap_or_default();
+    let body = body.map_or_default(Value::to_string);
     let mut stream =
         TcpStream::connect(("127.0.0.1", port)).context("cannot reach the RabbitMQ management API")?;
     stream.set_read_timeout(Some(TIMEOUT))?;

@@ -12,6 +12,7 @@ use tokio::io::{AsyncBufReadExt as _, AsyncRead, AsyncWrite, AsyncWriteExt as _,
 use tokio::net::{TcpListener, TcpStream};
 use tokio_rustls::TlsAcceptor;
 use tokio_rustls::rustls::ServerConfig;
+use tokio_rustls::rustls::crypto::aws_lc_rs;
 
 const USER: &str = "chat@bright.example";
 const PASSWORD: &str = "s3cr/t#";
@@ -59,7 +60,9 @@ impl ReceivedEmail {
 
     /// Returns the raw, undecoded header value.
     pub fn header(&self, name: &'static str) -> Option<String> {
-        Some(MessageParser::default().parse(&self.raw)?.header_raw(name)?.trim().to_owned())
+        let email = MessageParser::default().parse(&self.raw)?;
+        let value = email.headers().get(name)?.raw_value();
+        Some(str::from_utf8(value).ok()?.trim().to_owned())
     }
 }
 
@@ -89,7 +92,9 @@ impl SmtpServer {
         let certificate = NamedTempFile::new().expect("failed to create a temp file");
         std::fs::write(&certificate, generated.cert.pem()).expect("failed to write the certificate");
         let key = generated.signing_key.serialize_der().try_into().expect("key should be PKCS #8");
-        let config = ServerConfig::builder()
+        let config = ServerConfig::builder_with_provider(aws_lc_rs::default_provider().into())
+            .with_safe_default_protocol_versions()
+            .expect("provider should support the default TLS versions")
             .with_no_client_auth()
             .with_single_cert(vec![generated.cert.der().clone()], key);
         let tls = TlsAcceptor::from(Arc::new(config.expect("key should match the certificate")));

@@ -47,7 +47,7 @@ impl Expo {
     }
 
     pub(crate) fn pushes(&self, name: &str) -> Vec<ExpoPush> {
-        self.devices.get(&token(name)).map(|(_, pushes)| pushes.clone()).unwrap_or_default()
+        self.devices.get(&token(name)).map_or_default(|(_, pushes)| pushes.clone())
     }
 
     pub(crate) fn handle(&mut self, action: &str, request: &Request<Bytes>) -> Reply {

@@ -2,7 +2,7 @@
 
 use std::io::Write as _;
 
-use anyhow::{anyhow, ensure};
+use anyhow::ensure;
 use deskbell_twilio_sim::{SimSettings, TwilioSim};
 use tokio::signal::unix::{SignalKind, signal};
 use tracing_subscriber::EnvFilter;
@@ -30,8 +30,6 @@ async fn main() -> anyhow::Result<()> {
         .with_env_filter(EnvFilter::try_from_default_env().unwrap_or_else(|_| EnvFilter::new("info")))
         .with_ansi(std::io::IsTerminal::is_terminal(&std::io::stdout()))
         .init();
-    let provider = rustls::crypto::ring::default_provider();
-    provider.install_default().map_err(|_| anyhow!("a TLS provider is already installed"))?;
 
     let sim = TwilioSim::start(SimSettings::from_variables(std::env::vars())?).await?;
     tracing::info!(url = %sim.url, "Twilio simulator listening; open the URL in a browser to see the phones");

@@ -135,7 +135,7 @@ fn push_message(html: &mut String, message: &Message) {
     let side = if message.direction == Direction::Inbound { "mine" } else { "theirs" };
     let body = "(attachment) ".repeat(message.media.len()) + &linkify(&message.body);
     let status = escape(step.status.as_str());
-    let code = step.error_code.map(|code| format!(" · {code}")).unwrap_or_default();
+    let code = step.error_code.map_or_default(|code| format!(" · {code}"));
     let segments = match message.segments() {
         1 => "1 segment".to_owned(),
         count => format!("{count} segments"),

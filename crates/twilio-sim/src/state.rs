@@ -123,7 +123,6 @@ pub struct Counts {
 pub struct TwilioSim;
 
 impl TwilioSim {
-    /// The process must have installed a rustls crypto provider.
     pub async fn start(settings: SimSettings) -> anyhow::Result<SimHandle> {
         let bind = settings.bind;
         ensure!(

@@ -169,7 +169,6 @@ mod tests {
 
     #[test]
     fn non_loopback_destinations_are_rejected() {
-        let _ = rustls::crypto::ring::default_provider().install_default();
         let webhooks = Webhooks::new(&SimSettings::default()).unwrap();
         for url in ["http://127.0.0.1:1/x", "http://[::1]/x", "http://localhost:8082/x"] {
             assert!(webhooks.destination(url).is_some(), "{url}");

@@ -17,8 +17,6 @@ const CREATED: &str = r#"{"sid":"SM1","status":"queued","num_segments":"2","erro
     "date_created":"Mon, 23 Nov 2026 09:46:00 +0000","date_sent":null,"price":null,"body":"Hi","to":"+15558675310"}"#;
 
 fn client(base_url: &str, auth: Auth) -> Client {
-    // Only the first test to get here installs the provider.
-    let _ = rustls::crypto::ring::default_provider().install_default();
     let http = deskbell_twilio::http_client(Duration::from_millis(600)).unwrap();
     let credentials = Credentials { account_sid: "AC1".to_owned(), auth };
     Client::new(http, ClientSettings { base_url: base_url.parse().unwrap(), credentials })

@@ -130,7 +130,7 @@ fn describe_access(operation: &mut Operation, access: Access) {
         Access::Link => ("Requires a chat link.", &[SCHEME]),
     };
 
-    let intro = operation.description.take().map(|text| format!("{text}\n\n")).unwrap_or_default();
+    let intro = operation.description.take().map_or_default(|text| format!("{text}\n\n"));
     operation.description = Some(format!("{intro}{audience}"));
 
     if access != Access::Anyone {

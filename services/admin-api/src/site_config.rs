@@ -50,7 +50,7 @@ impl SiteConfig {
             chat_retention_days: settings.retention.conversations_days,
             doctor: Doctor::new(settings).for_single_service(),
             call_number: settings.sms_provider().ok().and_then(|provider| provider.call_number()),
-            own_numbers: settings.sms_provider().map(|provider| provider.own_numbers()).unwrap_or_default(),
+            own_numbers: settings.sms_provider().map_or_default(|provider| provider.own_numbers()),
             push_disabled_reason: settings.push_contact().err(),
             native_push_disabled_reason: settings.native_push_disabled_reason(),
             push_services: ServiceAllowlist::new(&settings.push.services),

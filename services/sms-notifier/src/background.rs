@@ -75,9 +75,9 @@ async fn record_metrics(QueueMonitor { engine, oldest_due_alarm }: &QueueMonitor
     let now = engine.clock().now();
     let health = engine.store().notice_health(now).await?;
 
-    let age = health.oldest_due_at.map(|due_at| now.since(due_at)).unwrap_or_default();
+    let age = health.oldest_due_at.map_or_default(|due_at| now.since(due_at));
     metrics::gauge!("notices_oldest_due_seconds").set(age.as_secs_f64());
-    let email_age = health.oldest_email_due_at.map(|due_at| now.since(due_at)).unwrap_or_default();
+    let email_age = health.oldest_email_due_at.map_or_default(|due_at| now.since(due_at));
     metrics::gauge!("mails_oldest_due_seconds").set(email_age.as_secs_f64());
     metrics::gauge!("notices_late").set(if age > *oldest_due_alarm { 1.0 } else { 0.0 });
 

@@ -64,7 +64,6 @@ async fn compare_on_postgres(history: History) {
 }
 
 /// Lists the statements whose reads more than doubled.
-#[expect(clippy::print_stdout, reason = "the totals show how close a passing run was")]
 fn scans(few: &PageReads, many: &PageReads) -> String {
     let [before, after] = [few, many].map(|reads| reads.values().sum::<u64>());
     println!("{} statements: {before} pages, then {after}", many.len());

@@ -119,7 +119,7 @@ async fn sms_is_logged_without_twilio_account(deskbell: &mut Deployment) {
 
     let delivery = admin.wait_for_delivery_state(&chat, "simulated").await;
 
-    let text = delivery["attempts"][0]["text"].as_str().map(str::to_owned).unwrap_or_default();
+    let text = delivery["attempts"][0]["text"].as_str().map_or_default(str::to_owned);
     assert!(text.contains("Maria") && text.contains("/r/"), "{delivery:#}");
     assert_eq!(delivery["provider"], "dry_run");
     assert_eq!(delivery["recipient"]["phone"], Value::from(OWNER));

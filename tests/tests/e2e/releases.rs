@@ -1,8 +1,6 @@
 //! Backward compatibility of stored data and the API, checked against the release snapshots in
 //! `tests/releases`.
 
-#![expect(clippy::unwrap_used, reason = "clippy doesn't recognize `releases!` functions as tests")]
-
 mod openapi_diff;
 mod restore;
 

@@ -78,7 +78,7 @@ impl PageReader {
 async fn find_middle_cursor(staff: &mut StaffClient) -> Result<String> {
     let mut cursors: Vec<String> = Vec::new();
     loop {
-        let cursor = cursors.last().map(|cursor| format!("&cursor={cursor}")).unwrap_or_default();
+        let cursor = cursors.last().map_or_default(|cursor| format!("&cursor={cursor}"));
         let page = staff.get(&format!("conversations?limit={CHATS_PER_PAGE}{cursor}")).await?;
         let page: Value = serde_json::from_slice(page)?;
         let Some(next) = page["next_cursor"].as_str() else { break };

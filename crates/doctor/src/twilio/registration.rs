@@ -79,8 +79,7 @@ fn describe(number: &str, status: Registration) -> Check {
         )
         .with_remedy(format!("Submit its {kind} in the Twilio Console. {MEANWHILE} {GUIDE}")),
         Registration::Rejected(reason) => {
-            let reason =
-                reason.map(|reason| format!(": {}", reason.trim_end_matches('.'))).unwrap_or_default();
+            let reason = reason.map_or_default(|reason| format!(": {}", reason.trim_end_matches('.')));
             Check::failed(Subject::Registration, format!("the {kind} for {number} was rejected{reason}"))
                 .with_remedy(format!("Correct it in the Twilio Console and resubmit it. {MEANWHILE} {GUIDE}"))
         }

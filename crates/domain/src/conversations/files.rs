@@ -33,6 +33,8 @@ const DURATION_MAX_MS: u32 = 125_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema, strum::EnumMessage, strum::VariantArray))]
+#[cfg_attr(feature = "diesel", derive(diesel::expression::AsExpression, diesel::deserialize::FromSqlRow))]
+#[cfg_attr(feature = "diesel", diesel(sql_type = diesel::sql_types::Text))]
 pub enum FileKind {
     /// A JPEG, PNG, GIF, or WebP image. HEIC, AVIF, TIFF, and BMP images are declared as photos too, and become
     /// documents if the server can't convert them.

@@ -45,6 +45,8 @@ impl Round {
 
 /// The call features this deployment supports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(feature = "diesel", derive(diesel::expression::AsExpression, diesel::deserialize::FromSqlRow))]
+#[cfg_attr(feature = "diesel", diesel(sql_type = diesel::sql_types::Text))]
 pub enum CallCapability {
     /// Twilio can't reach this server to report key presses.
     WithoutKeypad,

@@ -248,7 +248,7 @@ impl<'a> Dispatch<'a> {
     fn finish(mut self) -> Decisions {
         let request = self.request;
         let planner = request.planner.planner(&self.business.settings, &self.business.recipients);
-        let cap_warnings = self.cap_warning().map(|warning| planner.daily_limit(warning)).unwrap_or_default();
+        let cap_warnings = self.cap_warning().map_or_default(|warning| planner.daily_limit(warning));
 
         let recheck_at = self.is_keeping_order.then(|| request.now.plus(ORDER_RECHECK_DELAY));
         let resume_at = self.wait_until.or(recheck_at);

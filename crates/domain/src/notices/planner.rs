@@ -160,7 +160,7 @@ impl Planner<'_> {
         Delivery {
             recipient_name: name.unwrap_or("Customer").to_owned(),
             recipient_role: CUSTOMER_ROLE.to_owned(),
-            phone: to.map(|to| to.address).unwrap_or_default(),
+            phone: to.map_or_default(|to| to.address),
             ..Delivery::planned(planned, self.now)
         }
     }

@@ -8,6 +8,8 @@ use crate::settings::CustomerTexts;
 /// What a customer was shown or told, and how they responded. The names are stored as proof, so new wording
 /// needs a new name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "diesel", derive(diesel::expression::AsExpression, diesel::deserialize::FromSqlRow))]
+#[cfg_attr(feature = "diesel", diesel(sql_type = diesel::sql_types::Text))]
 pub enum TextConsent {
     /// Entered a number above the short notice.
     ShortNotice,

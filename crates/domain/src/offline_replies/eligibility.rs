@@ -7,6 +7,8 @@ use crate::team::recipient::Recipient;
 
 /// How the notifier can text customers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(feature = "diesel", derive(diesel::expression::AsExpression, diesel::deserialize::FromSqlRow))]
+#[cfg_attr(feature = "diesel", diesel(sql_type = diesel::sql_types::Text))]
 pub enum SenderKind {
     /// Only displays texts, for trying Deskbell out.
     Simulated,
@@ -20,6 +22,8 @@ crate::stable_names!(SenderKind { Simulated = "simulated", OneWay = "one_way", T
 
 /// Who a notifier with a mail server can email.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(feature = "diesel", derive(diesel::expression::AsExpression, diesel::deserialize::FromSqlRow))]
+#[cfg_attr(feature = "diesel", diesel(sql_type = diesel::sql_types::Text))]
 pub enum EmailAudience {
     /// Staff only, because customer links wouldn't work.
     Recipients,

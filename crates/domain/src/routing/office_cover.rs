@@ -38,7 +38,7 @@ impl TimeOffChange<'_> {
 
         let mut messages = Vec::new();
         for added in after.iter().filter(|new| !before.iter().any(|old| old.time_off == new.time_off)) {
-            let start = added.start(clock, now).map(|start| format!(" from {start}")).unwrap_or_default();
+            let start = added.start(clock, now).map_or_default(|start| format!(" from {start}"));
             let end = clock.format_future(added.time_off.until);
             let text =
                 format!("you're covering for {} during business hours{start} until {end}", added.away.name);
@@ -47,7 +47,7 @@ impl TimeOffChange<'_> {
 
         // People change the dates by adding an entry and removing the old one. The new dates were already sent.
         for removed in before.iter().filter(|old| !after.iter().any(|new| new.replaces(old))) {
-            let start = removed.start(clock, now).map(|start| format!(" from {start}")).unwrap_or_default();
+            let start = removed.start(clock, now).map_or_default(|start| format!(" from {start}"));
             let text = format!("you're no longer covering for {}{start}{group_name}.", removed.away.name);
             messages.push((removed.substitute, text));
         }

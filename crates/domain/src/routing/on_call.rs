@@ -101,7 +101,7 @@ impl<'a> Rotation<'a> {
         let until = |next: Option<&Shift<'_>>| {
             let until =
                 next.map_or_else(|| "further notice".to_owned(), |next| clock.format_future(next.from));
-            format!("until {until}{}.", group.map(|name| format!(" ({name})")).unwrap_or_default())
+            format!("until {until}{}.", group.map_or_default(|name| format!(" ({name})")))
         };
         let next = shifts.iter().find(|shift| shift.recipient != Some(new));
         let then = next.and_then(|next| next.recipient).map(|next| format!(" Next: {}.", next.name));
@@ -135,7 +135,7 @@ impl<'a> Rotation<'a> {
         now: Timestamp,
     ) -> Vec<(RecipientId, String)> {
         let id = |shift: &Shift<'_>| shift.recipient.map(|person| person.id);
-        let group = group.map(|name| format!(" ({name})")).unwrap_or_default();
+        let group = group.map_or_default(|name| format!(" ({name})"));
 
         // `handoff_messages` already announces a shift that starts now.
         let first = id(&self.at(now));
@@ -157,10 +157,8 @@ impl<'a> Rotation<'a> {
                     new.covering_for
                         .map(|scheduled| format!("you're covering for {} {when}", scheduled.name)),
                 );
-                let other = new
-                    .recipient
-                    .map(|other| format!(" {} is on call instead.", other.name))
-                    .unwrap_or_default();
+                let other =
+                    new.recipient.map_or_default(|other| format!(" {} is on call instead.", other.name));
                 let loses = id(&old)
                     .zip(old.covering_for.map(|_| format!("you're no longer covering {when}{other}")));
 
@@ -176,9 +174,6 @@ impl<'a> Rotation<'a> {
         }
 
         let more = |last| format!(" More shift changes through {}.", clock.format_future(last));
-        messages
-            .into_iter()
-            .map(|(to, message, last)| (to, message + &last.map(more).unwrap_or_default()))
-            .collect()
+        messages.into_iter().map(|(to, message, last)| (to, message + &last.map_or_default(more))).collect()
     }
 }

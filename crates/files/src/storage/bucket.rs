@@ -55,7 +55,6 @@ pub(super) struct Bucket {
 impl Bucket {
     pub(super) fn open(settings: settings::Bucket) -> anyhow::Result<Self> {
         let settings::Bucket { endpoint, region, name, prefix, access_key, secret_key } = settings;
-        deskbell_runtime::tls::install_provider();
         let http = || Client::builder().connect_timeout(CONNECT_TIMEOUT).no_proxy().redirect(Policy::none());
         Ok(Self {
             http: http().read_timeout(TIMEOUT).build()?,

@@ -37,7 +37,7 @@ pub(super) async fn send(request: RequestBuilder) -> io::Result<Response> {
     }
     let body = String::from_utf8_lossy(&body);
     let code = element(&body, "<Code>").unwrap_or_default();
-    let message = element(&body, "<Message>").map(|text| format!(" ({text})")).unwrap_or_default();
+    let message = element(&body, "<Message>").map_or_default(|text| format!(" ({text})"));
 
     let kind = match status {
         // A missing bucket also returns 404, and must not look like a deleted file.

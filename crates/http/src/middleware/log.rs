@@ -32,7 +32,7 @@ pub(super) fn request(
             "{method} {route} failed"
         );
     } else if status.is_client_error() {
-        let reason = response.response().error().map(ToString::to_string).unwrap_or_default();
+        let reason = response.response().error().map_or_default(ToString::to_string);
         let reason: String = reason.chars().take(REASON_MAX_CHARS).collect();
         tracing::info!(
             http.method = method, http.route = route, http.status = status.as_u16(), request.id = %trace, duration_ms, reason,

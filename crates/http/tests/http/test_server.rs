@@ -31,7 +31,6 @@ impl TestServer {
     where
         F: Fn(&mut ServiceConfig) + Clone + Send + 'static,
     {
-        deskbell_runtime::tls::install_provider();
         deskbell_runtime::metrics::install();
         let shutdown = CancellationToken::new();
         let bound = bind(&listener(http), shutdown.clone(), routes).unwrap();

@@ -24,7 +24,8 @@ fn hosts<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Host>, D::Err
         let url = Url::parse(&format!("http://{}", text.rsplit("://").next()?)).ok()?;
         let is_network = text.rsplit_once('/').is_some_and(|(_, bits)| bits.parse::<u8>().is_ok())
             && !text.contains("://");
-        Some(url.host()?.to_owned()).filter(|_| !is_network && !text.contains('*'))
+        let is_one_host = !is_network && !text.contains('*');
+        is_one_host.then_some(url.host()?.to_owned())
     };
     let reject = |text: &str| {
         D::Error::custom(format!("expected individual hosts such as n8n.lan or 10.0.0.7, not {text:?}"))

@@ -4,6 +4,7 @@
 use diesel::QueryResult;
 use diesel::pg::Pg;
 use diesel::query_builder::{AstPass, Query, QueryFragment, QueryId};
+use diesel::query_dsl::RunQueryDslSupport;
 
 use crate::model::bulk_rows::{BulkRow, Parameter};
 use crate::sql::Id;
@@ -65,6 +66,8 @@ impl QueryId for Statement<'_> {
     type QueryId = ();
     const HAS_STATIC_QUERY_ID: bool = false;
 }
+
+impl RunQueryDslSupport for Statement<'_> {}
 
 impl Query for Statement<'_> {
     type SqlType = Id;

@@ -157,7 +157,7 @@ fn tls(file: Option<&str>) -> StoreResult<MakeRustlsConnect> {
         return Err(StoreError::BadUrl(remedy));
     }
 
-    let provider = rustls::crypto::ring::default_provider();
+    let provider = rustls::crypto::aws_lc_rs::default_provider();
     let config = ClientConfig::builder_with_provider(provider.into())
         .with_safe_default_protocol_versions()
         .map_err(|error| StoreError::BadUrl(format!("TLS: {error}")))?
@@ -171,5 +171,5 @@ fn connection_error(error: &tokio_postgres::Error) -> ConnectionError {
 }
 
 fn format_source(source: Option<&(dyn std::error::Error + 'static)>) -> String {
-    source.map(|source| format!(": {source}")).unwrap_or_default()
+    source.map_or_default(|source| format!(": {source}"))
 }

@@ -165,7 +165,7 @@ impl<'a> LoadedWait<'a> {
             is_latest || unanswered::is_outstanding(chat, message)
         };
         self.unread.retain(is_news);
-        let latest_at = self.unread.last().map(|message| message.created_at).unwrap_or_default();
+        let latest_at = self.unread.last().map_or_default(|message| message.created_at);
         self.unread.retain(|message| latest_at.since(message.created_at) < QUOTED_WITHIN);
 
         self.wait.unannounced = new

@@ -19,8 +19,6 @@ pub async fn start() -> SimHandle {
 }
 
 pub async fn start_with(change: impl FnOnce(&mut SimSettings)) -> SimHandle {
-    // Fails for all but the first test of a process.
-    let _ = rustls::crypto::ring::default_provider().install_default();
     let mut settings = SimSettings::default();
     settings.behavior.step_ms = 0;
     change(&mut settings);

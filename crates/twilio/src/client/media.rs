@@ -77,7 +77,7 @@ impl Client {
 
     fn media_url(&self, message_sid: &str, media_sid: Option<&str>, suffix: &str) -> Url {
         let segment = |sid: &str| sid.chars().filter(char::is_ascii_alphanumeric).collect::<String>();
-        let media = media_sid.map(|sid| format!("/{}", segment(sid))).unwrap_or_default();
+        let media = media_sid.map_or_default(|sid| format!("/{}", segment(sid)));
         self.account_url(&format!("/Messages/{}/Media{media}{suffix}", segment(message_sid)))
     }
 }

@@ -19,7 +19,7 @@ const POOL_IDLE_TIMEOUT: Duration = Duration::from_secs(30);
 /// the pool: if a pooled connection turns out to be closed, hyper hands back a request that it has not started
 /// to write, and that request goes to a new connection.
 ///
-/// Fails if no rustls crypto provider is installed or the platform's root certificates cannot be used.
+/// Fails if the platform's root certificates cannot be used.
 pub fn http_client(timeout: Duration) -> Result<reqwest::Client, BuildError> {
     Ok(reqwest::Client::builder()
         .timeout(timeout)

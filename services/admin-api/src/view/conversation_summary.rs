@@ -138,7 +138,7 @@ impl ConversationFormatter {
             is_blocked: chat.is_blocked,
             page_url: chat.page_url,
             language: chat.locale,
-            first_message: record.messages.first().map(Message::body_with_file_labels).unwrap_or_default(),
+            first_message: record.messages.first().map_or_default(Message::body_with_file_labels),
             messages: chat.last_seq,
             answered_after_s: waited.map(|waited| waited.as_secs() + u64::from(waited.subsec_nanos() > 0)),
             answered_by: reply.and_then(|reply| self.author(reply)),

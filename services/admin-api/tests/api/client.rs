@@ -134,6 +134,6 @@ impl TestResponse {
     }
 
     pub(crate) fn header(&self, name: &str) -> &str {
-        self.headers.get(name).map(|value| value.to_str().unwrap()).unwrap_or_default()
+        self.headers.get(name).map_or_default(|value| value.to_str().unwrap())
     }
 }

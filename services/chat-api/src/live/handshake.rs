@@ -42,6 +42,7 @@ enum HelloError {
 }
 
 /// Waits for `hello`, then sends `welcome` and the backlog. New events queue in the mailbox meanwhile.
+#[expect(clippy::result_large_err, reason = "the caller needs the connection back to close it")]
 pub(super) async fn perform_handshake(
     context: SessionContext,
     mut connection: Connection<TcpStream>,

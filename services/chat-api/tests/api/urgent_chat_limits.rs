@@ -29,7 +29,7 @@ fn urgent_message(body: &str) -> Value {
 
 async fn post(app: &TestApp, address: &str, chat: Option<&Chat>, request: &Value) -> TestResponse {
     let path = chat.map_or_else(|| "/api/v1/conversations".to_owned(), Chat::messages_path);
-    let authorization = chat.map(Chat::authorization).unwrap_or_default();
+    let authorization = chat.map_or_default(Chat::authorization);
     let headers = [
         ("content-type", "application/json"),
         ("x-forwarded-for", address),

@@ -23,7 +23,7 @@ impl Engine {
         restored_at: Timestamp,
         complete_until: Option<Timestamp>,
     ) -> Result<bool, StepError> {
-        let since = complete_until.map(|at| at.min(restored_at).minus(OVERLAP)).unwrap_or_default();
+        let since = complete_until.map_or_default(|at| at.min(restored_at).minus(OVERLAP));
         let listed = match self.sms.received_since(since).await {
             Ok(listed) => listed,
             Err(ListError::Forbidden) => {

@@ -102,7 +102,7 @@ impl IncomingCalls {
 
         let agrees_to_texts = step == CallStep::Consent && asks_for_consent && digits == Some("1");
         record(CallEvent::Finished { agrees_to_texts }).await?;
-        let advice = advice.map(|advice| advice.text).unwrap_or_default();
+        let advice = advice.map_or_default(|advice| advice.text);
         Ok(twiml::say_all(&[voice.say(&advice), voice.say(voice.prompts.goodbye(voicemail))]))
     }
 

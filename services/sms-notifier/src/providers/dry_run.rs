@@ -22,7 +22,7 @@ impl Provider for DryRun {
     async fn send(&self, text: &SendRequest<'_>) -> SendResult {
         // The only place that logs chat text; that is this provider's purpose.
         let body = text.body;
-        let masked = PhoneNumber::from_e164_stored(text.to).map(|number| number.masked()).unwrap_or_default();
+        let masked = PhoneNumber::from_e164_stored(text.to).map_or_default(|number| number.masked());
         tracing::info!(attempt.id = %text.attempt_id, to = %masked, "SMS (dry run, not sent): {body}");
         SendResult { outcome: SendOutcome::Simulated, status: None, code: None }
     }

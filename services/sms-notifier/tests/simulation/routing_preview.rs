@@ -234,7 +234,7 @@ fn first_message(
         hazard: raised.urgency.is_some_and(Urgency::is_hazard),
         preview: message.to_owned(),
         customer_name: "Ada".to_owned(),
-        group_id: group_id.map(|id| id.to_string()).unwrap_or_default(),
+        group_id: group_id.map_or_default(|id| id.to_string()),
         ..ChatEvent::default()
     };
     let event = match raised.kind {

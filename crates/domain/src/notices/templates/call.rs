@@ -42,10 +42,8 @@ impl CallScript {
         } else {
             "Open the link in your text message."
         };
-        let claimed = input
-            .claimed_by
-            .map(|name| format!(" Claimed by {}.", for_speech(name, NAME_MAX)))
-            .unwrap_or_default();
+        let claimed =
+            input.claimed_by.map_or_default(|name| format!(" Claimed by {}.", for_speech(name, NAME_MAX)));
 
         Self {
             opening: format!(

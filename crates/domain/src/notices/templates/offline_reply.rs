@@ -266,8 +266,7 @@ fn automatic_text(business_name: &str, locale: &str, message: &str, emergency_ph
     // In Arabic text the number's digit groups would otherwise be shown in reverse order.
     let mark = if gsm7::is_gsm7(call) { String::new() } else { crate::sms::LEFT_TO_RIGHT.to_string() };
     let emergency = emergency_phone
-        .map(|phone| format!("{call} {mark}{}. ", normalize_keeping_symbols(phone)))
-        .unwrap_or_default();
+        .map_or_default(|phone| format!("{call} {mark}{}. ", normalize_keeping_symbols(phone)));
 
     format!(
         "{}: {message} {emergency}{}",

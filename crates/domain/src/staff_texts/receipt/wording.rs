@@ -54,7 +54,7 @@ fn format_response(reply: &StaffText, names: &TeamNames, clock: &BusinessClock) 
         (None, None) => return None,
         (None, Some(question)) => {
             let first = question.options.first().map(|option| &option.customer);
-            let assignee = first.map(|first| assignee_note(first, reply, names)).unwrap_or_default();
+            let assignee = first.map_or_default(|first| assignee_note(first, reply, names));
             (first, question::who_gets(question, reply.is_in_thread, clock) + &assignee)
         }
         (Some((customer, outcome)), None) => (customer, outcome),

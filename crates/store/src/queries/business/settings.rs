@@ -64,7 +64,7 @@ pub(crate) async fn section<T: Default + Serialize + DeserializeOwned>(
 ) -> QueryResult<(T, i64)> {
     let stored = table::table.filter(table::section.eq(section)).select((table::value, table::version));
     let stored: Option<(SqlJson, i64)> = stored.first(conn).await.optional()?;
-    Ok(stored.map(|(document, version)| (read_settings(document.0), version)).unwrap_or_default())
+    Ok(stored.map_or_default(|(document, version)| (read_settings(document.0), version)))
 }
 
 /// Like `save_section`, but also writes an audit entry.

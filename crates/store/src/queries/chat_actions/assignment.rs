@@ -79,7 +79,7 @@ pub(super) async fn notify(
     let Some(person) = setup.recipients.iter().find(is_target) else { return Ok(()) };
 
     let first = conversation::topic_message(conn, chat).await?;
-    let preview = &first.map(|first| first.body_with_file_labels()).unwrap_or_default();
+    let preview = &first.map_or_default(|first| first.body_with_file_labels());
     let now = clock.now();
     let facts = occasion.facts(chat.name.as_deref(), preview, &setup.settings);
     let not_before = occasion.not_before(is_online, now);

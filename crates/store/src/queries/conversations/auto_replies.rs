@@ -60,7 +60,7 @@ pub(crate) async fn send_due_auto_reply(
 
         let facts = facts(conn, &chat, safety_seq).await?;
         let AutoReplyDecision { reply: say, next_check_at } =
-            facts.map(|facts| rules.evaluate(&facts, clock.now())).unwrap_or_default();
+            facts.map_or_default(|facts| rules.evaluate(&facts, clock.now()));
         let row = conversations::table.find(id);
         diesel::update(row).set(conversations::auto_reply_at.eq(next_check_at)).execute(conn).await?;
 

@@ -100,7 +100,7 @@ pub(crate) async fn notify_on_call(
 
             let before =
                 stored.iter().find(|row| row.group_id == group.id && now.since(row.until) < STALE_AFTER);
-            let already_first = before.map(|row| row.notified_first(group)).unwrap_or_default();
+            let already_first = before.map_or_default(|row| row.notified_first(group));
             if current.notified_first(group).iter().any(|person| !already_first.contains(person)) {
                 wait_timers::recheck_urgent(conn, &settings.routing, group.id, now).await?;
             }

@@ -183,8 +183,7 @@ async fn mark_not_urgent(
     let label = label(thread, &customer);
 
     // That a teammate has read a message doesn't mean that the sender has.
-    let notified_at =
-        known.iter().find(|known| known.id == id).map(|known| known.notified_at).unwrap_or_default();
+    let notified_at = known.iter().find(|known| known.id == id).map_or_default(|known| known.notified_at);
     let later =
         unanswered::customer_messages(conn, id, 0, notified_at.plus(Duration::from_micros(1))).await?;
     let shown = shown_seq(conn, known, chat).await?;

@@ -200,8 +200,7 @@ async fn apply(
     mark_settled(conn, dropped).await?;
     reply.unsent = dropped.iter().map(StaffTextRow::label).collect();
     reply.has_unsent_lines = has_unsent_lines;
-    reply.offered_before =
-        thread.state.question().map(|question| question.options.clone()).unwrap_or_default();
+    reply.offered_before = thread.state.question().map_or_default(|question| question.options.clone());
 
     let mut quoted: Vec<_> = kept.iter().map(StaffTextRow::label).collect();
     let mut doubt = (held == HeldTexts::AskAgain).then_some(Doubt::StillHeld);

@@ -189,7 +189,7 @@ impl ListConversations {
             was_urgent: self.was_urgent,
             source: self.source,
             includes_staff_started: self.source == Some(ChatSource::Staff),
-            responders: self.replied_by.map(|id| names.teammate_aliases(id)).unwrap_or_default(),
+            responders: self.replied_by.map_or_default(|id| names.teammate_aliases(id)),
             ratings: parse_list("rating", self.rating.as_deref())?,
             counts_calls: self.count_calls == Some(true),
             ..all

@@ -9,8 +9,8 @@ impl ChatPage<'_> {
     /// Renders the latest reply's delivery status, so an unread reply doesn't look delivered.
     pub(super) fn delivery_status(&self) -> Markup {
         let CustomerReachability { state, at, why, next, shortened, .. } = self.reach;
-        let send_time = at.map(|at| self.clock.format_past(at)).unwrap_or_default();
-        let at = at.map(|at| self.clock.format_time(at)).unwrap_or_default();
+        let send_time = at.map_or_default(|at| self.clock.format_past(at));
+        let at = at.map_or_default(|at| self.clock.format_time(at));
         let is_pending = match state {
             Some(state) => matches!(
                 state,

@@ -52,7 +52,7 @@ fn ended(calls: &[Call], number: &str) -> impl Iterator<Item = ReceivedCall> {
             let caller = call.from.as_deref().and_then(caller_number);
             Some(ReceivedCall {
                 sid: call.sid.clone(),
-                from: caller.map(|number| number.as_e164().to_owned()).unwrap_or_default(),
+                from: caller.map_or_default(|number| number.as_e164().to_owned()),
                 received_at: Timestamp::from_micros(call.date_created?.as_microsecond())
                     .plus(TRUNCATION_OFFSET),
             })

@@ -28,7 +28,7 @@ pub(super) fn with_business_name(business_name: &str, body: &str) -> String {
 }
 
 pub(super) fn twiml(text: Option<&str>) -> String {
-    let message = text.map(|text| format!("<Message>{}</Message>", escape(text))).unwrap_or_default();
+    let message = text.map_or_default(|text| format!("<Message>{}</Message>", escape(text)));
     format!(r#"<?xml version="1.0" encoding="UTF-8"?><Response>{message}</Response>"#)
 }
 
