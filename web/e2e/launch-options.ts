@@ -1,10 +1,10 @@
 /** Launch options. Chromium's headless shell is the default where installed, because it needs about half the CPU. */
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import type { LaunchOptions } from "@playwright/test";
 
-const FIND_CHROMIUM = fileURLToPath(new URL("../../scripts/find-chromium.sh", import.meta.url));
+const FIND_CHROMIUM = join(import.meta.dirname, "../../scripts/find-chromium.sh");
 const HEADLESS_SHELL = "/usr/bin/chromium-headless-shell";
 
 /** For tests of notifications and microphone permissions, which the headless shell lacks. */

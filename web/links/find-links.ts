@@ -1,6 +1,6 @@
 /**
  * Finds URLs, email addresses, phone numbers, and street addresses in messages. The widget bundles this, so it can use
- * only the array methods in `widget/build/safe-array-methods.mjs`.
+ * only the array methods in `widget/build/safe-array-methods.ts`.
  */
 
 interface TextSegment {

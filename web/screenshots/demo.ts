@@ -1,7 +1,7 @@
 /** Acts as the running demo's owner, customers, and crew. */
 import { randomInt, randomUUID } from "node:crypto";
+import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { fileURLToPath } from "node:url";
 import type { Schemas } from "@deskbell/api-client/admin";
 import { type APIRequestContext, expect, type Page } from "@playwright/test";
 
@@ -21,7 +21,7 @@ export interface Text {
 }
 
 export function imagePath(name: string): string {
-  return fileURLToPath(new URL(`../../docs/images/${name}.png`, import.meta.url));
+  return join(import.meta.dirname, `../../docs/images/${name}.png`);
 }
 
 export async function saveScreenshot(page: Page, name: string): Promise<void> {

@@ -1,9 +1,9 @@
 /** Starts the demo, and draws every picture in `docs/images` from it. `make screenshots` runs this. */
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { defineConfig } from "@playwright/test";
 import { DEFAULT_BROWSER } from "../e2e/launch-options.ts";
 
-const FONTS = fileURLToPath(new URL("fonts.conf", import.meta.url));
+const FONTS = join(import.meta.dirname, "fonts.conf");
 
 export default defineConfig({
   testDir: ".",

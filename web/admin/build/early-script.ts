@@ -1,9 +1,9 @@
 // Adds src/early.ts as a classic script. Vite would merge a second module into the main bundle.
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { build } from "esbuild";
 import type { Plugin } from "vite";
 
-const SOURCE = fileURLToPath(new URL("../src/early.ts", import.meta.url));
+const SOURCE = join(import.meta.dirname, "../src/early.ts");
 
 export function earlyScript(): Plugin {
   let fileName = "";

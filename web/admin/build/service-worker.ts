@@ -1,12 +1,12 @@
 // Builds the service worker last, because it embeds the list of all other assets.
 import { createHash } from "node:crypto";
 import { readdir } from "node:fs/promises";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { build } from "esbuild";
 import type { Plugin } from "vite";
 
-const SOURCE = fileURLToPath(new URL("../src/worker/sw.ts", import.meta.url));
-const PUBLIC = fileURLToPath(new URL("../public/", import.meta.url));
+const SOURCE = join(import.meta.dirname, "../src/worker/sw.ts");
+const PUBLIC = join(import.meta.dirname, "../public/");
 const PAGE = "index.html";
 /** Files that aren't needed offline or are only used by the build. */
 const PRECACHE_EXCLUDE = /^assets\/manifest\.json$|^manual\/|^icon-.*\.png$/;

@@ -130,7 +130,7 @@ async function* fetchConversations() {
 async function fetchMessages(id) {
   /** @type {Message[]} */
   const all = [];
-  for (let after = 0; ; ) {
+  for (let after = 0; ;) {
     const query = `after=${after}&before=${MESSAGE_ID_MAX}`;
     /** @type {{ payload: Message[] }} */
     const { payload } = await get(`accounts/${account}/conversations/${id}/messages?${query}`);

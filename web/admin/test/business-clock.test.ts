@@ -17,15 +17,12 @@ test.each([
   expect(new BusinessClock(zone).toInstant(wall)).toBe(Date.parse(instant));
 });
 
-test.each([
-  "",
-  "T00:00",
-  "2026-12-28T",
-  "0002-12-28T08:00",
-  "20261-12-28T08:00",
-])("returns NaN for incomplete input %j", (wall) => {
-  expect(new BusinessClock("Europe/Berlin").toInstant(wall)).toBeNaN();
-});
+test.each(["", "T00:00", "2026-12-28T", "0002-12-28T08:00", "20261-12-28T08:00"])(
+  "returns NaN for incomplete input %j",
+  (wall) => {
+    expect(new BusinessClock("Europe/Berlin").toInstant(wall)).toBeNaN();
+  },
+);
 
 test.each([
   ["2027-03-14T06:59:59.999Z", "2027-03-14T01:59"],

@@ -2,11 +2,11 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 
-const SCRIPT = fileURLToPath(new URL("../import/chatwoot.mjs", import.meta.url));
+const SCRIPT = join(import.meta.dirname, "../import/chatwoot.mjs");
 const SAM = { id: 1, name: "Sam", type: "user" };
 const AT = "2026-12-22T14:00:00.000Z";
 

@@ -13,4 +13,5 @@ test.each([
   ["(Android 14; Mobile; rv:140.0) Gecko/140.0 Firefox/140.0", 5, false, "android"],
   ["(Linux; Android 14; K; wv) Version/4.0 Chrome/140.0 Safari/537.36", 5, false, "android-in-app"],
 ])("detects %s (%i touch points, installed: %s) as %s", (userAgent, maxTouchPoints, isInstalled, platform) =>
-  expect(detectPlatform({ userAgent, maxTouchPoints }, isInstalled)).toBe(platform));
+  expect(detectPlatform({ userAgent, maxTouchPoints }, isInstalled)).toBe(platform),
+);

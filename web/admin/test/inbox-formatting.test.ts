@@ -8,7 +8,7 @@ import {
   formatUpcoming,
   formatWaitTime,
 } from "@deskbell/core/time/format.ts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { describeDeliveryOutcome } from "../src/features/inbox/chat/timeline/delivery-outcome.ts";
 

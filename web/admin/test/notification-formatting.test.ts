@@ -1,7 +1,7 @@
 import { formatPhone } from "@deskbell/core/phone.ts";
 import { formatLogTime } from "@deskbell/core/time/format.ts";
 import { setCountry } from "@deskbell/core/time/locale.ts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { describeResend } from "../src/features/notifications/log/format.ts";
 import { formatNoticeTypes } from "../src/features/notifications/recipients/format-notice-types.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { claimResultNotification } from "../src/worker/claim-result-notification.ts";
 import { parsePush } from "../src/worker/push-payload.ts";
@@ -44,28 +44,21 @@ test("only a single waiting chat gets actions, and claim notifications are silen
   expect(push({ kind: "new_chat" }).options.silent).toBe(false);
 });
 
-test.each([
-  "https://other.example//other.example",
-  "javascript:alert(1)",
-  "//other.example",
-  7,
-])("invalid URL %s falls back to the chat's path", (navigate) =>
-  expect(push({}, { navigate }).options.data.path).toBe("/inbox/7"));
+test.each(["https://other.example//other.example", "javascript:alert(1)", "//other.example", 7])(
+  "invalid URL %s falls back to the chat's path",
+  (navigate) => expect(push({}, { navigate }).options.data.path).toBe("/inbox/7"),
+);
 
-test.each([
-  undefined,
-  "",
-  "{",
-  "null",
-  "[]",
-  '{"notification":{"title":" "},"app_badge":-1}',
-])("malformed payload %s shows the default notification", (text) =>
-  expect(parsePush(text, 9)).toMatchObject({
-    title: "New chat message",
-    options: { tag: "deskbell", data: { path: "/inbox" } },
-    badge: null,
-    receipt: null,
-  }));
+test.each([undefined, "", "{", "null", "[]", '{"notification":{"title":" "},"app_badge":-1}'])(
+  "malformed payload %s shows the default notification",
+  (text) =>
+    expect(parsePush(text, 9)).toMatchObject({
+      title: "New chat message",
+      options: { tag: "deskbell", data: { path: "/inbox" } },
+      badge: null,
+      receipt: null,
+    }),
+);
 
 test("any payload yields a title, a tag, and an admin panel path", () => {
   const anyJson = fc.jsonValue();

@@ -33,4 +33,5 @@ test.each([
   [1_001, 1_000, "No change"],
   [5, 0, "Up"],
 ])("%i after %i: %s", (current, previous, expected) =>
-  expect(describeChange(current, previous, ["faster", "slower"]).text).toBe(expected));
+  expect(describeChange(current, previous, ["faster", "slower"]).text).toBe(expected),
+);

@@ -23,7 +23,8 @@ test.each([
   ["/docs", "navigate", "network"],
   ["https://elsewhere.example/icon.svg", "no-cors", "network"],
 ])("%s (%s) is served from: %s", (path, mode, expected) =>
-  expect(resolveSource(path, { mode })).toBe(expected));
+  expect(resolveSource(path, { mode })).toBe(expected),
+);
 
 test("paths that only share a prefix with a server route are pages", () => {
   expect(resolveSource("/reports", { mode: "navigate" })).toBe("page");

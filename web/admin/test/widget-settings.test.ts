@@ -30,7 +30,8 @@ describe("website origin parsing", () => {
     "data:text/html,x",
     "shop .example",
   ])("rejects %j with a reason", (input) =>
-    expect(parseOrigin(input)).toEqual({ error: expect.stringMatching(/\.$/) }));
+    expect(parseOrigin(input)).toEqual({ error: expect.stringMatching(/\.$/) }),
+  );
 
   test.each([
     ["[::1]:3000", false],

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Conversation, Message } from "../src/api/types.ts";
 import { reduce } from "../src/live/reducer.ts";

@@ -176,10 +176,7 @@ test("internal note isn't sent to the customer", { tag: "@quick" }, async ({ pag
 test("text typed while a note is saving is preserved", async ({ page, server, db }) => {
   const { id } = db.startChat("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
-  let save = () => {};
-  const held = new Promise<void>((resolve) => {
-    save = resolve;
-  });
+  const { promise: held, resolve: save } = Promise.withResolvers<void>();
   await page.route("**/notes", async (route) => {
     await held;
     await route.continue();

@@ -21,10 +21,7 @@ test("typing after a row or log click starts a reply, even while loading", async
   await page.keyboard.type(" sharp");
   await expect(replyBox(page)).toHaveValue(`${SENTENCE} sharp`);
 
-  let release = () => {};
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route(`**/conversations/${tom}`, (route) => released.then(() => route.continue()));
   await chatRow(page, "Tom Baker").click();
   await page.keyboard.type("just a");

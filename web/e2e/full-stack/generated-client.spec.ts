@@ -1,41 +1,43 @@
 /** A TypeScript client, generated from the OpenAPI documents that the servers publish. */
+import { spawnSync } from "node:child_process";
 import { writeFile } from "node:fs/promises";
-import { fileURLToPath } from "node:url";
-import openapiTypescript, { astToString } from "openapi-typescript";
-import ts from "typescript";
+import { join } from "node:path";
+import { generateTypes } from "../../api-client/generate-types.ts";
 import { addNumberAndStartChat } from "./generated-client.ts";
 import { expect, test } from "./harness.ts";
 import { uniqueMarker, waitForSmsLink } from "./helpers.ts";
 
-const SCRIPT = fileURLToPath(new URL("generated-client.ts", import.meta.url));
+const SCRIPT = join(import.meta.dirname, "generated-client.ts");
+const PACKAGES = join(import.meta.dirname, "../../node_modules");
 const PHONE = "+14155550123";
 
-async function generateTypes(baseUrl: string, fileName: string): Promise<string> {
+async function saveTypes(baseUrl: string, fileName: string): Promise<string> {
   const file = test.info().outputPath(fileName);
-  await writeFile(file, astToString(await openapiTypescript(new URL(`${baseUrl}/openapi.json`))));
+  await writeFile(file, await generateTypes(new URL(`${baseUrl}/openapi.json`)));
   return file;
 }
 
-function typeErrors(paths: Record<string, string[]>): string[] {
-  const program = ts.createProgram([SCRIPT], {
-    module: ts.ModuleKind.NodeNext,
+async function typeCheck(paths: Record<string, string[]>) {
+  const project = test.info().outputPath("tsconfig.json");
+  const compilerOptions = {
+    module: "nodenext",
+    noEmit: true,
     paths,
     skipLibCheck: true,
-    strict: true,
+    typeRoots: [join(PACKAGES, "@types")],
     types: ["node"],
-  });
-  return ts
-    .getPreEmitDiagnostics(program)
-    .map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n"));
+  };
+  await writeFile(project, JSON.stringify({ compilerOptions, files: [SCRIPT] }));
+  return spawnSync(join(PACKAGES, ".bin/tsc"), ["--project", project], { encoding: "utf8" });
 }
 
 test("number added with a generated client is texted about a chat", async ({ freshHarness: harness }) => {
   const { admin: adminUrl, chat: chatUrl } = harness.config;
   const generated = {
-    "@deskbell/api-client": [await generateTypes(chatUrl, "chat-api.ts")],
-    "@deskbell/api-client/admin": [await generateTypes(adminUrl, "admin-api.ts")],
+    "@deskbell/api-client": [await saveTypes(chatUrl, "chat-api.ts")],
+    "@deskbell/api-client/admin": [await saveTypes(adminUrl, "admin-api.ts")],
   };
-  expect(typeErrors(generated)).toEqual([]);
+  expect(await typeCheck(generated)).toMatchObject({ status: 0, stdout: "" });
 
   const token = await (await harness.agent()).createAdminToken();
   const message = `${uniqueMarker()} Can you fix a faucet?`;

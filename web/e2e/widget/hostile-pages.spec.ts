@@ -147,10 +147,8 @@ test("widget links to the contact page when the server is down", async ({ page, 
 
 test("slow server shows an unavailable notice", async ({ page, server, visitor }) => {
   await page.clock.install();
-  let release = () => {};
-  server.gate = new Promise((resolve) => {
-    release = resolve;
-  });
+  const { promise, resolve: release } = Promise.withResolvers<void>();
+  server.gate = promise;
   await page.goto(`${server.url}/demo`);
   await visitor.open();
   await expect(page.locator(".who")).toContainText("Connecting…");

@@ -1,7 +1,7 @@
 /** The embed snippet as people paste it and as their tools rewrite it. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import type { Page } from "@playwright/test";
 import { plainPage } from "../host-pages.ts";
 import { expect, test } from "../widget-fixtures.ts";
@@ -102,7 +102,7 @@ test("invalid settings warn once; plugin attributes are ignored", async ({ page,
 test("served React package installs in a new project", ({}, { outputDir }) => {
   mkdirSync(outputDir, { recursive: true });
   writeFileSync(`${outputDir}/package.json`, "{}");
-  const archive = fileURLToPath(new URL("../../widget/dist/deskbell-react.tgz", import.meta.url));
+  const archive = join(import.meta.dirname, "../../widget/dist/deskbell-react.tgz");
   execFileSync("npm", [
     "install",
     "--offline",

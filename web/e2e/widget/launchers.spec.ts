@@ -187,10 +187,7 @@ for (const [attributes, side] of [
 
 test("hidden pages have no button but can open the widget", async ({ page, server, visit, visitor }) => {
   server.appearance = { hiddenOn: ["/shop"], label: "Ask us" };
-  let release = () => {};
-  const gate = new Promise<void>((resolve) => {
-    release = resolve;
-  });
+  const { promise: gate, resolve: release } = Promise.withResolvers<void>();
   await page.route("**/widget/extras-*", (route) => gate.then(() => route.continue()));
   await visit("/Shop/cart", '<a href="#chat">Help</a>');
   await expect(visitor.button).toBeAttached();

@@ -46,10 +46,8 @@ test("each event fires once despite a throwing listener and reloads", { tag: "@q
 test("started fires only after the server has the message", async ({ page, server, visitor }) => {
   await visitor.open();
   await expect(page.locator("#name")).toBeVisible();
-  let release = () => {};
-  server.gate = new Promise((resolve) => {
-    release = resolve;
-  });
+  const { promise, resolve: release } = Promise.withResolvers<void>();
+  server.gate = promise;
   await page.keyboard.press("Escape");
   await visitor.startChat();
   await expect.poll(() => receivedEvents(page)).toEqual(["opened", "closed", "opened"]);

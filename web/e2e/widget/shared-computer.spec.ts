@@ -155,10 +155,8 @@ test("response arriving after reset() doesn't restore the old chat", async ({ pa
   await page.goto(`${server.url}/demo`);
   await visitor.open();
   await expect(page.locator("[name=urgent]")).toBeVisible();
-  let respond = () => {};
-  server.gate = new Promise((resolve) => {
-    respond = resolve;
-  });
+  const { promise, resolve: respond } = Promise.withResolvers<void>();
+  server.gate = promise;
   await page.locator("#body").fill("From Ann");
   await page.locator("#name").fill("Ann");
   await page.locator("#phone").fill("(415) 555-2671");

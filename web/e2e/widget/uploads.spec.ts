@@ -16,10 +16,8 @@ test.beforeEach(({ server, site, visitor }) => openWidget({ server, site, visito
 test("photo without text starts a chat, shows immediately, and is marked sent only after upload", {
   tag: "@quick",
 }, async ({ page, server, visitor }) => {
-  let release = () => {};
-  server.files.gate = new Promise((resolve) => {
-    release = resolve;
-  });
+  const { promise, resolve: release } = Promise.withResolvers<void>();
+  server.files.gate = promise;
   expect(server.requests.join()).not.toContain("/widget/files-");
   await chooseFiles(page, await makeJpeg(page), PDF);
   await expect(page.locator("#body")).toHaveAttribute("placeholder", "Add a message (optional)");

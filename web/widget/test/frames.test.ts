@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseFrame } from "../src/chat/frames.ts";
 import { INITIAL_STATE, step } from "../src/chat/state-machine.ts";

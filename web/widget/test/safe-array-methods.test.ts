@@ -1,7 +1,7 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { rewriteArrayCalls } from "../build/rewrite-array-calls.mjs";
-import * as arrays from "../build/safe-array-methods.mjs";
+import { rewriteArrayCalls } from "../build/rewrite-array-calls.ts";
+import * as arrays from "../build/safe-array-methods.ts";
 
 type Pair = { rank: number; name: string };
 

@@ -108,23 +108,24 @@ test.for([
     "Europe/Berlin",
   ],
   ["Always open, Time zone", { country: "DE" }, () => click("switch", "Always open"), "America/New_York"],
-] as const)("inferred time zone still applies after saving %s", async ([changed, stored, edit, zone], {
-  db,
-}) => {
-  Object.assign(orgOf(db).settings, { time_zone: undefined }, stored);
-  await open("/business");
-  expect(await field("Time zone")).toHaveValue(zone);
-  await expectSaved();
-  await edit();
-  expect(within(await saveBar()).getByRole("status").textContent).toBe(`Unsaved changes: ${changed}`);
-  await press("Save", await saveBar());
-  if (changed.includes("Always open")) {
-    await press("Delete and save");
-  }
-  await expectSaved();
-  expect(await field("Time zone")).toHaveValue(zone);
-  expect(orgOf(db).settings.time_zone).toBe(changed.includes("Time zone") ? zone : undefined);
-});
+] as const)(
+  "inferred time zone still applies after saving %s",
+  async ([changed, stored, edit, zone], { db }) => {
+    Object.assign(orgOf(db).settings, { time_zone: undefined }, stored);
+    await open("/business");
+    expect(await field("Time zone")).toHaveValue(zone);
+    await expectSaved();
+    await edit();
+    expect(within(await saveBar()).getByRole("status").textContent).toBe(`Unsaved changes: ${changed}`);
+    await press("Save", await saveBar());
+    if (changed.includes("Always open")) {
+      await press("Delete and save");
+    }
+    await expectSaved();
+    expect(await field("Time zone")).toHaveValue(zone);
+    expect(orgOf(db).settings.time_zone).toBe(changed.includes("Time zone") ? zone : undefined);
+  },
+);
 
 test("invalid business name shows a field error", async ({ server }) => {
   await open("/business");

@@ -104,8 +104,7 @@ export const INITIAL_STATE: LiveState = {
 };
 
 export type SendFailure =
-  | { kind: "passing"; retryAfterMs: number; reason?: string }
-  | { kind: "refused"; reason: string };
+  { kind: "passing"; retryAfterMs: number; reason?: string } | { kind: "refused"; reason: string };
 
 export type LiveEvent =
   | { type: "started"; outbox: readonly StoredReply[] }

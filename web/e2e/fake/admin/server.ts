@@ -123,10 +123,8 @@ export class FakeAdmin {
 
   /** Holds API responses until the returned function is called. */
   hold(): () => void {
-    let release: () => void = () => undefined;
-    this.gate = new Promise((resolve) => {
-      release = resolve;
-    });
+    const { promise, resolve: release } = Promise.withResolvers<void>();
+    this.gate = promise;
     return () => release();
   }
 

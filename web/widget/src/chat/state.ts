@@ -89,15 +89,7 @@ export interface ChatState {
 }
 
 export type TimerName =
-  | "reconnect"
-  | "welcome"
-  | "stable"
-  | "ack"
-  | "resend"
-  | "adopt"
-  | "gap"
-  | "typing"
-  | "contact";
+  "reconnect" | "welcome" | "stable" | "ack" | "resend" | "adopt" | "gap" | "typing" | "contact";
 
 export type RequestFailure =
   | { kind: "unreachable"; retryAfterMs?: number }

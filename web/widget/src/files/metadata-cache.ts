@@ -62,7 +62,7 @@ export class MetadataCache {
     this.#needsRefresh = false;
 
     let after = (this.#firstSeq() ?? 1) - 1;
-    for (let more = true; more; ) {
+    for (let more = true; more;) {
       const signal = AbortSignal.timeout?.(TIMEOUT_MS);
       const response = await this.context.fetch(`messages?after_seq=${after}&limit=200&seen_seq=0`, {
         signal,

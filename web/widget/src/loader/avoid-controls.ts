@@ -45,7 +45,7 @@ function neededLift(host: HTMLElement, button: DOMRect, currentLift: number): nu
   const defaultBottom = button.bottom + currentLift;
 
   // Controls may be stacked, so look again after each move.
-  for (let lift = 0; lift < innerHeight / 2; ) {
+  for (let lift = 0; lift < innerHeight / 2;) {
     const bottom = defaultBottom - lift;
     let top = Infinity;
     for (const x of SAMPLES) {

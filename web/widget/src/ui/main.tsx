@@ -2,7 +2,7 @@
 import { render } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { newId } from "../../../files/prepare.js";
-import { h } from "../../build/jsx.mjs";
+import { h } from "../../build/jsx.ts";
 import { Engine } from "../chat/engine.ts";
 import type { ChatState } from "../chat/state.ts";
 import { INITIAL_STATE, unreadCount } from "../chat/state-machine.ts";

@@ -1,12 +1,7 @@
 /** Detects the platform for install and push instructions. */
 
 export type Platform =
-  | "computer"
-  | "android"
-  | "android-in-app"
-  | "iphone"
-  | "iphone-in-app"
-  | "iphone-too-old";
+  "computer" | "android" | "android-in-app" | "iphone" | "iphone-in-app" | "iphone-too-old";
 
 export interface Browser {
   userAgent: string;

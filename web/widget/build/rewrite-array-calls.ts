@@ -1,11 +1,11 @@
 // Some host pages patch `Array.prototype` in incompatible ways. This rewrites array method calls in the widget and its
-// dependencies to use the helpers in safe-array-methods.mjs.
-import { fileURLToPath } from "node:url";
-import { parse } from "acorn";
+// dependencies to use the helpers in safe-array-methods.ts.
+import { join } from "node:path";
+import { type AnyNode, parse } from "acorn";
 
-const HELPERS_PATH = fileURLToPath(new URL("safe-array-methods.mjs", import.meta.url));
+const HELPERS_PATH = join(import.meta.dirname, "safe-array-methods.ts");
 
-/** Methods that safe-array-methods.mjs replaces. No other type in the widget may have a method with these names. */
+/** Methods that safe-array-methods.ts replaces. No other type in the widget may have a method with these names. */
 const REPLACED = ["filter", "forEach", "map", "push", "some", "shift", "sort"];
 /** Using these fails the build. Omits methods that strings also have, such as `slice` and `includes`. */
 const FORBIDDEN = [
@@ -23,12 +23,18 @@ const FORBIDDEN = [
   "unshift",
 ];
 
+interface Edit {
+  from: number;
+  to: number;
+  text: string;
+}
+
 /** Rewrites array method calls as helper function calls. */
-export function rewriteArrayCalls(code) {
-  const edits = [];
-  const textOf = ({ start, end }) => code.slice(start, end);
+export function rewriteArrayCalls(code: string): string {
+  const edits: Edit[] = [];
+  const textOf = ({ start, end }: AnyNode) => code.slice(start, end);
   visit(parse(code, { ecmaVersion: "latest", sourceType: "module" }), (node) => {
-    if (node.type !== "CallExpression") {
+    if (node.type !== "CallExpression" || node.callee.type !== "MemberExpression") {
       return;
     }
     const { callee, arguments: args } = node;
@@ -38,7 +44,7 @@ export function rewriteArrayCalls(code) {
     }
     const list = callee.object;
     const first = args[0];
-    if (method === "apply" && propertyName(list) === "push") {
+    if (method === "apply" && propertyName(list) === "push" && first) {
       edits.push({ from: node.start, to: first.start, text: "arrays.pushAll(" });
     } else if (REPLACED.includes(method)) {
       if (hasOptionalChain(node)) {
@@ -51,17 +57,24 @@ export function rewriteArrayCalls(code) {
   return `import * as arrays from ${JSON.stringify(HELPERS_PATH)};\n${applyEdits(code, edits)}`;
 }
 
-function propertyName(node) {
-  return node.type === "MemberExpression" && !node.computed ? node.property.name : undefined;
+function propertyName(node: AnyNode): string {
+  const usesDot = node.type === "MemberExpression" && !node.computed;
+  return usesDot && node.property.type === "Identifier" ? node.property.name : "";
 }
 
 /** Whether the call chain contains `?.`, whose short-circuiting a rewrite would lose. */
-function hasOptionalChain(node) {
-  const before = node.callee ?? node.object;
-  return !!node.optional || (!!before && hasOptionalChain(before));
+function hasOptionalChain(node: AnyNode): boolean {
+  switch (node.type) {
+    case "CallExpression":
+      return node.optional || hasOptionalChain(node.callee);
+    case "MemberExpression":
+      return node.optional || hasOptionalChain(node.object);
+    default:
+      return false;
+  }
 }
 
-function visit(node, callback) {
+function visit(node: AnyNode, callback: (node: AnyNode) => void) {
   callback(node);
   for (const part of Object.values(node)) {
     for (const child of Array.isArray(part) ? part : [part]) {
@@ -73,7 +86,7 @@ function visit(node, callback) {
 }
 
 /** For edits at the same offset, the outer call was found first and stays first. */
-function applyEdits(code, edits) {
+function applyEdits(code: string, edits: Edit[]): string {
   let text = "";
   let offset = 0;
   for (const edit of edits.sort((a, b) => a.from - b.from)) {

@@ -1,23 +1,22 @@
 // Builds the hashed widget bundles, the loader, the standalone chat page, and the demo, and packs the React component.
+import assert from "node:assert";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { cp, mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath as path } from "node:url";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
-import { build } from "esbuild";
+import { type BuildOptions, build } from "esbuild";
 import { minify } from "terser";
-import { inlineCss } from "./inline-css.mjs";
-import { rewriteArrayCalls } from "./rewrite-array-calls.mjs";
+import { inlineCss } from "./inline-css.ts";
+import { rewriteArrayCalls } from "./rewrite-array-calls.ts";
 
 const root = new URL("..", import.meta.url);
 const dist = new URL("dist/", root);
-const path = (url) => fileURLToPath(url);
 
-const baseOptions = {
+const baseOptions: BuildOptions = {
   bundle: true,
   minify: true,
-  write: false,
   charset: "utf8",
   legalComments: "none",
   target: ["es2022", "chrome111", "firefox113", "safari16.4"],
@@ -27,16 +26,19 @@ const baseOptions = {
 /** The loader runs in any browser with import(), and shows a fallback link if the widget can't run. */
 const LEGACY_TARGET = { target: "es2017", supported: { "dynamic-import": true } };
 
-async function bundle(entry, options) {
-  const { outputFiles } = await build({
-    ...baseOptions,
-    entryPoints: [path(new URL(entry, root))],
-    ...options,
-  });
-  return minifyJs(outputFiles[0].text, options.format === "esm");
+/** Runs esbuild in memory, and returns its only output. */
+async function compile(options: BuildOptions): Promise<string> {
+  const [output] = (await build({ ...baseOptions, ...options, write: false })).outputFiles;
+  assert(output, "esbuild produced no output");
+  return output.text;
 }
 
-async function minifyJs(text, module) {
+async function bundle(entry: string, options: BuildOptions) {
+  const code = await compile({ entryPoints: [path(new URL(entry, root))], ...options });
+  return minifyJs(code, options.format === "esm");
+}
+
+async function minifyJs(text: string, module = false) {
   const compress = {
     passes: 5,
     reduce_funcs: module,
@@ -52,13 +54,13 @@ async function minifyJs(text, module) {
     lhs_constants: false,
   };
   const { code } = await minify(text, { module, ecma: 2022, compress });
+  assert(code, "Terser produced no output");
   return code;
 }
 
 /** Runs two passes, since array method calls can only be rewritten once dependencies are bundled in. */
-async function bundleJsx(entry, jsx, define = {}) {
-  const bundled = await build({
-    ...baseOptions,
+async function bundleJsx(entry: string, jsx: string, define = {}) {
+  const bundled = await compile({
     entryPoints: [path(new URL(entry, root))],
     format: "esm",
     minify: false,
@@ -69,21 +71,20 @@ async function bundleJsx(entry, jsx, define = {}) {
     inject: [path(new URL(jsx, root))],
     define,
   });
-  const { outputFiles } = await build({
-    ...baseOptions,
-    stdin: { contents: rewriteArrayCalls(bundled.outputFiles[0].text), resolveDir: path(root) },
+  const rewritten = await compile({
+    stdin: { contents: rewriteArrayCalls(bundled), resolveDir: path(root) },
     format: "esm",
   });
-  return minifyJs(outputFiles[0].text, true);
+  return minifyJs(rewritten, true);
 }
 
 /** Content-hashed file names can be cached forever. */
-function contentHash(code) {
+function contentHash(code: string) {
   return createHash("sha256").update(code).digest("hex").slice(0, 8);
 }
 
 /** Writes a file with gzip and Brotli copies. */
-async function emit(name, contents) {
+async function emit(name: string, contents: string | Buffer) {
   const file = path(new URL(name, dist));
   const quality = { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } };
   await writeFile(file, contents);
@@ -98,25 +99,25 @@ await mkdir(new URL("chat/", dist));
 
 // Not precompressed, since the server fills in the template.
 await cp(new URL("page/index.html.template", root), new URL("chat/index.html", dist));
-const pageStyle = await build({ ...baseOptions, entryPoints: [path(new URL("page/page.css", root))] });
-await emit("chat/page.css", pageStyle.outputFiles[0].text);
+const pageStyle = await compile({ entryPoints: [path(new URL("page/page.css", root))] });
+await emit("chat/page.css", pageStyle);
 await emit("chat/page.js", await bundle("src/page/page.ts", { format: "iife", ...LEGACY_TARGET }));
 await emit("chat/icon.svg", await readFile(new URL("page/icon.svg", root)));
 
-const modules = new Map();
+const modules = new Map<string, string>();
 for (const file of await readdir(new URL("src/ui/strings/", root))) {
   modules.set(file.replace(".ts", ""), await bundle(`src/ui/strings/${file}`, { format: "esm" }));
 }
 const stringsHash = contentHash([...modules.values()].join());
 
 /** Builds a lazy-loaded chunk and returns its hash. */
-async function emitChunk(name, source = name) {
+async function emitChunk(name: string, source = name) {
   const code = await bundleJsx(`src/${source}/${source}.ts`, "src/chunk-host.ts");
   await emit(`widget/${name}-${contentHash(code)}.js`, code);
   return contentHash(code);
 }
 
-const widgetCode = await bundleJsx("src/ui/main.tsx", "build/jsx.mjs", {
+const widgetCode = await bundleJsx("src/ui/main.tsx", "build/jsx.ts", {
   STRINGS_HASH: JSON.stringify(stringsHash),
   FILES_HASH: JSON.stringify(await emitChunk("files")),
   POST_CHAT_HASH: JSON.stringify(await emitChunk("after", "post-chat")),
@@ -128,7 +129,7 @@ await emit(`widget/extras-${hash}.js`, extras);
 for (const [locale, module] of modules) {
   const file = `widget/words-${locale}-${stringsHash}.js`;
   await emit(file, module);
-  const { words } = await import(new URL(file, dist));
+  const { words } = await import(new URL(file, dist).href);
   const builtIn = await minifyJs(`BUILT_IN=${JSON.stringify([locale, words])}`);
   const code = widgetCode.replace("BUILT_IN", () => builtIn.slice("BUILT_IN=".length, -1));
   await emit(`widget/window${locale === "en" ? "" : `-${locale}`}-${hash}.js`, code);

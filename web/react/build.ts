@@ -1,9 +1,9 @@
 // Bundles the component and emits its type declarations.
 import { execFileSync } from "node:child_process";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { build } from "esbuild";
 
-const resolvePath = (path) => fileURLToPath(new URL(path, import.meta.url));
+const resolvePath = (path: string) => join(import.meta.dirname, path);
 
 await build({
   entryPoints: [resolvePath("src/index.tsx")],

@@ -1,12 +1,13 @@
 // Measures the gzipped size of everything Live Chat, the first page after login, loads before it renders.
 import { readFile } from "node:fs/promises";
 import { gzipSync } from "node:zlib";
+import type { Manifest } from "vite";
 
 const dist = new URL("../dist/", import.meta.url);
-const chunks = JSON.parse(await readFile(new URL("assets/manifest.json", dist), "utf8"));
+const chunks: Manifest = JSON.parse(await readFile(new URL("assets/manifest.json", dist), "utf8"));
 
 const files = new Set(["index.html"]);
-function visit(key) {
+function visit(key: string) {
   const chunk = chunks[key];
   if (!chunk) {
     throw new Error(`${key} is not in the manifest`);

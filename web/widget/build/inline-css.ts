@@ -1,13 +1,13 @@
 // Resolves `import css from "./some.css?inline"` to the minified stylesheet, with design token names shortened.
 import { readFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
-import { transform } from "esbuild";
+import { type Plugin, transform } from "esbuild";
 
 const tokens = await readFile(new URL("../../tokens/tokens.css", import.meta.url), "utf8");
 const names = new Set([...tokens.matchAll(/^\s*--([\w-]+):/gm)].map(([, name]) => name));
 const shortNames = new Map([...names].map((name, index) => [name, index.toString(36)]));
 
-export const inlineCss = {
+export const inlineCss: Plugin = {
   name: "inline-css",
   setup(build) {
     build.onResolve({ filter: /\.css\?inline$/ }, ({ path, importer }) => ({

@@ -1,3 +1,0 @@
-import type { VNode } from "preact";
-
-export function h(type: unknown, props: object | null, ...children: unknown[]): VNode;
