@@ -118,7 +118,7 @@ services:
       dockerfile: deploy/Dockerfile
       target: deskbell
       args:
-        RUST_IMAGE: ${RUST_IMAGE:-rust:1.95-bookworm}
+        RUST_IMAGE: ${RUST_IMAGE:-rust:1.100-bookworm}
     command: [migrate]
     restart: "no"
     networks: [data]

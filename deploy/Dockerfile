@@ -6,8 +6,8 @@
 # Arguments are passed to deskbell. To list them, run `docker run deskbell --help`. The twilio-sim target builds the
 # Twilio simulator, which isn't needed in production.
 
-ARG NODE_IMAGE=node:24-bookworm-slim
-ARG RUST_IMAGE=rust:1.95-bookworm
+ARG NODE_IMAGE=node:26-bookworm-slim
+ARG RUST_IMAGE=rust:1.100-bookworm
 
 FROM ${NODE_IMAGE} AS web
 WORKDIR /src

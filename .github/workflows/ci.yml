@@ -10,8 +10,8 @@ permissions:
   contents: read
 
 env:
-  NODE: 24
-  RUST: "1.95"
+  NODE: 26
+  RUST: "1.100"
   REGISTRY: ${{ vars.REGISTRY || 'ghcr.io' }}
   # For a tag such as v1.1.0-rc.1.
   IS_PRERELEASE: ${{ contains(github.ref_name, '-') }}
@@ -70,7 +70,7 @@ jobs:
         arch: [amd64, arm64]
     runs-on: ${{ matrix.arch == 'arm64' && 'ubuntu-24.04-arm' || 'ubuntu-24.04' }}
     # Build on Debian 12, because the build host's glibc sets the minimum supported version.
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v5
         with:

@@ -4,7 +4,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-const INSTALL_HINT: &str = "Install Node.js 20.19 or newer with npm, and try again";
+const INSTALL_HINT: &str = "Install Node.js 26 or newer with npm, and try again";
 
 /// Returns the output folder, or a one-line error with the fix.
 pub(crate) fn build(web: &Path, part: &str, build_dir: &Path) -> Result<PathBuf, String> {
@@ -18,7 +18,7 @@ pub(crate) fn build(web: &Path, part: &str, build_dir: &Path) -> Result<PathBuf,
         match Command::new("npm").args(arguments).current_dir(&web_copy).stdout(io::stderr()).status() {
             Ok(status) if status.success() => Ok(()),
             Ok(_) => Err(format!(
-                "`npm {}` failed for web/{part}. It requires network access and Node.js 20.19 or newer. \
+                "`npm {}` failed for web/{part}. It requires network access and Node.js 26 or newer. \
                  Run `make web` for details",
                 arguments[0]
             )),
