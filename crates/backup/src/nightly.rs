@@ -196,7 +196,7 @@ impl NightlyBackups {
     }
 
     fn parse_day(&self, name: &str) -> Option<Date> {
-        let day = name.strip_prefix(&self.prefix())?.strip_suffix(".sqlite")?.parse().ok()?;
+        let day = name.strip_circumfix(&self.prefix(), ".sqlite")?.parse().ok()?;
         (name == self.name_for(day)).then_some(day)
     }
 

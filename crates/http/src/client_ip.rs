@@ -3,7 +3,6 @@
 //! The forwarding header is used only on connections from a configured proxy, and is read from the right: everything
 //! left of the first untrusted address was written by the client and is ignored.
 
-use std::convert::Infallible;
 use std::future::{Ready, ready};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
@@ -141,8 +140,8 @@ impl ClientIp {
 }
 
 impl FromRequest for ClientIp {
-    type Error = Infallible;
-    type Future = Ready<Result<Self, Infallible>>;
+    type Error = !;
+    type Future = Ready<Result<Self, !>>;
 
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
         ready(Ok(Self::of(request)))
@@ -150,8 +149,8 @@ impl FromRequest for ClientIp {
 }
 
 impl FromRequest for IsOwnAddress {
-    type Error = Infallible;
-    type Future = Ready<Result<Self, Infallible>>;
+    type Error = !;
+    type Future = Ready<Result<Self, !>>;
 
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
         let ClientIp(client) = ClientIp::of(request);
@@ -169,7 +168,7 @@ pub(crate) fn parse_address(hop: &str) -> Option<IpAddr> {
     if let Ok(socket) = hop.parse::<std::net::SocketAddr>() {
         return Some(socket.ip());
     }
-    hop.strip_prefix('[')?.strip_suffix(']')?.parse::<Ipv6Addr>().ok().map(IpAddr::V6)
+    hop.strip_circumfix('[', ']')?.parse::<Ipv6Addr>().ok().map(IpAddr::V6)
 }
 
 /// One hop of Forwarded (RFC 7239): `for="[2001:db8::1]:4711";proto=https`.

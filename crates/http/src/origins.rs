@@ -92,7 +92,7 @@ fn matches_pattern(listed: &str, origin: &str) -> bool {
     let listed = listed.to_ascii_lowercase();
     let origin = origin.to_ascii_lowercase();
     let Some((scheme, parent)) = listed.split_once("*.") else { return listed == origin };
-    let subdomain = origin.strip_prefix(scheme).and_then(|host| host.strip_suffix(parent));
+    let subdomain = origin.strip_circumfix(scheme, parent);
     subdomain.is_some_and(|names| {
         let is_name = |name: &str| !name.is_empty() && !name.contains(['/', ':', '@']);
         names.strip_suffix('.').is_some_and(|names| names.split('.').all(is_name))

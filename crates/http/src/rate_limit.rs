@@ -3,7 +3,6 @@
 //! Keys map to a fixed number of cells by a randomly seeded hash, so an attacker cannot target another key's cell.
 //! The chance of a collision is one in [`CELLS`] per other active key.
 
-use std::convert::Infallible;
 use std::hash::{BuildHasher, Hash, RandomState};
 use std::marker::PhantomData;
 use std::num::NonZeroU32;
@@ -87,7 +86,7 @@ impl<K: Hash, C: Clock + Clone> RateLimiter<K, C> {
         let Some(inner) = &self.inner else { return };
         let counted = Nanos::from(inner.interval * uses.min(inner.times.get())).as_u64();
         let earlier = |at: Option<Nanos>| Nanos::new(at.map_or(0, Nanos::as_u64).saturating_sub(counted));
-        let result: Result<(), Infallible> =
+        let result: Result<(), !> =
             inner.cells.measure_and_replace(&inner.cell(key), |at| Ok(((), earlier(at))));
         result.expect("the closure is infallible");
     }

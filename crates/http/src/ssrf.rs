@@ -140,7 +140,7 @@ pub async fn read_body_prefix(mut response: reqwest::Response) -> String {
     {
         body.extend(chunk.iter().take(RESPONSE_MAX_BYTES - body.len()));
     }
-    String::from_utf8_lossy(&body).into_owned()
+    String::from_utf8_lossy_owned(body)
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! Tests the client against the simulator, which verifies and decrypts like a real push service and browser.
 
+use std::assert_matches;
 use std::time::Duration;
 
 use deskbell_domain::team::push_device::Device;
@@ -64,9 +65,7 @@ async fn delivers_payload_and_maps_responses_to_outcomes() {
     assert_eq!(push(&sender, &generate_key().0, "").await, rejected("403 subscribed with another key"));
     let local = client(&allowed, "mailto:sam@localhost", 30_000);
     assert_eq!(push(&local, &key, "").await, rejected("403 no public contact"));
-    assert!(
-        matches!(push(&unlisted, &key, "").await, PushOutcome::Rejected(reason) if reason.contains("not allowed"))
-    );
+    assert_matches!(push(&unlisted, &key, "").await, PushOutcome::Rejected(reason) if reason.contains("not allowed"));
     for (status, outcome) in [
         (404, PushOutcome::Gone),
         (410, PushOutcome::Gone),

@@ -1,3 +1,5 @@
+use std::assert_matches;
+
 use deskbell_runtime::settings::sms_provider::{DryRunReason, SmsProviderSettings, SmsSender};
 use deskbell_runtime::settings::{
     COMPOSE_VARIABLES, ForwardedHeader, LogFormat, Settings, SettingsError, SettingsFile, SettingsFormat,
@@ -335,7 +337,7 @@ fn messaging_service_takes_precedence_over_number() {
     let SmsProviderSettings::Twilio(account) = settings.sms_provider().unwrap() else {
         panic!("expected a Twilio account")
     };
-    assert!(matches!(account.sender, SmsSender::MessagingService(_)));
+    assert_matches!(account.sender, SmsSender::MessagingService(_));
 }
 
 #[test]

@@ -4,6 +4,7 @@
 
 mod scripted_server;
 
+use std::assert_matches;
 use std::time::Duration;
 
 use deskbell_twilio::{
@@ -102,7 +103,7 @@ async fn connection_failure_is_not_sent() {
     let closed = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
     for base_url in [format!("http://{closed}"), "http://host.invalid".to_owned()] {
         let error = client(&base_url, token()).create_message(&message()).await.unwrap_err();
-        assert!(matches!(error, SendError::NotSent { .. }), "{base_url}: {error:?}");
+        assert_matches!(error, SendError::NotSent { .. }, "{base_url}: {error:?}");
     }
 }
 
@@ -111,7 +112,7 @@ async fn tls_handshake_failure_is_not_sent() {
     let script = ScriptedServer::start(vec![Step::Close]).await;
     let base_url = script.url.replace("http:", "https:");
     let error = client(&base_url, token()).create_message(&message()).await.unwrap_err();
-    assert!(matches!(error, SendError::NotSent { .. }), "{error:?}");
+    assert_matches!(error, SendError::NotSent { .. });
 }
 
 #[tokio::test]
@@ -164,7 +165,7 @@ async fn unclear_responses_are_ambiguous_and_not_retried() {
         let (result, requests) =
             create(vec![step, respond("201 Created", "application/json", CREATED)]).await;
         let error = result.unwrap_err();
-        assert!(matches!(error, SendError::Ambiguous { .. }), "{name}: {error:?}");
+        assert_matches!(error, SendError::Ambiguous { .. }, "{name}: {error:?}");
         assert_eq!(error.class(), ErrorClass::Ambiguous);
         assert_eq!(requests.len(), 1, "{name}");
     }
@@ -218,7 +219,7 @@ async fn rejection_has_code_and_class_and_masks_numbers() {
     {
         let (result, _) = create(vec![respond(status, "text/html", "<html>")]).await;
         let error = result.unwrap_err();
-        assert!(matches!(error, SendError::Rejected { code: None, .. }), "{error:?}");
+        assert_matches!(error, SendError::Rejected { code: None, .. });
         assert_eq!(error.class(), class);
     }
 }
@@ -235,7 +236,7 @@ async fn drop_on_reused_connection_is_ambiguous_and_not_retried() {
     let client = client(&script.url, token());
     client.create_message(&message()).await.unwrap();
     let error = client.create_message(&message()).await.unwrap_err();
-    assert!(matches!(error, SendError::Ambiguous { .. }), "{error:?}");
+    assert_matches!(error, SendError::Ambiguous { .. });
     assert_eq!((script.requests().len(), script.connections()), (2, 1));
 }
 
@@ -297,10 +298,10 @@ async fn read_errors_are_classified() {
     let error = client.fetch_message("SM/../1").await.unwrap_err();
     assert_eq!(error, ReadError::Api { status: 404, code: Some(20404), retry_after: None });
     assert!(script.requests()[0].starts_with("GET /2010-04-01/Accounts/AC1/Messages/SM%2F..%2F1.json HTTP"));
-    assert!(matches!(client.fetch_message("SM1").await, Err(ReadError::InvalidResponse(_))));
-    assert!(matches!(
+    assert_matches!(client.fetch_message("SM1").await, Err(ReadError::InvalidResponse(_)));
+    assert_matches!(
         client.list_messages(&ListFilter::default(), 9).await,
         Err(ReadError::InvalidResponse(_))
-    ));
-    assert!(matches!(client.fetch_message("SM1").await, Err(ReadError::Transport(_))));
+    );
+    assert_matches!(client.fetch_message("SM1").await, Err(ReadError::Transport(_)));
 }

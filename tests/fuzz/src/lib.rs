@@ -22,7 +22,7 @@ pub fn stretch(input: &[u8], bytes_max: usize) -> Vec<u8> {
 }
 
 pub fn stretch_text(input: &[u8], bytes_max: usize) -> String {
-    String::from_utf8_lossy(&stretch(input, bytes_max)).into_owned()
+    String::from_utf8_lossy_owned(stretch(input, bytes_max))
 }
 
 fn split(input: &[u8]) -> Option<(&[u8], &[u8])> {

@@ -109,7 +109,7 @@ async fn every_fault_point_is_tested() {
     let deskbell = Deployment::prepare(Mode::Services, chaos_setup()).await;
     let output = deskbell.command(KILLABLE).arg("nowhere:1").output();
     let stderr = output.expect("notifier runs").stderr;
-    let stderr = String::from_utf8_lossy(&stderr).into_owned();
+    let stderr = String::from_utf8_lossy_owned(stderr);
     let (_, names) = stderr
         .split_once("unknown fault point; expected ")
         .unwrap_or_else(|| panic!("error should list the fault points: {stderr}"));

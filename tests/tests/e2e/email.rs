@@ -59,7 +59,7 @@ async fn deskbell_rings_without_twilio(deskbell: &mut Deployment) {
         .then_some(())
     })
     .await;
-    let doctor = String::from_utf8_lossy(&deskbell.run_cli(&["doctor"]).stdout).into_owned();
+    let doctor = String::from_utf8_lossy_owned(deskbell.run_cli(&["doctor"]).stdout);
     assert!(doctor.contains("accepts email from chat@bright.example"), "{doctor}");
 }
 

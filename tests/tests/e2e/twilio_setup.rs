@@ -19,7 +19,7 @@ fn doctor(deskbell: &Deployment, arguments: &[&str], settings: &[(&str, &str)]) 
     let output =
         deskbell.command("deskbell").arg("doctor").args(arguments).envs(settings.iter().copied()).output();
     let output = output.expect("doctor runs");
-    (output.status.success(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+    (output.status.success(), String::from_utf8_lossy_owned([output.stdout, output.stderr].concat()))
 }
 
 async fn fix_connects_a_new_account_once(deskbell: &mut Deployment) {

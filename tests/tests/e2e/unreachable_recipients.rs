@@ -114,7 +114,7 @@ async fn health_and_doctor_explain_twilio_rejection(deskbell: &mut Deployment) {
     deskbell.wait_until_settled().await;
 
     let health = deskbell.admin().await.get("/api/v1/health").await.to_string();
-    let doctor = String::from_utf8_lossy(&deskbell.run_cli(&["doctor"]).stdout).into_owned();
+    let doctor = String::from_utf8_lossy_owned(deskbell.run_cli(&["doctor"]).stdout);
     for report in [health, doctor] {
         assert!(report.contains("compliance profile"), "{report}");
     }

@@ -1,3 +1,4 @@
+use std::assert_matches;
 use std::time::Duration;
 
 use proptest::prelude::*;
@@ -54,7 +55,7 @@ fn rejections_map_to_expected_transitions() {
     }
     assert_eq!(reject(Rejection::Sender).state, DeliveryState::Ready, "the sender may be misconfigured");
     assert_eq!(reject(Rejection::Configuration).state, DeliveryState::Ready);
-    assert!(matches!(reject(Rejection::Configuration).effect, Effect::OpenCircuit(_)));
+    assert_matches!(reject(Rejection::Configuration).effect, Effect::OpenCircuit(_));
     let Effect::OpenCircuit(until) = reject(Rejection::DailyLimit).effect else {
         panic!("expected an open circuit")
     };

@@ -44,8 +44,7 @@ pub struct InvalidAuth {
 impl WebhookAuth {
     /// Trims headers, which are usually pasted. A password is kept as typed.
     pub fn validated(self) -> Result<Self, InvalidAuth> {
-        let require =
-            |is_valid: bool, field, message| is_valid.then_some(()).ok_or(InvalidAuth { field, message });
+        let require = |is_valid: bool, field, message| is_valid.ok_or(InvalidAuth { field, message });
         match self {
             Self::None => Ok(self),
             Self::Basic { username, password } => {

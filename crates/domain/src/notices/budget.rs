@@ -210,6 +210,8 @@ impl SenderBudget {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use proptest::prelude::*;
 
     use super::*;
@@ -334,8 +336,9 @@ mod tests {
                 SenderBudget { circuit_until: Some(ahead.plus(CIRCUIT_MAX)), ..SenderBudget::unused() };
             assert_eq!(budget.admit(1, Reserve::All, &RULES, ahead.plus(CIRCUIT_MAX)), Admission::Granted);
             assert_eq!(budget.admit(1, Reserve::All, &RULES, START), Admission::Granted, "{ahead_s} s ahead");
-            assert!(
-                matches!(budget.admit(1, Reserve::All, &RULES, START), Admission::Wait(_)),
+            assert_matches!(
+                budget.admit(1, Reserve::All, &RULES, START),
+                Admission::Wait(_),
                 "rate limit still applies"
             );
         }

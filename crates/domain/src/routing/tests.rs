@@ -1,3 +1,4 @@
+use std::assert_matches;
 use std::time::Duration;
 
 use serde_json::{Value, json};
@@ -366,11 +367,9 @@ fn substitute_is_notified_when_shift_is_added_or_canceled() {
     let canceled = "you're no longer covering from Tue 08:00 until Thu 08:00. Ana is on call instead.";
     assert_eq!(messages(&two_days, &usual), [(sam, canceled.to_owned())]);
     let months = messages(&usual, &with("2027-01-02T07:00:00Z", "2027-03-01T07:00:00Z"));
-    assert!(
-        matches!(&months[..], [(_, message)]
-            if message.ends_with("08:00. More shift changes through 15 Feb, 08:00.")),
-        "{months:?}"
-    );
+    assert_matches!(&months[..], [(_, message)]
+            if message.ends_with("08:00. More shift changes through 15 Feb, 08:00."),
+        "{months:?}");
     let mut starting_now = usual.clone();
     for person in [1, 0] {
         let entry = time_off(now, at("2026-12-31T07:00:00Z"));

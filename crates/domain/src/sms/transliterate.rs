@@ -198,6 +198,8 @@ impl Line {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use proptest::prelude::*;
 
     use super::*;
@@ -257,7 +259,7 @@ mod tests {
         for symbol in symbols {
             let line = to_gsm7(&format!("7{symbol}7"), usize::MAX);
             let numbers: Vec<_> = line.split(|c: char| !c.is_ascii_digit()).collect();
-            assert!(matches!(numbers[..], ["7", .., "7"]), "{symbol:?} gives {line}");
+            assert_matches!(numbers[..], ["7", .., "7"], "{symbol:?} gives {line}");
         }
     }
 

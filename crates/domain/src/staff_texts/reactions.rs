@@ -57,8 +57,7 @@ pub(super) fn parse(text: &str) -> Option<Reaction> {
 
 fn is_english_lead(lead: &str) -> bool {
     let forms = [("Reacted with ", " to"), ("Reacted ", " to"), ("", " to"), ("Removed ", " from")];
-    let mut symbols =
-        forms.iter().filter_map(|(before, after)| lead.strip_prefix(before)?.strip_suffix(after));
+    let mut symbols = forms.iter().filter_map(|(before, after)| lead.strip_circumfix(before, after));
     VERBS.contains(&lead) || symbols.any(|symbol| NOUNS.contains(&symbol) || is_emoji(symbol))
 }
 

@@ -1,6 +1,5 @@
 //! Slow clients must not hold a connection for long.
 
-use std::convert::Infallible;
 use std::time::Duration;
 
 use actix_web::body::BodyStream;
@@ -112,7 +111,7 @@ async fn unread_response_closes_connection() {
         let signal = DropSignal(sender.clone());
         let chunks = stream::repeat_with(move || {
             let _held = &signal;
-            Ok::<_, Infallible>(web::Bytes::from_static(&[b'x'; 16_384]))
+            Ok::<_, !>(web::Bytes::from_static(&[b'x'; 16_384]))
         });
         async { HttpResponse::Ok().body(BodyStream::new(chunks)) }
     };

@@ -1,5 +1,6 @@
 //! Connections over an in-memory pipe, with the registry's heartbeat driven by hand.
 
+use std::assert_matches;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -58,7 +59,7 @@ fn pair(registry: &Arc<ConnectionRegistry>) -> (Client, Connection<DuplexStream>
 
 #[track_caller]
 fn assert_closed_with(event: &Event, code: CloseCode) {
-    assert!(matches!(event, Event::Disconnect(Disconnect::Close(with)) if *with == code), "{event:?}");
+    assert_matches!(event, Event::Disconnect(Disconnect::Close(with)) if *with == code);
 }
 
 fn text(event: Event) -> String {
@@ -219,8 +220,8 @@ async fn slow_reader_is_closed_when_mailbox_overflows() {
         async { (client.receive().await, client.receive().await) },
         connection.close(CloseCode::TOO_SLOW),
     );
-    assert!(matches!(received.0, Some(WsFrame::Text(text)) if text.len() == 100_002), "whole");
-    assert!(matches!(received.1, Some(WsFrame::Close(Some(reason))) if u16::from(reason.code) == 4408));
+    assert_matches!(received.0, Some(WsFrame::Text(text)) if text.len() == 100_002, "whole");
+    assert_matches!(received.1, Some(WsFrame::Close(Some(reason))) if u16::from(reason.code) == 4408);
 }
 
 #[tokio::test]

@@ -63,7 +63,7 @@ impl Variable {
 /// Strips the typographic quotes that word processors insert.
 fn strip_smart_quotes(value: &str) -> &str {
     const MARKS: [(char, char); 4] = [('“', '”'), ('„', '“'), ('‘', '’'), ('«', '»')];
-    let bare = |(opening, closing)| value.strip_prefix(opening)?.strip_suffix(closing);
+    let bare = |(opening, closing)| value.strip_circumfix(opening, closing);
     MARKS.into_iter().find_map(bare).unwrap_or(value)
 }
 

@@ -290,5 +290,5 @@ fn flatten(table: Map<String, Value>) -> Vec<(String, Value)> {
 /// Trims whitespace and one pair of quotes, which Docker's env files leave in.
 fn unquote(text: &str) -> &str {
     let text = text.trim();
-    ['"', '\''].into_iter().find_map(|quote| text.strip_prefix(quote)?.strip_suffix(quote)).unwrap_or(text)
+    ['"', '\''].into_iter().find_map(|quote| text.strip_circumfix(quote, quote)).unwrap_or(text)
 }

@@ -1,5 +1,6 @@
 //! User changes commit atomically with their audit entries, even under concurrency.
 
+use std::assert_matches;
 use std::time::Duration;
 
 use deskbell_domain::phone::PhoneNumber;
@@ -85,7 +86,7 @@ async fn change_phone(db: &Db, person: &Recipient, number: u32) {
         db.audit_entry("recipient.update")
     };
     let edit = db.store.edit_recipient(person.id, &edit, db.now()).await.unwrap();
-    assert!(matches!(edit, RecipientEditOutcome::Done(_)), "{edit:?}");
+    assert_matches!(edit, RecipientEditOutcome::Done(_));
 }
 
 async fn send_links(db: &Db, person: &Recipient, count: usize) -> Vec<TokenHash> {
@@ -103,7 +104,7 @@ async fn changing_number_revokes_links(db: Db) {
     db.store.add_recipient(&person, &db.audit_entry("recipient.add")).await.unwrap();
     let links = send_links(&db, &person, 2).await;
     let browser = random_hash();
-    assert!(matches!(open(&db, links[0], browser).await, OpenLinkOutcome::Spent(_)));
+    assert_matches!(open(&db, links[0], browser).await, OpenLinkOutcome::Spent(_));
     assert_eq!(db.store.opened_chats(browser, db.now()).await.unwrap().len(), 1);
     assert_eq!(open(&db, links[0], random_hash()).await, OpenLinkOutcome::AlreadySpent);
     change_phone(&db, &person, 1).await;
@@ -138,7 +139,7 @@ async fn rejected_changes_are_not_audited(db: Db) {
         ChangeOutcome::NotFound
     );
     let chat = create_chat(&db, "Hello").await.conversation_id;
-    assert!(matches!(change(chat, ConversationChange::Claim(ann.id)).await, ChangeOutcome::Done(_)));
+    assert_matches!(change(chat, ConversationChange::Claim(ann.id)).await, ChangeOutcome::Done(_));
     let claim = ConversationChange::ClaimByLink(unknown_recipient);
     assert_eq!(change(chat, claim).await, ChangeOutcome::ClaimedBy(Assignee::User(ann.id)));
     let actions = db.query_strings("SELECT action AS value FROM audit ORDER BY id").await;

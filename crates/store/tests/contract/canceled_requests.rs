@@ -1,5 +1,6 @@
 //! Canceled requests, such as after a client disconnect, leave no partial writes and block nothing.
 
+use std::assert_matches;
 use std::time::Duration;
 
 use deskbell_domain::settings::NotificationSettings;
@@ -32,7 +33,7 @@ async fn canceled_reply_is_atomic(db: Db) {
         finished = cancel_after(polls, db.store.create_reply(&new_reply)).await.is_some();
         // Retry as a client would: it must not block, and finds the first try stored completely or not at all.
         let replied = db.store.create_reply(&new_reply).await.unwrap();
-        assert!(matches!(replied, ReplyOutcome::Created(_) | ReplyOutcome::Duplicate(_)), "{replied:?}");
+        assert_matches!(replied, ReplyOutcome::Created(_) | ReplyOutcome::Duplicate(_));
         expect_created(db.store.append_message(append(&db, &chat, "question")).await);
         if finished {
             break;
@@ -103,7 +104,7 @@ async fn request_canceled_during_lock_wait_does_not_block_others(db: Db) {
     let mut next = Box::pin(db.store.create_reply(&next));
     assert!(poll!(&mut next).is_pending());
     drop(lock);
-    assert!(matches!(next.await.unwrap(), ReplyOutcome::Created(_)));
+    assert_matches!(next.await.unwrap(), ReplyOutcome::Created(_));
     let stored = db.store.messages(chat.conversation_id, 0, 10).await.unwrap().messages;
     assert_eq!(stored.into_iter().map(|message| message.body).collect::<Vec<_>>(), ["Hello", "next"]);
 }

@@ -1,5 +1,7 @@
 //! A link opens its conversation once, until it expires or is revoked.
 
+use std::assert_matches;
+
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_store::model::link::OpenLinkOutcome;
@@ -67,7 +69,7 @@ async fn revoked_link_is_rejected(db: Db) {
     assert_eq!(db.store.revoke_links(chat, &db.audit_entry("links.revoke")).await.unwrap(), 1);
     assert_eq!(db.store.revoke_links(chat, &db.audit_entry("links.revoke")).await.unwrap(), 0);
     assert_eq!(open(&db, &db.store, token(revoked)).await, OpenLinkOutcome::Revoked);
-    assert!(matches!(open(&db, &db.store, token(other)).await, OpenLinkOutcome::Spent(_)));
+    assert_matches!(open(&db, &db.store, token(other)).await, OpenLinkOutcome::Spent(_));
 }
 
 async fn browser_keeps_access_to_opened_chats(db: Db) {
@@ -82,7 +84,7 @@ async fn browser_keeps_access_to_opened_chats(db: Db) {
     let entry = |_: &_, _: &_| db.audit_entry("link.open");
     for (index, browser) in [(0, browser), (1, browser), (2, random_hash())] {
         let used = db.store.open_link(token(&attempts[index]), browser, db.now(), &entry).await.unwrap();
-        assert!(matches!(used, OpenLinkOutcome::Spent(_)));
+        assert_matches!(used, OpenLinkOutcome::Spent(_));
     }
     let mut both = [chat(0), chat(1)];
     both.sort();

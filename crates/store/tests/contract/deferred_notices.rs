@@ -1,5 +1,6 @@
 //! Deferred notices use the state at send time, not at planning time.
 
+use std::assert_matches;
 use std::time::Duration;
 
 use deskbell_domain::business::business_hours::QuietHours;
@@ -245,7 +246,7 @@ async fn deferred_notices_are_bundled(db: Db) {
     let browser = random_hash();
     let used =
         db.store.open_link(token, browser, db.now(), &|_, _| db.audit_entry("link.open")).await.unwrap();
-    assert!(matches!(used, OpenLinkOutcome::Spent(_)), "{used:?}");
+    assert_matches!(used, OpenLinkOutcome::Spent(_));
     for chat in &chats {
         let opened = db.store.opened_chat(browser, chat.conversation_id, db.now()).await.unwrap();
         assert!(opened.is_some(), "link opens every bundled chat");

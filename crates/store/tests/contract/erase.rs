@@ -1,5 +1,7 @@
 //! Erasing a customer removes all their data and affects no one else.
 
+use std::assert_matches;
+
 use deskbell_domain::delivery::{NewDelivery, SendOutcome};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::team::recipient::Recipient;
@@ -147,7 +149,7 @@ async fn sent_bundle_is_reassigned_and_its_body_cleared(db: Db) {
         let browser = random_hash();
         let used =
             db.store.open_link(token, browser, db.now(), &|_, _| db.audit_entry("link.open")).await.unwrap();
-        assert!(matches!(used, OpenLinkOutcome::Spent(_)), "{used:?}");
+        assert_matches!(used, OpenLinkOutcome::Spent(_));
         let opened = db.store.opened_chats(browser, db.now()).await.unwrap();
         let opened: Vec<_> = opened.iter().map(|chat| chat.conversation_id).collect();
         assert_eq!(opened, [remaining.conversation_id], "link opens the remaining chat");

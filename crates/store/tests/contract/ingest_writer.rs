@@ -1,5 +1,6 @@
 //! The ingest writer: batching, limits and shutdown.
 
+use std::assert_matches;
 use std::collections::HashMap;
 use std::sync::mpsc as threads;
 use std::time::Duration;
@@ -224,7 +225,7 @@ async fn failed_message_does_not_fail_batch(db: Db) {
 
     let [one, broken, two] = <[_; 3]>::try_from(starts.await).unwrap();
     assert_eq!((expect_created(one).body, expect_created(two).body), ("one".to_owned(), "two".to_owned()));
-    assert!(matches!(broken, Err(IngestError::Unavailable(_))));
+    assert_matches!(broken, Err(IngestError::Unavailable(_)));
     assert_eq!(expect_created(more.await).seq, 2);
     assert_eq!((db.count("conversations").await, db.count("outbox").await), (3, 3));
 }
@@ -252,5 +253,5 @@ async fn locked_conversation_does_not_block_others(db: Db) {
 
     drop(lock);
     let numbers = [expect_created(alone.await).seq, expect_created(in_a_batch.await).seq];
-    assert!(matches!(numbers, [2, 3] | [3, 2]), "{numbers:?}");
+    assert_matches!(numbers, [2, 3] | [3, 2]);
 }

@@ -1,5 +1,6 @@
 //! Opening and migrating a database.
 
+use std::assert_matches;
 use std::fs::Permissions;
 use std::os::unix::fs::PermissionsExt as _;
 use std::time::Duration;
@@ -28,7 +29,7 @@ fn open_error(url: &str) -> StoreError {
 fn unknown_scheme_error_names_setting() {
     for url in ["mysql://root@localhost/x", "http://example.com", "deskbell.sqlite", "", "POSTGRES"] {
         let error = open_error(url);
-        assert!(matches!(error, StoreError::UnknownScheme(_)), "{url}: {error}");
+        assert_matches!(error, StoreError::UnknownScheme(_), "{url}: {error}");
         assert!(error.to_string().contains("DATABASE_URL"), "{error}");
         assert!(!error.is_transient());
     }
@@ -90,7 +91,7 @@ fn invalid_path_error_names_setting() {
     let below_a_file = format!("sqlite://{}/file/below/x.sqlite", folder.path().display());
     for url in ["sqlite://", "sqlite:", "sqlite://x?mode=ro", "sqlite:///tmp/a#b", &below_a_file] {
         let error = open_error(url);
-        assert!(matches!(error, StoreError::BadUrl(_)), "{url}: {error}");
+        assert_matches!(error, StoreError::BadUrl(_), "{url}: {error}");
         assert!(error.to_string().contains("DATABASE_URL"), "{error}");
     }
 }
@@ -149,7 +150,7 @@ async fn empty_postgres_database_needs_migration() {
 
 async fn assert_needs_migration(db: &Db) {
     let error = db.store.check_schema().await.unwrap_err();
-    assert!(matches!(error, StoreError::Schema(_)), "{error}");
+    assert_matches!(error, StoreError::Schema(_), "{error}");
     assert!(error.to_string().contains("`deskbell migrate`"), "{error}");
     db.store.migrate().await.unwrap();
     db.store.check_schema().await.unwrap();

@@ -1,5 +1,6 @@
 //! Database outages and recovery under load.
 
+use std::assert_matches;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
@@ -24,7 +25,7 @@ async fn unreachable_database_is_transient_error() {
     let store = Store::open(&StoreOptions::new(url)).unwrap();
     let error = store.ping().await.unwrap_err();
     assert!(error.is_transient(), "{error}");
-    assert!(matches!(store.check_schema().await, Err(StoreError::Unavailable(_))));
+    assert_matches!(store.check_schema().await, Err(StoreError::Unavailable(_)));
 }
 
 /// HTTP workers open connections, and shut down before the background tasks that share them.

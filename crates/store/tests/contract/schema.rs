@@ -150,7 +150,7 @@ fn declared() -> Columns {
         } else if let (Some((column, declared)), Some(table)) = (line.split_once(" -> "), table) {
             let column = sql_name.take().unwrap_or(column);
             let declared = declared.trim_end_matches(',');
-            let nullable = declared.strip_prefix("Nullable<").and_then(|inner| inner.strip_suffix('>'));
+            let nullable = declared.strip_circumfix("Nullable<", '>');
             let declared = nullable.map_or(declared.to_owned(), |inner| format!("nullable {inner}"));
             // Skip `joinable!(messages -> conversations (…))`, which isn't a column.
             if !line.starts_with("diesel::") {

@@ -1,5 +1,7 @@
 //! Staff actions on conversations: replying, claiming, assigning, and closing.
 
+use std::assert_matches;
+
 use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ConversationId, RecipientId, UserId};
@@ -125,7 +127,7 @@ async fn visitors_and_agents_share_one_sequence(db: Db) {
             expect_created(other.append_message(append(&db, &chat, "question")).await);
         } else {
             let replied = db.store.create_reply(&reply(&db, &chat, None, "answer")).await.unwrap();
-            assert!(matches!(replied, ReplyOutcome::Created(_)), "{replied:?}");
+            assert_matches!(replied, ReplyOutcome::Created(_));
         }
     };
     join_all((0..40).map(write)).await;

@@ -1,5 +1,6 @@
 //! Staff SMS replies: each is settled once, and only to a conversation its sender was notified about.
 
+use std::assert_matches;
 use std::time::Duration;
 
 use deskbell_domain::EventId;
@@ -186,7 +187,7 @@ async fn call_is_a_topic_until_two_hours_after_it_ends(db: Db) {
     db.store.end_forwarded_call("CA1", db.now()).await.unwrap();
     db.advance_s(2 * 3_600);
     notify(&db, &person, &chat, NEW_CHAT).await;
-    assert!(matches!(send(&db, &person, "On my way").await, StaffTextOutcome::Sent { .. }));
+    assert_matches!(send(&db, &person, "On my way").await, StaffTextOutcome::Sent { .. });
     assert_eq!(db.store.purge_reply_topics(db.in_s(2 * 86_400)).await.unwrap(), 1);
 }
 
@@ -198,7 +199,7 @@ async fn reply_to_teammates_chat_needs_confirmation(db: Db) {
 
     db.advance_s(60);
     notify(&db, &person, &chat, NEW_CHAT).await;
-    assert!(matches!(send(&db, &person, "On my way").await, StaffTextOutcome::Sent { .. }));
+    assert_matches!(send(&db, &person, "On my way").await, StaffTextOutcome::Sent { .. });
 }
 
 async fn revoking_links_disables_staff_texts(db: Db) {

@@ -1,5 +1,7 @@
 //! Setup, invitations, user changes and authentication.
 
+use std::assert_matches;
+
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::TokenHash;
@@ -134,7 +136,7 @@ async fn disabling_user_unassigns_their_chats(db: Db) {
             .unwrap()
     };
     for chat in [&waiting, &answered, &closed] {
-        assert!(matches!(change(chat, ConversationChange::Claim(ann.id)).await, ChangeOutcome::Done(_)));
+        assert_matches!(change(chat, ConversationChange::Claim(ann.id)).await, ChangeOutcome::Done(_));
     }
     change(&closed, ConversationChange::Close { seen: None, request_rating: true }).await;
     let disable = |user: &mut User| {
@@ -157,8 +159,9 @@ async fn disabling_user_unassigns_their_chats(db: Db) {
 
     expect_created(db.store.append_message(append(&db, &closed, "It leaks again")).await);
     let next = ConversationChange::Claim(UserId::mint(&db.clock));
-    assert!(
-        matches!(change(&closed, next).await, ChangeOutcome::Done(_)),
+    assert_matches!(
+        change(&closed, next).await,
+        ChangeOutcome::Done(_),
         "a reopened chat can be claimed by someone else"
     );
 }

@@ -1,5 +1,6 @@
 //! TLS connections to PostgreSQL.
 
+use std::assert_matches;
 use std::path::Path;
 use std::time::Duration;
 
@@ -37,7 +38,7 @@ async fn tls_verifies_ca_and_hostname() {
 fn missing_ca_file_error_includes_path() {
     let url = "postgres://nobody@localhost/x?sslmode=verify-full&sslrootcert=/nowhere/ca.pem";
     let error = Store::open(&StoreOptions::new(url)).unwrap_err();
-    assert!(matches!(error, StoreError::BadUrl(_)), "{error}");
+    assert_matches!(error, StoreError::BadUrl(_), "{error}");
     assert!(error.to_string().contains("/nowhere/ca.pem"), "{error}");
 }
 

@@ -66,7 +66,7 @@ fn accept(state: &mut State, request: &ApiRequest<'_>) -> Result<PhoneCall, ApiE
 }
 
 pub(super) fn fetch(state: &State, request: &ApiRequest<'_>) -> Option<Value> {
-    let sid = request.resource.strip_prefix("/Calls/")?.strip_suffix(".json")?;
+    let sid = request.resource.strip_circumfix("/Calls/", ".json")?;
     state.calls.iter().rfind(|call| call.sid == sid && call.account_sid == request.account).map(to_json)
 }
 

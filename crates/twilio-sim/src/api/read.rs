@@ -21,7 +21,7 @@ pub(super) fn account(state: &State, request: &ApiRequest<'_>) -> Value {
 }
 
 pub(super) fn message(state: &State, request: &ApiRequest<'_>) -> Option<Value> {
-    let sid = request.resource.strip_prefix("/Messages/")?.strip_suffix(".json")?;
+    let sid = request.resource.strip_circumfix("/Messages/", ".json")?;
     state
         .messages
         .iter()

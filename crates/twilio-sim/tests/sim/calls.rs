@@ -1,5 +1,7 @@
 //! Phone calls, from the request to the last webhook.
 
+use std::assert_matches;
+
 use deskbell_twilio::callback::CallCallback;
 use deskbell_twilio::twiml::{self, Speech};
 use deskbell_twilio::{CallStatus, NewCall, SendError};
@@ -100,7 +102,7 @@ async fn call_is_listed_after_dropped_response() {
     let sim = start().await;
     sim.inject_fault(FaultSpec::new(FaultKind::AcceptThenDrop));
     let client = client(&sim);
-    assert!(matches!(client.create_call(&plain_call()).await, Err(SendError::Ambiguous { .. })));
+    assert_matches!(client.create_call(&plain_call()).await, Err(SendError::Ambiguous { .. }));
     let listed = client.list_calls(FROM, TO).await.unwrap();
     assert_eq!((listed.len(), &listed[0].sid), (1, &sim.calls()[0].sid));
     assert!(listed[0].date_created.is_some());

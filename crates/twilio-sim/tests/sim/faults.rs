@@ -1,5 +1,6 @@
 //! Each fault behaves as documented, and the Twilio client classifies it correctly.
 
+use std::assert_matches;
 use std::io::ErrorKind;
 use std::time::Duration;
 
@@ -37,7 +38,7 @@ async fn unknown_outcomes_are_ambiguous() {
         (plain(FaultKind::ResetBeforeReading), 0, "dropped"),
     ] {
         let (result, count, recorded) = send_with_fault(fault.clone(), Duration::from_millis(400)).await;
-        assert!(matches!(result, Err(SendError::Ambiguous { .. })), "{fault:?}: {result:?}");
+        assert_matches!(result, Err(SendError::Ambiguous { .. }), "{fault:?}: {result:?}");
         assert_eq!((count, &*recorded), (accepted, response_status), "{fault:?}");
     }
 }
@@ -96,7 +97,7 @@ async fn fault_triggers_only_on_matching_requests() {
     assert_eq!(failed, [2, 4]);
 
     let list = async || client(&sim).list_messages(&ListFilter::default(), 1).await;
-    assert!(matches!(list().await, Err(ReadError::Api { status: 500, .. })));
+    assert_matches!(list().await, Err(ReadError::Api { status: 500, .. }));
     sim.clear_faults();
     assert_eq!(list().await.unwrap().len(), 10);
 }

@@ -45,7 +45,7 @@ fn current_chunk_path(files: &WebFiles, path: &str) -> Option<&'static str> {
 
 /// A chunk's name without its hash.
 fn chunk_name(path: &str) -> Option<&str> {
-    let (name, _hash) = path.strip_prefix("/widget/")?.strip_suffix(".js")?.rsplit_once('-')?;
+    let (name, _hash) = path.strip_circumfix("/widget/", ".js")?.rsplit_once('-')?;
     Some(name)
 }
 

@@ -17,7 +17,7 @@ pub(crate) struct VisitorAuth(pub(crate) TokenHash);
 impl VisitorAuth {
     /// Fails with 404 if the token doesn't grant access to this conversation.
     pub(crate) async fn check(self, store: &Store, id: ConversationId) -> Result<(), Problem> {
-        run_query(store.visitor_may_read(id, self.0)).await?.then_some(()).ok_or_else(conversation_not_found)
+        run_query(store.visitor_may_read(id, self.0)).await?.ok_or_else(conversation_not_found)
     }
 }
 

@@ -1,3 +1,5 @@
+use std::assert_matches;
+
 use deskbell_testkit::in_process_service::Database;
 use reqwest::Method;
 
@@ -68,7 +70,7 @@ async fn preflight_lists_allowed_origin_and_headers() {
         ("access-control-request-headers", "authorization,content-type"),
     ];
     let response = app.call(Method::OPTIONS, "/api/v1/conversations", &headers, Vec::new()).await;
-    assert!(matches!(response.status, 200 | 204), "{response:?}");
+    assert_matches!(response.status, 200 | 204, "{response:?}");
     assert_eq!(response.headers["access-control-allow-origin"], SITE);
     assert!(response.headers["access-control-allow-headers"].to_str().unwrap().contains("authorization"));
 }

@@ -1,3 +1,5 @@
+use std::assert_matches;
+
 use deskbell_testkit::in_process_service::Database;
 use serde_json::json;
 
@@ -105,7 +107,7 @@ async fn messages_are_limited_per_visitor() {
     for _ in 0..5 {
         let mut request = message("Let me in");
         request["urgent"] = json!(true);
-        assert!(matches!(app.send(&stranger, &request).await.status, 404 | 429));
+        assert_matches!(app.send(&stranger, &request).await.status, 404 | 429);
     }
     assert_eq!(
         app.send(&other, &message("Hello?")).await.status,

@@ -1,3 +1,5 @@
+use std::assert_matches;
+
 use super::*;
 use crate::business::business_hours::QuietHours;
 use crate::conversations::owner;
@@ -85,18 +87,18 @@ fn recipient_quiet_hours_override_business_quiet_hours() {
         [recipient("+14155552671", RecipientRole::Owner), recipient("+14155552672", RecipientRole::Manager)];
     people[1].quiet_hours = Some(hours("02:00", "08:00"));
     let plans = dispositions(&chat(NoticeType::NewChat), &settings, &people);
-    assert!(matches!(plans[0], Disposition::Send { not_before, .. } if not_before > NOW), "{plans:?}");
+    assert_matches!(plans[0], Disposition::Send { not_before, .. } if not_before > NOW, "{plans:?}");
     assert_eq!(plans[1], send(NoticeType::NewChat));
     let urgent = dispositions(&chat(NoticeType::UrgentChat), &settings, &people);
     assert_eq!(urgent, [send(NoticeType::UrgentChat); 2]);
 
     let lost = Notice { kind: NoticeKind::RecipientUnreachable, ..chat(NoticeType::NewChat) };
     let held = dispositions(&lost, &settings, &people)[0];
-    assert!(matches!(held, Disposition::Send { not_before, .. } if not_before > NOW), "{held:?}");
+    assert_matches!(held, Disposition::Send { not_before, .. } if not_before > NOW);
 
     let reply = chat(NoticeType::CustomerReply);
     let held = dispositions(&reply, &settings, &people)[0];
-    assert!(matches!(held, Disposition::Send { not_before, .. } if not_before > NOW), "{held:?}");
+    assert_matches!(held, Disposition::Send { not_before, .. } if not_before > NOW);
     let partner = Notice { only: Some(people[0].id), ..reply };
     assert_eq!(dispositions(&partner, &settings, &people), [send(NoticeType::CustomerReply)]);
 }

@@ -1,5 +1,7 @@
 //! Inbound customer texts: receipts and blocking.
 
+use std::assert_matches;
+
 use deskbell_store::AppendMessage;
 use deskbell_store::model::conversation::{NewReply, ReplyOutcome};
 
@@ -166,7 +168,7 @@ async fn visitor_cannot_replace_number_that_has_texted(db: Db) {
     let services = Services::new(db).await;
     let id = services.chat_continued_by_text().await.conversation_id;
     assert_eq!(services.set_phone(id, OTHER).await, ContactChangeOutcome::LimitReached);
-    assert!(matches!(services.set_phone(id, "+44 7400 123456").await, ContactChangeOutcome::Done(_)));
+    assert_matches!(services.set_phone(id, "+44 7400 123456").await, ContactChangeOutcome::Done(_));
 }
 
 async fn failed_sms_reply_is_undelivered_even_if_seen_in_widget(db: Db) {

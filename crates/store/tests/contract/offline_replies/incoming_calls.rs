@@ -1,5 +1,7 @@
 //! Calls in the queue of customers' texts, whatever order their webhooks arrive in.
 
+use std::assert_matches;
+
 use deskbell_domain::incoming_calls::{CallState, Voicemail};
 use deskbell_domain::notices::template_facts::Content;
 use deskbell_domain::team::recipient::RecipientRole;
@@ -168,7 +170,7 @@ async fn call_gets_a_receipt_only_with_the_key_and_confirms_nothing(db: Db) {
     services.post_call().await;
     let [receipt] = &services.lease_texts().await[..] else { panic!("one receipt is sent") };
     assert_eq!(receipt.delivery.phone, BORIS);
-    assert!(matches!(receipt.delivery.facts.content, Content::AutomaticText { is_confirmed: false, .. }));
+    assert_matches!(receipt.delivery.facts.content, Content::AutomaticText { is_confirmed: false, .. });
 
     let stopped = "+447400123458";
     services.notifier.apply_sms_keyword(&services.sms(stopped, "STOP"), SmsKeyword::Stop).await.unwrap();

@@ -1,7 +1,6 @@
 //! Reads a submission in any encoding. Files go to disk, and parsing stays off the HTTP workers.
 
 use std::cell::Cell;
-use std::convert::Infallible;
 use std::fmt::Display;
 use std::rc::Rc;
 use std::time::Duration;
@@ -70,7 +69,7 @@ pub(super) async fn read(
         off_worker(memory.bytes(), move || (payload.take_inline_files(), Submission::read(&payload, &key)))
             .await?;
     for file in inline_files {
-        files.receive(&mut stream::iter([Ok::<_, Infallible>(Bytes::from(file))]), None).await;
+        files.receive(&mut stream::iter([Ok::<_, !>(Bytes::from(file))]), None).await;
     }
 
     Ok(submission)

@@ -1,5 +1,7 @@
 //! Reasons for closing a connection: limits, slow readers, invalid frames and shutdown.
 
+use std::assert_matches;
+
 use deskbell_testkit::in_process_service::Database;
 use deskbell_testkit::{ReceivedFrame, WebSocket};
 use serde_json::json;
@@ -40,7 +42,7 @@ async fn flooding_client_is_closed_without_blocking_others() {
     assert_eq!(flood.wait_for_close().await, Some(4429));
     let mut pings = app.connect_widget(&chat, 1).await;
     while pings.ping().await {}
-    assert!(matches!(pings.wait_for_close().await, Some(4429) | None));
+    assert_matches!(pings.wait_for_close().await, Some(4429) | None);
     app.connect_widget(&chat, 0).await.frame_of_type("message").await;
 }
 
