@@ -3,6 +3,7 @@
 use Access::{Admin, AdminSession, Anyone, Link, User, UserSession};
 use actix_web::body::BoxBody;
 use actix_web::dev::{ServiceRequest, ServiceResponse};
+use actix_web::guard::fn_guard;
 use actix_web::http::Method;
 use actix_web::middleware::{Compress, Next, from_fn};
 use actix_web::web::{self, ServiceConfig};
@@ -320,7 +321,9 @@ pub(crate) fn configure(config: &mut ServiceConfig) {
     for (path, routes) in routes_by_path {
         let mut resource = web::resource(path.as_str());
         if path == CATCH_ALL {
-            resource = resource.guard(get_or_head());
+            // With a method guard, the router would answer a POST to any unknown path with 405 instead of 404.
+            let is_read = fn_guard(|request| matches!(request.head().method, Method::GET | Method::HEAD));
+            resource = resource.guard(is_read);
         }
         config.service(routes.into_iter().fold(resource, Resource::route));
     }
