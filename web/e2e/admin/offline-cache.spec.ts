@@ -90,9 +90,7 @@ test("server-only actions are disabled while offline", async ({ page, server, db
   await primeCache(page, server, "Hello?");
   server.crash();
   await page.goto(`${server.url}/inbox/${id}`);
-  const buttons = ["Close", "Claim chat", "Assign…", "Edit customer details"].map((name) =>
-    button(page, name),
-  );
+  const buttons = ["Close", "Claim chat", "Assign…", "Add a number"].map((name) => button(page, name));
   for (const control of buttons) {
     await expect(control).toBeDisabled();
   }

@@ -225,7 +225,7 @@ test("new recipient scrolls into view on mobile", async ({ page, server, db }) =
   await dialog.getByLabel("Mobile number").fill("(415) 555-2671");
   await dialog.getByRole("button", { name: "Add" }).click();
   await expect(dialog).toBeHidden();
-  await expect(rows.last().getByText("TN", { exact: true })).toBeVisible();
+  await expect(rows.last().locator("[data-initials=TN]")).toBeVisible();
   await expect(rows.last()).toBeInViewport({ ratio: 1 });
   await expect(page.getByText("Tom (new) was added").first()).toBeInViewport();
 });

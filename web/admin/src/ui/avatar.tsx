@@ -3,9 +3,11 @@ import styles from "./avatar.module.css";
 
 export function Avatar({ name, small = false }: { name: string; small?: boolean }) {
   return (
-    <span className={`${styles.avatar} ${small ? styles.small : ""}`} aria-hidden="true">
-      {initials(name)}
-    </span>
+    <span
+      className={`${styles.avatar} ${small ? styles.small : ""}`}
+      data-initials={initials(name)}
+      aria-hidden="true"
+    />
   );
 }
 

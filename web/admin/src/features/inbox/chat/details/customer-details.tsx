@@ -55,7 +55,7 @@ export function CustomerDetails(chat: ChatProps) {
         <OnlineOnlyButton
           variant="gray"
           className={styles.first}
-          aria-label="Edit customer details"
+          aria-label={phone ? "Edit customer details" : undefined}
           onClick={() => openDialog("contact")}
         >
           {phone ? "Edit" : "Add a number"}
