@@ -62,7 +62,7 @@ test("each metric links to its chats, and going back keeps the date range", asyn
 
   // Clear the cached lists, so that each filter is requested again.
   await page.reload();
-  await link(": 6 chats, 2 waited over 15 minutes").click();
+  await link(", chats: 6, 2 of which waited over 15 minutes").click();
   await expectFilter(cell);
   await link("Show only waits over").click();
   await expectFilter({ ...cell, slow: "true" });

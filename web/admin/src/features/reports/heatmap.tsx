@@ -1,5 +1,4 @@
 /** Chat counts by day and time, shaded by volume, with a badge for slow chats. */
-import { pluralize } from "../notifications/strings.ts";
 import styles from "./heatmap.module.css";
 import { MetricLink, ReportSection } from "./metric-link.tsx";
 import { heatmapShade } from "./stats.ts";
@@ -53,8 +52,9 @@ export function Heatmap({ cells }: { cells: readonly HeatmapCell[] }) {
 }
 
 function CellLink({ cell: { weekday, hour, chats, slow } }: { cell: HeatmapCell }) {
-  const waits = slow > 0 ? `, ${formatCount(slow)} waited over 15 minutes` : "";
-  const label = `${cellName(weekday, hour)}: ${pluralize(chats, "chat")}${waits}`;
+  const waits = slow > 0 ? `, ${formatCount(slow)} of which waited over 15 minutes` : "";
+  // The numbers are adjacent, as they are on screen, so that voice control can find the link.
+  const label = `${cellName(weekday, hour)}, chats: ${formatCount(chats)}${waits}`;
   return (
     <MetricLink count={chats} filter={{ weekday, hour }} label={label}>
       {formatCount(chats)} {slow > 0 && <span className={styles.slow}>{formatCount(slow)}</span>}
