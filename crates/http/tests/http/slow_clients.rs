@@ -43,7 +43,8 @@ async fn trickle(mut connection: TcpStream, head: &str, chunk: &[u8]) -> String 
 async fn slow_body_closes_connection() {
     let server = TestServer::start_with(
         http_settings(&[
-            ("DESKBELL__HTTP__REQUEST_TIMEOUT_MS", "300"),
+            // actix-web's clock lags by up to 500 ms, so a shorter timeout can expire before the headers arrive.
+            ("DESKBELL__HTTP__REQUEST_TIMEOUT_MS", "1500"),
             ("DESKBELL__HTTP__KEEP_ALIVE_MS", "2000"),
         ]),
         routes,
