@@ -14,8 +14,21 @@ export const network = {
   intercept: null as ((request: Request, response: Response) => Response | Promise<Response>) | null,
 };
 
+const pendingRequests = new Set<Promise<Response>>();
+
+/** A killed app gets no more responses. Otherwise, it would save them to the disk that the next launch uses. */
+export const abandonRequests = () => pendingRequests.clear();
+
 async function appFetch(input: Request | string, init?: RequestInit): Promise<Response> {
-  const request = new node.Request(input, init);
+  const pending = fetchWithFaults(new node.Request(input, init));
+  pendingRequests.add(pending);
+  await Promise.allSettled([pending]);
+
+  const isAbandoned = !pendingRequests.delete(pending);
+  return isAbandoned ? new Promise(() => {}) : pending;
+}
+
+async function fetchWithFaults(request: Request): Promise<Response> {
   if (request.url.startsWith("data:")) {
     return node.fetch(request);
   }
@@ -23,6 +36,8 @@ async function appFetch(input: Request | string, init?: RequestInit): Promise<Re
     throw new TypeError("Network request failed");
   }
   const response = await node.fetch(request);
+  // The request is pending until its body has arrived too.
+  await response.clone().arrayBuffer();
   return network.intercept?.(request, response) ?? response;
 }
 

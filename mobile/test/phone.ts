@@ -6,7 +6,7 @@ import { type Customer, type Deskbell, startDeskbell } from "./deskbell.ts";
 import { disk } from "./fakes/disk.ts";
 import { hardware, PHOTO } from "./fakes/hardware.ts";
 import { notificationCenter } from "./fakes/notifications.ts";
-import { directFetch, network } from "./network.ts";
+import { abandonRequests, directFetch, network } from "./network.ts";
 
 export let deskbell: Deskbell;
 export let email: string;
@@ -25,6 +25,9 @@ beforeAll(async () => {
 afterAll(() => deskbell.stop());
 
 beforeEach(async () => {
+  abandonRequests();
+  email = await deskbell.addAgent("Sam");
+
   Object.assign(disk, { entries: {}, isFull: false });
   Object.assign(network, { isUp: true, intercept: null });
   Object.assign(hardware, { isAllowed: true, photo: PHOTO, played: [], whilePicking: null });
@@ -34,7 +37,6 @@ beforeEach(async () => {
   }
   notificationCenter.willAllow = true;
   openedUrls.length = 0;
-  email = await deskbell.addAgent("Sam");
 });
 
 export const see = (text: string | RegExp) => screen.findByText(text);
@@ -65,6 +67,7 @@ export async function launch(): Promise<void> {
 /** Kills the app and opens it again. Only the disk survives. */
 export async function restart(whileClosed?: () => unknown): Promise<void> {
   await screen.unmount();
+  abandonRequests();
   await whileClosed?.();
   await launch();
 }
