@@ -134,9 +134,11 @@ in_postgres createdb deskbell 2>/dev/null || true
 quietly docker compose stop "${services[@]}" rabbitmq
 sql --dbname=$staging <deploy/postgres/restored.sql
 has_schema=$(sql --command="SELECT to_regclass('silenced') IS NOT NULL")
+carried_over="- There was no database to replace. Make any changes to users, recipients, webhooks, API tokens, blocks, and opt-outs \
+since the backup again."
 if [ "$has_schema" = t ]; then
-  sql --set=restored=$staging <deploy/postgres/carry-over.sql ||
-    fail "Couldn't copy the latest opt-outs. If the current database is beyond repair, delete it with:
+  carried_over=$(sql --set=restored=$staging <deploy/postgres/carry-over.sql) ||
+    fail "Couldn't copy the latest opt-outs and changes of access. If the current database is beyond repair, delete it with:
   docker compose exec postgres dropdb --username=deskbell deskbell"
 fi
 sql --dbname=postgres --single-transaction --file=- >/dev/null <<SQL
@@ -154,11 +156,11 @@ quietly "${start[@]}"
 trap - EXIT
 cat <<TEXT
 Restored ${1/#--downloaded/the downloaded backup}.
-- Opt-outs, blocks, and API token revocations that were recorded on this server still apply.
-- On a new server, blocks, deletions, token revocations, and opt-outs that your team recorded after the backup are lost,
-  so make those changes again. Deskbell reads texted opt-outs from Twilio before it texts any customer.
-- Teammates, recipients, and webhooks are as they were in the backup. Review who has access.
-- Once you've verified the restore, delete the previous data:
+- Everyone has to log in again, and links that were sent to your team have expired.
+- Opt-outs, blocks, and changes of access that were recorded on this server still apply. Deskbell reads texted opt-outs from
+  Twilio before it texts any customer.
+${carried_over:+${carried_over/deskbell admin create/docker compose exec admin-api deskbell admin create}
+}- Once you've verified the restore, delete the previous data:
 TEXT
 sql --command="SELECT '  docker compose exec postgres dropdb --username=deskbell ' || datname FROM pg_database
   WHERE datname LIKE 'deskbell_replaced_%' ORDER BY datname"

@@ -9,3 +9,11 @@ UPDATE settings SET version = version + 1, value = jsonb_build_object(
 
 -- Pending deliveries may have been sent since the backup.
 UPDATE deliveries SET resend = 'possible_duplicate' WHERE state = 'ready' AND resend IS NULL;
+
+-- Any of these may have been ended or used since the backup. Push notifications end with their sessions. Chat links and
+-- invitations expire instead, so that they can be sent again.
+DELETE FROM sessions;
+DELETE FROM opened_chats;
+DELETE FROM password_resets;
+UPDATE links SET expires_at = now() WHERE expires_at > now();
+UPDATE invitations SET expires_at = now() WHERE expires_at > now();

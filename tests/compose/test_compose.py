@@ -198,6 +198,8 @@ class Recovery(unittest.TestCase):
         client, backup, video = Client(), str(self.folder / "monday"), samples.video(1)
         chat = client.start_chat_with_file("Before", "video", video)
         token = client.admin("POST", "tokens", {"name": "Scheduler", "role": "agent", "days": 30})
+        fired = {"email": "fired@example.com", "name": "Fired", "role": "admin", "password": secrets.token_hex(16)}
+        fired_id = client.admin("POST", "users", fired)["id"]
         run("deploy/backup.sh", backup)
         chats = sql("SELECT id FROM conversations")
 
@@ -206,7 +208,9 @@ class Recovery(unittest.TestCase):
         client.admin("DELETE", f"tokens/{token['id']}")
         client.twilio("POST", "inbound", {"from": "+14155550153", "to": BUSINESS, "body": "STOP"})
         client.admin("POST", f"{chat.path}/block", {})
-        run("deploy/restore.sh", backup)
+        client.admin("PATCH", f"users/{fired_id}", {"active": False})
+        self.assertIn("- fired@example.com stays disabled.", run("deploy/restore.sh", backup))
+        self.assertEqual(sql("SELECT user_id FROM sessions"), [])
         self.assertEqual(sql("SELECT name, status FROM conversations WHERE is_blocked"), ["Before|closed"])
         self.assertCountEqual(sql("SELECT id FROM conversations"), chats)
         self.assertEqual(sql("SELECT address FROM silenced"), ["+14155550153"])
@@ -217,8 +221,10 @@ class Recovery(unittest.TestCase):
         self.assert_working(Client())
 
         stack.remove()
-        run("deploy/restore.sh", backup)
+        self.assertIn("no database to replace", run("deploy/restore.sh", backup))
         client = Client()
+        # The script suggests this command if no admin is left.
+        compose("exec", "-T", "admin-api", "deskbell", "admin", "create", "new@example.com")
         self.assertCountEqual(sql("SELECT id FROM conversations"), chats)
         self.assertTrue(client.download_files(chat.path) == [video])
         self.assert_working(client)

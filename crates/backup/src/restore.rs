@@ -6,7 +6,7 @@ use diesel::connection::SimpleConnection as _;
 use jiff::Timestamp;
 
 use crate::attachments::{FileCounts, list_files, sync_files};
-use crate::preserve_on_restore::Migrate;
+use crate::preserve_on_restore::{Migrate, run_steps, tables};
 use crate::snapshot::Snapshot;
 use crate::{Lock, SqliteFile};
 
@@ -16,13 +16,26 @@ const MARK_RESTORED: &str = "\
       version = version + 1 WHERE section = 'epoch'; \
     UPDATE deliveries SET resend = 'possible_duplicate' WHERE state = 'ready' AND resend IS NULL";
 
+/// The rest of that file, as pairs of (table that an older backup may lack, statement).
+const END_ACCESS: [(&str, &str); 6] = [
+    ("push_devices", "DELETE FROM push_devices"),
+    ("sessions", "DELETE FROM sessions"),
+    ("opened_chats", "DELETE FROM opened_chats"),
+    ("password_resets", "DELETE FROM password_resets"),
+    ("links", "UPDATE links SET expires_at = unixepoch() * 1000000 WHERE expires_at > unixepoch() * 1000000"),
+    (
+        "invitations",
+        "UPDATE invitations SET expires_at = unixepoch() * 1000000 WHERE expires_at > unixepoch() * 1000000",
+    ),
+];
+
 #[derive(Debug)]
 pub struct RestoreOutcome {
     /// Where the replaced database and its files are kept.
     pub replaced: Option<PathBuf>,
     pub files: FileCounts,
-    /// Whether later opt-outs and token revocations were preserved.
-    pub carried_over: anyhow::Result<()>,
+    /// The later changes of access that were kept, as sentences, or why later changes may be lost.
+    pub carried_over: anyhow::Result<Vec<String>>,
 }
 
 impl Lock {
@@ -80,9 +93,14 @@ impl Lock {
 
 impl SqliteFile {
     pub(crate) fn mark_as_restored(&self, checkpoint: i32) -> anyhow::Result<()> {
-        let statements =
-            format!("BEGIN IMMEDIATE; {MARK_RESTORED}; PRAGMA user_version = {checkpoint}; COMMIT");
-        Ok(self.connect("mode=rw")?.batch_execute(&statements)?)
+        let mut connection = self.connect("mode=rw")?;
+        let available = tables(&mut connection)?;
+
+        connection.immediate_transaction(|connection| {
+            connection.batch_execute(MARK_RESTORED)?;
+            run_steps(connection, &END_ACCESS, &available)?;
+            Ok(connection.batch_execute(&format!("PRAGMA user_version = {checkpoint}"))?)
+        })
     }
 
     fn archive_path(&self, now: Timestamp) -> Self {

@@ -40,6 +40,7 @@ mod reconciliation;
 mod releases;
 mod remove_message;
 mod reply_side_effects;
+mod restored_access;
 mod round_trips;
 mod routing;
 mod self_check;

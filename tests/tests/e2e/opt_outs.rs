@@ -138,7 +138,7 @@ async fn restore_keeps_later_opt_outs_and_revocations() {
 #[tokio::test(flavor = "multi_thread")]
 async fn opt_out_is_replayed_on_a_blank_server_before_any_text_to_a_customer() {
     let mut deskbell = Deployment::start(Mode::Embedded, Setup::standard()).await;
-    let admin = enable_offline_replies(&deskbell, json!(["text"])).await;
+    enable_offline_replies(&deskbell, json!(["text"])).await;
     deskbell.stop();
     let month_ago = deskbell.database().seconds_ago(30 * 86_400);
     deskbell.database().execute(&format!("UPDATE inbound_sms SET received_at = {month_ago}")).await;
@@ -148,10 +148,11 @@ async fn opt_out_is_replayed_on_a_blank_server_before_any_text_to_a_customer() {
     deskbell.twilio.backdate(std::time::Duration::from_hours(20 * 24));
     deskbell.use_database(&format!("sqlite://{}/blank.sqlite", deskbell.folder().display()));
     let output = deskbell.run(&["restore", "copy.sqlite"]).unwrap();
-    assert!(output.contains("opt-outs that your team recorded are lost"), "{output}");
+    assert!(output.contains("blocks, and opt-outs again"), "{output}");
 
     deskbell.twilio.inject_fault(FaultSpec { on: Operation::List, ..FaultSpec::new(FaultKind::Html502) });
     deskbell.start_all().await;
+    let admin = deskbell.admin().await;
     let mut chats = Vec::new();
     for phone in [BORIS, "+14155550102"] {
         let chat = deskbell.website.start_chat(FirstMessage::new("Hello").with_phone(phone, true)).await;

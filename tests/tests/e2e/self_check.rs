@@ -214,7 +214,7 @@ async fn lost_twilio_settings_are_an_outage_unless_texts_are_off(deskbell: &mut 
 #[tokio::test(flavor = "multi_thread")]
 async fn texts_wait_until_a_restored_server_has_its_twilio_settings() {
     let deskbell = &mut Deployment::start(Mode::Embedded, Setup::standard()).await;
-    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    enable_offline_replies(deskbell, json!(["text"])).await;
     wait_for_marker(deskbell, "twilio_in_use").await;
     deskbell.stop();
     deskbell.run(&["backup", "copy.sqlite"]).unwrap();
@@ -222,6 +222,7 @@ async fn texts_wait_until_a_restored_server_has_its_twilio_settings() {
     deskbell.set_env("TWILIO_ACCOUNT_SID", "");
     deskbell.set_env("TWILIO_AUTH_TOKEN", "");
     deskbell.start_all().await;
+    let admin = deskbell.admin().await;
     let answered = deskbell.website.start_chat(FirstMessage::new("Hello").with_phone(BORIS, true)).await;
     admin.reply_now(answered.id, "We can come at ten").await;
     deskbell.website.start_chat(FirstMessage::new("Water everywhere").urgent()).await;

@@ -76,21 +76,19 @@ fn replace_database(settings: &Settings, lock: &Lock, from: &Path, name: &str) -
     let _may_not_exist = std::fs::remove_dir_all(from_bucket::download_folder(&file));
 
     print_line(format_args!("Restored {} from {name}. You can start Deskbell now.", file.path().display()))?;
+    print_line("Everyone has to log in again, and links that were sent to your team have expired.")?;
     match carried_over {
-        Ok(()) => {
-            print_line("Opt-outs, blocked numbers, and API token revocations since the backup still apply.")?;
+        Ok(access_changes) => {
+            print_line("Opt-outs, blocked numbers, and changes of access since the backup still apply.")?;
+            access_changes.iter().try_for_each(|change| print_line(format_args!("- {change}")))?;
         }
         Err(error) => print_line(format_args!(
-            "Warning: couldn't carry over changes made since the backup ({error:#}). Newer blocked numbers, \
-             deleted customers, revoked API tokens, and opt-outs that your team recorded are lost, so make those \
-             changes again. Deskbell will read texted opt-outs from Twilio before it texts any customer."
+            "Warning: couldn't carry over changes made since the backup ({error:#}). Make any changes to users, \
+             recipients, webhooks, API tokens, blocks, and opt-outs again. Deskbell will read texted opt-outs from \
+             Twilio before it texts any customer."
         ))?,
     }
 
-    print_line(
-        "Teammates, recipients, and webhooks are as they were in the backup. Remove any that should no \
-         longer have access.",
-    )?;
     if deskbell_doctor::Doctor::new(settings).is_dry_run() {
         print_line(
             "Backups don't include your Twilio and email accounts. Connect them in Settings > Twilio and email.",
