@@ -57,7 +57,7 @@ class Configuration(StackTest):
         self.assertEqual(self.replicas(), [2, 1, 3])
 
     def test_env_overrides_only_the_settings_that_it_names(self) -> None:
-        self.assertEqual(self.retention_days(), 365)
+        self.assertEqual(self.retention_days(), 0)
         self.apply(DESKBELL__RETENTION__CONVERSATIONS_DAYS="30", DESKBELL__BACKUP__STORE="none")
         self.assertEqual(self.retention_days(), 30)
         self.assertIn("off-site backups are turned off", str(Client().admin("GET", "health")).lower())

@@ -15,7 +15,7 @@ use crate::stack::{Deployment, Installation, Stack};
 use crate::staff_client::StaffClient;
 
 const READS: usize = 7;
-/// Just under a year, so retention deletes nothing during the run.
+/// Just under a year, so the year's report covers every chat.
 const SPAN_SECONDS: u64 = 363 * 86_400;
 /// The first self-check runs after a minute, and reads the whole SQLite file. After that, it does so once a day.
 const FIRST_SELF_CHECK: Duration = Duration::from_mins(1);

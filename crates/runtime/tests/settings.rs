@@ -403,6 +403,12 @@ fn call_number_falls_back_to_e164_sender() {
 }
 
 #[test]
+fn chats_and_the_delivery_log_are_kept_unless_a_period_is_set() {
+    let retention = load(&[]).unwrap().retention;
+    assert_eq!((retention.conversations_days, retention.deliveries_days), (0, 0));
+}
+
+#[test]
 fn country_defaults_to_owner_phone_country() {
     let country =
         |variables: &[(&str, &str)]| load(variables).unwrap().notifications.default_country().to_string();

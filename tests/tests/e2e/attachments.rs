@@ -88,7 +88,9 @@ async fn sms_is_sent_before_files_upload(deskbell: &mut Deployment) {
 /// Not in `e2e_tests!`, because the checker would report the deleted chats as lost.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn files_are_deleted_with_erased_or_expired_chat() {
-    let setup = Setup::standard().with("DESKBELL__RETENTION__SWEEP_INTERVAL_MS", "200");
+    let setup = Setup::standard()
+        .with("DESKBELL__RETENTION__CONVERSATIONS_DAYS", "365")
+        .with("DESKBELL__RETENTION__SWEEP_INTERVAL_MS", "200");
     let mut deskbell = Deployment::start(Mode::Services, setup).await;
     let erased = start_chat_with_photo(&deskbell).await;
     let _old = start_chat_with_photo(&deskbell).await;

@@ -7,7 +7,7 @@ export function Retention({ days }: { days: number }) {
       <p>
         {describeRetention(days)} Your server administrator can{" "}
         <a href="/manual/installation.html#data-retention" target="_blank" rel="noreferrer">
-          change this period
+          {days === 0 ? "set a retention period" : "change this period"}
         </a>
         .
       </p>
