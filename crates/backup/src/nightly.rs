@@ -6,7 +6,7 @@ use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use anyhow::Context as _;
+use anyhow::{Context as _, bail};
 use deskbell_runtime::disk_space::DiskSpace;
 use jiff::civil::Date;
 use jiff::{SignedDuration, ZonedDateTime};
@@ -15,7 +15,6 @@ use crate::{FileCounts, SqliteFile};
 
 /// How long after midnight the day's backup is due.
 const DUE_AFTER: SignedDuration = SignedDuration::from_hours(3);
-const ARCHIVE_FOLDER: &str = "earlier";
 const BEFORE_UPGRADE: &str = "before-upgrade-";
 
 #[derive(Clone, Debug)]
@@ -43,9 +42,13 @@ impl Backup {
 impl NightlyBackups {
     /// `None` if `days` is 0. The folder defaults to `backups`, next to the database.
     pub fn new(database: &SqliteFile, folder: Option<&Path>, days: usize) -> Option<Self> {
+        (days > 0).then(|| Self::in_folder(database, folder, days))
+    }
+
+    fn in_folder(database: &SqliteFile, folder: Option<&Path>, days: usize) -> Self {
         let folder =
             folder.map_or_else(|| database.folder().join("backups"), |folder| SqliteFile::new(folder).path);
-        (days > 0).then(|| Self { database: database.clone(), folder, days })
+        Self { database: database.clone(), folder, days }
     }
 
     /// The date of the latest backup that's due at this time.
@@ -163,29 +166,6 @@ impl NightlyBackups {
         Ok(())
     }
 
-    /// Moves a previous database's backups out of the rotation. Call when the database is new.
-    pub fn archive_existing(&self) -> anyhow::Result<()> {
-        let archive_folder = self.folder.join(ARCHIVE_FOLDER);
-        for backup in self.list() {
-            fs::create_dir_all(&archive_folder)?;
-            let name = backup.path.file_name().unwrap_or_default();
-            // On a name conflict, keep the archived backup: it's older, so more likely to have the lost data.
-            if !archive_folder.join(name).exists() {
-                let files = SqliteFile::new(&backup.path).files_dir();
-                if files.exists() {
-                    fs::rename(files, SqliteFile::new(&archive_folder.join(name)).files_dir())?;
-                }
-                fs::rename(&backup.path, archive_folder.join(name))?;
-            }
-        }
-        Ok(())
-    }
-
-    /// The folder holding a previous database's backups, if it exists.
-    pub fn archive_folder(&self) -> Option<PathBuf> {
-        Some(self.folder.join(ARCHIVE_FOLDER)).filter(|folder| folder.exists())
-    }
-
     fn list(&self) -> Vec<Backup> {
         let backup = |entry: fs::DirEntry| {
             let day = self.parse_day(entry.file_name().to_str()?)?;
@@ -206,6 +186,26 @@ impl NightlyBackups {
 
     fn prefix(&self) -> String {
         format!("{}-", self.database.path.file_stem().unwrap_or_default().display())
+    }
+}
+
+impl SqliteFile {
+    /// Fails if the file is missing but has nightly backups, even if they've since been turned off. An empty database in
+    /// its place would accept chats with no one to text, and its backups would replace the real ones.
+    pub fn check_not_lost(&self, backup_folder: Option<&Path>) -> anyhow::Result<()> {
+        if self.exists() {
+            return Ok(());
+        }
+
+        let backups = NightlyBackups::in_folder(self, backup_folder, 0);
+        let Some(newest) = backups.newest() else { return Ok(()) };
+        bail!(
+            "the database {} is missing or empty, but it has backups. To restore the newest, run `deskbell restore \"{}\"`. To \
+             start with an empty database instead, move the backups out of {}",
+            self.path.display(),
+            newest.path.display(),
+            backups.folder.display()
+        )
     }
 }
 

@@ -30,21 +30,7 @@ pub(crate) fn check(database: &SqliteFile, settings: &BackupSettings, now: Times
         let created_at = backup.created_at.duration_since(UNIX_EPOCH).unwrap_or_default();
         now.since(Timestamp::from_micros(0).plus(created_at))
     });
-    let check = check_age(age, &nightly.folder().display().to_string());
-
-    match check_archived_backups(&nightly) {
-        Some(archived) if check.status == Status::Ok => archived,
-        _ => check,
-    }
-}
-
-/// Backups of a previous database suggest that it was lost.
-pub fn check_archived_backups(nightly: &NightlyBackups) -> Option<Check> {
-    let title = format!("found backups of a previous database in {}", nightly.archive_folder()?.display());
-    Some(Check::warning(Subject::Backup, title).with_remedy(
-        "If chats are missing, stop Deskbell and run `deskbell restore FILE` with one of these backups. \
-         Then delete the folder.",
-    ))
+    check_age(age, &nightly.folder().display().to_string())
 }
 
 pub(crate) fn describe_age(age: Duration) -> String {

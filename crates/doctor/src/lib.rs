@@ -22,7 +22,6 @@ mod sms_provider;
 mod twilio;
 mod upload_limit;
 
-pub use backups::check_archived_backups;
 pub use check::{Check, Status, Subject};
 pub use conditions::servers::{
     database_damaged, database_pending, database_unreachable, not_running, unusable_database,

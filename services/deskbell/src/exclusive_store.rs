@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::AtomicI64;
 
-use anyhow::{Context as _, anyhow};
+use anyhow::anyhow;
 use deskbell_backup::{InUseError, Lock, NightlyBackups, SqliteFile};
 use deskbell_domain::Clock;
 use deskbell_relay::{open_store, open_store_unchecked};
@@ -36,7 +36,7 @@ impl Deref for ExclusiveStore {
 /// Opens the store. A SQLite database is locked and migrated, and the previous process's unfinished work is
 /// reclaimed. PostgreSQL is shared, so its migrations are left to `deskbell migrate`.
 ///
-/// Fails if the database is unavailable, its schema is incompatible, or another process holds the lock.
+/// Fails if the database is unavailable or lost, its schema is incompatible, or another process holds the lock.
 pub async fn open_exclusive_store(
     settings: &Settings,
     clock: &dyn Clock,
@@ -56,6 +56,7 @@ pub async fn open_exclusive_store(
         Ok(in_use) => anyhow!("{in_use}, or use a different DATABASE_URL"),
         Err(other) => other.context("DATABASE_URL"),
     })?;
+    file.check_not_lost(settings.backup.folder.as_deref())?;
     file.check_before_opening()?;
     let backups = NightlyBackups::new(&file, settings.backup.folder.as_deref(), settings.backup.days.into());
 
@@ -67,17 +68,6 @@ pub async fn open_exclusive_store(
         tracing::info!("created a new, empty database");
     } else if migrations > 0 {
         tracing::info!(migrations, "applied database migrations; the previous release is still compatible");
-    }
-
-    if let Some(backups) = &backups {
-        if was_empty {
-            backups
-                .archive_existing()
-                .with_context(|| format!("couldn't write to {}", backups.folder().display()))?;
-        }
-        if let Some(earlier) = deskbell_doctor::check_archived_backups(backups) {
-            tracing::warn!("{}. {}", earlier.title, earlier.remedy.unwrap_or_default());
-        }
     }
 
     if settings.bus.is_memory() {

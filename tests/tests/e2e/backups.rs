@@ -164,16 +164,40 @@ async fn backups_run_automatically_and_stale_copies_are_detected() {
         let error = deskbell.run(&[command]).unwrap_err();
         assert!(error.contains("is an older copy"), "{command}: {error}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn missing_database_is_not_replaced_while_its_backups_exist() {
+    let mut deskbell = Deployment::start(Mode::Embedded, Setup::standard()).await;
+    let backups = deskbell.folder().canonicalize().unwrap().join("backups");
+    let nightly = eventually("the first backup is made", SOON, async || {
+        let mut files = fs::read_dir(&backups).ok()?.flatten().map(|file| file.path());
+        files.find(|file| file.extension().is_some_and(|extension| extension == "sqlite"))
+    })
+    .await;
+    deskbell.stop();
+    let file = deskbell.folder().join("deskbell.sqlite");
+    fs::remove_file(&file).unwrap();
+
+    // Turning backups off doesn't make the old ones any less of a clue.
+    for (command, days) in [("migrate", "7"), ("migrate", "0"), ("run", "7")] {
+        deskbell.set_env("DESKBELL__BACKUP__DAYS", days);
+        let error = deskbell.run(&[command]).unwrap_err();
+        assert!(error.contains(&format!("deskbell restore \"{}\"", nightly.display())), "{command}: {error}");
+        assert!(error.contains(&format!("move the backups out of {}", backups.display())), "{error}");
+        assert!(!file.exists());
+    }
+
+    let report = deskbell.run(&["doctor"]).unwrap_err();
+    assert!(report.contains("deskbell restore"), "{report}");
+
+    deskbell.run(&["restore", nightly.to_str().unwrap()]).unwrap();
+    deskbell.start_all().await;
+    deskbell.stop();
 
     fs::remove_file(&file).unwrap();
+    fs::rename(&backups, deskbell.folder().join("old-backups")).unwrap();
     deskbell.start_all().await;
-    let earlier = deskbell.folder().join("backups/earlier");
-    assert!(
-        earlier.join(nightly.file_name().unwrap()).exists(),
-        "old backup should be kept out of the new rotation"
-    );
-    let log = deskbell.process(Service::ChatApi).log();
-    assert!(log.contains(&format!("backups of a previous database in {}", earlier.display())), "{log}");
     deskbell.stop();
 }
 

@@ -108,6 +108,7 @@ async fn fix_webhooks(doctor: &Doctor) -> anyhow::Result<usize> {
 async fn open_database(settings: &Settings, shutdown: &CancellationToken) -> Result<Store, Check> {
     let file = settings.database.file().map(SqliteFile::new);
     if let Some(file) = &file {
+        file.check_not_lost(settings.backup.folder.as_deref()).map_err(unusable_database)?;
         if !file.exists() {
             return Err(database_pending(format!("no database at {} yet", file.path().display())));
         }

@@ -6,8 +6,9 @@ use tokio_util::sync::CancellationToken;
 use super::print_line;
 
 pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -> anyhow::Result<()> {
-    if let Some(file) = settings.database.file() {
-        SqliteFile::new(file).check_before_opening()?;
+    if let Some(file) = settings.database.file().map(SqliteFile::new) {
+        file.check_not_lost(settings.backup.folder.as_deref())?;
+        file.check_before_opening()?;
     }
     let store = open_store_unchecked(settings, shutdown).await?;
     let applied = deskbell::back_up_and_migrate(settings, &store).await?;

@@ -15,6 +15,7 @@ pub(super) async fn open(settings: &Settings, shutdown: &CancellationToken) -> a
 /// database.
 pub(super) fn existing_file(settings: &Settings) -> anyhow::Result<Option<SqliteFile>> {
     let Some(file) = settings.database.file().map(SqliteFile::new) else { return Ok(None) };
+    file.check_not_lost(settings.backup.folder.as_deref())?;
     ensure!(
         file.exists(),
         "no database found at {}. Run this command from the Deskbell folder with the same settings, or \
