@@ -36,11 +36,13 @@ async fn password_reset_revokes_a_lost_phones_links(deskbell: &mut Deployment) {
 
     let output = deskbell.run(&["admin", "reset", ADMIN_EMAIL]).expect("the user exists");
     let reset = output.split_whitespace().find(|word| word.contains("/invite#")).expect("a link is printed");
-    assert!(phone.read().await.text.contains("under the mat"), "nothing changes until the link is used");
-    Admin::accept_invitation(reset, "four words in a row").await.assert_success();
-
     assert!(!phone.read().await.text.contains("under the mat"));
     assert!(ChatLink::open(&unopened).await.is_err());
+
+    deskbell.website.start_chat(FirstMessage::new("The alarm code is 9020")).await;
+    let sent_since = ChatLink::find(&deskbell.wait_for_texts(OWNER, 3).await[2].body);
+    Admin::accept_invitation(reset, "four words in a row").await.assert_success();
+    assert!(ChatLink::open(&sent_since).await.is_err());
 }
 
 async fn link_token_is_not_stored(deskbell: &mut Deployment) {

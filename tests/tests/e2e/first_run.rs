@@ -63,10 +63,10 @@ async fn admin_reset_prints_single_use_link(deskbell: &mut Deployment) {
 
     let output = deskbell.run(&["admin", "reset", &ADMIN_EMAIL.to_uppercase()]).expect("user exists");
     let link = output.lines().next().expect("the link comes first");
+    assert_eq!(before.send(Method::GET, "/api/v1/me", None).await.status, 401);
     let password = "a password that is remembered";
     Admin::accept_invitation(link, password).await.assert_success();
     assert_eq!(Admin::accept_invitation(link, password).await.json()["code"], "invitation_used");
-    assert_eq!(before.send(Method::GET, "/api/v1/me", None).await.status, 401);
     let after = Admin::log_in(
         deskbell.url(Service::AdminApi),
         &json!({ "email": ADMIN_EMAIL, "password": password }),

@@ -1,13 +1,14 @@
 //! Changes to settings and people that also affect chats, links, or rotations.
 
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 
 use crate::backend::{Store, methods};
 use crate::error::{StoreResult, retry_deadlocks};
 use crate::model::account::{EditUser, UserEditOutcome};
-use crate::model::invitation::{AcceptInvitation, AcceptInvitationOutcome, DescribeAccepted};
+use crate::model::invitation::{AcceptInvitation, AcceptInvitationOutcome, DescribeAccepted, Invitation};
 use crate::model::recipient::{EditRecipient, RecipientEditOutcome};
 use crate::model::settings_and_audit::{AuditEntry, SettingsChange};
 
@@ -26,6 +27,7 @@ methods! {
     /// Also revokes their links. Returns false if there is no such recipient.
     pub change remove_recipient(id: RecipientId, entry: &AuditEntry) -> bool => recipient_changes;
     change edit_team_member(id: UserId, user: &EditUser<'_>, recipient: Option<&EditRecipient<'_>>) -> UserEditOutcome => user_changes;
+    pub change begin_password_reset(id: UserId, reset: &Invitation, token: TokenHash, entry: &AuditEntry) -> () => password_reset;
     pub change accept_invitation(accept: &AcceptInvitation<'_>, describe: &DescribeAccepted<'_>) -> AcceptInvitationOutcome => accept_invitation;
 }
 

@@ -221,7 +221,12 @@ async fn new_invitation_replaces_older_ones(db: Db) {
     assert_eq!(again, InviteOutcome::EmailTaken);
     let reset = random_hash();
     store
-        .add_invitation(&invitation(&db, &ann.email, Some(&ann)), reset, &db.audit_entry("reset"))
+        .begin_password_reset(
+            ann.id,
+            &invitation(&db, &ann.email, Some(&ann)),
+            reset,
+            &db.audit_entry("reset"),
+        )
         .await
         .unwrap();
     db.advance_s(3_600);

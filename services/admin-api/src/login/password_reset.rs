@@ -1,5 +1,5 @@
-//! Reset links from an admin or the command line. Nothing changes until one is used; then the user's other credentials
-//! are removed too. The emailed links in `endpoints/password_resets` change only the password.
+//! Reset links from an admin or the command line. Creating one logs the user out, and using it also removes their other
+//! credentials. The emailed links in `endpoints/password_resets` change only the password.
 
 use std::time::Duration;
 
@@ -45,7 +45,7 @@ pub(crate) async fn begin(
 
     let token = InvitationToken::generate(&mut rand::rng());
     let entry = audit::entry(clock, by, "user.reset", audit::user_target(user.id), json!({}));
-    store.add_invitation(&reset, token.hash(), &entry).await?;
+    store.begin_password_reset(user.id, &reset, token.hash(), &entry).await?;
     Ok((token, reset.expires_at))
 }
 

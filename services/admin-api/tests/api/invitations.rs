@@ -150,14 +150,13 @@ async fn reset_sets_password_and_clears_sessions_and_second_factors(app: TestApp
         json!([]),
         "resets are not listed as invitations"
     );
-    agent.get("/api/v1/me").await.ok(200);
+    agent.get("/api/v1/me").await.assert_problem(401, "unauthorized");
 
     let mut renewed = app.anonymous();
     let body = json!({ "token": second, "name": "Eve", "password": "a long password" });
     let accepted = renewed.post(ACCEPT, body).await;
     accepted.ok(204);
     renewed.store_cookies(&accepted);
-    agent.get("/api/v1/me").await.assert_problem(401, "unauthorized");
     let me = renewed.get("/api/v1/me").await.ok(200);
     assert_eq!((&me["name"], &me["totp"], &me["passkeys"]), (&json!("Ada"), &json!(false), &json!(0)));
     assert_eq!(login_status(&app, "ada@example.com", "a long password").await, 204);
@@ -189,7 +188,14 @@ async fn password_change_invalidates_reset(app: TestApp) {
         let id = client.get("/api/v1/me").await.ok(200)["id"].as_str().unwrap().to_owned();
         admin.post(&format!("/api/v1/users/{id}/reset"), json!({})).await
     };
+    let log_in_again = async |email: &str| {
+        let mut client = app.anonymous();
+        let credentials = json!({ "email": email, "password": ADMIN_PASSWORD });
+        client.store_cookies(&client.post("/api/v1/session", credentials).await);
+        client
+    };
     let token = token_from_link(&reset(&agent).await.ok(200));
+    let agent = log_in_again("ada@example.com").await;
     let body = json!({ "current": ADMIN_PASSWORD, "new": "another password" });
     agent.put("/api/v1/me/password", body).await.ok(204);
     app.anonymous().post(ACCEPT, accept_body(&token)).await.assert_problem(404, "invitation_not_found");
@@ -197,7 +203,7 @@ async fn password_change_invalidates_reset(app: TestApp) {
     // Logging out everywhere also invalidates it.
     let bob = app.agent("Bob").await;
     let token = token_from_link(&reset(&bob).await.ok(200));
-    bob.delete("/api/v1/me/sessions").await.ok(204);
+    log_in_again("bob@example.com").await.delete("/api/v1/me/sessions").await.ok(204);
     app.anonymous().post(ACCEPT, accept_body(&token)).await.assert_problem(404, "invitation_not_found");
 
     reset(&admin).await.assert_problem(409, "own_account");

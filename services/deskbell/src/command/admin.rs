@@ -34,9 +34,9 @@ pub(super) async fn execute(
         AdminCommand::Reset { email } => {
             let link = reset_link(settings, &store, &SystemClock, &email).await?;
             print_line(format_args!(
-                "{link}\n\nUsing this link sets a new password for {email} and logs them out everywhere. It also turns off \
-                 two-factor authentication, removes their passkeys and API tokens, and revokes the chat links \
-                 that were sent to them. It works once and expires in 24 hours."
+                "{link}\n\n{email} is now logged out everywhere, and the chat links that were sent to them are \
+                 revoked. Using this link sets a new password, turns off two-factor authentication, and removes \
+                 their passkeys and API tokens. It works once and expires in 24 hours."
             ))
         }
     }

@@ -1,12 +1,12 @@
 //! Creates the invited user, or carries out an admin's password reset.
 
-use deskbell_domain::UserId;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel::result::Error;
 
-use super::team::{api_tokens, credentials, invitations, recipients, users};
-use super::{Conn, audit, links};
+use super::password_reset::reset_credentials;
+use super::team::users;
+use super::{Conn, audit};
 use crate::model::invitation::{AcceptInvitation, AcceptInvitationOutcome, DescribeAccepted, Invitation};
 use crate::model::user::User;
 use crate::run_query::RunQueryDsl;
@@ -74,28 +74,4 @@ async fn create_user(
     } else {
         AcceptInvitationOutcome::EmailTaken
     })
-}
-
-/// Sets the password, and removes every other way in that a lost phone could have: sessions, TOTP, recovery codes,
-/// passkeys, API tokens, and texted links.
-async fn reset_credentials(
-    conn: &mut Conn,
-    id: UserId,
-    accept: &AcceptInvitation<'_>,
-) -> QueryResult<AcceptInvitationOutcome> {
-    let user = users::lock_user(conn, id).await?.filter(|user| user.disabled_at.is_none());
-    let Some(user) = user else { return Ok(AcceptInvitationOutcome::Gone) };
-
-    users::set_password(conn, id, accept.password_hash).await?;
-    invitations::delete_resets(conn, id).await?;
-    credentials::delete_all(conn, id).await?;
-    api_tokens::delete_created_by(conn, id).await?;
-    if let Some(recipient) = recipients::id_by_user(conn, id).await? {
-        // Opening a link takes the same lock, so none can be opened in between.
-        recipients::lock(conn, recipient).await?;
-        links::revoke_for_recipient(conn, recipient, accept.now).await?;
-    }
-
-    let password_hash = accept.password_hash.to_owned();
-    Ok(AcceptInvitationOutcome::Done(Box::new(User { password_hash, ..user })))
 }

@@ -6,8 +6,8 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::chat_actions::staff_changes;
-use super::team::users::{lock_admins, lock_user};
-use super::team::{api_tokens, invitations, recipients, sessions};
+use super::team::users::{end_sessions, lock_admins, lock_user};
+use super::team::{api_tokens, invitations, recipients};
 use super::{Conn, audit, recipient_changes};
 use crate::model::account::{EditUser, UserEditOutcome};
 use crate::model::conversation::Assignee;
@@ -51,7 +51,7 @@ pub(crate) async fn edit_team_member(
             api_tokens::delete_created_by(conn, id).await?;
         }
         if user.disabled_at.is_some() {
-            sessions::end_sessions(conn, id).await?;
+            end_sessions(conn, id).await?;
             invitations::delete_resets(conn, id).await?;
             staff_changes::release_all(conn, Assignee::User(id), entry.at).await?;
         }

@@ -13,7 +13,7 @@ use crate::schema::invitations as table;
 use crate::schema::invitations::dsl;
 use crate::schema::password_resets;
 
-/// Adds an invitation or a reset, replacing older ones for the same person.
+/// Replaces older invitations for the same email address.
 pub(crate) async fn add_invitation(
     conn: &mut Conn,
     invitation: &Invitation,
@@ -21,24 +21,14 @@ pub(crate) async fn add_invitation(
     entry: &AuditEntry,
 ) -> QueryResult<InviteOutcome> {
     in_transaction!(conn, async |conn| {
-        match invitation.user_id {
-            Some(user) => drop(delete_resets(conn, user).await?),
-            None => {
-                if users::user_by_email(conn, &invitation.email).await?.is_some() {
-                    return Ok(InviteOutcome::EmailTaken);
-                }
+        if users::user_by_email(conn, &invitation.email).await?.is_some() {
+            return Ok(InviteOutcome::EmailTaken);
+        }
 
-                let older = table::table
-                    .filter(dsl::email.eq(&invitation.email))
-                    .filter(dsl::user_id.is_null())
-                    .filter(dsl::used_at.is_null());
-                diesel::delete(older).execute(conn).await?;
-
-                let open = table::table.filter(dsl::user_id.is_null()).filter(dsl::used_at.is_null());
-                if open.count().get_result::<i64>(conn).await? >= INVITATIONS_MAX {
-                    return Ok(InviteOutcome::TooMany);
-                }
-            }
+        let open = table::table.filter(dsl::user_id.is_null()).filter(dsl::used_at.is_null());
+        diesel::delete(open.filter(dsl::email.eq(&invitation.email))).execute(conn).await?;
+        if open.count().get_result::<i64>(conn).await? >= INVITATIONS_MAX {
+            return Ok(InviteOutcome::TooMany);
         }
 
         insert(conn, invitation, token).await?;
@@ -48,7 +38,7 @@ pub(crate) async fn add_invitation(
     .await
 }
 
-async fn insert(conn: &mut Conn, invitation: &Invitation, token: TokenHash) -> QueryResult<usize> {
+pub(crate) async fn insert(conn: &mut Conn, invitation: &Invitation, token: TokenHash) -> QueryResult<usize> {
     diesel::insert_into(table::table)
         .values((
             dsl::id.eq(invitation.id),

@@ -4,16 +4,13 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel::result::Error;
 
+use super::users::end_sessions;
 use super::{Conn, audit, invitations};
 use crate::model::account::OpenSession;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::model::user::{Session, User};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{sessions, users};
-
-pub(crate) async fn end_sessions(conn: &mut Conn, id: UserId) -> QueryResult<usize> {
-    diesel::delete(sessions::table.filter(sessions::user_id.eq(id))).execute(conn).await
-}
 
 pub(crate) async fn revoke_all_sessions(
     conn: &mut Conn,

@@ -81,8 +81,11 @@ pub(crate) async fn set_password(conn: &mut Conn, id: UserId, hash: &str) -> Que
         .set((users::browser_key.eq(browser_key), users::password_hash.eq(hash)))
         .execute(conn)
         .await?;
-    diesel::delete(sessions::table.filter(sessions::user_id.eq(id))).execute(conn).await?;
-    Ok(())
+    end_sessions(conn, id).await.map(drop)
+}
+
+pub(crate) async fn end_sessions(conn: &mut Conn, id: UserId) -> QueryResult<usize> {
+    diesel::delete(sessions::table.filter(sessions::user_id.eq(id))).execute(conn).await
 }
 
 pub(crate) async fn add_user(conn: &mut Conn, user: &User, entry: &AuditEntry) -> QueryResult<bool> {

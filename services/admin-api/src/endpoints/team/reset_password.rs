@@ -1,6 +1,7 @@
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::UserId;
 use deskbell_http::Problem;
+use deskbell_live::hint;
 
 use crate::login::password_reset;
 use crate::principal::AdminUser;
@@ -9,6 +10,8 @@ use crate::state::AppState;
 use crate::view::invitation::ResetLink;
 
 /// Create a password reset link
+///
+/// Logs the user out everywhere, stops their push notifications, and revokes the chat links that were sent to them.
 #[utoipa::path(post, path = "/api/v1/users/{id}/reset", operation_id = "create_password_reset_link",
     params(("id" = Uuid, Path)),
     responses((status = 200, description = "The reset link. Returned only once.", body = ResetLink))
@@ -34,5 +37,6 @@ pub(crate) async fn handle(
 
     let (token, expires_at) =
         password_reset::begin(&state.store, &*state.clock, user, &admin.actor()).await?;
+    hint::publish_team_changed(&state.bus);
     Ok(Json(ResetLink::new(&state.site, &token, expires_at)))
 }

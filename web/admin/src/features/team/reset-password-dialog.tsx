@@ -40,10 +40,9 @@ export function ResetPasswordDialog({ member: { id, name }, open, onClose }: Pro
       ) : (
         <>
           <p>
-            Create a reset link to send to {name}. Using it logs them out everywhere, turns off two-factor
-            authentication, removes their passkeys and API tokens, and revokes the chat links that were sent
-            to them. They'll need the admin panel to reply to those chats. Nothing changes until the link is
-            used.
+            Creating a reset link logs {name} out everywhere, stops their push notifications, and revokes the
+            chat links that were sent to them. Using it sets a new password, turns off two-factor
+            authentication, and removes their passkeys and API tokens.
           </p>
           {createLink.error && <Notice kind="bad">{createLink.error.message}</Notice>}
           <DialogActions>
