@@ -16,6 +16,7 @@ use deskbell_domain::notices::call_limits::CallCapability;
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
 use deskbell_runtime::Settings;
+use deskbell_runtime::settings::Reachability;
 use deskbell_runtime::settings::sms_provider::{DryRunReason, SmsProviderSettings};
 use deskbell_store::Store;
 use deskbell_store::model::inbound_sms::SmsKeyword;
@@ -216,13 +217,14 @@ pub async fn open(
             } else {
                 tracing::warn!(
                     reason = %reason,
-                    "no SMS will be sent; texts are only logged here and in the delivery log"
+                    "no SMS will be sent; texts only appear in the delivery log"
                 );
             }
 
             // With a shared broker, another notifier may have the account that this one lacks.
             let defers_to = is_account_lost || (has_no_account && !settings.bus.is_memory());
-            Ok((Arc::new(DryRun { defers_to: defers_to.then_some(TWILIO) }), Vec::new()))
+            let logs_text = Reachability::from_url(&settings.public.admin_url) == Reachability::Loopback;
+            Ok((Arc::new(DryRun { defers_to: defers_to.then_some(TWILIO), logs_text }), Vec::new()))
         }
     }
 }

@@ -9,6 +9,7 @@ e2e_tests! {
     test_notification_reports_progress_until_delivered,
     daily_cap_is_enforced_with_urgent_reserve,
     sms_is_logged_without_twilio_account with without_twilio(),
+    public_server_logs_no_words_or_links with without_twilio().with("PUBLIC_ADMIN_URL", "https://desk.example"),
 }
 
 async fn disabled_type_is_suppressed_with_reason(deskbell: &mut Deployment) {
@@ -128,4 +129,13 @@ async fn sms_is_logged_without_twilio_account(deskbell: &mut Deployment) {
     let (prefix, _) = text.split_once('…').expect("delivery log redacts the link");
     assert!(log.contains(prefix), "the log shows the text:\n{log}");
     assert!(!log.contains(OWNER), "log masks the phone number");
+}
+
+async fn public_server_logs_no_words_or_links(deskbell: &mut Deployment) {
+    deskbell.website.start_chat(FirstMessage::new("My sink is leaking").with_name("Maria")).await;
+    deskbell.wait_until_settled().await;
+
+    let log = deskbell.process(Service::SmsNotifier).log();
+    assert!(log.contains("dry run, not sent"), "{log}");
+    assert!(!["Maria", "leaking", "/r/"].iter().any(|private| log.contains(private)), "{log}");
 }

@@ -11,6 +11,8 @@ use super::{Provider, SendRequest, SendResult, SmsProvider};
 #[derive(Clone, Copy, Debug)]
 pub struct DryRun {
     pub defers_to: Option<&'static str>,
+    /// Texts hold customers' words and working links, so they're logged only on a local trial.
+    pub logs_text: bool,
 }
 
 #[async_trait]
@@ -20,8 +22,7 @@ impl Provider for DryRun {
     }
 
     async fn send(&self, text: &SendRequest<'_>) -> SendResult {
-        // The only place that logs chat text; that is this provider's purpose.
-        let body = text.body;
+        let body = if self.logs_text { text.body } else { "see Mobile Notifications > Log" };
         let masked = PhoneNumber::from_e164_stored(text.to).map_or_default(|number| number.masked());
         tracing::info!(attempt.id = %text.attempt_id, to = %masked, "SMS (dry run, not sent): {body}");
         SendResult { outcome: SendOutcome::Simulated, status: None, code: None }
