@@ -38,10 +38,10 @@ async fn token_is_audited_by_name_and_expires(app: TestApp) {
 }
 
 async fn only_an_automatic_tokens_reply_leaves_the_customer_waiting(app: TestApp) {
-    let new = json!({ "name": "CRM", "role": "agent", "days": 30, "automatic_replies": true });
+    let new = json!({ "name": "Help desk", "role": "agent", "days": 30, "automatic_replies": false });
     let token = app.admin().await.post(TOKENS, new).await.ok(201)["token"].take();
-    let script = app.anonymous().with_header("authorization", &format!("Bearer {}", token.as_str().unwrap()));
-    for (client, is_automatic) in [(script, true), (token_client(&app, "agent").await, false)] {
+    let person = app.anonymous().with_header("authorization", &format!("Bearer {}", token.as_str().unwrap()));
+    for (client, is_automatic) in [(token_client(&app, "agent").await, true), (person, false)] {
         let chat = app.urgent_chat("I smell gas").await;
         let reply = json!({ "client_message_id": uuid::Uuid::new_v4(), "body": "Created ticket 4412", "claim": true });
         client.post(&chat.path("/messages"), reply).await.ok(201);

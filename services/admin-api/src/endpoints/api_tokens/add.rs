@@ -32,9 +32,15 @@ pub(crate) struct NewApiToken {
     #[serde(default)]
     read_only: bool,
     /// Whether the token's replies are automatic. They're delivered, but don't end the customer's wait or mark
-    /// the chat as read.
-    #[serde(default)]
+    /// the chat as read. Set it to `false` only if people write the replies.
+    #[serde(default = "are_replies_automatic_by_default")]
+    #[schema(default = true)]
     automatic_replies: bool,
+}
+
+/// Otherwise, a bot's "We got your message" would end an emergency's alerts.
+const fn are_replies_automatic_by_default() -> bool {
+    true
 }
 
 /// The new API token.
