@@ -231,14 +231,16 @@ impl Chat {
         TestResponse::fetch(self.website.http.put(url).bearer_auth(&self.token).body(bytes.to_vec())).await
     }
 
-    /// The author and body of each message.
+    /// The author and body of each message. Reports the replies as seen.
     pub async fn read(&self) -> Vec<(String, String)> {
+        let messages = self.messages().await;
+        if let Some(reply) = messages.iter().rfind(|message| message["author"] == "agent") {
+            let query = format!("/messages?limit=1&seen_seq={}", parse_seq(reply));
+            self.call(Method::GET, &query, &Value::Null).await.assert_success();
+        }
+
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-        self.messages()
-            .await
-            .iter()
-            .map(|message| (text(&message["author"]), text(&message["body"])))
-            .collect()
+        messages.iter().map(|message| (text(&message["author"]), text(&message["body"]))).collect()
     }
 
     pub async fn messages(&self) -> Vec<Value> {

@@ -34,8 +34,8 @@ pub(crate) struct ListMessagesQuery {
     #[validate(range(min = 1, max = PAGE_MAX))]
     #[param(minimum = 1, maximum = 200, default = 50)]
     limit: u16,
-    /// The `seq` of the last message the customer has seen. If omitted, all returned replies are marked as
-    /// seen. Unseen replies can be sent to the customer by text or email.
+    /// The `seq` of the last message the customer has seen. If omitted, nothing is marked as seen. Unseen
+    /// replies can be sent to the customer by text or email.
     #[validate(range(min = 0))]
     #[param(minimum = 0, nullable = false)]
     seen_seq: Option<i64>,
@@ -108,10 +108,8 @@ pub(crate) async fn handle(
     let mut page = run_query(state.store.messages(id, query.after_seq, query.limit)).await?;
     page.messages.iter_mut().for_each(|message| message.reveal(view.proven_after));
 
-    let last_reply = page.messages.iter().rfind(|message| message.author == Author::Agent);
-    let seen_seq = query.seen_seq.or(last_reply.map(|reply| reply.seq));
     // Ignore errors so that listing still works when the database rejects writes.
-    if let Some(seq) = seen_seq
+    if let Some(seq) = query.seen_seq
         && seq > 0
         && let Ok(Some(seq)) = run_query(state.store.mark_seen_by_visitor(id, seq, view.proven_after)).await
     {

@@ -25,6 +25,19 @@ async fn messages_are_paginated_in_order(app: TestApp) {
     assert_eq!(page("?after_seq=9223372036854775807").await, (String::new(), false));
 }
 
+async fn reply_is_seen_only_when_the_client_says_so(app: TestApp) {
+    let chat = app.start_chat(&message("Hello")).await;
+    app.reply(&chat, "On our way").await;
+    let seen_after = async |query: &str| {
+        assert_eq!(app.list(&chat, query).await.status, 200);
+        app.store.conversation(chat.id.parse().unwrap()).await.unwrap().unwrap().seen_by_visitor
+    };
+
+    assert_eq!(seen_after("").await, 0);
+    assert_eq!(seen_after("?after_seq=2").await, 0);
+    assert_eq!(seen_after("?seen_seq=2").await, 2);
+}
+
 async fn only_visitor_messages_include_client_id(app: TestApp) {
     let first = message("Hello");
     let chat = app.start_chat(&first).await;
@@ -104,6 +117,7 @@ async fn malformed_id_returns_404(app: TestApp) {
 
 on_each_database!(
     messages_are_paginated_in_order,
+    reply_is_seen_only_when_the_client_says_so,
     only_visitor_messages_include_client_id,
     invalid_queries_are_rejected,
     conversation_requires_its_own_token,

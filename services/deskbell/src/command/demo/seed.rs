@@ -139,8 +139,11 @@ async fn reply(
     if conversation["status"] == "waiting" && conversation["assignee"].is_null() {
         client.admin_request(speaker, Method::POST, &format!("{path}/claim"), Some(json!({}))).await?;
     }
-    client.admin_request(speaker, Method::POST, &format!("{path}/messages"), Some(message(text))).await?;
-    client.chat_get(&chat.visitor_token, &format!("{path}/messages")).await?;
+    let messages = format!("{path}/messages");
+    let sent = client.admin_request(speaker, Method::POST, &messages, Some(message(text))).await?;
+
+    // The customer reads the reply on the website, so it isn't texted to them.
+    client.chat_get(&chat.visitor_token, &format!("{messages}?seen_seq={}", sent["seq"])).await?;
     Ok(())
 }
 
