@@ -225,3 +225,23 @@ test("saving the contact form on the link page keeps consent, but only for that 
   await clickButton(page, "Save");
   await expect(page.getByRole("form", { name: "(415) 555-2600" }), "texts are offered again").toBeVisible();
 });
+
+test("page whose link has expired says so, keeps unsent words, and shows the phone number", async ({
+  page,
+  server,
+  visitor,
+}) => {
+  server.chat.info.emergency_phone = { text: "(415) 555-0100", uri: "tel:+14155550100" };
+  await page.goto(createChatLink(server));
+  await clickButton(page, "Open chat");
+  await expect(page.getByText(MESSAGES[1])).toBeVisible();
+  await visitor.composer.fill("Is it still under warranty?");
+
+  server.chat.closeSockets(4401);
+
+  await expect(page.getByText("This link has expired or was revoked.")).toBeVisible();
+  await expect(page.getByText(MESSAGES[1])).toBeHidden();
+  await expect(page.locator("#body")).toHaveValue("Is it still under warranty?");
+  await expect(page.getByRole("link")).toHaveAttribute("href", "tel:+14155550100");
+  await expectAccessible(page);
+});

@@ -67,11 +67,11 @@ methods! {
     /// The addresses that are opted out or blocked, each with the reason.
     pub read is_suppressed(address: &str, chat: Option<ConversationId>) -> bool => suppressions;
     /// Maps a key obtained from a link to the chat's original token, which the ingest writer requires.
-    pub read original_token_for(id: ConversationId, key: TokenHash) -> Option<TokenHash> => customer_links;
+    pub read original_token_for(id: ConversationId, key: TokenHash, now: Timestamp) -> Option<TokenHash> => customer_links;
 
     /// The caller must check that the chat belongs to the customer.
     pub change update_contact_as_visitor(id: ConversationId, contact: &ContactChange, author: ContactAuthor) -> ContactChangeOutcome => contacts;
     /// `None` if there is no such chat.
     pub change update_contact_as_staff(id: ConversationId, contact: &ContactChange, entry: &AuditEntry) -> Option<Conversation> => contacts;
-    pub read visitor_may_read(id: ConversationId, token: TokenHash) -> bool => customer_links;
+    pub read visitor_may_read(id: ConversationId, token: TokenHash, now: Timestamp) -> bool => customer_links;
 }

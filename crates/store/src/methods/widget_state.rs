@@ -12,7 +12,7 @@ methods! {
     in widget_state:
 
     /// `None` unless the token grants access to the conversation.
-    pub read live_view(id: ConversationId, token: TokenHash) -> Option<LiveView>;
+    pub read live_view(id: ConversationId, token: TokenHash, now: Timestamp) -> Option<LiveView>;
     /// Newest first.
     pub read first_replies(since: Timestamp, limit: u16) -> Vec<FirstReply>;
     /// Epoch of the sequence numbers. A different one means that a backup was restored.

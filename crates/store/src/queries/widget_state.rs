@@ -90,6 +90,7 @@ pub(crate) async fn live_view(
     conn: &mut Conn,
     id: ConversationId,
     token: TokenHash,
+    now: Timestamp,
 ) -> QueryResult<Option<LiveView>> {
     let found: Option<(Vec<u8>, Row)> = conversations::table
         .left_join(chat_handling::table.on(chat_handling::conversation_id.eq(conversations::id)))
@@ -107,7 +108,7 @@ pub(crate) async fn live_view(
     let proven_after =
         if is_original_token { None } else { reply_visibility::verified_after(conn, id, token).await? };
 
-    let has_access = is_original_token || customer_links::grants_access(conn, id, token).await?;
+    let has_access = is_original_token || customer_links::grants_access(conn, id, token, now).await?;
     if !has_access {
         return Ok(None);
     }

@@ -145,10 +145,10 @@ async fn wrong_token_cannot_read_or_write(db: Db) {
     assert_eq!(db.store.append_message(unknown_chat).await, Err(IngestError::NotFound));
     assert_eq!(db.count("messages").await, 2);
 
-    assert!(db.store.visitor_may_read(chat.conversation_id, chat.token_hash).await.unwrap());
-    assert!(!db.store.visitor_may_read(chat.conversation_id, other.token_hash).await.unwrap());
+    assert!(db.store.visitor_may_read(chat.conversation_id, chat.token_hash, db.now()).await.unwrap());
+    assert!(!db.store.visitor_may_read(chat.conversation_id, other.token_hash, db.now()).await.unwrap());
     let unknown = ConversationId::mint(&db.clock);
-    assert!(!db.store.visitor_may_read(unknown, chat.token_hash).await.unwrap());
+    assert!(!db.store.visitor_may_read(unknown, chat.token_hash, db.now()).await.unwrap());
 }
 
 async fn urgent_event_fires_at_most_every_30_minutes(db: Db) {

@@ -366,9 +366,9 @@ async fn customer_link_works_until_reported_as_wrong_number(db: Db) {
     );
     assert_eq!(services.chat.open_customer_link(link, key, now).await.unwrap().unwrap().id, id);
     for (chat, token, opens) in [(id, key, true), (id, link, false), (another, key, false)] {
-        assert_eq!(services.chat.visitor_may_read(chat, token).await.unwrap(), opens);
-        assert_eq!(services.chat.live_view(chat, token).await.unwrap().is_some(), opens);
-        assert_eq!(services.chat.original_token_for(chat, token).await.unwrap().is_some(), opens);
+        assert_eq!(services.chat.visitor_may_read(chat, token, now).await.unwrap(), opens);
+        assert_eq!(services.chat.live_view(chat, token, now).await.unwrap().is_some(), opens);
+        assert_eq!(services.chat.original_token_for(chat, token, now).await.unwrap().is_some(), opens);
     }
 
     services.chat.mark_seen(id, Author::Visitor, 2).await.unwrap();
@@ -376,7 +376,7 @@ async fn customer_link_works_until_reported_as_wrong_number(db: Db) {
         services.chat.decline_customer_link(link, OptOutReason::WrongNumber, now).await.unwrap(),
         Some(id)
     );
-    assert!(!services.chat.visitor_may_read(id, key).await.unwrap());
+    assert!(!services.chat.visitor_may_read(id, key, now).await.unwrap());
     assert_eq!(services.chat.open_customer_link(link, key, now).await.unwrap(), None);
     assert_eq!(services.undelivered_reason(id).await, Some(DeliveryReason::WrongNumber));
     assert_eq!(services.lease_texts().await, [], "texts about the other chat stop too");

@@ -51,7 +51,7 @@ async fn live_view_reflects_conversation_state(db: Db) {
         is_opened_by_link: false,
         proven_after: None,
     };
-    assert_eq!(db.store.live_view(id, chat.token_hash).await.unwrap(), Some(expected.clone()));
+    assert_eq!(db.store.live_view(id, chat.token_hash, db.now()).await.unwrap(), Some(expected.clone()));
 
     let agent = user(&db, "ann@example.com");
     assert!(db.store.add_user(&agent, &db.audit_entry("user.add")).await.unwrap());
@@ -67,7 +67,7 @@ async fn live_view_reflects_conversation_state(db: Db) {
         is_claimed: true,
         ..expected
     };
-    assert_eq!(db.store.live_view(id, chat.token_hash).await.unwrap(), Some(expected));
+    assert_eq!(db.store.live_view(id, chat.token_hash, db.now()).await.unwrap(), Some(expected));
 }
 
 async fn live_view_requires_matching_token(db: Db) {
@@ -75,10 +75,10 @@ async fn live_view_requires_matching_token(db: Db) {
     let other = create_chat(&db, "Hello").await;
     let id = chat.conversation_id;
     for hash in [other.token_hash, random_hash()] {
-        assert_eq!(db.store.live_view(id, hash).await.unwrap(), None);
+        assert_eq!(db.store.live_view(id, hash, db.now()).await.unwrap(), None);
     }
     let unknown_id = ConversationId::mint(&db.clock);
-    assert_eq!(db.store.live_view(unknown_id, chat.token_hash).await.unwrap(), None);
+    assert_eq!(db.store.live_view(unknown_id, chat.token_hash, db.now()).await.unwrap(), None);
 }
 
 async fn live_views_handles_large_batches(db: Db) {
@@ -110,7 +110,7 @@ async fn seen_seq_is_monotonic_and_bounded(db: Db) {
     ] {
         assert_eq!(db.store.mark_seen(id, by, seq).await.unwrap(), changes, "{by} {seq}");
     }
-    let view = db.store.live_view(id, chat.token_hash).await.unwrap().unwrap();
+    let view = db.store.live_view(id, chat.token_hash, db.now()).await.unwrap().unwrap();
     assert_eq!((view.seen_by_visitor, view.seen_by_agent), (2, 1));
     assert!(!db.store.mark_seen(ConversationId::mint(&db.clock), Author::Agent, 1).await.unwrap());
 }
@@ -126,7 +126,8 @@ async fn live_view_names_a_teammate_whose_phone_is_linked(db: Db) {
         let by_text = NewReply { recipient_id: Some(phone.id), ..reply(&db, &chat, None, "At ten") };
         db.store.create_reply(&by_text).await.unwrap();
 
-        let view = db.store.live_view(chat.conversation_id, chat.token_hash).await.unwrap().unwrap();
+        let view =
+            db.store.live_view(chat.conversation_id, chat.token_hash, db.now()).await.unwrap().unwrap();
         assert_eq!(view.agent, expected);
     }
 }
@@ -145,7 +146,8 @@ async fn live_view_names_the_replier_until_the_chat_changes_hands(db: Db) {
         let change = ConversationChange::Assign(Assignee::User(to.id));
         db.store.change_conversation(id, change, &db.audit_entry("conversation")).await.unwrap();
     };
-    let name = async || db.store.live_view(id, chat.token_hash).await.unwrap().unwrap().agent.unwrap();
+    let name =
+        async || db.store.live_view(id, chat.token_hash, db.now()).await.unwrap().unwrap().agent.unwrap();
 
     assign(&tina).await;
     db.store
@@ -162,7 +164,7 @@ async fn reply_marks_earlier_messages_seen(db: Db) {
     let chat = create_chat(&db, "One").await;
     expect_created(db.store.append_message(append(&db, &chat, "Two")).await);
     db.store.create_reply(&reply(&db, &chat, None, "Three")).await.unwrap();
-    let view = db.store.live_view(chat.conversation_id, chat.token_hash).await.unwrap().unwrap();
+    let view = db.store.live_view(chat.conversation_id, chat.token_hash, db.now()).await.unwrap().unwrap();
     assert_eq!((view.seen_by_visitor, view.seen_by_agent), (0, 3));
 }
 

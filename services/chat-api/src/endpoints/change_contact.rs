@@ -66,7 +66,7 @@ pub(crate) async fn handle(
     JsonBody(mut body): JsonBody<EditContact>,
 ) -> Result<Json<Contact>, Problem> {
     state.limits.count_message(client.network(), visitor.0)?;
-    visitor.check(&state.store, *id).await?;
+    visitor.check(&state, *id).await?;
 
     let is_phone_typed = body.phone.is_some();
     let has_details =

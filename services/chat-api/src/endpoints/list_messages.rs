@@ -102,7 +102,9 @@ pub(crate) async fn handle(
 ) -> Result<Json<MessagePage>, Problem> {
     state.limits.count_read(client.network())?;
     let id = conversation_id.into_inner();
-    let view = run_query(state.store.live_view(id, visitor.0)).await?.ok_or_else(conversation_not_found)?;
+    let view = run_query(state.store.live_view(id, visitor.0, state.clock.now()))
+        .await?
+        .ok_or_else(conversation_not_found)?;
     state.record_visit(id);
 
     let mut page = run_query(state.store.messages(id, query.after_seq, query.limit)).await?;

@@ -51,7 +51,7 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<RatingRequest>,
 ) -> Result<Json<PostChatOptions>, Problem> {
     state.limits.count_message(client.network(), visitor.0)?;
-    visitor.check(&state.store, *id).await?;
+    visitor.check(&state, *id).await?;
 
     let comment = body.words.as_deref().and_then(rating::sanitize_comment);
     let outcome =

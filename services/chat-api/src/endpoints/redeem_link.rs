@@ -16,8 +16,8 @@ use crate::state::AppState;
 #[derive(Serialize, ToSchema)]
 pub(crate) struct LinkOpened {
     conversation_id: ConversationId,
-    /// A new token with the same access as the chat's original token. Only the 20 most recent tokens issued
-    /// through a chat's links are valid.
+    /// A new token with the same access as the chat's original token. It expires with the chat's last link to
+    /// the same number or email address. Only the 20 most recent tokens issued through a chat's links are valid.
     visitor_token: String,
     /// The language the chat started in, as a BCP 47 tag.
     #[schema(required = true)]

@@ -49,7 +49,7 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<TranscriptRequest>,
 ) -> Result<HttpResponse, Problem> {
     state.limits.count_message(client.network(), visitor.0)?;
-    visitor.check(&state.store, *id).await?;
+    visitor.check(&state, *id).await?;
 
     let address = normalize_email(&body.address).ok_or_else(|| {
         Problem::invalid_field("/address", "must be an email address, such as maria@example.com")

@@ -128,7 +128,7 @@ pub(crate) async fn handle(
     id: Path<ConversationId>,
 ) -> Result<Json<Contact>, Problem> {
     state.limits.count_read(client.network())?;
-    visitor.check(&state.store, *id).await?;
+    visitor.check(&state, *id).await?;
     let chat = run_query(state.store.conversation(*id)).await?.ok_or_else(conversation_not_found)?;
     Ok(Json(Contact::load(chat, &state).await?))
 }

@@ -74,6 +74,6 @@ pub(crate) async fn handle(
     id: Path<ConversationId>,
 ) -> Result<Json<PostChatOptions>, Problem> {
     state.limits.count_read(client.network())?;
-    visitor.check(&state.store, *id).await?;
+    visitor.check(&state, *id).await?;
     PostChatOptions::load(&state, *id).await.map(Json)
 }

@@ -52,7 +52,7 @@ pub(crate) async fn handle(
     }
 
     state.limits.count_read(network)?;
-    visitor.check(&state.store, chat).await?;
+    visitor.check(&state, chat).await?;
 
     let has_reply =
         run_query(state.store.conversation(chat)).await?.is_some_and(|chat| chat.first_reply_at.is_some());

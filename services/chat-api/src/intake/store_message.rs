@@ -206,7 +206,10 @@ async fn correction(state: &AppState, message: &IncomingMessage) -> Result<Optio
 async fn write(state: &AppState, command: AppendMessage) -> Result<IngestedMessage, IngestError> {
     match state.ingest.append(command.clone()).await {
         Err(IngestError::NotFound) => {
-            let first = state.store.original_token_for(command.conversation_id, command.token_hash).await?;
+            let first = state
+                .store
+                .original_token_for(command.conversation_id, command.token_hash, command.now)
+                .await?;
             state
                 .ingest
                 .append(AppendMessage { token_hash: first.ok_or(IngestError::NotFound)?, ..command })

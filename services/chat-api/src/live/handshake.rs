@@ -69,8 +69,9 @@ pub(super) async fn perform_handshake(
     // Subscribe before reading, so anything committed after the read reaches the mailbox.
     let subscription =
         context.state.live.rooms.subscribe(context.conversation_id, connection.guard().mailbox());
-    let view = match run_query(context.state.store.live_view(context.conversation_id, hello.token_hash)).await
-    {
+    let view =
+        context.state.store.live_view(context.conversation_id, hello.token_hash, context.state.clock.now());
+    let view = match run_query(view).await {
         Ok(Some(view)) => view,
         Ok(None) => return Err((connection, Disconnect::Close(CloseCode::UNAUTHORIZED))),
         Err(problem) => {

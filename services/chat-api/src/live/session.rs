@@ -88,15 +88,14 @@ impl Session {
         self.context.state.record_visit(self.context.conversation_id);
     }
 
-    /// Rechecks link tokens: a link sent to a mistyped number is revoked when the number is corrected.
+    /// Rechecks link tokens, which expire with their links, and are revoked when a mistyped number is corrected.
     async fn check_token(&mut self) -> Result<(), Disconnect> {
         if !self.is_revocable {
             return Ok(());
         }
 
-        match run_query(self.context.state.store.live_view(self.context.conversation_id, self.token_hash))
-            .await
-        {
+        let SessionContext { state, conversation_id, .. } = &self.context;
+        match run_query(state.store.live_view(*conversation_id, self.token_hash, state.clock.now())).await {
             Ok(Some(view)) => {
                 self.cursor.proven_after = view.proven_after;
                 Ok(())

@@ -6,9 +6,9 @@ use actix_web::{FromRequest, HttpRequest};
 use deskbell_domain::ConversationId;
 use deskbell_domain::team::bearer_token::{TokenHash, VisitorToken};
 use deskbell_http::Problem;
-use deskbell_store::Store;
 
 use crate::problems::{conversation_not_found, run_query};
+use crate::state::AppState;
 
 /// The hash of a well-formed bearer token, not yet checked against any conversation.
 #[derive(Debug, Clone, Copy)]
@@ -16,8 +16,10 @@ pub(crate) struct VisitorAuth(pub(crate) TokenHash);
 
 impl VisitorAuth {
     /// Fails with 404 if the token doesn't grant access to this conversation.
-    pub(crate) async fn check(self, store: &Store, id: ConversationId) -> Result<(), Problem> {
-        run_query(store.visitor_may_read(id, self.0)).await?.ok_or_else(conversation_not_found)
+    pub(crate) async fn check(self, state: &AppState, id: ConversationId) -> Result<(), Problem> {
+        run_query(state.store.visitor_may_read(id, self.0, state.clock.now()))
+            .await?
+            .ok_or_else(conversation_not_found)
     }
 }
 

@@ -229,7 +229,11 @@ export function start(launcher: Launcher): ChatWidget {
       : { state, draft, typed, files };
     render(
       open ? (
-        <App {...{ ...visible, options, strings, sound, takesFocus, act, postChat }} key={appKey} />
+        <App
+          {...{ ...visible, options, strings, sound, takesFocus, act, postChat }}
+          isFromLink={!!launcher.key}
+          key={appKey}
+        />
       ) : null,
       mount,
     );

@@ -9,7 +9,7 @@ import { UrgentOffer } from "./urgent-offer.tsx";
 import { getConnectionError, urgentStatus, type ViewProps } from "./view-props.ts";
 
 export function StatusNotices(view: ViewProps & { hasForm?: boolean }) {
-  const { state, options, strings, hasForm } = view;
+  const { state, options, strings, isFromLink, hasForm } = view;
   const { info, presence, gone, timeline, identity } = state;
   const connectionError = getConnectionError(state);
   const alerted = presence?.alerted;
@@ -33,10 +33,16 @@ export function StatusNotices(view: ViewProps & { hasForm?: boolean }) {
     last.body.includes(info?.emergency_phone?.text ?? "");
   // In an emergency, the form is the one next step. Only news interrupts it, such as a claim.
   const isRedundant = repeatsAutoReply || (isUrgent && hasForm);
+  const showsPhoneBelow = hasNotice || connectionError;
 
   return (
     <div ref={announceInitialContent} class="notices" role="status">
-      {gone && <p class="notice">{strings.gone}</p>}
+      {gone && (
+        <p class="notice">
+          {isFromLink ? strings.linkGone : strings.gone}{" "}
+          {!showsPhoneBelow && <EmergencyLink {...{ info, strings }} />}
+        </p>
+      )}
       {!connectionError && presence?.closed && <p class="notice">{strings.ended}</p>}
       {!connectionError && !isRedundant && hasNotice && (
         <p class={isAway ? "notice alert" : "notice"}>

@@ -16,6 +16,8 @@ export interface ViewProps {
   sound: boolean;
   /** False when the widget reopened automatically after navigation. */
   takesFocus: boolean;
+  /** Whether the customer got here by a link that we texted or emailed. */
+  isFromLink: boolean;
   act: Actions;
   /** Unset while the previous visitor's chat is hidden. */
   files?: FilesLoader;

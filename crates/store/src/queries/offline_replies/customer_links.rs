@@ -1,4 +1,5 @@
-//! Links in customer texts and emails, and the browser keys they're exchanged for.
+//! Links in customer texts and emails, and the browser keys they're exchanged for. A key lasts as long as its chat has an
+//! unexpired link to the address that the key came from.
 
 use deskbell_domain::delivery::{Delivery, NewAttempt};
 use deskbell_domain::team::bearer_token::TokenHash;
@@ -50,17 +51,52 @@ pub(crate) async fn last_sent_to(conn: &mut Conn, id: ConversationId) -> QueryRe
     links.order(keys::link_expires_at.desc()).select(keys::phone).first(conn).await.optional()
 }
 
-pub(crate) async fn grants_access(conn: &mut Conn, id: ConversationId, key: TokenHash) -> QueryResult<bool> {
-    let key = keys::table.find(key.as_bytes().to_vec()).filter(keys::link_expires_at.is_null());
-    diesel::select(diesel::dsl::exists(key.filter(keys::conversation_id.eq(id)))).get_result(conn).await
+pub(crate) async fn grants_access(
+    conn: &mut Conn,
+    id: ConversationId,
+    key: TokenHash,
+    now: Timestamp,
+) -> QueryResult<bool> {
+    let Some(address) = address_of_key(conn, id, key).await? else { return Ok(false) };
+    Ok(linked_addresses(conn, id, now).await?.contains(&address))
+}
+
+/// Call before sending the chat a new link, which would otherwise let those pages back in.
+pub(super) async fn delete_expired_keys(
+    conn: &mut Conn,
+    id: ConversationId,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let linked = linked_addresses(conn, id, now).await?;
+    let expired = keys::table
+        .filter(keys::conversation_id.eq(id).and(keys::link_expires_at.is_null()))
+        .filter(keys::phone.ne_all(linked));
+    diesel::delete(expired).execute(conn).await.map(drop)
+}
+
+async fn address_of_key(conn: &mut Conn, id: ConversationId, key: TokenHash) -> QueryResult<Option<String>> {
+    keys::table
+        .find(key.as_bytes().to_vec())
+        .filter(keys::conversation_id.eq(id).and(keys::link_expires_at.is_null()))
+        .select(keys::phone)
+        .first(conn)
+        .await
+        .optional()
+}
+
+/// The numbers and email addresses that have an unexpired link to the chat.
+async fn linked_addresses(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<Vec<String>> {
+    let links = keys::table.filter(keys::conversation_id.eq(id).and(keys::link_expires_at.gt(now)));
+    links.select(keys::phone).distinct().load(conn).await
 }
 
 pub(crate) async fn original_token_for(
     conn: &mut Conn,
     id: ConversationId,
     key: TokenHash,
+    now: Timestamp,
 ) -> QueryResult<Option<TokenHash>> {
-    if grants_access(conn, id, key).await? { conversation::token_hash(conn, id).await } else { Ok(None) }
+    if grants_access(conn, id, key, now).await? { conversation::token_hash(conn, id).await } else { Ok(None) }
 }
 
 /// Locks the chat of an unexpired link whose number or address the chat still has, and returns that address.
@@ -105,7 +141,8 @@ pub(crate) async fn open_customer_link(
     .await
 }
 
-/// Deletes a chat's links and keys, except `kept_key` and those issued to `kept_address`.
+/// Deletes a chat's links and keys, except `kept_key` and those issued to `kept_address`. The links that `kept_key`
+/// depends on stay too, but they can't be opened while the chat lacks their address.
 pub(crate) async fn revoke(
     conn: &mut Conn,
     id: ConversationId,
@@ -116,8 +153,12 @@ pub(crate) async fn revoke(
         .filter(keys::conversation_id.eq(id))
         .filter(keys::phone.ne(kept_address.unwrap_or_default()))
         .into_boxed();
-    if let Some(kept_key) = kept_key {
-        revoked = revoked.filter(keys::token_hash.ne(kept_key.as_bytes().to_vec()));
+    if let Some(kept_key) = kept_key
+        && let Some(address) = address_of_key(conn, id, kept_key).await?
+    {
+        revoked = revoked
+            .filter(keys::token_hash.ne(kept_key.as_bytes().to_vec()))
+            .filter(keys::link_expires_at.is_null().or(keys::phone.ne(address)));
     }
     revoked.execute(conn).await.map(drop)
 }
@@ -126,7 +167,8 @@ pub(crate) async fn visitor_may_read(
     conn: &mut Conn,
     id: ConversationId,
     token: TokenHash,
+    now: Timestamp,
 ) -> QueryResult<bool> {
     let is_first = conversation::token_hash(conn, id).await?.is_some_and(|first| first.matches(&token));
-    Ok(is_first || grants_access(conn, id, token).await?)
+    Ok(is_first || grants_access(conn, id, token, now).await?)
 }

@@ -14,7 +14,7 @@ use diesel::prelude::*;
 
 use super::notices::budgets;
 use super::notices::enqueue::{insert_deliveries, planning_context};
-use super::{Conn, reply_visibility, send_checks, suppressions};
+use super::{Conn, customer_links, reply_visibility, send_checks, suppressions};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::{
@@ -163,6 +163,8 @@ pub(crate) async fn enqueue_delivery(
         }
         Err(_) => {}
     }
+
+    customer_links::delete_expired_keys(conn, chat.id, clock.now()).await?;
 
     let delivery = setup.planner(clock).for_customer(chat.id, chat.name.as_deref(), kind, facts, to);
     insert_deliveries(conn, [&delivery]).await?;

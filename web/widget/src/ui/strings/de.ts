@@ -62,6 +62,7 @@ export const words: Strings = {
   end: "Chat beenden",
   endSure: "Diesen Chat von diesem Gerät entfernen?",
   gone: "Ihr letzter Chat ist nicht mehr verfügbar. Sie können einen neuen starten.",
+  linkGone: "Dieser Link ist abgelaufen oder wurde deaktiviert. Sie können einen neuen Chat starten.",
   down: "Der Chat ist gerade nicht verfügbar.",
   contact: "Weitere Kontaktmöglichkeiten",
   unread: "% neu",

@@ -62,6 +62,7 @@ export const words: Strings = {
   end: "Finalizar chat",
   endSure: "¿Borrar este chat de este dispositivo?",
   gone: "El chat anterior ya no está disponible. Puedes iniciar otro.",
+  linkGone: "Este enlace ha caducado o se ha desactivado. Puedes iniciar otro chat.",
   down: "El chat no está disponible en este momento.",
   contact: "Contáctanos de otra forma",
   unread: "% sin leer",

@@ -62,6 +62,7 @@ export const words: Strings = {
   end: "Terminer le chat",
   endSure: "Effacer ce chat de cet appareil ?",
   gone: "Votre chat précédent n'est plus disponible. Vous pouvez en démarrer un autre.",
+  linkGone: "Ce lien a expiré ou a été désactivé. Vous pouvez démarrer un autre chat.",
   down: "Le chat est indisponible pour le moment.",
   contact: "Nous contacter autrement",
   unread: "% à lire",
