@@ -46,6 +46,7 @@ test("guide's page explains a website that isn't allowed, then chats", { tag: "@
   const team = await agent.follow(await chatId(page));
   await agent.reply(await chatId(page), "Yes, tomorrow.");
   await expect(lines(page)).toHaveText([`You: ${question}`, "Us: Yes, tomorrow."]);
+  await page.keyboard.press("Shift");
   await expect
     .poll(() => team.frames)
     .toContainEqual(expect.objectContaining({ type: "seen", author: "visitor", seq: 2 }));
@@ -54,6 +55,34 @@ test("guide's page explains a website that isn't allowed, then chats", { tag: "@
   await send(page, " ");
   await expect(page.getByRole("status")).toContainText("Not sent");
   expect(errors).toEqual([]);
+});
+
+test("guide's page reports a reply as seen only after input that follows it", async ({
+  page,
+  site,
+  harness,
+}) => {
+  const agent = await harness.agent();
+  await agent.allowWebsite(site.url);
+  await page.clock.install();
+  await page.addInitScript(() => {
+    const { send } = WebSocket.prototype;
+    WebSocket.prototype.send = function (frame) {
+      document.body.dataset.lastFrame = JSON.parse(frame as string).type;
+      send.call(this, frame);
+    };
+  });
+  await openGuidePage(page, site, harness);
+  await send(page, "My faucet drips");
+  await expect(lines(page)).toHaveCount(1);
+
+  await agent.reply(await chatId(page), "On my way");
+  await expect(page.getByText("On my way")).toBeVisible();
+  await page.clock.runFor(60_000);
+  await expect(page.locator("body")).toHaveAttribute("data-last-frame", "hello");
+
+  await page.mouse.move(10, 10);
+  await expect(page.locator("body")).toHaveAttribute("data-last-frame", "seen");
 });
 
 test("guide's page neither loses nor repeats a message", async ({ page, site, harness }) => {

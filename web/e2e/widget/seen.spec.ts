@@ -5,8 +5,7 @@ import { expect, test } from "../widget-fixtures.ts";
 
 const hasSeenReply = ({ chat }: FakeServer) => chat.received.some(({ type }) => type === "seen");
 
-async function replyAfterThreeMinutes(page: Page, server: FakeServer): Promise<void> {
-  await page.clock.setFixedTime((await page.evaluate(() => Date.now())) + 180_000);
+async function reply(page: Page, server: FakeServer): Promise<void> {
   server.chat.addAgentReply("On my way");
   await expect(page.getByText("On my way")).toBeVisible();
 }
@@ -16,14 +15,10 @@ test.beforeEach(async ({ page, server }) => {
   await page.goto(`${server.url}/demo`);
 });
 
-test("reply on an unattended computer is seen only when the customer returns", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("reply on a computer is seen only after input that follows it", async ({ page, server, visitor }) => {
   await visitor.startChatWithPhone("My pipe burst");
   await expect(visitor.replyChannelHint).toContainText("we'll text you");
-  await replyAfterThreeMinutes(page, server);
+  await reply(page, server);
 
   // Frames arrive in order, so a read receipt would come before this one. A scripted edit isn't activity.
   await visitor.composer.evaluate((field: HTMLTextAreaElement) => {
@@ -37,6 +32,17 @@ test("reply on an unattended computer is seen only when the customer returns", a
   await expect.poll(() => hasSeenReply(server)).toBe(true);
 });
 
+test("opening the chat on the next page shows the reply, so it's seen", async ({ page, server, visitor }) => {
+  await visitor.startChatWithPhone("My pipe burst");
+  await expect(visitor.replyChannelHint).toContainText("we'll text you");
+  await page.getByLabel("Minimize chat").click();
+  server.chat.addAgentReply("On my way");
+
+  await page.reload();
+  await visitor.open();
+  await expect.poll(() => hasSeenReply(server)).toBe(true);
+});
+
 test("reply is seen right away if there's no other way to reach the customer", async ({
   page,
   server,
@@ -47,7 +53,7 @@ test("reply is seen right away if there's no other way to reach the customer", a
   await page.getByRole("button", { name: "I'll wait here" }).click();
   await expect(visitor.replyChannelHint).toHaveText("We'll reply here.");
 
-  await replyAfterThreeMinutes(page, server);
+  await reply(page, server);
   await expect.poll(() => hasSeenReply(server)).toBe(true);
 });
 
@@ -58,7 +64,7 @@ test.describe("on a touch screen", () => {
     await visitor.startChatWithPhone("My pipe burst");
     await expect(visitor.replyChannelHint).toContainText("we'll text you");
 
-    await replyAfterThreeMinutes(page, server);
+    await reply(page, server);
     await expect.poll(() => hasSeenReply(server)).toBe(true);
   });
 });

@@ -7,7 +7,7 @@ import { Engine } from "../chat/engine.ts";
 import type { ChatState } from "../chat/state.ts";
 import { INITIAL_STATE, unreadCount } from "../chat/state-machine.ts";
 import { type ChatWidget, IDENTITY_KEY, type Launcher, VISITOR_KEY } from "../contract.ts";
-import { trackActivity } from "../ports/activity.ts";
+import { followsInput, isTouchScreen, onInput } from "../ports/activity.ts";
 import { createHttpClient, type Login } from "../ports/http-client.ts";
 import { openSocket } from "../ports/socket.ts";
 import { createBrowserStorage } from "../ports/storage.ts";
@@ -103,8 +103,16 @@ export function start(launcher: Launcher): ChatWidget {
   };
   const files = createFilesLoader(launcher, host, saveChatOwner, sendPreset);
   const postChat = lazyChunk<PostChatPart>(`./after-${POST_CHAT_HASH}.js`, host);
+  /** The messages as of the customer's last input. */
+  let timelineAtInput: ChatState["timeline"] | undefined;
+  const wasLoadedByInput = followsInput();
   // Before `isolateEvents`, which hides key presses from later listeners.
-  const isActive = trackActivity(scheduleRender);
+  onInput(() => {
+    if (timelineAtInput !== engine.state.timeline) {
+      timelineAtInput = engine.state.timeline;
+      scheduleRender();
+    }
+  });
   const openState = options.page ? null : trackOpenState(() => open && act.close());
 
   const act: Actions = {
@@ -148,10 +156,12 @@ export function start(launcher: Launcher): ChatWidget {
       }
     },
     markSeen() {
-      // A reply that's seen isn't texted or emailed, so a screen that no one is at mustn't count.
-      const { contact } = engine.state;
+      // A reply that's seen isn't texted or emailed, so it takes input after the reply to show that someone is there.
+      const { contact, timeline, historyUpTo } = engine.state;
       const isOnlyChannel = contact && !contact.answers_to && !contact.mails_to;
-      if (open && !document.hidden && (isOnlyChannel || isActive())) {
+      const hasInputSince =
+        timeline === timelineAtInput || (wasLoadedByInput && timeline.upTo <= (historyUpTo ?? 0));
+      if (open && !document.hidden && (isOnlyChannel || hasInputSince || isTouchScreen())) {
         engine.dispatch({ type: "looked" });
       }
     },
