@@ -1,13 +1,14 @@
 //! Phone numbers that may be texted.
 //!
-//! A [`PhoneNumber`] is valid by Google's libphonenumber metadata (the `phonenumber` crate), in E.164 form,
-//! without extension, and never premium-rate or shared-cost. Numbers typed by customers stay
+//! A [`PhoneNumber`] is valid by Google's libphonenumber metadata (the `phonenumber` crate) or in a new North American area
+//! code, in E.164 form, without extension, and never premium-rate or shared-cost. Numbers typed by customers stay
 //! [`ContactPhone`](crate::conversations::message_input::ContactPhone)s until they have been checked for texting.
 
 mod country;
 mod extract;
 mod in_message;
 mod legacy_formats;
+mod new_area_codes;
 
 pub use country::{Country, CountryError};
 pub use extract::{contains_valid_number, extract_number, min_digits, tel_uri};
@@ -20,6 +21,7 @@ use phonenumber::metadata::DATABASE;
 use phonenumber::{Mode, Type};
 use serde::Serialize;
 
+use self::new_area_codes::may_be_in_new_area_code;
 use crate::text::clean_input::normalize_digits;
 
 /// Twice the longest real number with all its spaces and brackets.
@@ -74,7 +76,7 @@ impl PhoneNumber {
         if number.extension().is_some() {
             return Err(PhoneError::Extension);
         }
-        if !number.is_valid() {
+        if !is_valid(&number) {
             return Err(PhoneError::Invalid);
         }
         if matches!(number.number_type(&DATABASE), Type::PremiumRate | Type::SharedCost) {
@@ -83,7 +85,7 @@ impl PhoneNumber {
 
         let e164 = format!("+{}{}", number.code().value(), number.national());
         // The parser drops only one zero after the country code; further zeros leave an undialable number.
-        if !phonenumber::parse(None, &e164).is_ok_and(|number| number.is_valid()) {
+        if !phonenumber::parse(None, &e164).is_ok_and(|number| is_valid(&number)) {
             return Err(PhoneError::Invalid);
         }
         Self::from_e164_stored(&e164)
@@ -137,11 +139,24 @@ impl PhoneNumber {
     pub fn may_be_mobile(&self) -> bool {
         phonenumber::parse(None, &self.0).is_ok_and(|number| {
             matches!(number.number_type(&DATABASE), Type::Mobile | Type::FixedLineOrMobile)
+                || may_be_in_new_area_code(&number)
         })
     }
 
+    /// A new North American area code counts as the US.
     pub fn country(&self) -> Option<Country> {
-        phonenumber::parse(None, &self.0).ok().and_then(|number| number.country().id()).map(Country::from_id)
+        let number = phonenumber::parse(None, &self.0).ok()?;
+        if may_be_in_new_area_code(&number) {
+            return Some(Country::US);
+        }
+        number.country().id().map(Country::from_id)
+    }
+
+    /// Includes the country's territories. A new North American area code may be in the US or in Canada.
+    pub fn may_be_in(&self, country: Country) -> bool {
+        let is_new =
+            || phonenumber::parse(None, &self.0).is_ok_and(|number| may_be_in_new_area_code(&number));
+        self.country().is_some_and(|own| own.is_part_of(country)) || (country == Country::CANADA && is_new())
     }
 
     /// Twilio delivers texts to the US Virgin Islands and American Samoa, but not their replies, even STOP.
@@ -156,6 +171,10 @@ impl PhoneNumber {
         let hidden = digits.len().saturating_sub(shown + 2);
         format!("+{}{}{}", &digits[..shown], "•".repeat(hidden), &digits[shown + hidden..])
     }
+}
+
+fn is_valid(number: &phonenumber::PhoneNumber) -> bool {
+    number.is_valid() || may_be_in_new_area_code(number)
 }
 
 /// Ignores the default country if the number has an international prefix.

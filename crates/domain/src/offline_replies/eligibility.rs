@@ -79,9 +79,7 @@ impl OfflineReplyPolicy<'_> {
         let number = number.ok_or(DeliveryReason::NotTextable)?;
 
         let mut allowed = self.settings.customer_texts.countries.iter().chain([&country]);
-        let is_allowed_country =
-            number.country().is_some_and(|theirs| allowed.any(|ours| theirs.is_part_of(*ours)));
-        if !is_allowed_country {
+        if !allowed.any(|country| number.may_be_in(*country)) {
             return Err(DeliveryReason::Country);
         }
         if self.recipients.iter().any(|recipient| recipient.phone == number) {

@@ -13,6 +13,7 @@ pub struct CountryError;
 
 impl Country {
     pub const US: Self = Self(phonenumber::country::Id::US);
+    pub const CANADA: Self = Self(phonenumber::country::Id::CA);
 
     /// Case-insensitive. Accepts `UK` as a common alias for `GB`.
     pub fn parse(code: &str) -> Result<Self, CountryError> {

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use phonenumber::Mode;
 use phonenumber::metadata::{DATABASE, Descriptor};
 
-use super::{Country, E164_MAX_DIGITS, parse_with_default};
+use super::{Country, E164_MAX_DIGITS, is_valid, parse_with_default};
 use crate::text::clean_input::normalize_digits;
 
 /// The digit count required to dial a number that matches no numbering plan.
@@ -17,7 +17,9 @@ const TEXT_BYTES_MAX: usize = 200;
 /// Separators that appear between numbers but rarely within one.
 const NUMBER_SEPARATORS: [&str; 4] = [" / ", " - ", " – ", "&"];
 
-/// Returns the first number in `text`: in E.164 form if libphonenumber recognizes it, otherwise as typed.
+type Validator = fn(&phonenumber::PhoneNumber) -> bool;
+
+/// Returns the first number in `text`: in E.164 form if it's valid, otherwise as typed.
 /// Ignores extensions and words.
 ///
 /// Numbers without an international prefix are assumed to be in `country`.
@@ -32,9 +34,15 @@ pub fn tel_uri(text: &str, country: Country) -> Option<String> {
     extract_number(text, country).map(|number| format!("tel:{number}"))
 }
 
-/// Whether libphonenumber finds a valid number in the text. Used for numbers that are shown publicly.
+/// Whether the text has a valid number. Used for numbers that are shown publicly.
 pub fn contains_valid_number(text: &str, country: Country) -> bool {
-    parts(&normalize_digits(text)).any(|part| first_known_number(part, country).is_some())
+    parts(&normalize_digits(text)).any(|part| first_valid_number(part, country, is_valid).is_some())
+}
+
+/// Leaves out new area codes, or most ten-digit order numbers would count.
+pub(super) fn contains_known_number(text: &str, country: Country) -> bool {
+    let is_known = phonenumber::PhoneNumber::is_valid;
+    parts(&normalize_digits(text)).any(|part| first_valid_number(part, country, is_known).is_some())
 }
 
 /// Digits of the country's shortest full number: 10 in the United States, 5 in Germany. A shorter one lacks its
@@ -60,14 +68,14 @@ fn number(part: &str, country: Country) -> Option<String> {
         let digits: String = text.chars().filter(|c| c.is_ascii_digit() || *c == '+').collect();
         DIALABLE_DIGITS.contains(&digits.trim_matches('+').len()).then_some(digits)
     };
-    first_known_number(part, country)
+    first_valid_number(part, country, is_valid)
         .or_else(|| raw_digits(part))
         .or_else(|| raw_digits(NUMBER_SEPARATORS.iter().find_map(|separator| part.split_once(separator))?.0))
 }
 
 /// The first of several adjacent numbers, as in `020 7946 0018 / 07700 900123`, in E.164 form.
-fn first_known_number(part: &str, country: Country) -> Option<String> {
-    let known = |text: &str| known_number(text, country);
+fn first_valid_number(part: &str, country: Country, is_valid: Validator) -> Option<String> {
+    let known = |text: &str| valid_number(text, country, is_valid);
     let before = |separator: &&str| known(part.split_once(*separator)?.0);
     // Characters that also occur within numbers, like the slash in `0151/23456789`, are the last resort.
     let beginning = || {
@@ -80,14 +88,13 @@ fn first_known_number(part: &str, country: Country) -> Option<String> {
 }
 
 /// In E.164 form.
-fn known_number(part: &str, country: Country) -> Option<String> {
+fn valid_number(part: &str, country: Country, is_valid: Validator) -> Option<String> {
     if !KNOWN_DIGITS.contains(&part.bytes().filter(u8::is_ascii_digit).count()) {
         return None;
     }
     // `+44 (0)20`: the zero is only for domestic calls.
     let part = if part.contains('+') { part.replace("(0)", "") } else { part.to_owned() };
-    let valid =
-        |text: &str| parse_with_default(text, country).ok().filter(phonenumber::PhoneNumber::is_valid);
+    let valid = |text: &str| parse_with_default(text, country).ok().filter(is_valid);
     // Customers from abroad write 00 even where the international prefix is different.
     let international =
         || valid(&format!("+{}", part.replace("(0)", "").trim_start_matches('(').strip_prefix("00")?));

@@ -2,7 +2,8 @@
 
 use std::ops::RangeInclusive;
 
-use super::{Country, contains_valid_number};
+use super::Country;
+use super::extract::contains_known_number;
 
 /// Parsing phone numbers is slow, and a message could contain hundreds.
 const NUMBERS_CHECKED_MAX: usize = 8;
@@ -36,7 +37,7 @@ pub fn find_numbers(message: &str, country: Country) -> Vec<FoundNumber<'_>> {
             continue;
         }
 
-        if contains_valid_number(as_written, country) {
+        if contains_known_number(as_written, country) {
             found.push(FoundNumber { at, as_written });
             consumed = at + as_written.len();
         }

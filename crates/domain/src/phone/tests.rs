@@ -91,6 +91,37 @@ fn untextable_input_is_rejected_with_reason() {
     assert_eq!(parse_us(&"4".repeat(65)), Err(PhoneError::TooLong));
 }
 
+#[test]
+fn unknown_north_american_area_code_is_a_mobile_number() {
+    for typed in ["+1 274 555 0188", "(274) 555-0188", "1-274-555-0188"] {
+        let number = PhoneNumber::parse(typed, Country::US).unwrap();
+        assert!(number.may_be_mobile() && number.may_be_in(Country::US) && number.may_be_in(Country::CANADA));
+        assert!(!number.may_be_in(Country::parse("JM").unwrap()));
+        assert_eq!(number.format_for(Country::US), "(274) 555-0188");
+        assert_eq!(extract_number(&format!("{typed}, after five"), Country::US).unwrap(), "+12745550188");
+        assert!(find_numbers(&format!("Call {typed}"), Country::US).is_empty(), "it may be an order number");
+    }
+}
+
+#[test]
+fn unknown_number_is_refused_if_malformed_foreign_or_a_service() {
+    for typed in [
+        "+1 274 055 0188",
+        "+1 174 555 0188",
+        "+1 274 555 018",
+        // Grenada and Antigua.
+        "+1 473 555 0100",
+        "+1 268 555 0100",
+        // Set aside for toll-free and other services.
+        "+1 822 555 0100",
+        "+1 880 555 0100",
+        "+1 911 555 0100",
+        "+1 555 555 5555",
+    ] {
+        assert_eq!(parse_us(typed), Err(PhoneError::Invalid), "{typed}");
+    }
+}
+
 /// libphonenumber treats the provider's magic test numbers as personal numbers in area code 500, so they can be
 /// used as recipients to test the provider's responses.
 #[test]
