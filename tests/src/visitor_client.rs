@@ -28,7 +28,7 @@ pub struct FirstMessage {
     name: Option<String>,
     email: Option<String>,
     /// With the state of the consent checkbox.
-    phone: Option<(String, bool)>,
+    phone: Option<(String, Option<bool>)>,
     customer_token: Option<String>,
     urgent: bool,
     files: Vec<Value>,
@@ -71,7 +71,12 @@ impl FirstMessage {
     }
 
     pub fn with_phone(self, phone: &str, sms_consent: bool) -> Self {
-        Self { phone: Some((phone.to_owned(), sms_consent)), ..self }
+        Self { phone: Some((phone.to_owned(), Some(sms_consent))), ..self }
+    }
+
+    /// Omits `sms_consent`.
+    pub fn with_phone_only(self, phone: &str) -> Self {
+        Self { phone: Some((phone.to_owned(), None)), ..self }
     }
 
     pub fn with_customer_token(self, token: &str) -> Self {
@@ -123,7 +128,9 @@ impl Website {
         });
         if let Some((phone, sms_consent)) = phone {
             request["phone"] = json!(phone);
-            request["sms_consent"] = json!(sms_consent);
+            if let Some(is_checked) = sms_consent {
+                request["sms_consent"] = json!(is_checked);
+            }
         }
         if let Some(token) = customer_token {
             request["customer_token"] = json!(token);
@@ -200,7 +207,7 @@ impl Chat {
 
     /// Returns the number that replies will be texted to.
     pub async fn set_phone(&self, phone: &str) -> Value {
-        self.set_contact(&json!({ "phone": phone })).await["answers_to"].take()
+        self.set_contact(&json!({ "phone": phone, "sms_consent": true })).await["answers_to"].take()
     }
 
     /// Returns the address that replies will be emailed to.

@@ -1,7 +1,8 @@
 //! Replies reach a customer who has left the website, and no one else.
 
 use deskbell_e2e::{
-    Admin, ChatLink, Deployment, FirstMessage, OWNER, SOON, Service, Setup, client, e2e_tests, eventually,
+    Admin, Chat, ChatLink, Deployment, FirstMessage, OWNER, SOON, Service, Setup, client, e2e_tests,
+    eventually,
 };
 use deskbell_twilio_sim::{FaultKind, FaultSpec, NewInbound};
 use reqwest::Method;
@@ -20,6 +21,9 @@ e2e_tests! {
     staff_opt_out_lasts_until_start,
     number_that_staff_save_needs_its_own_consent,
     number_that_texted_first_can_be_put_back,
+    number_without_consent_is_not_texted_where_opt_in_is_required,
+    number_in_a_new_area_code_is_texted,
+    linked_page_loses_access_with_the_last_link,
     refusal_without_a_number_covers_the_one_on_file,
     text_invites_no_reply_where_twilio_delivers_none,
     stranger_who_texts_wrong_number_loses_the_chat,
@@ -109,12 +113,93 @@ async fn number_that_staff_save_needs_its_own_consent(deskbell: &mut Deployment)
     assert!(is_textable_as("415 555 0103").await, "it texted first");
 
     let token = admin.post("/api/v1/tokens", &json!({ "name": "CRM", "role": "agent", "days": 30 })).await;
-    let request = client()
-        .put(format!("{}{path}/contact", deskbell.url(Service::AdminApi)))
-        .bearer_auth(token["token"].as_str().expect("response has a token"))
-        .json(&json!({ "phone": "415 555 0104" }));
-    assert_eq!(request.send().await.expect("admin-api responds").status(), 200);
-    assert_eq!(admin.get(&path).await["reach"]["can_text"], true);
+    let is_textable_by_token = async |change: Value| {
+        let request = client()
+            .put(format!("{}{path}/contact", deskbell.url(Service::AdminApi)))
+            .bearer_auth(token["token"].as_str().expect("response has a token"));
+        assert_eq!(request.json(&change).send().await.expect("admin-api responds").status(), 200);
+        admin.get(&path).await["reach"]["can_text"] == true
+    };
+    assert!(!is_textable_by_token(json!({ "phone": "415 555 0104" })).await);
+    assert!(is_textable_by_token(json!({ "phone": "415 555 0105", "sms_consent": true })).await);
+    assert_eq!(deskbell.database().count("customer_reach WHERE consent_by LIKE 'CRM%'").await, 1);
+    assert!(is_textable_by_token(json!({ "phone": "(415) 555-0105", "name": "Boris" })).await);
+    assert!(!is_textable_by_token(json!({ "sms_consent": false })).await);
+
+    let without_number = json!({ "sms_consent": true });
+    assert_eq!(admin.send(Method::PUT, &format!("{path}/contact"), Some(&without_number)).await.status, 422);
+}
+
+async fn number_without_consent_is_not_texted_where_opt_in_is_required(deskbell: &mut Deployment) {
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    admin.change_settings(|settings| settings["types"] = json!(["new_chat"])).await;
+
+    let chat = deskbell.website.start_chat(FirstMessage::new("My faucet drips").with_phone_only(BORIS)).await;
+    admin.reply_now(chat.id, "At ten").await;
+    wait_for_reply_state(&admin, chat.id, "not_reached").await;
+    assert!(deskbell.texts_to(BORIS).is_empty());
+
+    let chat = deskbell.website.start_chat(FirstMessage::new("My shower drips")).await;
+    let is_textable_after = async |change: &Value| chat.set_contact(change).await["answers_to"].is_string();
+    let with_notice = json!({ "phone": "415 555 0102", "agrees_to_texts": true });
+    assert!(!is_textable_after(&with_notice).await);
+    assert!(!is_textable_after(&with_notice).await, "a retry isn't consent either");
+    assert!(is_textable_after(&json!({ "phone": "415 555 0102", "sms_consent": true })).await);
+    assert!(is_textable_after(&json!({ "phone": "(415) 555-0102" })).await, "it's the same number");
+    assert!(!is_textable_after(&json!({ "phone": "415 555 0103" })).await);
+}
+
+async fn number_in_a_new_area_code_is_texted(deskbell: &mut Deployment) {
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    let chat = deskbell.website.start_chat(FirstMessage::new("Hello").with_phone("274-555-0188", true)).await;
+
+    admin.reply_now(chat.id, "On our way").await;
+    wait_for_reply_state(&admin, chat.id, "delivered").await;
+    deskbell.twilio.receive(sms("+12745550188", "Side door")).await.expect("simulator accepts the text");
+
+    eventually("their text joins the chat", SOON, async || (chat.read().await.len() == 3).then_some(()))
+        .await;
+}
+
+async fn linked_page_loses_access_with_the_last_link(deskbell: &mut Deployment) {
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    let chat = deskbell.website.start_chat(FirstMessage::new("Hello").with_phone(BORIS, true)).await;
+    let open_new_link = async |count: usize| {
+        admin.reply_now(chat.id, "At ten").await;
+        let texts = deskbell.wait_for_texts(BORIS, count).await;
+        deskbell.website.open_link(link_token(&texts[count - 1].body)).await.expect("link opens")
+    };
+    let can_read = async |page: &Chat| page.call(Method::GET, "/messages", &Value::Null).await.status == 200;
+    let database = deskbell.database();
+    let expire_oldest_link = async || {
+        let now = database.seconds_ago(0);
+        let expired = database.seconds_ago(60);
+        let oldest = format!("SELECT min(link_expires_at) FROM visitor_keys WHERE link_expires_at > {now}");
+        let update = format!("UPDATE visitor_keys SET link_expires_at = {expired}");
+        database.execute(&format!("{update} WHERE link_expires_at = ({oldest})")).await;
+    };
+
+    let page = open_new_link(1).await;
+    open_new_link(2).await;
+    expire_oldest_link().await;
+    assert!(can_read(&page).await, "the second link is still valid");
+
+    let mut socket = open_socket(deskbell, &page).await;
+    expire_oldest_link().await;
+    assert!(!can_read(&page).await);
+    assert!(page.try_send(Uuid::new_v4(), "Hello?").await.is_err());
+    chat.send("The key is under the mat").await;
+    assert_eq!(socket.wait_for_close().await, Some(4401));
+
+    let newer_page = open_new_link(3).await;
+    assert!(!can_read(&page).await, "a new link doesn't let the old page back in");
+
+    newer_page.set_phone("415 555 0102").await;
+    assert!(can_read(&newer_page).await, "whoever corrects the number stays in the chat");
+    let old_link = deskbell.texts_to(BORIS).remove(2).body;
+    assert!(deskbell.website.open_link(link_token(&old_link)).await.is_err());
+    expire_oldest_link().await;
+    assert!(!can_read(&newer_page).await);
 }
 
 async fn number_that_texted_first_can_be_put_back(deskbell: &mut Deployment) {

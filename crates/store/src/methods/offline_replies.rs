@@ -8,8 +8,8 @@ use deskbell_domain::{Clock, ConversationId, Timestamp};
 use crate::backend::methods;
 use crate::model::conversation::{Conversation, Message};
 use crate::model::offline_reply::{
-    ContactAuthor, ContactChange, ContactChangeOutcome, InboundText, OfflineReplyStatus, OptOutReason,
-    TextedChat, VisitorChannels,
+    ConsentAnswer, ContactAuthor, ContactChange, ContactChangeOutcome, InboundText, OfflineReplyStatus,
+    OptOutReason, TextedChat, VisitorChannels,
 };
 use crate::model::settings_and_audit::AuditEntry;
 
@@ -72,6 +72,6 @@ methods! {
     /// The caller must check that the chat belongs to the customer.
     pub change update_contact_as_visitor(id: ConversationId, contact: &ContactChange, author: ContactAuthor) -> ContactChangeOutcome => contacts;
     /// `None` if there is no such chat.
-    pub change update_contact_as_staff(id: ConversationId, contact: &ContactChange, entry: &AuditEntry) -> Option<Conversation> => contacts;
+    pub change update_contact_as_staff(id: ConversationId, contact: &ContactChange, answer: Option<&ConsentAnswer>, entry: &AuditEntry) -> Option<Conversation> => contacts;
     pub read visitor_may_read(id: ConversationId, token: TokenHash, now: Timestamp) -> bool => customer_links;
 }

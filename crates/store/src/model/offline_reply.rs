@@ -163,8 +163,16 @@ pub struct ContactChange {
     pub email: Option<Option<String>>,
     /// For numbers without a country code.
     pub country: Country,
-    /// Whether a new number from staff can't be texted until its consent is recorded.
+    /// Whether a new number can't be texted until its consent is recorded.
     pub needs_consent: bool,
+}
+
+/// What a customer told staff about texts to the number that's being saved.
+#[derive(Clone, Debug)]
+pub enum ConsentAnswer {
+    /// The entry says who recorded it.
+    Agreed(super::settings_and_audit::AuditEntry),
+    Declined,
 }
 
 /// A customer changing their own details.

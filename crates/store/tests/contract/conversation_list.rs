@@ -217,7 +217,7 @@ async fn search_index_follows_changes_and_deletions(db: Db) {
     let id = chat.conversation_id;
     for name in ["Ada Quimby", "Ada Zwicky"] {
         let change = ContactChange { name: Some(Some(name.to_owned())), ..ContactChange::default() };
-        db.store.update_contact_as_staff(id, &change, &db.audit_entry("edit")).await.unwrap();
+        db.store.update_contact_as_staff(id, &change, None, &db.audit_entry("edit")).await.unwrap();
         assert_eq!(search(&db, &format!("hello {name}")).await, [id]);
     }
     assert_eq!(search(&db, "Quimby").await, []);

@@ -238,7 +238,7 @@ async fn email_stays_sent_after_number_is_corrected(db: Db) {
         ContactChange { email: Some(Some("boris@example.com".to_owned())), ..ContactChange::default() };
     services
         .admin
-        .update_contact_as_staff(id, &address, &services.db.audit_entry("conversation.edit_contact"))
+        .update_contact_as_staff(id, &address, None, &services.db.audit_entry("conversation.edit_contact"))
         .await
         .unwrap();
     services.notifier.apply_delivery_changes(SENDER, &[rejection]).await.unwrap();
@@ -262,6 +262,7 @@ async fn eligibility_is_rechecked_at_lease_time(db: Db) {
         .update_contact_as_staff(
             corrected,
             &phone_change(OTHER),
+            None,
             &services.db.audit_entry("conversation.edit_contact"),
         )
         .await
@@ -464,6 +465,7 @@ async fn emails_stop_when_unsubscribed_or_disabled(db: Db) {
             .update_contact_as_staff(
                 chat.conversation_id,
                 &change,
+                None,
                 &services.db.audit_entry("conversation.edit_contact"),
             )
             .await

@@ -27,12 +27,13 @@ pub(crate) struct EditContact {
     name: Option<String>,
     phone: Option<String>,
     email: Option<String>,
-    /// Whether the SMS consent notice was shown below the phone number field. Stored as proof of consent.
+    /// Whether the SMS consent notice was shown below the phone number field. Stored as proof of consent, unless
+    /// the business requires opt-in.
     #[serde(default)]
     agrees_to_texts: bool,
     /// Whether the customer checked the SMS consent box. It overrides `agrees_to_texts`. If `false`, they
-    /// aren't texted until they agree or text first. `true` counts only with the `phone` that it's for. Omitting it
-    /// doesn't prevent texts, even if the business requires opt-in.
+    /// aren't texted until they agree or text first. `true` counts only with the `phone` that it's for. Where the
+    /// business requires opt-in, a new or changed number isn't texted unless this is `true`.
     #[schema(nullable = false)]
     sms_consent: Option<bool>,
     /// A JWT from your website that verifies the customer's identity. Its email address and phone number fill
@@ -87,12 +88,13 @@ pub(crate) async fn handle(
         phone: body.phone.as_deref().and_then(ContactPhone::new).map(|phone| Some(phone.into_string())),
         email: body.email.as_deref().and_then(ContactEmail::new).map(|email| Some(email.into_string())),
         country: texting.country(),
-        ..ContactChange::default()
+        needs_consent: is_phone_typed && texting.requires_opt_in(),
     };
 
     // Only a number that the customer entered can have their consent.
     let consent = if is_phone_typed {
-        let notice = if body.agrees_to_texts { texting.consent_notice() } else { None };
+        let agrees_by_notice = body.agrees_to_texts && !texting.requires_opt_in();
+        let notice = if agrees_by_notice { texting.consent_notice() } else { None };
         body.sms_consent.map(TextConsent::from_checkbox).or(notice)
     } else {
         let is_unasked_number = change.phone.is_some() && texting.requires_checkbox();

@@ -57,7 +57,7 @@ pub(crate) struct StartConversationRequest {
     #[schema(example = "(415) 555-2671, after 5 PM")]
     phone: Option<String>,
     /// Whether the customer checked the SMS consent box. If `false`, they aren't texted until they agree or text
-    /// first. If omitted, `phone` can be texted, even if the business requires opt-in. It's ignored without a phone
+    /// first. Where the business requires opt-in, omitting it counts as `false`. It's ignored without a phone
     /// number, and counts as `false` if `customer_token` includes one.
     #[schema(nullable = false)]
     sms_consent: Option<bool>,
@@ -146,6 +146,27 @@ fn visitor(request: StartConversationRequest) -> Visitor {
     }
 }
 
+/// Only a number that the customer entered can have their consent.
+fn consent(
+    state: &AppState,
+    request: &StartConversationRequest,
+    verified: Option<&VerifiedCustomer>,
+) -> Option<TextConsent> {
+    let is_phone_verified = verified.is_some_and(|customer| customer.phone.is_some());
+    if let Some(is_checked) = request.sms_consent {
+        return Some(TextConsent::from_checkbox(is_checked && !is_phone_verified));
+    }
+
+    let settings = state.settings.current();
+    let texting = state.texting(&settings);
+    let needs_consent = if is_phone_verified {
+        texting.requires_checkbox()
+    } else {
+        request.phone.is_some() && texting.requires_opt_in()
+    };
+    needs_consent.then_some(TextConsent::CheckboxDeclined)
+}
+
 fn token(provided: Option<&str>) -> Result<VisitorToken, &'static str> {
     match provided {
         Some(text) => {
@@ -183,17 +204,7 @@ pub(crate) async fn handle(
     let (verified, customer_token_problem) =
         verified_customer::verify_identity(&state, request.customer_token.as_deref()).await?;
 
-    // Only a number that the customer entered can have their consent.
-    let is_phone_typed = verified.as_ref().is_none_or(|customer| customer.phone.is_none());
-    let consent = match request.sms_consent {
-        Some(is_checked) => Some(TextConsent::from_checkbox(is_checked && is_phone_typed)),
-        None if is_phone_typed => None,
-        None => state
-            .texting(&state.settings.current())
-            .requires_checkbox()
-            .then_some(TextConsent::CheckboxDeclined),
-    };
-
+    let consent = consent(&state, &request, verified.as_ref());
     if let Some(VerifiedCustomer { name, email, phone, .. }) = verified.clone() {
         request.name = name.or(request.name);
         request.email = email.or(request.email);

@@ -14,7 +14,7 @@ pub async fn rename(system: &System, customer: usize, name: &str) {
     let change = ContactChange { name: Some(Some(name.to_owned())), ..ContactChange::default() };
     system
         .store
-        .update_contact_as_staff(system.chat_of(customer).unwrap(), &change, &system.entry())
+        .update_contact_as_staff(system.chat_of(customer).unwrap(), &change, None, &system.entry())
         .await
         .unwrap();
 }

@@ -20,7 +20,7 @@ use super::{
 use crate::model::conversation::Conversation;
 use crate::model::message::is_by_phone;
 use crate::model::offline_reply::{
-    ContactAuthor, ContactChange, ContactChangeOutcome, OfflineReplyRow, OptOutReason,
+    ConsentAnswer, ContactAuthor, ContactChange, ContactChangeOutcome, OfflineReplyRow, OptOutReason,
 };
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
@@ -50,14 +50,17 @@ pub(crate) async fn update_contact_as_visitor(
             return Ok(ContactChangeOutcome::LimitReached);
         }
 
+        let is_new_number = chat.phone.is_none() || replaces_phone(&chat, change);
+        let is_unasked = change.needs_consent && is_new_number;
+        let choice = author.consent.or(is_unasked.then_some(TextConsent::CheckboxDeclined));
+
         // Consent covers only a number that comes with it, but a refusal also covers the one on file.
-        let is_refusal = author.consent.is_some_and(TextConsent::is_declined);
         let phone = match &change.phone {
             Some(entered) => entered.as_deref(),
-            None if is_refusal => chat.phone.as_deref(),
+            None if choice.is_some_and(TextConsent::is_declined) => chat.phone.as_deref(),
             None => None,
         };
-        if let (Some(phone), Some(choice)) = (phone, author.consent) {
+        if let (Some(phone), Some(choice)) = (phone, choice) {
             let has_texted = first_texted_at(conn, &row, Calls::Excluded).await?.is_some();
             let event = ConsentEvent::NumberEntered { choice, has_texted };
             consent::apply(conn, &row, event, phone, author.now).await?;
@@ -77,6 +80,7 @@ pub(crate) async fn update_contact_as_staff(
     conn: &mut Conn,
     id: ConversationId,
     change: &ContactChange,
+    answer: Option<&ConsentAnswer>,
     entry: &AuditEntry,
 ) -> QueryResult<Option<Conversation>> {
     in_transaction!(conn, async |conn| {
@@ -105,9 +109,30 @@ pub(crate) async fn update_contact_as_staff(
         if change.needs_consent && is_new_number {
             consent::set_unasked_phone(conn, id, saved.as_deref()).await?;
         }
+        if let Some((answer, phone)) = answer.zip(number(changed.phone.as_deref())) {
+            record_answer(conn, id, &phone, answer, entry.at).await?;
+        }
         Ok(Some(changed))
     })
     .await
+}
+
+async fn record_answer(
+    conn: &mut Conn,
+    id: ConversationId,
+    phone: &str,
+    answer: &ConsentAnswer,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let Some((_, row)) = reachability::lock(conn, id).await? else { return Ok(()) };
+    match answer {
+        ConsentAnswer::Agreed(entry) => consent::record_by_staff(conn, &row, phone, entry).await,
+        ConsentAnswer::Declined => {
+            let has_texted = first_texted_at(conn, &row, Calls::Excluded).await?.is_some();
+            let event = ConsentEvent::NumberEntered { choice: TextConsent::CheckboxDeclined, has_texted };
+            consent::apply(conn, &row, event, phone, now).await.map(drop)
+        }
+    }
 }
 
 #[derive(PartialEq)]

@@ -26,7 +26,7 @@ impl Services {
 
     async fn change_as_staff(&self, id: ConversationId, change: &ContactChange) {
         self.admin
-            .update_contact_as_staff(id, change, &self.db.audit_entry("conversation.contact"))
+            .update_contact_as_staff(id, change, None, &self.db.audit_entry("conversation.contact"))
             .await
             .unwrap();
     }

@@ -6,12 +6,13 @@ use deskbell_domain::settings::CustomerTexts;
 use deskbell_http::{JsonBody, Problem};
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
-use deskbell_store::model::offline_reply::ContactChange;
+use deskbell_store::model::offline_reply::{ConsentAnswer, ContactChange};
 use serde::Deserialize;
 use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
+use super::record_consent::consent_entry;
 use crate::audit;
 use crate::conversations::load_view;
 use crate::principal::CurrentUser;
@@ -29,6 +30,10 @@ pub(crate) struct EditContact {
     phone: Option<String>,
     #[validate(length(max = 254))]
     email: Option<String>,
+    /// Whether the customer agreed to texts. `true` is recorded as consent for `phone`, which must come with it. If
+    /// `false`, they aren't texted until they agree or text first.
+    #[schema(nullable = false)]
+    sms_consent: Option<bool>,
 }
 
 /// Update contact details
@@ -36,8 +41,8 @@ pub(crate) struct EditContact {
 /// If you change the customer's phone number, future replies go to the new number and links sent to the old
 /// number stop working. Earlier replies aren't resent.
 ///
-/// A number saved with an API token can be texted unless the customer declined. Where the consent checkbox is
-/// required, one saved by a logged-in user also needs recorded consent, unless it has texted you.
+/// Where the consent checkbox is required, a new number isn't texted without `sms_consent: true`, unless it has
+/// texted you.
 #[utoipa::path(put, path = "/api/v1/conversations/{id}/contact", operation_id = "update_contact",
     params(("id" = Uuid, Path)),
     request_body = EditContact,
@@ -49,12 +54,26 @@ pub(crate) async fn handle(
     id: Path<ConversationId>,
     JsonBody(body): JsonBody<EditContact>,
 ) -> Result<Json<ConversationView>, Problem> {
+    let country = state.country().await?;
+    let has_number = body.phone.as_deref().is_some_and(|typed| extract_number(typed, country).is_some());
+    let answer = match body.sms_consent {
+        Some(true) if has_number => Some(ConsentAnswer::Agreed(consent_entry(&state, &user))),
+        Some(true) => {
+            return Err(Problem::invalid_field(
+                "/phone",
+                "is required, because consent covers only the number that comes with it",
+            ));
+        }
+        Some(false) => Some(ConsentAnswer::Declined),
+        None => None,
+    };
+
     let change = ContactChange {
-        needs_consent: !user.is_api_token() && needs_consent(&state, body.phone.as_deref()).await?,
+        needs_consent: needs_consent(&state, body.phone.as_deref()).await?,
         name: body.name.map(|input| CustomerName::new(&input).map(CustomerName::into_string)),
         phone: body.phone.map(|input| ContactPhone::new(&input).map(ContactPhone::into_string)),
         email: body.email.map(|input| ContactEmail::new(&input).map(ContactEmail::into_string)),
-        country: state.country().await?,
+        country,
     };
 
     // No contact details: the audit log is kept after a customer's data is erased.
@@ -64,7 +83,7 @@ pub(crate) async fn handle(
         audit::conversation_target(*id),
         json!({}),
     );
-    let changed = state.store.update_contact_as_staff(*id, &change, &entry).await?;
+    let changed = state.store.update_contact_as_staff(*id, &change, answer.as_ref(), &entry).await?;
     let conversation = changed.ok_or_else(no_such_conversation)?;
 
     hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);

@@ -81,6 +81,7 @@ async fn start_chat(client: &DemoClient, first: &ScriptLine) -> anyhow::Result<O
         "name": customer["name"],
         "email": customer["email"],
         "phone": customer["phone"],
+        "sms_consent": true,
         "page_url": page,
         "locale": customer["locale"].as_str().unwrap_or("en"),
         "urgent": customer["urgent"] == true,

@@ -48,7 +48,7 @@ export function ContactDialog({ conversation, actions, onClose, newPhone }: Prop
     error,
     send,
   );
-  const field = (name: keyof EditContact) => ({
+  const field = (name: "name" | "phone" | "email") => ({
     value: change[name] ?? conversation[name] ?? "",
     error: errorOf(name),
     onChange: ({ target }: ChangeEvent<HTMLInputElement>) => setChange({ ...change, [name]: target.value }),
