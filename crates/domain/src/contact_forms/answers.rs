@@ -98,6 +98,8 @@ fn question_and_answer(key: &str, node: &Payload) -> Option<Answer> {
     // Beside a name, a `field` with no spaces is only an ID.
     let field = node.text("field").filter(|field| field.contains(' ') || !node.has("name"));
     let label = node.text(QUESTION_KEYS).or(field);
+    // Some senders wrap every answer in a list, so one there is no sign of checkboxes.
+    let has_values = label.is_none() && node.get("values").is_some_and(is_list_of_texts);
     let is_question = match (label, answer) {
         (Some(_), Some(_)) => {
             node.has("question label field_label fieldLabel id") || !node.has("description answers")
@@ -106,7 +108,10 @@ fn question_and_answer(key: &str, node: &Payload) -> Option<Answer> {
             node.has("options choices checked selected")
                 || (node.has_only(UNANSWERED_KEYS) && (key.is_empty() || node.has("id")))
         }
-        (None, _) => node.has("answer string_value value field_value fieldValue") && !node.has("description"),
+        (None, _) => {
+            let has_answer = node.has("answer string_value value field_value fieldValue") || has_values;
+            has_answer && !node.has("description")
+        }
     };
     if !is_question || node.has_lead_keys() {
         return None;
@@ -139,10 +144,16 @@ fn question_and_answer(key: &str, node: &Payload) -> Option<Answer> {
     let kind = match InputKind::from_type(input_type) {
         InputKind::Unknown if answer.is_some_and(|answer| answer.has("first")) => InputKind::Name,
         InputKind::Unknown if options().next().is_some() => InputKind::Choice,
-        InputKind::Unknown if answer.is_some_and(Payload::is_list) => InputKind::Checkbox,
+        InputKind::Unknown if answer.is_some_and(Payload::is_list) && !has_values => InputKind::Checkbox,
         kind => kind,
     };
     Some(Answer::new(id, label, join(&texts, kind), kind))
+}
+
+/// An empty list is a question that wasn't answered.
+fn is_list_of_texts(node: &Payload) -> bool {
+    let has_only_texts = node.as_text().is_none() && node.entries().all(|(_, item)| item.as_text().is_some());
+    has_only_texts && (node.is_list() || node.entries().next().is_none())
 }
 
 /// Reads a text, a list of them, or a value in several parts. `None` for a group of fields.

@@ -72,6 +72,34 @@ fn list_of_labels_and_answers_is_read_with_any_of_their_usual_keys() {
 }
 
 #[test]
+fn list_of_values_answers_the_question_in_its_name() {
+    let lead = |question: &str, answer: &str| {
+        parse(&format!(
+            r#"{{"field_data":[{{"name":"full_name","values":["Ann Lee"]}},{{"name":"phone_number","values":["+14155550134"]}},
+            {{"name":"{question}","values":[{answer}]}}]}}"#
+        ))
+    };
+
+    for (question, answer, urgency) in [
+        ("Do you smell gas?", r#""Yes""#, Some(Urgency::Hazard)),
+        ("do_you_smell_gas?", r#""yes""#, Some(Urgency::Hazard)),
+        ("Do you smell gas?", r#""No""#, None),
+        ("Do you smell gas?", "", None),
+        ("What's wrong?", r#""Slow drain","Burst pipe""#, Some(Urgency::Keyword)),
+        ("Is this an emergency?", r#""Next week""#, None),
+    ] {
+        let lead = lead(question, answer);
+        assert_eq!(lead.urgency, urgency, "{question} {answer}");
+        assert_eq!((lead.name.as_deref(), lead.phone.as_deref()), (Some("Ann Lee"), Some("+14155550134")));
+    }
+
+    for group in ["values", "answers", "response"] {
+        let body = format!(r#"{{"data":{{"{group}":{{"name":"Ann","message":"Dripping tap"}}}}}}"#);
+        assert_eq!(summary(&body), "Ann||||(Form) Dripping tap");
+    }
+}
+
+#[test]
 fn hazard_is_found_beside_a_field_id_or_in_a_write_in() {
     for answer in [
         r#"{"field":"2","name":"Do you smell gas?","value":"Yes"}"#,
