@@ -12,7 +12,7 @@ const FAILURE_GRACE_PERIOD: Duration = Duration::from_secs(3_600);
 const TOKEN_EXPIRY_WARNING: Duration = Duration::from_secs(14 * 86_400);
 const ISSUES_MAX: usize = 5;
 
-/// Reports webhook, transcript, and API token issues, most severe first.
+/// Reports webhook, contact form, transcript, and API token issues, most severe first.
 pub async fn check_integrations(store: &Store, now: Timestamp) -> StoreResult<Option<Check>> {
     let transcripts = OutboundJobFilter { webhook: Some(None), ..OutboundJobFilter::default() };
     let latest = store.outbound_jobs(&transcripts, 1).await?.pop();
@@ -23,12 +23,14 @@ pub async fn check_integrations(store: &Store, now: Timestamp) -> StoreResult<Op
         .and_then(|email| email.last_error);
 
     let webhooks = store.webhooks().await?;
+    let has_encoding_errors = store.has_form_encoding_errors().await?;
     let tokens = store.api_tokens().await?;
     let (issues, mut remedies): (Vec<String>, Vec<&str>) = webhooks
         .iter()
         .filter_map(exposing_webhook)
         .chain(webhooks.iter().filter_map(disabled_webhook))
         .chain(webhooks.iter().filter_map(|webhook| failing_webhook(webhook, now)))
+        .chain(has_encoding_errors.then(misencoded_form))
         .chain(
             transcript_error
                 .as_deref()
@@ -81,6 +83,14 @@ fn failing_webhook(webhook: &Webhook, now: Timestamp) -> Option<Issue<'_>> {
         "Check the webhook's log in Settings > Integrations. Webhooks are turned off after five days \
          of failures.",
     ))
+}
+
+fn misencoded_form() -> Issue<'static> {
+    (
+        "the latest contact form submission had unreadable characters, which can hide an emergency"
+            .to_owned(),
+        "Have the form send UTF-8. See Settings > Integrations > Contact forms.",
+    )
 }
 
 fn expiring_token(token: &ApiToken, now: Timestamp) -> Option<Issue<'_>> {

@@ -18,11 +18,11 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-pub use self::charset::MultipartField;
+pub use self::charset::FormField;
 pub use self::field::Field;
 pub use self::field_roles::{ChosenRole, FieldRole};
 pub use self::lead::Lead;
-pub use self::payload::Payload;
+pub use self::payload::{FormBody, Payload};
 pub use self::submission::{Submission, file_id};
 use crate::team::bearer_token::{FormKey, TokenHash};
 

@@ -16,6 +16,9 @@ const URL_ENCODED: &str = "application/x-www-form-urlencoded";
 e2e_tests! {
     lead_notifies_once_in_any_encoding_and_is_texted_only_with_consent,
     lead_is_read_in_its_declared_charset,
+    names_that_are_not_utf8_do_not_cost_the_lead,
+    unreadable_part_does_not_cost_the_answers_before_it,
+    undeclared_charset_is_reported_until_a_clean_submission,
     lead_who_opted_out_is_to_be_called,
     only_the_current_url_accepts_leads,
     photos_are_attached_and_refused_files_do_not_cost_the_lead,
@@ -94,6 +97,71 @@ async fn lead_is_read_in_its_declared_charset(deskbell: &mut Deployment) {
     let messages = admin.get(&format!("/api/v1/conversations/{id}/messages")).await["messages"].take();
     assert_eq!(messages[0]["body"], "(Form) Évier");
     assert_eq!(deskbell.database().count("conversations WHERE name = 'Renée' AND last_seq = 1").await, 1);
+}
+
+/// One part of a multipart body whose boundary is `b`.
+fn part(parameters: &[u8], value: &[u8]) -> Vec<u8> {
+    [b"--b\r\nContent-Disposition: form-data; ", parameters, b"\r\n\r\n", value, b"\r\n"].concat()
+}
+
+async fn names_that_are_not_utf8_do_not_cost_the_lead(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    let multipart = [
+        part(b"name=\"Pi\xe8ce\"", b"Cuisine"),
+        part(b"name=\"photo\"; filename=\"\xe9vier.jpg\"", &photo(40, 30)),
+        part(b"name=\"message\"", b"I smell gas"),
+        part(b"name=\"_charset_\"", b"windows-1252"),
+        b"--b--\r\n".to_vec(),
+    ];
+
+    let request = client().post(create_url(&admin).await);
+    let request = request.header("content-type", "multipart/form-data; boundary=b").body(multipart.concat());
+    assert_eq!(request.send().await.expect("chat-api responds").status(), 200);
+
+    assert!(deskbell.first_text(OWNER).await.body.contains("URGENT"));
+    let (id, _) = only_chat(&admin).await;
+    let message = admin.get(&format!("/api/v1/conversations/{id}/messages")).await["messages"][0].take();
+    assert_eq!(message["body"], "(Form) I smell gas\nPièce: Cuisine");
+    assert_eq!(message["files"].as_array().map(Vec::len), Some(1));
+    admin.post(&format!("/api/v1/conversations/{id}/close"), &json!({})).await;
+}
+
+async fn unreadable_part_does_not_cost_the_answers_before_it(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    let multipart = [
+        // A sender that declares its values' charset may still write names in UTF-8.
+        part("name=\"¿Hay monóxido?\"".as_bytes(), b"S\xed"),
+        // ISO-2022-JP has control characters, which no header may contain.
+        part(b"name=\"\x1b$B=;=j\x1b(B\"", b"12 Elm St"),
+        b"--b--\r\n".to_vec(),
+    ];
+
+    let request = client().post(create_url(&admin).await).body(multipart.concat());
+    let request = request.header("content-type", "multipart/form-data; boundary=b; charset=ISO-8859-1");
+    assert_eq!(request.send().await.expect("chat-api responds").status(), 200);
+
+    assert!(deskbell.first_text(OWNER).await.body.contains("URGENT"));
+    assert_eq!(admin.get(FORMS).await["has_encoding_errors"], true);
+}
+
+async fn undeclared_charset_is_reported_until_a_clean_submission(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    admin.change_settings(|settings| settings["types"] = json!(["new_chat"])).await;
+    let url = create_url(&admin).await;
+
+    for (body, has_errors) in [
+        (&b"message=Hay+mon%F3xido"[..], true),
+        (b"message=Ba%C3%B1o+nuevo", false),
+        (b"{\"message\":\"Calefacci\xf3n\"}", true),
+        (b"message=Cocina+peque%F1a&_charset_=windows-1252", false),
+    ] {
+        let request = client().post(&url).header("content-type", URL_ENCODED).body(body);
+        assert_eq!(request.send().await.expect("chat-api responds").status(), 200);
+
+        assert_eq!(admin.get(FORMS).await["has_encoding_errors"], has_errors);
+        assert_eq!(admin.get("/api/v1/health").await.to_string().contains("UTF-8"), has_errors);
+    }
+    assert_eq!(deskbell.database().count("conversations").await, 4);
 }
 
 async fn lead_who_opted_out_is_to_be_called(deskbell: &mut Deployment) {

@@ -29,3 +29,18 @@ test("choosing roles changes the preview, and consent needs confirmation", async
   await expect(preview).not.toContainText("Can't text them");
   await expectMobileFriendly(page);
 });
+
+test("form in an undeclared encoding is explained", async ({ page, freshHarness: harness }) => {
+  await logIn(page, harness);
+  const { admin } = harness.config;
+  const created = await page.request.post(`${admin}/api/v1/contact-forms`, { headers: { Origin: admin } });
+  await expect(await page.request.post((await created.json()).url, { data: "message=mon%F3xido" })).toBeOK();
+
+  await page.goto(`${admin}/integrations`);
+  await expect(page.getByText("some characters were lost")).toBeVisible();
+  await expectMobileFriendly(page);
+
+  const guide = await page.getByRole("link", { name: "declare its encoding" }).getAttribute("href");
+  await page.goto(`${admin}${guide}`);
+  await expect(page.getByRole("heading", { name: "Character encoding" })).toBeVisible();
+});

@@ -1,4 +1,4 @@
-//! Turns the bytes of a URL-encoded or multipart form into text, in the charset that its sender declared.
+//! Turns the bytes of a form into text, in the charset that its sender declared.
 
 use encoding_rs::{Encoding, UTF_8};
 
@@ -6,40 +6,44 @@ use encoding_rs::{Encoding, UTF_8};
 const CHARSET_FIELD: &str = "_charset_";
 
 #[derive(Debug)]
-pub struct MultipartField {
-    /// The multipart parser reads it from a header, as UTF-8.
-    pub name: String,
+pub struct FormField {
+    pub name: Vec<u8>,
     pub value: Vec<u8>,
-    /// From the field's own `Content-Type`.
+    /// From a multipart field's own `Content-Type`.
     pub charset: Option<String>,
 }
 
-/// Takes and returns names and values. `charset` is from the request's `Content-Type`.
-pub(super) fn decode_url_encoded(
-    fields: Vec<(Vec<u8>, Vec<u8>)>,
-    charset: Option<&str>,
-) -> Vec<(String, String)> {
-    let (declarations, answers): (Vec<_>, Vec<_>) =
-        fields.into_iter().partition(|(name, _)| name == CHARSET_FIELD.as_bytes());
-    let encoding = form_encoding(charset, declarations.first().map(|(_, value)| &**value));
-
-    answers.into_iter().map(|(name, value)| (decode(&name, encoding), decode(&value, encoding))).collect()
+/// Decodes one submission.
+#[derive(Default)]
+pub(super) struct Decoder {
+    /// Whether any bytes weren't valid in their charset, and became `\u{fffd}`.
+    pub(super) has_errors: bool,
 }
 
-pub(super) fn decode_multipart(fields: Vec<MultipartField>, charset: Option<&str>) -> Vec<(String, String)> {
-    let (declarations, answers): (Vec<_>, Vec<_>) =
-        fields.into_iter().partition(|field| field.name == CHARSET_FIELD);
-    let default = form_encoding(charset, declarations.first().map(|field| &*field.value));
+impl Decoder {
+    /// JSON is always UTF-8.
+    pub(super) fn json(&mut self, body: &[u8]) -> String {
+        self.decode(body, UTF_8)
+    }
 
-    let decode_field = |field: MultipartField| {
-        let encoding = field.charset.and_then(encoding).unwrap_or(default);
-        (field.name, decode(&field.value, encoding))
-    };
-    answers.into_iter().map(decode_field).collect()
-}
+    /// Returns names and values. `charset` is from the request's `Content-Type`.
+    pub(super) fn fields(&mut self, fields: Vec<FormField>, charset: Option<&str>) -> Vec<(String, String)> {
+        let (declarations, answers): (Vec<_>, Vec<_>) =
+            fields.into_iter().partition(|field| field.name == CHARSET_FIELD.as_bytes());
+        let default = form_encoding(charset, declarations.first().map(|field| &*field.value));
 
-fn decode(bytes: &[u8], encoding: &'static Encoding) -> String {
-    encoding.decode(bytes).0.into_owned()
+        let decode_field = |field: FormField| {
+            let own = field.charset.and_then(encoding).unwrap_or(default);
+            (self.decode(&field.name, default), self.decode(&field.value, own))
+        };
+        answers.into_iter().map(decode_field).collect()
+    }
+
+    fn decode(&mut self, bytes: &[u8], encoding: &'static Encoding) -> String {
+        let (text, _, has_errors) = encoding.decode(bytes);
+        self.has_errors |= has_errors;
+        text.into_owned()
+    }
 }
 
 /// An unknown charset counts as none, since refusing the form would lose the lead.

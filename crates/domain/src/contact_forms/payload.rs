@@ -7,7 +7,7 @@ use indexmap::IndexMap;
 use percent_encoding::percent_decode;
 use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess, Visitor};
 
-use super::charset::{self, MultipartField};
+use super::charset::{Decoder, FormField};
 use super::field::is_among;
 
 /// Values beyond these limits are skipped.
@@ -24,25 +24,39 @@ pub enum Payload {
     Group(IndexMap<String, Payload>),
 }
 
-impl Payload {
-    /// Recognizes JSON by its content, because many scripts send it with the wrong type. JSON is always UTF-8.
+/// A whole request body.
+#[derive(Debug)]
+pub struct FormBody {
+    pub payload: Payload,
+    /// Whether some characters were lost, because the sender didn't use UTF-8 or the charset that it declared.
+    pub has_encoding_errors: bool,
+}
+
+impl FormBody {
+    /// Recognizes JSON by its content, because many scripts send it with the wrong type.
     pub fn parse(body: &[u8], charset: Option<&str>) -> serde_json::Result<Self> {
         let body = body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body).trim_ascii();
         if matches!(body, [b'{' | b'[', ..]) {
-            return Self::from_json(&String::from_utf8_lossy(body));
+            let mut decoder = Decoder::default();
+            let payload = Payload::from_json(&decoder.json(body))?;
+            return Ok(Self { payload, has_encoding_errors: decoder.has_errors });
         }
 
         let fields = body.split(|byte| *byte == b'&').take(NODES_MAX).map(|pair| {
             let mut parts = pair.splitn(2, |byte| *byte == b'=');
-            (url_decode(parts.next()), url_decode(parts.next()))
+            FormField { name: url_decode(parts.next()), value: url_decode(parts.next()), charset: None }
         });
-        Ok(Self::from_pairs(charset::decode_url_encoded(fields.collect(), charset)))
+        Ok(Self::from_fields(fields.collect(), charset))
     }
 
-    pub fn from_multipart(fields: Vec<MultipartField>, charset: Option<&str>) -> Self {
-        Self::from_pairs(charset::decode_multipart(fields, charset))
+    pub fn from_fields(fields: Vec<FormField>, charset: Option<&str>) -> Self {
+        let mut decoder = Decoder::default();
+        let payload = Payload::from_pairs(decoder.fields(fields, charset));
+        Self { payload, has_encoding_errors: decoder.has_errors }
     }
+}
 
+impl Payload {
     pub(super) fn from_json(json: &str) -> serde_json::Result<Self> {
         let json = without_cut_emoji(json);
         let mut deserializer = serde_json::Deserializer::from_str(&json);

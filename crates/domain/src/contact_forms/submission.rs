@@ -8,7 +8,7 @@ use uuid::Uuid;
 
 use super::answers::Answer;
 use super::field::{Field, InputKind, key_words, readable, words};
-use super::payload::{Payload, short_key};
+use super::payload::{FormBody, short_key};
 use super::{FieldRole, Lead, senders};
 use crate::conversations::message_input::{PageUrl, preview};
 use crate::{ClientMessageId, FileId, Timestamp};
@@ -29,6 +29,9 @@ pub struct Submission {
     pub form_name: Option<String>,
     /// Those that were filled in, in order.
     pub fields: Vec<Field>,
+    /// See [`FormBody::has_encoding_errors`].
+    #[serde(default)]
+    pub has_encoding_errors: bool,
     #[serde(skip)]
     pub(super) page_url: Option<String>,
     /// Whether it had so many fields that some may have been skipped.
@@ -41,7 +44,8 @@ pub struct Submission {
 
 impl Submission {
     /// `form_key` is removed wherever the sender echoes it.
-    pub fn read(payload: &Payload, form_key: &str) -> Self {
+    pub fn read(body: &FormBody, form_key: &str) -> Self {
+        let payload = &body.payload;
         let senders::Contents { answers, envelope, submission_id } = senders::read(payload);
         let is_at_limit = answers.is_full() || payload.is_at_limit();
 
@@ -77,6 +81,7 @@ impl Submission {
         let submission_id = if is_test { None } else { submission_id };
         Self {
             form_name,
+            has_encoding_errors: body.has_encoding_errors,
             is_at_limit,
             page_url: page_url.and_then(|url| PageUrl::parse(&url).ok()).map(PageUrl::into_string),
             retry_id: submission_id.map(|id| hash_id(&json!([form_key, id, fields]))),

@@ -12,7 +12,7 @@ use crate::urgency::detect::Urgency;
 const KEY: &str = "Zm9ybS1rZXk";
 
 fn read(body: &str) -> Submission {
-    Submission::read(&Payload::parse(body.as_bytes(), None).unwrap(), KEY)
+    Submission::read(&FormBody::parse(body.as_bytes(), None).unwrap(), KEY)
 }
 
 fn parse_with(body: &str, roles: &ChosenRoles) -> Lead {
@@ -379,10 +379,10 @@ fn deep_names_and_long_lists_do_not_multiply() {
 
 #[test]
 fn inline_files_are_taken_out_of_the_answers() {
-    let mut payload =
-        Payload::parse(br#"{"photos":["data:image/png;base64,AQID"],"message":"data: none"}"#, None).unwrap();
-    assert_eq!(payload.take_inline_files(), [[1, 2, 3]]);
-    assert_eq!(Submission::read(&payload, KEY).fields.len(), 1);
+    let body = br#"{"photos":["data:image/png;base64,AQID"],"message":"data: none"}"#;
+    let mut form = FormBody::parse(body, None).unwrap();
+    assert_eq!(form.payload.take_inline_files(), [[1, 2, 3]]);
+    assert_eq!(Submission::read(&form, KEY).fields.len(), 1);
 }
 
 #[test]
@@ -398,7 +398,7 @@ fn values_are_read_in_the_declared_charset() {
         ("name=Ren%E9e", None, "Ren\u{fffd}e"),
         (r#"{"name":"Renée"}"#, Some("ISO-8859-1"), "Renée"),
     ] {
-        let payload = Payload::parse(body.as_bytes(), charset).unwrap();
+        let payload = FormBody::parse(body.as_bytes(), charset).unwrap().payload;
         assert_eq!(payload.text("name"), Some(name), "{body} in {charset:?}");
         assert!(payload.has_only("name"), "{body}");
     }
@@ -406,8 +406,11 @@ fn values_are_read_in_the_declared_charset() {
 
 #[test]
 fn multipart_names_are_not_decoded_twice() {
-    let field = MultipartField { name: "Pièce".to_owned(), value: b"Entr\xe9e".to_vec(), charset: None };
-    assert_eq!(Payload::from_multipart(vec![field], Some("windows-1252")).text("Pièce"), Some("Entrée"));
+    let field = FormField { name: b"Pi\xe8ce".to_vec(), value: b"Entr\xe9e".to_vec(), charset: None };
+    assert_eq!(
+        FormBody::from_fields(vec![field], Some("windows-1252")).payload.text("Pièce"),
+        Some("Entrée")
+    );
 }
 
 proptest! {
@@ -415,7 +418,8 @@ proptest! {
 
     #[test]
     fn any_submission_is_a_valid_message(pairs in prop::collection::vec((".{0,12}", ".{0,150}"), 0..70)) {
-        let lead = Lead::new(&Submission::read(&Payload::from_pairs(pairs), KEY), &ChosenRoles::new(), &NotificationSettings::default(), Country::US);
+        let form = FormBody { payload: Payload::from_pairs(pairs), has_encoding_errors: false };
+        let lead = Lead::new(&Submission::read(&form, KEY), &ChosenRoles::new(), &NotificationSettings::default(), Country::US);
         prop_assert!(MessageBody::parse(&lead.body).is_ok());
     }
 }

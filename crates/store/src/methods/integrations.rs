@@ -34,6 +34,8 @@ methods! {
     pub change save_form_sample(chat: ConversationId, sample: &Submission) -> () => contact_forms;
     /// Newest first.
     pub read form_samples(limit: i64) -> Vec<Submission> => contact_forms;
+    /// Whether forms are on, and the latest submission had characters that couldn't be decoded.
+    pub read has_form_encoding_errors() -> bool => contact_forms;
 
     /// A `comment` of `None` keeps the existing one.
     pub change rate_conversation(id: ConversationId, rating: Rating, comment: Option<&str>, now: Timestamp) -> RatingOutcome => ratings;

@@ -208,7 +208,7 @@ const SECRET_ROUTES = [
     state.tokens = state.tokens.filter(({ id }) => id !== params.id);
     return noContent;
   }),
-  route("GET", "/contact-forms", () => ok({ enabled: false })),
+  route("GET", "/contact-forms", () => ok({ enabled: false, has_encoding_errors: false })),
   route("GET", "/identity", ({ db }) => ok(integrationsOf(db).identity)),
   route("POST", "/identity", ({ db }) => {
     const state = integrationsOf(db);

@@ -102,6 +102,12 @@ pub(crate) async fn save_form_sample(
     Ok(())
 }
 
+pub(crate) async fn has_form_encoding_errors(conn: &mut Conn) -> QueryResult<bool> {
+    let latest = form_samples(conn, 1).await?.pop();
+    Ok(latest.is_some_and(|sample| sample.has_encoding_errors)
+        && form_settings(conn).await?.0.key_hash.is_some())
+}
+
 pub(crate) async fn form_samples(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Submission>> {
     let samples: Vec<SqlJson> = form_submissions::table
         .select(form_submissions::sample)

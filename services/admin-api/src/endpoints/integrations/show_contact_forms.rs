@@ -19,6 +19,8 @@ pub(crate) struct ContactForms {
     url: Option<String>,
     /// When a form last started a chat.
     last_submission_at: Option<Timestamp>,
+    /// Whether the latest submission lost characters, because it wasn't in UTF-8 or the encoding that it declared.
+    has_encoding_errors: bool,
 }
 
 /// Get the status of contact forms
@@ -26,8 +28,16 @@ pub(crate) struct ContactForms {
     responses((status = 200, description = "The status.", body = ContactForms))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<ContactForms>, Problem> {
-    let enabled = state.store.form_settings().await?.0.key_hash.is_some();
-    Ok(Json(ContactForms { enabled, url: None, last_submission_at: state.store.last_submission_at().await? }))
+    status(&state, None).await
+}
+
+async fn status(state: &AppState, url: Option<String>) -> Result<Json<ContactForms>, Problem> {
+    Ok(Json(ContactForms {
+        enabled: state.store.form_settings().await?.0.key_hash.is_some(),
+        url,
+        last_submission_at: state.store.last_submission_at().await?,
+        has_encoding_errors: state.store.has_form_encoding_errors().await?,
+    }))
 }
 
 pub(super) async fn set_key(
@@ -36,7 +46,6 @@ pub(super) async fn set_key(
     key: Option<FormKey>,
 ) -> Result<Json<ContactForms>, Problem> {
     let (settings, version) = state.store.form_settings().await?;
-    let last_submission_at = state.store.last_submission_at().await?;
 
     let action = if key.is_some() { "contact_forms.create_url" } else { "contact_forms.turn_off" };
     let entry = state.audit_entry(&admin.actor(), action, "settings:contact_forms", json!({}));
@@ -50,5 +59,5 @@ pub(super) async fn set_key(
 
     let url = key
         .map(|key| format!("{}/forms/{}", state.site.chat_url.as_str().trim_end_matches('/'), key.reveal()));
-    Ok(Json(ContactForms { enabled: url.is_some(), url, last_submission_at }))
+    status(state, url).await
 }

@@ -5,15 +5,18 @@ use std::fmt::Display;
 use std::rc::Rc;
 use std::time::Duration;
 
-use actix_multipart::{Field, Multipart};
+use actix_multipart::{Field, Multipart, MultipartError};
 use actix_web::error::PayloadError;
-use actix_web::http::header::CONTENT_ENCODING;
-use actix_web::mime::{CHARSET, Mime};
+use actix_web::http::header::{
+    CONTENT_DISPOSITION, CONTENT_ENCODING, CONTENT_TYPE, ContentDisposition, HeaderMap, HeaderValue,
+};
+use actix_web::mime::{BOUNDARY, CHARSET, Mime};
 use actix_web::web::{self, Bytes};
 use actix_web::{HttpMessage as _, HttpRequest};
-use deskbell_domain::contact_forms::{MultipartField, Payload, Submission};
+use deskbell_domain::contact_forms::{FormBody, FormField, Submission};
 use deskbell_domain::conversations::files::{FileKind, MEDIA_BYTES_MAX};
 use deskbell_http::Problem;
+use encoding_rs::mem::{decode_latin1, encode_latin1_lossy};
 use futures_util::stream::{self, LocalBoxStream};
 use futures_util::{StreamExt as _, TryStreamExt as _};
 use tokio::task::yield_now;
@@ -55,18 +58,17 @@ pub(super) async fn read(
 
     let charset = request.mime_type().ok().flatten().as_ref().and_then(declared_charset);
     let mut memory = Memory::default();
-    let mut payload = if request.content_type().eq_ignore_ascii_case("multipart/form-data") {
-        let fields = read_multipart(request, body, &mut memory, files).await?;
-        off_worker(memory.bytes(), move || Payload::from_multipart(fields, charset.as_deref())).await?
+    let mut form = if request.content_type().eq_ignore_ascii_case("multipart/form-data") {
+        read_multipart(request, body, charset, &mut memory, files).await?
     } else {
         let body = read_plain(body, &mut memory).await?;
-        let parsed = off_worker(memory.bytes(), move || Payload::parse(&body, charset.as_deref())).await?;
+        let parsed = off_worker(memory.bytes(), move || FormBody::parse(&body, charset.as_deref())).await?;
         parsed.map_err(|error| Problem::bad_request("invalid_json", error.to_string()))?
     };
 
     let key = key.to_owned();
     let (inline_files, submission) =
-        off_worker(memory.bytes(), move || (payload.take_inline_files(), Submission::read(&payload, &key)))
+        off_worker(memory.bytes(), move || (form.payload.take_inline_files(), Submission::read(&form, &key)))
             .await?;
     for file in inline_files {
         files.receive(&mut stream::iter([Ok::<_, !>(Bytes::from(file))]), None).await;
@@ -121,29 +123,65 @@ async fn read_plain(body: web::Payload, memory: &mut Memory) -> Result<Vec<u8>, 
     Ok(body)
 }
 
+/// The request's `charset` applies only to values. Senders that declare one there still write names in UTF-8.
 async fn read_multipart(
     request: &HttpRequest,
     body: web::Payload,
+    charset: Option<String>,
     memory: &mut Memory,
     files: &mut FormFiles<'_>,
-) -> Result<Vec<MultipartField>, Problem> {
+) -> Result<FormBody, Problem> {
     let bytes_max = Rc::new(Cell::new(PREAMBLE_BYTES_MAX));
-    let mut parts = Multipart::new(request.headers(), bounded(body, Rc::clone(&bytes_max))).take(PARTS_MAX);
+    let mut parts = Multipart::new(&as_mixed(request)?, bounded(body, Rc::clone(&bytes_max))).take(PARTS_MAX);
     let mut fields = Vec::new();
+    let mut has_unreadable_part = false;
 
-    while let Some(mut part) = parts.try_next().await.map_err(broken)? {
+    while let Some(part) = parts.next().await {
+        // The parser can't go past a header with control characters, but the answers in front of it are still a lead.
+        if matches!(part, Err(MultipartError::Parse(_))) && !fields.is_empty() {
+            has_unreadable_part = true;
+            break;
+        }
+        let mut part = part.map_err(broken)?;
         bytes_max.set(BODY_BYTES_MAX);
 
-        let file_name = part.content_disposition().and_then(|header| header.get_filename());
-        if file_name.is_none_or(str::is_empty) {
-            fields.push(read_text(&mut part, memory).await?);
+        let names = disposition_as_latin1(&part);
+        if !names.as_ref().is_some_and(has_file_name) {
+            let name = names.as_ref().and_then(ContentDisposition::get_name).unwrap_or_default();
+            let field = read_text(&mut part, &encode_latin1_lossy(name), memory).await?;
+            fields.push(FormField { charset: field.charset.or_else(|| charset.clone()), ..field });
         } else if !read_file(part, files).await {
             // A file that never ends doesn't cost the answers in front of it.
             break;
         }
     }
 
-    Ok(fields)
+    let mut form = off_worker(memory.bytes(), move || FormBody::from_fields(fields, None)).await?;
+    form.has_encoding_errors |= has_unreadable_part;
+    Ok(form)
+}
+
+fn has_file_name(names: &ContentDisposition) -> bool {
+    names.get_filename().is_some_and(|name| !name.is_empty()) || names.get_filename_ext().is_some()
+}
+
+/// As `multipart/form-data`, the parser would reject the whole form over one name that isn't UTF-8. As
+/// `multipart/mixed`, it leaves the names to us.
+fn as_mixed(request: &HttpRequest) -> Result<HeaderMap, Problem> {
+    let declared = request.mime_type().map_err(broken)?;
+    let boundary = declared.as_ref().and_then(|mime| mime.get_param(BOUNDARY));
+    let boundary = boundary.ok_or_else(|| broken("the Content-Type has no boundary"))?;
+
+    let mut headers = HeaderMap::new();
+    headers
+        .insert(CONTENT_TYPE, format!("multipart/mixed; boundary=\"{boundary}\"").parse().map_err(broken)?);
+    Ok(headers)
+}
+
+/// Latin-1 has a character for each byte, so a name's bytes survive until the form's charset is known.
+fn disposition_as_latin1(part: &Field) -> Option<ContentDisposition> {
+    let header = decode_latin1(part.headers().get(CONTENT_DISPOSITION)?.as_bytes());
+    ContentDisposition::from_raw(&HeaderValue::from_bytes(header.as_bytes()).ok()?).ok()
 }
 
 /// Returns whether the part was read to its end.
@@ -156,9 +194,8 @@ async fn read_file(part: Field, files: &mut FormFiles<'_>) -> bool {
     !is_broken.get()
 }
 
-async fn read_text(part: &mut Field, memory: &mut Memory) -> Result<MultipartField, Problem> {
-    let name = part.name().unwrap_or_default();
-    let name = name[..name.floor_char_boundary(PART_NAME_BYTES_MAX)].to_owned();
+async fn read_text(part: &mut Field, name: &[u8], memory: &mut Memory) -> Result<FormField, Problem> {
+    let name = name[..name.len().min(PART_NAME_BYTES_MAX)].to_vec();
     memory.grow(name.len()).await?;
     let bytes_max = TEXT_BYTES_MAX.saturating_sub(memory.bytes()).max(PART_BYTES_MIN);
     let mut text = Vec::new();
@@ -169,7 +206,7 @@ async fn read_text(part: &mut Field, memory: &mut Memory) -> Result<MultipartFie
     }
 
     let charset = part.content_type().and_then(declared_charset);
-    Ok(MultipartField { name, value: text, charset })
+    Ok(FormField { name, value: text, charset })
 }
 
 fn declared_charset(content_type: &Mime) -> Option<String> {

@@ -6,6 +6,7 @@ import { queryClient } from "../../app/query-client.ts";
 import { Button } from "../../ui/button.tsx";
 import { CopyBox } from "../../ui/clipboard.tsx";
 import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
+import { Notice } from "../../ui/notice.tsx";
 import { TimeAgo } from "../../ui/relative-time.tsx";
 import { Section } from "../../ui/section.tsx";
 import { toastError } from "../../ui/toast.tsx";
@@ -14,7 +15,8 @@ import { FormRecipes } from "./form-recipes.tsx";
 import styles from "./page.module.css";
 import { type ContactForms, contactFormsQuery } from "./queries.ts";
 
-export function ContactFormsSection({ forms: { enabled, last_submission_at } }: { forms: ContactForms }) {
+export function ContactFormsSection({ forms }: { forms: ContactForms }) {
+  const { enabled, last_submission_at, has_encoding_errors } = forms;
   const [url, setUrl] = useState<string | null>();
   const [confirming, setConfirming] = useState<"replace" | "turnOff">();
 
@@ -61,6 +63,22 @@ export function ContactFormsSection({ forms: { enabled, last_submission_at } }: 
           </>
         )}
       </div>
+      {has_encoding_errors && (
+        <Notice kind="warning">
+          <p>
+            The last submission was saved, but some characters were lost, so an urgent keyword can be missed.
+            Your form doesn't send UTF-8, and doesn't say what it sends instead. Switch it to UTF-8, or{" "}
+            <a
+              href="/manual/reference/contact-form-fields.html#character-encoding"
+              target="_blank"
+              rel="noreferrer"
+            >
+              declare its encoding
+            </a>
+            .
+          </p>
+        </Notice>
+      )}
       {enabled && last_submission_at && <FormFields lastSubmissionAt={last_submission_at} />}
       {enabled && <FormRecipes url={url ?? "YOUR_FORM_URL"} />}
       <ConfirmDialog
