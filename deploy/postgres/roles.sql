@@ -40,7 +40,7 @@ GRANT SELECT, INSERT, UPDATE (beat_at) ON heartbeats TO chat_api, admin_api, sms
 -- visitor token.
 GRANT SELECT, INSERT, UPDATE (
     status, last_seq, last_message_at, waiting_since, urgent_since, closed_at, unassigned_due_at, unassigned_repeat,
-    seen_by_visitor, told_seq, added_due_at, unreached_seq, name, email, phone, known_email, known_phone, auto_due_at
+    seen_by_visitor, told_seq, added_due_at, unreached_seq, name, email, phone, known_email, known_phone, auto_due_at, is_blocked
 ) ON conversations TO chat_api;
 GRANT SELECT, INSERT (
     conversation_id, seq, id, author, client_message_id, body, created_at, via, files, urgency, network

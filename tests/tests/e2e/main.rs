@@ -4,6 +4,7 @@
 mod api_guide;
 mod attachments;
 mod backups;
+mod blocked_chats;
 mod bundling;
 mod calls;
 mod chat_links;

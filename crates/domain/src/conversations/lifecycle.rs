@@ -39,6 +39,7 @@ pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Re
     match event {
         Event::Message(message) => change.receive(message),
         Event::BlockedForm => change.discard(),
+        Event::BlockedHazard => change.start_blocked(),
         Event::CallAnswered { by } => change.answer_call(by),
 
         Event::Reply { by } => change.reply(by),
@@ -93,6 +94,7 @@ pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Re
             change.close();
             change.chat.is_blocked = true;
         }
+        Event::Unblock if chat.has_blocked_hazard(now) => change.reopen(),
         Event::Unblock => change.chat.is_blocked = false,
 
         Event::Checked(check) => change.record_check(check),
@@ -105,12 +107,19 @@ impl Change {
     fn receive(&mut self, message: NewMessage) {
         self.chat.last_seq += 1;
         self.chat.last_message_at = self.chat.last_message_at.max(self.now);
-        if self.chat.is_blocked || message.kind == MessageKind::Silent {
+        if message.kind == MessageKind::Silent {
             return;
         }
 
         // Auto-replies appear only in the widget.
         let auto_reply_at = (message.channel == MessageChannel::Widget).then(|| self.now.plus(POLL_INTERVAL));
+        if self.chat.is_blocked {
+            if message.kind == MessageKind::NewHazard {
+                self.receive_blocked_hazard(auto_reply_at);
+            }
+            return;
+        }
+
         if message.kind != MessageKind::Acknowledgment {
             self.start_wait(auto_reply_at);
         }
@@ -275,7 +284,10 @@ impl Change {
     /// Keeps `waiting_since` and `urgent_since`, so that reopening restores them.
     fn close(&mut self) {
         self.chat.status = Closed;
-        self.chat.closed_at = Some(self.now);
+        // Blocking a chat again mustn't earn it another alert.
+        if !self.chat.is_blocked {
+            self.chat.closed_at = Some(self.now);
+        }
         // Without a wait, the announcement is for an "OK" that no one may have read.
         if self.chat.waiting_since.is_some() {
             self.timers.announce = Timer::Clear;
@@ -293,6 +305,14 @@ impl Change {
         self.end_wait();
         self.chat.status = Closed;
         self.chat.closed_at = Some(self.now);
+    }
+
+    /// Keeps the wait, so that unblocking the chat starts its escalation.
+    fn start_blocked(&mut self) {
+        self.chat.status = Closed;
+        self.chat.closed_at = Some(self.now);
+        self.chat.is_blocked = true;
+        self.stop_repeats();
     }
 
     fn require_seen(&self, seen: i64) -> Result<(), Refusal> {

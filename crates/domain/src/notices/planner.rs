@@ -85,7 +85,9 @@ impl Planner<'_> {
         // Give calls the lower IDs: a release without call support would drop a text in favor of a later
         // delivery.
         let mut deliveries = Vec::new();
-        let deserves_calls = notice.kind.is_urgent() && notification.facts.blocked_network().is_none();
+        let may_be_spam =
+            notification.facts.blocked_network().is_some() || notification.facts.is_about_blocked_chat();
+        let deserves_calls = notice.kind.is_urgent() && !may_be_spam;
         if deserves_calls && settings.routing.urgent.call_after_min.is_some() {
             let called = plan(notice, settings, recipients, now).into_iter().filter(|to| to.is_called);
             // Suppress calls now: without an account, no notifier may be running to reject them.

@@ -203,6 +203,10 @@ impl NoticeFacts {
         self.chat().filter(|chat| chat.is_from_blocked_network)?.network
     }
 
+    pub fn is_about_blocked_chat(&self) -> bool {
+        self.chat().is_some_and(|chat| chat.is_blocked)
+    }
+
     pub fn quota_usage(&self) -> UrgentQuotaUsage {
         self.chat().map_or(UrgentQuotaUsage::Available, |chat| chat.emergency.quota_usage)
     }

@@ -104,14 +104,18 @@ impl CustomerChecks<'_> {
         check_receipt_limit(candidate, gets_emergency_share, &self.sent, self.texting.settings)
     }
 
-    /// Someone who opted out gets only the confirmation: once, in time, and unless they've opted in again.
+    /// Someone who opted out gets only the confirmation: once, in time, and unless they've opted in again. A
+    /// blocked number gets only safety advice.
     fn check_suppressions(&self, text: &Delivery) -> Result<(), DeliveryReason> {
         let reasons = self
             .suppressed
             .in_chat(text.conversation_id)
             .into_iter()
             .filter(|(address, _)| *address == text.phone);
-        let reasons: Vec<_> = reasons.map(|(_, reason)| reason).collect();
+        let mut reasons: Vec<_> = reasons.map(|(_, reason)| reason).collect();
+        if text.facts.purpose().is_some_and(TextPurpose::is_safety_advice) {
+            reasons.retain(|reason| *reason != DeliveryReason::Blocked);
+        }
         let opted_out_at = text.facts.purpose().and_then(TextPurpose::opted_out_at);
 
         match (&reasons[..], opted_out_at) {

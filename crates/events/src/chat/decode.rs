@@ -38,6 +38,7 @@ pub(crate) fn decode(kind: NoticeType, chat: &ChatEvent) -> Result<Notification,
             .map(|to| Callback { phone: truncate_for_storage(&to.phone), can_text: to.can_text }),
         network: (chat.network != 0).then(|| NetworkHash::from_number(chat.network)),
         is_from_blocked_network: chat.from_blocked_network,
+        is_blocked: chat.blocked,
         emergency: emergency(kind, chat),
         webhook_event: webhook_event(kind, occasion, chat),
     };
@@ -107,7 +108,7 @@ fn owner(chat: &ChatEvent) -> Owner {
     owner.unwrap_or(Owner::None)
 }
 
-/// A hazard that comes late in a long message would be cut off, so it's named first. So is a blocked address.
+/// A hazard that comes late in a long message would be cut off, so it's named first. So is a block.
 fn labeled_preview(chat: &ChatEvent) -> String {
     const ALWAYS_SHOWN_CHARS: usize = 100;
     let is_hidden = chat.hazard
@@ -119,13 +120,12 @@ fn labeled_preview(chat: &ChatEvent) -> String {
         truncate(&chat.excerpt, EXCERPT_CHARS)
     };
 
-    if is_hidden {
-        format!("(Gas, fire, or CO reported) {preview}")
-    } else if chat.from_blocked_network {
-        format!("(Same IP as a blocked chat) {preview}")
-    } else {
-        preview
-    }
+    let labels = [
+        (chat.blocked, "(Blocked chat) "),
+        (is_hidden, "(Gas, fire, or CO reported) "),
+        (chat.from_blocked_network && !is_hidden, "(Same IP as a blocked chat) "),
+    ];
+    labels.into_iter().filter(|(applies, _)| *applies).map(|(_, label)| label).chain([&*preview]).collect()
 }
 
 /// The notice type that would apply if the chat weren't urgent.

@@ -27,6 +27,7 @@ pub struct MessageEvent<'a> {
     pub callback: Option<Callback>,
     pub network: Option<NetworkHash>,
     pub is_network_blocked: bool,
+    pub is_chat_blocked: bool,
     pub quota_usage: UrgentQuotaUsage,
 }
 
@@ -36,6 +37,7 @@ impl MessageEvent<'_> {
             callback: self.callback.map(encode_callback),
             network: self.network.map_or(0, NetworkHash::as_number),
             from_blocked_network: self.is_network_blocked,
+            blocked: self.is_chat_blocked,
             emergency_share: encode_quota_usage(self.quota_usage),
             ..payload(self.chat, self.message_id, self.quotes)
         }

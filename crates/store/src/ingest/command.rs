@@ -30,7 +30,7 @@ pub struct Visitor {
     pub consent: Option<TextConsent>,
     /// For a contact form: the wording that they agreed to.
     pub consent_label: Option<String>,
-    /// For a contact form: saves the chat as closed, without an event.
+    /// Whether the number is blocked. A form is then saved as a closed chat without an event, and a text as a blocked chat.
     pub is_blocked: bool,
     pub verified: Option<VerifiedCustomer>,
 }
@@ -88,7 +88,7 @@ pub struct AppendMessage {
     pub urgency: Option<MessageUrgency>,
     /// Set for an urgent message. Not raised if the conversation recently triggered an urgent notice.
     pub urgent_event: Option<NewEvent>,
-    /// Raises the event regardless, because an emergency has become a safety hazard.
+    /// Raises the event regardless, because it reports a safety hazard in a lesser emergency or a blocked chat.
     pub raises_priority: bool,
     /// Whether the sender will start a new chat if this is a request and the chat has expired.
     pub can_roll_over: bool,
@@ -141,8 +141,9 @@ impl AppendMessage {
 }
 
 impl StartConversation {
-    pub(crate) const fn has_consent_or_identity(&self) -> bool {
-        self.visitor.consent.is_some() || self.visitor.verified.is_some()
+    /// Whether it takes more than inserting the chat, its message, and its event.
+    pub(crate) const fn has_extra_steps(&self) -> bool {
+        self.visitor.consent.is_some() || self.visitor.verified.is_some() || self.visitor.is_blocked
     }
 
     fn origin(&self) -> ChatOrigin {

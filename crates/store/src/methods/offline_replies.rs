@@ -20,6 +20,7 @@ methods! {
     pub read inbound_texts(now: Timestamp, limit: i64) -> Vec<InboundText> => customer_texts;
     /// `None` if the text starts a new chat.
     pub read find_chat_for_text(text: &InboundText, default_country: Country) -> Option<TextedChat> => customer_texts;
+    pub read find_blocked_chat_for_text(text: &InboundText) -> Option<TextedChat> => customer_texts;
     pub change discard_text(text: &InboundText) -> () => customer_texts;
     /// Records that a text was added to a chat.
     pub change settle_text(text: &InboundText, message: &Message, now: Timestamp) -> () => customer_texts;

@@ -48,7 +48,7 @@ pub struct Conversation {
     pub seen_by_agent: i64,
     /// Sequence number of an undelivered reply, until someone handles it; 0 for none.
     pub undelivered_seq: i64,
-    /// A blocked conversation stays closed and notifies nobody, whatever the customer writes.
+    /// A blocked conversation stays closed, and notifies no one except about a safety hazard.
     pub is_blocked: bool,
     /// See [`Routing::group`](deskbell_domain::routing::Routing::group).
     pub group_id: Option<GroupId>,
@@ -75,7 +75,7 @@ impl Conversation {
         }
     }
 
-    pub(crate) const fn state(&self) -> Chat {
+    pub const fn state(&self) -> Chat {
         Chat {
             status: self.status,
             closed_at: self.closed_at,

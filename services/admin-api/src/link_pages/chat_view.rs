@@ -394,8 +394,8 @@ impl ChatPage<'_> {
                 details id="spam" {
                     summary { "Spam?" }
                     div {
-                        p { "Blocking stops all notifications for this chat, even urgent ones. If it \
-                             started by text, the number is blocked too." }
+                        p { "Blocking stops this chat's notifications, except for one a day about gas, fire, or carbon \
+                             monoxide. If it started by text, the number is blocked too." }
                         @if self.can_block_network {
                             p { "Until midnight, you'll get at most one text an hour about new chats from the same IP \
                                  address, and no reminders or calls, except for safety hazards." }

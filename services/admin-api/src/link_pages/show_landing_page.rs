@@ -54,11 +54,12 @@ async fn respond(state: &AppState, request: &HttpRequest, token: &str) -> Result
 
     let settings = state.store.settings().await?.settings;
     let mut waiting = state.store.conversations_by_ids(&chats).await?;
+    let has_blocked_hazard = waiting.iter().any(|chat| chat.state().has_blocked_hazard(state.now()));
     waiting.retain(is_waiting);
     let since = waiting_label(&waiting, &business_clock(state).await?);
     let (button, content) = landing_content(
         &settings.business_name,
-        &title(waiting.len(), chats.len()),
+        &title(waiting.len(), chats.len(), has_blocked_hazard),
         since,
         chats.len() - open,
     );
@@ -121,8 +122,9 @@ pub(super) fn destination(chats: &[ConversationId]) -> String {
 }
 
 /// Speaks only of the link's own chats, since others may be waiting too.
-fn title(waiting: usize, total: usize) -> String {
+fn title(waiting: usize, total: usize, has_blocked_hazard: bool) -> String {
     match (waiting, total) {
+        (0, _) if has_blocked_hazard => "A blocked chat reported a safety hazard".to_owned(),
         (0, 1) => "This chat isn't waiting for a reply".to_owned(),
         (0, _) => "These chats aren't waiting for a reply".to_owned(),
         (1, _) => "A customer is waiting".to_owned(),

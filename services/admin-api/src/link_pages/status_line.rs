@@ -36,7 +36,7 @@ pub(super) fn status_line(
     html! {
         @if chat.urgent_since.is_some() && is_waiting(chat) { strong.urgent { "Urgent" } " · " }
         @if chat.is_blocked {
-            "blocked: no notifications until you unblock or reply"
+            "blocked: only safety hazards notify you until you unblock or reply"
         } @else if chat.status == ConversationStatus::Closed {
             "closed: reply to reopen"
         } @else if parts.is_empty() {

@@ -84,7 +84,16 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
         return Ok(());
     }
 
+    // A blocked number is heard only about a hazard. That goes into a blocked chat, which limits its alerts.
     let is_blocked = run_query(state.store.is_number_blocked(&text.phone)).await?;
+    let is_blocked_hazard = is_blocked && urgency(state, text, None).is_some_and(Urgency::is_hazard);
+    let is_muted = is_blocked && !is_blocked_hazard;
+    let found = if is_blocked_hazard {
+        run_query(state.store.find_blocked_chat_for_text(text)).await?
+    } else {
+        found
+    };
+
     let now = state.clock.now();
     let restored_at = run_query(state.store.restored_at(now)).await?;
     let is_stale = Staleness::of(text.received_at, restored_at, now).is_some();
@@ -98,16 +107,16 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
 
     let stored = match found {
         Some(chat) => {
-            match add_to_chat(state, text, chat, is_blocked, message_body(state, text, is_stale)?).await {
+            match add_to_chat(state, text, chat, is_muted, message_body(state, text, is_stale)?).await {
                 Err(problem) if problem.code() == CONVERSATION_EXPIRED => {
                     let expired = run_query(state.store.conversation(chat.id)).await?;
-                    start_chat(state, text, is_stale, expired).await?
+                    start_chat(state, text, is_stale, is_blocked, expired).await?
                 }
                 outcome => outcome?,
             }
         }
-        None if is_blocked => return run_query(state.store.discard_text(text)).await,
-        None => start_chat(state, text, is_stale, None).await?,
+        None if is_muted => return run_query(state.store.discard_text(text)).await,
+        None => start_chat(state, text, is_stale, is_blocked, None).await?,
     };
 
     if stored.message.is_urgent() && !text.is_call() {
@@ -197,6 +206,7 @@ async fn start_chat(
     state: &AppState,
     text: &InboundText,
     is_stale: bool,
+    is_blocked: bool,
     expired: Option<Conversation>,
 ) -> Result<StoredMessage, Problem> {
     let known_name = match expired.as_ref().and_then(|chat| chat.name.clone()) {
@@ -213,6 +223,7 @@ async fn start_chat(
         phone: text.number().map(str::to_owned),
         locale: locale.or_else(|| state.settings.site().widget.locale.clone()),
         consent,
+        is_blocked,
         ..Visitor::default()
     };
 

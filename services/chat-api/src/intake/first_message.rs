@@ -94,6 +94,7 @@ async fn build_command(
         callback,
         network,
         is_network_blocked,
+        is_chat_blocked: visitor.is_blocked,
         quota_usage,
     };
     let event = first_message(clock, message, notice).traced(trace.traceparent());

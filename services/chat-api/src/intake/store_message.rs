@@ -221,9 +221,9 @@ async fn write(state: &AppState, command: AppendMessage) -> Result<IngestedMessa
 
 #[derive(Default)]
 struct UrgentOutcome {
-    /// `None` if the message isn't urgent or the chat is blocked.
+    /// `None` if the message isn't urgent or is in a blocked chat and reports no hazard.
     urgent_event: Option<NewEvent>,
-    /// Whether the message reports a hazard in a chat that was urgent for a lesser reason.
+    /// Whether the message reports a hazard in a chat that's blocked, or was urgent for a lesser reason.
     raises_priority: bool,
 }
 
@@ -238,20 +238,21 @@ async fn build_urgent_event(
 ) -> Result<UrgentOutcome, Problem> {
     let conversation = run_query(state.store.conversation(message.conversation_id)).await?;
     let conversation = conversation.ok_or_else(conversation_not_found)?;
-    if conversation.is_blocked {
+    let is_blocked = conversation.is_blocked;
+    if is_blocked && !urgency.is_hazard() {
         return Ok(UrgentOutcome::default());
     }
 
     let is_closed = conversation.status == ConversationStatus::Closed;
-    let raises_priority = urgency.is_hazard()
-        && conversation.urgent_since.is_some()
-        && run_query(state.store.topic_message(&conversation))
-            .await?
-            .is_some_and(|cause| !is_hazard(&cause.body));
+    let raises_priority =
+        is_blocked || (urgency.is_hazard() && is_lesser_emergency(state, &conversation).await?);
 
     let count_against_quota = async {
-        let notifies_staff =
-            is_closed || raises_priority || should_raise_urgent(conversation.urgent_since, now);
+        let notifies_staff = if is_blocked {
+            !conversation.state().has_blocked_hazard(now)
+        } else {
+            is_closed || raises_priority || should_raise_urgent(conversation.urgent_since, now)
+        };
         if !notifies_staff {
             // Staff were just notified about this conversation and won't be again, so don't count it.
             return Ok(UrgentQuotaUsage::ReserveSpent);
@@ -278,6 +279,7 @@ async fn build_urgent_event(
         callback: message.callback.clone(),
         network: blocked_network,
         is_network_blocked: blocked_network.is_some(),
+        is_chat_blocked: is_blocked,
         quota_usage: usage?,
     };
 
@@ -289,13 +291,25 @@ async fn build_urgent_event(
     Ok(UrgentOutcome { urgent_event, raises_priority })
 }
 
-/// Also announces the messages before it, which may be the ones that say what's wrong.
+async fn is_lesser_emergency(state: &AppState, chat: &Conversation) -> Result<bool, Problem> {
+    if chat.urgent_since.is_none() {
+        return Ok(false);
+    }
+    Ok(run_query(state.store.topic_message(chat)).await?.is_some_and(|cause| !is_hazard(&cause.body)))
+}
+
+/// Also announces the messages before it, which may be the ones that say what's wrong. In a blocked chat, those are
+/// the spam.
 async fn urgent_quotes(
     state: &AppState,
     chat: &Conversation,
     message: &IncomingMessage,
 ) -> Result<Quotes, Problem> {
     let text = message.files.with_label(message.body.as_str());
+    if chat.is_blocked {
+        return Ok(Quotes::new(&[text]));
+    }
+
     let earlier = run_query(state.store.unanswered_messages(chat, state.clock.now())).await?;
     let bodies: Vec<String> = earlier.iter().map(Message::body_with_file_labels).chain([text]).collect();
     Ok(Quotes::new(&bodies))

@@ -103,7 +103,7 @@ async fn sales_pitch_that_keeps_saying_urgent_may_be_spam_by_text() {
     expect(&mut system, &[("Ada not urgent", r#"To block them, text "Ada spam""#)]).await;
 
     announce(&mut system, ADA, SPAM).await;
-    expect(&mut system, &[("Ada spam", "blocked the chat with Ada, even for urgent messages. To undo:")])
+    expect(&mut system, &[("Ada spam", "blocked the chat with Ada, except for safety hazards. To undo:")])
         .await;
     assert!(chat(&system, ADA).await.is_blocked);
 

@@ -13,7 +13,7 @@ export function replyWarning(conversation: Conversation, draft: string): ReplyWa
   if (status === "closed") {
     return {
       text: blocked
-        ? "This chat is blocked and won't notify anyone. Replying unblocks it."
+        ? "This chat is blocked, so only safety hazards notify anyone. Replying unblocks it."
         : "This chat is closed. Replying reopens it.",
     };
   }

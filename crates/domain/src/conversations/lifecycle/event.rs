@@ -14,6 +14,8 @@ pub enum Event {
     Message(NewMessage),
     /// The chat was just started by a contact form from a blocked sender.
     BlockedForm,
+    /// The chat was just started by a safety hazard from a blocked number.
+    BlockedHazard,
     /// A teammate picked up the customer's call. Apply it at the time of the call.
     CallAnswered {
         by: TeammateId,
@@ -126,7 +128,7 @@ pub enum MessageKind {
     Acknowledgment,
     Request,
     Urgent,
-    /// An emergency has become a safety hazard.
+    /// A safety hazard in a lesser emergency, or in a blocked chat.
     NewHazard,
 }
 

@@ -152,17 +152,46 @@ fn expired_urgency_stays_expired() {
 }
 
 #[test]
-fn closed_chat_has_a_closing_time_and_blocked_chat_stays_silent() {
+fn closed_chat_has_a_closing_time_and_blocked_chat_never_repeats() {
     for_each_transition(|_, event, Change { chat, timers, effects, .. }| {
         assert_eq!(chat.status == Closed, chat.closed_at.is_some(), "{event:?}");
         if chat.is_blocked {
             assert_eq!(chat.status, Closed, "{event:?}");
-            assert!(!effects.raises_urgent_notice, "{event:?}");
-            for timer in [timers.repeat, timers.announce, timers.auto_reply] {
+            for timer in [timers.repeat, timers.announce] {
                 assert!(!matches!(timer, Timer::At(_)), "{event:?}");
             }
+
+            let is_heard = effects.raises_urgent_notice || matches!(timers.auto_reply, Timer::At(_));
+            assert_eq!(
+                is_heard,
+                matches!(event, Event::Message(NewMessage { kind: NewHazard, .. })),
+                "{event:?}"
+            );
         }
     });
+}
+
+#[test]
+fn hazard_in_a_blocked_chat_alerts_once_a_day() {
+    let hazard = message(NewHazard);
+    let alerts_after = |events: &[Event]| after(events).effects.raises_urgent_notice;
+
+    assert!(alerts_after(&[hazard, Event::Block, hazard]), "the first alert came before the block");
+    assert!(!alerts_after(&[Event::Block, hazard, hazard]));
+    assert!(!alerts_after(&[Event::Block, hazard, Event::Block, Event::Close { seen: None }, hazard]));
+
+    let alerted = after(&[reply(), Event::Block, hazard]);
+    assert!(alerted.chat.has_blocked_hazard(alerted.now.plus(Duration::from_hours(23))));
+    assert!(!alerted.chat.has_blocked_hazard(alerted.now.plus(Duration::from_hours(24))));
+}
+
+#[test]
+fn unblocking_resumes_only_a_hazard_that_was_reported_while_blocked() {
+    let hazard = message(NewHazard);
+
+    assert!(needs_reply_after(&[reply(), Event::Block, hazard, Event::Reopen]));
+    assert!(needs_reply_after(&[reply(), Event::Block, hazard, Event::Unblock]));
+    assert!(!needs_reply_after(&[hazard, Event::Block, Event::Unblock]));
 }
 
 #[test]

@@ -1,10 +1,23 @@
 //! What starts and ends an emergency. A keyword is only a guess, so a person's word outranks it.
 
-use super::{Change, Claimant, MessageKind, Refusal, Timer};
+use std::time::Duration;
+
+use super::{Change, Chat, Claimant, MessageKind, Refusal, Timer};
 use crate::conversations::owner::Handling;
 use crate::ids::TeammateId;
 use crate::notices::policy::should_raise_urgent;
 use crate::time::Timestamp;
+
+const BLOCKED_ALERT_GAP: Duration = Duration::from_hours(24);
+
+impl Chat {
+    /// Whether the chat has alerted the team to a hazard in the last day while it was blocked. An alert from before the
+    /// block doesn't count.
+    pub fn has_blocked_hazard(&self, now: Timestamp) -> bool {
+        let alerted_at = self.urgent_since.filter(|at| self.is_blocked && Some(*at) >= self.closed_at);
+        alerted_at.is_some_and(|at| now.since(at) < BLOCKED_ALERT_GAP && !at.is_ahead_of(now))
+    }
+}
 
 impl Change {
     pub(super) fn receive_urgent(&mut self, kind: MessageKind, auto_reply_at: Option<Timestamp>) {
@@ -15,6 +28,18 @@ impl Change {
         if kind == MessageKind::NewHazard || should_raise_urgent(self.chat.urgent_since, self.now) {
             self.chat.urgent_since = Some(self.now);
             self.timers.repeat = Timer::At(self.now);
+            self.effects.raises_urgent_notice = true;
+        }
+    }
+
+    /// The chat stays closed, so nothing repeats. Unblocking it makes it an emergency like any other.
+    pub(super) fn receive_blocked_hazard(&mut self, auto_reply_at: Option<Timestamp>) {
+        if let Some(at) = auto_reply_at {
+            self.timers.auto_reply = Timer::At(at);
+        }
+        if !self.chat.has_blocked_hazard(self.now) {
+            self.chat.waiting_since = Some(self.now);
+            self.chat.urgent_since = Some(self.now);
             self.effects.raises_urgent_notice = true;
         }
     }

@@ -31,8 +31,8 @@ pub struct BundleSummary {
     pub has_quotes: bool,
     /// When the longest wait began, in the business's local format.
     pub oldest_since: String,
-    /// The name and message of the customer with the highest priority. Among equals, a network's first urgent
-    /// chat wins, then the shortest wait.
+    /// The name and message of the customer with the highest priority. Among equals, a chat that isn't blocked
+    /// wins, then a network's first urgent chat, then the shortest wait.
     pub latest: (Option<String>, String),
     /// Whether that customer's notice is a repeat.
     pub is_repeat: bool,
@@ -48,6 +48,9 @@ impl BundleSummary {
         };
         let quote_chars = quote_chars(notices);
         let name = |facts: &NoticeFacts| {
+            if facts.is_about_blocked_chat() {
+                return name_with_number(facts, clock).map(|name| format!("{name} (blocked)"));
+            }
             quote_chars
                 .and_then(|chars| by_opening(facts, chars, clock))
                 .or_else(|| name_with_number(facts, clock))
@@ -56,7 +59,11 @@ impl BundleSummary {
         let mut waiting = notices.to_vec();
         waiting.sort_by_key(since);
         let quoted = waiting.iter().max_by_key(|(facts, _)| {
-            (Priority::urgent(facts.is_hazard()), facts.quota_usage().is_available())
+            (
+                Priority::urgent(facts.is_hazard()),
+                !facts.is_about_blocked_chat(),
+                facts.quota_usage().is_available(),
+            )
         });
 
         // In a flood, every visitor may start with the same words, and one of them stands for all.
@@ -185,6 +192,19 @@ mod tests {
 
         let wordy = BundleSummary { latest: (None, "water ".repeat(50)), ..summary }.urgent_preview();
         assert!(wordy.ends_with("Ben, Ada") && wordy.len() < 290, "{wordy}");
+    }
+
+    #[test]
+    fn blocked_chat_is_marked_and_yields_the_quote() {
+        let nora = NoticeFacts::first_message(Some("Nora"), "I smell gas");
+        let mut spammer = NoticeFacts::first_message(Some("Phone 0188"), "(Blocked chat) Fire sale");
+        spammer.chat_mut().unwrap().is_blocked = true;
+        let now = Timestamp::default();
+        let clock = NotificationSettings::default().clock(crate::phone::Country::US, now);
+
+        let summary = BundleSummary::from_notices(&[(&nora, now), (&spammer, now)], &clock);
+
+        assert_eq!(summary.urgent_preview(), "I smell gas - Also waiting: Phone 0188 (blocked)");
     }
 
     #[test]

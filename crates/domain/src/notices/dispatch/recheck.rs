@@ -199,7 +199,8 @@ impl RecheckContext {
                 !self.pending_assignments.contains(&delivery.event_id)
             }
             NoticeKind::Chat(NoticeType::CustomerReply) if self.unread.contains(&chat) => false,
-            _ => self.settled.contains(&chat),
+            // A blocked chat was closed all along.
+            _ => self.settled.contains(&chat) && !delivery.facts.is_about_blocked_chat(),
         };
         ChatChanges { is_settled, is_superseded: self.latest.supersede(delivery) }
     }

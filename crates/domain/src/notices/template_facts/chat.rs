@@ -24,6 +24,8 @@ pub struct ChatFacts {
     pub network: Option<NetworkHash>,
     /// Whether staff blocked an earlier chat from that network.
     pub is_from_blocked_network: bool,
+    /// Whether it's a blocked chat's one alert of the day about a safety hazard.
+    pub is_blocked: bool,
     /// An ordinary chat has the defaults.
     pub emergency: EmergencyFacts,
     /// The webhook event to emit when the notice is planned. Not stored.

@@ -25,6 +25,11 @@ impl CommandHints {
 impl NoticeFacts {
     /// The link, after anything that the recipient should do.
     pub fn text_ending(&self, link: &str, hints: CommandHints, country: Country) -> String {
+        // A blocked chat is closed, so no command applies to it.
+        if self.is_about_blocked_chat() {
+            return format!("- No reminders will follow. Unblock: {link}");
+        }
+
         // A short text leaves out the number, unless calling is the only way to reach the customer.
         let is_short = matches!(self.length, TextLength::Repeat | TextLength::OverLimit);
         let callback = self.callback().filter(|callback| !is_short || !callback.can_text);

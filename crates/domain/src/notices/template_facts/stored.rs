@@ -44,6 +44,8 @@ struct StoredFacts {
     network: Option<NetworkHash>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     is_from_blocked_network: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    is_blocked: bool,
     #[serde(default, skip_serializing_if = "UrgentQuotaUsage::is_available")]
     emergency_share: UrgentQuotaUsage,
     /// [`SkipCause::OnCall`], which was released before the other causes.
@@ -230,6 +232,7 @@ impl StoredFacts {
             callback: chat.callback,
             network: chat.network,
             is_from_blocked_network: chat.is_from_blocked_network,
+            is_blocked: chat.is_blocked,
             is_hazard,
             urgent_preview: cause,
             emergency_share: quota_usage,
@@ -262,6 +265,7 @@ impl StoredFacts {
             callback: self.callback,
             network: self.network,
             is_from_blocked_network: self.is_from_blocked_network,
+            is_blocked: self.is_blocked,
             emergency: EmergencyFacts {
                 is_hazard: self.is_hazard,
                 cause: self.urgent_preview,

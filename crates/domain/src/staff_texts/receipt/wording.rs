@@ -164,7 +164,7 @@ fn format_outcome<'a>(
                 ""
             };
             let name = full_label(customer);
-            (Some(customer), format!("blocked the chat with {name}, even for urgent messages{network}"))
+            (Some(customer), format!("blocked the chat with {name}, except for safety hazards{network}"))
         }
         StaffTextOutcome::Passed(customer) => {
             (Some(customer), format!("alerting everyone else about {}", full_label(customer)))

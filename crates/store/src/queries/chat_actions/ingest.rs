@@ -7,7 +7,7 @@ use deskbell_domain::{ClientMessageId, ConversationId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::conversations::chat_extras;
+use super::conversations::{blocking, chat_extras};
 use super::integrations::contact_forms;
 use super::offline_replies::consent;
 use super::{
@@ -28,7 +28,7 @@ pub(crate) async fn commit_batch(conn: &mut Conn, batch: Batch) -> QueryResult<C
 
     let is_one_statement = appends.is_empty()
         && STARTS_ARE_ONE_STATEMENT
-        && !starts.iter().any(|(_, start)| start.has_consent_or_identity());
+        && !starts.iter().any(|(_, start)| start.has_extra_steps());
     if is_one_statement {
         let mut committed = CommittedBatch::default();
         start(conn, &starts, lease_until, &mut committed).await?;
@@ -45,7 +45,7 @@ pub(crate) async fn commit_batch(conn: &mut Conn, batch: Batch) -> QueryResult<C
         let mut committed = CommittedBatch::default();
         if !starts.is_empty() {
             start(conn, &starts, lease_until, &mut committed).await?;
-            record_consent_and_identity(conn, &starts, &mut committed).await?;
+            take_extra_steps(conn, &starts, &mut committed).await?;
         }
         if !appends.is_empty() {
             let is_alone = starts.is_empty() && appends.len() == 1;
@@ -96,12 +96,12 @@ async fn start(
 }
 
 /// Includes repeats, which may carry what their first attempt didn't.
-async fn record_consent_and_identity(
+async fn take_extra_steps(
     conn: &mut Conn,
     starts: &[(usize, StartConversation)],
     committed: &mut CommittedBatch,
 ) -> QueryResult<()> {
-    for (index, start) in starts.iter().filter(|(_, start)| start.has_consent_or_identity()) {
+    for (index, start) in starts.iter().filter(|(_, start)| start.has_extra_steps()) {
         let outcome = committed.outcomes.iter().find(|(other, _)| other == index);
         let Some((_, Ok(IngestedMessage::Created(message) | IngestedMessage::Duplicate(message)))) = outcome
         else {
@@ -114,8 +114,11 @@ async fn record_consent_and_identity(
             consent::record_first(conn, message.conversation_id, phone, choice, start.now).await?;
         }
 
-        if start.is_form() && message.conversation_id == start.conversation_id {
+        let is_new = message.conversation_id == start.conversation_id;
+        if is_new && start.is_form() {
             contact_forms::finish_start(conn, start, &mut committed.events).await?;
+        } else if is_new && start.visitor.is_blocked {
+            blocking::block_new_chat(conn, start.conversation_id, start.now).await?;
         }
 
         if let Some(customer) = &start.visitor.verified {

@@ -112,7 +112,9 @@ pub(crate) async fn recent_visitor_messages(
     lowered_at: Option<Timestamp>,
     now: Timestamp,
 ) -> QueryResult<Vec<String>> {
-    let Some(since) = chat.needs_reply_since() else { return Ok(Vec::new()) };
+    // A blocked chat never waits, but it gets safety advice too.
+    let since = if chat.is_blocked { chat.closed_at } else { chat.needs_reply_since() };
+    let Some(since) = since else { return Ok(Vec::new()) };
     let since = lowered_at.map_or(since, |at| at.max(since));
 
     messages::table

@@ -2,7 +2,8 @@
 //! into a chat isn't blocked, even if it texted back, because a spammer can type anyone's.
 
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::lifecycle::Event;
+use deskbell_domain::conversations::lifecycle::{Chat, Event};
+use deskbell_domain::conversations::owner::Handling;
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
@@ -24,6 +25,18 @@ pub(crate) async fn blocked_numbers(conn: &mut Conn) -> QueryResult<Vec<(String,
 
 pub(crate) async fn is_number_blocked(conn: &mut Conn, phone: &str) -> QueryResult<bool> {
     diesel::select(exists(blocked_numbers::table.find(phone))).get_result(conn).await
+}
+
+/// For a hazard from a blocked number. Runs in the transaction that creates the chat, so nothing ever repeats.
+pub(crate) async fn block_new_chat(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<()> {
+    lifecycle::apply_loaded(conn, id, Chat::started(now), Handling::default(), Event::BlockedHazard, now)
+        .await
+}
+
+/// The number's latest chat that's blocked along with it, so that unblocking one unblocks the other.
+pub(crate) async fn blocked_chat_of(conn: &mut Conn, phone: &str) -> QueryResult<Option<ConversationId>> {
+    let chats = chats_started_by(conn, phone).await?;
+    Ok(blocked_among(conn, &chats).await?.pop())
 }
 
 pub(crate) async fn block_sender(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<()> {
@@ -76,13 +89,21 @@ pub(crate) async fn add(conn: &mut Conn, phone: &str, now: Timestamp) -> QueryRe
 
 async fn remove(conn: &mut Conn, phone: &str, now: Timestamp) -> QueryResult<Vec<ConversationId>> {
     let chats = chats_started_by(conn, phone).await?;
-    let blocked =
-        conversations::table.filter(conversations::id.eq_any(chats.clone()).and(conversations::is_blocked));
-    for id in blocked.order(conversations::id).select(conversations::id).load::<ConversationId>(conn).await? {
+    for id in blocked_among(conn, &chats).await? {
         lifecycle::lock_and_apply(conn, id, Event::Unblock, now).await?;
     }
     diesel::delete(blocked_numbers::table.find(phone)).execute(conn).await?;
     Ok(chats)
+}
+
+/// In id order.
+async fn blocked_among(conn: &mut Conn, chats: &[ConversationId]) -> QueryResult<Vec<ConversationId>> {
+    conversations::table
+        .filter(conversations::id.eq_any(chats.to_vec()).and(conversations::is_blocked))
+        .order(conversations::id)
+        .select(conversations::id)
+        .load(conn)
+        .await
 }
 
 async fn originating_number(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<String>> {

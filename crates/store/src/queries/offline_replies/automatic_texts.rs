@@ -4,6 +4,7 @@ use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::channel::{MessageChannel, OPTED_OUT_PREFIX};
 use deskbell_domain::conversations::files::UploadState;
 use deskbell_domain::conversations::recovery::Staleness;
+use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::{Content, NoticeFacts};
 use deskbell_domain::offline_replies::automatic_texts::{
@@ -188,12 +189,14 @@ async fn enqueue(
     let phone = row.phone.as_deref();
     let is_confirmed = row.confirmed_at.is_some();
     for AutomaticText { purpose, body } in texts {
-        let to = if purpose.opted_out_at().is_some() {
-            // The opt-out mustn't stop its own confirmation. The notifier checks whether it may still be sent.
-            setup.rules().destination(phone, None, &[])
-        } else {
-            reachability::destination(conn, &setup, phone, None, Some(row)).await?
-        };
+        let mut to = reachability::destination(conn, &setup, phone, None, Some(row)).await?;
+
+        // An opt-out mustn't stop its own confirmation, nor a block the safety advice. The notifier checks the rest.
+        let is_exempt = purpose.opted_out_at().is_some()
+            || (purpose.is_safety_advice() && to == Err(DeliveryReason::Blocked));
+        if is_exempt {
+            to = setup.rules().destination(phone, None, &[]);
+        }
 
         let facts = NoticeFacts::new(Content::AutomaticText { purpose, is_confirmed }, body);
         reachability::enqueue_delivery(conn, chat, NoticeKind::CustomerReceipt, facts, to, &setup, clock)

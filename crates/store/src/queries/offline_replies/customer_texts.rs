@@ -104,7 +104,22 @@ pub(crate) async fn find_chat_for_text(
         chat_for_number(conn, &text.phone, is_call_without_consent, default_country, text.received_at)
             .await?;
     let Some(id) = found else { return Ok(None) };
+    texted_chat(conn, id, text).await
+}
 
+pub(crate) async fn find_blocked_chat_for_text(
+    conn: &mut Conn,
+    text: &InboundText,
+) -> QueryResult<Option<TextedChat>> {
+    let Some(id) = blocking::blocked_chat_of(conn, &text.phone).await? else { return Ok(None) };
+    texted_chat(conn, id, text).await
+}
+
+async fn texted_chat(
+    conn: &mut Conn,
+    id: ConversationId,
+    text: &InboundText,
+) -> QueryResult<Option<TextedChat>> {
     let row = reachability::rows(conn, vec![id]).await?.pop();
     let replied_at = unanswered::last_reply(conn, id).await?.map(|reply| reply.created_at);
     let lowered_at = not_urgent::recently_lowered_at(conn, id, text.received_at).await?;

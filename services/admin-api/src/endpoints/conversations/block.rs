@@ -11,9 +11,9 @@ use crate::view::conversation::ConversationView;
 
 /// Block a chat
 ///
-/// Closes the chat. Further messages from the customer are saved but don't trigger notifications. If the chat
-/// started by text, the phone number is also blocked. Reopening, claiming, assigning, or replying to the chat
-/// unblocks both.
+/// Closes the chat. Further messages from the customer are saved but notify no one, except that a safety hazard
+/// causes one alert a day. If the chat started by text, the phone number is also blocked. Reopening, claiming,
+/// assigning, or replying to the chat unblocks both.
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/block", operation_id = "block_conversation",
     params(("id" = Uuid, Path)),
     responses((status = 200, description = "The updated chat.", body = ConversationView))
