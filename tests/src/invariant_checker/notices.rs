@@ -28,9 +28,14 @@ pub(super) fn check_planned(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
     let deliveries = &snapshot.stored.deliveries;
     let mut announced: HashMap<Uuid, BTreeSet<Uuid>> = HashMap::new();
     let mut urgent: HashSet<Uuid> = HashSet::new();
+    let mut held: HashSet<Uuid> = HashSet::new();
     for delivery in deliveries {
         let Some(conversation_id) = delivery.conversation_id else { continue };
-        if ANNOUNCEMENTS.contains(&&*delivery.kind) {
+        // While after-hours chats are turned off, they're announced at opening.
+        let is_held = delivery.kind == "offline_hours" && delivery.reason.as_deref() == Some("type_off");
+        if is_held {
+            held.insert(conversation_id);
+        } else if ANNOUNCEMENTS.contains(&&*delivery.kind) {
             announced.entry(conversation_id).or_default().insert(delivery.event_id);
         } else if delivery.kind == URGENT {
             urgent.insert(conversation_id);
@@ -44,7 +49,8 @@ pub(super) fn check_planned(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
         .filter(|message| message.seq == 1 && message.author != "agent" && message.body != ANSWERED_CALL)
         .map(|message| message.conversation_id)
         .collect();
-    let unannounced = started.iter().filter(|id| !announced.contains_key(id) && !urgent.contains(id));
+    let unannounced =
+        started.iter().filter(|id| !announced.contains_key(id) && !urgent.contains(id) && !held.contains(id));
 
     let transfers = |id: &Uuid| {
         snapshot

@@ -112,6 +112,16 @@ async fn blocking_a_chat_quiets_its_address() {
     assert_script(include_str!("blocked_address.txt"), behind_a_proxy()).await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn block_does_not_silence_a_hazard() {
+    assert_script(include_str!("blocked_hazards.txt"), Setup::standard()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn after_hours_chats_are_texted_at_opening() {
+    assert_script(include_str!("after_hours_off.txt"), Setup::standard()).await;
+}
+
 /// Lets customers have different addresses.
 fn behind_a_proxy() -> Setup {
     Setup::standard().with("DESKBELL__HTTP__TRUSTED_PROXIES", "127.0.0.1")

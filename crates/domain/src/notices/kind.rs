@@ -27,7 +27,8 @@ pub enum NoticeType {
     NewChat,
     /// A message matched an urgency rule, or the customer marked it urgent. Repeats while no one replies.
     UrgentChat,
-    /// A customer started a chat outside business hours. Sent instead of `new_chat`.
+    /// A customer started a chat outside business hours. Sent instead of `new_chat`. If it's off, chats that still
+    /// wait are sent at opening.
     OfflineHours,
     /// A customer wrote again, and no one has read it. Messages in quick succession are sent together.
     CustomerReply,

@@ -2,7 +2,8 @@
 //!
 //! - **Announce** (this file): every unread message except a bare thanks goes to the handler once. In an unclaimed
 //!   emergency, it goes to the team.
-//! - **Remind** ([`waits`]): an ordinary wait gets up to two reminders, and is listed in up to two digests.
+//! - **Remind** ([`waits`]): an ordinary wait gets up to two reminders, and is listed in up to two digests. Without
+//!   them, a chat that no one was notified about because it started after hours is announced at opening.
 //! - **Escalate** ([`emergencies`]): an emergency repeats for up to 12 hours, until a claim is confirmed, its wait
 //!   ends, or it's marked not urgent. A reply from an API token ends it too, unless its replies are automatic.
 //!
@@ -114,6 +115,9 @@ pub struct Wait {
 pub enum Occasion {
     Message,
     Digest,
+    /// The first notice about a chat that started after hours, while those aren't notified. It's read back as a
+    /// message, because it's no repeat.
+    Opening,
     HandlerReminder,
     /// A reminder that also rings the handler. It's stored under a name that 1.2 can read.
     #[serde(rename(serialize = "handler_reminder"))]
@@ -135,7 +139,7 @@ pub enum Occasion {
 impl Occasion {
     /// Whether it counts toward the chat's `reminders`, and triggers the `chat.waiting` webhook.
     pub const fn is_reminder(self) -> bool {
-        !matches!(self, Self::Message | Self::MarkedUrgent | Self::Passed | Self::Digest)
+        !matches!(self, Self::Message | Self::MarkedUrgent | Self::Passed | Self::Digest | Self::Opening)
     }
 }
 
@@ -277,18 +281,23 @@ impl Wait {
     /// The reminders, escalation steps, and digests that haven't been sent, earliest first.
     fn remaining_repeats(&self, settings: &NotificationSettings, now: Timestamp) -> Vec<WaitNotice> {
         let Some(since) = self.since else { return Vec::new() };
-        if self.is_from_blocked_network {
-            return Vec::new();
+
+        let mut repeats = Vec::new();
+        if !self.is_from_blocked_network {
+            repeats = if self.is_emergency(settings, now) {
+                self.escalation(since, settings, now)
+            } else {
+                self.reminders(settings)
+            };
+            repeats.extend(self.digests(settings));
+            repeats.retain(|repeat| repeat.is_urgent || settings.types.contains(&NoticeType::UnassignedChat));
         }
 
-        let mut repeats = if self.is_emergency(settings, now) {
-            self.escalation(since, settings, now)
-        } else {
-            self.reminders(settings)
-        };
+        // Any reminder would name the chat at opening too.
+        if repeats.is_empty() {
+            repeats.extend(self.opening_notice(settings));
+        }
 
-        repeats.extend(self.digests(settings));
-        repeats.retain(|repeat| repeat.is_urgent || settings.types.contains(&NoticeType::UnassignedChat));
         repeats.retain(|repeat| self.handling.repeated_at.is_none_or(|repeated_at| repeat.at > repeated_at));
 
         for repeat in repeats.iter_mut().filter(|repeat| !repeat.is_urgent) {

@@ -21,6 +21,9 @@ use crate::fields::{
 use crate::v1::{self, ChatEvent};
 
 pub(crate) fn decode(kind: NoticeType, chat: &ChatEvent) -> Result<Notification, InvalidField> {
+    // To the team it's a new chat, but other consumers have already had its `offline_hours`.
+    let kind = if chat.occasion() == v1::Occasion::Opening { NoticeType::NewChat } else { kind };
+
     let conversation_id = Some(parse_id(&chat.conversation_id, "conversation_id")?);
     let only = parse_optional_id(&chat.only_recipient_id, "only_recipient_id")?;
     let occasion = decode_occasion(chat.occasion());

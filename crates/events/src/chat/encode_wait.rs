@@ -85,7 +85,7 @@ fn wait_payload(due: &DueNotice<'_>) -> ChatEvent {
         payload.only_recipient_id = phone.to_string();
     }
 
-    // Only a repeat says how long the customer has waited.
+    // Only a repeat, or a notice that was held until opening, says how long the customer has waited.
     let is_news =
         matches!(due.notice.occasion, Occasion::Message | Occasion::MarkedUrgent | Occasion::Passed);
     if !is_news {

@@ -8,6 +8,7 @@ use crate::v1;
 pub(super) fn encode_occasion(occasion: Occasion) -> i32 {
     let encoded = match occasion {
         Occasion::Message => v1::Occasion::Message,
+        Occasion::Opening => v1::Occasion::Opening,
         Occasion::Digest => v1::Occasion::Digest,
         Occasion::HandlerReminder => v1::Occasion::HandlerReminder,
         Occasion::HandlerCall => v1::Occasion::HandlerCall,
@@ -24,7 +25,7 @@ pub(super) fn encode_occasion(occasion: Occasion) -> i32 {
 pub(super) const fn decode_occasion(occasion: v1::Occasion) -> Option<Occasion> {
     Some(match occasion {
         v1::Occasion::Unspecified => return None,
-        v1::Occasion::Message => Occasion::Message,
+        v1::Occasion::Message | v1::Occasion::Opening => Occasion::Message,
         v1::Occasion::Digest => Occasion::Digest,
         v1::Occasion::HandlerReminder => Occasion::HandlerReminder,
         v1::Occasion::HandlerCall => Occasion::HandlerCall,

@@ -42,6 +42,7 @@ impl ScriptRunner {
             ["Desk", "removes", "the", which] => self.remove_message(body, which == "first").await,
             ["Desk", "closes"] => self.close_flood_chats().await,
             ["Desk", "turns", "on"] => self.call_immediately().await,
+            ["Desk", "notifies", "about"] => self.set_notification_types(body).await,
             ["Desk", "sets", "turns"] => self.set_rotation(body).await,
             ["Desk", "sets", "the", "office"] => self.set_office(body).await,
             ["Desk", "adds", "a", "holiday"] => self.close_for_holiday().await,
@@ -151,6 +152,11 @@ impl ScriptRunner {
         let change =
             json!({ "email": format!("{person}@bright.example"), "email_when": when.replace(' ', "_") });
         admin.send(Method::PATCH, &path, Some(&change)).await.assert_success();
+    }
+
+    async fn set_notification_types(&self, types: &str) {
+        let types: Vec<&str> = types.split(", ").collect();
+        self.desk().await.change_settings(|settings| settings["types"] = json!(types)).await;
     }
 
     async fn post_action(&self, customer: &str, action: &str) {

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use crate::business::business_hours::is_open;
 use crate::notices::bundling::WINDOW;
 use crate::notices::kind::NoticeType;
 use crate::notices::quiet_hours::{is_business_quiet, reminders_resume_at};
@@ -24,12 +25,23 @@ pub(super) fn after_gap(from: Timestamp, gap: Duration) -> Timestamp {
 }
 
 impl NotificationSettings {
-    /// The first check of a conversation that begins now; `None` if reminders are off.
+    /// The first check of a conversation that begins now; `None` if nothing would follow its first notice.
     pub fn new_chat_reminder_at(&self, is_urgent: bool, now: Timestamp) -> Option<Timestamp> {
         if is_urgent && self.types.contains(&NoticeType::UrgentChat) {
             return Some(after_gap(now, self.first_urgent_gap()));
         }
-        self.types.contains(&NoticeType::UnassignedChat).then(|| self.first_reminder_at(now))
+        if self.types.contains(&NoticeType::UnassignedChat) {
+            return Some(self.first_reminder_at(now));
+        }
+        self.new_chat_held_until(now)
+    }
+
+    /// The next opening, if the business is notified about new chats, but not about one that starts at this time.
+    pub(super) fn new_chat_held_until(&self, started_at: Timestamp) -> Option<Timestamp> {
+        let is_held = self.types.contains(&NoticeType::NewChat)
+            && !self.types.contains(&NoticeType::OfflineHours)
+            && !is_open(self.opening_hours.as_ref(), started_at);
+        if is_held { reminders_resume_at(self, started_at) } else { None }
     }
 
     /// Ignores business hours.

@@ -100,6 +100,19 @@ impl Wait {
             .collect()
     }
 
+    /// Announces a chat whose first message notified no one, and still needs a reply.
+    pub(super) fn opening_notice(&self, settings: &NotificationSettings) -> Option<WaitNotice> {
+        let was_announced_as_urgent =
+            self.urgent_since.is_some() || self.handling.marked_not_urgent_at.is_some();
+        if was_announced_as_urgent {
+            return None;
+        }
+
+        let first = self.requests.first().filter(|request| request.seq == 1)?;
+        let at = settings.new_chat_held_until(first.at)?;
+        Some(WaitNotice::new(at, Occasion::Opening, Audience::Handler))
+    }
+
     /// The request that reminders count from. A later one starts them over, unless the earlier one's reminders cover it.
     fn reminded_request(&self) -> Option<&CustomerMessage> {
         let requests = self

@@ -42,7 +42,8 @@ export const NOTICE_KINDS: {
     title: "After-hours chat",
     timelineSuffix: " about an after-hours chat",
     short: "After hours",
-    meaning: "A customer sends a message outside your business hours.",
+    meaning:
+      "A customer starts a chat outside your business hours. If this is off and New chat is on, you get one text at opening about the chats that are still waiting.",
   },
   customer_reply: {
     title: "Customer reply",
