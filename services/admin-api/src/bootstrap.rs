@@ -43,8 +43,7 @@ pub(crate) async fn run(
     seed_database(settings, store, clock).await?;
     if !store.recipients().await?.iter().any(Recipient::is_textable) {
         tracing::warn!(
-            "no one will be texted about new chats; add a number in Mobile Notifications > Recipients, or \
-             set OWNER_PHONE_NUMBER and restart"
+            "no one will be texted about new chats; add or confirm a number in Mobile Notifications > Recipients"
         );
     }
     ensure_first_user(settings, store, clock, passwords).await.context("couldn't create the first user")

@@ -65,10 +65,14 @@ pub async fn reset_link(
             .filter(|user| user.role == UserRole::Admin && user.disabled_at.is_none())
             .map(|user| user.email)
             .collect();
-        ensure!(!admins.is_empty(), "no users yet; run `deskbell admin create {email}`");
+        ensure!(!admins.is_empty(), "there is no active admin; run `deskbell admin create {email}`");
         bail!("user {email} not found. Existing admins: {}", admins.join(", "));
     };
-    ensure!(user.disabled_at.is_none(), "{email} is disabled; an admin can enable them in Settings > Team");
+    ensure!(
+        user.disabled_at.is_none(),
+        "{email} is disabled. An admin can enable them in Settings > Team. If there's no admin, run `deskbell admin create` \
+         with another email address"
+    );
 
     let (token, _) = begin(store, clock, user, &Actor::system("command line")).await?;
     Ok(invitation_url(&SiteConfig::new(settings), &token))
