@@ -154,9 +154,13 @@ impl PhoneNumber {
 
     /// Includes the country's territories. A new North American area code may be in the US or in Canada.
     pub fn may_be_in(&self, country: Country) -> bool {
-        let is_new =
-            || phonenumber::parse(None, &self.0).is_ok_and(|number| may_be_in_new_area_code(&number));
-        self.country().is_some_and(|own| own.is_part_of(country)) || (country == Country::CANADA && is_new())
+        self.country().is_some_and(|own| own.is_part_of(country))
+            || (country == Country::CANADA && self.has_new_area_code())
+    }
+
+    /// Most ten-digit order numbers do too, so such digits are a phone number only where one was asked for.
+    pub fn has_new_area_code(&self) -> bool {
+        phonenumber::parse(None, &self.0).is_ok_and(|number| may_be_in_new_area_code(&number))
     }
 
     /// Twilio delivers texts to the US Virgin Islands and American Samoa, but not their replies, even STOP.

@@ -99,7 +99,7 @@ fn question_and_answer(key: &str, node: &Payload) -> Option<Answer> {
     let field = node.text("field").filter(|field| field.contains(' ') || !node.has("name"));
     let label = node.text(QUESTION_KEYS).or(field);
     // Some senders wrap every answer in a list, so one there is no sign of checkboxes.
-    let has_values = label.is_none() && node.get("values").is_some_and(is_list_of_texts);
+    let has_values = label.is_none() && has_only_values(node);
     let is_question = match (label, answer) {
         (Some(_), Some(_)) => {
             node.has("question label field_label fieldLabel id") || !node.has("description answers")
@@ -150,10 +150,13 @@ fn question_and_answer(key: &str, node: &Payload) -> Option<Answer> {
     Some(Answer::new(id, label, join(&texts, kind), kind))
 }
 
-/// An empty list is a question that wasn't answered.
-fn is_list_of_texts(node: &Payload) -> bool {
-    let has_only_texts = node.as_text().is_none() && node.entries().all(|(_, item)| item.as_text().is_some());
-    has_only_texts && (node.is_list() || node.entries().next().is_none())
+/// Whether the object is like `{"name": "Do you smell gas?", "values": ["Yes"]}`. An empty list wasn't answered.
+fn has_only_values(node: &Payload) -> bool {
+    let Some(values) = node.get("values") else { return false };
+
+    let is_group = !values.is_list() && values.entries().next().is_some();
+    let has_only_texts = !is_group && values.entries().all(|(_, item)| item.as_text().is_some());
+    has_only_texts && node.entries().all(|(key, _)| key == "values" || is_among(key, UNANSWERED_KEYS))
 }
 
 /// Reads a text, a list of them, or a value in several parts. `None` for a group of fields.

@@ -72,7 +72,9 @@ const CLUES: [Clue; 6] = [
             phone,phone number,phone no,user phone,contact phone,contact number,callback number,tel,telephone,telephone number,telefon,\
             telefonnummer,telefono,telefone,الهاتف,home phone,home phone number,home number,phone home,daytime phone,day phone,\
             evening phone,work phone,work phone number,work number,phone work,office phone,secondary phone,alternate phone",
-        is_evident: |field, country| PhoneNumber::parse(&field.value, country).is_ok(),
+        is_evident: |field, country| {
+            PhoneNumber::parse(&field.value, country).is_ok_and(|number| !number.has_new_area_code())
+        },
     },
     Clue {
         role: FieldRole::Email,

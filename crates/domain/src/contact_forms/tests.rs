@@ -100,6 +100,29 @@ fn list_of_values_answers_the_question_in_its_name() {
 }
 
 #[test]
+fn values_do_not_hide_the_fields_beside_them() {
+    for body in [
+        r#"{"data":{"name":"Jo Ray","values":["Repair"],"problem":"I smell gas"}}"#,
+        r#"{"data":{"name":"Jo Ray","values":[],"problem":"I smell gas"}}"#,
+        r#"{"name":"Jo Ray","details":{"values":["Repair"],"problem":"I smell gas"}}"#,
+        r#"{"name":"Jo Ray","field_data":[{"name":"Do you smell gas?","values":"Yes"}]}"#,
+    ] {
+        let lead = parse(body);
+        assert_eq!((lead.name.as_deref(), lead.urgency), (Some("Jo Ray"), Some(Urgency::Hazard)), "{body}");
+    }
+}
+
+#[test]
+fn new_area_code_is_a_phone_number_only_in_a_phone_field() {
+    let lead =
+        parse(r#"{"Account number":"3705551234","Best way to reach you":"312-555-2699","message":"Hi"}"#);
+    assert_eq!(lead.phone.as_deref(), Some("312-555-2699"));
+
+    assert_eq!(parse("Invoice=3705551234&message=Hi").phone, None);
+    assert_eq!(parse("phone=2745550188&message=Hi").phone.as_deref(), Some("2745550188"));
+}
+
+#[test]
 fn hazard_is_found_beside_a_field_id_or_in_a_write_in() {
     for answer in [
         r#"{"field":"2","name":"Do you smell gas?","value":"Yes"}"#,
