@@ -60,6 +60,8 @@ pub async fn wait_for_replies(chat: &Chat, replies: &[&str]) {
 async fn staff_text_reaches_customer_once(deskbell: &mut Deployment) {
     let chat = deskbell.website.start_chat(FirstMessage::new("Hello").with_name("Ada")).await;
     deskbell.first_text(OWNER).await;
+    // A report that comes later would make the alert count as news.
+    deskbell.admin().await.wait_for_delivery_state(&chat, "delivered").await;
     deliver_sms(deskbell, NewInbound { times: Some(2), ..sms(OWNER, "Yes") }).await;
     let prompt = deskbell.wait_for_texts(OWNER, 2).await.remove(1);
     assert!(
