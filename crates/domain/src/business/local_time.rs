@@ -77,9 +77,9 @@ impl BusinessClock {
         self.format(at, if self.now.since(at) < DAY { "" } else { self.date_format() })
     }
 
-    /// Formats as "Mon 08:00" up to a week ahead, and with the date after that.
+    /// "Mon 9 Feb, 08:00". A weekday alone could be today or next week.
     pub fn format_future(&self, at: Timestamp) -> String {
-        self.format(at, if at.since(self.now) <= DAY * 7 { "%a " } else { self.date_format() })
+        self.format(at, &format!("%a {}", self.date_format()))
     }
 
     /// `2026-12-22 14:01:00`, which spreadsheets parse in every locale.

@@ -219,7 +219,7 @@ fn substitute_is_told_when_office_cover_is_added_or_canceled() {
 
     assert_eq!(
         told(&settings, &working, &covered),
-        ["Ana: you're covering for Ben during business hours until Sun 1:00 PM."]
+        ["Ana: you're covering for Ben during business hours until Sun Dec 27, 1:00 PM."]
     );
     assert_eq!(told(&settings, &covered, &working), ["Ana: you're no longer covering for Ben."]);
     assert!(told(&settings, &covered, &covered).is_empty());
@@ -329,13 +329,16 @@ fn outgoing_on_call_is_notified_unless_shift_ends_on_schedule() {
             rotation.handoff_messages(Some(before), None, &settings.clock("DE".parse().unwrap(), now), now);
         messages.into_iter().map(|(_, message)| message).collect::<Vec<_>>()
     };
-    assert_eq!(messages(&people, (ana, now)), ["you're on until Mon 08:00. Next: Ana."]);
-    assert_eq!(messages(&people, (ana, now.plus(MINUTE)))[0], "Sam took over for you until Mon 08:00.");
+    assert_eq!(messages(&people, (ana, now)), ["you're on until Mon 28 Dec, 08:00. Next: Ana."]);
+    assert_eq!(
+        messages(&people, (ana, now.plus(MINUTE)))[0],
+        "Sam took over for you until Mon 28 Dec, 08:00."
+    );
     let created_by = Some(UserId::from_uuid(uuid::Uuid::from_u128(1)));
     people[1].time_off.push(TimeOff { created_by, ..time_off(now, at("2026-12-30T00:00:00Z")) });
     assert_eq!(
         messages(&people, (sam, now))[0],
-        "Ana is covering until Mon 08:00.",
+        "Ana is covering until Mon 28 Dec, 08:00.",
         "Ana's own shift starts then"
     );
 }
@@ -362,13 +365,14 @@ fn substitute_is_notified_when_shift_is_added_or_canceled() {
     let two_days = with("2026-12-29T07:00:00Z", "2026-12-31T07:00:00Z");
     assert_eq!(
         messages(&usual, &two_days),
-        [(sam, "you're covering for Ana from Tue 08:00 until Thu 08:00.".to_owned())]
+        [(sam, "you're covering for Ana from Tue 29 Dec, 08:00 until Thu 31 Dec, 08:00.".to_owned())]
     );
-    let canceled = "you're no longer covering from Tue 08:00 until Thu 08:00. Ana is on call instead.";
+    let canceled =
+        "you're no longer covering from Tue 29 Dec, 08:00 until Thu 31 Dec, 08:00. Ana is on call instead.";
     assert_eq!(messages(&two_days, &usual), [(sam, canceled.to_owned())]);
     let months = messages(&usual, &with("2027-01-02T07:00:00Z", "2027-03-01T07:00:00Z"));
     assert_matches!(&months[..], [(_, message)]
-            if message.ends_with("08:00. More shift changes through 15 Feb, 08:00."),
+            if message.ends_with("08:00. More shift changes through Mon 15 Feb, 08:00."),
         "{months:?}");
     let mut starting_now = usual.clone();
     for person in [1, 0] {
