@@ -97,7 +97,7 @@ pub(crate) fn staff_text(sid: &str, text: &StaffText) {
         StaffTextOutcome::MarkedNotUrgent { .. } => ("marked the chat not urgent", None),
         StaffTextOutcome::NeedsClaim { .. } => ("left an emergency that the sender hasn't claimed", None),
         StaffTextOutcome::Blocked { .. } => ("blocked the chat", None),
-        StaffTextOutcome::Passed(_) => ("passed the emergency", None),
+        StaffTextOutcome::Passed { .. } => ("passed the emergency", None),
         StaffTextOutcome::NoOneToAlert(_) => ("had no one to pass the emergency to", None),
         StaffTextOutcome::NeedsName(request) => {
             ("needs a customer's name", Some(format!("{:?}", request.command)))

@@ -81,6 +81,11 @@ impl Handling {
         self.handled_at != Timestamp::default() || self.marked_urgent_at.is_some()
     }
 
+    /// Whether the emergency was passed, and no one has had it since.
+    pub fn is_with_team(&self, status: ConversationStatus, at: Timestamp) -> bool {
+        self.passers.latest().is_some() && self.owner(status, at).handler().is_none()
+    }
+
     /// Claiming again after the check on a claim confirms it.
     #[must_use]
     pub fn claimed(self, by: TeammateId, seq: i64, now: Timestamp) -> Self {

@@ -57,7 +57,11 @@ pub enum StaffTextOutcome {
         customer: TextedCustomer,
         covers_network: bool,
     },
-    Passed(TextedCustomer),
+    Passed {
+        customer: TextedCustomer,
+        /// Whether no one has had it since the last pass, so that this one alerts no one.
+        was_with_team: bool,
+    },
     /// The sender tried to pass an emergency, and nothing changed.
     NoOneToAlert(TextedCustomer),
     NeedsName(NameRequest),
@@ -187,7 +191,7 @@ impl StaffText {
             | Outcome::NeedsClaim { customer, .. }
             | Outcome::MarkedNotUrgent { customer, .. }
             | Outcome::Blocked { customer, .. }
-            | Outcome::Passed(customer)
+            | Outcome::Passed { customer, .. }
             | Outcome::NoOneToAlert(customer)
             | Outcome::UnsupportedAttachment(Some(customer)) => vec![customer.id],
             Outcome::NeedsName(request) => request.options.iter().map(|option| option.customer.id).collect(),

@@ -121,6 +121,8 @@ methods! {
     pub read owner(chat: &Conversation, now: Timestamp) -> Owner => handling;
     /// Whether the chat is an emergency that anyone may claim, whoever it's assigned to.
     pub read is_escalating(chat: &Conversation, now: Timestamp) -> bool => handling;
+    /// Whether the emergency was passed, and no one has had it since.
+    pub read is_with_team(chat: &Conversation, now: Timestamp) -> bool => handling;
 
     /// Conversations without any are omitted.
     pub read extras_by_conversation(ids: &[ConversationId]) -> HashMap<ConversationId, ConversationExtras> => chat_extras;

@@ -97,7 +97,7 @@ impl SettledText {
                 Some((customer.id, ConversationChange::NoReplyNeeded { seen: customer.chat.last_seq }))
             }
             StaffTextOutcome::Blocked { customer, .. } => Some((customer.id, ConversationChange::Block)),
-            StaffTextOutcome::Passed(customer) => {
+            StaffTextOutcome::Passed { customer, .. } => {
                 Some((customer.id, ConversationChange::Pass(Assignee::Recipient(sender))))
             }
             StaffTextOutcome::MarkedNotUrgent { customer, was_urgent: true, .. } => {

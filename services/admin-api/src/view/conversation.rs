@@ -54,6 +54,10 @@ pub(crate) struct ConversationView {
     /// Whether the chat is an emergency that anyone can claim, whoever it's assigned to. Omitted if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     escalating: bool,
+    /// Whether the emergency was passed to the team, and no one has had it since. Passing it again alerts no one.
+    /// Omitted if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    passed: bool,
     /// Whether the chat is blocked. New customer messages don't reopen a blocked chat or trigger
     /// notifications.
     blocked: bool,
@@ -186,9 +190,13 @@ impl ConversationView {
         let reach = store.customer_reachability(&conversations, default_country, now).await?;
 
         let mut escalating = Vec::new();
+        let mut passed = Vec::new();
         for chat in conversations.iter().filter(|chat| chat.is_urgent(now)) {
             if store.is_escalating(chat, now).await? {
                 escalating.push(chat.id);
+                if store.is_with_team(chat, now).await? {
+                    passed.push(chat.id);
+                }
             }
         }
 
@@ -221,6 +229,7 @@ impl ConversationView {
                 still_urgent,
                 block_covers_ip: blockable_networks.contains(&conversation.id),
                 escalating: escalating.contains(&conversation.id),
+                passed: passed.contains(&conversation.id),
                 was_asked: extras.asked_at.is_some(),
                 offer: offer.map(|(to, at)| AssignmentOffer {
                     to: names.person(*to),
@@ -284,6 +293,7 @@ impl ConversationView {
             still_urgent: false,
             block_covers_ip: false,
             escalating: false,
+            passed: false,
             offer: None,
             rating: None,
             known_customer: None,

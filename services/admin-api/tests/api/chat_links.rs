@@ -386,10 +386,12 @@ async fn emergency_is_passed_on_the_page_or_through_the_api(app: TestApp) {
     client.submit(&chat.page("/take"), &[]).await;
     admin.post(&chat.path("/pass"), json!({})).await.assert_problem(409, "already_claimed");
     assert!(offers_pass().await);
+    assert!(admin.get(&chat.path("")).await.ok(200).get("passed").is_none());
 
     assert_eq!(client.submit(&chat.page("/pass"), &[]).await.status, 303);
     assert!(!offers_pass().await && client.get(&chat.page("")).await.text.contains("passed to the team"));
-    assert_eq!(admin.get(&chat.path("")).await.ok(200)["status"], "waiting");
+    let passed = admin.get(&chat.path("")).await.ok(200);
+    assert_eq!((&passed["status"], &passed["passed"]), (&json!("waiting"), &json!(true)));
     assert!(admin.get(&chat.path("/timeline")).await.text.contains("conversation.pass"));
 }
 

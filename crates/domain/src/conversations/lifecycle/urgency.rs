@@ -100,8 +100,7 @@ impl Change {
     /// The emergency is unclaimed and waiting again, even after a reply. Everyone else is alerted, unless they already
     /// were and no one has had the chat since.
     pub(super) fn pass(&mut self, by: TeammateId, customer_wrote_at: Timestamp) {
-        let is_with_team = self.handling.passers.latest().is_some() && self.owner().handler().is_none();
-        if !is_with_team {
+        if !self.handling.is_with_team(self.chat.status, self.now) {
             self.release(Some(customer_wrote_at));
             self.set_handling(Handling { passed_at: Some(self.now), repeated_at: None, ..self.handling });
         }

@@ -166,7 +166,14 @@ fn format_outcome<'a>(
             let name = full_label(customer);
             (Some(customer), format!("blocked the chat with {name}, except for safety hazards{network}"))
         }
-        StaffTextOutcome::Passed(customer) => {
+        StaffTextOutcome::Passed { customer, was_with_team: true } => (
+            Some(customer),
+            format!(
+                "your team was already alerted about {}. No one has claimed it yet",
+                full_label(customer)
+            ),
+        ),
+        StaffTextOutcome::Passed { customer, .. } => {
             (Some(customer), format!("alerting everyone else about {}", full_label(customer)))
         }
         StaffTextOutcome::NoOneToAlert(customer) => {

@@ -46,6 +46,10 @@ pub(crate) async fn owner(conn: &mut Conn, chat: &Conversation, now: Timestamp) 
     Ok(load(conn, chat, now).await?.owner(chat.status, now))
 }
 
+pub(crate) async fn is_with_team(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> QueryResult<bool> {
+    Ok(load(conn, chat, now).await?.is_with_team(chat.status, now))
+}
+
 pub(crate) async fn is_escalating(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> QueryResult<bool> {
     if !chat.is_urgent(now) || chat.needs_reply_since().is_none() {
         return Ok(false);

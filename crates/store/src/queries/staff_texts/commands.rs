@@ -43,7 +43,7 @@ pub(super) async fn run(
             finish_emergency(conn, thread, &chat, customer, sender, now).await
         }
         Command::NotUrgent => mark_not_urgent(conn, thread, &chat, customer, now).await,
-        Command::Pass => pass(conn, customer, sender, now).await,
+        Command::Pass => pass(conn, &chat, customer, sender, now).await,
         Command::Block => {
             staff_changes::change(conn, id, ConversationChange::Block, now).await?;
             let covers_network =
@@ -147,27 +147,22 @@ fn label(thread: &SmsThread<'_>, customer: &TextedCustomer) -> String {
 
 async fn pass(
     conn: &mut Conn,
+    chat: &Conversation,
     customer: TextedCustomer,
     sender: RecipientId,
     now: Timestamp,
 ) -> QueryResult<StaffTextOutcome> {
-    Ok(
-        match staff_changes::change(
-            conn,
-            customer.id,
-            ConversationChange::Pass(Assignee::Recipient(sender)),
-            now,
-        )
-        .await?
-        {
-            ChangeOutcome::Done(_) => StaffTextOutcome::Passed(customer),
-            ChangeOutcome::NoOneToAlert => StaffTextOutcome::NoOneToAlert(customer),
-            ChangeOutcome::ClaimedBy(other) => {
-                StaffTextOutcome::Claimed { customer, by: Some(other), can_pass: false }
-            }
-            _ => StaffTextOutcome::Declined(Reason::NoEmergency),
-        },
-    )
+    let was_with_team = handling::is_with_team(conn, chat, now).await?;
+    let pass = ConversationChange::Pass(Assignee::Recipient(sender));
+
+    Ok(match staff_changes::change(conn, chat.id, pass, now).await? {
+        ChangeOutcome::Done(_) => StaffTextOutcome::Passed { customer, was_with_team },
+        ChangeOutcome::NoOneToAlert => StaffTextOutcome::NoOneToAlert(customer),
+        ChangeOutcome::ClaimedBy(other) => {
+            StaffTextOutcome::Claimed { customer, by: Some(other), can_pass: false }
+        }
+        _ => StaffTextOutcome::Declined(Reason::NoEmergency),
+    })
 }
 
 async fn mark_not_urgent(

@@ -43,6 +43,18 @@ export interface ChatActions {
   busy: boolean;
 }
 
+interface Action {
+  id: string;
+  command: Command;
+  confirmation?: { title: string; text: string };
+}
+
+const PASSED = { title: "Passed to the team", text: "Alerts continue until someone claims the chat." };
+const ALREADY_PASSED = {
+  title: "Already passed to the team",
+  text: "No new alert was sent. The repeats continue until someone claims the chat.",
+};
+
 export function useChatActions(): ChatActions {
   const queries = useQueryClient();
   const me = useMe();
@@ -56,18 +68,17 @@ export function useChatActions(): ChatActions {
   };
 
   const { mutate, isPending } = useMutation({
-    mutationFn: ({ id, command }: { id: string; command: Command }) => perform(api, id, command),
+    mutationFn: ({ id, command }: Action) => perform(api, id, command),
     // Handled here because the caller may unmount before the response arrives.
-    onSuccess: (conversation, { command }) => {
+    onSuccess: (conversation, { command, confirmation }) => {
       updateCache(conversation);
+      if (confirmation) {
+        toast(confirmation);
+      }
 
       const assignee = conversation.assignee?.id === me.id ? null : assigneeName(conversation);
       if (command.do === "assign" && assignee) {
         toast({ title: `Assigned to ${assignee}` });
-      }
-
-      if (command.do === "pass") {
-        toast({ title: "Passed to the team", text: "Alerts continue until someone claims the chat." });
       }
 
       if (command.do !== "close") {
@@ -141,7 +152,8 @@ export function useChatActions(): ChatActions {
       mutate({ id, command: { do: "markNoReplyNeeded", seen: last_seq } }),
     markUrgent: ({ id }) => mutate({ id, command: { do: "markUrgent" } }),
     markNotUrgent: ({ id, last_seq }) => mutate({ id, command: { do: "markNotUrgent", seen: last_seq } }),
-    pass: ({ id }) => mutate({ id, command: { do: "pass" } }),
+    pass: ({ id, passed }) =>
+      mutate({ id, command: { do: "pass" }, confirmation: passed ? ALREADY_PASSED : PASSED }),
     close: ({ id, last_seq }, options) =>
       mutate({ id, command: { do: "close", seen: last_seq, ...options } }),
     logCall: ({ id, last_seq }, spoke, onLogged) =>
