@@ -3,8 +3,8 @@
 //! They work without JavaScript, on narrow screens, and with screen readers. The scripts in `web/link-pages`
 //! add live updates. Templates escape all customer input, and each page's CSP blocks any other script.
 
-use actix_web::HttpRequest;
 use actix_web::http::header::{Accept, Header as _};
+use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::ConversationId;
 use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_http::Problem;
@@ -30,7 +30,6 @@ pub(crate) mod send_files;
 pub(crate) mod show_chat;
 pub(crate) mod show_landing_page;
 
-pub(crate) use layout::problem_page;
 pub(crate) use show_landing_page::not_found_page;
 
 async fn business_clock(state: &AppState) -> Result<BusinessClock, Problem> {
@@ -54,4 +53,12 @@ const CHAT_LIST_PATH: &str = "/r/chat";
 
 fn chat_path(id: ConversationId) -> String {
     format!("/r/chat/{id}")
+}
+
+/// Receipts link to the chat list, so a browser may ask for it before it has opened any chat.
+pub(crate) fn refusal_page(path: &str, problem: &Problem) -> HttpResponse {
+    if path == CHAT_LIST_PATH && problem.code() == "unauthorized" {
+        return list_chats::empty_page();
+    }
+    layout::problem_page(problem)
 }

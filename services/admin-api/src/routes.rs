@@ -357,7 +357,7 @@ async fn require_access(
         Ok(()) => next.call(request).await,
         Err(problem) if request.path().starts_with("/api/") => Ok(request.error_response(problem)),
         Err(problem) => {
-            let page = link_pages::problem_page(&problem);
+            let page = link_pages::refusal_page(request.path(), &problem);
             Ok(request.into_response(page))
         }
     }

@@ -1,7 +1,8 @@
 //! The owner replies to customers by text.
 
 use deskbell_e2e::{
-    Chat, Deployment, FirstMessage, MANAGER, OWNER, SENDER, SOON, Service, Setup, e2e_tests, eventually,
+    Chat, ChatLink, Deployment, FirstMessage, MANAGER, OWNER, SENDER, SOON, Service, Setup, e2e_tests,
+    eventually,
 };
 use deskbell_twilio_sim::NewInbound;
 use reqwest::Method;

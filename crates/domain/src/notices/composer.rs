@@ -7,6 +7,7 @@ use rand::rngs::StdRng;
 
 use super::bundling::BundleSummary;
 use super::call_limits::CallCapability;
+use super::dispatch::BusinessSnapshot;
 use super::kind::NoticeKind;
 use super::template_facts::{CommandHints, TextLength};
 use super::templates::{CallScript, ComposeInput, CustomerText, EmailText, MaxLength, PushText, SmsText};
@@ -14,7 +15,6 @@ use crate::delivery::{Channel, Delivery, NewAttempt};
 use crate::ids::AttemptId;
 use crate::offline_replies::SenderKind;
 use crate::phone::{Country, PhoneNumber};
-use crate::settings::NotificationSettings;
 use crate::team::bearer_token::LinkToken;
 use crate::time::Clock;
 
@@ -46,8 +46,9 @@ impl Composer<'_> {
         &self,
         delivery: &Delivery,
         summary: Option<&BundleSummary>,
-        settings: &NotificationSettings,
+        business: &BusinessSnapshot,
     ) -> NewAttempt {
+        let settings = &business.settings;
         let token = LinkToken::generate(&mut *self.rng.lock().expect("RNG lock is not poisoned"));
         if delivery.is_to_customer() {
             return self.compose_for_customer(delivery, &token);
@@ -55,7 +56,7 @@ impl Composer<'_> {
 
         // A push notification or a call has no link that works without a login.
         let opens_chat = links_to_chat(delivery) && (delivery.is_text() || delivery.is_email());
-        let ending = self.ending(delivery, summary, &token, settings);
+        let ending = self.ending(delivery, summary, &token, business);
 
         let delay = self.clock.now().since(delivery.created_at);
         let input = ComposeInput::new(delivery.kind, &delivery.facts, delay, &ending, settings.other_scripts);
@@ -103,9 +104,12 @@ impl Composer<'_> {
         delivery: &Delivery,
         summary: Option<&BundleSummary>,
         token: &LinkToken,
-        settings: &NotificationSettings,
+        BusinessSnapshot { settings, recipients }: &BusinessSnapshot,
     ) -> String {
-        let link = format!("{}/{}", self.admin_url, link_path(delivery, summary, token));
+        let lacks_login = recipients
+            .iter()
+            .any(|person| Some(person.id) == delivery.recipient_id && person.user_id.is_none());
+        let link = format!("{}/{}", self.admin_url, link_path(delivery, summary, token, lacks_login));
         if !delivery.is_text() || summary.is_some() {
             return link;
         }
@@ -230,7 +234,12 @@ impl From<CallScript> for RenderedBody {
 }
 
 /// The admin panel path that a notice links to.
-fn link_path(delivery: &Delivery, summary: Option<&BundleSummary>, token: &LinkToken) -> String {
+fn link_path(
+    delivery: &Delivery,
+    summary: Option<&BundleSummary>,
+    token: &LinkToken,
+    lacks_login: bool,
+) -> String {
     if delivery.is_push() {
         return push_path(delivery, summary);
     }
@@ -243,6 +252,9 @@ fn link_path(delivery: &Delivery, summary: Option<&BundleSummary>, token: &LinkT
         format!("r/{secret}")
     } else if delivery.kind == NoticeKind::Test {
         format!("?test={secret}")
+    } else if lacks_login {
+        // The chats that links have opened in their browser.
+        format!("r/chat?{secret}")
     } else {
         format!("?{secret}")
     }

@@ -200,7 +200,7 @@ impl<'a> Dispatch<'a> {
                 break;
             }
 
-            let attempt = request.composer.compose(&delivery, None, settings);
+            let attempt = request.composer.compose(&delivery, None, self.business);
             if let Err(reason) = checks.check(&delivery, attempt.segments) {
                 let unsent = Unsent::canceled(&delivery, reason);
                 self.record_unsent(delivery, &unsent);
@@ -333,7 +333,7 @@ impl<'a> Dispatch<'a> {
         text.delivery.facts.length = length;
         text.redact_filtered(&context.filtered, settings.country.unwrap_or(request.default_country));
         text.name_visitors();
-        request.composer.compose(&text.delivery, text.summary(settings, request).as_ref(), settings)
+        request.composer.compose(&text.delivery, text.summary(settings, request).as_ref(), self.business)
     }
 
     /// A configuration error pauses sending, by opening the budget's circuit breaker. An urgent notice's first attempt

@@ -92,7 +92,7 @@ pub(super) fn error_page(status: StatusCode, title: &str, reason: &str, next_ste
     )
 }
 
-pub(crate) fn problem_page(problem: &Problem) -> HttpResponse {
+pub(super) fn problem_page(problem: &Problem) -> HttpResponse {
     let status = problem.status_code();
     let (title, reason, next_step) = match problem.code() {
         "unauthorized" => (

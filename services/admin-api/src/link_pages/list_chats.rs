@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::{ConversationId, Timestamp};
@@ -10,7 +11,7 @@ use deskbell_store::model::conversation::Conversation;
 use deskbell_store::model::link::OpenedChat;
 use maud::html;
 
-use super::layout::{list_page, problem_page, see_other};
+use super::layout::{error_page, list_page, problem_page, see_other};
 use super::status_line::{is_waiting, status_line};
 use super::{business_clock, chat_path, is_background_refresh};
 use crate::principal::LinkHolder;
@@ -20,6 +21,15 @@ use crate::view::user::Names;
 pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, request: HttpRequest) -> HttpResponse {
     let response = respond(&state, holder, is_background_refresh(&request)).await;
     response.unwrap_or_else(|problem| problem_page(&problem))
+}
+
+pub(super) fn empty_page() -> HttpResponse {
+    error_page(
+        StatusCode::UNAUTHORIZED,
+        "No chats are open in this browser",
+        "This page lists the chats that you've opened from a link.",
+        "To open one, tap the link in a text about that customer.",
+    )
 }
 
 async fn respond(state: &AppState, holder: LinkHolder, is_background: bool) -> Result<HttpResponse, Problem> {

@@ -37,7 +37,7 @@ pub fn compose(reply: &StaffText, names: &TeamNames, clock: &BusinessClock) -> O
         Some(Receipt { chat, text }) => {
             Receipt { chat, text: format!("{RATE_LIMIT_WARNING}. This one: {text}") }
         }
-        None => Receipt { chat: None, text: format!("{RATE_LIMIT_WARNING}. All chats:") },
+        None => Receipt { chat: None, text: format!("{RATE_LIMIT_WARNING}. {}:", chat_list_label(reply)) },
     })
 }
 
@@ -73,7 +73,7 @@ fn format_response(reply: &StaffText, names: &TeamNames, clock: &BusinessClock) 
     if let Some(question) = &reply.open_question {
         receipt += &question::advice(question);
     }
-    if let Some(label) = link_label(&reply.outcome) {
+    if let Some(label) = link_label(reply) {
         receipt += &format!(". {label}:");
     }
 
@@ -255,18 +255,23 @@ fn format_forwarded(name: &str, outlook: ReplyForecast, notes: &str, clock: &Bus
 }
 
 /// Introduces the link that ends the receipt.
-fn link_label(settled: &StaffTextOutcome) -> Option<String> {
-    match settled {
+fn link_label(reply: &StaffText) -> Option<String> {
+    match &reply.outcome {
         StaffTextOutcome::Sent { outlook: ReplyForecast::Held(_), .. } => Some("To send it now".to_owned()),
         StaffTextOutcome::Blocked { .. } => Some("To undo".to_owned()),
         StaffTextOutcome::UnsupportedAttachment(Some(customer)) => {
             Some(format!("Type or record it in the chat with {}", full_label(customer)))
         }
         StaffTextOutcome::UnsupportedAttachment(None) | StaffTextOutcome::Declined(_) => {
-            Some("All chats".to_owned())
+            Some(chat_list_label(reply).to_owned())
         }
         _ => None,
     }
+}
+
+/// The inbox takes a login. Without one, the link lists the chats that other links have opened.
+const fn chat_list_label(reply: &StaffText) -> &'static str {
+    if reply.sender.user_id.is_some() { "All chats" } else { "Chats you've opened" }
 }
 
 /// Names the teammate assigned to the chat, if any.
