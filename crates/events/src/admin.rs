@@ -5,6 +5,7 @@ use deskbell_domain::notices::planner::Notification;
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_domain::notices::template_facts::{Content, NoticeFacts};
 use deskbell_domain::staff_texts::receipt::Receipt;
+use deskbell_domain::text::labels::{escape_quotes, quote};
 use deskbell_domain::{Clock, DeliveryId, EventId, RecipientId, UserId};
 
 use crate::NewEvent;
@@ -16,6 +17,8 @@ use crate::v1::{AnswerReceipt, ChatTaken, Event, LinkRequested, SettingsChanged,
 
 /// A receipt may list six customers to choose from.
 const RECEIPT_CHARS_MAX: usize = 400;
+/// Enough to tell "On my way" from a refusal.
+const QUOTED_REPLY_CHARS: usize = 80;
 
 /// Notifies no one.
 pub fn settings_changed(clock: &dyn Clock) -> NewEvent {
@@ -80,6 +83,14 @@ pub enum Resolution<'a> {
     Claimed {
         by: &'a str,
     },
+    /// The reply may be a refusal, so teammates need its words.
+    Replied {
+        by: &'a str,
+        reply: &'a str,
+    },
+    Done {
+        by: &'a str,
+    },
     Closed {
         by: &'a str,
     },
@@ -99,9 +110,14 @@ pub fn chat_taken(
     resolution: Resolution<'_>,
 ) -> NewEvent {
     let taken_by = match resolution {
-        Resolution::Claimed { by } | Resolution::Closed { by } => by.to_owned(),
+        Resolution::Claimed { by }
+        | Resolution::Replied { by, .. }
+        | Resolution::Done { by }
+        | Resolution::Closed { by } => by.to_owned(),
         Resolution::NotUrgent { by } => or_empty(by),
     };
+    let reply = if let Resolution::Replied { reply, .. } = resolution { reply } else { "" };
+
     let event = Event::ChatTaken(ChatTaken {
         conversation_id: chat.id.to_string(),
         recipient_id: recipient.to_string(),
@@ -110,6 +126,8 @@ pub fn chat_taken(
         taken_by,
         closed: matches!(resolution, Resolution::Closed { .. }),
         not_urgent: matches!(resolution, Resolution::NotUrgent { .. }),
+        done: matches!(resolution, Resolution::Done { .. }),
+        reply: truncate_for_storage(reply),
     });
     NewEvent::new(EventId::from_uuid(delivery.as_uuid()), clock.now(), event)
 }
@@ -122,8 +140,12 @@ pub(crate) fn decode_chat_taken(event: &ChatTaken) -> Result<Notification, Inval
         format!("{name} marked it not urgent")
     } else if event.closed {
         format!("{name} closed it")
-    } else {
+    } else if event.done {
+        format!("{name} marked it done")
+    } else if event.reply.is_empty() {
         format!("{name} claimed it")
+    } else {
+        format!("{name} claimed it and replied {}", quote(&escape_quotes(&event.reply), QUOTED_REPLY_CHARS))
     };
 
     Ok(Notification {

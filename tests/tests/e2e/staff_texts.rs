@@ -19,6 +19,8 @@ e2e_tests! {
     non_replies_are_not_forwarded,
     ambiguous_reply_prompts_for_customer,
     texting_one_claims_chat with with_manager(),
+    removing_a_reply_takes_it_out_of_the_claim_notice with with_manager(),
+    receipt_links_to_a_page_that_needs_no_login with with_manager(),
     passing_an_emergency_alerts_the_others with with_manager(),
     no_reply_claims_a_chat_that_version_1_5_stored_as_passed_by_several with with_manager(),
 }
@@ -156,6 +158,39 @@ async fn texting_one_claims_chat(deskbell: &mut Deployment) {
     let notice = deskbell.wait_for_texts(MANAGER, 2).await.remove(1);
     assert!(notice.body.contains("Owner claimed it"), "{}", notice.body);
     wait_for_replies(&chat, &[]).await;
+}
+
+async fn removing_a_reply_takes_it_out_of_the_claim_notice(deskbell: &mut Deployment) {
+    let chat = deskbell.website.start_chat(FirstMessage::new("Burst pipe").with_name("Ada").urgent()).await;
+    deskbell.wait_for_texts(OWNER, 1).await;
+    deskbell.wait_for_texts(MANAGER, 1).await;
+
+    deliver_sms(deskbell, sms(OWNER, "Ada: The lockbox is behind the ficus")).await;
+    let notice = deskbell.wait_for_texts(MANAGER, 2).await.remove(1);
+    assert!(notice.body.contains("replied \"The lockbox is behind the ficus\""), "{}", notice.body);
+
+    let admin = deskbell.admin().await;
+    let path = format!("/api/v1/conversations/{}/messages", chat.id);
+    let messages = admin.get(&path).await["messages"].take();
+    let reply = messages
+        .as_array()
+        .into_iter()
+        .flatten()
+        .find(|message| message["body"].to_string().contains("ficus"));
+    let id = reply.and_then(|reply| reply["id"].as_str()).expect("the chat has the reply");
+    admin.send(Method::DELETE, &format!("{path}/{id}"), None).await.assert_success();
+
+    let log = json!(admin.deliveries_for(&chat).await).to_string();
+    assert!(log.contains("(Message removed)") && !log.contains("ficus"), "{log}");
+}
+
+async fn receipt_links_to_a_page_that_needs_no_login(deskbell: &mut Deployment) {
+    deliver_sms(deskbell, sms(MANAGER, "?")).await;
+    let help = deskbell.first_text(MANAGER).await.body;
+    let (_, link) = help.split_once("Chats you've opened: ").expect("the receipt ends with a link");
+
+    let page = ChatLink::preview(link).await;
+    assert!(page.text.contains("No chats are open in this browser"), "{page:?}");
 }
 
 async fn passing_an_emergency_alerts_the_others(deskbell: &mut Deployment) {

@@ -198,7 +198,11 @@ kinds! {
         /// A recipient asked for a new link because theirs is used or expired.
         NewLink = "new_link" => plain("New link to your chat", " with "),
         /// Someone claimed an urgent chat that recipients were notified of, or marked it not urgent.
-        ChatClaimed = "chat_taken" => plain("Urgent chat", " with "),
+        ChatClaimed = "chat_taken" => KindRules {
+            // It may quote the reply that claimed the chat.
+            segments: 2,
+            ..plain("Urgent chat", " with ")
+        },
         /// The daily limit of texts is nearly or fully used up.
         DailyLimit = "daily_limit" => KindRules {
             reserve: Reserve::All,

@@ -64,6 +64,8 @@ fn event(name: EventName) -> Event {
             customer_name: "Zoë Müller".into(),
             taken_by: "Sam".into(),
             closed: false,
+            done: false,
+            reply: String::new(),
         }),
         EventName::AnswerReceipt => Event::AnswerReceipt(AnswerReceipt {
             conversation_id: CONVERSATION_ID.into(),

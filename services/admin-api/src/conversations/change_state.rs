@@ -6,7 +6,7 @@ use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_store::model::conversation::{Assignee, ChangeOutcome, ConversationChange};
 use serde_json::Value;
 
-use super::notify_teammates::{notify_not_urgent, notify_teammates};
+use super::notify_teammates::{Action, notify_not_urgent, notify_teammates};
 use super::{cancel_fallback_texts, follow_up};
 use crate::audit::{self, Actor};
 use crate::state::AppState;
@@ -53,7 +53,10 @@ pub(crate) async fn broadcast(
                 tracing::warn!(error = %error, "failed to notify teammates that a chat isn't urgent");
             }
         }
-        _ => notify_teammates(state, id, by).await,
+        ConversationChange::NoReplyNeeded { .. } => {
+            notify_teammates(state, id, by, Action::NoReplyNeeded).await;
+        }
+        _ => notify_teammates(state, id, by, Action::Other).await,
     }
 
     let is_claim = matches!(

@@ -1,4 +1,4 @@
-//! Tells the other notified recipients who claimed, replied to, or closed an urgent chat, or marked it not urgent.
+//! Tells the other notified recipients who claimed, replied to, finished, or closed an urgent chat, or marked it not urgent.
 
 use std::time::Duration;
 
@@ -17,14 +17,33 @@ use crate::view::user::Names;
 /// Recipients notified earlier than this are skipped, since they may have gone back to sleep.
 const NOTIFIED_WITHIN: Duration = Duration::from_secs(60 * 60);
 
+/// How a teammate took care of the chat.
+#[derive(Clone, Copy)]
+pub(super) enum Action<'a> {
+    Reply(&'a str),
+    NoReplyNeeded,
+    /// A claim, a call, or closing the chat.
+    Other,
+}
+
 /// The change is already committed, so a failure is only logged.
-pub(super) async fn notify_teammates(state: &AppState, id: ConversationId, claimer: Assignee) {
-    if let Err(problem) = try_notify(state, id, claimer).await {
+pub(super) async fn notify_teammates(
+    state: &AppState,
+    id: ConversationId,
+    claimer: Assignee,
+    action: Action<'_>,
+) {
+    if let Err(problem) = try_notify(state, id, claimer, action).await {
         tracing::warn!(error = %problem, "failed to notify teammates that an urgent chat was claimed");
     }
 }
 
-async fn try_notify(state: &AppState, id: ConversationId, claimer: Assignee) -> Result<(), Problem> {
+async fn try_notify(
+    state: &AppState,
+    id: ConversationId,
+    claimer: Assignee,
+    action: Action<'_>,
+) -> Result<(), Problem> {
     let since = state.now().minus(NOTIFIED_WITHIN);
     let notified = state.store.urgent_notice_recipients(id, since).await?;
     if notified.is_empty() {
@@ -50,7 +69,12 @@ async fn try_notify(state: &AppState, id: ConversationId, claimer: Assignee) -> 
     }
 
     let by = name_of(claimer, &names);
-    let resolution = if is_closed { Resolution::Closed { by } } else { Resolution::Claimed { by } };
+    let resolution = match action {
+        Action::Reply(reply) => Resolution::Replied { by, reply },
+        Action::NoReplyNeeded | Action::Other if is_closed => Resolution::Closed { by },
+        Action::NoReplyNeeded => Resolution::Done { by },
+        Action::Other => Resolution::Claimed { by },
+    };
     Ok(send(state, &conversation, other_recipients(&notified, claimer, &names), resolution).await?)
 }
 

@@ -10,7 +10,7 @@ use deskbell_store::StoreResult;
 use deskbell_store::model::conversation::{Assignee, Message, NewReply, ReplyOutcome};
 use serde_json::json;
 
-use super::notify_teammates::notify_teammates;
+use super::notify_teammates::{Action, notify_teammates};
 use super::{cancel_fallback_texts, follow_up};
 use crate::audit::{self, Actor};
 use crate::state::AppState;
@@ -65,7 +65,8 @@ pub(crate) async fn broadcast(state: &AppState, id: ConversationId, replies: &[M
         publish(state, message);
     }
     cancel_fallback_texts::on_claim(state, id, by).await;
-    notify_teammates(state, id, by).await;
+    let words: Vec<_> = replies.iter().map(Message::body_with_file_labels).collect();
+    notify_teammates(state, id, by, Action::Reply(&words.join(" / "))).await;
     follow_up::settle(state, id, by).await;
 }
 

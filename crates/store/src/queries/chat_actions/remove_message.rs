@@ -167,8 +167,9 @@ async fn redact_deliveries(
     // The lock keeps a notifier from sending one while it's being changed.
     let mut changed = Vec::new();
     for mut delivery in lock_deliveries(conn, ids).await? {
-        // Only a receipt quotes a reply. Anywhere else, the same words are the customer's.
-        let may_quote = message.author == Author::Visitor || delivery.kind == NoticeKind::ReplyReceipt;
+        // Only these quote a reply. Anywhere else, the same words are the customer's.
+        let quotes_replies = matches!(delivery.kind, NoticeKind::ReplyReceipt | NoticeKind::ChatClaimed);
+        let may_quote = message.author == Author::Visitor || quotes_replies;
         let has_changed = if delivery.is_to_customer() {
             unseen_replies::leave_out(conn, &mut delivery, message).await?
         } else {
