@@ -47,10 +47,8 @@ pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Re
         Event::ReplyFailed { seq } => change.fail_reply(seq),
         Event::ReplyRemoved { waiting_since, assignee } => change.remove_reply(waiting_since, assignee),
         Event::FirstReplyRemoved { next_at } => change.chat.first_reply_at = next_at,
-        Event::FailedReplyRemoved => {
-            change.chat.undelivered_seq = 0;
-            change.effects.drops_undelivered_reply = true;
-        }
+        Event::FailedReplyRemoved => change.drop_failed_reply(),
+        Event::TextsAllowed => change.allow_texts(),
         Event::Spoke { by, seen } => change.speak(by, seen),
         Event::NoReplyNeeded { seen } => {
             change.require_seen(seen)?;
@@ -175,7 +173,21 @@ impl Change {
         self.make_due();
     }
 
-    fn remove_reply(&mut self, waiting_since: Timestamp, assignee: Option<TeammateId>) {
+    /// The customer never got the refused reply, so they wait for another. It's too old to send now.
+    fn allow_texts(&mut self) {
+        if self.chat.has_undelivered_reply() {
+            self.chat.waiting_since = self.chat.needs_reply_since();
+            self.drop_failed_reply();
+            self.make_due();
+        }
+    }
+
+    const fn drop_failed_reply(&mut self) {
+        self.chat.undelivered_seq = 0;
+        self.effects.drops_undelivered_reply = true;
+    }
+
+    fn remove_reply(&mut self, waiting_since: Timestamp, assignee: Option<TeammateId>, was_claim: bool) {
         // A stray reply in a teammate's chat made its sender the handler.
         if assignee.is_some() {
             self.set_handling(Handling { handler_id: assignee, ..self.handling });

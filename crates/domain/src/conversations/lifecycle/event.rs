@@ -46,6 +46,8 @@ pub enum Event {
     },
     /// The reply that wasn't delivered was removed, so there's nothing left to deliver.
     FailedReplyRemoved,
+    /// The customer can now be texted, after a reply was refused because they hadn't agreed to that.
+    TextsAllowed,
     /// A teammate called the customer and spoke to them.
     Spoke {
         by: Claimant,

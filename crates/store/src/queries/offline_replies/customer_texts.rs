@@ -5,11 +5,15 @@ use std::time::Duration;
 use deskbell_domain::conversations::channel::ChatOrigin;
 use deskbell_domain::conversations::expiry::LastActivity;
 use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
+use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::incoming_calls::CALL_TIME_LIMIT;
 use deskbell_domain::notices::policy::stays_urgent;
 use deskbell_domain::offline_replies::chat_matching::{Candidate, THREAD_TIMEOUT, chat_for_text};
-use deskbell_domain::offline_replies::consent_rules::{ConsentEvent, may_declining_caller_join};
+use deskbell_domain::offline_replies::consent_rules::{
+    ConsentChange, ConsentEvent, may_declining_caller_join,
+};
 use deskbell_domain::offline_replies::{OfflineReplyPolicy, TextConsent, message_from_sms};
 use deskbell_domain::phone::Country;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
@@ -19,7 +23,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::{settings, widget_settings};
-use super::conversations::{blocking, conversation, not_urgent, unanswered};
+use super::conversations::{blocking, conversation, lifecycle, not_urgent, unanswered};
 use super::notices::budgets;
 use super::{Conn, automatic_texts, consent, files, lock_name, reachability, suppressions};
 use crate::model::conversation::Message;
@@ -315,7 +319,7 @@ pub(crate) async fn settle_text(
     let id = message.conversation_id;
     in_transaction!(conn, async |conn| {
         if !text.phone.is_empty()
-            && let Some((_, row)) = reachability::lock(conn, id).await?
+            && let Some((chat, row)) = reachability::lock(conn, id).await?
         {
             files::mms::attach(conn, message, now).await?;
             let should_bind = row.phone.as_ref().is_none_or(|phone| text.is_call() && *phone == text.phone);
@@ -330,7 +334,10 @@ pub(crate) async fn settle_text(
                 reachability::confirm_phone(conn, id, &text.phone, now).await?;
                 ConsentEvent::Texted
             };
-            consent::apply(conn, &row, event, &text.phone, text.received_at).await?;
+            let change = consent::apply(conn, &row, event, &text.phone, text.received_at).await?;
+            if change != ConsentChange::Keep && row.undelivered_reason() == Some(DeliveryReason::NoConsent) {
+                lifecycle::apply(conn, &chat, Event::TextsAllowed, now).await?;
+            }
 
             if !text.is_call() || text.consent_at.is_some() {
                 automatic_texts::request(conn, id).await?;

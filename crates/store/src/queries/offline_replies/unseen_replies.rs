@@ -1,7 +1,7 @@
 //! Turns unseen replies into deliveries. `planned_seq` advances in the same transaction, so none is sent twice.
 
 use deskbell_domain::conversations::{Author, PRESENCE_TTL, Via};
-use deskbell_domain::delivery::{Delivery, DeliveryReason};
+use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::{Content, NoticeFacts, ReplyFacts};
 use deskbell_domain::offline_replies::failure_recovery::{PackedReplies, pack_replies, should_resend};
@@ -24,6 +24,7 @@ use crate::model::offline_reply::{OfflineReplyRow, PlanningContext};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{customer_contacts, deliveries, messages};
+use crate::sql::unindexed;
 
 /// Limits on replies and characters per email. Texts are truncated much sooner. The link opens the full chat.
 const REPLIES_MAX: i64 = 300;
@@ -164,7 +165,10 @@ impl PendingReplies {
 
         let has_staff_consent = to.as_ref().is_ok_and(|to| row.has_staff_consent(&to.address));
         let is_unprompted = has_staff_consent && now.since(customer_wrote_at) > REPLY_WINDOW;
-        let is_first = row.delivery_id.is_none() || row.phone.is_none();
+        let is_first = match &to {
+            Ok(to) if row.delivery_id.is_some() => !has_sent_reply(conn, chat.id, &to.address).await?,
+            _ => true,
+        };
         let facts = ReplyFacts {
             has_staff_consent,
             is_unprompted,
@@ -272,6 +276,17 @@ pub(crate) async fn leave_out(conn: &mut Conn, text: &mut Delivery, removed: &Me
         .collect();
     text.facts.preview = remaining.join("\n").chars().take(CHARS_MAX).collect();
     Ok(true)
+}
+
+/// A reply that was refused or failed doesn't count, because the customer never saw its "Reply STOP" line.
+async fn has_sent_reply(conn: &mut Conn, chat: ConversationId, to: &str) -> QueryResult<bool> {
+    use DeliveryState::{Failed, Suppressed, Undelivered};
+
+    let sent = deliveries::table
+        .filter(deliveries::conversation_id.eq(chat))
+        .filter(unindexed(deliveries::kind.eq(NoticeKind::OfflineReply).and(deliveries::phone.eq(to))))
+        .filter(deliveries::state.ne_all([Failed, Suppressed, Undelivered]));
+    diesel::select(diesel::dsl::exists(sent)).get_result(conn).await
 }
 
 /// Returns the chat's latest text or email if the chat has a failure that no one has handled.
