@@ -94,7 +94,7 @@ pub struct Wait {
     pub since: Option<Timestamp>,
     pub urgent_since: Option<Timestamp>,
     pub has_undelivered_reply: bool,
-    /// Whether it's probably spam, so that only new messages are announced.
+    /// Whether it's probably spam, so that its only repeat is in the next day's first digest.
     pub is_from_blocked_network: bool,
     pub handling: Handling,
     /// The last reply, if it came from a phone.
@@ -296,6 +296,9 @@ impl Wait {
         // Any reminder would name the chat at opening too.
         if repeats.is_empty() {
             repeats.extend(self.opening_notice(settings));
+        }
+        if self.is_from_blocked_network && settings.types.contains(&NoticeType::UnassignedChat) {
+            repeats.extend(self.digest_after_midnight(settings));
         }
 
         repeats.retain(|repeat| self.handling.repeated_at.is_none_or(|repeated_at| repeat.at > repeated_at));

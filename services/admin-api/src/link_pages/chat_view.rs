@@ -397,8 +397,9 @@ impl ChatPage<'_> {
                         p { "Blocking stops this chat's notifications, except for one a day about gas, fire, or carbon \
                              monoxide. If it started by text, the number is blocked too." }
                         @if self.can_block_network {
-                            p { "Until midnight, you'll get at most one text an hour about new chats from the same IP \
-                                 address, and no reminders or calls, except for safety hazards." }
+                            p { "Until midnight, you'll get at most one ordinary and one urgent text an hour about new \
+                                 chats from the same IP address, and no reminders or calls, except for \
+                                 safety hazards." }
                         }
                         (self.action("block", "Block chat"))
                     }

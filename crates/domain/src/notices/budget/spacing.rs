@@ -17,13 +17,15 @@ pub enum Spacing {
     OverCap(Priority),
     /// Chats that started after staff blocked another from this network.
     BlockedNetwork(NetworkHash),
+    /// The urgent ones among those, which mustn't wait for the hour that a "Hello" began.
+    UrgentFromBlockedNetwork(NetworkHash),
 }
 
 impl Spacing {
     pub const fn interval(self) -> Duration {
         match self {
-            Self::OverCap(_) => Duration::from_mins(10),
-            Self::BlockedNetwork(_) => Duration::from_hours(1),
+            Self::OverCap(_) | Self::FollowUpOverCap => Duration::from_mins(10),
+            Self::BlockedNetwork(_) | Self::UrgentFromBlockedNetwork(_) => Duration::from_hours(1),
         }
     }
 }

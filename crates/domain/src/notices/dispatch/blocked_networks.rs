@@ -1,5 +1,5 @@
-//! Gives each phone at most one text an hour about the chats from a blocked chat's network. The rest are combined
-//! into the next one rather than dropped, because real customers share addresses with spammers.
+//! Gives each phone at most one ordinary and one urgent text an hour about the chats from a blocked chat's network. The
+//! rest are combined into the next one rather than dropped, because real customers share addresses with spammers.
 
 use super::{Bundle, Dispatch, Unsent};
 use crate::delivery::{Delivery, DeliveryReason, NewAttempt, hold_back};
@@ -38,5 +38,11 @@ impl Dispatch<'_> {
 }
 
 fn spacing(notice: &Delivery) -> Option<(RecipientId, Spacing)> {
-    Some((notice.recipient_id?, Spacing::BlockedNetwork(notice.facts.blocked_network()?)))
+    let network = notice.facts.blocked_network()?;
+    let spacing = if notice.kind.is_urgent() {
+        Spacing::UrgentFromBlockedNetwork(network)
+    } else {
+        Spacing::BlockedNetwork(network)
+    };
+    Some((notice.recipient_id?, spacing))
 }

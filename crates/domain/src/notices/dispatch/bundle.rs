@@ -1,5 +1,4 @@
-//! The notices that go into one text. Emergencies are only bundled with other emergencies, unless they're probably
-//! spam.
+//! The notices that go into one text. Emergencies are only bundled with other emergencies.
 
 use std::collections::{HashMap, HashSet};
 
@@ -33,15 +32,8 @@ impl Bundle {
     /// Adds a delivery to a matching bundle, or starts a new text.
     pub(super) fn add(texts: &mut Vec<Self>, delivery: Delivery) {
         let is_compatible = |text: &&mut Self| {
-            let is_same_urgency = text.delivery.kind.is_urgent() == delivery.kind.is_urgent();
-            // A blocked network gets only one text an hour, so its ordinary chats join its urgent ones.
-            let shares_hourly_text = text.delivery.kind.is_urgent()
-                && delivery.facts.blocked_network().is_some_and(|network| {
-                    text.deliveries().any(|other| other.facts.blocked_network() == Some(network))
-                });
-
             text.delivery.recipient_id == delivery.recipient_id
-                && (is_same_urgency || shares_hourly_text)
+                && text.delivery.kind.is_urgent() == delivery.kind.is_urgent()
                 && can_be_bundled(&text.delivery)
         };
         let existing = if can_be_bundled(&delivery) { texts.iter_mut().find(is_compatible) } else { None };

@@ -100,6 +100,13 @@ impl Wait {
             .collect()
     }
 
+    /// A block covers its network until midnight. A real customer who shared that address may still be waiting.
+    pub(super) fn digest_after_midnight(&self, settings: &NotificationSettings) -> Option<WaitNotice> {
+        let midnight = settings.day_at(self.worded_requests().last()?.at).ends_at;
+        let at = settings.digest_times(midnight).next()?;
+        Some(WaitNotice::new(at, Occasion::Digest, Audience::Handler))
+    }
+
     /// Announces a chat whose first message notified no one, and still needs a reply.
     pub(super) fn opening_notice(&self, settings: &NotificationSettings) -> Option<WaitNotice> {
         let was_announced_as_urgent =

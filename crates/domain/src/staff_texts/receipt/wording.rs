@@ -159,7 +159,7 @@ fn format_outcome<'a>(
         }
         StaffTextOutcome::Blocked { customer, covers_network } => {
             let network = if *covers_network {
-                ". Until midnight, you'll get one text an hour at most about their IP, except hazards"
+                ". Until midnight, you'll get at most one ordinary and one urgent text an hour about their IP, except hazards"
             } else {
                 ""
             };

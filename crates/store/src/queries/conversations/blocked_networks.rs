@@ -1,5 +1,6 @@
 //! A blocked website chat also covers the chats that start from its IP address later that day. Customers share
-//! addresses, so those chats aren't blocked. They only get no repeats or calls, and at most one text an hour.
+//! addresses, so those chats aren't blocked. They only get no repeats or calls, and at most one ordinary and one urgent
+//! text an hour.
 
 use std::collections::HashSet;
 use std::time::Duration;
@@ -13,7 +14,7 @@ use diesel::dsl::{exists, sql};
 use diesel::prelude::*;
 
 use super::business::settings::settings;
-use super::{Conn, handling};
+use super::{Conn, handling, unanswered};
 use crate::model::conversation::Conversation;
 use crate::model::message::is_by_phone;
 use crate::run_query::RunQueryDsl;
@@ -60,8 +61,8 @@ pub(crate) async fn is_network_blocked(
     diesel::select(exists(blocked)).get_result(conn).await
 }
 
-/// The chat's network, if a block covers the chat. It no longer does after midnight, once a teammate has taken the chat
-/// seriously, or once the customer has reported a safety hazard, texted, or called.
+/// The chat's network, if a block covers the chat. It no longer does once a teammate has taken the chat seriously, or
+/// once the customer has written after midnight, reported a safety hazard, texted, or called.
 pub(crate) async fn blocked_network_of(
     conn: &mut Conn,
     chat: &Conversation,
@@ -77,7 +78,8 @@ pub(crate) async fn blocked_network_of(
     }
 
     let settings = settings(conn).await?.settings;
-    let is_exempt = settings.day_at(chat.created_at) != settings.day_at(now)
+    let wrote_at = unanswered::customer_wrote_at(conn, chat.id).await?.unwrap_or(now);
+    let is_exempt = settings.day_at(chat.created_at) != settings.day_at(wrote_at)
         || handling::load(conn, chat, now).await?.has_begun()
         || has_used_phone(conn, chat).await?
         || reports_hazard(conn, chat).await?;
@@ -97,7 +99,7 @@ pub(crate) async fn resume_covered_chats(
         .filter(messages::network.eq(network.as_number()));
     let covered = conversations::table
         .filter(conversations::status.eq(ConversationStatus::Waiting).and(conversations::id.ne(unblocked)))
-        .filter(conversations::last_message_at.ge(started_at).and(conversations::repeat_at.is_null()))
+        .filter(conversations::last_message_at.ge(started_at))
         .filter(exists(is_from_network))
         .select(conversations::id);
     let covered: Vec<ConversationId> = skip_locked!(covered).load(conn).await?;

@@ -16,7 +16,7 @@ export function BlockDialog({ conversation, actions, onClose }: ChatDialogProps)
         This closes the chat. New messages are saved, but no one is notified, except for one alert a day about
         gas, fire, or carbon monoxide.{" "}
         {conversation.block_covers_ip
-          ? "Until midnight, you'll get at most one text an hour about new chats from the same IP address, and no reminders or calls, except for safety hazards."
+          ? "Until midnight, you'll get at most one ordinary and one urgent text an hour about new chats from the same IP address, and no reminders or calls, except for safety hazards."
           : "If the chat started by text or call, the phone number is blocked too."}{" "}
         To undo this, unblock, claim, or reply to the chat.
       </p>
