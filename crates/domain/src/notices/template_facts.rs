@@ -211,6 +211,13 @@ impl NoticeFacts {
         self.chat().map_or(UrgentQuotaUsage::Available, |chat| chat.emergency.quota_usage)
     }
 
+    /// Whether anyone has claimed the emergency.
+    pub fn is_claimed(&self) -> bool {
+        self.chat().is_some_and(|chat| {
+            !matches!(chat.emergency.claim, ClaimStatus::Unclaimed | ClaimStatus::Passed(_))
+        })
+    }
+
     pub fn asks_to_confirm(&self) -> bool {
         self.chat().is_some_and(|chat| chat.emergency.claim == ClaimStatus::NeedsConfirmation)
     }

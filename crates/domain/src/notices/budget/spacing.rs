@@ -15,6 +15,8 @@ use crate::time::Timestamp;
 pub enum Spacing {
     /// New emergencies that don't fit the daily cap. No lesser emergency delays a safety hazard.
     OverCap(Priority),
+    /// New messages in claimed emergencies that don't fit the daily cap, such as the address.
+    FollowUpOverCap,
     /// Chats that started after staff blocked another from this network.
     BlockedNetwork(NetworkHash),
     /// The urgent ones among those, which mustn't wait for the hour that a "Hello" began.
@@ -69,7 +71,9 @@ impl SpacedTexts {
     }
 
     pub(super) fn was_over_cap(&self, attempt: AttemptId) -> bool {
-        self.0.iter().any(|text| text.attempt == attempt && matches!(text.spacing, Spacing::OverCap(_)))
+        let is_over_cap =
+            |text: &SpacedText| matches!(text.spacing, Spacing::OverCap(_) | Spacing::FollowUpOverCap);
+        self.0.iter().any(|text| text.attempt == attempt && is_over_cap(text))
     }
 
     /// A text that definitely wasn't sent mustn't delay its retry.

@@ -1,15 +1,20 @@
 //! Decides what happens to a text that doesn't fit the daily cap. Each phone still gets a one-segment text about a new
-//! emergency at once, and then at most one every ten minutes. Everything else waits for tomorrow.
+//! emergency at once, and then at most one every ten minutes. New messages in claimed emergencies have ten minutes of their
+//! own. Everything else waits for tomorrow.
 
 use std::time::Duration;
 
 use super::{Bundle, Dispatch, RecheckContext, Unsent};
 use crate::delivery::{Delivery, DeliveryReason, hold_back, suppress};
 use crate::notices::budget::{Admission, SpacedText, Spacing};
+use crate::notices::priority::Priority;
 use crate::notices::template_facts::TextLength;
 
 /// How long a notice waits for room under the daily cap. Only a tiny cap makes it wait more than a day.
 const MAX_CAP_WAIT: Duration = Duration::from_secs(3 * 86_400);
+/// The texts that may exceed the cap, most important first.
+const SLOTS: [Spacing; 3] =
+    [Spacing::OverCap(Priority::Hazard), Spacing::OverCap(Priority::Emergency), Spacing::FollowUpOverCap];
 
 impl Dispatch<'_> {
     pub(super) fn dispatch_over_cap(&mut self, text: Bundle, context: &RecheckContext) {
@@ -18,22 +23,24 @@ impl Dispatch<'_> {
         // Calls have their own limits, and a cap of 0 means no texts.
         let may_exceed_cap =
             !text.delivery.is_call() && self.request.rules(&self.business.settings).daily_cap > 0;
-        let (emergencies, rest): (Vec<_>, Vec<_>) = text.into_deliveries().partition(|notice| {
-            may_exceed_cap && notice.kind.is_urgent() && context.urgent_history.is_new_to_recipient(notice)
-        });
+        let mut notices: Vec<_> = text.into_deliveries().collect();
 
-        let (hazards, others) = emergencies.into_iter().partition(|notice| notice.facts.is_hazard());
-        for text in [hazards, others].into_iter().filter_map(Bundle::of) {
-            self.dispatch_new_emergencies(text, context);
+        if may_exceed_cap {
+            for spacing in SLOTS {
+                let sharing =
+                    notices.extract_if(.., |notice| slot(notice, context) == Some(spacing)).collect();
+                if let Some(text) = Bundle::of(sharing) {
+                    self.dispatch_in_slot(text, spacing, context);
+                }
+            }
         }
-        for notice in rest {
+        for notice in notices {
             self.hold_until_tomorrow(notice);
         }
     }
 
-    fn dispatch_new_emergencies(&mut self, mut text: Bundle, context: &RecheckContext) {
+    fn dispatch_in_slot(&mut self, mut text: Bundle, spacing: Spacing, context: &RecheckContext) {
         let now = self.request.now;
-        let spacing = Spacing::OverCap(text.delivery.kind.priority(&text.delivery.facts));
         let Some(to) = text.delivery.recipient_id else {
             return text.into_deliveries().for_each(|notice| self.hold_until_tomorrow(notice));
         };
@@ -70,4 +77,18 @@ impl Dispatch<'_> {
         };
         self.record_unsent(notice, &unsent);
     }
+}
+
+/// `None` if the notice waits for tomorrow.
+fn slot(notice: &Delivery, context: &RecheckContext) -> Option<Spacing> {
+    if !notice.kind.is_urgent() {
+        return None;
+    }
+    if context.urgent_history.is_new_to_recipient(notice) {
+        return Some(Spacing::OverCap(notice.kind.priority(&notice.facts)));
+    }
+
+    // A repeat has new words if it replaces a message that was held back, or brings a teammate the customer's question.
+    let has_new_words = !context.latest.is_repeated_by(notice);
+    (notice.facts.is_claimed() && has_new_words).then_some(Spacing::FollowUpOverCap)
 }

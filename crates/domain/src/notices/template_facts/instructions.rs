@@ -54,10 +54,7 @@ impl NoticeFacts {
     /// Whether a repeat says more than who is waiting. In an unclaimed emergency, any reply ends the repeats, and the
     /// first alert gave the commands.
     pub(in crate::notices) fn repeats_instructions(&self) -> bool {
-        let is_claimed = self.chat().is_some_and(|chat| {
-            !matches!(chat.emergency.claim, ClaimStatus::Unclaimed | ClaimStatus::Passed(_))
-        });
-        is_claimed || self.must_be_called()
+        self.is_claimed() || self.must_be_called()
     }
 
     pub(in crate::notices) fn must_be_called(&self) -> bool {

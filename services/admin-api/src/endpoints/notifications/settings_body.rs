@@ -73,7 +73,7 @@ pub(crate) struct SettingsBody {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     opening_hours: Option<BusinessHours>,
     /// The daily limit on SMS segments sent to recipients, up to 100,000. Resets at midnight in the business's time
-    /// zone. Unless it's 0, new emergencies are texted even over the limit, in up to 288 more segments per recipient.
+    /// zone. Unless it's 0, emergencies are texted even over the limit, in up to 432 more segments per recipient.
     daily_cap_segments: u32,
     /// Settings for texting replies to customers who haven't seen them. Unchanged if omitted.
     #[schema(nullable = false)]

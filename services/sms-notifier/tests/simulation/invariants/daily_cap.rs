@@ -23,7 +23,7 @@ pub fn check_emergency_deadline(delivery: &Delivery) -> Result<(), String> {
     }
 }
 
-/// Regardless of concurrency, a day exceeds its cap only by one urgent text per phone and priority every ten minutes.
+/// Regardless of concurrency, a day exceeds its cap only by one urgent text per phone and slot every ten minutes.
 pub async fn check_cost(world: &mut World, accepted: &[AcceptedMessage]) -> Result<(), String> {
     let mut texts = Vec::new();
     for message in accepted {
@@ -37,7 +37,8 @@ pub async fn check_cost(world: &mut World, accepted: &[AcceptedMessage]) -> Resu
         let (sent, allowed_over_cap) = days.entry(attempt.started_at.utc_day()).or_default();
         *sent += 1;
 
-        let lane = (attempt.started_at.utc_day(), delivery.recipient_id, delivery.facts.is_hazard());
+        let slot = if delivery.facts.is_claimed() { None } else { Some(delivery.facts.is_hazard()) };
+        let lane = (attempt.started_at.utc_day(), delivery.recipient_id, slot);
         let has_gap = last_allowed_at.get(&lane).is_none_or(|at| attempt.started_at.since(*at) >= GAP);
         if delivery.kind.is_urgent() && has_gap {
             last_allowed_at.insert(lane, attempt.started_at);

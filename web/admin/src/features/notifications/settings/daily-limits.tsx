@@ -9,8 +9,8 @@ import styles from "./form.module.css";
 import type { SettingsSectionProps } from "./form.tsx";
 import { IntegerField } from "./integer-field.tsx";
 
-/** One every 10 minutes for safety hazards, and one for other emergencies. */
-const OVER_LIMIT_TEXTS_MAX = 288;
+/** One every 10 minutes for safety hazards, one for other emergencies, and one for claimed emergencies' messages. */
+const OVER_LIMIT_TEXTS_MAX = 432;
 const DEFAULT_CURRENCY = "USD";
 const CURRENCIES = ["USD", "EUR", "GBP", "CAD", "AUD", "NZD", "CHF", "MXN", "BRL", "INR", "JPY"];
 
@@ -73,7 +73,8 @@ function emergencyNote({ value, errors }: SettingsSectionProps): string {
   const isPriced = amount && !errors.price_per_segment;
   const cost = isPriced ? ` (${formatPrice(multiplyMoney({ amount, currency }, OVER_LIMIT_TEXTS_MAX))})` : "";
   return (
-    "New emergencies are still texted, at most every 10 minutes, and safety hazards don't wait behind them. " +
+    "New emergencies are still texted, at most every 10 minutes. Safety hazards and new messages in claimed " +
+    "emergencies each have 10 minutes of their own. " +
     `That can add up to ${OVER_LIMIT_TEXTS_MAX} texts${cost} per phone to a day. ` +
     "Deskbell also keeps responding to your own texts."
   );
