@@ -45,7 +45,9 @@ pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Re
         Event::Reply { by } => change.reply(by),
         Event::ReplyMissed { seen, request_at } => change.resume_wait(seen, request_at),
         Event::ReplyFailed { seq } => change.fail_reply(seq),
-        Event::ReplyRemoved { waiting_since, assignee } => change.remove_reply(waiting_since, assignee),
+        Event::ReplyRemoved { waiting_since, assignee, was_claim } => {
+            change.remove_reply(waiting_since, assignee, was_claim);
+        }
         Event::FirstReplyRemoved { next_at } => change.chat.first_reply_at = next_at,
         Event::FailedReplyRemoved => change.drop_failed_reply(),
         Event::TextsAllowed => change.allow_texts(),
@@ -54,6 +56,7 @@ pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Re
             change.require_seen(seen)?;
             change.mark_no_reply_needed();
         }
+        Event::Done { by } => change.finish(by),
 
         Event::MarkUrgent { customer_wrote_at } => {
             change.mark_urgent(customer_wrote_at.ok_or(Refusal::NoCustomerMessage)?);
@@ -193,7 +196,11 @@ impl Change {
             self.set_handling(Handling { handler_id: assignee, ..self.handling });
         }
 
-        self.lose_contact();
+        if was_claim {
+            self.undo_claim();
+        } else {
+            self.lose_contact();
+        }
         self.chat.waiting_since = Some(waiting_since);
         self.make_due();
     }
@@ -235,18 +242,37 @@ impl Change {
         }
 
         if let Some(by) = by {
-            // The admin panel claims an unassigned chat itself, and the API leaves it unassigned.
-            let may_claim =
-                self.chat.assignee().is_some() || matches!(by.person.acting_as, Assignee::Recipient(_));
-            if may_claim && self.rival(by).is_none() {
-                self.claim(by);
-            }
-            self.record_contact(by.person.id, self.chat.last_seq);
+            self.record_reply(by);
         }
         self.end_wait();
         self.chat.seen_by_agent = self.chat.last_seq;
         self.chat.first_reply_at.get_or_insert(self.now);
         self.timers.auto_reply = Timer::Clear;
+    }
+
+    fn record_reply(&mut self, by: Claimant) {
+        // The admin panel claims an unassigned chat itself, and the API leaves it unassigned.
+        let may_claim =
+            self.chat.assignee().is_some() || matches!(by.person.acting_as, Assignee::Recipient(_));
+        let takes_chat = may_claim && self.rival(by).is_none();
+
+        let is_new_claim = !self.owner().is_claimed() || (takes_chat && !by.is_assignee);
+        let claiming_reply_seq =
+            if is_new_claim { Some(self.chat.last_seq) } else { self.handling.claiming_reply_seq };
+        // "Thanks for choosing us" doesn't take back a `done`.
+        let is_done = self.handling.is_done && self.chat.waiting_since.is_none();
+
+        if takes_chat {
+            self.claim(by);
+        }
+        self.record_contact(by.person.id, self.chat.last_seq);
+        self.set_handling(Handling { claiming_reply_seq, is_done, ..self.handling });
+    }
+
+    /// It counts as speaking to the customer. Otherwise, their "Thanks" would bring back the check on the claim.
+    fn finish(&mut self, by: Claimant) {
+        self.speak(by, self.chat.last_seq);
+        self.set_handling(Handling { is_done: true, ..self.handling });
     }
 
     fn speak(&mut self, by: Claimant, seen: i64) {
@@ -338,7 +364,13 @@ impl Change {
 /// Who is responsible.
 impl Change {
     fn claim(&mut self, by: Claimant) {
+        // The admin panel claims an unassigned chat as part of replying to it.
+        let is_part_of_reply = self.chat.assignee().is_none() && self.owner().handler() == Some(by.person.id);
+        if !is_part_of_reply {
+            self.handling.claiming_reply_seq = None;
+        }
         self.set_handling(self.handling.claimed(by.person.id, self.chat.last_seq, self.now));
+
         // Claiming by phone leaves the chat with the same person's account.
         let account = self.chat.assignee_id.filter(|_| by.is_assignee).map(Assignee::User);
         self.give_to(account.unwrap_or(by.person.acting_as));

@@ -48,8 +48,12 @@ pub struct Handling {
     pub handled_at: Timestamp,
     /// The last message that the handler took responsibility for. `None` if they haven't.
     pub claimed_seq: Option<i64>,
+    /// The reply that made the claim, unless someone has also claimed the chat on purpose.
+    pub claiming_reply_seq: Option<i64>,
     /// Whether the claimant has reached the customer, or confirmed the claim when asked.
     pub is_confirmed: bool,
+    /// Whether the claimant has said that the emergency is over, and no one has had to respond to the customer since.
+    pub is_done: bool,
     /// When a stopped escalation last started over.
     pub restarted_at: Option<Timestamp>,
     /// When the last reminder, digest, or escalation step went out.
@@ -99,7 +103,14 @@ impl Handling {
     /// Someone replied to the customer or spoke to them, having seen message `seq`.
     #[must_use]
     pub const fn reached(self, by: TeammateId, seq: i64, now: Timestamp) -> Self {
-        Self { handler_id: Some(by), handled_at: now, claimed_seq: Some(seq), is_confirmed: true, ..self }
+        Self {
+            handler_id: Some(by),
+            handled_at: now,
+            claimed_seq: Some(seq),
+            is_confirmed: true,
+            is_done: false,
+            ..self
+        }
     }
 
     /// The chat goes to someone who hasn't accepted it, or to no one. A running escalation keeps its pace.
@@ -124,7 +135,7 @@ impl Handling {
 
     #[must_use]
     pub const fn unclaimed(self) -> Self {
-        Self { claimed_seq: None, is_confirmed: false, ..self }
+        Self { claimed_seq: None, claiming_reply_seq: None, is_confirmed: false, is_done: false, ..self }
     }
 
     /// Discards what a clock that ran ahead recorded, and a pass that's older than any emergency.

@@ -21,9 +21,10 @@
 //! | An emergency that a teammate passed | Everyone else at once, and for each new message. Then as for an unclaimed one |
 //! | A claimed emergency | The claimant after 30 and 33 minutes, everyone after 40 and 60, then the claimant and the business owner hourly. Ignoring a new message escalates sooner |
 //! | A statement in an answered emergency | The handler after 3 minutes, with a call if it came over 15 minutes after the reply |
-//! | A statement after that call, a third late statement, or any question, missed call, or teammate's mark | The handler after 3 minutes, then everyone after 10 |
+//! | A statement after that call, a third late statement, a statement after `done`, or any question, missed call, or teammate's mark | The handler after 3 minutes, then everyone after 10 |
 //!
-//! In those last two rows, photos alone aren't statements, and a call about a photo or a thank-you may be ignored.
+//! In those last two rows, photos alone aren't statements, and a call about a photo or a thank-you may be ignored. A
+//! customer who keeps asking alerts everyone again, at most every 30 minutes.
 //!
 //! Without routing groups, everyone is on call. Reminders pause outside business hours and during quiet hours, but
 //! emergencies don't.

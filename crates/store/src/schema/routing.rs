@@ -78,6 +78,8 @@ diesel::table! {
         passers -> Nullable<Json>,
         /// The account of whoever last replied, even by text. Cleared when the chat changes hands.
         replier_id -> Nullable<Id>,
+        claiming_reply_seq -> Nullable<BigInt>,
+        is_done -> Bool,
     }
 }
 

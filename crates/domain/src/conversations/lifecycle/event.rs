@@ -39,6 +39,8 @@ pub enum Event {
     ReplyRemoved {
         waiting_since: Timestamp,
         assignee: Option<TeammateId>,
+        /// Whether that reply was what claimed the emergency.
+        was_claim: bool,
     },
     /// The first reply was removed, and doesn't count as a response. `next_at` is the time of the next one.
     FirstReplyRemoved {
@@ -55,6 +57,10 @@ pub enum Event {
     },
     NoReplyNeeded {
         seen: i64,
+    },
+    /// An emergency's claimant says that it's over. Follows `NoReplyNeeded`.
+    Done {
+        by: Claimant,
     },
 
     /// A teammate starts an emergency.

@@ -4,7 +4,7 @@ use uuid::Uuid;
 
 use super::MessageKind::{Acknowledgment, NewHazard, Request, Silent, Urgent};
 use super::*;
-use crate::ids::RecipientId;
+use crate::ids::{RecipientId, UserId};
 
 const START: Timestamp = Timestamp::from_micros(1_800_000_000_000_000);
 const WROTE: Option<Timestamp> = Some(START);
@@ -116,6 +116,49 @@ fn releasing_an_answered_chat_restarts_only_an_emergency() {
     let release = Event::Release { customer_wrote_at: WROTE };
     assert!(!needs_reply_after(&[reply(), release]));
     assert!(needs_reply_after(&[message(Urgent), reply(), release]));
+}
+
+#[test]
+fn reply_is_the_claim_unless_someone_claims_on_purpose() {
+    let user = Assignee::User(UserId::from_uuid(Uuid::from_u128(3)));
+    let in_panel = Claimant { person: Teammate { id: user.into(), acting_as: user }, ..phone(3) };
+    let assignee = Claimant { is_assignee: true, ..phone(1) };
+    let taking_over = Claimant { is_escalating: true, ..phone(2) };
+    let reply_by = |by| Event::Reply { by: Some(by) };
+
+    for (events, is_claimed_by_reply) in [
+        (vec![reply()], true),
+        (vec![reply(), reply_by(assignee)], true),
+        (vec![reply_by(in_panel), Event::Claim(in_panel)], true),
+        (vec![Event::Claim(phone(1)), reply_by(taking_over)], true),
+        (vec![Event::Claim(phone(1)), reply_by(assignee)], false),
+        (vec![Event::Claim(phone(1)), reply_by(phone(2)), reply_by(assignee)], false),
+        (vec![reply(), Event::Claim(assignee)], false),
+    ] {
+        assert_eq!(after(&events).handling.claiming_reply_seq.is_some(), is_claimed_by_reply, "{events:?}");
+    }
+}
+
+#[test]
+fn removing_a_mistaken_claim_does_not_postpone_the_escalation_of_a_later_message() {
+    let removal = Event::ReplyRemoved { waiting_since: START, assignee: None, was_claim: true };
+    let asked = after(&[message(Urgent), reply(), message(Request)]);
+
+    let removed = step(&asked, removal).unwrap();
+    assert!(!removed.owner().is_claimed());
+    assert_eq!(removed.handling.restarted_at, Some(asked.now));
+}
+
+#[test]
+fn done_lasts_until_someone_responds_to_the_customer() {
+    let assignee = Claimant { is_assignee: true, ..phone(1) };
+    let done = [message(Urgent), reply(), Event::Done { by: assignee }];
+    let is_done_after = |events: &[Event]| after(&[&done, events].concat()).handling.is_done;
+    let reply = Event::Reply { by: Some(assignee) };
+
+    assert!(is_done_after(&[reply, message(Request)]));
+    assert!(!is_done_after(&[message(Request), reply]));
+    assert!(!is_done_after(&[message(Request), Event::Claim(assignee)]));
 }
 
 #[test]

@@ -88,6 +88,15 @@ impl Change {
         self.set_handling(Handling { restarted_at, repeated_at: None, ..self.handling });
     }
 
+    /// The claimant keeps the chat, but never meant to take the emergency, so the repeats resume. If the customer has
+    /// written since, they count from that message.
+    pub(super) fn undo_claim(&mut self) {
+        self.hand_off(self.owner().handler());
+        if let Some(since) = self.chat.waiting_since {
+            self.set_handling(Handling { restarted_at: Some(since), repeated_at: None, ..self.handling });
+        }
+    }
+
     pub(super) fn require_passable(&self, by: Claimant, has_someone_to_alert: bool) -> Result<(), Refusal> {
         if !self.chat.is_open_emergency(self.now) {
             return Err(Refusal::NotUrgent);

@@ -17,6 +17,8 @@ const SECOND_REPEAT: Duration = Duration::from_mins(10);
 pub const THIRD_REPEAT: Duration = Duration::from_mins(30);
 /// This soon after a reply or claim, a statement is probably an address, and its reader is driving there.
 const JUST_HANDLED: Duration = Duration::from_mins(15);
+/// The least time between the team's alerts about a customer who keeps asking.
+const ASKING_GAP: Duration = Duration::from_mins(30);
 /// A customer who writes more often than this is asking for someone, even if they give up before the call.
 const LATE_STATEMENTS_MAX: usize = 2;
 
@@ -110,8 +112,7 @@ impl Wait {
         }
 
         // The handler may ignore a call about a photo or a thank-you.
-        let first_ask =
-            self.late_requests().find(|message| !matches!(message.intent, Intent::Photo | Intent::Thanks));
+        let first_ask = self.late_requests().find(|message| !is_photo_or_thanks(message));
         let call_at = first_ask.and_then(|ask| calls.iter().copied().find(|call_at| *call_at > ask.at));
 
         let handler_steps = [
@@ -125,30 +126,33 @@ impl Wait {
             .filter_map(|(at, occasion)| Some(urgent(at?, occasion, Audience::Handler)))
             .collect();
 
-        // The earliest cause starts a full escalation, which replaces the handler's later steps.
-        let pressing_at =
-            self.first_pressing_request(since, call_at).map(|message| message.at.max(claimed_at));
-        if let Some(cause_at) = [pressing_at, marked_at, check_at].into_iter().flatten().min() {
-            let from = cause_at.max(self.handling.restarted_at.unwrap_or(cause_at));
-            steps.retain(|step| step.at <= from);
-            steps.extend(steps_from(from, Audience::Handler, settings));
+        let pressing = self.pressing_requests(since, call_at).map(|message| message.at.max(claimed_at));
+        let mut asked_at: Vec<_> = pressing.chain(marked_at).collect();
+        asked_at.sort();
 
-            // After the team's two alerts, a claim is believed unless the customer or a teammate says otherwise.
-            if pressing_at.is_none() && marked_at.is_none() {
-                for step in steps.iter_mut().filter(|step| step.occasion == Occasion::HourlyRepeat) {
-                    step.audience = Audience::Handler;
-                }
+        // The earliest cause starts a full escalation, which replaces the handler's later steps.
+        let Some(cause_at) = asked_at.iter().copied().chain(check_at).min() else { return steps };
+        let from = cause_at.max(self.handling.restarted_at.unwrap_or(cause_at));
+        steps.retain(|step| step.at <= from);
+        steps.extend(steps_from(from, Audience::Handler, settings));
+
+        // After the team's two alerts, a claim is believed unless the customer or a teammate says otherwise.
+        if asked_at.is_empty() {
+            for step in steps.iter_mut().filter(|step| step.occasion == Occasion::HourlyRepeat) {
+                step.audience = Audience::Handler;
             }
         }
+
+        add_alerts_for_asking(&mut steps, asked_at.into_iter().map(|at| at.max(from)), settings);
         steps
     }
 
     /// `call_at` is when the handler is rung about a late statement that they mustn't ignore.
-    fn first_pressing_request(
+    fn pressing_requests(
         &self,
         since: Timestamp,
         call_at: Option<Timestamp>,
-    ) -> Option<&CustomerMessage> {
+    ) -> impl Iterator<Item = &CustomerMessage> {
         // The emergency's own wait is over, so this is a later one.
         let is_later_wait = self.urgent_since.is_none_or(|urgent_since| since > urgent_since);
         let was_reached = self.handling.is_confirmed && is_later_wait && !self.has_undelivered_reply;
@@ -156,12 +160,15 @@ impl Wait {
         let has_words = |message: &&CustomerMessage| message.intent != Intent::Photo;
         let one_too_many = self.late_requests().filter(has_words).nth(LATE_STATEMENTS_MAX);
 
-        self.requests_after_claim().find(|message| {
+        self.requests_after_claim().filter(move |message| {
             let asks_for_someone = matches!(message.intent, Intent::Question | Intent::WordlessCall);
             let follows_ignored_call = has_words(message) && call_at.is_some_and(|at| message.at >= at);
             let keeps_asking =
                 follows_ignored_call || one_too_many.is_some_and(|other| other.seq == message.seq);
-            asks_for_someone || keeps_asking || (self.is_late(message) && !was_reached)
+            // "Nobody came"
+            let may_deny_done = self.handling.is_done && !is_photo_or_thanks(message);
+
+            asks_for_someone || keeps_asking || may_deny_done || (self.is_late(message) && !was_reached)
         })
     }
 
@@ -175,6 +182,37 @@ impl Wait {
 
     fn is_late(&self, message: &CustomerMessage) -> bool {
         message.at.since(self.handling.handled_at) > JUST_HANDLED
+    }
+}
+
+const fn is_photo_or_thanks(message: &CustomerMessage) -> bool {
+    matches!(message.intent, Intent::Photo | Intent::Thanks)
+}
+
+/// Hourly repeats are too slow for "Is anyone coming?", so the team hears of each such message within ten minutes.
+/// For those that follow that alert, the next one comes [`ASKING_GAP`] after it at the earliest.
+fn add_alerts_for_asking(
+    steps: &mut Vec<WaitNotice>,
+    asked_at: impl Iterator<Item = Timestamp>,
+    settings: &NotificationSettings,
+) {
+    let mut last_alert_at: Option<Timestamp> = None;
+    for at in asked_at {
+        let in_ten_minutes = after_gap(at, SECOND_REPEAT);
+        let due_at = last_alert_at.map_or(in_ten_minutes, |last| in_ten_minutes.max(last.plus(ASKING_GAP)));
+
+        let team_alerts = steps.iter().filter(|step| step.audience == Audience::Team).map(|step| step.at);
+        let planned_at = team_alerts.filter(|alert_at| *alert_at > at && *alert_at <= due_at).min();
+        last_alert_at = Some(planned_at.unwrap_or(due_at));
+
+        if planned_at.is_none() {
+            let step = |step_at, audience| WaitNotice {
+                escalates_from: Some(at),
+                ..urgent(step_at, Occasion::Escalation, audience)
+            };
+            steps.push(step(after_gap(at, settings.first_urgent_gap()), Audience::Handler));
+            steps.push(step(due_at, Audience::Team));
+        }
     }
 }
 

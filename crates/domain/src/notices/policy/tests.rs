@@ -294,6 +294,63 @@ fn late_statement_escalates_if_no_one_has_reached_the_customer() {
 }
 
 #[test]
+fn message_after_done_reaches_the_team_unless_it_is_a_photo_or_says_thanks() {
+    for (intent, reaches_team) in
+        [(Intent::Remark, true), (Intent::Statement, true), (Intent::Thanks, false), (Intent::Photo, false)]
+    {
+        for (time, team_alert) in [("10:05", "10:15 Escalation Team"), ("10:40", "10:50 Escalation Team")] {
+            let mut wait = Wait { urgent_since: Some(at("09:59")), ..after_reply(&[(time, intent)]) };
+            wait.handling.is_done = true;
+
+            let sent = schedule(wait, &office());
+            assert_eq!(sent.contains(&team_alert.to_owned()), reaches_team, "{intent:?}: {sent:?}");
+        }
+    }
+}
+
+/// When everyone is alerted between 04:00 and 06:00, if the claim is ignored and the customer asks at these times.
+fn team_alerts(mut wait: Wait, questions: &[&str]) -> Vec<String> {
+    let question =
+        |(seq, time): (i64, &&str)| CustomerMessage { seq, at: at(time), intent: Intent::Question };
+    wait.requests.extend((2..).zip(questions).map(question));
+
+    let sent = schedule(wait, &office());
+    let times = sent.iter().filter(|notice| notice.ends_with("Team")).map(|notice| notice[..5].to_owned());
+    times.filter(|time| ("04:00".."06:00").contains(&time.as_str())).collect()
+}
+
+#[test]
+fn question_in_an_ignored_claim_alerts_the_team_within_ten_minutes() {
+    let alerts = |questions| team_alerts(claimed_emergency(), questions);
+
+    assert_eq!(alerts(&["04:05"]), ["04:01", "04:15", "05:01"]);
+    assert_eq!(alerts(&["04:55"]), ["04:01", "05:01"]);
+    assert_eq!(alerts(&["02:10", "04:45"]), ["04:40", "04:55", "05:40"]);
+}
+
+#[test]
+fn further_questions_alert_the_team_at_most_every_thirty_minutes() {
+    let alerts = team_alerts(claimed_emergency(), &["04:05", "04:12", "04:20", "04:30"]);
+    assert_eq!(alerts, ["04:01", "04:15", "04:45", "05:01"]);
+}
+
+#[test]
+fn mark_in_an_ignored_claim_counts_like_a_question() {
+    let mut wait = claimed_emergency();
+    wait.handling.marked_urgent_at = Some(at("04:05"));
+
+    assert_eq!(team_alerts(wait, &[]), ["04:01", "04:15", "05:01"]);
+}
+
+#[test]
+fn chat_from_a_blocked_network_is_only_listed_the_next_morning() {
+    for is_urgent in [false, true] {
+        let wait = Wait { is_from_blocked_network: true, ..Wait::new_chat(at("15:00"), is_urgent) };
+        assert_eq!(schedule(wait, &office()), ["08:00 Digest Handler"]);
+    }
+}
+
+#[test]
 fn batches_grow_while_messages_go_unread() {
     let delay_s = |ignored| {
         let message = CustomerMessage { seq: 2, at: at("10:00"), intent: Intent::Statement };

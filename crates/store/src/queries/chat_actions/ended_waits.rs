@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::lifecycle::Event;
+use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::notices::kind::NoticeKind;
 use diesel::QueryResult;
@@ -30,6 +30,16 @@ struct EndedWait {
     since: Timestamp,
     /// The reply that ended it.
     seq: i64,
+    /// Whether that reply was what claimed the chat's emergency.
+    was_claim: bool,
+}
+
+impl EndedWait {
+    /// A mistaken claim is worth undoing even if the customer is already waiting again.
+    fn can_restart(&self, chat: &Conversation) -> bool {
+        let is_answered = chat.status != ConversationStatus::Closed && chat.waiting_since.is_none();
+        is_answered || self.was_claim
+    }
 }
 
 pub(crate) async fn preview_removal(
@@ -40,7 +50,7 @@ pub(crate) async fn preview_removal(
     let Some(chat) = conversation::conversation(conn, message.conversation_id).await? else {
         return Ok(RemovalPreview::default());
     };
-    if !is_answered(&chat) || ended_wait(conn, message).await?.is_none() {
+    if !ended_wait(conn, &chat, message, now).await?.is_some_and(|wait| wait.can_restart(&chat)) {
         return Ok(RemovalPreview::default());
     }
 
@@ -58,28 +68,30 @@ pub(super) async fn settle(
     needs_reply: bool,
     now: Timestamp,
 ) -> QueryResult<bool> {
-    let Some(wait) = ended_wait(conn, message).await? else { return Ok(false) };
+    let Some(wait) = ended_wait(conn, chat, message, now).await? else { return Ok(false) };
     let settled = messages::ended_wait_since.eq(None::<Timestamp>);
     diesel::update(messages::table.find((chat.id, wait.seq))).set(settled).execute(conn).await?;
 
-    let restarts = needs_reply && is_answered(chat);
+    let restarts = needs_reply && wait.can_restart(chat);
     if restarts {
         let assignee = match chat.assignee() {
             Some(assignee) => Some(handling::teammate(conn, assignee).await?.id),
             None => None,
         };
-        lifecycle::apply(conn, chat, Event::ReplyRemoved { waiting_since: wait.since, assignee }, now)
-            .await?;
+        let event = Event::ReplyRemoved { waiting_since: wait.since, assignee, was_claim: wait.was_claim };
+        lifecycle::apply(conn, chat, event, now).await?;
     }
     Ok(restarts)
 }
 
-fn is_answered(chat: &Conversation) -> bool {
-    chat.status != ConversationStatus::Closed && chat.waiting_since.is_none()
-}
-
-/// `None` unless the chat would end in removed replies without `removed`, and one of them ended a wait.
-async fn ended_wait(conn: &mut Conn, removed: &Message) -> QueryResult<Option<EndedWait>> {
+/// `None` unless the chat would end in removed replies without `removed`, and one of them ended a wait. For the reply
+/// that claimed an emergency, the customer's later messages don't count, since they may only say "Wrong chat".
+async fn ended_wait(
+    conn: &mut Conn,
+    chat: &Conversation,
+    removed: &Message,
+    now: Timestamp,
+) -> QueryResult<Option<EndedWait>> {
     let latest: Vec<(Message, Option<Timestamp>)> = messages::table
         .filter(messages::conversation_id.eq(removed.conversation_id))
         .filter(is_written_by_person())
@@ -89,9 +101,22 @@ async fn ended_wait(conn: &mut Conn, removed: &Message) -> QueryResult<Option<En
         .load(conn)
         .await?;
 
-    let is_gone = |message: &Message| message.is_removed() || message.seq == removed.seq;
-    let mut gone = latest.iter().take_while(|(message, _)| is_gone(message) && message.counts_as_reply());
-    Ok(gone.find_map(|(reply, since)| Some(EndedWait { since: (*since)?, seq: reply.seq })))
+    let claiming_seq = if chat.state().is_open_emergency(now) {
+        handling::load(conn, chat, now).await?.claiming_reply_seq
+    } else {
+        None
+    };
+
+    let is_gone = |(message, _): &&(Message, _)| {
+        (message.is_removed() || message.seq == removed.seq) && message.counts_as_reply()
+    };
+    let wait_ended_by = |(reply, since): &(Message, Option<Timestamp>)| {
+        Some(EndedWait { since: (*since)?, seq: reply.seq, was_claim: claiming_seq == Some(reply.seq) })
+    };
+
+    let replies = latest.iter().filter(|(message, _)| message.author != Author::Visitor);
+    let claim = replies.take_while(is_gone).filter_map(wait_ended_by).find(|wait| wait.was_claim);
+    Ok(claim.or_else(|| latest.iter().take_while(is_gone).find_map(wait_ended_by)))
 }
 
 /// Whether the customer saw the reply in the widget, or it went out by text or email.

@@ -132,10 +132,9 @@ async fn finish_emergency(
         return Ok(StaffTextOutcome::NeedsClaim { label: label(thread, &customer), customer, can_claim });
     }
 
-    // Unless the claim is confirmed too, the customer's next message would bring back its check and the team's alerts.
     let outcome = mark_no_reply_needed(conn, thread.chats, chat, customer, now).await?;
     if matches!(outcome, StaffTextOutcome::NoReplyNeeded(_)) {
-        lifecycle::lock_and_apply(conn, chat.id, Event::Spoke { by, seen: chat.last_seq }, now).await?;
+        lifecycle::lock_and_apply(conn, chat.id, Event::Done { by }, now).await?;
     }
     Ok(outcome)
 }
