@@ -10,9 +10,9 @@ use crate::settings::NotificationSettings;
 use crate::text::simplify::simplify;
 
 const WEEKDAYS: [&str; 7] = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
-/// What people write before their own name, simplified. A missing form only leaves them nameless.
-const BEFORE_OWN_NAME: [&str; 9] =
-    [" this is ", " it s ", " its ", " i m ", " im ", " i am ", " my name is ", " soy ", " me llamo "];
+/// What people write before their own name, simplified. A missing form only leaves them nameless, so there's no "it's"
+/// or "I'm": "It's Rheem" answers "What brand is it?"
+const BEFORE_OWN_NAME: [&str; 3] = [" this is ", " my name is ", " me llamo "];
 const NAME_CHARS_MAX: usize = 20;
 
 /// The words that are capitalized in mid-sentence, except weekdays, stock replies, and parts of `our_names`. A form's
@@ -94,8 +94,8 @@ mod tests {
         let settings = NotificationSettings { business_name: "Acme".to_owned(), ..Default::default() };
 
         for (message, expected) in [
-            ("Hi, it’s Omar. My sink drips", Some("Omar")),
-            ("hey Sam its Omar my sink drips", Some("Omar")),
+            ("Hi, this is Omar. My sink drips", Some("Omar")),
+            ("hey Sam this is Omar my sink drips", Some("Omar")),
             ("Hi Omar here", Some("Omar")),
             ("(Missed call) My name is Omar Diaz", Some("Omar Diaz")),
             ("This is Ada, Omar sent me", Some("Ada")),
@@ -104,7 +104,9 @@ mod tests {
             ("I have Omar here with me", None),
             ("This is Mrs. Diaz", None),
             ("This is Urgent", None),
-            ("So it's Friday?", None),
+            ("So this is Friday?", None),
+            ("It's Rheem", None),
+            ("I'm Kohler all the way", None),
             ("Hello, this is Acme?", None),
             ("Liked “Acme: Hi, this is Mia”", None),
         ] {
