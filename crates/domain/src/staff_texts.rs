@@ -99,6 +99,11 @@ impl NotifiedChat {
         self.wait >= WaitKind::Handler
     }
 
+    /// False if the chat waits only because our reply didn't arrive.
+    fn expects_reply(&self) -> bool {
+        self.is_waiting() && self.is_unanswered
+    }
+
     fn is_nameless(&self) -> bool {
         is_nameless(self.name.as_deref())
     }

@@ -30,7 +30,8 @@ pub(super) fn for_plain_text(situation: &Situation<'_>, text: &str) -> Vec<Conve
 pub(super) fn for_address(situation: &Situation<'_>, address: &Address<'_, '_>) -> Vec<ConversationId> {
     let named = address.matches.iter().chain(&address.guesses);
     if address.has_colon && !address.matches.is_empty() {
-        return first_ids(named.chain(situation.strangers.iter().flatten()).copied());
+        let strangers = address.matches.iter().flat_map(|chat| situation.strangers(chat)).flatten();
+        return first_ids(named.copied().chain(strangers));
     }
 
     // It may not be a name at all: `Price: 80`, or "First thing tomorrow".

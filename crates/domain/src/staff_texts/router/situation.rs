@@ -20,8 +20,6 @@ pub(super) struct Situation<'a> {
     pub(super) announced: Option<&'a NotifiedChat>,
     /// The chat that a plain text would continue or reply to.
     pub(super) expected: Option<&'a NotifiedChat>,
-    /// People who could have any name: a nameless caller, or whoever a restore lost. `None` has no chat.
-    pub(super) strangers: Vec<Option<&'a NotifiedChat>>,
     announcement: Option<&'a Activity>,
     /// `None` is a topic with no chat, such as a shift change.
     recent_topics: Vec<Option<ConversationId>>,
@@ -50,7 +48,6 @@ impl<'a> Situation<'a> {
             continued,
             announced,
             expected,
-            strangers: strangers(thread),
             announcement,
             recent_topics: recent_topics(thread, continued.is_some()),
             waiting_customers: waiting_customers(thread),
@@ -95,16 +92,42 @@ impl<'a> Situation<'a> {
             return false;
         }
 
-        // "Main shutoff is by the meter" is for the flood, even if Main Street Cafe is waiting too.
-        let announced = self.announced.filter(|other| *other != chat);
-        if chat.wait != WaitKind::None {
-            return announced.is_some_and(|other| other.is_newly_urgent);
+        if !thread.was_seen_within(chat, DAY) {
+            return true;
         }
 
-        let has_asked =
-            |other: &NotifiedChat| other.wait >= WaitKind::Team && thread.was_seen_within(other, DAY);
-        let is_talking_to_another = announced.is_some() || self.continued.is_some_and(|other| other != chat);
-        is_talking_to_another || thread.chats.iter().any(has_asked) || !thread.was_seen_within(chat, DAY)
+        // "Main shutoff is by the meter" is for the flood, even if Main Street Cafe is waiting too.
+        if chat.expects_reply() {
+            return self.announced.is_some_and(|other| other != chat && other.is_newly_urgent);
+        }
+
+        let has_asked = |other: &NotifiedChat| {
+            other != chat && other.wait >= WaitKind::Team && thread.was_seen_within(other, DAY)
+        };
+        self.has_customer_besides(chat) || thread.chats.iter().any(has_asked)
+    }
+
+    /// The people who could also have this customer's name, because we don't know theirs: a recent caller, whoever a
+    /// restore lost, or someone that the sender has just replied to. `None` has no chat.
+    pub(super) fn strangers(&self, named: &NotifiedChat) -> Vec<Option<&'a NotifiedChat>> {
+        let thread = self.thread;
+        let stranger_in = |activity: &Activity| {
+            let chat = thread.chat_of(activity);
+            let is_stranger = match activity.kind {
+                Restore => true,
+                Call => chat.is_none_or(NotifiedChat::is_nameless),
+                Reply => chat.is_some_and(NotifiedChat::is_nameless) && !named.expects_reply(),
+                _ => false,
+            };
+            (is_stranger && chat != Some(named)).then_some(chat)
+        };
+
+        thread
+            .history
+            .iter()
+            .filter(|activity| thread.age(activity) < RECENT)
+            .filter_map(stranger_in)
+            .collect()
     }
 
     pub(super) fn is_topic(&self, chat: &NotifiedChat) -> bool {
@@ -235,17 +258,4 @@ fn waiting_customers(thread: &SmsThread<'_>) -> Vec<ConversationId> {
         .filter(was_shown_lately)
         .map(|chat| chat.id)
         .collect()
-}
-
-fn strangers<'a>(thread: &'a SmsThread<'_>) -> Vec<Option<&'a NotifiedChat>> {
-    let stranger_in = |activity: &Activity| {
-        let chat = thread.chat_of(activity);
-        let is_stranger = match activity.kind {
-            Restore => true,
-            Call => chat.is_none_or(NotifiedChat::is_nameless),
-            _ => false,
-        };
-        is_stranger.then_some(chat)
-    };
-    thread.history.iter().filter(|activity| thread.age(activity) < RECENT).filter_map(stranger_in).collect()
 }

@@ -161,7 +161,7 @@ fn ordinary_word_needs_punctuation_and_draws_a_question_without_it() {
     for name in ["Will", "Bill", "Hope", "Al"] {
         let waiting_since_yesterday = || {
             let mut phone = Phone::notified_of(&[name]);
-            phone.wait_minutes(24 * 60);
+            phone.wait_minutes(20 * 60);
             phone.new_chat("Ada");
             phone
         };

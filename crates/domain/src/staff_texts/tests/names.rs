@@ -40,6 +40,9 @@ fn comma_addresses_a_past_customer_unless_the_word_may_be_a_reply() {
     let mut phone = Phone::notified_of(&["June", "Ada"]);
     phone.chats[0].wait = WaitKind::None;
     phone.expect(&[("June, probably", "ask June, Ada"), ("Ada", "Ada < June, probably")]);
+
+    let mut phone = Phone::notified_of(&["June"]);
+    phone.record(Reply, Some(0));
     phone.wait_minutes(2);
     phone.expect(&[("June, it's 80", "June < June, it's 80")]);
 }
@@ -203,4 +206,61 @@ fn question_that_version_1_5_stored_can_still_be_answered() {
     .unwrap();
 
     phone.expect(&[("Hank", "ask 0100"), ("0100", "Phone 0100 < Hank running late")]);
+}
+
+/// Mike had his reply three hours ago, and the sender has just replied to this customer.
+fn after_replying_to(name: &str) -> Phone {
+    let mut phone = Phone::notified_of(&["Mike"]);
+    phone.record(Reply, Some(0));
+    phone.wait_minutes(180);
+    phone.new_chat(name);
+    phone.record(Reply, Some(1));
+    phone.wait_minutes(6);
+    phone
+}
+
+#[test]
+fn name_that_is_not_waiting_needs_a_colon_while_another_customer_is_recent() {
+    after_replying_to("Ada").expect(&[("Hi Mike it's 8400", "ask Mike, Ada")]);
+    after_replying_to("Ada").expect(&[("Mike: It's 8400", "Mike < It's 8400")]);
+}
+
+#[test]
+fn adding_the_colon_replaces_the_held_text() {
+    after_replying_to("Ada").expect(&[
+        ("Mike on my way", "ask Mike, Ada"),
+        ("Mike: On my way", "Mike < On my way, drop Mike on my way"),
+    ]);
+}
+
+#[test]
+fn nameless_customer_who_just_got_a_reply_may_have_any_name_that_is_not_waiting() {
+    after_replying_to("Phone 0101").expect(&[("Mike: It's 8400", "ask Mike, 0101")]);
+    after_replying_to("Phone 0101").expect(&[("0100: It's 8400", "Mike < It's 8400")]);
+
+    let mut phone = after_replying_to("Phone 0101");
+    phone.record(Notification, Some(0));
+    phone.expect(&[("Mike: It's 8400", "Mike < It's 8400")]);
+
+    let mut phone = after_replying_to("Phone 0101");
+    phone.wait_minutes(10);
+    phone.expect(&[("Mike: It's 8400", "Mike < It's 8400")]);
+}
+
+#[test]
+fn first_word_does_not_address_a_customer_who_left_or_waited_for_days() {
+    for (wait, is_unanswered, hours) in [
+        (WaitKind::CallBack, false, 48),
+        (WaitKind::CallBack, true, 3),
+        (WaitKind::Emergency, false, 3),
+        (WaitKind::Team, true, 48),
+    ] {
+        let mut phone = Phone::notified_of(&["First Methodist"]);
+        phone.chats[0].wait = wait;
+        phone.chats[0].is_unanswered = is_unanswered;
+        phone.wait_minutes(hours * 60);
+        phone.new_chat("Ada");
+
+        phone.expect(&[("First thing tomorrow", "ask First, Ada")]);
+    }
 }

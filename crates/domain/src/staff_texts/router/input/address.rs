@@ -4,7 +4,8 @@ use crate::staff_texts::name_matching::{
     after_name, has_only_words, is_digits, is_ordinary_word, name_splits, split_prefix,
 };
 use crate::staff_texts::phone_auto_replies::is_likely_unintended;
-use crate::staff_texts::{NotifiedChat, SmsThread};
+use crate::staff_texts::{NotifiedChat, SmsThread, is_same_text};
+use crate::text::simplify::simplify;
 
 const FULL_NAME_WORDS: usize = 2;
 
@@ -88,6 +89,11 @@ impl<'a, 't> Address<'a, 't> {
 
     pub fn is_number(&self) -> bool {
         self.name.contains(char::is_numeric)
+    }
+
+    /// "Dana: On my way" has the words of "Dana on my way".
+    pub fn has_same_words(&self, text: &str) -> bool {
+        is_same_text(self.body, text) || simplify(self.whole_text) == simplify(text)
     }
 
     /// The start of the text is left out only if it's surely a name, unlike `Price: 80` or "1850 installed".
