@@ -22,6 +22,8 @@
 //! questions and receipts don't count.
 //!
 //! No rule can detect a plain text for someone else while just one customer is expecting a reply.
+//!
+//! These rules are frozen: add no time window, phrase, or guess. To fix a misroute, turn that send into a question.
 
 mod answers;
 mod commands;
@@ -49,7 +51,7 @@ const CONTINUATION: Duration = Duration::from_secs(90);
 pub(super) const RECENT: Duration = Duration::from_mins(15);
 /// A text may be for a caller, or a customer who needs a reply, for this long after the phone showed them.
 const STILL_WAITING: Duration = Duration::from_hours(2);
-/// For this long after the phone showed a customer, their name needs no colon, and they're offered if they're waiting.
+/// For this long after the phone showed a customer, their name may need no colon, and they're offered if they're waiting.
 const DAY: Duration = Duration::from_hours(24);
 /// A text this short, such as "Omw", could be for anyone.
 const SHORT_TEXT_WORDS: usize = 3;
@@ -78,6 +80,7 @@ fn decide<'t>(situation: &Situation<'_>, text: &'t str, has_files: bool) -> Deci
         Input::Command(command) => commands::without_name(situation, command),
         Input::NamedCommand(command, chats) => commands::with_name(situation, command, chats),
         Input::UnclearCommand(command, chats) => commands::ask_for_name(situation, command, chats),
+        Input::DoubtfulCommand(command, chats) => commands::ask_if_meant(situation, command, chats, text),
 
         Input::Addressed(address) => match check_address(situation, &address) {
             Verdict::Forward(chat) => situation.forward_addressed(chat, &address),
@@ -101,6 +104,8 @@ pub fn tick(thread: &SmsThread<'_>) -> Decision<'static> {
 
 /// A text with no address goes to the customer who is expecting it. The first doubt that applies is the one logged.
 fn check_plain_text<'a>(situation: &Situation<'a>, text: &str) -> Verdict<'a> {
+    let thread = situation.thread;
+
     // Forwarding it would look like the answer to our question.
     // Example: "Bring cash", while we're still asking who gets "At ten".
     if situation.holds_own_words() {
@@ -108,12 +113,13 @@ fn check_plain_text<'a>(situation: &Situation<'a>, text: &str) -> Verdict<'a> {
     }
 
     // Example: "I have to pass", "Kym PASS", or "It's not urgent".
-    if let Some(command) = resembled_command(text, situation.thread.chats) {
+    if let Some(command) = resembled_command(thread, text, thread.chats) {
         return Verdict::Ask(Doubt::MayBeCommand(command));
     }
 
     // Example: "One", right after an emergency's alert.
-    if let Some(command) = Command::dictated_as(text).filter(|_| situation.follows_alert()) {
+    let dictated = Command::dictated_as(thread.without_signature(text));
+    if let Some(command) = dictated.filter(|_| situation.follows_alert()) {
         return Verdict::Ask(Doubt::MayBeCommand(command));
     }
 
@@ -141,7 +147,7 @@ fn check_plain_text<'a>(situation: &Situation<'a>, text: &str) -> Verdict<'a> {
     // The name of any other customer that this phone can reach counts anywhere in the text. A teammate's counts only as
     // the first word.
     // Example: "Sorry Ben, I'm late", while Dana is expected.
-    if mentions::names_someone_else(situation.thread, text, chat) {
+    if mentions::names_someone_else(thread, text, chat) {
         return Verdict::Ask(Doubt::NamesSomeoneElse);
     }
 
@@ -177,6 +183,8 @@ fn check_plain_text<'a>(situation: &Situation<'a>, text: &str) -> Verdict<'a> {
 
 /// An addressed text goes to its one open match. With a colon, it doesn't matter who else is waiting.
 fn check_address<'a>(situation: &Situation<'a>, address: &Address<'a, '_>) -> Verdict<'a> {
+    let thread = situation.thread;
+
     // Example: `Hank: Running late`, after a nameless customer wrote "This is Hank" or "Hank sent me".
     if !address.guesses.is_empty() {
         return Verdict::Ask(Doubt::GuessedName);
@@ -196,26 +204,28 @@ fn check_address<'a>(situation: &Situation<'a>, address: &Address<'a, '_>) -> Ve
     }
 
     // Example: `Dana: Hi`, from a phone that has never shown or texted this Dana.
-    let is_known = !chat.is_unannounced || situation.thread.last_seen(chat).is_some();
+    let is_known = !chat.is_unannounced || thread.last_seen(chat).is_some();
     if !is_known {
         return Verdict::Ask(Doubt::UnannouncedChat);
     }
 
     // Example: "First thing tomorrow", for Ben, after this morning's First Baptist Church.
     // A name that was added to a held text is surely an address.
-    let is_surely_address = address.has_colon || situation.thread.is_held(address.rest);
+    let is_surely_address = address.has_colon || thread.is_held(address.rest);
     if !is_surely_address && situation.may_be_for_someone_besides(chat) {
         return Verdict::Ask(Doubt::MayNotBeAddress);
     }
 
     // Example: "Kim is not urgent", or "Kim one".
-    let dictated = Command::dictated_as(address.rest).filter(|_| chat.is_emergency() && !address.has_colon);
-    if let Some(command) = resembled_command(address.rest, [chat]).or(dictated) {
+    let dictated = Command::dictated_as(thread.without_signature(address.rest))
+        .filter(|_| chat.is_emergency() && !address.has_colon);
+    if let Some(command) = resembled_command(thread, address.rest, [chat]).or(dictated) {
         return Verdict::Ask(Doubt::MayBeCommand(command));
     }
 
-    // Example: `Dana: As discussed`, within `RECENT` of a call from someone nameless, who may also be a Dana.
-    let has_met_stranger = situation.strangers.iter().any(|stranger| *stranger != Some(chat));
+    // Example: `Dana: As discussed`, within `RECENT` of a call from someone nameless, who may also be a Dana. Unless
+    // this Dana is waiting, a reply to someone nameless counts too.
+    let has_met_stranger = !situation.strangers(chat).is_empty();
     if has_met_stranger && !address.is_number() {
         return Verdict::Ask(Doubt::RecentStranger);
     }
@@ -226,10 +236,12 @@ fn check_address<'a>(situation: &Situation<'a>, address: &Address<'a, '_>) -> Ve
 /// The command that a message resembles, if it would apply to one of these chats. Forwarding a mistyped `PASS` would
 /// stop the alerts of an emergency that the sender doesn't want.
 fn resembled_command<'a>(
+    thread: &SmsThread<'_>,
     message: &str,
     chats: impl IntoIterator<Item = &'a NotifiedChat>,
 ) -> Option<Command> {
-    let command = Command::resembled_by(first_line(message)).or_else(|| Command::resembled_by(message))?;
+    let readings = [first_line(message), message, thread.without_signature(message)];
+    let command = readings.into_iter().find_map(Command::resembled_by)?;
     let applies_to = |chat: &NotifiedChat| match command {
         Command::Pass => chat.is_urgent,
         Command::NotUrgent => chat.is_emergency(),

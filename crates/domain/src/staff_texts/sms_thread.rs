@@ -3,7 +3,9 @@
 use std::time::Duration;
 
 use super::ActivityKind::{Call, Reply};
-use super::name_matching::{find, is_addressed_as, is_introduced_as, is_label_of, is_named, is_part_of};
+use super::name_matching::{
+    find, is_addressed_as, is_introduced_as, is_label_of, is_named, is_part_of, is_start_of,
+};
 use super::parse_choice::is_same_text;
 use super::phone_auto_replies::is_likely_unintended;
 use super::{Activity, NotifiedChat, ThreadState};
@@ -23,6 +25,8 @@ pub struct SmsThread<'a> {
     pub is_dedicated: bool,
     pub our_call: Option<OurCall>,
     pub sender_name: &'a str,
+    /// The names that the sender may sign a text with: their own, and the business's.
+    pub signatures: &'a [String],
     pub teammates: &'a [String],
     /// The names of customers that the sender may know, but can't reach from this thread.
     pub other_customers: &'a [String],
@@ -114,6 +118,32 @@ impl SmsThread<'_> {
     pub(super) fn has_news_since(&self, at: Timestamp) -> bool {
         let began_at = |activity: &Activity| if activity.kind == Call { activity.at } else { activity.until };
         self.history.iter().any(|activity| activity.is_news() && began_at(activity) > at)
+    }
+}
+
+/// Signatures
+impl SmsThread<'_> {
+    /// Whether these words are only the sender's or the business's name: "- Rosa, Bright Homes".
+    pub(super) fn is_signature(&self, words: &str) -> bool {
+        let first = words.split_whitespace().find(|word| word.contains(char::is_alphanumeric));
+        let starts_a_name =
+            first.is_some_and(|first| self.signatures.iter().any(|name| is_start_of(first, name)));
+
+        starts_a_name && is_part_of(words, &self.signatures.join(" "))
+    }
+
+    /// "1" for "1 - Rosa". A text that has no signature, or is nothing else, stays whole.
+    pub(super) fn without_signature<'t>(&self, text: &'t str) -> &'t str {
+        // Only a command matters, and no command is longer than this.
+        const GAPS_MAX: usize = 20;
+        let is_gap = |c: char| c.is_whitespace() || c.is_ascii_punctuation() || "–—".contains(c);
+
+        let mut splits = text.match_indices(is_gap).take(GAPS_MAX).map(|(at, _)| text.split_at(at));
+        let signed = splits.find(|(words, rest)| {
+            // "Spam?" isn't a command, so the question mark stays.
+            !words.is_empty() && !rest.starts_with('?') && self.is_signature(rest)
+        });
+        signed.map_or(text, |(words, _)| words)
     }
 }
 

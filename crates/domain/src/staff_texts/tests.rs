@@ -114,6 +114,7 @@ impl Phone {
             is_dedicated: self.is_dedicated,
             our_call: self.our_call,
             sender_name: "Sam",
+            signatures: &["Sam".to_owned(), "Bright Homes".to_owned()],
             teammates: &["Leo Brown".to_owned()],
             other_customers: &["Zoe".to_owned()],
             now: self.clock.now(),

@@ -15,7 +15,7 @@ pub(super) fn who_gets(question: &SmsQuestion, is_per_chat_number: bool, clock: 
     let texts = quote_all(&question.held);
     let note = match &question.doubt {
         Doubt::NoMatch(name) => format!("no customer named {}; ", quote(name.as_str(), QUOTE_CHARS)),
-        Doubt::MayBeCommand(command) => suggest_command(*command, &question.options, is_per_chat_number),
+        Doubt::MayBeCommand(command) => suggest_command(*command, question, is_per_chat_number),
         Doubt::UncertainAnswer => "just to be sure, ".to_owned(),
         Doubt::NamelessAnswer | Doubt::SeveralHeld => "not sent yet; ".to_owned(),
         _ => String::new(),
@@ -40,15 +40,16 @@ pub(super) fn who_gets(question: &SmsQuestion, is_per_chat_number: bool, clock: 
 }
 
 /// For a text that may be a mistyped command.
-fn suggest_command(command: Command, options: &[OfferedCustomer], is_per_chat_number: bool) -> String {
-    // The sender may have finished any job, and not only one that's offered.
-    if command == Command::Done && !is_per_chat_number {
+fn suggest_command(command: Command, question: &SmsQuestion, is_per_chat_number: bool) -> String {
+    // With no name, the sender may have finished any job, and not only one that's offered.
+    let is_plain_done = question.held.last().and_then(|text| Command::parse(text)) == Some(Command::Done);
+    if is_plain_done && !is_per_chat_number {
         return "to finish a chat, text the customer's name and \"done\". Otherwise, ".to_owned();
     }
 
     let is_urgent = |option: &&OfferedCustomer| option.customer.chat.urgent_since.is_some();
     let needs_urgent_chat = matches!(command, Command::Pass | Command::NotUrgent);
-    let likeliest = options.iter().find(|option| !needs_urgent_chat || is_urgent(option));
+    let likeliest = question.options.iter().find(|option| !needs_urgent_chat || is_urgent(option));
     let label = likeliest.filter(|_| !is_per_chat_number).map(|option| &*option.label);
 
     let purpose = match command {
@@ -58,7 +59,7 @@ fn suggest_command(command: Command, options: &[OfferedCustomer], is_per_chat_nu
         Command::Claim => "to claim it",
         Command::NoReplyNeeded | Command::Done => "if it needs no reply",
     };
-    format!("{purpose}, text {}. Otherwise, ", command.example(label))
+    format!("{purpose}, text just {}. Otherwise, ", command.example(label))
 }
 
 /// `which chat? Text "Ben 1" or "Dana 1"`

@@ -26,25 +26,25 @@ pub(super) fn without_name(situation: &Situation<'_>, command: Command) -> Decis
     }
 }
 
-/// `chats` are the customers who have the name. The command itself may tell them apart.
+/// `chats` are the customers who have the name.
 pub(super) fn with_name(
     situation: &Situation<'_>,
     command: Command,
     mut chats: Vec<&NotifiedChat>,
 ) -> Decision<'static> {
     chats.retain(|chat| !chat.is_unannounced);
-    let chats = prefer(chats, |chat| match command {
-        Command::Claim => !chat.is_closed,
-        // A second "Mike spam" mustn't move on to the other Mike.
-        Command::Block => true,
-        Command::NoReplyNeeded | Command::Done => chat.wait != WaitKind::None,
-        Command::NotUrgent | Command::Pass => chat.is_urgent,
-    });
+    let is_open = |chat: &NotifiedChat| !chat.is_closed;
 
-    if command == Command::Block && chats.len() > 1 {
-        // Even if only one is left to block, it takes a question.
-        return ask_for_name(situation, command, prefer(chats, |chat| !chat.is_closed));
-    }
+    let chats = match command {
+        Command::Claim => prefer(chats, is_open),
+        Command::NotUrgent | Command::Pass => prefer(chats, |chat| chat.is_urgent),
+        // These silence a chat. "Ken done" for this morning's Ken, or a second "Ken spam", mustn't move on to the other
+        // Ken, so it takes a question even if only one is left.
+        Command::Block | Command::NoReplyNeeded | Command::Done if chats.len() > 1 => {
+            return ask_for_name(situation, command, prefer(chats, is_open));
+        }
+        Command::Block | Command::NoReplyNeeded | Command::Done => chats,
+    };
 
     match chats[..] {
         // A half-asleep `0` mustn't silence an emergency, so that takes words.
@@ -77,6 +77,19 @@ pub(super) fn ask_for_name(
     }
 
     situation.leave_unchanged(ReplyAction::AskForName(command, first_ids(chats)))
+}
+
+/// Holds a text that may be a message instead. `chats` are the customers that it names.
+pub(super) fn ask_if_meant<'a, 't>(
+    situation: &Situation<'a>,
+    command: Command,
+    mut chats: Vec<&'a NotifiedChat>,
+    text: &'t str,
+) -> Decision<'t> {
+    if command == Command::Claim {
+        chats.extend(claimable(situation));
+    }
+    situation.ask_about_command(command, &chats, text)
 }
 
 fn claim(situation: &Situation<'_>) -> Decision<'static> {

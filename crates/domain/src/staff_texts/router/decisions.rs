@@ -87,7 +87,8 @@ impl Situation<'_> {
     /// Whether this text takes the place of the held ones. With several held, we asked for each to be resent.
     fn is_resent_with_name(&self, address: &Address<'_, '_>) -> bool {
         let thread = self.thread;
-        thread.held.len() > 1 || thread.is_held(address.rest) || thread.is_held(address.body)
+        let is_retyped = thread.held.iter().any(|held| address.has_same_words(held));
+        thread.held.len() > 1 || thread.is_held(address.rest) || is_retyped
     }
 
     const fn talking_to(&self, chat: ConversationId) -> ThreadState {
@@ -115,6 +116,19 @@ impl Situation<'_> {
         };
 
         self.hold(text, question, doubt, joins_held)
+    }
+
+    /// `likeliest` are the customers that the command would be about.
+    pub(super) fn ask_about_command<'t>(
+        &self,
+        command: Command,
+        likeliest: &[&NotifiedChat],
+        text: &'t str,
+    ) -> Decision<'t> {
+        let others = options::for_plain_text(self, "").into_iter().filter_map(|id| self.thread.chat(id));
+        let question = self.new_question(options::first_ids(likeliest.iter().copied().chain(others)));
+
+        self.hold(text, question, Doubt::MayBeCommand(command), self.holds_own_words())
     }
 
     pub(super) fn ask_about_address<'t>(&self, doubt: Doubt, address: &Address<'_, 't>) -> Decision<'t> {

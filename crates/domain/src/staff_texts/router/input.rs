@@ -25,6 +25,8 @@ pub(super) enum Input<'a, 't> {
     NamedCommand(Command, Vec<&'a NotifiedChat>),
     /// A command that needs a surer name, or no colon: "Hank 1" for a guessed Hank, or `Ada: 0`.
     UnclearCommand(Command, Vec<&'a NotifiedChat>),
+    /// It may be a command or a message: "Gail, done" or "1 - Rosa", with any customers that it names.
+    DoubtfulCommand(Command, Vec<&'a NotifiedChat>),
     Addressed(Address<'a, 't>),
     Plain,
 }
@@ -42,6 +44,7 @@ impl<'a, 't> Input<'a, 't> {
         }
 
         for_us
+            .or_else(|| command::parse_doubtful(situation, text))
             .or(address.map(Self::Addressed))
             .or_else(|| Answer::parse_unlisted_name(situation, text).map(Self::Answer))
             .unwrap_or(Self::Plain)

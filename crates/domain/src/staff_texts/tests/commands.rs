@@ -6,8 +6,12 @@ use super::*;
 fn done_is_a_command_only_right_after_a_name() {
     for (text, expected) in [
         ("Ken done", "Done Ken"),
-        ("ken - Done!", "Done Ken"),
-        ("Ken, done", "Done Ken"),
+        ("ken Done!", "Done Ken"),
+        ("Ken, done", "ask Ken"),
+        ("Ken, done\nSam", "ask Ken"),
+        ("ken - Done!", "ask Ken"),
+        ("Ken. Done", "ask Ken"),
+        ("Hi Ken, done", "ask Ken"),
         ("0100 done", "Done Ken"),
         ("Ken: done", "Ken < done"),
         ("Ken done?", "Ken < Ken done?"),
@@ -48,6 +52,72 @@ fn command_above_a_signature_is_not_sent() {
     }
 
     alerted().expect(&[("It's not urgent\nSam, Bright Homes", "ask Dana")]);
+}
+
+#[test]
+fn command_with_a_signature_on_its_line_gets_a_question() {
+    for text in [
+        "1 - Sam",
+        "1-sam",
+        "Not urgent -Sam",
+        "It's not urgent. Sam",
+        "One, Sam",
+        "Dana 1 ~Sam",
+        "Dana is not urgent -Sam",
+        "0100 done - Sam, Bright Homes",
+        "spam Bright Homes",
+    ] {
+        alerted().expect(&[(text, "ask Dana"), ("1", &format!("Claim Dana, drop {text}"))]);
+    }
+
+    for text in ["1 hour away", "1 hour away - Sam", "On my way - Sam", "1 Homes"] {
+        alerted().expect(&[(text, &format!("Dana < {text}"))]);
+    }
+    alerted().expect(&[("PASS - Sam", "Pass Dana")]);
+}
+
+#[test]
+fn signature_does_not_name_a_customer() {
+    let mut phone = Phone::notified_of(&["Sam"]);
+    phone.wait_minutes(180);
+    phone.new_chat("Dana");
+
+    phone.expect(&[("1 - Sam", "ask Dana, 0100")]);
+}
+
+#[test]
+fn command_before_a_name_that_may_be_a_signature_is_never_sent() {
+    for text in ["1 Bright", "spam Bright", "PASS Bright"] {
+        let mut phone = Phone::notified_of(&["Bright"]);
+        phone.record(Reply, Some(0));
+        phone.record(Notification, Some(0));
+
+        phone.expect(&[(text, "ask Bright")]);
+    }
+}
+
+#[test]
+fn signed_claim_is_most_likely_for_the_emergency() {
+    let mut phone = alerted();
+    phone.new_chat("Ben");
+
+    phone.expect(&[("1 - Sam", "ask Dana, Ben")]);
+}
+
+#[test]
+fn command_asks_which_namesake_even_if_only_one_is_waiting() {
+    for (text, is_old_closed, expected) in [
+        ("Ken done", false, "Done? Ken New, Ken Old"),
+        ("Ken 0", false, "NoReplyNeeded? Ken New, Ken Old"),
+        ("Ken done", true, "Done? Ken New"),
+    ] {
+        let mut phone = Phone::notified_of(&["Ken Old"]);
+        phone.record(Reply, Some(0));
+        phone.chats[0].is_closed = is_old_closed;
+        phone.new_chat("Ken New");
+
+        phone.expect(&[(text, expected), ("Ken New done", "Done Ken New")]);
+    }
 }
 
 #[test]
@@ -143,6 +213,7 @@ fn label_in_a_notification_works_in_a_command() {
         ("Hank Boyd", "Hank"),
         ("Dr. Ivy Chen", "Ivy"),
         ("Иван", "Ivan"),
+        ("Hi-Tech Dental", "Hi-Tech"),
         ("Phone 0100", "0100"),
         ("Hidden number", "4820"),
         ("Yes", "4820"),

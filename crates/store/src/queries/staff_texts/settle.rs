@@ -158,7 +158,7 @@ async fn process(
     }
 
     let as_of = if sms.is_held() { now } else { sms.received_at };
-    let thread = Thread::load(conn, &reply.sender, sms, as_of, now).await?;
+    let thread = Thread::load(conn, &reply.sender, &settings.business_name, sms, as_of, now).await?;
     if sms.is_held() {
         return apply(conn, &thread, sms, tick(&thread.as_sms_thread()), reply, options).await;
     }

@@ -11,7 +11,7 @@ use diesel::prelude::*;
 use super::business::settings;
 use super::notices::recipient_activity::{self, LOOK_BACK};
 use super::notices::{calls, last_restore, reply_topics};
-use super::team::recipients;
+use super::team::{recipients, users};
 use super::{Conn, PipelinedConn, notified_chats, other_chats};
 use crate::model::staff_text::StaffTextRow;
 use crate::run_query::RunQueryDsl;
@@ -29,6 +29,7 @@ pub(super) struct Thread {
     is_dedicated: bool,
     our_call: Option<OurCall>,
     sender_name: String,
+    signatures: Vec<String>,
     teammates: Vec<String>,
     other_customers: Vec<String>,
     now: Timestamp,
@@ -40,6 +41,7 @@ impl Thread {
     pub(super) async fn load(
         conn: &mut Conn,
         sender: &Recipient,
+        business_name: &str,
         sms: &StaffTextRow,
         now: Timestamp,
         processed_at: Timestamp,
@@ -88,6 +90,7 @@ impl Thread {
             held,
             state,
             sender_name: sender.name.clone(),
+            signatures: signatures(conn, sender, business_name).await?,
             teammates: teammates.map(|person| person.name).collect(),
             other_customers: other_chats.into_iter().filter_map(|chat| chat.name).collect(),
             is_dedicated: number.is_some(),
@@ -108,12 +111,22 @@ impl Thread {
             is_dedicated: self.is_dedicated,
             our_call: self.our_call,
             sender_name: &self.sender_name,
+            signatures: &self.signatures,
             teammates: &self.teammates,
             other_customers: &self.other_customers,
             now: self.now,
             processed_at: self.processed_at,
         }
     }
+}
+
+/// A phone from the server's settings is called "Owner", so its user's name counts too.
+async fn signatures(conn: &mut Conn, sender: &Recipient, business_name: &str) -> QueryResult<Vec<String>> {
+    let mut names = vec![sender.name.clone(), business_name.to_owned()];
+    if let Some(id) = sender.user_id {
+        names.extend(users::user(conn, id).await?.map(|user| user.name));
+    }
+    Ok(names)
 }
 
 /// Returns one held text from each thread that no longer has an open question.

@@ -1,9 +1,11 @@
 //! Tells a command from a message that only looks like one.
 
 use super::Input;
+use crate::staff_texts::command::first_line;
 use crate::staff_texts::name_matching::{
     COLONS, after_name, has_only_words, is_ordinary_word, is_stock_reply, name_splits,
 };
+use crate::staff_texts::reactions::QUOTES;
 use crate::staff_texts::router::commands::has_chat_to_claim;
 use crate::staff_texts::router::situation::Situation;
 use crate::staff_texts::{Activity, Command, NotifiedChat, SmsThread, WaitKind};
@@ -12,6 +14,27 @@ pub(super) fn parse<'a>(situation: &Situation<'a>, text: &str) -> Option<Input<'
     after_a_name(situation, text)
         .or_else(|| before_a_name(situation, text))
         .or_else(|| alone(situation, text))
+}
+
+/// A text that would be a command but for the way it's written: "Gail, done" or "1 - Rosa".
+pub(super) fn parse_doubtful<'a>(situation: &Situation<'a>, text: &str) -> Option<Input<'a, 'static>> {
+    let line = first_line(text).trim_matches(QUOTES);
+    let words = situation.thread.without_signature(line);
+
+    let (command, chats) = match parse(situation, words).or_else(|| done_in_a_sentence(situation, words))? {
+        Input::NamedCommand(command, chats) | Input::UnclearCommand(command, chats) => (command, chats),
+        Input::Command(command) => (command, Vec::new()),
+        _ => return None,
+    };
+    Some(Input::DoubtfulCommand(command, chats))
+}
+
+/// "Gail, done" may finish her chat, or answer "Are you done with your other job?" After a colon, it's a message.
+fn done_in_a_sentence<'a>(situation: &Situation<'a>, text: &str) -> Option<Input<'a, 'static>> {
+    let (name, _) = name_splits(text).find(|(_, rest)| {
+        Command::parse(after_name(rest).0) == Some(Command::Done) && !rest.contains(COLONS)
+    })?;
+    with_name(situation, Command::Done, name)
 }
 
 /// `Ben 1`, `Ada done`, `Ada 0`, `Kim not urgent`, `Kim PASS`, or `Rex spam`.
@@ -25,11 +48,11 @@ fn after_a_name<'a>(situation: &Situation<'a>, text: &str) -> Option<Input<'a, '
         // After a colon or comma, the words may be for the customer: `Ben: 1` answers "How many?"
         let is_waiting = |chat: &&NotifiedChat| chat.wait != WaitKind::None && !chat.is_unannounced;
         let is_meant = match command {
+            Command::Done => rest.trim() == words && !name.ends_with(['.', '!', '?']),
             _ if !is_punctuated => true,
             Command::Pass => true,
             Command::Claim => chats.iter().any(|chat| chat.needs_claim() && !chat.is_unannounced),
             Command::NotUrgent => has_emergency,
-            Command::Done => !rest.contains(COLONS),
             Command::Block => false,
             Command::NoReplyNeeded => {
                 return chats.iter().any(is_waiting).then_some(Input::UnclearCommand(command, chats));
@@ -42,7 +65,12 @@ fn after_a_name<'a>(situation: &Situation<'a>, text: &str) -> Option<Input<'a, '
 /// `1 Ben` or `PASS Kim`.
 fn before_a_name<'a>(situation: &Situation<'a>, text: &str) -> Option<Input<'a, 'static>> {
     let (first, name) = text.split_once(char::is_whitespace)?;
-    with_name(situation, Command::parse_short(first)?, name.trim())
+    let command = Command::parse_short(first)?;
+    let named = with_name(situation, command, name.trim())?;
+
+    // From Rosa's phone, "1 - Rosa" may not be about a customer named Rosa.
+    let may_be_signed = situation.thread.is_signature(name);
+    Some(if may_be_signed { Input::DoubtfulCommand(command, Vec::new()) } else { named })
 }
 
 fn with_name<'a>(situation: &Situation<'a>, command: Command, name: &str) -> Option<Input<'a, 'static>> {
@@ -58,10 +86,12 @@ fn with_name<'a>(situation: &Situation<'a>, command: Command, name: &str) -> Opt
 
     if command == Command::Claim {
         // If June isn't waiting, "June 1" may be a date for someone who is.
-        let may_be_date = |chat: &NotifiedChat| {
+        let may_be_date = |chat: &&NotifiedChat| {
             chat.wait == WaitKind::None && !chat.is_urgent && situation.may_be_for_someone_besides(chat)
         };
-        named.retain(|chat| !may_be_date(chat));
+        if named.iter().all(may_be_date) {
+            named.clear();
+        }
     }
     if command == Command::Block {
         // "Mark spam" isn't about Mark, unless he has just written.
