@@ -20,7 +20,7 @@ test("a reply, and then a question about one", async ({ page }) => {
   await phone.send("Yes we do");
   await phone.waitForText("who gets");
   await phone.send("Ben");
-  await phone.send("Dana see you at 4");
+  await phone.send("Dana: See you at 4");
   await phone.waitForText("sent to Dana");
   await drawThread(page, "texts-question", phone.screen);
 });

@@ -67,7 +67,7 @@ fn opening_among(customer: &TextedCustomer, offered: &[OfferedCustomer]) -> Opti
 fn remark(customer: &TextedCustomer) -> Option<&'static str> {
     let chat = &customer.chat;
     if chat.status == ConversationStatus::Closed {
-        return Some("closed");
+        return Some(if chat.is_blocked { "blocked" } else { "closed" });
     }
     (chat.urgent_since.is_some() && chat.needs_reply_since().is_some()).then_some("URGENT")
 }

@@ -120,7 +120,7 @@ pub(super) fn advice(question: &SmsQuestion) -> String {
     let pass = if question.can_pass { offer_to_pass(&question.options) } else { String::new() };
     match question.options.first() {
         Some(example) if question.has_tip => {
-            format!("{pass}. Next time, start with the name: \"{}, on my way\"", example.label)
+            format!("{pass}. Next time, start with the name and a colon: \"{}: On my way\"", example.label)
         }
         _ => pass,
     }

@@ -215,12 +215,12 @@ fn explain(reason: Reason, reply: &StaffText) -> &'static str {
             "text your message, or 1 to claim, 0 for no reply needed, PASS, not urgent, or spam"
         }
         Reason::AskedForHelp => {
-            "start with the customer's name or digits, as in \"Ada on my way\", \"Ada 1\" to claim, \"Ada done\", \
-             \"Ada PASS\", \"Ada not urgent\", or \"Ada spam\""
+            "to write to a customer, start with their name or digits and a colon: \"Ada: On my way\". Commands need \
+             no colon: \"Ada 1\" to claim, \"Ada done\", \"Ada PASS\", \"Ada not urgent\", or \"Ada spam\""
         }
         Reason::Expired => "no customer chosen in 15 minutes",
         Reason::Stray if reply.is_in_thread => "no question is open. Text your whole message again",
-        Reason::Stray => "no question is open. To write to a customer, text their name and your message",
+        Reason::Stray => "no question is open. To write to a customer, start with their name and a colon",
         Reason::NoEmergency => "PASS is only for urgent chats, so nothing changed",
         Reason::NeedsReply => "the chat isn't done, because the customer has written again",
         Reason::StillUrgent => "the chat is still urgent, because the customer sent another urgent message",
