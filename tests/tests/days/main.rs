@@ -24,6 +24,21 @@ async fn crew_finishes_jobs_by_text() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn doubtful_text_gets_a_question() {
+    assert_script(include_str!("doubtful_texts.txt"), Setup::standard()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn neglected_emergency_reaches_a_second_person() {
+    assert_script(include_str!("ignored_claims.txt"), Setup::standard()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn caller_who_texts_later_can_be_texted() {
+    assert_script(include_str!("late_consent.txt"), Setup::standard()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn staff_texts_reach_correct_customer() {
     assert_script(include_str!("answers_by_sms.txt"), Setup::standard()).await;
 }

@@ -39,7 +39,7 @@ impl ScriptRunner {
             }
             ["Desk", "answers", customer] => self.reply_in_admin(customer, body).await,
             ["Desk", verb @ ("blocks" | "unblocks")] => self.block(body, verb == "blocks").await,
-            ["Desk", "removes", "the", which] => self.remove_message(body, which == "first").await,
+            ["Desk", "removes", "the", which] => self.remove_message(body, which).await,
             ["Desk", "closes"] => self.close_flood_chats().await,
             ["Desk", "turns", "on"] => self.call_immediately().await,
             ["Desk", "notifies", "about"] => self.set_notification_types(body).await,
@@ -165,12 +165,17 @@ impl ScriptRunner {
     }
 
     /// Removes the chat's first message, or else its last.
-    async fn remove_message(&self, customer: &str, is_first: bool) {
+    async fn remove_message(&self, customer: &str, which: &str) {
         let path = format!("/api/v1/conversations/{}/messages", self.chats[customer].id);
         let page = self.desk().await.get(&path).await;
         let messages = page["messages"].as_array().expect("the page has messages");
 
-        let message = if is_first { messages.first() } else { messages.last() };
+        let message = match which {
+            "first" => messages.first(),
+            "last" => messages.last(),
+            "reply" => messages.iter().rfind(|message| message["author"] == "agent"),
+            _ => panic!("unknown message: {which}"),
+        };
         let id = message.and_then(|message| message["id"].as_str()).expect("the chat has a message");
         self.desk().await.send(Method::DELETE, &format!("{path}/{id}"), None).await.assert_success();
     }
@@ -199,7 +204,11 @@ impl ScriptRunner {
     }
 
     async fn reply_in_admin(&self, customer: &str, body: &str) {
-        let path = format!("/api/v1/conversations/{}/messages", self.chats[customer].id);
+        let id = match self.chats.get(customer) {
+            Some(chat) => chat.id.to_string(),
+            None => self.find_chat(customer).await["id"].as_str().expect("the chat exists").to_owned(),
+        };
+        let path = format!("/api/v1/conversations/{id}/messages");
         let reply = json!({ "client_message_id": Uuid::new_v4(), "body": body });
         self.deskbell.admin().await.post(&path, &reply).await;
     }

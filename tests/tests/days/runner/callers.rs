@@ -30,9 +30,13 @@ impl ScriptRunner {
         self.flood_chats = ids.flat_map(serde_json::from_value).collect();
     }
 
+    pub(super) async fn find_chat(&self, name: &str) -> serde_json::Value {
+        self.desk().await.get(&format!("/api/v1/conversations?q={name}")).await["conversations"][0].take()
+    }
+
     pub(super) async fn log_call(&self, name: &str) {
         let admin = self.desk().await;
-        let chat = admin.get(&format!("/api/v1/conversations?q={name}")).await["conversations"][0].take();
+        let chat = self.find_chat(name).await;
         let path = format!("/api/v1/conversations/{}/calls", chat["id"].as_str().expect("the chat exists"));
         admin.post(&path, &json!({ "spoke": true, "seen": chat["last_seq"] })).await;
     }

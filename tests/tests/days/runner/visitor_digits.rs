@@ -8,7 +8,7 @@ use super::ScriptRunner;
 
 /// Where our texts show digits. A price or a phone number may have the same ones by chance.
 const PLACES: [(&str, &str); 6] =
-    [("Visitor ", ""), (" ", " \""), (" ", " ("), ("\"", ", on my way"), ("\"", " spam"), ("\"", " done")];
+    [("Visitor ", ""), (" ", " \""), (" ", " ("), ("\"", ": On my way"), ("\"", " spam"), ("\"", " done")];
 
 fn digits_of(chat: Uuid) -> String {
     visitor_name(ConversationId::from_uuid(chat)).replace("Visitor ", "")
