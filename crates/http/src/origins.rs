@@ -79,11 +79,8 @@ pub fn cors() -> Cors {
     Cors::default()
         .allow_any_origin()
         .allowed_methods([Method::GET, Method::POST, Method::PUT, Method::PATCH, Method::DELETE])
-        .allowed_headers([
-            header::AUTHORIZATION,
-            header::CONTENT_TYPE,
-            HeaderName::from_static("traceparent"),
-        ])
+        // Pages add their own, such as for tracing.
+        .allow_any_header()
         .expose_headers([header::RETRY_AFTER, HeaderName::from_static("x-request-id")])
         .max_age(PREFLIGHT_MAX_AGE_S)
 }

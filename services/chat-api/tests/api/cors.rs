@@ -62,17 +62,17 @@ async fn other_origins_can_read_only_the_refusal() {
 }
 
 #[tokio::test]
-async fn preflight_lists_allowed_origin_and_headers() {
+async fn preflight_allows_any_header() {
     let app = app().await;
     let headers = [
         ("origin", SITE),
         ("access-control-request-method", "POST"),
-        ("access-control-request-headers", "authorization,content-type"),
+        ("access-control-request-headers", "authorization,content-type,sentry-trace,x-requested-with"),
     ];
     let response = app.call(Method::OPTIONS, "/api/v1/conversations", &headers, Vec::new()).await;
     assert_matches!(response.status, 200 | 204, "{response:?}");
     assert_eq!(response.headers["access-control-allow-origin"], SITE);
-    assert!(response.headers["access-control-allow-headers"].to_str().unwrap().contains("authorization"));
+    assert_eq!(response.headers["access-control-allow-headers"], headers[2].1);
 }
 
 #[tokio::test]
