@@ -1,6 +1,6 @@
 //! `POST /api/v1/conversations`: starts a conversation with a customer's first message.
 //!
-//! Idempotent if the client supplies `visitor_token`: the same `client_message_id`, token, and text return
+//! Idempotent if the client supplies `client_message_id` and `visitor_token`: the same ID, token, and text return
 //! the same conversation.
 
 use actix_web::HttpResponse;
@@ -15,7 +15,7 @@ use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::VisitorToken;
 use deskbell_domain::urgency::detect::detect_urgency;
-use deskbell_domain::{ClientMessageId, ConversationId};
+use deskbell_domain::{ClientMessageId, Clock, ConversationId};
 use deskbell_http::{ClientIp, IsOwnAddress, JsonBody, Problem, RequestTrace};
 use deskbell_store::Visitor;
 use serde::{Deserialize, Serialize};
@@ -37,8 +37,10 @@ use crate::widget::verified_customer;
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct StartConversationRequest {
-    /// A client-generated ID. Reuse it when you retry to avoid creating a duplicate message.
-    client_message_id: ClientMessageId,
+    /// A client-generated ID. To retry without starting a second chat, send the same ID and `visitor_token`. If
+    /// omitted, the server generates one.
+    #[schema(nullable = false)]
+    client_message_id: Option<ClientMessageId>,
     /// The message text, up to 4,000 characters after trimming. It can't contain NUL characters, and can be
     /// empty only if the message has attachments.
     #[schema(max_length = 4000, example = "My sink is leaking. Can you come today?")]
@@ -99,6 +101,7 @@ impl FirstMessage {
     fn parse(
         request: StartConversationRequest,
         settings: &NotificationSettings,
+        clock: &dyn Clock,
     ) -> Result<(Self, VisitorToken), Problem> {
         let StartConversationRequest { client_message_id, body, files, urgent, visitor_token, .. } = &request;
 
@@ -112,7 +115,7 @@ impl FirstMessage {
             return Err(fields.into_problem());
         };
 
-        let client_message_id = *client_message_id;
+        let client_message_id = client_message_id.unwrap_or_else(|| ClientMessageId::mint(clock));
         let urgency = detect_urgency(body.as_str(), *urgent, settings);
         let first = Self {
             client_message_id,
@@ -210,7 +213,7 @@ pub(crate) async fn handle(
         request.email = email.or(request.email);
         request.phone = phone.or(request.phone);
     }
-    let (mut first, token) = FirstMessage::parse(request, &state.settings.current())?;
+    let (mut first, token) = FirstMessage::parse(request, &state.settings.current(), &*state.clock)?;
 
     // Blocking a proxy's address would cover every customer behind it.
     let network = if is_own_address {

@@ -56,8 +56,7 @@ fn bad_bodies() -> Vec<(&'static str, Vec<u8>, u16, &'static str, &'static str)>
         ),
         ("an array", b"[]".to_vec(), 422, "invalid_body", ""),
         ("a number", b"1".to_vec(), 422, "invalid_body", ""),
-        ("no id", without_field("client_message_id"), 422, "invalid_body", ""),
-        ("no text", without_field("body"), 422, "invalid_body", ""),
+        ("no text", without_field("body"), 422, "invalid_body", "/body"),
         (
             "an invalid ID",
             with_field("client_message_id", json!("1")),

@@ -16,6 +16,15 @@ async fn first_message_is_stored_and_acknowledged(app: TestApp) {
     assert_eq!(app.messages(&chat).await, [body["message"].clone()]);
 }
 
+async fn body_alone_starts_a_chat(app: TestApp) {
+    let with_token = json!({ "body": "Hello", "visitor_token": "A".repeat(43) });
+    for request in [json!({ "body": "Hello" }), json!({ "body": "Hello" }), with_token.clone(), with_token] {
+        let response = app.start(&request).await;
+        assert_eq!(response.status, 201, "{response:?}");
+    }
+    assert_eq!(app.conversation_count().await, 4);
+}
+
 async fn visitor_details_are_normalized(app: TestApp) {
     let chat = app
         .start_chat(&json!({
@@ -100,6 +109,7 @@ async fn message_body_round_trips_unchanged(app: TestApp) {
 
 on_each_database!(
     first_message_is_stored_and_acknowledged,
+    body_alone_starts_a_chat,
     visitor_details_are_normalized,
     invalid_details_do_not_reject_message,
     blank_and_null_details_are_ignored,
