@@ -1,7 +1,7 @@
 //! Checks the field names of a JSON body against its OpenAPI schema.
 //!
 //! serde can't do this for a type that is also stored, because stored documents must load even if another release
-//! added a field. It also never sees a name that a merge patch sets to null.
+//! added a field. It also never sees a name that a merge patch sets to null, and stops at the first missing field.
 
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
@@ -66,6 +66,29 @@ impl BodySchema {
             self.check_value(field, value, &pointer)?;
         }
         Ok(())
+    }
+
+    /// The pointers of the required fields that `body` lacks, at any depth.
+    pub(crate) fn missing_fields(&self, body: &Value) -> Vec<String> {
+        let mut missing = Vec::new();
+        self.collect_missing(&self.root, body, "", &mut missing);
+        missing
+    }
+
+    fn collect_missing(&self, schema: &Value, value: &Value, pointer: &str, missing: &mut Vec<String>) {
+        let schema = self.resolve(schema);
+        let child = |name: &str| format!("{pointer}/{}", escape_pointer_segment(name));
+
+        if let Value::Object(object) = value {
+            let required = schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str);
+            missing.extend(required.filter(|name| !object.contains_key(*name)).map(child));
+            for (name, value) in object {
+                self.collect_missing(&schema["properties"][name], value, &child(name), missing);
+            }
+        }
+        for (index, item) in value.as_array().into_iter().flatten().enumerate() {
+            self.collect_missing(&schema["items"], item, &format!("{pointer}/{index}"), missing);
+        }
     }
 
     /// The schema itself, or the one that it refers to.

@@ -17,11 +17,14 @@ use crate::body::{check_head, read};
 use crate::body_schema::BodySchema;
 use crate::validation::{check, json_pointer};
 
+/// Otherwise, a long array of empty objects would get a response many times its size.
+const MISSING_FIELDS_MAX: usize = 50;
+
 /// A parsed and validated JSON body. `T` should use `#[serde(deny_unknown_fields)]`.
 #[derive(Debug)]
 pub struct JsonBody<T>(pub T);
 
-impl<T: DeserializeOwned + Validate + 'static> FromRequest for JsonBody<T> {
+impl<T: DeserializeOwned + ToSchema + Validate + 'static> FromRequest for JsonBody<T> {
     type Error = Problem;
     type Future = LocalBoxFuture<'static, Result<Self, Problem>>;
 
@@ -78,7 +81,7 @@ fn check_media_type(request: &HttpRequest) -> Result<(), Problem> {
     Err(Problem::unsupported_media_type("send JSON with Content-Type: application/json"))
 }
 
-pub(crate) fn parse<T: DeserializeOwned + Validate>(body: &[u8]) -> Result<T, Problem> {
+pub(crate) fn parse<T: DeserializeOwned + ToSchema + Validate>(body: &[u8]) -> Result<T, Problem> {
     let text = std::str::from_utf8(body).map_err(|error| {
         let position = error.valid_up_to();
         Problem::bad_request("invalid_json", format!("the body is not UTF-8 (byte {position})"))
@@ -102,15 +105,12 @@ pub(crate) fn parse<T: DeserializeOwned + Validate>(body: &[u8]) -> Result<T, Pr
 }
 
 /// Parses the body again with path tracking, which is slower, to find the invalid field.
-fn parse_error_problem<T: DeserializeOwned>(text: &str, error: &serde_json::Error) -> Problem {
+fn parse_error_problem<T: DeserializeOwned + ToSchema>(text: &str, error: &serde_json::Error) -> Problem {
     match error.classify() {
         Category::Data => {
             let deserializer = &mut serde_json::Deserializer::from_str(text);
             match serde_path_to_error::deserialize::<_, T>(deserializer) {
-                Err(error) => {
-                    let message = without_position(&error.inner().to_string()).to_owned();
-                    Problem::invalid(message.clone()).with_field(json_pointer(error.path()), message)
-                }
+                Err(error) => fields_problem(text, &error, &BodySchema::of::<T>()),
                 Ok(_) => Problem::invalid(error.to_string()),
             }
         }
@@ -119,6 +119,25 @@ fn parse_error_problem<T: DeserializeOwned>(text: &str, error: &serde_json::Erro
             Problem::bad_request("invalid_json", format!("the body is not valid JSON: {error}"))
         }
     }
+}
+
+/// Lists serde's error, which is only the first one, and every missing field.
+fn fields_problem(
+    text: &str,
+    error: &serde_path_to_error::Error<serde_json::Error>,
+    schema: &BodySchema,
+) -> Problem {
+    let mut missing = serde_json::from_str(text).map_or_default(|body| schema.missing_fields(&body));
+    missing.truncate(MISSING_FIELDS_MAX);
+
+    let message = without_position(&error.inner().to_string()).to_owned();
+    let is_listed = message.starts_with("missing field") && !missing.is_empty();
+    let problem = if is_listed {
+        Problem::invalid(format!("required fields are missing: {}", missing.join(", ")))
+    } else {
+        Problem::invalid(message.clone()).with_field(json_pointer(error.path()), message)
+    };
+    missing.into_iter().fold(problem, |problem, pointer| problem.with_field(pointer, "is required"))
 }
 
 /// Strips serde_json's ` at line 1 column 9`; the JSON pointer replaces it.

@@ -51,7 +51,7 @@ async fn invalid_field_returns_422_with_pointer() {
         (r#"{"body":"a","count":300}"#, "/count", "expected u8"),
         (r#"{"body":"a","extra":1}"#, "/extra", "unknown field `extra`"),
         (r#"{"body":"a","body":"b"}"#, "", "duplicate field `body`"),
-        ("{}", "", "missing field `body`"),
+        ("{}", "/body", "is required"),
         (r#"["a",1,[]]"#, "", "must be a JSON object"),
         ("7", "", "must be a JSON object"),
         (r#"{"body":"a","parts":[{"text":"b"},{"text":null}]}"#, "/parts/1/text", "invalid type: null"),
@@ -66,6 +66,20 @@ async fn invalid_field_returns_422_with_pointer() {
         assert_eq!(problem["errors"][0]["pointer"], pointer, "{body}: {problem}");
         let actual = problem["errors"][0]["message"].as_str().unwrap();
         assert!(actual.contains(message), "{body}: {problem}");
+    }
+}
+
+#[tokio::test]
+async fn all_missing_fields_are_listed() {
+    let server = TestServer::start().await;
+    for (body, expected) in [
+        (r#"{"parts":[{},{"text":"a"},{}]}"#, &["/body", "/parts/0/text", "/parts/2/text"][..]),
+        (r#"{"bdoy":"a"}"#, &["/bdoy", "/body"]),
+    ] {
+        let (_, problem) = problem(server.post_json(body).await).await;
+        let pointers: Vec<_> =
+            problem["errors"].as_array().unwrap().iter().map(|error| &error["pointer"]).collect();
+        assert_eq!(json!(pointers), json!(expected), "{problem}");
     }
 }
 

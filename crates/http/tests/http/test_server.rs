@@ -13,6 +13,7 @@ use deskbell_runtime::settings::{HttpSettings, Settings};
 use reqwest::{Client, Response};
 use serde::Deserialize;
 use serde_json::Value;
+use utoipa::ToSchema;
 use validator::Validate;
 
 pub struct TestServer {
@@ -77,7 +78,7 @@ pub async fn problem(response: Response) -> (u16, Value) {
     (status, body)
 }
 
-#[derive(Deserialize, Validate)]
+#[derive(Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct Message {
     #[validate(length(min = 1, max = 10))]
@@ -89,7 +90,7 @@ pub struct Message {
     parts: Vec<Part>,
 }
 
-#[derive(Deserialize, Validate)]
+#[derive(Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields)]
 pub struct Part {
     #[validate(length(max = 3, message = "must be short"))]
