@@ -43,6 +43,8 @@ pub(crate) struct AddRecipient {
     email: Option<String>,
     #[serde(default)]
     email_when: EmailPolicy,
+    /// Defaults to `manager`.
+    #[serde(default = "default_role")]
     role: RecipientRole,
     /// The notification types the recipient receives, among those enabled in the notification settings. If null,
     /// they receive all enabled types.
@@ -56,6 +58,10 @@ pub(crate) struct AddRecipient {
     #[serde(default)]
     #[schema(example = true)]
     verified: bool,
+}
+
+const fn default_role() -> RecipientRole {
+    RecipientRole::Manager
 }
 
 /// Add a recipient
