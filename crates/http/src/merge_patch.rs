@@ -3,6 +3,8 @@
 use std::borrow::Cow;
 use std::marker::PhantomData;
 
+use actix_web::ResponseError as _;
+use actix_web::http::StatusCode;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
@@ -13,6 +15,8 @@ use validator::{Validate, ValidationErrors};
 use crate::Problem;
 use crate::body_schema::{BodySchema, REFERENCE_PREFIX, is_nullable, referenced_name};
 use crate::json::parse;
+
+const RETRIES_MAX: usize = 5;
 
 /// A document that a [`MergePatch`] can change.
 pub trait Patchable: ToSchema + Serialize + DeserializeOwned + Validate {
@@ -30,8 +34,20 @@ pub struct MergePatch<T> {
 }
 
 impl<T: Patchable> MergePatch<T> {
-    pub fn has(&self, field: &str) -> bool {
-        self.changes.contains_key(field)
+    /// Repeats `read_and_save` if someone else saved first, unless the patch is for one `version` of the document.
+    pub async fn retry_conflicts(
+        &self,
+        read_and_save: impl AsyncFn() -> Result<T, Problem>,
+    ) -> Result<T, Problem> {
+        let mut retries_left = if self.changes.contains_key("version") { 0 } else { RETRIES_MAX };
+        loop {
+            match read_and_save().await {
+                Err(problem) if problem.status_code() == StatusCode::CONFLICT && retries_left > 0 => {
+                    retries_left -= 1;
+                }
+                result => return result,
+            }
+        }
     }
 
     /// Applies the patch, then checks the result as if it had been sent whole.

@@ -159,6 +159,7 @@ api! {
     }
     widget, "Chat widget" {
         User:         widget_settings::show,
+        Admin:        widget_settings::patch,
         Admin:        widget_settings::save,
         User:         widget_settings::show_snippet,
         User:         widget_settings::list_installations,

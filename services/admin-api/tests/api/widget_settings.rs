@@ -142,7 +142,35 @@ async fn snippet_contains_chat_url_and_no_settings() {
     );
 }
 
+async fn patch_changes_only_what_it_names(app: TestApp) {
+    let admin = app.admin().await;
+    let first = json!({ "emergency_phone": "(415) 555-2671", "widget": { "label": "Ask us" } });
+    let mut expected = admin.patch(PATH, first).await.ok(200);
+    let stale_version = expected["version"].clone();
+
+    let change = json!({ "allowed_origins": ["https://Bright.example/"], "widget": { "label": null } });
+    let saved = admin.patch(PATH, change).await.ok(200);
+
+    expected["allowed_origins"] = json!(["https://bright.example"]);
+    expected["widget"]["label"] = Value::Null;
+    expected["version"] = saved["version"].clone();
+    assert_eq!(saved["emergency_phone"], "(415) 555-2671");
+    assert_eq!(read(&admin).await, expected);
+
+    admin.patch(PATH, json!({ "version": stale_version })).await.assert_problem(409, "settings_changed");
+    for (patch, pointer) in [
+        (json!({ "allowed_origin": [] }), "/allowed_origin"),
+        (json!({ "widget": { "color": "#000000" } }), "/widget/color"),
+        (json!({ "allowed_origins": ["not a website"] }), "/allowed_origins/0"),
+        (json!({ "business_name": null }), "/business_name"),
+    ] {
+        assert_eq!(admin.patch(PATH, patch).await.ok(422)["errors"][0]["pointer"], pointer);
+    }
+    assert_eq!(read(&admin).await, expected);
+}
+
 on_each_database! {
+    patch_changes_only_what_it_names,
     update_is_saved_audited_and_published,
     business_name_is_shared_with_notification_settings,
     validation_error_names_field,

@@ -1,5 +1,3 @@
-use actix_web::ResponseError as _;
-use actix_web::http::StatusCode;
 use actix_web::web::{Data, Json};
 use deskbell_http::{MergePatch, Problem, RequestTrace, StrictJsonBody};
 
@@ -7,9 +5,6 @@ use super::save_settings::save;
 use super::settings_body::SettingsBody;
 use crate::principal::AdminUser;
 use crate::state::AppState;
-
-/// How often a patch without a `version` is applied again because someone else saved first.
-const RETRIES_MAX: usize = 5;
 
 type SettingsPatch = MergePatch<SettingsBody>;
 
@@ -32,19 +27,13 @@ pub(crate) async fn handle(
     trace: RequestTrace,
     StrictJsonBody(patch): StrictJsonBody<SettingsPatch>,
 ) -> Result<Json<SettingsBody>, Problem> {
-    let mut retries_left = if patch.has("version") { 0 } else { RETRIES_MAX };
-    loop {
+    let read_and_save = async || {
         let before = state.store.settings().await?;
         let current = SettingsBody::new(before.settings.clone(), before.version, state.site.default_country);
 
         let patched = patch.apply(&current)?;
         patched.check_read_only_fields(&current)?;
-
-        match save(&state, &admin, trace, &before, patched).await {
-            Err(problem) if problem.status_code() == StatusCode::CONFLICT && retries_left > 0 => {
-                retries_left -= 1;
-            }
-            result => return result.map(Json),
-        }
-    }
+        save(&state, &admin, trace, &before, patched).await
+    };
+    patch.retry_conflicts(read_and_save).await.map(Json)
 }

@@ -1,11 +1,11 @@
-//! One versioned body for both GET and PUT.
+//! One versioned body for GET, PUT, and PATCH.
 
 use std::fmt::Display;
 use std::str::FromStr;
 
 use deskbell_domain::business::widget_settings::{WidgetAppearance, WidgetPosition, WidgetSettings};
 use deskbell_domain::settings::check_business_name;
-use deskbell_http::Problem;
+use deskbell_http::{Patchable, Problem};
 use deskbell_store::model::widget_settings::VersionedWidgetSettings;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -30,6 +30,10 @@ pub(crate) struct WidgetSettingsBody {
     #[schema(example = "(415) 555-2671")]
     emergency_phone: Option<String>,
     widget: AppearanceBody,
+}
+
+impl Patchable for WidgetSettingsBody {
+    const UNCHANGED_IF_OMITTED: &[&str] = &[];
 }
 
 /// The widget's appearance and behavior.

@@ -8,12 +8,12 @@ use serde_json::{Value, json};
 
 use super::body::WidgetSettingsBody;
 use crate::audit;
-use crate::principal::AdminUser;
+use crate::principal::{AdminUser, CurrentUser};
 use crate::state::AppState;
 
-/// Update widget settings
+/// Replace widget settings
 ///
-/// Send the whole document. Omitted fields, such as `emergency_phone`, are **reset.**
+/// Send the whole document. Omitted fields, such as `emergency_phone`, are reset. To change only some, use PATCH.
 #[utoipa::path(put, path = "/api/v1/site", operation_id = "update_widget_settings",
     request_body = WidgetSettingsBody,
     responses((status = 200, description = "The updated settings, including the new `version`.",
@@ -25,16 +25,26 @@ pub(crate) async fn handle(
     trace: RequestTrace,
     JsonBody(body): JsonBody<WidgetSettingsBody>,
 ) -> Result<Json<WidgetSettingsBody>, Problem> {
-    let requested = VersionedWidgetSettings::try_from(body)?;
     let before = state.store.widget_settings().await?;
+    save(&state, &admin, trace, &before, body).await.map(Json)
+}
+
+pub(super) async fn save(
+    state: &AppState,
+    admin: &CurrentUser,
+    trace: RequestTrace,
+    before: &VersionedWidgetSettings,
+    body: WidgetSettingsBody,
+) -> Result<WidgetSettingsBody, Problem> {
+    let requested = VersionedWidgetSettings::try_from(body)?;
     if before.version != requested.version {
         return Err(version_conflict());
     }
     if requested.settings.emergency_phone != before.settings.emergency_phone {
-        check_phone(&state, requested.settings.emergency_phone.as_deref()).await?;
+        check_phone(state, requested.settings.emergency_phone.as_deref()).await?;
     }
 
-    let detail = audit::diff(&as_json(&before), &as_json(&requested));
+    let detail = audit::diff(&as_json(before), &as_json(&requested));
     let entry = state.audit_entry(&admin.actor(), "site.update", "settings:site", detail);
     let event = settings_changed(&*state.clock).traced(trace.traceparent()).into();
     let change = WidgetSettingsChange {
@@ -50,7 +60,7 @@ pub(crate) async fn handle(
 
     state.publish(event);
     hint::publish_settings_changed(&state.bus);
-    Ok(Json(VersionedWidgetSettings { version, ..requested }.into()))
+    Ok(VersionedWidgetSettings { version, ..requested }.into())
 }
 
 /// Rejects invalid numbers, so a typo isn't first discovered during an emergency.
