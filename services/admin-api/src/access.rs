@@ -78,7 +78,9 @@ pub(crate) async fn authorize(access: Access, request: &ServiceRequest) -> Resul
 }
 
 async fn authenticate_session(state: &AppState, request: &ServiceRequest) -> Result<CurrentUser, Problem> {
-    let unauthorized = || Problem::unauthorized("log in first: POST /api/v1/session");
+    let unauthorized = || {
+        Problem::unauthorized("send an API token as `Authorization: Bearer deskbell_...`, or log in first")
+    };
     let token = SessionCookie::Panel.token(&state.site, request.request()).ok_or_else(unauthorized)?.hash();
     match state.store.session(token, state.now()).await? {
         Some((session, _)) if state.now() >= session.created_at.plus(state.site.session_lifetime) => {

@@ -10,8 +10,9 @@ use serde_json::{Map, Value, json};
 
 pub(crate) use deskbell_store::model::settings_and_audit::conversation_target;
 
+/// Who made a change.
 #[derive(Clone, Debug)]
-pub(crate) struct Actor {
+pub struct Actor {
     id: Option<UserId>,
     name: String,
 }
@@ -23,6 +24,10 @@ impl Actor {
 
     pub(crate) fn link_recipient(recipient_name: &str) -> Self {
         Self { id: None, name: format!("{recipient_name} (by SMS link)") }
+    }
+
+    pub fn command_line() -> Self {
+        Self::system("command line")
     }
 
     pub(crate) fn system(name: &str) -> Self {

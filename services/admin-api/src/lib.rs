@@ -9,6 +9,7 @@
 
 mod access;
 mod admin_panel;
+pub mod api_tokens;
 #[cfg(not(test))]
 mod application;
 mod audit;
@@ -40,6 +41,7 @@ mod view;
 pub use access::Access;
 #[cfg(not(test))]
 pub use application::Application;
+pub use audit::Actor;
 pub use bootstrap::{create_admin, generate_password, setup_link};
 pub use export::excluded_data::EXCLUDED;
 pub use export::import::{ImportOptions, ImportSummary, import};

@@ -1,4 +1,5 @@
 mod admin;
+mod api_token;
 mod backup;
 mod dead_letters;
 mod demo;
@@ -60,7 +61,7 @@ enum Command {
     },
     /// Import chats from a full admin panel export (safe to rerun).
     Import(import::ImportArgs),
-    /// Manage admin panel users.
+    /// Manage users and API tokens.
     #[command(subcommand)]
     Admin(admin::AdminCommand),
     /// List and replay failed events.

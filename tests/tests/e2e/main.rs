@@ -2,6 +2,7 @@
 //! RabbitMQ.
 
 mod api_guide;
+mod api_token_command;
 mod attachments;
 mod backups;
 mod blocked_chats;

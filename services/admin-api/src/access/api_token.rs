@@ -25,7 +25,9 @@ pub(super) async fn authenticate(
     method: &Method,
 ) -> Result<CurrentUser, Problem> {
     let reject = |why| {
-        Problem::unauthorized(format!("{why}; create a new token in Settings > Integrations > API tokens"))
+        Problem::unauthorized(format!(
+            "{why}; create a new token in Settings > Integrations > API tokens, or with `deskbell admin token create NAME`"
+        ))
     };
     let unknown = || reject("this token is invalid or was revoked");
 

@@ -37,6 +37,13 @@ async fn token_is_audited_by_name_and_expires(app: TestApp) {
     assert!(website.get(CHATS).await.ok(401)["detail"].as_str().unwrap().contains("has expired"));
 }
 
+#[tokio::test]
+async fn token_lasts_a_year_by_default() {
+    let app = TestApp::on_sqlite().await;
+    let created = app.admin().await.post(TOKENS, json!({ "name": "Website", "role": "agent" })).await.ok(201);
+    assert_eq!(created["expires_at"], json!(app.clock.now().plus(Duration::from_hours(365 * 24))));
+}
+
 async fn only_an_automatic_tokens_reply_leaves_the_customer_waiting(app: TestApp) {
     let new = json!({ "name": "Help desk", "role": "agent", "days": 30, "automatic_replies": false });
     let token = app.admin().await.post(TOKENS, new).await.ok(201)["token"].take();

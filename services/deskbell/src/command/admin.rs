@@ -6,9 +6,10 @@ use deskbell_store::Store;
 use secrecy::ExposeSecret as _;
 use tokio_util::sync::CancellationToken;
 
+use super::api_token::{self, TokenCommand};
 use super::{open_database, print_line};
 
-/// Manage admin panel users.
+/// Manage users and API tokens.
 #[derive(Debug, Subcommand)]
 pub(super) enum AdminCommand {
     /// Create an admin. Uses ADMIN_PASSWORD if set; otherwise generates a password and shows it once.
@@ -21,6 +22,9 @@ pub(super) enum AdminCommand {
         /// The user's email address.
         email: String,
     },
+    /// Create, list, or revoke API tokens.
+    #[command(subcommand)]
+    Token(TokenCommand),
 }
 
 pub(super) async fn execute(
@@ -31,6 +35,7 @@ pub(super) async fn execute(
     let store = open_database::open(settings, shutdown).await?;
     match command {
         AdminCommand::Create { email } => create(settings, &store, &email).await,
+        AdminCommand::Token(command) => api_token::execute(command, &store).await,
         AdminCommand::Reset { email } => {
             let link = reset_link(settings, &store, &SystemClock, &email).await?;
             print_line(format_args!(

@@ -3,6 +3,7 @@ use actix_web::web::{Data, Path};
 use deskbell_domain::ApiTokenId;
 use deskbell_http::Problem;
 
+use crate::api_tokens;
 use crate::principal::AdminUser;
 use crate::state::AppState;
 
@@ -16,8 +17,7 @@ pub(crate) async fn handle(
     id: Path<ApiTokenId>,
 ) -> Result<HttpResponse, Problem> {
     if let Some(token) = state.store.api_tokens().await?.iter().find(|token| token.id == *id) {
-        let entry = super::audit_entry(&state, &admin.actor(), "token.remove", token);
-        state.store.remove_api_token(*id, &entry).await?;
+        api_tokens::revoke(&state.store, &*state.clock, &admin.actor(), token).await?;
     }
     Ok(HttpResponse::NoContent().finish())
 }
