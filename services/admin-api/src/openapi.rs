@@ -26,15 +26,14 @@ const TOKEN_SCHEME: &str = "token";
         title = "Deskbell admin API",
         description = "Use the admin API to reply to chats, manage recipients and settings, and read \
                        logs.\n\n\
-                       **Authentication.** Create a token in the admin panel under Settings > \
-                       Integrations > API tokens, and send it with each request as \
+                       **Authentication.** Create a token with `deskbell admin token create NAME`, or in \
+                       the admin panel under Settings > Integrations > API tokens. Send it with each request as \
                        `Authorization: Bearer deskbell_...`. A token has the agent or admin role and acts \
                        on behalf of the user who created it. Keep it on your server. Browsers can call \
                        this API only from the admin panel.\n\n\
-                       **Sessions.** Some endpoints, such as those that manage users, logins, tokens, and \
-                       webhooks, don't accept API tokens. To use them, log in with `POST /api/v1/session` \
-                       and send the session cookie it sets. Each endpoint's description says who can call \
-                       it.\n\n\
+                       **Sessions.** The operations that manage users, logins, tokens, and webhooks need \
+                       the session cookie from `POST /api/v1/session` instead of a token. They're marked \
+                       `x-internal` in the OpenAPI document, and the reference page leaves them out.\n\n\
                        **Errors.** Errors use the `application/problem+json` format (RFC 9457) and \
                        include a stable `code`. If you get a 429 response, wait for the number of seconds \
                        in the `Retry-After` header.\n\n\
@@ -57,8 +56,8 @@ pub fn document() -> openapi::OpenApi {
         "The session cookie set by `POST /api/v1/session`. Named `deskbell` when served over plain HTTP.",
     ));
     let token = HttpBuilder::new().scheme(HttpAuthScheme::Bearer).description(Some(
-        "Create a token in the admin panel under Settings > Integrations > API tokens. Send it as \
-         `Authorization: Bearer deskbell_...`.",
+        "Create a token with `deskbell admin token create NAME`, or in the admin panel under Settings > \
+         Integrations > API tokens. Send it as `Authorization: Bearer deskbell_...`.",
     ));
     let components = document.components.get_or_insert_default();
     components.add_security_scheme(SCHEME, SecurityScheme::ApiKey(cookie));
@@ -106,7 +105,7 @@ fn tag(section: &Section) -> Tag {
     Tag::builder().name(section.tag).extensions(Some(extensions)).build()
 }
 
-/// Splits the viewer's menu into what an API token can call, and what it can't.
+/// Splits the sections into what an API token can call, and what the reference page hides.
 fn tag_groups(sections: &[Section]) -> Value {
     let accepts_tokens = |section: &&Section| {
         section.endpoints.iter().any(|endpoint| matches!(endpoint.access, Access::User | Access::Admin))
@@ -116,7 +115,7 @@ fn tag_groups(sections: &[Section]) -> Value {
     let tags = |sections: Vec<&Section>| Vec::from_iter(sections.iter().map(|section| section.tag));
     json!([
         { "name": "With an API token", "tags": tags(for_tokens) },
-        { "name": "Admin panel only", "tags": tags(for_panel) },
+        { "name": "Admin panel only", "tags": tags(for_panel), "x-internal": true },
     ])
 }
 
@@ -137,6 +136,11 @@ fn describe_access(operation: &mut Operation, access: Access) {
         operation.security = Some(
             schemes.iter().map(|scheme| SecurityRequirement::new::<_, _, String>(*scheme, [])).collect(),
         );
+    }
+
+    // The reference page hides these.
+    if schemes == [SCHEME] {
+        operation.extensions.get_or_insert_default().insert("x-internal".to_owned(), true.into());
     }
 
     operation.responses.responses.insert("default".to_owned(), RefOr::T(problem_response()));

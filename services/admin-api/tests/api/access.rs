@@ -220,6 +220,8 @@ fn reference_lists_what_tokens_cannot_call_last() {
             "{}",
             operation["operationId"]
         );
+        let needs_session = !accepts_tokens && endpoint.access != Access::Anyone;
+        assert_eq!(operation["x-internal"] == true, needs_session, "{}", operation["operationId"]);
     }
 }
 
