@@ -48,6 +48,14 @@ pub fn decode_event(body: &[u8]) -> Result<DecodedEvent, InvalidEvent> {
     })
 }
 
+/// The ID under which a consumer records these bytes, even if it can't process them. The error says why there's none.
+pub fn read_event_id(body: &[u8]) -> Result<EventId, String> {
+    match decode_event(body) {
+        Ok(event) => Ok(event.event_id),
+        Err(InvalidEvent { event_id, reason }) => event_id.ok_or(reason),
+    }
+}
+
 fn notification(event: &Event) -> Result<Option<Notification>, InvalidField> {
     Ok(Some(match event {
         Event::NewChat(event) => chat::decode(NoticeType::NewChat, event)?,

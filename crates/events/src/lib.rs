@@ -13,7 +13,7 @@ mod fields;
 mod name;
 mod new_event;
 
-pub use decoded_event::{DecodedEvent, InvalidEvent, decode_event};
+pub use decoded_event::{DecodedEvent, InvalidEvent, decode_event, read_event_id};
 pub use envelope::{DecodeError, MAX_ENVELOPE_BYTES};
 pub use name::EventName;
 pub use new_event::NewEvent;

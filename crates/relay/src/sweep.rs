@@ -50,9 +50,18 @@ impl Sweeper {
             return Ok(());
         }
         self.checked_at = Some(now);
-        let oldest = store.oldest_unrecorded(now.minus(self.settings.republish_after)).await?;
+
+        let overdue_before = now.minus(self.settings.republish_after);
+        let oldest = store.oldest_unrecorded(overdue_before).await?;
         let age = oldest.map_or(Duration::ZERO, |written_at| now.since(written_at));
         metrics::gauge!("events_oldest_unrecorded_seconds").set(age.as_secs_f64());
+
+        if oldest.is_some()
+            && let events @ 1.. = store.discard_unreadable(overdue_before).await?
+        {
+            tracing::warn!(events, "dropped replayed events that have no event ID");
+        }
+
         let requeued = store.republish_unrecorded(self.settings.republish_after, now).await?;
         if requeued > 0 {
             metrics::counter!("outbox_republished_total")

@@ -1,8 +1,9 @@
 //! Any client may publish to the broker, and no bad message blocks the others.
 
-use deskbell_e2e::{Deployment, FirstMessage, OWNER, SOON, Service, eventually, services_e2e_tests};
+use deskbell_e2e::{Deployment, FirstMessage, OWNER, SOON, Service, Setup, eventually, services_e2e_tests};
 use deskbell_testkit::wait_until;
-use serde_json::Value;
+use reqwest::Method;
+use serde_json::{Value, json};
 
 use crate::external_publisher::{Envelope, publish};
 
@@ -15,6 +16,9 @@ services_e2e_tests! {
     malformed_events_are_dead_lettered_without_blocking_others,
     valid_event_dead_lettered_by_broker_still_notifies,
     dead_letter_can_be_replayed,
+    event_without_an_id_is_not_replayed,
+    only_unreadable_events_are_dropped_from_the_outbox
+        with Setup::standard().with("DESKBELL__OUTBOX__REPUBLISH_AFTER_MS", "1000"),
 }
 
 async fn external_event_texts_owner(deskbell: &mut Deployment) {
@@ -85,7 +89,7 @@ async fn valid_event_dead_lettered_by_broker_still_notifies(deskbell: &mut Deplo
 
 async fn dead_letter_can_be_replayed(deskbell: &mut Deployment) {
     let envelope = Envelope::new_chat("A stranger", "Put aside by another release");
-    let payload: String = envelope.bytes().iter().map(|byte| format!("{byte:02x}")).collect();
+    let payload = hex(&envelope.bytes());
     let insert = format!(
         "INSERT INTO dead_letters (id, received_at, event_id, name, reason, payload) \
          VALUES (gen_random_uuid(), now(), '{}', 'new_chat', 'an event of another release', '\\x{payload}')",
@@ -108,6 +112,49 @@ async fn dead_letter_can_be_replayed(deskbell: &mut Deployment) {
         admin.get("/api/v1/dead-letters").await["dead_letters"] == Value::Array(vec![])
     })
     .await;
+}
+
+async fn event_without_an_id_is_not_replayed(deskbell: &mut Deployment) {
+    publish(deskbell.amqp_url(), EVENTS, br#"{"event": "new_chat"}"#).await;
+    let admin = deskbell.admin().await;
+    let id = eventually("it's dead-lettered", SOON, async || {
+        Some(admin.get("/api/v1/dead-letters").await["dead_letters"][0]["id"].as_str()?.to_owned())
+    })
+    .await;
+
+    let refused =
+        admin.send(Method::POST, &format!("/api/v1/dead-letters/{id}/replay"), Some(&json!({}))).await;
+    assert_eq!(refused.status, 409, "{refused:?}");
+    let error = deskbell.run(&["dead-letters", "replay", &id]).expect_err("the command refuses it");
+    assert!(error.contains("no event ID") && error.contains("malformed"), "{error}");
+    assert!(deskbell.run(&["dead-letters", "replay"]).is_ok_and(|output| output.contains("Replayed 0 of 1")));
+    assert_eq!(deskbell.database().count("dead_letters WHERE replayed_at IS NULL").await, 1);
+}
+
+async fn only_unreadable_events_are_dropped_from_the_outbox(deskbell: &mut Deployment) {
+    deskbell.terminate(Service::SmsNotifier);
+    let readable = Envelope::new_chat("A stranger", "Still waiting");
+    let database = deskbell.database();
+    for (id, payload) in [
+        (format!("'{}'", readable.event_id), format!("'\\x{}'", hex(&readable.bytes()))),
+        ("gen_random_uuid()".to_owned(), r#"'{"event": "new_chat"}'"#.to_owned()),
+        // Too large to publish.
+        ("gen_random_uuid()".to_owned(), "repeat('x', 2000000)::bytea".to_owned()),
+    ] {
+        let insert = format!(
+            "INSERT INTO outbox (id, name, payload, created_at, lease_until) \
+             VALUES ({id}, 'new_chat', {payload}, now() - interval '1 day', now())"
+        );
+        database.execute(&insert).await;
+    }
+
+    wait_until("two are dropped", SOON, async || database.count("outbox").await == 1).await;
+    deskbell.start_all().await;
+    assert!(deskbell.first_text(OWNER).await.body.contains("Still waiting"));
+}
+
+fn hex(bytes: &[u8]) -> String {
+    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 fn combined_output(output: &std::process::Output) -> String {

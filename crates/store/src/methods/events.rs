@@ -31,6 +31,7 @@ methods! {
     /// Lets sweepers lease these events after `lease_until`.
     pub change release_outbox(ids: &[EventId], lease_until: Timestamp) -> ();
     pub change republish_unrecorded(republish_after: Duration, now: Timestamp) -> usize;
+    pub change discard_unreadable(before: Timestamp) -> usize;
     pub read oldest_unrecorded(before: Timestamp) -> Option<Timestamp>;
     pub read dead_letters(limit: i64) -> Vec<DeadLetter>;
     pub read dead_letter(id: DeadLetterId) -> Option<DeadLetter>;

@@ -1,5 +1,5 @@
 use deskbell_domain::{DeadLetterId, EventId, Timestamp};
-use deskbell_events::NewEvent;
+use deskbell_events::{EventName, NewEvent, read_event_id};
 use diesel::prelude::*;
 
 use crate::schema::{dead_letters, outbox};
@@ -29,4 +29,19 @@ pub struct DeadLetter {
     pub name: String,
     pub reason: String,
     pub payload: Vec<u8>,
+}
+
+impl DeadLetter {
+    /// The event to publish again, or why it can't be. It keeps its ID, so that no one is notified twice.
+    pub fn to_replay(&self) -> Result<OutboxEvent, String> {
+        // The name is the routing key, so an unknown one would reach no queue.
+        if let Err(error) = self.name.parse::<EventName>() {
+            return Err(format!("unknown event type {:?}: {error}", self.name));
+        }
+        // Without an ID in the payload, no consumer could record it, and the outbox would publish it forever.
+        let id = read_event_id(&self.payload).map_err(|reason| {
+            format!("it has no event ID ({reason}); dismiss it, and have its publisher send a valid event")
+        })?;
+        Ok(OutboxEvent { id, name: self.name.clone(), payload: self.payload.clone() })
+    }
 }

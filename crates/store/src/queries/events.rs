@@ -6,6 +6,7 @@ use std::time::Duration;
 use deskbell_domain::delivery::DeliveryState;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{DeadLetterId, EventId, Timestamp};
+use deskbell_events::read_event_id;
 use diesel::QueryResult;
 use diesel::dsl::not;
 use diesel::prelude::*;
@@ -219,6 +220,29 @@ pub(crate) async fn oldest_unrecorded(conn: &mut Conn, before: Timestamp) -> Que
         .select(diesel::dsl::min(outbox::created_at))
         .first(conn)
         .await
+}
+
+/// Events that can't be recorded end up the oldest, so a few at a time are enough.
+const UNREADABLE_BATCH: i64 = 20;
+
+/// Deletes unrecorded events whose payload has no event ID. No consumer can ever record them, so they would look like
+/// an outage forever.
+pub(crate) async fn discard_unreadable(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+    let recorded = consumed_events::table
+        .filter(consumed_events::event_id.eq(outbox::id))
+        .select(consumed_events::event_id);
+    let oldest: Vec<OutboxEvent> = outbox::table
+        .filter(outbox::created_at.lt(before))
+        .filter(not(diesel::dsl::exists(recorded)))
+        .order(outbox::created_at)
+        .limit(UNREADABLE_BATCH)
+        .select(OutboxEvent::as_select())
+        .load(conn)
+        .await?;
+
+    let unreadable = oldest.iter().filter(|event| read_event_id(&event.payload).is_err());
+    let ids: Vec<EventId> = unreadable.map(|event| event.id).collect();
+    diesel::delete(outbox::table.filter(outbox::id.eq_any(ids))).execute(conn).await
 }
 
 /// Deletes a batch of published events that were recorded.

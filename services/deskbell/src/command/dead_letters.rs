@@ -1,7 +1,6 @@
-use anyhow::bail;
+use anyhow::{Context as _, anyhow};
 use clap::Subcommand;
-use deskbell_domain::{DeadLetterId, EventId, SystemClock};
-use deskbell_events::EventName;
+use deskbell_domain::{DeadLetterId, SystemClock};
 use deskbell_runtime::Settings;
 use deskbell_store::Store;
 use deskbell_store::model::event::{DeadLetter, OutboxEvent};
@@ -36,14 +35,20 @@ pub(super) async fn execute(
     match command {
         DeadLettersCommand::List if letters.is_empty() => print_line("No failed events."),
         DeadLettersCommand::List => letters.iter().try_for_each(print_letter),
-        DeadLettersCommand::Replay { id: Some(id) } => match letters.iter().find(|letter| letter.id == id) {
-            Some(letter) => replay(&store, letter).await.map(|_| ()),
-            None => bail!("failed event {id} wasn't found or was already replayed"),
-        },
+        DeadLettersCommand::Replay { id: Some(id) } => {
+            let letter = letters.iter().find(|letter| letter.id == id);
+            let letter =
+                letter.with_context(|| format!("failed event {id} wasn't found or was already replayed"))?;
+            let event = letter.to_replay().map_err(|reason| anyhow!("can't replay {id}: {reason}"))?;
+            replay(&store, letter, &event).await.map(drop)
+        }
         DeadLettersCommand::Replay { id: None } => {
             let mut replayed = 0;
             for letter in &letters {
-                replayed += usize::from(replay(&store, letter).await?);
+                match letter.to_replay() {
+                    Ok(event) => replayed += usize::from(replay(&store, letter, &event).await?),
+                    Err(reason) => print_line(format_args!("{} skipped: {reason}", letter.id))?,
+                }
             }
             print_line(format_args!("Replayed {replayed} of {} failed events.", letters.len()))
         }
@@ -55,23 +60,12 @@ fn print_letter(letter: &DeadLetter) -> anyhow::Result<()> {
     print_line(format_args!("{id}  {received_at}  {name}  {} bytes  {reason}", payload.len()))
 }
 
-/// Returns whether the letter was replayed. Reuses the event ID, if any, so a notice isn't sent twice.
-async fn replay(store: &Store, letter: &DeadLetter) -> anyhow::Result<bool> {
-    // The name is the routing key; an unknown one would reach no queue.
-    if let Err(error) = letter.name.parse::<EventName>() {
-        print_line(format_args!("{} skipped: unknown event type {:?}: {error}", letter.id, letter.name))?;
-        return Ok(false);
-    }
-
-    let event = OutboxEvent {
-        id: letter.event_id.unwrap_or_else(|| EventId::mint(&SystemClock)),
-        name: letter.name.clone(),
-        payload: letter.payload.clone(),
-    };
+/// Returns whether the letter was replayed.
+async fn replay(store: &Store, letter: &DeadLetter, event: &OutboxEvent) -> anyhow::Result<bool> {
     let target = format!("dead_letter:{}", letter.id);
     let entry =
         AuditEntry { target, ..AuditEntry::new(&SystemClock, "the command line", "dead_letter.replay") };
-    let replayed = store.replay_dead_letter(letter, &event, &entry).await?;
+    let replayed = store.replay_dead_letter(letter, event, &entry).await?;
 
     let outcome = if replayed { "replayed" } else { "already replayed" };
     print_line(format_args!("{} {outcome}", letter.id))?;

@@ -5,7 +5,7 @@ use std::sync::atomic::Ordering;
 
 use deskbell_domain::DeadLetterId;
 use deskbell_domain::notices::planner::PlannerOptions;
-use deskbell_events::{DecodedEvent, InvalidEvent, decode_event};
+use deskbell_events::{DecodedEvent, InvalidEvent, decode_event, read_event_id};
 use deskbell_live::hint::NoticeHint;
 use deskbell_store::model::delivery_lease::{EventBatch, NOTIFIER, RecordedEvent};
 use deskbell_store::model::event::DeadLetter;
@@ -50,10 +50,7 @@ impl Engine {
 
     /// Stores a message that the broker gave up on as a dead letter.
     pub async fn dead_letter(&self, message: &RawEvent<'_>, reason: &str) -> Result<(), StepError> {
-        let event_id = match decode_event(message.body) {
-            Ok(event) => Some(event.event_id),
-            Err(invalid) => invalid.event_id,
-        };
+        let event_id = read_event_id(message.body).ok();
         self.add_dead_letter(message, InvalidEvent { event_id, reason: reason.to_owned() }).await
     }
 

@@ -20,7 +20,7 @@ pub(crate) struct DeadLetters {
 struct DeadLetter {
     id: DeadLetterId,
     received_at: Timestamp,
-    /// The ID of the event, if it could be parsed.
+    /// The ID of the event, if it could be parsed. Without one, the event can't be retried.
     event_id: Option<EventId>,
     /// The event name reported by the message broker.
     name: String,

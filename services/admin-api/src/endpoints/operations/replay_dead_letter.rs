@@ -1,9 +1,7 @@
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
-use deskbell_domain::{DeadLetterId, EventId};
-use deskbell_events::EventName;
+use deskbell_domain::DeadLetterId;
 use deskbell_http::Problem;
-use deskbell_store::model::event::OutboxEvent;
 use serde_json::json;
 
 use crate::principal::AdminUser;
@@ -21,15 +19,7 @@ pub(crate) async fn handle(
     let letter = state.store.dead_letter(*id).await?;
     let letter = letter.ok_or_else(no_such_dead_letter)?;
 
-    // The name is the routing key: an unknown one has no binding, so the event would be lost.
-    let name = letter.name.parse::<EventName>().map_err(|error| {
-        Problem::conflict("not_replayable", format!("unknown event type {:?}: {error}", letter.name))
-    })?;
-    let event = OutboxEvent {
-        id: letter.event_id.unwrap_or_else(|| EventId::mint(&*state.clock)),
-        name: name.as_str().to_owned(),
-        payload: letter.payload.clone(),
-    };
+    let event = letter.to_replay().map_err(|reason| Problem::conflict("not_replayable", reason))?;
 
     let detail = json!({ "event_id": event.id, "name": event.name });
     let entry = state.audit_entry(&admin.actor(), "dead_letter.replay", audit_target(*id), detail);

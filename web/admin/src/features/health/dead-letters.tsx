@@ -65,7 +65,7 @@ function DeadLetterRow({ letter }: { letter: DeadLetter }) {
         </OperatorDetails>
       </div>
       <div className={`${styles.actions} flush`}>
-        <ReplayButton letter={letter} />
+        {letter.event_id && <ReplayButton letter={letter} />}
         <DismissButton letter={letter} />
       </div>
     </li>
