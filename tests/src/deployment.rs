@@ -152,6 +152,10 @@ impl Deployment {
         self.processes.get_mut(program).unwrap_or_else(|| panic!("{program} is not running"))
     }
 
+    pub fn log(&self, service: Service) -> String {
+        self.processes[self.program(service)].log()
+    }
+
     pub fn kill9(&mut self, service: Service) {
         self.process(service).kill9();
         self.mark_exited(service);

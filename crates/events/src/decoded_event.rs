@@ -4,7 +4,7 @@
 
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::notices::planner::Notification;
-use deskbell_domain::{EventId, Timestamp};
+use deskbell_domain::{ConversationId, EventId, Timestamp};
 
 use crate::fields::InvalidField;
 use crate::v1::{Envelope, Event};
@@ -17,6 +17,14 @@ pub struct DecodedEvent {
     pub occurred_at: Option<Timestamp>,
     /// `None` for events that don't notify anyone.
     pub notification: Option<Notification>,
+    /// The trace ID of the request that caused the event, if the publisher sent a valid one.
+    pub trace_id: Option<String>,
+}
+
+impl DecodedEvent {
+    pub fn conversation_id(&self) -> Option<ConversationId> {
+        self.notification.as_ref()?.conversation_id
+    }
 }
 
 /// A message that can't be decoded, so retrying won't help.
@@ -45,7 +53,14 @@ pub fn decode_event(body: &[u8]) -> Result<DecodedEvent, InvalidEvent> {
         event_id,
         occurred_at: envelope.occurred_at_micros().map(Timestamp::from_micros),
         notification,
+        trace_id: trace_id(&envelope.traceparent),
     })
+}
+
+/// The second part of a W3C `traceparent`. It goes in the log, so it can't be arbitrary text.
+fn trace_id(traceparent: &str) -> Option<String> {
+    let id = traceparent.split('-').nth(1)?;
+    (id.len() == 32 && id.bytes().all(|byte| byte.is_ascii_hexdigit())).then(|| id.to_owned())
 }
 
 /// The ID under which a consumer records these bytes, even if it can't process them. The error says why there's none.

@@ -2,8 +2,8 @@ use std::time::Duration;
 
 use deskbell_bus::{Event, PublishError};
 use deskbell_domain::{Clock, EventId};
-use deskbell_store::Store;
 use deskbell_store::model::event::OutboxEvent;
+use deskbell_store::{Store, decision_log};
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
 
 use crate::to_bus_event;
@@ -28,8 +28,15 @@ where
         .into_iter()
         .map(|event| {
             let id = event.id;
-            let published = publish(to_bus_event(event));
-            async move { (id, published.await) }
+            let event = to_bus_event(event);
+            let published = publish(event.clone());
+            async move {
+                let result = published.await;
+                if result.is_ok() {
+                    decision_log::event_published(&event.name, &event.body);
+                }
+                (id, result)
+            }
         })
         .collect();
 

@@ -1,17 +1,20 @@
-//! Logs what was decided about each chat, so that an operator can follow one by its `conversation.id`.
+//! Logs what happens to each chat, so that an operator can follow one by its `conversation.id`.
 //!
 //! Lines hold IDs and reasons, never names, numbers, or words. Queries note their decisions inside a transaction, but
 //! the lines are written only once it commits. Otherwise, each retry on a full disk would log texts that weren't sent.
 
 use std::cell::RefCell;
 
+use deskbell_domain::conversations::Author;
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::notices::policy::WaitNotice;
 use deskbell_domain::staff_texts::outcome::{StaffText, StaffTextOutcome};
 use deskbell_domain::{ConversationId, EventId};
+use deskbell_events::{DecodedEvent, decode_event};
 use futures_util::future::BoxFuture;
 
 use crate::StoreResult;
+use crate::model::conversation::Message;
 
 /// The name to use in `RUST_LOG`.
 const TARGET: &str = "deskbell_decisions";
@@ -37,6 +40,46 @@ pub(crate) async fn write_on_success<T>(change: BoxFuture<'_, StoreResult<T>>) -
 
 fn defer(write_line: impl FnOnce() + Send + 'static) {
     let _outside_a_change = PENDING.try_with(|pending| pending.borrow_mut().push(Box::new(write_line)));
+}
+
+/// A customer's message or a teammate's reply was added to a chat.
+pub(crate) fn message_stored(&Message { conversation_id, seq, author, .. }: &Message) {
+    let what = if author == Author::Visitor { "customer message" } else { "reply" };
+    defer(
+        move || tracing::info!(target: TARGET, { conversation.id = %conversation_id, seq }, "{what} stored"),
+    );
+}
+
+/// The broker confirmed an event. That's no change to the database, so the line is written at once.
+pub fn event_published(name: &str, payload: &[u8]) {
+    if tracing::enabled!(target: TARGET, tracing::Level::INFO)
+        && let Ok(event) = decode_event(payload)
+    {
+        tracing::info!(
+            target: TARGET,
+            {
+                conversation.id = event.conversation_id().map(display),
+                event.id = %event.event_id,
+                event.name = name,
+                request.id = event.trace_id,
+            },
+            "event published"
+        );
+    }
+}
+
+/// The notifier received an event for the first time.
+pub(crate) fn event_consumed(event: &DecodedEvent) {
+    let chat = event.conversation_id();
+    let id = event.event_id;
+    let trace_id = event.trace_id.clone();
+    defer(move || {
+        tracing::info!(
+            target: TARGET,
+            { conversation.id = chat.map(display), event.id = %id, request.id = trace_id },
+            "event consumed"
+        );
+    });
 }
 
 /// A delivery was planned or postponed, or its state changed.

@@ -6,7 +6,7 @@
 //! Business rules live in `deskbell_domain`, and queries call them inside their transactions.
 
 mod backend;
-mod decision_log;
+pub mod decision_log;
 mod error;
 mod ingest;
 mod methods;

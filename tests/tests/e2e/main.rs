@@ -9,6 +9,7 @@ mod blocked_chats;
 mod bundling;
 mod calls;
 mod chat_links;
+mod chat_logs;
 mod chat_numbers;
 mod chat_to_sms;
 mod connections;

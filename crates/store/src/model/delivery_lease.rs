@@ -8,6 +8,8 @@ use deskbell_domain::notices::planner::{Planner, PlannerOptions};
 use deskbell_domain::{AttemptId, ConversationId, EventId, Timestamp};
 use deskbell_events::DecodedEvent;
 
+use crate::decision_log;
+
 /// The notifier's consumer name in `consumed_events`.
 pub const NOTIFIER: &str = "sms-notifier";
 
@@ -42,6 +44,7 @@ impl EventBatch<'_> {
                 }
                 None => Vec::new(),
             };
+            decision_log::event_consumed(event);
             recorded.push(RecordedEvent::new(event, &notices));
             planned.extend(notices.into_iter().map(|notice| Delivery::planned(notice, now)));
         }
@@ -66,10 +69,7 @@ impl RecordedEvent {
             |delivery: &NewDelivery| matches!(Channel::of(delivery.provider), Channel::Push | Channel::Voice);
         Self {
             event_id: event.event_id,
-            conversation_id: event
-                .notification
-                .as_ref()
-                .and_then(|notification| notification.conversation_id),
+            conversation_id: event.conversation_id(),
             deliveries: planned.len(),
             has_push_or_call: planned.iter().any(is_push_or_call),
             has_no_recipient: planned.iter().any(|delivery| delivery.recipient.is_none()),

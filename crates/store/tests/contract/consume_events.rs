@@ -44,7 +44,7 @@ async fn record_new_chats(db: &Db, store: &Store, ids: &[EventId]) -> Vec<(Event
             conversation_id: Some(ConversationId::mint(&db.clock)),
             facts: NoticeFacts::first_message(Some("Ann"), "Hi"),
         };
-        DecodedEvent { event_id, occurred_at: None, notification: Some(notification) }
+        DecodedEvent { event_id, occurred_at: None, notification: Some(notification), trace_id: None }
     };
     let events: Vec<_> = ids.iter().map(event).collect();
 

@@ -197,7 +197,7 @@ pub fn planner_options(db: &Db) -> PlannerOptions<'_> {
 
 /// Records events that notify no one, and returns those that were new.
 pub async fn record_events(db: &Db, consumer: &str, ids: &[EventId]) -> Vec<EventId> {
-    let event = |&event_id| DecodedEvent { event_id, occurred_at: None, notification: None };
+    let event = |&event_id| DecodedEvent { event_id, occurred_at: None, notification: None, trace_id: None };
     let events: Vec<_> = ids.iter().map(event).collect();
     let batch = EventBatch { consumer, events: &events, now: db.now(), planner: planner_options(db) };
     db.store.record_events(&batch).await.unwrap().into_iter().map(|event| event.event_id).collect()

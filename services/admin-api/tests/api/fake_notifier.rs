@@ -96,7 +96,7 @@ async fn plan(
     };
     let planned: Vec<_> = app.store.recipients().await.unwrap().iter().map(to).collect();
 
-    let events = &[DecodedEvent { event_id: event, occurred_at: None, notification: None }];
+    let events = &[DecodedEvent { event_id: event, occurred_at: None, notification: None, trace_id: None }];
     let batch = EventBatch { consumer: NOTIFIER, events, now, planner: planner_options(app) };
     app.store.record_events(&batch).await.unwrap();
     app.store.enqueue_planned(&planned, now).await.unwrap();

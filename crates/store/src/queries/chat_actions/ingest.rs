@@ -13,6 +13,7 @@ use super::offline_replies::consent;
 use super::{
     Conn, STARTS_ARE_ONE_STATEMENT, append_optimistically, insert_starts, lock_conversations, write_appends,
 };
+use crate::decision_log;
 use crate::ingest::{
     Append, Batch, CommittedBatch, ConversationState, IngestError, IngestedMessage, Outcome,
     StartConversation, plan_appends,
@@ -24,6 +25,16 @@ use crate::schema::{conversations, messages};
 /// Writes the batch atomically. Appends to conversations locked by others are skipped and get no outcome; a
 /// lone append waits for the lock instead.
 pub(crate) async fn commit_batch(conn: &mut Conn, batch: Batch) -> QueryResult<CommittedBatch> {
+    let committed = write_batch(conn, batch).await?;
+    for (_, outcome) in &committed.outcomes {
+        if let Ok(IngestedMessage::Created(message)) = outcome {
+            decision_log::message_stored(message);
+        }
+    }
+    Ok(committed)
+}
+
+async fn write_batch(conn: &mut Conn, batch: Batch) -> QueryResult<CommittedBatch> {
     let Batch { starts, appends, lease_until } = batch;
 
     let is_one_statement = appends.is_empty()

@@ -12,6 +12,7 @@ use super::Conn;
 use super::conversations::conversation::COURTESY_MESSAGES_MAX;
 use super::conversations::{blocking, handling, lifecycle};
 use super::offline_replies::{reachability, reply_visibility};
+use crate::decision_log;
 use crate::model::conversation::{Assignee, Conversation, Message, NewReply, ReplyOutcome};
 use crate::model::message::is_written_by_person;
 use crate::run_query::RunQueryDsl;
@@ -175,7 +176,7 @@ async fn insert_reply(
     let is_text_only = !reply_visibility::text_only_chats(conn, &rows).await?.is_empty();
     let author_name = author_name(conn, reply).await?;
 
-    diesel::insert_into(messages::table)
+    let message = diesel::insert_into(messages::table)
         .values((
             messages::conversation_id.eq(reply.conversation_id),
             messages::seq.eq(seq),
@@ -194,7 +195,10 @@ async fn insert_reply(
         ))
         .returning(Message::as_returning())
         .get_result(conn)
-        .await
+        .await?;
+
+    decision_log::message_stored(&message);
+    Ok(message)
 }
 
 /// After a reply, announces the messages that its author hadn't seen. Those that need a reply keep waiting.
