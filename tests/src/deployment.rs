@@ -9,7 +9,7 @@ use std::process::{Command, ExitStatus, Output};
 use std::sync::Arc;
 use std::time::Duration;
 
-use deskbell_testkit::{Process, SmtpSecurity, SmtpServer, wait_until, workspace_binary};
+use deskbell_testkit::{Process, SmtpSecurity, SmtpServer, TestVhost, wait_until, workspace_binary};
 use deskbell_twilio_sim::{
     AcceptedMessage, Account, Behavior, NumberWebhooks, RequestRecord, SimHandle, SimSettings, TwilioSim,
 };
@@ -219,6 +219,10 @@ impl Deployment {
 
     pub fn url(&self, service: Service) -> String {
         self.addresses.url(service)
+    }
+
+    pub fn vhost(&self) -> &TestVhost {
+        self.backends.vhost.as_ref().expect("the deployment uses the shared broker")
     }
 
     pub fn amqp_url(&self) -> &str {

@@ -1,3 +1,6 @@
+/// Begins the error of a session that found a queue or exchange missing, and wasn't allowed to declare it.
+pub(crate) const TOPOLOGY_MISSING: &str = "the broker's definitions need to be imported again";
+
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Health {
     /// Whether there is a session with a verified topology.
@@ -11,6 +14,10 @@ pub struct Health {
 impl Health {
     pub const fn is_ready(&self) -> bool {
         self.connected && self.blocked.is_none()
+    }
+
+    pub fn is_topology_missing(&self) -> bool {
+        self.last_error.as_ref().is_some_and(|error| error.starts_with(TOPOLOGY_MISSING))
     }
 
     /// Fails with the reason if the broker isn't ready.

@@ -17,6 +17,9 @@ const ACCOUNT_LINES: [&str; 3] = [
 impl Doctor {
     /// Checks that texts can be sent and that delivery reports come back.
     pub async fn check_sms(&self) -> Vec<Check> {
+        if let Some(check) = self.check_texting_disabled() {
+            return vec![check];
+        }
         match &self.sms {
             Err(error) => vec![Check::failed(Subject::Sms, error)],
             Ok(SmsProviderSettings::DryRun { .. }) if !self.has_sms_settings => vec![
@@ -56,6 +59,19 @@ impl Doctor {
                 checks
             }
         }
+    }
+
+    /// `None` unless the server's settings turn texting off, which no account in the admin panel can override.
+    pub(crate) fn check_texting_disabled(&self) -> Option<Check> {
+        let Ok(SmsProviderSettings::DryRun { reason: reason @ DryRunReason::Disabled }) = self.sms else {
+            return None;
+        };
+        let check = Check::warning(Subject::Sms, format!("texts aren't sent because {reason}"));
+        Some(
+            check.with_server_remedy(
+                "To send texts, set ENABLE_SMS_NOTIFICATIONS=true, and restart Deskbell (with Compose, run `deploy/up.sh`).",
+            ),
+        )
     }
 
     /// The part of [`Self::check_sms`] that covers numbers, webhooks, and registration. Empty if this process has

@@ -5,12 +5,14 @@
 //! so publishing twice is harmless.
 
 mod heartbeat;
+mod missing_queue;
 mod open_backends;
 mod publish;
 mod shared_clock;
 mod sweep;
 
 pub use heartbeat::start_heartbeat;
+pub use missing_queue::watch_queue;
 pub use open_backends::{open_bus, open_servers, open_store, open_store_unchecked};
 pub use publish::publish_batch;
 pub use shared_clock::SharedClock;

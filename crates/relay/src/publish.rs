@@ -6,7 +6,7 @@ use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::{Store, decision_log};
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
 
-use crate::to_bus_event;
+use crate::{missing_queue, to_bus_event};
 
 /// How soon a sweeper may retry a failed publish.
 const RETRY_AFTER: Duration = Duration::from_secs(1);
@@ -81,6 +81,10 @@ async fn record_results(
             tracing::debug!(error = %error, events = failed.len(), message);
         }
         _ => tracing::warn!(error = %error, events = failed.len(), message),
+    }
+
+    if *error == PublishError::Unroutable {
+        let _repeated_with_the_next_retry = missing_queue::report(store, clock).await;
     }
 
     let ids: Vec<EventId> = failed.iter().map(|(id, _)| *id).collect();

@@ -11,7 +11,7 @@ use deskbell_http::{BoundServer, Dependency, Listener, Probes, bind};
 use deskbell_live::WorkHints;
 use deskbell_live::hint::Work;
 use deskbell_mail::Mailer;
-use deskbell_relay::start_heartbeat;
+use deskbell_relay::{start_heartbeat, watch_queue};
 use deskbell_runtime::{Settings, Tasks, shutdown};
 use deskbell_store::Store;
 use tokio::sync::Notify;
@@ -174,6 +174,7 @@ impl Application {
             tasks.spawn("dead letter consumer", consumer::run_dead_letters(sms(), bus(), wake(), stop()));
             tasks.spawn("inbound SMS poller", Arc::clone(&self.inbound_sms).run_poller(sms(), stop()));
             start_heartbeat(tasks, engine.store(), &self.clock, "sms-notifier");
+            watch_queue(tasks, engine.store(), &self.bus, &self.clock);
         }
 
         tasks.spawn(&format!("{channel} sender"), lane.run(wake(), queued(), stop()));

@@ -11,14 +11,14 @@ pub(super) struct Backends {
     pub(super) database_url: String,
     amqp_url: String,
     _database: Option<TestDatabase>,
-    _vhost: Option<TestVhost>,
+    pub(super) vhost: Option<TestVhost>,
 }
 
 impl Backends {
     pub(super) fn provision(mode: Mode, setup: &Setup, folder: &Path) -> Self {
         if mode == Mode::Embedded {
             let database_url = format!("sqlite://{}", folder.join("deskbell.sqlite").display());
-            return Self { database_url, amqp_url: "memory:".to_owned(), _database: None, _vhost: None };
+            return Self { database_url, amqp_url: "memory:".to_owned(), _database: None, vhost: None };
         }
 
         let database = setup.database_url.is_none().then(shared_servers::database);
@@ -34,7 +34,7 @@ impl Backends {
                 .expect("database was provided or created"),
             amqp_url: setup.amqp_url.clone().or(own_vhost).expect("vhost was provided or created"),
             _database: database,
-            _vhost: vhost,
+            vhost,
         }
     }
 

@@ -43,6 +43,7 @@ macro_rules! conditions {
 conditions! {
     writes_rejected: WritesRejected => Outage, "database", "database", "rejecting writes";
     broker_down: BrokerDown => Outage, "broker", "broker", "message queue is down";
+    queue_unbound: QueueUnbound => Outage, "broker", "broker", "queue is missing";
     chat_api_down: ChatApiDown => Outage, "services", "services", "texts and missed calls are waiting";
     twilio_settings_lost: TwilioSettingsLost => Outage, "sms", "sms", "Twilio settings are missing";
     token_replaced: WrongToken => Outage, "sms", "sms", "rejected your credentials";
@@ -62,6 +63,7 @@ conditions! {
     customer_email_rejected: CustomerEmailRejected => Warning, "mail", "email_server", "address is not verified";
     spam_filtered: SpamFiltered => Warning, "sms", "sms", "filtered the message";
     terms_missing: TermsMissing => Warning, "sms", "offline_replies", "can't be texted until";
+    texts_turned_off: TextsTurnedOff => Warning, "sms", "sms", "ENABLE_SMS_NOTIFICATIONS is false";
     no_notification_types: NoNotificationTypes => Warning, "sms", "recipients", "no one is notified";
 }
 

@@ -10,13 +10,16 @@ use super::topology::{
 };
 use crate::Role;
 
-/// An AMQP reply code.
+// AMQP reply codes.
 const ACCESS_REFUSED: u16 = 403;
+const NOT_FOUND: u16 = 404;
 
 pub(super) async fn ensure_topology(connection: &Connection, role: Role) -> Result<()> {
     match declare_all(&connection.create_channel().await?).await {
         // The access error closed the channel, so verifying needs a new one.
-        Err(error) if is_access_refused(&error) => verify(&connection.create_channel().await?, role).await,
+        Err(error) if has_code(&error, ACCESS_REFUSED) => {
+            verify(&connection.create_channel().await?, role).await
+        }
         result => result,
     }
 }
@@ -95,6 +98,10 @@ fn table(arguments: &[(&'static str, Argument)]) -> FieldTable {
     table
 }
 
-fn is_access_refused(error: &lapin::Error) -> bool {
-    matches!(error.kind(), ErrorKind::ProtocolError(error) if error.get_id() == ACCESS_REFUSED)
+pub(super) fn is_not_found(error: &lapin::Error) -> bool {
+    has_code(error, NOT_FOUND)
+}
+
+fn has_code(error: &lapin::Error, code: u16) -> bool {
+    matches!(error.kind(), ErrorKind::ProtocolError(error) if error.get_id() == code)
 }

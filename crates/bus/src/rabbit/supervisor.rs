@@ -18,6 +18,7 @@ use super::live::Live;
 use super::open_connection::OpenConnection;
 use super::publisher::PublishLimits;
 use crate::backoff::Backoff;
+use crate::health::TOPOLOGY_MISSING;
 use crate::{BusSettings, Health, Hint, Role, hint};
 
 const RECONNECT: Backoff = Backoff { min: Duration::from_millis(100), max: Duration::from_secs(1) };
@@ -115,10 +116,12 @@ impl Supervisor {
     }
 
     async fn open(&self) -> Result<Session, String> {
-        timeout(self.connect_timeout, self.try_open())
-            .await
-            .map_err(|_| "timed out waiting for the broker".to_owned())?
-            .map_err(|error| error.to_string())
+        match timeout(self.connect_timeout, self.try_open()).await {
+            Ok(Ok(session)) => Ok(session),
+            Ok(Err(error)) if declare::is_not_found(&error) => Err(format!("{TOPOLOGY_MISSING} ({error})")),
+            Ok(Err(error)) => Err(error.to_string()),
+            Err(_elapsed) => Err("timed out waiting for the broker".to_owned()),
+        }
     }
 
     async fn try_open(&self) -> lapin::Result<Session> {

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
+use deskbell_store::model::marker::Marker;
 use deskbell_store::{Store, StoreError};
 
 use super::snapshot::OVERDUE_MAX;
@@ -13,6 +14,8 @@ use crate::{Check, Subject};
 pub(crate) const SERVICES: [&str; 3] = ["admin-api", "chat-api", "sms-notifier"];
 /// Services write a heartbeat every few seconds.
 const HEARTBEAT_TIMEOUT: Duration = Duration::from_secs(20);
+/// A missing queue is reported every few seconds, until it's back.
+const QUEUE_REPORT_TIMEOUT: Duration = Duration::from_secs(15);
 /// Longer than a restart takes.
 pub(super) const SILENCE_MAX: Duration = Duration::from_secs(60);
 const STILL_SAVED: &str = "Messages are still being saved, so keep an eye on Live Chat";
@@ -39,8 +42,17 @@ pub(super) fn database(snapshot: &Snapshot) -> Option<Condition> {
 }
 
 pub(super) fn broker(snapshot: &Snapshot) -> Option<Condition> {
+    if is_queue_missing(snapshot) {
+        return Some(Condition::outage(Cause::Broker, queue_missing()));
+    }
     let outage = (!snapshot.broker.is_ready()).then_some(Cause::Broker);
     Some(Condition { outage, ..broker_problem(&snapshot.broker)?.into() })
+}
+
+fn is_queue_missing(snapshot: &Snapshot) -> bool {
+    let is_recent =
+        |at: Timestamp| snapshot.now.since(at) <= QUEUE_REPORT_TIMEOUT && !at.is_ahead_of(snapshot.now);
+    snapshot.broker.connected && snapshot.marker(Marker::QueueMissing).is_some_and(is_recent)
 }
 
 pub(super) fn services(
@@ -59,7 +71,7 @@ pub(super) fn services(
 
 pub(super) fn unconsumed_events(snapshot: &Snapshot) -> Option<Condition> {
     // A broker that's down is reported by its own condition.
-    if !snapshot.broker.is_ready() {
+    if !snapshot.broker.is_ready() || is_queue_missing(snapshot) {
         return None;
     }
 
@@ -76,8 +88,7 @@ pub(super) fn unconsumed_events(snapshot: &Snapshot) -> Option<Condition> {
 pub(super) fn failed_events(snapshot: &Snapshot) -> Option<Condition> {
     let count = snapshot.notices.dead_letters;
     let title = format!("{} couldn't be processed", format_count(count, "event"));
-    let remedy =
-        "Check Live Chat for waiting customers. An admin can retry failed events in Settings > Health.";
+    let remedy = "Check Live Chat for waiting customers. An admin can retry or dismiss failed events in Settings > Health.";
     (count > 0).then(|| Check::warning(Subject::DeadLetters, title).with_remedy(remedy).into())
 }
 
@@ -117,6 +128,9 @@ pub(crate) fn writes_rejected(error: impl std::fmt::Display) -> Check {
 }
 
 pub(crate) fn broker_problem(health: &deskbell_bus::Health) -> Option<Check> {
+    if health.is_topology_missing() {
+        return Some(queue_missing());
+    }
     if !health.connected {
         return Some(broker_unreachable(health.last_error.as_deref().unwrap_or("timed out")));
     }
@@ -164,6 +178,14 @@ pub fn unusable_database(error: impl std::fmt::Display) -> Check {
 /// For a SQLite file that the next start will create or migrate.
 pub fn database_pending(title: impl Into<String>) -> Check {
     Check::warning(Subject::Database, title).with_remedy("Start Deskbell, then run this command again.")
+}
+
+fn queue_missing() -> Check {
+    let title = format!("the message queue is missing, so no one is notified of new chats. {STILL_SAVED}");
+    Check::failed(Subject::Broker, title).with_remedy(
+        "Run `docker compose restart rabbitmq` to recreate it. With your own RabbitMQ, import the output of \
+         deploy/rabbitmq/with-passwords.sh again. The waiting notifications are then sent.",
+    )
 }
 
 fn broker_unreachable(error: impl std::fmt::Display) -> Check {

@@ -22,8 +22,11 @@ pub(super) fn notifications_off(Snapshot { settings, .. }: &Snapshot) -> Option<
 }
 
 pub(super) fn texting_not_set_up(snapshot: &Snapshot) -> Option<Condition> {
+    if let Some(check) = snapshot.doctor.check_texting_disabled() {
+        return Some(check.into());
+    }
     let check = Check::warning(Subject::Sms, "texting is not set up, so no texts are being sent")
-        .with_remedy("Connect your account in Settings > Twilio and email.");
+        .with_remedy(snapshot.doctor.how_to_connect_twilio());
     (snapshot.notices.is_dry_run && !are_credentials_missing(snapshot)).then(|| check.into())
 }
 

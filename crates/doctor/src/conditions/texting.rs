@@ -1,6 +1,6 @@
 //! Conditions that keep notifications from reaching the team.
 
-use deskbell_runtime::settings::sms_provider::{DryRunReason, SmsProviderSettings};
+use deskbell_runtime::settings::sms_provider::SmsProviderSettings;
 use deskbell_store::model::marker::Marker;
 use deskbell_twilio::{
     ErrorClass, Explanation, NUMBER_STILL_REGISTERING, UNKNOWN_CODE_REMEDY, is_account_error, lookup_code,
@@ -26,8 +26,7 @@ pub(super) fn sending(snapshot: &Snapshot) -> Option<Condition> {
 }
 
 fn relies_on_texts(snapshot: &Snapshot) -> bool {
-    let is_disabled =
-        matches!(snapshot.doctor.sms, Ok(SmsProviderSettings::DryRun { reason: DryRunReason::Disabled }));
+    let is_disabled = snapshot.doctor.check_texting_disabled().is_some();
     !is_disabled && snapshot.settings.enabled && snapshot.marker(Marker::TwilioInUse).is_some()
 }
 
@@ -173,6 +172,10 @@ pub(super) fn late_texts(snapshot: &Snapshot) -> Option<Condition> {
     let check = Check::failed(Subject::Notices, title);
     let check = if snapshot.write_error.is_some() {
         check.with_remedy("Texts will resume once the database can save data again.")
+    } else if snapshot.doctor.check_texting_disabled().is_some() {
+        check.with_server_remedy(
+            "It was queued before ENABLE_SMS_NOTIFICATIONS was set to false. Turn texting back on within a day to send it.",
+        )
     } else if snapshot.notices.cannot_connect {
         check.with_remedy(CHECK_NETWORK)
     } else if sending(snapshot).is_some_and(|cause| cause.check.status == Status::Failed) {

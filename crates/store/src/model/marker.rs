@@ -17,16 +17,19 @@ pub enum Marker {
     SenderRepaired,
     /// The time of the latest restore whose missed opt-outs were read from Twilio.
     OptOutsReplayed,
+    /// When a service last found that the broker has no queue for events. It's repeated while that lasts.
+    QueueMissing,
 }
 
 impl Marker {
-    pub(crate) const ALL: [Self; 6] = [
+    pub(crate) const ALL: [Self; 7] = [
         Self::TwilioInUse,
         Self::TwilioRejected,
         Self::TwilioAccepted,
         Self::SenderBroken,
         Self::SenderRepaired,
         Self::OptOutsReplayed,
+        Self::QueueMissing,
     ];
 
     pub fn find_in(self, heartbeats: &[(String, Timestamp)]) -> Option<Timestamp> {
@@ -41,6 +44,7 @@ impl Marker {
             Self::SenderBroken => "sender_broken",
             Self::SenderRepaired => "sender_repaired",
             Self::OptOutsReplayed => "opt_outs_replayed",
+            Self::QueueMissing => "queue_missing",
         }
     }
 }

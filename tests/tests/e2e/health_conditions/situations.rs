@@ -1,5 +1,6 @@
 //! Breaks an installation, and repairs it.
 
+use deskbell_bus::topology::{EVENTS_EXCHANGE, EVENTS_QUEUE};
 use deskbell_e2e::{
     ACCOUNT_SID, AUTH_TOKEN, Admin, Chat, Deployment, FirstMessage, Mode, OWNER, SENDER, Service, Setup,
 };
@@ -15,6 +16,7 @@ use crate::staff_texts::sms;
 pub enum Situation {
     WritesRejected,
     BrokerDown,
+    QueueUnbound,
     ChatApiDown,
     TwilioSettingsLost,
     WrongToken,
@@ -31,6 +33,7 @@ pub enum Situation {
     CustomerEmailRejected,
     SpamFiltered,
     TermsMissing,
+    TextsTurnedOff,
     NoNotificationTypes,
 }
 
@@ -42,8 +45,13 @@ pub struct Site {
 
 impl Site {
     pub async fn new(situation: Situation) -> Self {
-        let needs_servers =
-            matches!(situation, Situation::WritesRejected | Situation::BrokerDown | Situation::ChatApiDown);
+        let needs_servers = matches!(
+            situation,
+            Situation::WritesRejected
+                | Situation::BrokerDown
+                | Situation::QueueUnbound
+                | Situation::ChatApiDown
+        );
         let mode = if needs_servers { Mode::Services } else { Mode::Embedded };
         let mut deskbell = Deployment::start(mode, Setup::standard().with_email()).await;
         let mut broker = None;
@@ -64,6 +72,12 @@ impl Site {
         match situation {
             Situation::WritesRejected => database.execute("REVOKE INSERT ON audit FROM admin_api").await,
             Situation::BrokerDown => self.broker.iter().for_each(TcpProxy::pause),
+            Situation::QueueUnbound => {
+                let broker = self.deskbell.vhost().broker();
+                broker.delete(&format!("{}/%23", self.bindings_path())).expect("the binding exists");
+                self.chat().await;
+            }
+            Situation::TextsTurnedOff => self.restart_with("ENABLE_SMS_NOTIFICATIONS", "false").await,
             Situation::ChatApiDown => {
                 self.deskbell.kill9(Service::ChatApi);
                 let earlier = database.seconds_ago(61);
@@ -140,6 +154,11 @@ impl Site {
                 self.deskbell.database().execute("GRANT INSERT ON audit TO admin_api").await;
             }
             Situation::BrokerDown => self.broker.iter().for_each(TcpProxy::resume),
+            Situation::QueueUnbound => {
+                let broker = self.deskbell.vhost().broker();
+                broker.post(&self.bindings_path(), &json!({ "routing_key": "#" })).expect("the queue exists");
+            }
+            Situation::TextsTurnedOff => self.restart_with("ENABLE_SMS_NOTIFICATIONS", "true").await,
             Situation::ChatApiDown => self.deskbell.start_all().await,
             Situation::TwilioSettingsLost | Situation::WrongToken => {
                 self.restart_with_account(ACCOUNT_SID, AUTH_TOKEN).await;
@@ -168,6 +187,10 @@ impl Site {
             }
             Situation::NoNotificationTypes => self.set("/types", json!(["new_chat"])).await,
         }
+    }
+
+    fn bindings_path(&self) -> String {
+        format!("/api/bindings/{}/e/{EVENTS_EXCHANGE}/q/{EVENTS_QUEUE}", self.deskbell.vhost().name())
     }
 
     async fn chat(&self) -> Chat {
