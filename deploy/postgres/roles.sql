@@ -145,7 +145,7 @@ GRANT SELECT ON installations TO admin_api;
 GRANT SELECT, DELETE ON visitor_presence TO admin_api;
 GRANT SELECT (ends_at), DELETE ON daily_secrets TO admin_api;
 GRANT SELECT (message_id, raised_at), DELETE ON emergencies TO admin_api;
-GRANT SELECT, INSERT, UPDATE, DELETE ON recipients TO admin_api;
+GRANT SELECT, INSERT, UPDATE, DELETE ON recipients, configured_values TO admin_api;
 GRANT SELECT, INSERT, UPDATE (
     acknowledged_at, event_id, conversation_id, kind, priority, facts, created_at, due_at, next_at, shown_at, seen_at, taken_by
 ), DELETE ON deliveries TO admin_api;

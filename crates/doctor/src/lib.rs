@@ -8,6 +8,7 @@ mod backups;
 mod calls;
 mod check;
 mod conditions;
+mod configured_numbers;
 mod database_contents;
 mod disk;
 mod email;
@@ -45,7 +46,7 @@ use deskbell_domain::{Clock as _, SystemClock, Timestamp};
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::sms_provider::SmsProviderSettings;
 use deskbell_runtime::settings::{
-    BackupSettings, FileLocation, PublicSettings, SettingsWarning, WarningTopic,
+    BackupSettings, FileLocation, FirstStartSettings, PublicSettings, SettingsWarning, WarningTopic,
 };
 use deskbell_store::{Store, StoreError};
 use tokio::sync::watch;
@@ -69,6 +70,7 @@ pub struct Doctor {
     file_bytes_max: i64,
     disk_paths: Vec<PathBuf>,
     default_country: Country,
+    configured: FirstStartSettings,
     warnings: Vec<SettingsWarning>,
     needs_broker: bool,
     has_sms_settings: bool,
@@ -95,6 +97,7 @@ impl Doctor {
             file_bytes_max: settings.files.max_total_bytes(),
             disk_paths: disk::watched_paths(settings),
             default_country: settings.notifications.default_country(),
+            configured: settings.notifications.clone(),
             warnings: settings.warnings(),
             needs_broker: !settings.bus.is_memory(),
             has_sms_settings: true,
@@ -323,6 +326,7 @@ impl Doctor {
             }
         };
 
+        checks.extend(configured_numbers::checks(&self.configured, &snapshot.recipients));
         checks.extend(database_contents::passed_checks(&snapshot));
         for condition in snapshot.conditions() {
             conditions::include(checks, condition.check);

@@ -197,6 +197,7 @@ impl Settings {
             strays: layers.strays().to_vec(),
         };
 
+        settings.notifications.are_types_set = !layers.is_unset("notifications.types");
         settings.public.default_to_bind_addresses(layers, &settings.chat_api, &settings.admin_api);
         settings.connections = ConnectionSettings::new(layers, settings.notifications.enabled);
         sms_provider::check(&settings, layers);

@@ -4,6 +4,7 @@ pub mod account;
 pub(crate) mod bulk_rows;
 pub mod chat_call;
 pub(crate) mod chat_update;
+pub mod configured_values;
 pub mod conversation;
 pub mod credential;
 pub mod delivery;

@@ -1,6 +1,8 @@
-//! Seeds an empty database with settings, recipients, and the first user or a setup code. After that, the
-//! database takes precedence ([`reseed`]). Safe when several processes start concurrently.
+//! Seeds an empty database with settings, recipients, and the first user or a setup code. After that, only a
+//! change to the configured numbers or types applies ([`reconfigure`]). Safe when several processes start concurrently.
 
+mod configured_recipients;
+mod reconfigure;
 mod reseed;
 
 use std::collections::BTreeSet;
@@ -14,20 +16,19 @@ use deskbell_domain::team::recipient::{Recipient, RecipientRole};
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{Clock, UserId};
 use deskbell_runtime::Settings;
-use deskbell_runtime::settings::{FirstStartSettings, SeedRecipients};
+use deskbell_runtime::settings::FirstStartSettings;
 use deskbell_store::model::user::User;
 use deskbell_store::{Store, StoreResult};
 use rand::seq::IndexedRandom as _;
 use secrecy::SecretString;
 use serde_json::json;
 
+use self::configured_recipients::{OWNER_PLACEHOLDER, RecipientChanges};
 use crate::audit;
 use crate::audit::Actor;
 use crate::credentials::email_and_name::EmailAddress;
 use crate::credentials::passwords::{NewPassword, Passwords};
 
-/// The name of the recipient from `OWNER_PHONE_NUMBER`, until its user enters their own.
-const OWNER_PLACEHOLDER: &str = "Owner";
 const DEFAULT_EMAIL: &str = "admin@localhost";
 /// Excludes look-alike characters. A 20-character password has 115 bits of entropy.
 const PASSWORD_ALPHABET: &[u8] = b"abcdefghjkmnpqrstuvwxyzABCDEFGHJKMNPQRSTUVWXYZ23456789";
@@ -41,6 +42,7 @@ pub(crate) async fn run(
     passwords: &Passwords,
 ) -> anyhow::Result<()> {
     seed_database(settings, store, clock).await?;
+    reconfigure::run(&settings.notifications, store, clock).await?;
     if !store.recipients().await?.iter().any(Recipient::is_textable) {
         tracing::warn!(
             "no one will be texted about new chats; add or confirm a number in Mobile Notifications > Recipients"
@@ -200,13 +202,10 @@ async fn seed_database(settings: &Settings, store: &Store, clock: &dyn Clock) ->
     }
     let config = &settings.notifications;
     let content = initial_settings(config)?;
-    let people = initial_recipients(config.seed_recipients()?, clock);
+    let people = RecipientChanges::for_first_start(&config.seed_recipients()?, clock).added;
     store.seed_quick_replies(&QuickReplies::defaults(clock)).await?;
     if store.seed_settings(&content, &people, clock.now()).await? {
-        tracing::info!(
-            recipients = people.len(),
-            "saved initial settings; make future changes in the admin panel"
-        );
+        tracing::info!(recipients = people.len(), "saved the initial settings");
     }
     Ok(())
 }
@@ -231,30 +230,4 @@ fn initial_notice_types(config: &FirstStartSettings) -> BTreeSet<NoticeType> {
         types.insert(NoticeType::CustomerReply);
     }
     types
-}
-
-/// The owner comes first; duplicate numbers are dropped.
-fn initial_recipients(numbers: SeedRecipients, clock: &dyn Clock) -> Vec<Recipient> {
-    let owner = numbers.owner.map(|phone| (RecipientRole::Owner, phone));
-    let managers = numbers.managers.into_iter().map(|phone| (RecipientRole::Manager, phone));
-
-    let mut recipients: Vec<Recipient> = Vec::new();
-    for (role, phone) in owner.into_iter().chain(managers) {
-        if recipients.iter().any(|existing| existing.phone == phone) {
-            continue;
-        }
-
-        let count = recipients.iter().filter(|existing| existing.role == role).count();
-        let name = match (role, count) {
-            (RecipientRole::Owner, _) => OWNER_PLACEHOLDER.to_owned(),
-            (RecipientRole::Manager, before) => format!("Manager {}", before + 1),
-        };
-        recipients.push(Recipient {
-            position: i32::try_from(recipients.len()).unwrap_or(i32::MAX),
-            verified_at: Some(clock.now()),
-            ..Recipient::new(clock, name, phone, role)
-        });
-    }
-
-    recipients
 }

@@ -8,6 +8,7 @@ mod backups;
 mod blocked_chats;
 mod bundling;
 mod calls;
+mod changed_numbers;
 mod chat_links;
 mod chat_logs;
 mod chat_numbers;

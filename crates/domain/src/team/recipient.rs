@@ -131,6 +131,16 @@ impl Recipient {
         }
     }
 
+    /// What was known about the old number doesn't apply to a new one.
+    pub fn change_phone(&mut self, phone: &PhoneNumber) {
+        if *phone != self.phone {
+            self.phone = phone.clone();
+            self.verified_at = None;
+            self.disabled_reason = None;
+            self.texts_fail = false;
+        }
+    }
+
     pub fn is_teammate(&self, id: TeammateId) -> bool {
         id.as_uuid() == self.id.as_uuid() || Some(id.as_uuid()) == self.user_id.map(UserId::as_uuid)
     }

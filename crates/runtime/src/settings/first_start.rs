@@ -1,10 +1,11 @@
-//! These settings seed the database at the first start; later changes are made in the panel.
+//! These settings seed the database at the first start. After that, only changes to the numbers and types apply.
 
 use std::ops::RangeInclusive;
 
 use deskbell_domain::business::time_zone::NamedTimeZone;
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::phone::{Country, PhoneNumber};
+use deskbell_domain::team::recipient::RecipientRole;
 use deskbell_domain::text::clean_input::normalize_digits;
 use serde::Deserialize;
 
@@ -30,6 +31,9 @@ pub struct FirstStartSettings {
     /// Any of `new_chat`, `urgent_chat`, `offline_hours`, `customer_reply`, `unassigned_chat`.
     #[serde(deserialize_with = "deserializers::parsed_list")]
     pub types: Vec<NoticeType>,
+    /// False if `types` is just the default.
+    #[serde(skip)]
+    pub are_types_set: bool,
     /// The name each SMS begins with.
     pub business_name: String,
     /// The country of numbers written without `+`: two letters, ISO 3166.
@@ -40,11 +44,28 @@ pub struct FirstStartSettings {
     pub time_zone: Option<NamedTimeZone>,
 }
 
-/// The numbers that seed an empty database.
-#[derive(Debug, Clone, PartialEq, Eq)]
+/// The configured numbers.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SeedRecipients {
     pub owner: Option<PhoneNumber>,
     pub managers: Vec<PhoneNumber>,
+}
+
+impl SeedRecipients {
+    /// Each number once, with the owner's first.
+    pub fn listed(&self) -> Vec<(&PhoneNumber, RecipientRole)> {
+        let mut listed = Vec::from_iter(self.owner.iter().map(|phone| (phone, RecipientRole::Owner)));
+        for phone in &self.managers {
+            if listed.iter().all(|(other, _)| *other != phone) {
+                listed.push((phone, RecipientRole::Manager));
+            }
+        }
+        listed
+    }
+
+    pub fn role_of(&self, phone: &PhoneNumber) -> Option<RecipientRole> {
+        self.listed().into_iter().find(|(other, _)| *other == phone).map(|(_, role)| role)
+    }
 }
 
 impl FirstStartSettings {
@@ -63,10 +84,19 @@ impl FirstStartSettings {
     }
 
     /// Fails if a number is in no numbering plan or cannot be texted. Loading the settings checks only their shape,
-    /// because the numbering plans are slow to load and only the first start needs them.
+    /// because the numbering plans are slow to load and most commands don't need them.
     pub fn seed_recipients(&self) -> Result<SeedRecipients, SettingsError> {
         let (recipients, problems) = self.parse_numbers();
         if problems.is_empty() { Ok(recipients) } else { Err(SettingsError::invalid(problems)) }
+    }
+
+    /// A list with an invalid number counts as empty. Otherwise, a typo would look like the removal of that number.
+    pub fn valid_recipients(&self) -> SeedRecipients {
+        let (mut recipients, _) = self.parse_numbers();
+        if recipients.managers.len() < self.manager_phone_numbers.len() {
+            recipients.managers.clear();
+        }
+        recipients
     }
 
     /// Returns the valid numbers, and the key and problem of each invalid one. Text that doesn't look like a number at
@@ -106,7 +136,7 @@ impl std::fmt::Debug for FirstStartSettings {
             .field("business_name", &self.business_name)
             .field("default_country", &self.default_country)
             .field("time_zone", &self.time_zone)
-            .finish()
+            .finish_non_exhaustive()
     }
 }
 

@@ -8,6 +8,7 @@ use deskbell_domain::{RecipientId, Timestamp, UserId};
 use crate::backend::{Store, methods};
 use crate::error::{StoreResult, retry_deadlocks};
 use crate::model::account::{EditUser, UserEditOutcome};
+use crate::model::configured_values::{ConfigurationChange, ConfiguredValues};
 use crate::model::invitation::{AcceptInvitation, AcceptInvitationOutcome, DescribeAccepted, Invitation};
 use crate::model::recipient::{EditRecipient, RecipientEditOutcome};
 use crate::model::settings_and_audit::{AuditEntry, SettingsChange};
@@ -17,6 +18,11 @@ methods! {
 
     change update_settings_once(change: &SettingsChange<'_>) -> Option<i64> => settings_changes;
     pub change seed_settings(settings: &NotificationSettings, recipients: &[Recipient], now: Timestamp) -> bool => settings_changes;
+    /// Returns the values of the last start. On the first start, and after an upgrade, a restore, or a move, there are
+    /// none, so it records and returns `values`.
+    pub change record_first_values(values: &ConfiguredValues) -> ConfiguredValues => configuration_changes;
+    /// Returns false, and changes nothing, if another process has changed the values or the settings meanwhile.
+    pub change apply_configuration(change: &ConfigurationChange<'_>) -> bool => configuration_changes;
 
     /// Returns false if the number is taken.
     pub change add_recipient(recipient: &Recipient, entry: &AuditEntry) -> bool => recipient_changes;

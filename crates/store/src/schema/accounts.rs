@@ -103,3 +103,11 @@ diesel::table! {
         expires_at -> Instant,
     }
 }
+
+diesel::table! {
+    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    configured_values (epoch) {
+        epoch -> Text,
+        value -> Json,
+    }
+}

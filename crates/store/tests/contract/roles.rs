@@ -53,7 +53,7 @@ async fn roles_access_only_expected_tables() {
         ),
         (
             "admin_api",
-            "__diesel_schema_migrations absences api_tokens attempts audit blocked_numbers chat_calls chat_handling chat_numbers conversation_extras conversations customer_reach \
+            "__diesel_schema_migrations absences api_tokens attempts audit blocked_numbers chat_calls chat_handling chat_numbers configured_values conversation_extras conversations customer_reach \
              customer_texts daily_secrets dead_letters deliveries duties emergencies files follow_ups form_submissions heartbeats hooks inbound_sms inbox \
              installations invitations link_chats links messages notes offers opened_chats outbox outgoing passkey_challenges passkeys password_resets \
              push_devices push_keys reached_limits receipt_chats recipients recovery_codes reply_topics search_documents search_queue sender_budgets sessions settings setup_codes silenced sms_answers sms_choices \

@@ -1,19 +1,17 @@
-//! Handles first-start settings when the database is already seeded.
+//! Handles the business's name, country, and time zone when the database is already seeded.
 //!
-//! Phone numbers still apply while there are no recipients, so a typo can be fixed in the configuration. If
-//! there are no users either, the business name and country also apply, since the Debian package starts
-//! before it's configured. Other settings that differ from the admin panel are logged as ignored.
+//! They still apply along with the first phone number, if there are no users yet, since the Debian package starts
+//! before it's configured. After that, a value that differs from the admin panel's is logged as ignored.
 
 use deskbell_domain::Clock;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::team::recipient::{Recipient, RecipientRole};
 use deskbell_events::admin::settings_changed;
 use deskbell_http::RequestTrace;
 use deskbell_runtime::settings::FirstStartSettings;
 use deskbell_store::model::settings_and_audit::VersionedSettings;
 use deskbell_store::{SettingsChange, Store};
 
-use super::{initial_notice_types, initial_recipients, initial_settings};
+use super::initial_settings;
 use crate::audit::{self, Actor};
 
 pub(super) async fn run(
@@ -22,24 +20,12 @@ pub(super) async fn run(
     store: &Store,
     clock: &dyn Clock,
 ) -> anyhow::Result<()> {
-    let existing = store.recipients().await?;
-    let configured = match config.seed_recipients() {
-        Ok(numbers) => initial_recipients(numbers, clock),
-        Err(error) => {
-            // Not fatal: earlier releases ignored a bad number, and there may be other recipients.
-            tracing::warn!(error = %error, "a configured phone number can't receive texts");
-            Vec::new()
-        }
-    };
-
-    if existing.is_empty() && !configured.is_empty() {
-        if store.count_users().await? == 0 {
-            reseed_settings(config, stored, store, clock).await?;
-        }
-        return add_recipients(&configured, store, clock).await;
+    let is_blank = store.recipients().await?.is_empty() && store.count_users().await? == 0;
+    if is_blank && !config.valid_recipients().listed().is_empty() {
+        return reseed_settings(config, stored, store, clock).await;
     }
 
-    let ignored = ignored_variables(config, &stored.settings, &existing, &configured);
+    let ignored = ignored_variables(config, &stored.settings);
     if !ignored.is_empty() {
         let names = ignored.join(", ");
         tracing::info!("ignoring {names}: admin panel settings take precedence after the first start");
@@ -78,44 +64,14 @@ async fn reseed_settings(
     Ok(())
 }
 
-async fn add_recipients(configured: &[Recipient], store: &Store, clock: &dyn Clock) -> anyhow::Result<()> {
-    for recipient in configured {
-        let target = format!("recipient:{}", recipient.id);
-        let entry = audit::entry(
-            clock,
-            &Actor::system("start"),
-            "recipient.create",
-            target,
-            audit::recipient_detail(recipient),
-        );
-        store.add_recipient(recipient, &entry).await?;
-    }
-    tracing::info!(recipients = configured.len(), "no recipients found; added the configured phone numbers");
-    Ok(())
-}
-
 /// The environment variables whose values differ from the panel's.
-fn ignored_variables(
-    config: &FirstStartSettings,
-    stored: &NotificationSettings,
-    existing: &[Recipient],
-    configured: &[Recipient],
-) -> Vec<&'static str> {
-    let is_missing = |role| {
-        configured.iter().any(|recipient| {
-            recipient.role == role && !existing.iter().any(|known| known.phone == recipient.phone)
-        })
-    };
-
-    let defaults = NotificationSettings::default();
+fn ignored_variables(config: &FirstStartSettings, stored: &NotificationSettings) -> Vec<&'static str> {
     let name = config.business_name.trim();
-    let types = initial_notice_types(config);
-
     [
-        ("OWNER_PHONE_NUMBER", is_missing(RecipientRole::Owner)),
-        ("MANAGER_PHONE_NUMBERS", is_missing(RecipientRole::Manager)),
-        ("BUSINESS_NAME", name != defaults.business_name && name != stored.business_name),
-        ("SMS_NOTIFICATION_TYPES", types != defaults.types && types != stored.types),
+        (
+            "BUSINESS_NAME",
+            name != NotificationSettings::default().business_name && name != stored.business_name,
+        ),
         ("TIME_ZONE", config.time_zone.is_some() && config.time_zone != stored.time_zone),
     ]
     .into_iter()

@@ -49,39 +49,14 @@ async fn env_seeds_database_on_postgres() {
 }
 
 #[tokio::test]
-async fn seed_env_is_ignored_after_first_start() {
+async fn business_name_and_admin_are_ignored_after_first_start() {
     let database = Database::sqlite();
     drop(TestApp::with(database.clone(), &SEED_ENV).await);
-    let restarted = TestApp::with(
-        database,
-        &[
-            ("OWNER_PHONE_NUMBER", "+14155552673"),
-            ("BUSINESS_NAME", "Other"),
-            ("ADMIN_EMAIL", "new@example.com"),
-        ],
-    )
-    .await;
+    let restarted =
+        TestApp::with(database, &[("BUSINESS_NAME", "Other"), ("ADMIN_EMAIL", "new@example.com")]).await;
     let admin = restarted.admin().await;
-    let recipients = admin.get("/api/v1/notifications/recipients").await.ok(200);
-    let phones: Vec<_> =
-        recipients["recipients"].as_array().unwrap().iter().map(|recipient| &recipient["phone"]).collect();
-    assert_eq!(json!(phones), json!(["+14155552671", "+14155552672"]));
     assert_eq!(admin.get("/api/v1/notifications/settings").await.ok(200)["business_name"], "Acme Plumbing");
     assert_eq!(admin.get("/api/v1/users").await.ok(200)["users"].as_array().unwrap().len(), 1);
-}
-
-/// A missing or mistyped number can be fixed in the environment.
-#[tokio::test]
-async fn owner_number_is_seeded_later_if_no_recipients_exist() {
-    let database = Database::sqlite();
-    drop(TestApp::with(database.clone(), &[("BUSINESS_NAME", "Acme Plumbing")]).await);
-    for (number, listed) in [("+14155552671", "+14155552671"), ("+14155552673", "+14155552671")] {
-        let app = TestApp::with(database.clone(), &[("OWNER_PHONE_NUMBER", number)]).await;
-        let recipients = app.store.recipients().await.unwrap();
-        let phones: Vec<_> = recipients.iter().map(|recipient| recipient.phone.as_e164()).collect();
-        assert_eq!(phones, [listed]);
-        assert!(recipients[0].is_textable());
-    }
 }
 
 #[tokio::test]

@@ -31,6 +31,7 @@ mod chat_links;
 mod claim_notices;
 mod client;
 mod conditional_requests;
+mod configured_values;
 mod deliveries;
 mod due_messages;
 mod erase_customer;

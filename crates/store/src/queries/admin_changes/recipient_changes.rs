@@ -21,21 +21,27 @@ pub(crate) async fn add_recipient(
     recipient: &Recipient,
     entry: &AuditEntry,
 ) -> QueryResult<bool> {
-    in_transaction!(conn, async |conn| {
-        let was_notifying = settings_changes::is_anyone_notified(conn).await?;
-        let unlink_entry = recipients::unlink_entry(conn, recipient, entry).await?;
+    in_transaction!(conn, async |conn| insert_recipient(conn, recipient, entry).await).await
+}
 
-        let added = recipients::insert(conn, recipient).await?;
-        if added {
-            if let Some(entry) = &unlink_entry {
-                audit::write_audit(conn, entry).await?;
-            }
-            settings_changes::notify_waiting_if_newly_enabled(conn, was_notifying, entry.at).await?;
+/// Runs in the caller's transaction.
+pub(super) async fn insert_recipient(
+    conn: &mut Conn,
+    recipient: &Recipient,
+    entry: &AuditEntry,
+) -> QueryResult<bool> {
+    let was_notifying = settings_changes::is_anyone_notified(conn).await?;
+    let unlink_entry = recipients::unlink_entry(conn, recipient, entry).await?;
+
+    let added = recipients::insert(conn, recipient).await?;
+    if added {
+        if let Some(entry) = &unlink_entry {
             audit::write_audit(conn, entry).await?;
         }
-        Ok(added)
-    })
-    .await
+        settings_changes::notify_waiting_if_newly_enabled(conn, was_notifying, entry.at).await?;
+        audit::write_audit(conn, entry).await?;
+    }
+    Ok(added)
 }
 
 pub(crate) async fn edit_recipient(
@@ -123,19 +129,25 @@ pub(crate) async fn remove_recipient(
     id: RecipientId,
     entry: &AuditEntry,
 ) -> QueryResult<bool> {
-    in_transaction!(conn, async |conn| {
-        if recipients::lock(conn, id).await?.is_none() {
-            return Ok(false);
-        }
+    in_transaction!(conn, async |conn| delete_recipient(conn, id, entry).await).await
+}
 
-        groups::remove_from_rotations(conn, id, entry.at).await?;
-        recipients::delete(conn, id).await?;
-        settings::record_change(conn, entry.at).await?;
-        links::revoke_for_recipient(conn, id, entry.at).await?;
-        staff_changes::release_all(conn, Assignee::Recipient(id), entry.at).await?;
+/// Runs in the caller's transaction.
+pub(super) async fn delete_recipient(
+    conn: &mut Conn,
+    id: RecipientId,
+    entry: &AuditEntry,
+) -> QueryResult<bool> {
+    if recipients::lock(conn, id).await?.is_none() {
+        return Ok(false);
+    }
 
-        audit::write_audit(conn, entry).await?;
-        Ok(true)
-    })
-    .await
+    groups::remove_from_rotations(conn, id, entry.at).await?;
+    recipients::delete(conn, id).await?;
+    settings::record_change(conn, entry.at).await?;
+    links::revoke_for_recipient(conn, id, entry.at).await?;
+    staff_changes::release_all(conn, Assignee::Recipient(id), entry.at).await?;
+
+    audit::write_audit(conn, entry).await?;
+    Ok(true)
 }

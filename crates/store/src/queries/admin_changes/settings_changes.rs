@@ -15,23 +15,25 @@ pub(crate) async fn update_settings_once(
     conn: &mut Conn,
     change: &SettingsChange<'_>,
 ) -> QueryResult<Option<i64>> {
-    in_transaction!(conn, async |conn| {
-        let was_notifying = is_anyone_notified(conn).await?;
-        let country = settings::settings(conn).await?.settings.country;
+    in_transaction!(conn, async |conn| write_settings(conn, change).await).await
+}
 
-        let saved = settings::save_settings(conn, change.settings, change.version, change.now).await?;
-        if saved.is_some() {
-            wait_timers::recheck_all(conn, change.now).await?;
-            notify_waiting_if_newly_enabled(conn, was_notifying, change.now).await?;
-            if change.settings.country != country {
-                customer_matching::reset_national_numbers(conn).await?;
-            }
-            audit::write_audit(conn, change.entry).await?;
-            events::insert_outbox(conn, change.event, change.now, change.lease_until).await?;
+/// Runs in the caller's transaction.
+pub(super) async fn write_settings(conn: &mut Conn, change: &SettingsChange<'_>) -> QueryResult<Option<i64>> {
+    let was_notifying = is_anyone_notified(conn).await?;
+    let country = settings::settings(conn).await?.settings.country;
+
+    let saved = settings::save_settings(conn, change.settings, change.version, change.now).await?;
+    if saved.is_some() {
+        wait_timers::recheck_all(conn, change.now).await?;
+        notify_waiting_if_newly_enabled(conn, was_notifying, change.now).await?;
+        if change.settings.country != country {
+            customer_matching::reset_national_numbers(conn).await?;
         }
-        Ok(saved)
-    })
-    .await
+        audit::write_audit(conn, change.entry).await?;
+        events::insert_outbox(conn, change.event, change.now, change.lease_until).await?;
+    }
+    Ok(saved)
 }
 
 pub(crate) async fn is_anyone_notified(conn: &mut Conn) -> QueryResult<bool> {

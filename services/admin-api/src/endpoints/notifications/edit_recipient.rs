@@ -136,11 +136,8 @@ impl EditRecipient {
         }
         recipient.user_id = self.user_id.unwrap_or(recipient.user_id);
 
-        if let Some(phone) = phone.filter(|phone| **phone != recipient.phone) {
-            recipient.phone = phone.clone();
-            recipient.verified_at = None;
-            recipient.disabled_reason = None;
-            recipient.texts_fail = false;
+        if let Some(phone) = phone {
+            recipient.change_phone(phone);
         }
 
         if let Some(email) = &self.email {
