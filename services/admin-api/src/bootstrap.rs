@@ -51,6 +51,17 @@ pub(crate) async fn run(
     ensure_first_user(settings, store, clock, passwords).await.context("couldn't create the first user")
 }
 
+/// Fails on the values that load, but that would stop a first start.
+pub async fn check_first_start(settings: &Settings) -> anyhow::Result<()> {
+    settings.notifications.seed_recipients()?;
+    initial_settings(&settings.notifications)?;
+    if let Some(password) = &settings.admin.password {
+        let (_, password) = first_login(settings, password)?;
+        Passwords::new().hash(password, "ADMIN_PASSWORD").await?;
+    }
+    Ok(())
+}
+
 /// Adds an admin from the command line. Fails if the address or password is invalid, or the address is taken.
 pub async fn create_admin(
     store: &Store,
@@ -88,10 +99,7 @@ async fn ensure_first_user(
         return log_setup_code(settings, store, clock).await;
     };
 
-    let password = NewPassword::try_from(password.clone()).context("ADMIN_PASSWORD")?;
-    let email = settings.admin.email.as_deref().unwrap_or(DEFAULT_EMAIL);
-    let email = EmailAddress::parse(email).context("ADMIN_EMAIL")?;
-
+    let (email, password) = first_login(settings, password)?;
     if let Some(admin) =
         add_admin(store, clock, passwords, &email, password, "first start", "ADMIN_PASSWORD").await?
     {
@@ -102,6 +110,14 @@ async fn ensure_first_user(
         );
     }
     Ok(())
+}
+
+fn first_login(settings: &Settings, password: &SecretString) -> anyhow::Result<(EmailAddress, NewPassword)> {
+    let email = settings.admin.email.as_deref().unwrap_or(DEFAULT_EMAIL);
+    Ok((
+        EmailAddress::parse(email).context("ADMIN_EMAIL")?,
+        NewPassword::try_from(password.clone()).context("ADMIN_PASSWORD")?,
+    ))
 }
 
 /// Links the owner's recipient record to the first admin.

@@ -42,7 +42,7 @@ pub use access::Access;
 #[cfg(not(test))]
 pub use application::Application;
 pub use audit::Actor;
-pub use bootstrap::{create_admin, generate_password, setup_link};
+pub use bootstrap::{check_first_start, create_admin, generate_password, setup_link};
 pub use export::excluded_data::EXCLUDED;
 pub use export::import::{ImportOptions, ImportSummary, import};
 pub use login::password_reset::reset_link;

@@ -85,7 +85,7 @@ pub(crate) async fn execute(
         Command::AdminApi => deskbell_admin_api::run(settings, shutdown).await,
         Command::SmsNotifier => deskbell_sms_notifier::run(settings, Faults::none(), shutdown).await,
         Command::Healthcheck => healthcheck::execute(&settings).await,
-        Command::CheckSettings => check_settings(&settings),
+        Command::CheckSettings => check_settings(&settings).await,
         Command::Migrate => migrate::execute(&settings, &shutdown).await,
         Command::Backup(args) => backup::execute(args, &settings, &shutdown).await,
         Command::Restore(args) => restore::execute(args, &settings, &shutdown).await,
@@ -98,9 +98,10 @@ pub(crate) async fn execute(
     }
 }
 
-/// Invalid settings stop every command before it runs, so only stray variables and warnings are left to report.
-fn check_settings(settings: &Settings) -> anyhow::Result<()> {
+/// Most invalid settings stop every command before it runs. This reports the rest.
+async fn check_settings(settings: &Settings) -> anyhow::Result<()> {
     settings.reject_stray_variables()?;
+    deskbell_admin_api::check_first_start(settings).await?;
     settings.log_warnings();
     print_line("The settings are valid.")
 }

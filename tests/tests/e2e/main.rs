@@ -13,6 +13,7 @@ mod chat_links;
 mod chat_logs;
 mod chat_numbers;
 mod chat_to_sms;
+mod check_settings;
 mod connections;
 mod contact_forms;
 mod demo;

@@ -39,6 +39,10 @@ pub(super) fn problem(name: &str, value: &str, keys: &[String]) -> Option<String
     if name == "CDN_NETWORKS" && value.contains(',') {
         return Some("separate the networks with spaces instead of commas".to_owned());
     }
+    let is_in_a_url = COMPOSE_VARIABLES.contains(&name) && name.ends_with("_PASSWORD");
+    if is_in_a_url && value.contains(['@', '/', '?', '#', '%', ' ']) {
+        return Some("use only letters and digits, because this password goes in a URL".to_owned());
+    }
     if COMPOSE_VARIABLES.contains(&name) || value.is_empty() {
         return None;
     }
