@@ -25,7 +25,8 @@ pub(super) fn read(file: &SettingsFile) -> Result<Vec<Variable>, Vec<SettingProb
     }
     let problem = |entry: Entry| SettingProblem {
         detail: "the value contains $ or #, which are special characters in Docker Compose and shells; \
-             wrap it in single quotes, as in NAME='pa$$word'"
+             wrap it in single quotes, as in NAME='pa$$word', or in double quotes if it has no $, as in \
+             NAME=\"Joe's #1\""
             .to_owned(),
         origin: format!("{}, line {}", file.name, entry.line),
         name: entry.key,
