@@ -19,7 +19,7 @@ use diesel::sql_types::{BigInt, Bool};
 
 use crate::SqliteFile;
 
-const REFERENCED_FILES: &str = "SELECT key, small_bytes FROM files \
+pub(crate) const REFERENCED_FILES: &str = "SELECT key, small_bytes FROM files \
     WHERE media_type IS NOT NULL AND (conversation_id IS NOT NULL OR keep_until IS NOT NULL)";
 
 /// Marker file that exists while the folder is being filled.
@@ -35,12 +35,7 @@ pub struct FileCounts {
 impl SqliteFile {
     /// The folder holding this backup's attachments.
     pub fn files_dir(&self) -> PathBuf {
-        self.with_suffix(".files")
-    }
-
-    /// Whether copying the attachments failed or was interrupted.
-    pub fn is_incomplete(&self) -> bool {
-        self.files_dir().join(INCOMPLETE_MARKER).exists()
+        files_dir(&self.path)
     }
 
     /// The names of the files this database references.
@@ -52,12 +47,24 @@ impl SqliteFile {
             return Ok(HashSet::new());
         }
         let rows: Vec<(FileId, i64)> = sql::<(Id, BigInt)>(REFERENCED_FILES).load(&mut database)?;
-        let small = rows
-            .iter()
-            .filter(|(_, bytes)| *bytes > 0)
-            .map(|(key, _)| FileVariant::Thumbnail.object_name(*key));
-        Ok(rows.iter().map(|(key, _)| FileVariant::Full.object_name(*key)).chain(small).collect())
+        Ok(object_names(&rows))
     }
+}
+
+pub(crate) fn files_dir(backup: &Path) -> PathBuf {
+    backup.with_added_extension("files")
+}
+
+/// Whether copying the attachments failed or was interrupted.
+pub(crate) fn is_incomplete(backup: &Path) -> bool {
+    files_dir(backup).join(INCOMPLETE_MARKER).exists()
+}
+
+/// Takes the rows of [`REFERENCED_FILES`].
+pub(crate) fn object_names(rows: &[(FileId, i64)]) -> HashSet<String> {
+    let small =
+        rows.iter().filter(|(_, bytes)| *bytes > 0).map(|(key, _)| FileVariant::Thumbnail.object_name(*key));
+    rows.iter().map(|(key, _)| FileVariant::Full.object_name(*key)).chain(small).collect()
 }
 
 /// Makes `names` the only attachments in `to`. Calls `on_created` for the folder and each new file.

@@ -1,10 +1,12 @@
-//! File-level SQLite operations: locking, checkpoints, backups, and restores. Every function blocks.
+//! Backups of either database, and file-level SQLite operations: locking, checkpoints, and restores. Every function
+//! blocks.
 
 mod attachments;
 mod checkpoint;
 mod integrity;
 mod lock;
 mod nightly;
+mod postgres;
 mod preserve_on_restore;
 mod restore;
 mod scrub_deleted_data;
@@ -13,6 +15,7 @@ mod snapshot;
 pub use attachments::FileCounts;
 pub use lock::{InUseError, Lock};
 pub use nightly::{Backup, NightlyBackups};
+pub use postgres::PostgresDatabase;
 pub use restore::RestoreOutcome;
 pub use snapshot::Snapshot;
 
@@ -91,5 +94,5 @@ impl SqliteFile {
 }
 
 fn create_private(path: &Path) -> io::Result<File> {
-    OpenOptions::new().write(true).create_new(true).mode(0o600).open(path)
+    OpenOptions::new().read(true).write(true).create_new(true).mode(0o600).open(path)
 }

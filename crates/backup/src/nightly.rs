@@ -1,17 +1,20 @@
-//! Daily backups, named by date (`deskbell-2027-01-31.sqlite`). The folder is the only state.
+//! Daily backups, named by date (`deskbell-2027-01-31.sqlite` or `.dump`). The folder is the only state.
 
 use std::cmp::Reverse;
+use std::fmt::Display;
 use std::fs::{self, DirBuilder, File};
 use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::{Duration, UNIX_EPOCH};
 
 use anyhow::{Context as _, bail};
+use deskbell_domain::Timestamp;
 use deskbell_runtime::disk_space::DiskSpace;
 use jiff::civil::Date;
 use jiff::{SignedDuration, ZonedDateTime};
 
-use crate::{FileCounts, SqliteFile};
+use crate::attachments::{files_dir, is_incomplete};
+use crate::{FileCounts, PostgresDatabase, SqliteFile};
 
 /// How long after midnight the day's backup is due.
 const DUE_AFTER: SignedDuration = SignedDuration::from_hours(3);
@@ -19,23 +22,55 @@ const BEFORE_UPGRADE: &str = "before-upgrade-";
 
 #[derive(Clone, Debug)]
 pub struct NightlyBackups {
-    database: SqliteFile,
+    database: Database,
     folder: PathBuf,
     /// Number of backups to keep.
     days: usize,
 }
 
 #[derive(Clone, Debug)]
+enum Database {
+    Sqlite(SqliteFile),
+    Postgres(PostgresDatabase),
+}
+
+impl Database {
+    fn total_bytes(&self) -> anyhow::Result<u64> {
+        match self {
+            Self::Sqlite(file) => Ok(file.total_bytes()?),
+            Self::Postgres(server) => server.total_bytes(),
+        }
+    }
+
+    fn back_up(&self, to: &Path, files: &[&Path]) -> anyhow::Result<(u64, anyhow::Result<FileCounts>)> {
+        match self {
+            Self::Sqlite(file) => file.back_up(to, files),
+            Self::Postgres(server) => server.back_up(to, files),
+        }
+    }
+
+    /// What comes before and after the date in a backup's name.
+    fn affixes(&self) -> (String, &'static str) {
+        match self {
+            Self::Sqlite(file) => {
+                (format!("{}-", file.path.file_stem().unwrap_or_default().display()), ".sqlite")
+            }
+            Self::Postgres(_) => ("deskbell-".to_owned(), ".dump"),
+        }
+    }
+}
+
+#[derive(Clone, Debug)]
 pub struct Backup {
     pub path: PathBuf,
     pub bytes: u64,
-    pub created_at: SystemTime,
+    pub created_at: Timestamp,
     day: Date,
 }
 
 impl Backup {
     pub fn is_incomplete(&self) -> bool {
-        SqliteFile::new(&self.path).is_incomplete()
+        is_incomplete(&self.path)
     }
 }
 
@@ -45,10 +80,15 @@ impl NightlyBackups {
         (days > 0).then(|| Self::in_folder(database, folder, days))
     }
 
+    /// `None` if `days` is 0.
+    pub fn for_postgres(database: PostgresDatabase, folder: &Path, days: usize) -> Option<Self> {
+        (days > 0).then(|| Self { database: Database::Postgres(database), folder: folder.to_owned(), days })
+    }
+
     fn in_folder(database: &SqliteFile, folder: Option<&Path>, days: usize) -> Self {
         let folder =
             folder.map_or_else(|| database.folder().join("backups"), |folder| SqliteFile::new(folder).path);
-        Self { database: database.clone(), folder, days }
+        Self { database: Database::Sqlite(database.clone()), folder, days }
     }
 
     /// The date of the latest backup that's due at this time.
@@ -86,8 +126,7 @@ impl NightlyBackups {
 
         // Prune future-dated backups (from a bad clock) first.
         older.sort_by_key(|backup| Reverse((backup.day < today, backup.day)));
-        let bytes = self.database.total_bytes()?;
-        if DiskSpace::at(&self.folder)?.require(bytes).is_err() {
+        if DiskSpace::at(&self.folder)?.require(self.database.total_bytes()?).is_err() {
             self.remove_expired(&mut older, today)?;
         }
 
@@ -95,12 +134,12 @@ impl NightlyBackups {
         let free = DiskSpace::at(&self.folder)?.free_bytes;
         let path = self.folder.join(self.name_for(today));
         // On a different disk, link attachments from the previous backup instead of copying them again.
-        let last = older.first().map(|last| SqliteFile::new(&last.path).files_dir());
+        let last = older.first().map(|last| files_dir(&last.path));
         let sources: Vec<&Path> = files.into_iter().chain(files.and(last.as_deref())).collect();
-        let (_, counts) = self
+        let (bytes, counts) = self
             .database
             .back_up(&path, &sources)
-            .with_context(|| format!("couldn't back up to {folder} (check its free space and ownership)"))?;
+            .with_context(|| format!("couldn't back up to {folder}"))?;
 
         let keep_count = count_that_fit(&sizes, bytes, free).min(self.days - 1);
         for old in older.iter().skip(keep_count) {
@@ -114,12 +153,14 @@ impl NightlyBackups {
 
     /// Saves the database as it is before migrating to `version`. Attachments don't change, so they're left out.
     pub fn create_before_upgrade(&self, version: &str) -> anyhow::Result<PathBuf> {
-        let path = self.folder.join(format!("{}{BEFORE_UPGRADE}{version}.sqlite", self.prefix()));
+        let path = self.folder.join(self.name_for(format_args!("{BEFORE_UPGRADE}{version}")));
         // After a failed attempt, the database may be partly migrated.
         if !path.exists() {
             if !self.folder.exists() {
                 DirBuilder::new().recursive(true).mode(0o700).create(&self.folder)?;
-                self.database.chown_to_folder_owner(&File::open(&self.folder)?);
+                if let Database::Sqlite(file) = &self.database {
+                    file.chown_to_folder_owner(&File::open(&self.folder)?);
+                }
             }
             self.database.back_up(&path, &[]).map(drop)?;
         }
@@ -128,7 +169,7 @@ impl NightlyBackups {
 
     /// They expire with the nightly backups, so that deleted chats don't stay in them.
     fn remove_upgrade_backups(&self, now: &ZonedDateTime) -> anyhow::Result<()> {
-        let prefix = format!("{}{BEFORE_UPGRADE}", self.prefix());
+        let prefix = self.database.affixes().0 + BEFORE_UPGRADE;
         let now = UNIX_EPOCH + Duration::from_secs(now.timestamp().as_second().unsigned_abs());
         let expired_at = now - Duration::from_hours(24 * self.days as u64);
         for entry in fs::read_dir(&self.folder)?.flatten() {
@@ -170,22 +211,22 @@ impl NightlyBackups {
         let backup = |entry: fs::DirEntry| {
             let day = self.parse_day(entry.file_name().to_str()?)?;
             let file = entry.metadata().ok()?;
-            Some(Backup { day, bytes: file.len(), created_at: file.modified().ok()?, path: entry.path() })
+            let modified = file.modified().ok()?.duration_since(UNIX_EPOCH).unwrap_or_default();
+            let created_at = Timestamp::from_micros(0).plus(modified);
+            Some(Backup { day, bytes: file.len(), created_at, path: entry.path() })
         };
         fs::read_dir(&self.folder).into_iter().flatten().flatten().filter_map(backup).collect()
     }
 
     fn parse_day(&self, name: &str) -> Option<Date> {
-        let day = name.strip_circumfix(&self.prefix(), ".sqlite")?.parse().ok()?;
+        let (prefix, extension) = self.database.affixes();
+        let day: Date = name.strip_circumfix(&prefix, extension)?.parse().ok()?;
         (name == self.name_for(day)).then_some(day)
     }
 
-    fn name_for(&self, day: Date) -> String {
-        format!("{}{day}.sqlite", self.prefix())
-    }
-
-    fn prefix(&self) -> String {
-        format!("{}-", self.database.path.file_stem().unwrap_or_default().display())
+    fn name_for(&self, label: impl Display) -> String {
+        let (prefix, extension) = self.database.affixes();
+        format!("{prefix}{label}{extension}")
     }
 }
 

@@ -239,7 +239,11 @@ fn nightly_backups_hard_link_attachments_and_age_out_deleted_ones() {
     fs::remove_file(first.files_dir().join(name)).unwrap();
     fs::write(first.files_dir().join("incomplete"), "").unwrap();
     assert!(nightly.newest().unwrap().is_incomplete());
-    assert_eq!((run_on_day(1).1.found, first.is_incomplete()), (1, false), "an interrupted backup is redone");
+    assert_eq!(
+        (run_on_day(1).1.found, nightly.newest().unwrap().is_incomplete()),
+        (1, false),
+        "an interrupted backup is redone"
+    );
     let kept = SqliteFile::new(&run_on_day(2).0).files_dir().join(name);
     assert_eq!(fs::metadata(&kept).unwrap().nlink(), 3, "one file with three hard links");
 

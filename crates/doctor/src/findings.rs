@@ -42,7 +42,7 @@ impl Doctor {
         let unreachable = self.probe_public_urls().await.into_iter().next();
         checks.push(unreachable.unwrap_or_else(|| Check::ok(Subject::PublicUrls, "reachable")));
         checks.extend(self.check_disk());
-        checks.extend(self.check_backup(store));
+        checks.extend(self.check_backup(store).await);
         checks.extend(self.check_offsite_backup(store).await);
         checks.push(self.check_files(store).await);
         checks.extend(self.check_email_server().await);

@@ -23,6 +23,7 @@ mod sms_provider;
 mod twilio;
 mod upload_limit;
 
+pub use backups::nightly_status;
 pub use check::{Check, Status, Subject};
 pub use conditions::servers::{
     database_damaged, database_pending, database_unreachable, not_running, unusable_database,
@@ -128,7 +129,7 @@ impl Doctor {
         let mut checks = vec![self.check_database(store, now).await];
         checks.extend(self.check_services(store, now).await);
         checks.extend(self.check_clock(store).await);
-        checks.extend(self.check_backup(store));
+        checks.extend(self.check_backup(store).await);
         checks.extend(self.check_offsite_backup(store).await);
         checks.extend(self.probe_backup_bucket().await);
         checks.push(self.check_files(store).await);
@@ -228,12 +229,6 @@ impl Doctor {
             format!("the server and database clocks are {} seconds apart", skew.as_secs()),
         );
         (skew > CLOCK_SKEW_MAX).then(|| check.with_remedy("Sync both clocks, for example with NTP."))
-    }
-
-    /// Checks the age of the last nightly backup. `None` for PostgreSQL, which has no nightly backups.
-    pub fn check_backup(&self, store: &Store) -> Option<Check> {
-        // The backups are dated by the system clock.
-        Some(backups::check(&SqliteFile::new(store.file()?), &self.backup, SystemClock.now()))
     }
 
     /// Gives a new connection time to open.

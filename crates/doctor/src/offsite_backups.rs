@@ -3,7 +3,7 @@ use std::time::Duration;
 use deskbell_domain::{Clock as _, SystemClock, Timestamp};
 use deskbell_offsite::OffsiteBackups;
 use deskbell_store::Store;
-use deskbell_store::model::offsite_backup::OffsiteStatus;
+use deskbell_store::model::backup::OffsiteStatus;
 
 use crate::backups::{describe_age, status_for_age};
 use crate::{Check, Doctor, Status, Subject};
@@ -69,7 +69,7 @@ fn evaluate(status: &OffsiteStatus, now: Timestamp) -> Check {
             status.other_folders.join(", ")
         )),
         _ if age.is_none() => check.with_remedy(format!("Send nightly backups to an S3 bucket. {GUIDE}")),
-        _ => check.with_remedy(format!("Check the DESKBELL__BACKUP__ settings and, with PostgreSQL, the cron job. {GUIDE}")),
+        _ => check.with_remedy(format!("Check the DESKBELL__BACKUP__ settings and, with PostgreSQL, the backup service. {GUIDE}")),
     }
 }
 

@@ -6,7 +6,7 @@ use std::path::Path;
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::files::FileVariant;
 use deskbell_files::Storage;
-use deskbell_store::model::offsite_backup::StoredFile;
+use deskbell_store::model::backup::StoredFile;
 
 use crate::DAYS_KEPT;
 use crate::manifest::{Checksum, Folder};

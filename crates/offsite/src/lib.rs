@@ -14,13 +14,15 @@ mod catalog;
 mod download;
 mod manifest;
 mod prune;
+mod source;
 mod transfer;
 mod upload;
 
 pub use catalog::{Backup, Catalog};
 pub use download::PendingAttachments;
 pub use manifest::Format;
-pub use upload::{Source, Uploaded};
+pub use source::{Source, SourceDatabase};
+pub use upload::Uploaded;
 
 use std::{fmt, io};
 

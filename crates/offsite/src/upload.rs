@@ -1,34 +1,21 @@
 //! Creates a backup.
 
 use std::fs::File;
-use std::io::Read as _;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use anyhow::{Context as _, ensure};
-use deskbell_backup::SqliteFile;
+use anyhow::Context as _;
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::files::FileVariant;
-use deskbell_files::Storage;
 use deskbell_store::Store;
-use deskbell_store::model::offsite_backup::OffsiteStatus;
+use deskbell_store::model::backup::OffsiteStatus;
 use tokio::task::spawn_blocking;
 
 use crate::OffsiteBackups;
 use crate::attachments::AttachmentUpload;
 use crate::catalog::Entry;
-use crate::manifest::{BackupName, Folder, Format, Manifest};
+use crate::manifest::{BackupName, Folder, Manifest};
+use crate::source::{Source, SourceDatabase};
 use crate::transfer::Staged;
-
-const PG_DUMP_MAGIC: [u8; 5] = *b"PGDMP";
-
-#[derive(Clone, Debug)]
-pub struct Source {
-    pub store: Store,
-    pub files: Option<Storage>,
-    pub format: Format,
-    /// The live SQLite file, or a fresh PostgreSQL dump. Temporary files go in its folder.
-    pub database: PathBuf,
-}
 
 #[derive(Debug)]
 pub struct Uploaded {
@@ -44,8 +31,7 @@ pub struct Uploaded {
 impl OffsiteBackups {
     /// Uploads a backup, deletes expired ones, and records the result for Health.
     pub async fn upload(&self, source: &Source, now: Timestamp) -> anyhow::Result<Uploaded> {
-        let database = std::path::absolute(&source.database)?;
-        let temp_folder = database.parent().context("the database must be a file")?;
+        let temp_folder = &source.database.temp_folder()?;
         // One upload's cleanup would delete the objects that another hasn't listed in a manifest yet.
         let lock = File::open(temp_folder)?;
         lock.try_lock().ok().context("another backup is being uploaded; try again when it's done")?;
@@ -85,7 +71,8 @@ impl OffsiteBackups {
         let name = BackupName::after(earlier.last().map(|entry| &entry.name), now);
 
         // The database goes first, so that every attachment it lists already exists.
-        let database = compress_database(source.clone(), tempfile::tempfile_in(temp_folder)?).await?;
+        let database =
+            compress_database(source.database.clone(), tempfile::tempfile_in(temp_folder)?).await?;
         let chats = source.store.count_conversations().await?;
         let stored_files = source.store.stored_files().await?;
         let mut listed = self.bucket.list(&folder.files()).await?.sizes;
@@ -104,8 +91,13 @@ impl OffsiteBackups {
         let attachments = files.keys().filter(|name| name.ends_with(FileVariant::Full.as_str())).count();
         let database = database.store(&self.bucket, &folder.database(&name)).await?;
 
-        let json =
-            serde_json::to_vec(&Manifest { created_at: now, format: source.format, chats, database, files })?;
+        let json = serde_json::to_vec(&Manifest {
+            created_at: now,
+            format: source.database.format(),
+            chats,
+            database,
+            files,
+        })?;
         let entry = Entry { folder, name, manifest_bytes: json.len() as u64 };
         self.write(&entry.folder.manifest(&entry.name), &json).await?;
         self.manifest(&entry).await.context("couldn't read the new backup")?;
@@ -128,27 +120,6 @@ impl OffsiteBackups {
     }
 }
 
-async fn compress_database(source: Source, to: File) -> anyhow::Result<Staged> {
-    let compress = move || {
-        let path = &source.database;
-        let contents = match source.format {
-            Format::Sqlite => {
-                let live = SqliteFile::new(path);
-                File::open(live.snapshot_next_to(&live)?.path())?
-            }
-            Format::PgDump => {
-                let mut magic = [0; PG_DUMP_MAGIC.len()];
-                let read = File::open(path).and_then(|mut dump| dump.read_exact(&mut magic));
-                ensure!(
-                    read.is_ok() && magic == PG_DUMP_MAGIC,
-                    "{} isn't a readable file from `pg_dump --format=custom`",
-                    path.display()
-                );
-                File::open(path)?
-            }
-        };
-        Ok(Staged::compress(contents, to)?)
-    };
-
-    spawn_blocking(compress).await?
+async fn compress_database(database: SourceDatabase, to: File) -> anyhow::Result<Staged> {
+    spawn_blocking(move || Ok(Staged::compress(database.open_copy()?, to)?)).await?
 }

@@ -2,6 +2,7 @@
 
 mod admin_changes;
 mod audit;
+mod backups;
 mod business;
 mod chat_actions;
 mod conversations;
@@ -15,7 +16,6 @@ mod integrations;
 mod links;
 mod notices;
 mod offline_replies;
-mod offsite_backups;
 mod push;
 mod reports;
 mod retention;

@@ -1,6 +1,7 @@
 //! The types that the store accepts and returns.
 
 pub mod account;
+pub mod backup;
 pub(crate) mod bulk_rows;
 pub mod chat_call;
 pub(crate) mod chat_update;
@@ -23,7 +24,6 @@ pub(crate) mod message;
 pub mod new_text;
 pub mod note;
 pub mod offline_reply;
-pub mod offsite_backup;
 pub mod push;
 pub mod recipient;
 pub mod removal;

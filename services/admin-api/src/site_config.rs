@@ -37,6 +37,7 @@ pub(crate) struct SiteConfig {
 impl SiteConfig {
     pub(crate) fn new(settings: &Settings) -> Self {
         let url = &settings.public.admin_url;
+        let has_nightly_backups = settings.database.is_sqlite() || settings.backup.folder.is_some();
         Self {
             url: url.as_str().trim_end_matches('/').to_owned(),
             origin: url.origin().ascii_serialization(),
@@ -46,7 +47,7 @@ impl SiteConfig {
             publish_lease: settings.outbox.lease(),
             default_country: settings.notifications.default_country(),
             chat_url: settings.public.chat_url.clone(),
-            backup_days: if settings.database.is_sqlite() { settings.backup.days } else { 0 },
+            backup_days: if has_nightly_backups { settings.backup.days } else { 0 },
             chat_retention_days: settings.retention.conversations_days,
             doctor: Doctor::new(settings).for_single_service(),
             call_number: settings.sms_provider().ok().and_then(|provider| provider.call_number()),

@@ -51,6 +51,8 @@ enum Command {
     Migrate,
     /// Back up to a file or to your S3 bucket (safe while Deskbell is running).
     Backup(backup::BackupArgs),
+    /// Back up PostgreSQL to DESKBELL__BACKUP__FOLDER every night (requires pg_dump, pg_restore, and psql).
+    NightlyBackups,
     /// Restore the SQLite database from a file or an S3 bucket (stop Deskbell first).
     Restore(restore::RestoreArgs),
     /// Copy all data from SQLite to PostgreSQL (safe to rerun until you start Deskbell on PostgreSQL).
@@ -88,6 +90,7 @@ pub(crate) async fn execute(
         Command::CheckSettings => check_settings(&settings).await,
         Command::Migrate => migrate::execute(&settings, &shutdown).await,
         Command::Backup(args) => backup::execute(args, &settings, &shutdown).await,
+        Command::NightlyBackups => deskbell::run_postgres_backups(&settings, shutdown).await,
         Command::Restore(args) => restore::execute(args, &settings, &shutdown).await,
         Command::Move { to } => move_to_postgres::execute(&settings, to, &shutdown).await,
         Command::Import(command) => import::execute(command, &settings, &shutdown).await,

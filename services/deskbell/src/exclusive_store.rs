@@ -1,7 +1,6 @@
 //! Opens the database for single-process mode.
 
 use std::ops::Deref;
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::AtomicI64;
 
@@ -19,8 +18,6 @@ pub struct ExclusiveStore {
     store: Store,
     pub(crate) lock: Option<Arc<Lock>>,
     pub(crate) backups: Option<NightlyBackups>,
-    /// The attachments folder to include in backups.
-    pub(crate) files: Option<PathBuf>,
     /// The latest deletion that has been scrubbed from the file.
     pub(crate) last_scrubbed: AtomicI64,
 }
@@ -47,7 +44,6 @@ pub async fn open_exclusive_store(
             store: open_store(settings, shutdown).await?,
             lock: None,
             backups: None,
-            files: None,
             last_scrubbed: 0.into(),
         });
     };
@@ -74,13 +70,7 @@ pub async fn open_exclusive_store(
         store.reclaim(clock.now()).await?;
     }
 
-    Ok(ExclusiveStore {
-        store,
-        lock: Some(Arc::new(lock)),
-        backups,
-        files: settings.file_folder(),
-        last_scrubbed: 0.into(),
-    })
+    Ok(ExclusiveStore { store, lock: Some(Arc::new(lock)), backups, last_scrubbed: 0.into() })
 }
 
 /// Returns the applied migrations. A failed backup doesn't stop them, because each is a transaction, and refusing to

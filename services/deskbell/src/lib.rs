@@ -1,10 +1,12 @@
 //! Deskbell in one process: the three services on one store and one bus.
 
 mod exclusive_store;
+mod scheduled_backups;
 mod services;
 mod sqlite_maintenance;
 
 pub use exclusive_store::{ExclusiveStore, back_up_and_migrate, open_exclusive_store};
+pub use scheduled_backups::run_postgres_backups;
 
 use std::sync::Arc;
 
@@ -42,7 +44,7 @@ pub async fn run_services(
         drop(sockets);
     });
     sqlite_maintenance::start(&mut maintenance, &store);
-    sqlite_maintenance::start_offsite(&mut maintenance, &store, settings)?;
+    scheduled_backups::start_for_sqlite(&mut maintenance, &store, settings)?;
 
     let result = Box::pin(run_with_restarts(services, settings.clone(), &store, &clock, &shutdown)).await;
     shutdown.cancel();

@@ -6,7 +6,7 @@ use std::time::Duration;
 use deskbell_domain::{Clock as _, SystemClock};
 use deskbell_e2e::{Deployment, EVENTUALLY, FirstMessage, Mode, Setup};
 use deskbell_files::Storage;
-use deskbell_offsite::{Format, OffsiteBackups, Source};
+use deskbell_offsite::{OffsiteBackups, Source, SourceDatabase};
 use deskbell_runtime::settings::{Bucket, FileLocation};
 use deskbell_store::{Store, StoreOptions};
 use deskbell_testkit::{S3Fault, S3Server, on_small_disk, start_s3_proxy, wait_until};
@@ -103,8 +103,7 @@ impl Site {
             store: Store::open(&StoreOptions::new(format!("sqlite://{}", database.display())))
                 .expect("valid URL"),
             files: Storage::open(FileLocation::Folder(self.deskbell.folder().join("files"))).ok(),
-            format: Format::Sqlite,
-            database,
+            database: SourceDatabase::Sqlite(database),
         };
         let backups = OffsiteBackups::open(self.bucket.clone()).expect("valid bucket");
         let now = SystemClock.now();

@@ -7,12 +7,13 @@ use url::Url;
 use super::bucket::{Bucket, BucketFields};
 use super::validation::{Section, Validator};
 
-/// `[backup]`: the nightly backups of a SQLite database, and off-site backups of either database.
+/// `[backup]`: nightly and off-site backups.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct BackupSettings {
     /// How many backups to keep on this server; 0 disables them.
     pub days: u16,
+    /// With PostgreSQL, setting this says that `deskbell nightly-backups` is meant to be running.
     pub folder: Option<PathBuf>,
     /// `s3://bucket/prefix`, or `none`.
     store: Option<String>,

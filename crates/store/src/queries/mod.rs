@@ -35,6 +35,7 @@ macro_rules! purge_batch {
 
 pub(crate) mod admin_changes;
 pub(crate) mod audit;
+pub(crate) mod backups;
 pub(crate) mod business;
 pub(crate) mod chat_actions;
 pub(crate) mod conversations;
@@ -48,7 +49,6 @@ pub(crate) mod integrations;
 pub(crate) mod links;
 pub(crate) mod notices;
 pub(crate) mod offline_replies;
-pub(crate) mod offsite_backups;
 pub(crate) mod push;
 pub(crate) mod reports;
 pub(crate) mod retention;

@@ -2,10 +2,10 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, bail, ensure};
 use clap::Args;
-use deskbell_backup::{FileCounts, SqliteFile};
+use deskbell_backup::{FileCounts, PostgresDatabase, SqliteFile};
 use deskbell_domain::{Clock as _, SystemClock};
 use deskbell_files::Storage;
-use deskbell_offsite::{Format, OffsiteBackups, Source, Uploaded};
+use deskbell_offsite::{OffsiteBackups, Source, SourceDatabase, Uploaded};
 use deskbell_runtime::Settings;
 use tokio_util::sync::CancellationToken;
 
@@ -79,19 +79,21 @@ async fn upload(
     let bucket = settings.backup.bucket().context(
         "set DESKBELL__BACKUP__STORE and its keys first. See \"Off-site backups\" in docs/backup-and-restore.md",
     )?;
-    let (format, database) = match (settings.database.file(), dump) {
-        (Some(file), None) => (Format::Sqlite, file.to_owned()),
-        (None, Some(dump)) => (Format::PgDump, dump),
+    let database = match (settings.database.file(), dump) {
+        (Some(file), None) => SourceDatabase::Sqlite(file.to_owned()),
+        (None, Some(dump)) => SourceDatabase::PgDump(dump),
+        (None, None) if let Some(temp_folder) = settings.backup.folder.clone() => {
+            SourceDatabase::Postgres { server: PostgresDatabase::new(&settings.database.url)?, temp_folder }
+        }
         (Some(_), Some(_)) => bail!("with SQLite, run `deskbell backup --upload` without a file"),
-        (None, None) => bail!(
-            "with Docker Compose, run deploy/backup.sh --upload. For another PostgreSQL server, specify a new file \
-             from `pg_dump --format=custom --no-privileges`"
-        ),
+        (None, None) => {
+            bail!("with PostgreSQL, specify a new file from `pg_dump --format=custom --no-privileges`")
+        }
     };
 
     let store = open_database::open(settings, shutdown).await?;
     let files = settings.file_location().map(Storage::open).transpose()?;
-    let source = Source { store, files, format, database };
+    let source = Source { store, files, database };
     let backups = OffsiteBackups::open(bucket)?;
 
     let result = shutdown.run_until_cancelled(backups.upload(&source, SystemClock.now())).await;

@@ -49,7 +49,7 @@ pub(super) async fn execute(
             let others = [
                 services,
                 doctor.check_clock(store).await,
-                doctor.check_backup(store),
+                doctor.check_backup(store).await,
                 doctor.check_offsite_backup(store).await,
                 Some(doctor.check_files(store).await),
             ];

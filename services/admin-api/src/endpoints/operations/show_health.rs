@@ -161,7 +161,7 @@ async fn optional_items(state: &AppState, now: Timestamp) -> Result<Vec<HealthIt
         deskbell_doctor::check_chat_numbers(store, now).await?.as_ref().map(HealthItem::from),
         store.reached_call_limits(now).await?.first().copied().map(HealthItem::from),
         HealthItem::for_skipped_calls(store.calls_over_limit(now).await?),
-        doctor.check_backup(store).as_ref().map(HealthItem::from),
+        doctor.check_backup(store).await.as_ref().map(HealthItem::from),
         doctor.check_offsite_backup(store).await.as_ref().map(HealthItem::from),
         deskbell_doctor::check_integrations(store, now).await?.as_ref().map(HealthItem::from),
     ];

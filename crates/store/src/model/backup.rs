@@ -1,6 +1,18 @@
 use deskbell_domain::{FileId, Timestamp};
 use serde::{Deserialize, Serialize};
 
+/// Stored for Health, since admin-api can't see the folder of PostgreSQL's nightly backups.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct NightlyStatus {
+    /// When the newest backup was written.
+    pub created_at: Option<Timestamp>,
+    /// Whether it lacks some attachments.
+    pub is_incomplete: bool,
+    /// Why the latest attempt failed.
+    pub error: Option<String>,
+}
+
 /// Stored for Health, since a separate admin-api has no access to the bucket.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]

@@ -4,14 +4,31 @@ use diesel::prelude::*;
 
 use super::Conn;
 use super::business::settings;
-use crate::model::offsite_backup::{OffsiteStatus, StoredFile};
+use crate::model::backup::{NightlyStatus, OffsiteStatus, StoredFile};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, files};
 
-const SECTION: &str = "offsite_backup";
+const NIGHTLY: &str = "nightly_backup";
+const OFFSITE: &str = "offsite_backup";
+
+pub(crate) async fn nightly_status(conn: &mut Conn) -> QueryResult<NightlyStatus> {
+    Ok(settings::section(conn, NIGHTLY).await?.0)
+}
+
+pub(crate) async fn set_nightly_status(
+    conn: &mut Conn,
+    status: &NightlyStatus,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let (stored, version) = settings::section::<NightlyStatus>(conn, NIGHTLY).await?;
+    if stored != *status {
+        settings::save_section(conn, NIGHTLY, status, version, now).await?;
+    }
+    Ok(())
+}
 
 pub(crate) async fn offsite_status(conn: &mut Conn) -> QueryResult<OffsiteStatus> {
-    Ok(settings::section(conn, SECTION).await?.0)
+    Ok(settings::section(conn, OFFSITE).await?.0)
 }
 
 pub(crate) async fn set_offsite_status(
@@ -19,8 +36,8 @@ pub(crate) async fn set_offsite_status(
     status: &OffsiteStatus,
     now: Timestamp,
 ) -> QueryResult<()> {
-    let (_, version) = settings::section::<OffsiteStatus>(conn, SECTION).await?;
-    settings::save_section(conn, SECTION, status, version, now).await.map(drop)
+    let (_, version) = settings::section::<OffsiteStatus>(conn, OFFSITE).await?;
+    settings::save_section(conn, OFFSITE, status, version, now).await.map(drop)
 }
 
 pub(crate) async fn stored_files(conn: &mut Conn) -> QueryResult<Vec<StoredFile>> {

@@ -1,13 +1,15 @@
-//! What an off-site backup includes, and how the last one went.
+//! What a backup includes, and how the last one went.
 
 use deskbell_domain::Timestamp;
 
 use crate::backend::methods;
-use crate::model::offsite_backup::{OffsiteStatus, StoredFile};
+use crate::model::backup::{NightlyStatus, OffsiteStatus, StoredFile};
 
 methods! {
-    in offsite_backups:
+    in backups:
 
+    pub read nightly_status() -> NightlyStatus;
+    pub heartbeat set_nightly_status(status: &NightlyStatus, now: Timestamp) -> ();
     pub read offsite_status() -> OffsiteStatus;
     pub heartbeat set_offsite_status(status: &OffsiteStatus, now: Timestamp) -> ();
     /// Oldest first.
