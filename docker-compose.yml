@@ -17,6 +17,13 @@ x-deskbell: &deskbell
   <<: *hardened
   image: deskbell:${DESKBELL_VERSION:-local}
 
+x-build: &build
+  context: .
+  dockerfile: deploy/Dockerfile
+  args:
+    POSTGRES_IMAGE: ${POSTGRES_IMAGE:-postgres:17-bookworm}
+    RUST_IMAGE: ${RUST_IMAGE:-rust:1.100-bookworm}
+
 # Shared by the three services. Each finishes its work in progress before stopping. Like Caddy, they use Docker's open
 # file limit, because a fixed limit would prevent startup on hosts that allow fewer.
 x-service: &service
@@ -33,6 +40,7 @@ x-service: &service
 # deploy/compose-settings.yml passes every other setting from .env.
 x-settings: &settings
   DESKBELL_CONFIG: /etc/deskbell.toml
+  DESKBELL__BACKUP__FOLDER: /var/lib/deskbell-backups
   DESKBELL__HTTP__TRUSTED_PROXIES: >-
     ${EDGE_SUBNET:-172.30.80.0/24},${EDGE_SUBNET_IPV6:-fd4e:9c1b:7a20::/64},
     ${CDN_NETWORKS:-},${DESKBELL__HTTP__TRUSTED_PROXIES:-}
@@ -94,8 +102,31 @@ services:
       DATABASE_URL: postgres://sms_notifier:${POSTGRES_SMS_NOTIFIER_PASSWORD}@postgres/deskbell
       AMQP_URL: amqp://sms-notifier:${RABBITMQ_SMS_NOTIFIER_PASSWORD}@rabbitmq/deskbell
 
-  # Fails on a misspelled or invalid setting, which `docker compose logs check-settings` then names. It's the only
-  # container that reads all of .env, so it has no network or data.
+  # Backs up every night, and runs the off-site steps of deploy/backup.sh and deploy/restore.sh. It accepts no
+  # connections, and no other service has the backups or the bucket's keys.
+  backup:
+    <<: *hardened
+    extends: { file: deploy/compose-settings.yml, service: backup }
+    image: deskbell-backup:${DESKBELL_VERSION:-local}
+    build:
+      <<: *build
+      target: backup
+    networks: [edge, data]
+    mem_limit: 256m
+    environment:
+      <<: *settings
+      DATABASE_URL: postgres://deskbell:${POSTGRES_PASSWORD}@postgres/deskbell
+    volumes:
+      - ./deploy/deskbell.toml:/etc/deskbell.toml:ro
+      - files:/var/lib/deskbell
+      - backups:/var/lib/deskbell-backups
+    depends_on:
+      migrate: { condition: service_completed_successfully }
+      # Makes a plain `docker compose up` mention a failed check, without stopping anything.
+      check-settings: { condition: service_completed_successfully, required: false }
+
+  # Names each misspelled or invalid setting. deploy/up.sh runs it before it touches a container. It's the only one that
+  # reads all of .env, so it has no network or data.
   check-settings:
     <<: *deskbell
     command: [check-settings]
@@ -113,12 +144,9 @@ services:
   migrate:
     <<: *deskbell
     # Only this service builds the shared image, because parallel builds would conflict over the tag.
-    build: &build
-      context: .
-      dockerfile: deploy/Dockerfile
+    build:
+      <<: *build
       target: deskbell
-      args:
-        RUST_IMAGE: ${RUST_IMAGE:-rust:1.100-bookworm}
     command: [migrate]
     restart: "no"
     networks: [data]
@@ -212,7 +240,7 @@ services:
       start_period: 60s
       retries: 3
 
-  # Gives deploy/backup.sh and deploy/restore.sh a shell on the `files` volume. The Deskbell image has none.
+  # Gives deploy/backup.sh and deploy/restore.sh a shell on the attachments and the nightly backups.
   files-shell:
     <<: *hardened
     image: ${POSTGRES_IMAGE:-postgres:17-bookworm}
@@ -226,20 +254,7 @@ services:
     # Its output is the attachments themselves.
     logging: { driver: none }
     # Without nocopy, Docker would make root the owner of an empty volume.
-    volumes: ["files:/var/lib/deskbell:nocopy"]
-
-  # Uploads and downloads off-site backups for those scripts. No running service has the bucket's keys.
-  offsite:
-    <<: *deskbell
-    extends: { file: deploy/compose-settings.yml, service: offsite }
-    profiles: [tools]
-    restart: "no"
-    networks: [edge, data]
-    mem_limit: 256m
-    volumes: ["./deploy/deskbell.toml:/etc/deskbell.toml:ro", "files:/var/lib/deskbell"]
-    environment:
-      <<: *settings
-      DATABASE_URL: postgres://admin_api:${POSTGRES_ADMIN_API_PASSWORD}@postgres/deskbell
+    volumes: ["files:/var/lib/deskbell:nocopy", "backups:/var/lib/deskbell-backups:ro,nocopy"]
 
   # --profile demo: the Twilio simulator, with simulated phones at http://127.0.0.1:8090
   twilio-sim:
@@ -283,6 +298,7 @@ networks:
     internal: true
 
 volumes:
+  backups:
   caddy-config:
   caddy-data:
   files:

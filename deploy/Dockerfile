@@ -3,10 +3,11 @@
 #   docker build --file deploy/Dockerfile --tag deskbell .
 #   docker run --publish 127.0.0.1:8080:8080 --publish 127.0.0.1:8081:8081 --volume deskbell:/var/lib/deskbell deskbell
 #
-# Arguments are passed to deskbell. To list them, run `docker run deskbell --help`. The twilio-sim target builds the
-# Twilio simulator, which isn't needed in production.
+# Arguments are passed to deskbell. To list them, run `docker run deskbell --help`. The backup target adds PostgreSQL's
+# programs, for Compose's nightly backups. The twilio-sim target builds the Twilio simulator, for the demo.
 
 ARG NODE_IMAGE=node:26-bookworm-slim
+ARG POSTGRES_IMAGE=postgres:17-bookworm
 ARG RUST_IMAGE=rust:1.100-bookworm
 
 FROM ${NODE_IMAGE} AS web
@@ -33,6 +34,17 @@ RUN mkdir --parents /image/tmp /image/var/lib/deskbell \
     && chmod 0750 /image/var/lib/deskbell \
     && cp --parents $(ldd target/release/deskbell | grep --only-matching '/[^ ]*') \
       /etc/nsswitch.conf /etc/ssl/certs/ca-certificates.crt /image
+
+# pg_dump must be as new as the server, so this starts from the server's own image.
+FROM ${POSTGRES_IMAGE} AS backup
+COPY --from=builder /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
+COPY --from=builder /src/target/release/deskbell /usr/local/bin/
+RUN install --directory --owner=65532 --group=65532 --mode=0750 /var/lib/deskbell /var/lib/deskbell-backups
+WORKDIR /var/lib/deskbell
+USER 65532:65532
+STOPSIGNAL SIGTERM
+ENTRYPOINT ["deskbell"]
+CMD ["nightly-backups"]
 
 FROM scratch AS runtime
 COPY --from=builder /image /

@@ -1,27 +1,13 @@
 #!/usr/bin/env bash
-# Backs up a Docker Compose installation's database and attachments while it runs. See docs/backup-and-restore.md.
+# Backs up a running Docker Compose installation now, besides its nightly backups. See docs/backup-and-restore.md.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 # shellcheck source=deploy/compose-functions.sh
 . "$root/deploy/compose-functions.sh"
 
-dump() { in_postgres pg_dump --format=custom --no-privileges; }
-
-database_size() {
-  sql --command="SELECT pg_database_size('deskbell') / 1024" ||
-    fail "Couldn't reach PostgreSQL. Start it with: docker compose up --detach postgres"
-}
-
 if [ "$*" = --upload ]; then
   cd "$root"
-  exec </dev/null 9<deploy/backup.sh
-  flock --nonblock 9 || fail "Another backup is being uploaded."
-  database_kb=$(database_size)
-  require_space "$database_kb" "$(in_files 'rm -f upload.dump && df -Pk .')"
-  trap 'in_files "rm -f upload.dump"' EXIT
-  # Not piped to the uploader, which couldn't tell a failed dump from a short one.
-  dump | in_files 'cat >upload.dump'
-  offsite backup --upload upload.dump
+  in_backup backup --upload </dev/null
   exit
 fi
 
@@ -33,14 +19,15 @@ backup=$(cd "$(dirname "$1")" && pwd)/$(basename "$1")
 cd "$root"
 exec </dev/null
 
-database_kb=$(database_size)
+database_kb=$(sql --command="SELECT pg_database_size('deskbell') / 1024") ||
+  fail "Couldn't reach PostgreSQL. Start it with: docker compose up --detach postgres"
 files_kb=$(in_files 'mkdir -p files && du -sk files | cut -f 1')
 require_space $((database_kb + files_kb)) "$(df -Pk "$(dirname "$backup")")"
 
 unfinished=$(mktemp -d "$backup.unfinished.XXXXXX")
 trap 'rm -rf "$unfinished"' EXIT
 # The database goes first, so that every attachment it lists already exists.
-dump >"$unfinished/deskbell.dump"
+in_postgres pg_dump --format=custom --no-privileges >"$unfinished/deskbell.dump"
 # tar returns 1 if files were added or deleted while it ran.
 in_files 'tar --create --warning=none --directory=files . || [ $? -eq 1 ]' >"$unfinished/files.tar"
 (cd "$unfinished" && sha256sum deskbell.dump files.tar >SHA256SUMS && sync ./*)

@@ -1,7 +1,24 @@
 # shellcheck shell=bash
-# Sourced by backup.sh and restore.sh.
+# Sourced by up.sh, backup.sh, and restore.sh.
 
 fail() { echo "$1" >&2; exit 1; }
+
+# Takes --env-file out of the script's arguments. Unlike Compose's own option, the variable also tells check-settings
+# which file to read.
+arguments=()
+while (($#)); do
+  case $1 in
+    --env-file=*) set -- --env-file "${1#*=}" "${@:2}" ;;
+    --env-file)
+      [ -r "${2:-}" ] || fail "Couldn't read the file after --env-file: ${2:-}"
+      COMPOSE_ENV_FILES=$(realpath "$2")
+      export COMPOSE_ENV_FILES
+      shift 2
+      ;;
+    *) arguments+=("$1") && shift ;;
+  esac
+done
+set -- "${arguments[@]}"
 
 # Shows a command's output only if it fails.
 quietly() {
@@ -12,7 +29,16 @@ quietly() {
 in_postgres() { docker compose exec -T --env PGUSER=deskbell postgres "$@"; }
 sql() { in_postgres psql --no-psqlrc --quiet --no-align --tuples-only --set=ON_ERROR_STOP=1 "$@"; }
 in_files() { docker compose --progress quiet run --rm -T files-shell "$1"; }
-offsite() { docker compose --progress quiet run --rm -T offsite "$@"; }
+in_backup() { docker compose --progress quiet run --rm --no-deps -T backup "$@"; }
+
+# PostgreSQL reads POSTGRES_PASSWORD only when it creates the database, and .env may have changed since.
+start_postgres() {
+  quietly docker compose up --detach --wait postgres
+  sql --dbname=postgres <<'SQL'
+\getenv password POSTGRES_PASSWORD
+ALTER ROLE deskbell PASSWORD :'password';
+SQL
+}
 
 # require_space KILOBYTES DF_OUTPUT: fails unless the data fits on that disk beside Deskbell's reserve, which is defined
 # in crates/runtime/src/disk_space.rs.

@@ -1,7 +1,8 @@
 # The settings that docker-compose.yml passes from .env to each container. A name that .env doesn't set stays unset, so
 # deskbell.toml or the default applies. Accounts and their secrets go only to the containers that use them.
 #
-# docker-compose.yml sets the rest itself: the database and broker URLs, the services' ports, and the trusted proxies.
+# docker-compose.yml sets the rest itself: the database and broker URLs, the services' ports, the trusted proxies,
+# and the backup folder.
 
 services:
   shared:
@@ -18,7 +19,6 @@ services:
       - DESKBELL__DATABASE__CONNECT_TIMEOUT_MS
 
       - DESKBELL__BACKUP__DAYS
-      - DESKBELL__BACKUP__FOLDER
       - DESKBELL__BACKUP__STORE
       - DESKBELL__BACKUP__S3_ENDPOINT
       - DESKBELL__BACKUP__S3_REGION
@@ -172,7 +172,7 @@ services:
 
       - DESKBELL__PUSH__EXPO_ACCESS_TOKEN
 
-  offsite:
+  backup:
     extends: shared
     environment:
       - DESKBELL__BACKUP__S3_ACCESS_KEY

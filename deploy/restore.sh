@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# Restores a Docker Compose installation from a folder written by backup.sh, a SQLite backup, or an S3 bucket. The live
-# database is replaced only after the backup has loaded. See docs/backup-and-restore.md.
+# Restores a Docker Compose installation from a nightly backup, a folder written by backup.sh, a SQLite backup, or an S3
+# bucket. The live database is replaced only after the backup has loaded. See docs/backup-and-restore.md.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 # shellcheck source=deploy/compose-functions.sh
 . "$root/deploy/compose-functions.sh"
 
 services=(chat-api admin-api sms-notifier)
+nightly=/var/lib/deskbell-backups
 staging=deskbell_restoring
 replaced=deskbell_replaced_$(date -u +%Y%m%d_%H%M%S)
 
@@ -29,6 +30,18 @@ load_folder() {
   extract_files <"$backup/files.tar"
 }
 
+# Oldest first.
+nightly_dates() {
+  in_files "ls $nightly" | sed -n 's/^deskbell-\([0-9-]*\)\.dump$/\1/p'
+}
+
+load_nightly() {
+  in_files "cat $dump" | load_dump
+  if in_files "test -d $dump.files"; then
+    in_files "tar --create --file=- --exclude=incomplete --directory=$dump.files ." | extract_files
+  fi
+}
+
 load_sqlite() {
   in_files 'mkdir restoring && cat >restoring/deskbell.sqlite' <"$backup"
   deskbell sqlite://restoring/deskbell.sqlite move --to "$staging_url"
@@ -43,7 +56,7 @@ load_sqlite() {
 load_bucket() {
   local status=0
   in_files 'mkdir -p restoring download'
-  offsite restore "$backup" --download-to restoring/database "$@" || status=$?
+  in_backup restore "$backup" --download-to restoring/database "$@" || status=$?
   in_files '[ ! -f restoring/database ] || mv restoring/database download'
 
   if ((status != 0)); then
@@ -70,21 +83,37 @@ clean_up() {
   in_files 'rm -rf restoring'
 }
 
-if [[ ${1:-} == s3://* || $* == --downloaded ]]; then
+if [[ ${1:-} == s3://* || $* == --downloaded || $* =~ ^--nightly(\ --list|\ --backup\ [0-9-]+)?$ ]]; then
   backup=$1
 else
-  [[ $# -eq 1 && $1 == [!-]* ]] ||
-    fail "Usage: deploy/restore.sh BACKUP_FOLDER | BACKUP.sqlite | s3://BUCKET [--list | --backup ID] | --downloaded"
+  [[ $# -eq 1 && $1 == [!-]* ]] || fail "Usage: deploy/restore.sh --nightly [--list | --backup DATE]
+       deploy/restore.sh s3://BUCKET [--list | --backup ID]
+       deploy/restore.sh BACKUP_FOLDER | BACKUP.sqlite | --downloaded"
   [ -r "$1" ] || fail "Couldn't read $1. Check the path, or use sudo."
   backup=$(realpath "$1")
 fi
 cd "$root"
 exec </dev/null
 
-if [[ $backup == s3://* ]]; then
+description=$1
+if [ "$backup" = --nightly ]; then
+  dates=$(nightly_dates)
+  [ -n "$dates" ] || fail "This server has no nightly backups. To see why, run: docker compose logs backup"
+  if [ "${2:-}" = --list ]; then
+    echo "$dates"
+    exit
+  fi
+  date=${3:-$(tail -n 1 <<<"$dates")}
+  grep --quiet --line-regexp -- "$date" <<<"$dates" || fail "There is no backup of $date. Choose one of:"$'\n'"$dates"
+  dump=$nightly/deskbell-$date.dump
+  description="the nightly backup of $date"
+  load=load_nightly
+  needed_kb=$(($(in_files "wc -c <$dump") * 10 / 1024 + $(in_files "du -sk $dump.files 2>/dev/null || echo 0" | cut -f 1)))
+elif [[ $backup == s3://* ]]; then
   load=load_bucket
   needed_kb=0
 elif [ "$backup" = --downloaded ]; then
+  description="the downloaded backup"
   load=load_download
   needed_kb=0
 elif [ -f "$backup/SHA256SUMS" ]; then
@@ -107,18 +136,14 @@ echo "Loading the backup..."
 deskbell "" --version
 quietly docker compose run --rm -T check-settings
 if [[ " ${*:2} " == *" --list "* ]]; then
-  offsite restore "$backup" --list
+  in_backup restore "$backup" --list
   exit
 fi
 require_space "$needed_kb" "$(in_files 'df -Pk .')"
 staging_url=postgres://deskbell:$(in_postgres printenv POSTGRES_PASSWORD)@postgres/$staging
 trap 'clean_up; fail "The restore failed. Your current data is unchanged."' EXIT
 clean_up
-# .env may have been replaced since PostgreSQL first started.
-sql --dbname=postgres <<'SQL'
-\getenv password POSTGRES_PASSWORD
-ALTER ROLE deskbell PASSWORD :'password';
-SQL
+start_postgres
 in_postgres createdb $staging
 $load "${@:2}"
 
@@ -131,7 +156,7 @@ done
 trap 'fail "The restore stopped early, and Deskbell is down. Run this command again to finish."' EXIT
 # The database may have been dropped.
 in_postgres createdb deskbell 2>/dev/null || true
-quietly docker compose stop "${services[@]}" rabbitmq
+quietly docker compose stop "${services[@]}" backup rabbitmq
 sql --dbname=$staging <deploy/postgres/restored.sql
 has_schema=$(sql --command="SELECT to_regclass('silenced') IS NOT NULL")
 carried_over="- There was no database to replace. Make any changes to users, recipients, webhooks, API tokens, blocks, and opt-outs \
@@ -155,7 +180,7 @@ echo "Starting the services..."
 quietly "${start[@]}"
 trap - EXIT
 cat <<TEXT
-Restored ${1/#--downloaded/the downloaded backup}.
+Restored $description.
 - Everyone has to log in again, and links that were sent to your team have expired.
 - Opt-outs, blocks, and changes of access that were recorded on this server still apply. Deskbell reads texted opt-outs from
   Twilio before it texts any customer.

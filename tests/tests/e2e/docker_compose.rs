@@ -9,7 +9,8 @@ const COMPOSE: &str = include_str!("../../../docker-compose.yml");
 const COMPOSE_SETTINGS: &str = include_str!("../../../deploy/compose-settings.yml");
 
 /// The settings that connect the containers, which docker-compose.yml and the image choose.
-const SET_BY_THE_STACK: [&str; 6] = [
+const SET_BY_THE_STACK: [&str; 7] = [
+    "backup.folder",
     "database.url",
     "bus.url",
     "chat_api.bind",
@@ -72,8 +73,8 @@ fn compose_passes_every_setting_without_a_default() {
 fn compose_passes_secrets_only_to_the_containers_that_use_them() {
     let expected_groups = BTreeMap::from([
         ("admin.password", "admin-api"),
-        ("backup.s3_access_key", "offsite"),
-        ("backup.s3_secret_key", "offsite"),
+        ("backup.s3_access_key", "backup"),
+        ("backup.s3_secret_key", "backup"),
         ("files.s3_access_key", "shared"),
         ("files.s3_secret_key", "shared"),
         ("mail.url", "sends-email"),
