@@ -1,7 +1,7 @@
 # Runs Deskbell as three services with PostgreSQL and RabbitMQ, behind Caddy. See docs/scaling.md.
 #
 #   deploy/make-env.sh example.com
-#   docker compose up --detach --build
+#   deploy/up.sh
 
 x-hardened: &hardened
   restart: unless-stopped
@@ -33,7 +33,6 @@ x-service: &service
   stop_grace_period: 40s
   volumes: ["./deploy/deskbell.toml:/etc/deskbell.toml:ro", "files:/var/lib/deskbell"]
   depends_on:
-    check-settings: { condition: service_completed_successfully }
     roles: { condition: service_completed_successfully }
     rabbitmq: { condition: service_started }
 

@@ -20,4 +20,4 @@ while IFS= read -r line; do
 done <deploy/compose.env.example >.env
 
 echo "Wrote .env. Point chat.$domain, desk.$domain, and sms.$domain to this machine,"
-echo "then fill in OWNER_PHONE_NUMBER and the three TWILIO_ settings."
+echo "then fill in OWNER_PHONE_NUMBER and the three TWILIO_ settings, and run deploy/up.sh."

@@ -1,0 +1,31 @@
+#!/usr/bin/env bash
+# Starts or upgrades the Docker Compose stack, or applies a change to .env. A mistake in .env stops this script before
+# it touches a container. See docs/scaling.md.
+#
+#   deploy/up.sh [--env-file FILE] [options of `docker compose up`, such as --no-build]
+set -euo pipefail
+root=$(cd "$(dirname "$0")/.." && pwd)
+# shellcheck source=deploy/compose-functions.sh
+. "$root/deploy/compose-functions.sh"
+cd "$root"
+
+has_option() { [[ " ${arguments[*]} " == *" $1 "* ]]; }
+
+if has_option --help || has_option -h; then
+  sed -n '2,5s/^# \?//p' deploy/up.sh
+  exit
+fi
+
+# Some earlier versions lose the settings in a nested `extends`.
+version=$(docker compose version --short)
+printf '%s\n' 2.26 "${version#v}" | sort --version-sort --check=quiet ||
+  fail "Deskbell needs Docker Compose 2.26 or later, and this is $version."
+[ -n "${COMPOSE_ENV_FILES:-}" ] || [ -e .env ] || fail "Create .env first, with deploy/make-env.sh."
+docker compose config --quiet || fail "Correct the settings, and run this again. No container was changed."
+
+has_option --no-build || docker compose build
+docker compose --progress quiet run --rm -T check-settings </dev/null ||
+  fail "Correct the settings, and run this again. No container was changed."
+
+start_postgres
+docker compose up --detach "$@"
