@@ -65,11 +65,14 @@ class Client:
     def change_settings(self, **changes: object) -> None:
         self.admin("PUT", "notifications/settings", self.admin("GET", "notifications/settings") | changes)
 
-    def owner_texts(self) -> str:
-        return "\n".join(text["body"] for text in self.twilio("GET", "messages")["messages"] if text["to"] == OWNER)
+    def owner_texts(self, owner: str = OWNER) -> str:
+        return "\n".join(text["body"] for text in self.twilio("GET", "messages")["messages"] if text["to"] == owner)
 
-    def wait_for_text(self, words: str) -> None:
-        wait_until(f"the owner is texted {words!r}", lambda: words in self.owner_texts())
+    def wait_for_text(self, words: str, owner: str = OWNER) -> None:
+        wait_until(f"the owner is texted {words!r}", lambda: words in self.owner_texts(owner))
+
+    def wait_for_health(self, words: str) -> None:
+        wait_until(f"Health says {words!r}", lambda: words in str(self.admin("GET", "health")))
 
     def _is_healthy(self) -> bool:
         root = compose("exec", "-T", "caddy", "cat", "/data/caddy/pki/authorities/local/root.crt")

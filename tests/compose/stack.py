@@ -20,7 +20,6 @@ SETTINGS = {
     "DESKBELL__CHAT_API__CONVERSATIONS_PER_IP_PER_HOUR": "0",
     "DESKBELL__NOTIFIER__CHAT_TEXTS_PER_10_MIN": "0",
     "DESKBELL__NOTIFIER__SEGMENTS_PER_SECOND": "50",
-    "DESKBELL__BACKUP__STORE": "s3://backups",
     "DESKBELL__BACKUP__S3_ENDPOINT": "http://s3:8333",
     "DESKBELL__BACKUP__S3_ACCESS_KEY": "deskbell",
     "DESKBELL__BACKUP__S3_SECRET_KEY": "for/tests+only",
@@ -65,6 +64,10 @@ def containers(*services: str) -> list[str]:
     return compose("ps", "--quiet", *services).split()
 
 
+def up(*arguments: str) -> None:
+    run("deploy/up.sh", "--no-build", *arguments)
+
+
 def scale(replicas: int) -> None:
     compose("up", "--detach", *(f"--scale={service}={replicas}" for service in SERVICES))
 
@@ -77,7 +80,7 @@ def start_s3(folder: Path) -> None:
     ENVIRONMENT.update(S3_FOLDER=str(folder), S3_USER=str(os.getuid()))
     compose("up", "--detach", "s3")
     # The test file that doctor writes also creates the bucket.
-    doctor = ("run", "--rm", "-T", "offsite", "doctor")
+    doctor = ("run", "--rm", "--no-deps", "-T", "backup", "doctor")
     wait_until("the bucket works", lambda: "accepts backups" in compose(*doctor, check=False))
 
 

@@ -24,7 +24,7 @@ def setUpModule() -> None:
     stack.write_env()
     unittest.addModuleCleanup(stack.remove)
     stack.remove()
-    compose("up", "--detach")
+    stack.up()
 
 
 class StackTest(unittest.TestCase):
@@ -41,7 +41,7 @@ class Configuration(StackTest):
 
     def apply(self, **changes: str) -> None:
         stack.write_env(**changes)
-        compose("up", "--detach")
+        stack.up()
 
     def replicas(self) -> list[int]:
         return [len(containers(service)) for service in SERVICES]
@@ -64,12 +64,43 @@ class Configuration(StackTest):
         # deskbell.toml chooses JSON logs.
         self.assertIn("level", json.loads(compose("logs", "--no-log-prefix", "--tail=1", "admin-api")))
 
-    def test_misspelled_setting_is_named_and_stops_nothing(self) -> None:
-        running = containers(*SERVICES)
-        with self.assertRaisesRegex(OSError, "check-settings"):
-            self.apply(DESKBELL__RETENTION__CONVERSATION_DAYS="0")
-        self.assertIn("did you mean DESKBELL__RETENTION__CONVERSATIONS_DAYS?", compose("logs", "check-settings"))
-        self.assertCountEqual(containers(*SERVICES), running)
+    def test_mistake_is_named_before_any_container_changes(self) -> None:
+        running = containers()
+        for name, value, message in (
+            ("DESKBELL__RETENTION__CONVERSATION_DAYS", "0", "did you mean DESKBELL__RETENTION__CONVERSATIONS_DAYS"),
+            ("DESKBELL__RETENTION__CONVERSATIONS_DAYS", "a month", "DESKBELL__RETENTION__CONVERSATIONS_DAYS"),
+            ("OWNER_PHONE_NUMBER", "+1 415 055 2671", "OWNER_PHONE_NUMBER"),
+        ):
+            with self.assertRaisesRegex(OSError, message):
+                self.apply(**{name: value, "RUST_LOG": "debug"})
+            self.assertCountEqual(containers(), running)
+
+    def test_misspelled_name_does_not_stop_a_plain_up(self) -> None:
+        stack.write_env(DESKBELL__RETENTION__CONVERSATIONS_DAYS="31", DESKBELL__RETENTION__AUDIT_DAY="1")
+        compose("up", "--detach")
+        self.assertEqual(self.retention_days(), 31)
+        self.assertEqual(len(containers("backup")), 1)
+        self.assertIn("did you mean DESKBELL__RETENTION__AUDIT_DAYS?", compose("logs", "check-settings"))
+
+    def test_env_file_option_is_the_file_that_is_checked(self) -> None:
+        with tempfile.NamedTemporaryFile("w", prefix="other ", suffix=".env") as other:
+            print(stack.ENV_FILE.read_text(), "OWNER_PHONE_NUMBR=+14155552679", sep="", file=other, flush=True)
+            with self.assertRaisesRegex(OSError, "did you mean OWNER_PHONE_NUMBER"):
+                stack.up("--env-file", other.name)
+
+    def test_changed_owner_number_replaces_the_old_one(self) -> None:
+        self.apply(OWNER_PHONE_NUMBER="+14155552679", ADMIN_API_REPLICAS="2")
+        client = Client()
+        client.start_chat("Moved")
+        client.wait_for_text("Moved", "+14155552679")
+        self.assertNotIn("Moved", client.owner_texts())
+        self.assertEqual(sql("SELECT action FROM audit WHERE actor = 'start'"), ["recipient.update"])
+
+    def test_database_password_can_change(self) -> None:
+        self.apply(POSTGRES_PASSWORD="another1")
+        client = Client()
+        client.start_chat("Rotated")
+        client.wait_for_text("Rotated")
 
 
 class DailyUse(StackTest):
@@ -95,6 +126,14 @@ class DailyUse(StackTest):
         if twilio("POST", f"calls/{call['sid']}", {"say": "My drain is slow"})["status"] != "completed":
             twilio("POST", f"calls/{call['sid']}", "hang_up")
         self.client.wait_for_text("(Missed call) My drain is slow")
+
+    def test_deleted_queue_is_named_and_repaired(self) -> None:
+        compose("exec", "-T", "rabbitmq", "rabbitmqctl", "delete_queue", "--vhost=deskbell", "sms-notifier.events")
+        self.client.wait_for_health("docker compose restart rabbitmq")
+        self.client.start_chat("Queued")
+        compose("restart", "rabbitmq")
+        self.client.wait_for_text("Queued")
+        self.client.wait_for_health("The message queue is running")
 
     def test_doctor_can_fix_webhooks(self) -> None:
         # It reports the localhost URLs as failures.
@@ -229,6 +268,41 @@ class Recovery(unittest.TestCase):
         self.assertTrue(client.download_files(chat.path) == [video])
         self.assert_working(client)
 
+    def test_nightly_backup_is_automatic_and_restores(self) -> None:
+        client, video = Client(), samples.video(1)
+        chat = client.start_chat_with_file("Nightly", "video", video)
+        # Seven older backups, and none for today.
+        compose("stop", "backup")
+        self.in_backups("rm -r deskbell-*; for day in 1 2 3 4 5 6 7; do : >deskbell-2020-01-0$day.dump; done")
+        sql("UPDATE settings SET value = '{\"created_at\": \"2020-01-07T03:00:00Z\"}' WHERE section = 'nightly_backup'")
+        client.wait_for_health("docker compose logs backup")
+        compose("start", "backup")
+        client.wait_for_health("The last backup is less than an hour old")
+        dates = run("deploy/restore.sh", "--nightly", "--list").split()
+        self.assertEqual((len(dates), dates[0]), (7, "2020-01-02"))
+
+        # The next backup shares its attachments with this one.
+        compose("stop", "backup")
+        self.in_backups(f"for end in dump dump.files; do mv deskbell-{dates[-1]}.$end deskbell-2020-01-08.$end; done")
+        compose("start", "backup")
+        wait_until("today's backup exists", lambda: dates[-1] in run("deploy/restore.sh", "--nightly", "--list"))
+        self.assertEqual(set(self.in_backups("stat --format=%h *.files/*").split()), {"2"})
+
+        client.start_chat("Lost")
+        compose("run", "--rm", "-T", "files-shell", "rm files/*")
+        with self.assertRaisesRegex(OSError, "data is unchanged"):
+            run("deploy/restore.sh", "--nightly", "--backup", "2020-01-07")
+        self.assertIn(f"Restored the nightly backup of {dates[-1]}", run("deploy/restore.sh", "--nightly"))
+        client = Client()
+        self.assertEqual(sql("SELECT name FROM conversations WHERE name IN ('Nightly', 'Lost')"), ["Nightly"])
+        self.assertTrue(client.download_files(chat.path) == [video])
+        self.assertEqual(len(containers("backup")), 1)
+        self.assert_working(client)
+
+    def in_backups(self, script: str) -> str:
+        shell = ("--workdir=/var/lib/deskbell-backups", "--entrypoint=sh", "backup", "-euc", script)
+        return compose("run", "--rm", "--no-deps", "-T", *shell)
+
     def test_damaged_backup_changes_nothing(self) -> None:
         client, backup, sqlite = Client(), self.folder / "monday", self.folder / "copy.sqlite"
         run("deploy/backup.sh", str(backup))
@@ -244,11 +318,14 @@ class Recovery(unittest.TestCase):
     def test_offsite_backup_survives_the_loss_of_every_volume(self) -> None:
         client = Client()
         client.start_chat_with_file("Offsite", "photo", samples.photo(600, 400))
+        stack.write_env(DESKBELL__BACKUP__STORE="s3://backups")
+        self.addCleanup(stack.write_env)
         stack.start_s3(self.folder)
         self.addCleanup(compose, "rm", "--stop", "--force", "s3")
         before = self.contents(client)
+        stack.up()
+        Client().wait_for_health("off-site backup is less than an hour old")
         self.assertIn("Uploaded and verified", run("deploy/backup.sh", "--upload"))
-        self.assertIn("off-site backup is less than an hour old", str(client.admin("GET", "health")))
 
         stack.remove()
         stack.start_s3(self.folder)
