@@ -106,6 +106,8 @@ export function createHttpClient(
   };
 }
 
+let hasExplainedRefusal = false;
+
 export async function request(
   url: URL,
   method: string,
@@ -128,8 +130,16 @@ export async function request(
     const response = await fetch(url, init);
     const retryAfterMs = Number(response.headers.get("Retry-After")) * 1_000 || 0;
     const body = await response.json();
+    if (body?.code !== "origin_not_allowed") {
+      return { status: response.status, retryAfterMs, body };
+    }
+
+    if (!hasExplainedRefusal) {
+      console.warn(`Deskbell: ${body.title}: ${body.detail}.`);
+    }
+    hasExplainedRefusal = true;
     // Count this refusal as an outage, so that messages are sent once the owner allows the website.
-    return body?.code === "origin_not_allowed" ? null : { status: response.status, retryAfterMs, body };
+    return null;
   } catch {
     return null;
   }
