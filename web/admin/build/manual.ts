@@ -14,7 +14,8 @@ function createRenderer(page: URL): Marked {
   return new Marked(gfmHeadingId(), {
     walkTokens(token) {
       if (token.type === "link" && isRelative(token.href)) {
-        token.href = token.href.replace(/\.md(?=#|$)/, ".html");
+        // An example page is served as text, so that it's shown instead of run.
+        token.href = token.href.replace(/\.html$/, ".html.txt").replace(/\.md(?=#|$)/, ".html");
       }
     },
     renderer: {
@@ -51,6 +52,9 @@ export function manual(): Plugin {
 
       const images = new Set<string>();
       for (const name of await readdir(DOCS, { recursive: true })) {
+        if (name.endsWith(".html")) {
+          emit(`${name}.txt`, await readFile(new URL(name, DOCS)));
+        }
         if (!name.endsWith(".md")) {
           continue;
         }

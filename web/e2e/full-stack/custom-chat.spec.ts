@@ -1,4 +1,4 @@
-/** Pages on other websites: the one in docs/custom-chat.md, as it's printed, and one with the widget. */
+/** Pages on other websites: the two in the custom chat guide, as they're printed, and one with the widget. */
 import { readFileSync } from "node:fs";
 import type { Page, WebSocketRoute } from "@playwright/test";
 import type { FakeServer } from "../fake/server.ts";
@@ -6,10 +6,11 @@ import { plainPage } from "../host-pages.ts";
 import { expect, type Harness, test } from "./harness.ts";
 import { collectErrors, RECONNECT_TIMEOUT_MS, uniqueMarker, waitForSmsLink } from "./helpers.ts";
 
-const GUIDE = readFileSync(new URL("../../../docs/custom-chat.md", import.meta.url), "utf8");
+const readDoc = (path: string) => readFileSync(new URL(`../../../docs/${path}`, import.meta.url), "utf8");
+const SHORT_BOX = /```html\n(.*?)```/s.exec(readDoc("custom-chat.md"))?.[1] ?? "";
+const EXAMPLE = readDoc("examples/custom-chat.html");
 
-async function openGuidePage(page: Page, site: FakeServer, harness: Harness): Promise<void> {
-  const html = /```html\n(.*?)```/s.exec(GUIDE)?.[1] ?? "";
+async function openGuidePage(page: Page, site: FakeServer, harness: Harness, html = EXAMPLE): Promise<void> {
   site.addPage("/", html.replace("http://localhost:8080", harness.config.chat));
   await page.goto(site.url);
 }
@@ -23,6 +24,29 @@ const lines = (page: Page) => page.getByRole("log").locator("p");
 
 const chatId = (page: Page) =>
   page.evaluate(() => (JSON.parse(localStorage.getItem("chat") ?? "{}") as { id: string }).id);
+
+test("guide's short box starts a chat from a page that adds its own headers", async ({
+  page,
+  site,
+  harness,
+}) => {
+  const question = `${uniqueMarker()} Can you fix a faucet?`;
+  await page.addInitScript(() => {
+    const { fetch } = window;
+    window.fetch = (url, init) => fetch(url, { ...init, headers: { ...init?.headers, "sentry-trace": "1" } });
+  });
+  await openGuidePage(page, site, harness, SHORT_BOX);
+
+  await send(page, question);
+  await expect(page.getByRole("status")).toContainText(`add ${site.url} under Settings`);
+
+  await (await harness.agent()).allowWebsite(site.url);
+  await expect(async () => {
+    await send(page, question);
+    await expect(page.getByRole("status")).toHaveText("Sent", { timeout: 1_000 });
+  }).toPass();
+  await waitForSmsLink(harness, question.slice(0, 8));
+});
 
 test("guide's page explains a website that isn't allowed, then chats", { tag: "@quick" }, async ({
   page,
@@ -148,6 +172,8 @@ test("widget keeps retrying until its website is allowed", async ({ page, site, 
     "/",
     plainPage("<h1>Shop</h1>", `<script src="${harness.config.chat}/widget.js" async></script>`),
   );
+  const warnings: string[] = [];
+  page.on("console", (message) => message.type() === "warning" && warnings.push(message.text()));
   await page.goto(site.url);
   const refusal = page.waitForResponse((response) => response.request().method() === "POST");
   await visitor.startChat(`${uniqueMarker()} Hello`);
@@ -155,4 +181,5 @@ test("widget keeps retrying until its website is allowed", async ({ page, site, 
 
   await (await harness.agent()).allowWebsite(site.url);
   await expect(page.locator(".meta").last()).toContainText("Sent", { timeout: RECONNECT_TIMEOUT_MS });
+  expect(warnings).toEqual([expect.stringContaining(`add ${site.url} under Settings`)]);
 });
