@@ -11,6 +11,7 @@ test("API reference is searchable and loads nothing from other hosts", async ({ 
   const sidebar = page.getByRole("navigation").first();
   await expect(sidebar.getByText("List chats", { exact: true })).toBeVisible();
   await expect(sidebar.locator(".nav-bar-path").first()).toContainText("List recipients");
+  await expect(sidebar.getByText(/^(Create an API token|Log in|Admin panel only)$/)).toHaveCount(0);
 
   await page.getByPlaceholder("Filter").fill("recipient");
   await page.keyboard.press("Enter");
