@@ -1,6 +1,7 @@
 //! Agents see deliveries with masked numbers and without the text, because its link opens the chat.
 
 pub(crate) mod display_status;
+mod explanation;
 
 use std::collections::HashMap;
 
@@ -12,11 +13,11 @@ use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientI
 use deskbell_http::Problem;
 use deskbell_store::Store;
 use deskbell_store::model::delivery::Attempt;
-use deskbell_twilio::{UNKNOWN_CODE_REMEDY, lookup_code, needs_attention};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 pub(crate) use display_status::{DeliveryStep, step};
+use explanation::{Explanation, explain_away};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum DetailLevel {
@@ -56,7 +57,7 @@ pub(crate) struct DeliveryView {
     /// The provider's error code for `reason`, if any.
     #[schema(example = 30034)]
     code: Option<i32>,
-    /// A human-readable explanation of `reason` or `code`, with a suggested fix.
+    /// Why the notification is waiting, was skipped, or failed, with a suggested fix.
     explanation: Option<Explanation>,
     resend: Option<Resend>,
     due_at: Timestamp,
@@ -109,24 +110,6 @@ pub(crate) enum AddresseeRole {
     Manager,
     /// Receives an offline reply or an acknowledgment.
     Customer,
-}
-
-/// A human-readable explanation of a delivery status.
-#[derive(Debug, Serialize, ToSchema)]
-pub(crate) struct Explanation {
-    /// A summary of what happened.
-    title: String,
-    /// The suggested fix.
-    remedy: &'static str,
-    /// True if this is part of normal operation, so there's no need to show `remedy`.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    is_routine: bool,
-}
-
-impl Explanation {
-    fn new(title: String, remedy: &'static str) -> Self {
-        Self { title, remedy, is_routine: remedy == DeliveryReason::NO_ACTION }
-    }
 }
 
 /// A single send request to the provider.
@@ -190,11 +173,7 @@ impl DeliveryView {
             kind: delivery.kind,
             state: delivery.state,
             step: shown_step,
-            explanation: explain_away(&delivery)
-                .or(explain_push_delay(&delivery))
-                .or(explain_routing(&delivery))
-                .or(explain_blocked_network(&delivery))
-                .or(delivery.reason.map(|reason| explanation(reason, delivery.code))),
+            explanation: Explanation::of(&delivery),
             waits_for_return: explain_away(&delivery).is_some(),
             replies: delivery
                 .facts
@@ -233,58 +212,6 @@ impl DeliveryView {
             || (matches!(Channel::of(&self.provider), Channel::Email | Channel::Push)
                 && self.step == DeliveryStep::Sent)
     }
-}
-
-/// The provider's code has the more precise title, but only the reason's remedy describes what happens
-/// automatically.
-fn explanation(reason: DeliveryReason, code: Option<i32>) -> Explanation {
-    let Some(code) = code.and_then(|code| u32::try_from(code).ok()) else {
-        return Explanation::new(reason.title().to_owned(), reason.remedy());
-    };
-
-    let (title, remedy) = match lookup_code(code) {
-        None => (reason.title(), UNKNOWN_CODE_REMEDY),
-        Some(error) if needs_attention(code) => (error.title, error.remedy),
-        Some(error) => (error.title, reason.remedy()),
-    };
-    Explanation::new(title.to_owned(), remedy)
-}
-
-fn explain_routing(text: &Delivery) -> Option<Explanation> {
-    let is_skipped = text.reason == Some(DeliveryReason::RoutedToOthers);
-    let cause = text.facts.routing.skip_cause.as_ref().filter(|_| is_skipped)?;
-    Some(Explanation::new(cause.explanation(), DeliveryReason::RoutedToOthers.remedy()))
-}
-
-fn explain_blocked_network(text: &Delivery) -> Option<Explanation> {
-    let is_held = text.reason == Some(DeliveryReason::ManyChats) && text.facts.blocked_network().is_some();
-    let title = "This chat has the same IP address as a blocked chat, so it waits for the next hourly text.";
-    is_held.then(|| {
-        Explanation::new(title.to_owned(), "Open the chat to check whether it's from a real customer.")
-    })
-}
-
-fn explain_away(notice: &Delivery) -> Option<Explanation> {
-    let is_waiting =
-        notice.state == DeliveryState::Ready && notice.reason.is_none() && notice.seen_at.is_none();
-    let title =
-        "The recipient was away when the message came in. This is on hold until they're back.".to_owned();
-    (is_waiting && notice.facts.routing.waits_for_return)
-        .then(|| Explanation::new(title, DeliveryReason::AlreadyHandled.remedy()))
-}
-
-/// Explains a text that is delayed after a push notification, or was canceled during that delay.
-fn explain_push_delay(text: &Delivery) -> Option<Explanation> {
-    let is_waiting = text.state == DeliveryState::Ready && text.reason.is_none();
-    if text.text_after_s == 0 || !(is_waiting || text.reason == Some(DeliveryReason::AlreadyHandled)) {
-        return None;
-    }
-    let title = match (&text.taken_by, text.seen_at) {
-        (Some(name), _) => format!("{name} claimed this chat."),
-        (None, Some(_)) => "The recipient already viewed the chat in the app.".to_owned(),
-        (None, None) => "We'll send this unless the recipient views the chat in the app.".to_owned(),
-    };
-    Some(Explanation::new(title, DeliveryReason::AlreadyHandled.remedy()))
 }
 
 impl DeliveryRecipient {
@@ -326,69 +253,5 @@ impl DeliveryAttempt {
             status: attempt.status,
             code: attempt.code,
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use deskbell_domain::delivery::{NewDelivery, TWILIO};
-    use deskbell_domain::notices::kind::NoticeType;
-    use deskbell_domain::notices::template_facts::{NoticeFacts, RoutingFacts};
-    use deskbell_domain::routing::SkipCause;
-    use deskbell_domain::time::{Clock, SystemClock};
-
-    use super::*;
-
-    #[test]
-    fn explanation_combines_code_title_and_reason_remedy() {
-        let explain = |reason, code| {
-            let Explanation { title, remedy, .. } = explanation(reason, code);
-            (&*title.leak(), remedy)
-        };
-        let busy = DeliveryReason::CarrierBusy;
-        let rejected = DeliveryReason::CarrierRefused;
-        let unreachable = lookup_code(30_003).unwrap();
-        assert_eq!(explain(busy, Some(30_003)), (unreachable.title, busy.remedy()));
-        assert_eq!(explain(rejected, Some(30_003)), (unreachable.title, rejected.remedy()), "not retried");
-        let unregistered = lookup_code(30_034).unwrap();
-        assert_eq!(explain(rejected, Some(30_034)), (unregistered.title, unregistered.remedy));
-        let registering = lookup_code(30_035).unwrap();
-        assert_eq!(
-            explain(busy, Some(30_035)),
-            (registering.title, registering.remedy),
-            "although it's retried"
-        );
-        assert_eq!(explain(rejected, Some(39_999)), (rejected.title(), UNKNOWN_CODE_REMEDY));
-        assert_eq!(explain(rejected, None), (rejected.title(), rejected.remedy()));
-    }
-
-    #[test]
-    fn on_call_explanation_applies_only_to_skipped_texts() {
-        let planned = NewDelivery {
-            id: DeliveryId::mint(&SystemClock),
-            event_id: EventId::mint(&SystemClock),
-            conversation_id: None,
-            recipient: None,
-            provider: TWILIO,
-            kind: NoticeKind::Chat(NoticeType::NewChat),
-            facts: NoticeFacts {
-                routing: RoutingFacts {
-                    skip_cause: Some(SkipCause::OnCall("Ann".to_owned())),
-                    ..RoutingFacts::default()
-                },
-                ..NoticeFacts::default()
-            },
-            suppressed: Some(DeliveryReason::RoutedToOthers),
-            due_at: SystemClock.now(),
-            text_after_s: 0,
-        };
-        let text = Delivery::planned(planned, SystemClock.now());
-        assert_eq!(
-            explain_routing(&text).map(|explanation| explanation.title).as_deref(),
-            Some("Ann is on call.")
-        );
-        assert!(
-            explain_routing(&Delivery { reason: Some(DeliveryReason::CarrierRefused), ..text }).is_none()
-        );
     }
 }
