@@ -321,7 +321,7 @@ impl Doctor {
             }
         };
 
-        checks.extend(configured_numbers::checks(&self.configured, &snapshot.recipients));
+        checks.extend(configured_numbers::checks(&self.configured, &snapshot));
         checks.extend(database_contents::passed_checks(&snapshot));
         for condition in snapshot.conditions() {
             conditions::include(checks, condition.check);

@@ -5,18 +5,15 @@ mod configured_recipients;
 mod reconfigure;
 mod reseed;
 
-use std::collections::BTreeSet;
-
-use anyhow::{Context as _, bail};
+use anyhow::{Context as _, anyhow, bail, ensure};
 use deskbell_domain::conversations::quick_reply::QuickReplies;
-use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::SetupCode;
 use deskbell_domain::team::recipient::{Recipient, RecipientRole};
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{Clock, UserId};
 use deskbell_runtime::Settings;
-use deskbell_runtime::settings::FirstStartSettings;
+use deskbell_runtime::settings::{FirstStartSettings, SeedRecipients};
 use deskbell_store::model::user::User;
 use deskbell_store::{Store, StoreResult};
 use rand::seq::IndexedRandom as _;
@@ -42,7 +39,7 @@ pub(crate) async fn run(
     passwords: &Passwords,
 ) -> anyhow::Result<()> {
     seed_database(settings, store, clock).await?;
-    reconfigure::run(&settings.notifications, store, clock).await?;
+    reconfigure::run(settings, store, clock).await?;
     if !store.recipients().await?.iter().any(Recipient::is_textable) {
         tracing::warn!(
             "no one will be texted about new chats; add or confirm a number in Mobile Notifications > Recipients"
@@ -51,9 +48,17 @@ pub(crate) async fn run(
     ensure_first_user(settings, store, clock, passwords).await.context("couldn't create the first user")
 }
 
-/// Fails on the values that load, but that would stop a first start.
+/// Fails on the values that load, but that would stop a first start or leave a phone untexted.
 pub async fn check_first_start(settings: &Settings) -> anyhow::Result<()> {
-    settings.notifications.seed_recipients()?;
+    let own_numbers = settings.sms_provider()?.own_numbers();
+    for (phone, role) in settings.notifications.seed_recipients()?.listed() {
+        ensure!(
+            !own_numbers.iter().any(|own| own == phone.as_e164()),
+            "{}: this is your business's Twilio number; enter the mobile number that should get the texts",
+            SeedRecipients::variable_for(role)
+        );
+    }
+
     initial_settings(&settings.notifications)?;
     if let Some(password) = &settings.admin.password {
         let (_, password) = first_login(settings, password)?;
@@ -231,19 +236,14 @@ fn initial_settings(config: &FirstStartSettings) -> anyhow::Result<NotificationS
         business_name: config.business_name.trim().to_owned(),
         country: Some(config.default_country()),
         time_zone: config.time_zone.clone(),
-        types: initial_notice_types(config),
+        types: config.notice_types(),
         require_text_consent: true,
         ..NotificationSettings::default()
     };
-    content.validate().context("BUSINESS_NAME, SMS_NOTIFICATION_TYPES")?;
+    content.validate().map_err(|error| {
+        let variable =
+            if error.field == "business_name" { "BUSINESS_NAME" } else { "SMS_NOTIFICATION_TYPES" };
+        anyhow!("{variable}: expected {}", error.expected)
+    })?;
     Ok(content)
-}
-
-/// `NewChat` implies `CustomerReply`.
-fn initial_notice_types(config: &FirstStartSettings) -> BTreeSet<NoticeType> {
-    let mut types: BTreeSet<NoticeType> = config.types.iter().copied().collect();
-    if types.contains(&NoticeType::NewChat) {
-        types.insert(NoticeType::CustomerReply);
-    }
-    types
 }

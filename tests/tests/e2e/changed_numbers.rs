@@ -1,11 +1,21 @@
 //! Changing `OWNER_PHONE_NUMBER` and restarting.
 
-use deskbell_e2e::{Deployment, FirstMessage, Mode, OWNER, Setup, e2e_tests};
+use deskbell_e2e::{Deployment, FirstMessage, Mode, OWNER, SENDER, Setup, e2e_tests};
 
 const NEW_OWNER: &str = "+14155552679";
 
 e2e_tests! {
     only_the_new_number_is_texted,
+    twilio_number_does_not_replace_the_owners,
+}
+
+async fn twilio_number_does_not_replace_the_owners(deskbell: &mut Deployment) {
+    deskbell.stop();
+    deskbell.set_env("OWNER_PHONE_NUMBER", SENDER);
+    assert!(deskbell.run(&["check-settings"]).is_err_and(|error| error.contains("Twilio number")));
+    deskbell.start_all().await;
+
+    assert_eq!(deskbell.admin().await.recipients().await[0]["phone"], OWNER);
 }
 
 async fn only_the_new_number_is_texted(deskbell: &mut Deployment) {

@@ -1,5 +1,6 @@
 //! These settings seed the database at the first start. After that, only changes to the numbers and types apply.
 
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use deskbell_domain::business::time_zone::NamedTimeZone;
@@ -52,6 +53,13 @@ pub struct SeedRecipients {
 }
 
 impl SeedRecipients {
+    pub const fn variable_for(role: RecipientRole) -> &'static str {
+        match role {
+            RecipientRole::Owner => "OWNER_PHONE_NUMBER",
+            RecipientRole::Manager => "MANAGER_PHONE_NUMBERS",
+        }
+    }
+
     /// Each number once, with the owner's first.
     pub fn listed(&self) -> Vec<(&PhoneNumber, RecipientRole)> {
         let mut listed = Vec::from_iter(self.owner.iter().map(|phone| (phone, RecipientRole::Owner)));
@@ -88,6 +96,15 @@ impl FirstStartSettings {
     pub fn seed_recipients(&self) -> Result<SeedRecipients, SettingsError> {
         let (recipients, problems) = self.parse_numbers();
         if problems.is_empty() { Ok(recipients) } else { Err(SettingsError::invalid(problems)) }
+    }
+
+    /// `NewChat` implies `CustomerReply`.
+    pub fn notice_types(&self) -> BTreeSet<NoticeType> {
+        let mut types: BTreeSet<NoticeType> = self.types.iter().copied().collect();
+        if types.contains(&NoticeType::NewChat) {
+            types.insert(NoticeType::CustomerReply);
+        }
+        types
     }
 
     /// A list with an invalid number counts as empty. Otherwise, a typo would look like the removal of that number.

@@ -70,11 +70,13 @@ impl RecipientChanges {
         changes
     }
 
-    /// An owner with a new number keeps their name, login, and place in routing. A disabled user's email address and
-    /// devices mustn't be notified again, though.
+    /// An owner with a new number keeps their name, login, and place in routing. If the panel has since demoted or
+    /// disabled them, the new number is someone else's.
     fn keep_owner(&mut self, before: &SeedRecipients, team: &Team<'_>) -> Option<RecipientId> {
         let is_owner = |recipient: &Recipient| {
-            before.owner.as_ref() == Some(&recipient.phone) && !team.has_disabled(recipient)
+            before.owner.as_ref() == Some(&recipient.phone)
+                && recipient.role == RecipientRole::Owner
+                && !team.has_disabled(recipient)
         };
         let index = self.removed.iter().position(is_owner)?;
         Some(self.removed.remove(index).id)

@@ -8,29 +8,31 @@ use deskbell_domain::Clock;
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::team::recipient::{Recipient, RecipientRole};
 use deskbell_events::admin::settings_changed;
-use deskbell_runtime::settings::{FirstStartSettings, SeedRecipients};
+use deskbell_runtime::Settings;
+use deskbell_runtime::settings::{FirstStartSettings, SeedRecipients, SettingsError};
 use deskbell_store::model::configured_values::{ConfigurationChange, ConfiguredValues};
 use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_store::{EditRecipient, SettingsChange, Store};
 use serde_json::{Value, json};
 
 use super::configured_recipients::{Edit, RecipientChanges, Team};
-use super::initial_notice_types;
 use crate::audit::{self, Actor};
 
+/// Who made the change, in the audit log.
+const ACTOR: &str = "server settings";
 /// A retry follows a change by another replica or an admin, so one is nearly always enough.
 const ATTEMPTS_MAX: usize = 5;
 
-pub(super) async fn run(config: &FirstStartSettings, store: &Store, clock: &dyn Clock) -> anyhow::Result<()> {
-    if let Err(error) = config.seed_recipients() {
-        tracing::warn!(error = %error, "ignoring an invalid phone number, along with the rest of its list");
-    }
+pub(super) async fn run(settings: &Settings, store: &Store, clock: &dyn Clock) -> anyhow::Result<()> {
+    let config = &settings.notifications;
+    let first_values = updated(ConfiguredValues::default(), config.valid_recipients(), config);
+    let numbers = usable_numbers(settings, store).await?;
 
     for _ in 0..ATTEMPTS_MAX {
-        let previous = store.record_first_values(&updated(ConfiguredValues::default(), config)).await?;
-        let current = updated(previous.clone(), config);
+        let previous = store.record_first_values(&first_values).await?;
+        let current = updated(previous.clone(), numbers.clone(), config);
         if current == previous {
             return Ok(());
         }
@@ -44,9 +46,39 @@ pub(super) async fn run(config: &FirstStartSettings, store: &Store, clock: &dyn 
     )
 }
 
-/// An empty or invalid variable keeps its last value.
-fn updated(mut values: ConfiguredValues, config: &FirstStartSettings) -> ConfiguredValues {
-    let SeedRecipients { owner, managers } = config.valid_recipients();
+/// A variable counts as empty if it has an invalid number, or the business's own, whose texts no one would read.
+async fn usable_numbers(settings: &Settings, store: &Store) -> anyhow::Result<SeedRecipients> {
+    for problem in settings.notifications.seed_recipients().err().iter().flat_map(SettingsError::problems) {
+        tracing::warn!("ignoring {}: {}", problem.name, problem.detail);
+    }
+
+    let own_numbers = settings.sms_provider().map_or_default(|provider| provider.own_numbers());
+    let valid = settings.notifications.valid_recipients();
+    let mut usable = valid.clone();
+    for (phone, role) in valid.listed() {
+        // As a separate service, admin-api has no Twilio settings. The notifier records its number.
+        let number = phone.as_e164();
+        if own_numbers.iter().any(|own| own == number) || store.is_known_sender(number).await? {
+            tracing::warn!(
+                "ignoring {}: it has your business's Twilio number",
+                SeedRecipients::variable_for(role)
+            );
+            match role {
+                RecipientRole::Owner => usable.owner = None,
+                RecipientRole::Manager => usable.managers.clear(),
+            }
+        }
+    }
+    Ok(usable)
+}
+
+/// An empty variable keeps its last value.
+fn updated(
+    mut values: ConfiguredValues,
+    numbers: SeedRecipients,
+    config: &FirstStartSettings,
+) -> ConfiguredValues {
+    let SeedRecipients { owner, managers } = numbers;
     if let Some(owner) = owner {
         values.owner = Some(owner.as_e164().to_owned());
     }
@@ -54,7 +86,7 @@ fn updated(mut values: ConfiguredValues, config: &FirstStartSettings) -> Configu
         values.managers = managers.iter().map(|phone| phone.as_e164().to_owned()).collect();
     }
     if config.are_types_set && !config.types.is_empty() {
-        values.types = initial_notice_types(config);
+        values.types = config.notice_types();
     }
     values
 }
@@ -77,7 +109,7 @@ async fn apply(
         version: stored.version,
         entry: &audit::entry(
             clock,
-            &Actor::system("start"),
+            &Actor::system(ACTOR),
             "settings.update",
             "settings:notifications",
             detail,
@@ -162,5 +194,5 @@ fn recipient_entry(
     recipient: &Recipient,
     detail: Value,
 ) -> AuditEntry {
-    audit::entry(clock, &Actor::system("start"), action, format!("recipient:{}", recipient.id), detail)
+    audit::entry(clock, &Actor::system(ACTOR), action, format!("recipient:{}", recipient.id), detail)
 }

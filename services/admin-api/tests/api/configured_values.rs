@@ -34,7 +34,13 @@ async fn texted(app: &TestApp) -> String {
 
 async fn audit_entries(app: &TestApp) -> Vec<Value> {
     let log = app.admin().await.get("/api/v1/audit").await.ok(200);
-    log["entries"].as_array().unwrap().iter().filter(|entry| entry["actor"] == "start").cloned().collect()
+    log["entries"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|entry| entry["actor"] == "server settings")
+        .cloned()
+        .collect()
 }
 
 async fn diagnostics(app: &TestApp) -> String {
@@ -98,6 +104,54 @@ async fn panel_changes_survive_restarts_and_diagnostics_names_the_difference() {
 }
 
 #[tokio::test]
+async fn diagnostics_names_an_owners_number_that_the_variable_never_listed() {
+    let database = Database::sqlite();
+    let app = start(&database, "1", "").await;
+    let owner = app.store.recipients().await.unwrap().remove(0);
+    let change = json!({ "phone": numbers("4"), "verified": true });
+    app.admin().await.patch(&format!("{RECIPIENTS}/{}", owner.id), change).await.ok(200);
+    drop(app);
+
+    let app = start(&database, "2", "").await;
+
+    assert_eq!(texted(&app).await, "owner 4, owner 2");
+    assert!(diagnostics(&app).await.contains("texted at +14155552674, which isn't in OWNER_PHONE_NUMBER"));
+}
+
+#[tokio::test]
+async fn diagnostics_names_a_new_manager_whom_routing_leaves_out() {
+    let database = Database::sqlite();
+    let app = start(&database, "1", "2").await;
+    let admin = app.admin().await;
+    let manager = app.store.recipients().await.unwrap()[1].id;
+    let mut stored = admin.get("/api/v1/routing").await.ok(200);
+    stored["routing"]["groups"] =
+        json!([{ "id": uuid::Uuid::new_v4(), "name": "Crew", "members": [manager] }]);
+    let change = json!({ "routing": stored["routing"], "version": stored["version"] });
+    admin.put("/api/v1/routing", change).await.ok(200);
+    assert!(!diagnostics(&app).await.contains("routing group"));
+    drop(app);
+
+    let app = start(&database, "1", "3").await;
+
+    assert!(diagnostics(&app).await.contains("+14155552673, which is in no routing group"));
+}
+
+#[tokio::test]
+async fn demoted_owner_does_not_get_the_new_owners_number() {
+    let database = Database::sqlite();
+    let app = start(&database, "1", "").await;
+    let ken = app.store.recipients().await.unwrap().remove(0);
+    app.admin().await.patch(&format!("{RECIPIENTS}/{}", ken.id), json!({ "role": "manager" })).await.ok(200);
+    drop(app);
+
+    let app = start(&database, "2", "").await;
+
+    assert_eq!(texted(&app).await, "owner 2");
+    assert_ne!(app.store.recipients().await.unwrap()[0].id, ken.id);
+}
+
+#[tokio::test]
 async fn invalid_or_empty_value_changes_nothing_and_is_not_remembered() {
     let database = Database::sqlite();
     drop(start(&database, "1", "23").await);
@@ -157,4 +211,6 @@ async fn changed_types_leave_the_panels_other_choices() {
     let expected = json!(["new_chat", "offline_hours", "customer_reply"]);
     assert_eq!(restart("urgent_chat,new_chat").await, expected);
     assert_eq!(restart("").await, expected);
+    let app = TestApp::with(database, &[(TYPES, "urgent_chat,new_chat")]).await;
+    assert!(diagnostics(&app).await.contains("SMS_NOTIFICATION_TYPES differs"));
 }
