@@ -148,7 +148,7 @@ in_postgres createdb $staging
 $load "${@:2}"
 
 echo "Stopping the services..."
-start=(docker compose up --detach)
+start=(docker compose up --detach --wait --wait-timeout 600)
 for service in "${services[@]}"; do
   replicas=$(docker compose ps --all --quiet "$service" | wc -w)
   if ((replicas > 0)); then start+=(--scale "$service=$replicas"); fi
@@ -185,7 +185,9 @@ Restored $description.
 - Opt-outs, blocks, and changes of access that were recorded on this server still apply. Deskbell reads texted opt-outs from
   Twilio before it texts any customer.
 ${carried_over:+${carried_over/deskbell admin create/docker compose exec admin-api deskbell admin create}
-}- Once you've verified the restore, delete the previous data:
+}- The backup's recipients and notification types apply. To see how they differ from .env, run:
+  docker compose exec admin-api deskbell doctor
+- Once you've verified the restore, delete the previous data:
 TEXT
 sql --command="SELECT '  docker compose exec postgres dropdb --username=deskbell ' || datname FROM pg_database
   WHERE datname LIKE 'deskbell_replaced_%' ORDER BY datname"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Starts or upgrades the Docker Compose stack, or applies a change to .env. A mistake in .env stops this script before
-# it touches a container. See docs/scaling.md.
+# it touches a container. It returns once the services are running. See docs/scaling.md.
 #
 #   deploy/up.sh [--env-file FILE] [options of `docker compose up`, such as --no-build]
 set -euo pipefail
@@ -20,7 +20,17 @@ fi
 version=$(docker compose version --short)
 printf '%s\n' 2.26 "${version#v}" | sort --version-sort --check=quiet ||
   fail "Deskbell needs Docker Compose 2.26 or later, and this is $version."
-[ -n "${COMPOSE_ENV_FILES:-}" ] || [ -e .env ] || fail "Create .env first, with deploy/make-env.sh."
+
+IFS=, read -ra env_files <<<"${COMPOSE_ENV_FILES:-.env}"
+[ -e "${env_files[0]}" ] || fail "Create .env first, with deploy/make-env.sh."
+
+# check-settings sees only what's left after Compose has replaced a $word, or dropped a #comment.
+unquoted_hash="[^\"'].* #[^ ]"
+unescaped_dollar="([^'\\\$]|[^'].*[^\\\$])?[\$][A-Za-z_]"
+cut_short=$(sed -nE "s/^([A-Z_0-9]+)=($unquoted_hash|$unescaped_dollar).*/\1/p" "${env_files[@]}")
+[ -z "$cut_short" ] || fail "Compose would cut this short: ${cut_short//$'\n'/, }
+Put single quotes around a value that contains \$, or double quotes around one that contains #. No container was changed."
+
 docker compose config --quiet || fail "Correct the settings, and run this again. No container was changed."
 
 has_option --no-build || docker compose build
@@ -28,4 +38,4 @@ docker compose --progress quiet run --rm -T check-settings </dev/null ||
   fail "Correct the settings, and run this again. No container was changed."
 
 start_postgres
-docker compose up --detach "$@"
+docker compose up --detach --wait --wait-timeout 600 "$@"

@@ -69,6 +69,8 @@ class Configuration(StackTest):
         for name, value, message in (
             ("DESKBELL__RETENTION__CONVERSATION_DAYS", "0", "did you mean DESKBELL__RETENTION__CONVERSATIONS_DAYS"),
             ("DESKBELL__RETENTION__CONVERSATIONS_DAYS", "a month", "DESKBELL__RETENTION__CONVERSATIONS_DAYS"),
+            ("BUSINESS_NAME", "Joe's #1 Plumbing", "cut this short: BUSINESS_NAME"),
+            ("ADMIN_PASSWORD", "maple-otter-Kettle$ecret", "cut this short: ADMIN_PASSWORD"),
             ("OWNER_PHONE_NUMBER", "+1 415 055 2671", "OWNER_PHONE_NUMBER"),
         ):
             with self.assertRaisesRegex(OSError, message):
@@ -94,7 +96,7 @@ class Configuration(StackTest):
         client.start_chat("Moved")
         client.wait_for_text("Moved", "+14155552679")
         self.assertNotIn("Moved", client.owner_texts())
-        self.assertEqual(sql("SELECT action FROM audit WHERE actor = 'start'"), ["recipient.update"])
+        self.assertEqual(sql("SELECT action FROM audit WHERE actor = 'server settings'"), ["recipient.update"])
 
     def test_database_password_can_change(self) -> None:
         self.apply(POSTGRES_PASSWORD="another1")
@@ -248,7 +250,9 @@ class Recovery(unittest.TestCase):
         client.twilio("POST", "inbound", {"from": "+14155550153", "to": BUSINESS, "body": "STOP"})
         client.admin("POST", f"{chat.path}/block", {})
         client.admin("PATCH", f"users/{fired_id}", {"active": False})
-        self.assertIn("- fired@example.com stays disabled.", run("deploy/restore.sh", backup))
+        summary = run("deploy/restore.sh", backup)
+        self.assertIn("- fired@example.com stays disabled.", summary)
+        self.assertNotIn("?column?", summary)
         self.assertEqual(sql("SELECT user_id FROM sessions"), [])
         self.assertEqual(sql("SELECT name, status FROM conversations WHERE is_blocked"), ["Before|closed"])
         self.assertCountEqual(sql("SELECT id FROM conversations"), chats)
