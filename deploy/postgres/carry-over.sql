@@ -178,4 +178,4 @@ ON CONFLICT (section) DO UPDATE SET value = excluded.value;
 
 COMMIT;
 
-SELECT '- ' || line FROM report ORDER BY position \g (format=unaligned tuples_only)
+SELECT '- ' || line FROM report ORDER BY position \g (format=unaligned tuples_only=on)
