@@ -1,5 +1,6 @@
 """Uses docker-compose.yml as an operator would. The classes run in alphabetical order, on one stack."""
 
+import hashlib
 import json
 import platform
 import re
@@ -338,15 +339,21 @@ class Recovery(unittest.TestCase):
         with self.assertRaisesRegex(OSError, "no unfinished download"):
             run("deploy/restore.sh", "--downloaded")
         client = Client()
-        self.assertTrue(self.contents(client) == before)
+        self.assertEqual(self.contents(client), before)
         self.assert_working(client)
 
-    def contents(self, client: Client) -> list[object]:
-        """Every chat, its messages from people, and its attachments."""
+    def contents(self, client: Client) -> list[str]:
+        """Every chat, its messages from people, and the checksums of its attachments."""
         chats = sql("SELECT id, name FROM conversations ORDER BY id")
-        messages = sql("SELECT id, body FROM messages WHERE author IN ('visitor', 'agent') ORDER BY id")
+        from_people = "author IN ('visitor', 'agent') AND auto IS NULL"
+        messages = sql(f"SELECT id, body FROM messages WHERE {from_people} ORDER BY id")
         with_files = sql("SELECT DISTINCT conversation_id FROM files WHERE conversation_id IS NOT NULL ORDER BY 1")
-        return [chats, messages, *(client.download_files(f"conversations/{chat}") for chat in with_files)]
+        files = [
+            f"{chat}|{hashlib.sha256(file).hexdigest()}"
+            for chat in with_files
+            for file in client.download_files(f"conversations/{chat}")
+        ]
+        return [*chats, *messages, *files]
 
     def test_sqlite_backup_restores_even_without_a_database(self) -> None:
         release = Path("tests/releases/1.0.0")
