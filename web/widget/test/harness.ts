@@ -18,7 +18,7 @@ export class Harness {
     this.chat = new FakeChatServer(this.clock, this.#random);
   }
 
-  openTab(index = this.tabs.length): Engine {
+  openTab(index = this.tabs.length, storage?: ChatStorage): Engine {
     const { clock, chat } = this;
     let alive = true;
     const self: Engine = new Engine(
@@ -29,7 +29,7 @@ export class Harness {
         after: (ms, callback) => clock.after(ms, () => alive && callback()),
         openSocket: (_id, events) => chat.openSocket(events),
         server: chat.server,
-        storage: this.#createStorage(() => self),
+        storage: storage ?? this.#createStorage(() => self),
       },
       () => undefined,
     );

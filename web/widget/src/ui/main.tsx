@@ -1,391 +1,124 @@
 /** Widget entry point. Connects the chat engine to the browser and renders its state. */
 import { render } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
 import { newId } from "../../../files/prepare.js";
-import { h } from "../../build/jsx.ts";
 import { Engine } from "../chat/engine.ts";
-import type { ChatState } from "../chat/state.ts";
-import { INITIAL_STATE, unreadCount } from "../chat/state-machine.ts";
-import { type ChatWidget, IDENTITY_KEY, type Launcher, VISITOR_KEY } from "../contract.ts";
-import { followsInput, isTouchScreen, onInput } from "../ports/activity.ts";
-import { createHttpClient, type Login } from "../ports/http-client.ts";
-import { openSocket } from "../ports/socket.ts";
+import { unreadCount } from "../chat/state-machine.ts";
+import type { ChatWidget, Launcher } from "../contract.ts";
+import { createBrowserPorts } from "../ports/browser-ports.ts";
+import type { Login } from "../ports/http-client.ts";
 import { createBrowserStorage } from "../ports/storage.ts";
-import { generateVisitorToken } from "../ports/visitor-token.ts";
-import { onWake } from "../ports/wake-detection.ts";
-import type { PostChatHost, PostChatPart } from "../post-chat/contract.ts";
-import { addStyle } from "../style.ts";
+import type { PostChatPart } from "../post-chat/contract.ts";
 import { App } from "./app.tsx";
 import { isolateEvents } from "./event-isolation.ts";
 import { createFilesLoader } from "./files-loader.ts";
 import { interpolate } from "./format.ts";
 import { createIdentityVerifier } from "./identity-verification.ts";
+import { createInfoRefresher } from "./info-refresh.ts";
 import { createButtonUpdater } from "./launcher-icon.ts";
 import { lazyChunk } from "./lazy-chunk.ts";
-import { trackOpenState, wasOpen } from "./open-state.ts";
-import { createEventWatcher, emit } from "./public-events.ts";
-import { chime } from "./sound.ts";
+import { followPage } from "./page-events.ts";
+import { Panel } from "./panel.ts";
+import { createEventWatcher } from "./public-events.ts";
+import { createReadReceipts } from "./read-receipts.ts";
+import { createRenderer } from "./render-scheduler.ts";
+import { applyTheme, createHost } from "./shadow-root.ts";
+import { ReplySound } from "./sound.ts";
 import { getBuiltInStrings, loadStrings } from "./strings.ts";
-import { styles } from "./style.ts";
-import type { Actions, Contact, PresetMessage } from "./view-props.ts";
-import { isDifferentVisitor, toPageVisitor } from "./visitor-change.ts";
+import { UnsentInput } from "./unsent-input.ts";
+import type { Actions, PresetMessage } from "./view-props.ts";
+import { VisitorSession } from "./visitor-session.ts";
 
 /** Filled in by the build. */
 declare const POST_CHAT_HASH: string;
 
-const INFO_TTL_MS = 60_000;
-const INFO_RETRY_MS = 1_000;
-
 export function start(launcher: Launcher): ChatWidget {
   const { options } = launcher;
   const api = new URL("api/v1/", launcher.src);
-  const mount = createMount(launcher);
-  const updateButton = createButtonUpdater(launcher);
-  const emitChatEvents = createEventWatcher(launcher);
-  let open = false;
-  /** The element that had focus when the widget opened. */
-  let opener: HTMLElement | null;
-  let infoRequestedAt = 0;
-  let frameId = 0;
-  let lastUnread = 0;
+  const renderer = createRenderer(draw);
   let strings = getBuiltInStrings(options.locale);
-  let takesFocus = true;
-  let previousToken: string | undefined;
 
-  const storage = createBrowserStorage(syncFromStorage);
+  // The chat.
+  const storage = createBrowserStorage(() => session.syncFromStorage());
   const login: Login = {
-    token: () => (options.visitor.token && !hasVisitorChanged() ? `${options.visitor.token}` : undefined),
+    token: () =>
+      options.visitor.token && !session.hasVisitorChanged() ? `${options.visitor.token}` : undefined,
   };
-  // A customer who followed our link is answering that chat, however old it is.
-  const canRollOver = (conversationId: string) => conversationId !== launcher.key?.conversationId;
-  const engine = new Engine(
-    {
-      now: Date.now,
-      random: Math.random,
-      token: generateVisitorToken,
-      after(ms, callback) {
-        const timer = setTimeout(callback, ms);
-        return () => clearTimeout(timer);
-      },
-      openSocket: (id, events) => openSocket(api, id, canRollOver(id), events),
-      server: createHttpClient(api, () => options.locale, login, canRollOver),
-      storage,
-    },
-    (state) => {
-      emitChatEvents(state);
-      scheduleRender();
-    },
-  );
-  let draft = storage.draft();
-  /** Text prefilled by the host page. Not saved until the visitor edits it. */
-  let prefilled = "";
-  let typed: Contact = {};
-  /** Replaced when the visitor changes, to remount the app and clear its fields. */
-  let appKey = {};
-  /** Set if the chat's owner may have logged out, or a new visitor arrived while its messages are still sending. */
-  let isChatHidden = false;
-  /** The new visitor's input, held while the previous chat is hidden. */
-  let nextVisitor = emptyInput();
-  let sound = storage.sound();
-
-  let css = styles;
-  const host: PostChatHost = {
-    h,
-    api,
-    root: mount,
-    redraw: scheduleRender,
-    style(extraCss) {
-      css += extraCss;
-      addStyle(mount, css);
-    },
-    useLayoutEffect,
-    useRef,
-  };
-  const files = createFilesLoader(launcher, host, saveChatOwner, sendPreset);
-  const postChat = lazyChunk<PostChatPart>(`./after-${POST_CHAT_HASH}.js`, host);
-  /** The messages as of the customer's last input. */
-  let timelineAtInput: ChatState["timeline"] | undefined;
-  const wasLoadedByInput = followsInput();
-  // Before `isolateEvents`, which hides key presses from later listeners.
-  onInput(() => {
-    if (timelineAtInput !== engine.state.timeline) {
-      timelineAtInput = engine.state.timeline;
-      scheduleRender();
-    }
+  const emitChatEvents = createEventWatcher(launcher);
+  const engine = new Engine(createBrowserPorts(launcher, api, login, storage), (state) => {
+    emitChatEvents(state);
+    renderer.soon();
   });
-  const openState = options.page ? null : trackOpenState(() => open && act.close());
+  const readContact = () => engine.dispatch({ type: "contact_wanted" });
+  const sendPreset = (message: PresetMessage) =>
+    engine.dispatch({ type: "submitted", clientId: newId(), urgent: false, ...message });
+  const verifyIdentity = createIdentityVerifier(api, login, readContact, renderer.soon);
+
+  // The screen.
+  const host = createHost(launcher, api, renderer.soon);
+  const panel = new Panel(launcher, renderer.now);
+  const sound = new ReplySound(storage);
+  const updateButton = createButtonUpdater(launcher);
+  const refreshInfo = createInfoRefresher(engine, () => panel.isOpen);
+  const postChat = lazyChunk<PostChatPart>(`./after-${POST_CHAT_HASH}.js`, host);
+
+  // The visitor.
+  const input = new UnsentInput(storage);
+  const files = createFilesLoader(launcher, host, () => session.saveOwner(), sendPreset);
+  const session: VisitorSession = new VisitorSession(launcher, engine, storage, input, files);
 
   const act: Actions = {
-    send(text, urgent, contact) {
-      // Pasted text can contain NUL, which the server rejects.
-      const body = text.replace(/\0/g, "");
-      takesFocus = true;
-      if (isChatHidden) {
-        nextVisitor.sent = [body, urgent, contact];
-        return scheduleRender();
-      }
-      draft = "";
-      storage.saveDraft("");
-      saveChatOwner();
-      const attachments = files.hand();
-      if (body || attachments) {
-        engine.dispatch({
-          type: "submitted",
-          clientId: newId(),
-          body,
-          urgent,
-          files: attachments,
-          visitor: contact,
-        });
-      }
+    send(...message) {
+      panel.takesFocus = true;
+      session.send(...message);
+      renderer.soon();
     },
     sendPreset,
     give: (given) => engine.dispatch({ type: "contact_given", given }),
-    readContact: () => engine.dispatch({ type: "contact_wanted" }),
+    readContact,
     retry: (clientId) => engine.dispatch({ type: "retried", clientId }),
-    typed(text) {
-      if (isChatHidden) {
-        nextVisitor.draft = text;
-        return;
-      }
-      draft = text;
-      storage.saveDraft(text);
-      saveChatOwner();
-      if (text) {
-        engine.dispatch({ type: "typed" });
-      }
-    },
-    markSeen() {
-      // A reply that's seen isn't texted or emailed, so it takes input after the reply to show that someone is there.
-      const { contact, timeline, historyUpTo } = engine.state;
-      const isOnlyChannel = contact && !contact.answers_to && !contact.mails_to;
-      const hasInputSince =
-        timeline === timelineAtInput || (wasLoadedByInput && timeline.upTo <= (historyUpTo ?? 0));
-      if (open && !document.hidden && (isOnlyChannel || hasInputSince || isTouchScreen())) {
-        engine.dispatch({ type: "looked" });
-      }
-    },
-    end: clearVisitor,
-    close() {
-      close(true);
-      launcher.closed();
-      opener?.focus({ preventScroll: true });
-    },
+    typed: (text) => session.typeMessage(text),
+    markSeen: createReadReceipts(engine, renderer.soon),
+    end: () => session.clear(),
+    close: () => panel.minimize(),
     toggleSound() {
-      sound = !sound;
-      storage.saveSound(sound);
-      if (sound) {
-        chime();
-      }
-      scheduleRender();
+      sound.toggle();
+      renderer.soon();
     },
   };
-  const verifyIdentity = createIdentityVerifier(api, login, act.readContact, scheduleRender);
 
-  function sendPreset(message: PresetMessage): void {
-    engine.dispatch({ type: "submitted", clientId: newId(), urgent: false, ...message });
-  }
-
-  /** Batches updates into one render per frame. */
-  function scheduleRender(): void {
-    if (frameId) {
-      return;
-    }
-    frameId = requestAnimationFrame(renderNow);
-    // Background tabs get no animation frames, but the unread count must still update.
-    if (document.hidden) {
-      renderNow();
-    }
-  }
-
-  function renderNow(): void {
-    cancelAnimationFrame(frameId);
-    frameId = 0;
+  function draw(): void {
     if (!strings) {
       return;
     }
-    if (isChatHidden) {
-      reconcileVisitor();
+    if (session.isChatHidden) {
+      session.reconcile();
     }
+
     const { state } = engine;
-    const { rejected, timeline, historyUpTo, info } = state;
-    if (rejected && rejected !== lastRejected) {
-      lastRejected = rejected;
-      draft = rejected.body;
-      storage.saveDraft(draft);
-    }
-    // The server was unreachable when the widget opened and has recovered.
-    if (state.unreachable && state.connection === "live") {
+    const { isOpen, takesFocus } = panel;
+    input.takeBack(state);
+    files.sync(state, isOpen && !session.isChatHidden);
+    void verifyIdentity(state);
+    const hasRecovered = state.unreachable && state.connection === "live";
+    if (hasRecovered) {
       refreshInfo();
     }
-    files.sync(state, open && !isChatHidden);
-    const count = isChatHidden ? 0 : unreadCount(state);
-    if (sound && count > lastUnread && historyUpTo !== null && timeline.upTo > historyUpTo) {
-      chime();
-    }
-    lastUnread = count;
+
+    const view = session.view();
+    const unread = unreadCount(view.state);
+    sound.sync(state, unread);
     updateButton(
-      open,
-      open ? 0 : count,
-      interpolate(strings.unread, `${count}`),
+      isOpen,
+      isOpen ? 0 : unread,
+      interpolate(strings.unread, `${unread}`),
       state.presence?.agent ?? "",
     );
-    void verifyIdentity(state);
-    const visible = isChatHidden
-      ? {
-          state: { ...INITIAL_STATE, info, unreachable: state.unreachable, busy: hasVisitorChanged() },
-          ...nextVisitor,
-        }
-      : { state, draft, typed, files };
-    render(
-      open ? (
-        <App
-          {...{ ...visible, options, strings, sound, takesFocus, act, postChat }}
-          isFromLink={!!launcher.key}
-          key={appKey}
-        />
-      ) : null,
-      mount,
-    );
-  }
-  let lastRejected: ChatState["rejected"] = null;
 
-  function refreshInfo(): void {
-    const fresh = Date.now() - infoRequestedAt < (engine.state.info ? INFO_TTL_MS : INFO_RETRY_MS);
-    if (fresh) {
-      return;
-    }
-    infoRequestedAt = Date.now();
-    void engine.loadInfo();
+    const props = { ...view, options, strings, takesFocus, act, postChat };
+    const app = <App {...props} sound={sound.isOn} isFromLink={!!launcher.key} key={input.formKey} />;
+    render(isOpen ? app : null, host.root);
   }
 
-  /** A live connection reports closing time by itself. Without one, the widget has to ask. */
-  function refreshAvailability(): void {
-    if (open && !document.hidden && engine.state.connection !== "live") {
-      refreshInfo();
-    }
-  }
-
-  function close(byVisitor = false): void {
-    if (open) {
-      emit(launcher, "closed");
-    }
-    open = false;
-    takesFocus = true;
-    openState?.closed(byVisitor);
-    renderNow();
-  }
-
-  /** Prefills the message field, unless the visitor has typed in it. */
-  function prefill(message: unknown): void {
-    if (typeof message !== "string" || (draft && draft !== prefilled)) {
-      return;
-    }
-    draft = prefilled = message;
-    takesFocus = true;
-    appKey = {};
-    renderNow();
-  }
-
-  /** Opens or closes the widget to match the previous page. */
-  function restoreOpenState(): void {
-    if (options.page) {
-      return;
-    }
-    if (wasOpen()) {
-      takesFocus = false;
-      launcher.open?.();
-    } else if (open) {
-      act.close();
-    }
-  }
-
-  /** Resyncs after a back/forward cache restore. The visitor may have chatted or logged out on other pages. */
-  function handlePageShow({ persisted }: PageTransitionEvent): void {
-    if (!persisted) {
-      return;
-    }
-    if (engine.state.identity?.token === storage.load().identity?.token) {
-      syncFromStorage();
-    } else {
-      resetSession();
-    }
-    draft = storage.draft();
-    typed = {};
-    appKey = {};
-    if (!launcher.host.hidden) {
-      engine.dispatch({ type: "resumed" });
-    }
-    engine.dispatch({ type: "woke" });
-    restoreOpenState();
-  }
-
-  /** Removes all of the visitor's data from this device. */
-  function clearVisitor(): void {
-    storage.clear();
-    resetSession();
-  }
-
-  /** Resets in-memory state, then picks up any chat the next visitor started in another tab. */
-  function resetSession(): void {
-    previousToken = engine.state.identity?.token;
-    draft = "";
-    typed = {};
-    appKey = {};
-    files.clear();
-    engine.dispatch({ type: "left" });
-    syncFromStorage();
-  }
-
-  /** Another tab's broadcast can arrive before its storage clear does, so don't restore the chat that just ended. */
-  function syncFromStorage(): void {
-    const { identity } = storage.load();
-    if (engine.state.identity || (identity && identity.token !== previousToken)) {
-      engine.restore("shared");
-    }
-  }
-
-  /** Records the visitor identified by the host page as the owner of the stored chat. */
-  function saveChatOwner(): void {
-    storage.saveVisitor({ ...storage.visitor(), ...toPageVisitor(options.visitor) });
-  }
-
-  function hasVisitorChanged(): boolean {
-    const { identity } = engine.state;
-    if (nextVisitor.sent && isLoggedOut()) {
-      return true;
-    }
-    return isDifferentVisitor(toPageVisitor(options.visitor), storage.visitor(), identity?.visitor ?? typed);
-  }
-
-  /** Also true until the host page identifies the visitor. An SMS link counts as proof of identity. */
-  function isLoggedOut(): boolean {
-    return !launcher.key && !!storage.visitor().sub && !toPageVisitor(options.visitor).sub;
-  }
-
-  /** The host page can identify a different visitor at any time. */
-  function reconcileVisitor(): void {
-    const { identity, outbox } = engine.state;
-    // Finish sending the previous visitor's messages first.
-    isChatHidden = hasVisitorChanged() ? outbox.some(({ phase }) => phase !== "refused") : isLoggedOut();
-    if (isChatHidden) {
-      return;
-    }
-    if (hasVisitorChanged()) {
-      clearVisitor();
-      const { sent } = nextVisitor;
-      typed = nextVisitor.typed;
-      act.typed(nextVisitor.draft);
-      nextVisitor = emptyInput();
-      if (sent) {
-        act.send(...sent);
-      }
-    } else if (identity || draft || files.part?.hint()) {
-      saveChatOwner();
-    }
-  }
-
-  /** Loads the current locale's strings and rerenders. */
   async function applyLocale(): Promise<void> {
     const { locale } = options;
     const loaded = await loadStrings(locale);
@@ -393,92 +126,54 @@ export function start(launcher: Launcher): ChatWidget {
       return;
     }
     if (strings !== loaded) {
-      appKey = {};
+      input.formKey = {};
     }
     strings = loaded;
-    renderNow();
+    renderer.now();
   }
 
-  document.addEventListener("visibilitychange", scheduleRender);
-  document.addEventListener("visibilitychange", refreshAvailability);
-  setInterval(refreshAvailability, INFO_TTL_MS / 4);
-  // Handle a reset in another tab.
-  window.addEventListener("storage", ({ key, newValue }) => {
-    if (key === IDENTITY_KEY && !engine.state.identity) {
-      syncFromStorage();
-    }
-    if (newValue || (key && key !== VISITOR_KEY)) {
-      return;
-    }
-    // The host page must identify the visitor again.
-    options.visitor = {};
-    resetSession();
-  });
-  // An open socket keeps the page out of the back/forward cache.
-  window.addEventListener("pagehide", () => engine.dispatch({ type: "paused" }));
-  window.addEventListener("pageshow", handlePageShow);
+  followPage(launcher, engine, session, panel);
+  // After `createReadReceipts`, since this hides key presses from later listeners.
   isolateEvents(launcher.host);
   void applyLocale();
-  onWake(() => engine.dispatch({ type: "woke" }));
-  // The page may have hidden the widget while this was loading.
-  if (launcher.host.hidden) {
-    engine.dispatch({ type: "paused" });
+
+  resumeChat(launcher, engine);
+  session.reconcile();
+  const wasJustClicked = launcher.frame.querySelector("[aria-expanded=true]");
+  if (!wasJustClicked) {
+    panel.restore();
   }
-  engine.restore();
-  if (launcher.key) {
-    engine.dispatch({
-      type: "restored",
-      identity: { ...launcher.key, visitor: {}, asked: true },
-      outbox: [],
-    });
-  }
-  reconcileVisitor();
-  // Skip if the visitor just clicked the button.
-  if (!launcher.frame.querySelector("[aria-expanded=true]")) {
-    restoreOpenState();
-  }
+
   return {
     open(openOptions) {
-      if (!open) {
-        opener = document.activeElement as HTMLElement | null;
-        if (takesFocus) {
-          emit(launcher, "opened");
-        }
+      panel.open();
+      const message = openOptions?.message;
+      if (typeof message === "string" && input.prefill(message)) {
+        panel.takesFocus = true;
+        renderer.now();
       }
-      open = true;
-      if (!launcher.host.hidden) {
-        openState?.opened();
-      }
-      renderNow();
-      prefill(openOptions?.message);
       refreshInfo();
     },
-    close,
+    close: () => panel.close(),
     pause: () => engine.dispatch({ type: "paused" }),
     resume: () => engine.dispatch({ type: "resumed" }),
-    update: () => {
-      (mount.host as HTMLElement).dataset.theme = launcher.host.dataset.theme ?? "auto";
-      reconcileVisitor();
+    update() {
+      applyTheme(launcher, host.root);
+      session.reconcile();
       void applyLocale();
     },
-    reset: clearVisitor,
+    reset: act.end,
   };
 }
 
-interface NextVisitorInput {
-  draft: string;
-  typed: Contact;
-  sent?: Parameters<Actions["send"]>;
-}
-
-const emptyInput = (): NextVisitorInput => ({ draft: "", typed: {} });
-
-/** Creates a separate shadow root, isolated from both page and button styles. */
-function createMount({ frame, host }: Launcher): ShadowRoot {
-  const container = document.createElement("div");
-  container.dataset.theme = host.dataset.theme ?? "auto";
-  frame.prepend(container);
-  const root = container.attachShadow({ mode: "open" });
-  addStyle(root, styles);
-  return root;
+/** Loads the chat from an earlier page, or the one that the customer's link opens. */
+function resumeChat({ host, key }: Launcher, engine: Engine): void {
+  // The page may have hidden the widget while this was loading.
+  if (host.hidden) {
+    engine.dispatch({ type: "paused" });
+  }
+  engine.restore();
+  if (key) {
+    engine.dispatch({ type: "restored", identity: { ...key, visitor: {}, asked: true }, outbox: [] });
+  }
 }
