@@ -88,3 +88,32 @@ test("a claim is announced over the form, and a reply ends the emergency screen"
   server.chat.addAgentReply("On my way");
   await expect(page.locator(".banner")).toBeHidden();
 });
+
+test("a double tap can't call off an emergency, or raise it again", async ({ page, server, visitor }) => {
+  await reportGas(page, server, visitor, "en");
+  server.chat.contact.offer_urgent_in_s = 0;
+  await expect(page.locator(".call-off button")).toBeEnabled();
+  // Taps each of these buttons the moment that it appears.
+  await visitor.panel.evaluate((panel) => {
+    const seen = new Set<Element>();
+    const tapNewButtons = () => {
+      for (const button of panel.querySelectorAll<HTMLElement>(".offer button")) {
+        if (button.checkVisibility() && !seen.has(button)) {
+          seen.add(button);
+          button.click();
+        }
+      }
+    };
+    new MutationObserver(tapNewButtons).observe(panel, { childList: true, subtree: true });
+  });
+
+  await page.locator("#consent").check();
+  await visitor.submitPhone();
+  await expect(page.locator(".call-off button")).toBeEnabled();
+  expect(server.chat.log).toHaveLength(3);
+
+  await page.locator(".call-off button").dblclick();
+  server.chat.setStatus({ alerted: false });
+  await expect(page.getByRole("button", { name: "This is an emergency" })).toBeEnabled();
+  expect(server.chat.log.slice(3).map(({ body }) => body)).toEqual(["There's no danger"]);
+});

@@ -164,7 +164,8 @@ export function Conversation(view: ViewProps) {
           <p class="typing" role="status">
             {agentTyping && interpolate(strings.typing, agent)}
           </p>
-          <div role="status">{showCallOff && <CallOffOffer {...view} />}</div>
+          {/* A form hides the offer. The key renews its double-tap guard when the form closes. */}
+          <div role="status">{showCallOff && <CallOffOffer {...view} key={hasForm} />}</div>
           {showContactPrompt && (
             <ContactPrompt
               {...view}

@@ -1,16 +1,13 @@
 /** The SMS consent disclosures, checkbox, and button, worded as US and Canadian carriers require. */
 
 import type { WidgetInfo } from "@deskbell/api-client";
-import { useLayoutEffect, useState } from "preact/hooks";
 import type { ChatState } from "../chat/state.ts";
 import { interpolateLtr } from "./bidi.tsx";
 import { interpolate } from "./format.ts";
+import { GuardedButton } from "./guarded-button.tsx";
 import { externalLink } from "./linkify.tsx";
 import type { Strings } from "./strings.ts";
 import type { ViewProps } from "./view-props.ts";
-
-/** The offer can appear under the finger that just tapped Save. */
-const DOUBLE_TAP_MS = 700;
 
 export function smsNotice(info: WidgetInfo | null, strings: Strings) {
   if (!info?.text_terms) {
@@ -44,12 +41,6 @@ export function canOfferTexts({ info, contact, identity, presence }: ChatState):
 /** A second chance for a visitor who overlooked the checkbox. Its wording must match, since both store the same ID. */
 export function TextOffer({ state, strings, act, onDone }: ViewProps & { onDone: () => void }) {
   const phone = state.contact?.phone ?? "";
-  const [isReady, setIsReady] = useState(false);
-  useLayoutEffect(() => {
-    const timer = setTimeout(() => setIsReady(true), DOUBLE_TAP_MS);
-    return () => clearTimeout(timer);
-  }, []);
-
   const agree = () => {
     act.give({ phone, sms_consent: true });
     onDone();
@@ -62,12 +53,12 @@ export function TextOffer({ state, strings, act, onDone }: ViewProps & { onDone:
         {smsNotice(state.info, strings)}
       </p>
       <div class="row">
-        <button type="button" class="primary" aria-describedby="terms" disabled={!isReady} onClick={agree}>
+        <GuardedButton class="primary" aria-describedby="terms" onClick={agree}>
           {strings.smsCheckbox}
-        </button>
-        <button type="button" class="link" disabled={!isReady} onClick={onDone}>
+        </GuardedButton>
+        <GuardedButton class="link" onClick={onDone}>
           {strings.noThanks}
-        </button>
+        </GuardedButton>
       </div>
     </form>
   );

@@ -1,6 +1,7 @@
 /** Lets a waiting customer correct our guess about urgency with one tap. */
 import { useLayoutEffect } from "preact/hooks";
 import type { ChatState } from "../chat/state.ts";
+import { GuardedButton } from "./guarded-button.tsx";
 import { getConnectionError, type ViewProps } from "./view-props.ts";
 
 /** Seconds until the emergency button appears. Undefined if the customer isn't waiting. */
@@ -38,13 +39,12 @@ export function UrgentOffer({ state, strings, act }: ViewProps) {
   return (
     <p class="notice offer">
       {strings.cantWait}
-      <button
-        type="button"
+      <GuardedButton
         class="link emergency"
         onClick={() => act.sendPreset({ body: strings.emergency, urgent: true })}
       >
         {strings.emergency}
-      </button>
+      </GuardedButton>
     </p>
   );
 }
@@ -66,9 +66,9 @@ export function CallOffOffer({ state, strings, act }: ViewProps) {
   return (
     <p class="notice offer call-off">
       {mayBeHazard ? strings.misunderstood : strings.notUrgent}
-      <button type="button" class="link" onClick={() => act.sendPreset({ body, notUrgent: true })}>
+      <GuardedButton class="link" onClick={() => act.sendPreset({ body, notUrgent: true })}>
         {body}
-      </button>
+      </GuardedButton>
     </p>
   );
 }
