@@ -48,7 +48,7 @@ export async function openWidget(
   site.addPage("/", pageWithWidget(server), headers);
   await visitor.page.goto(site.url);
   await visitor.open();
-  await expect(visitor.page.locator("[name=urgent]")).toBeVisible();
+  await expect(visitor.page.locator(".box > .icon").first()).toBeEnabled();
 }
 
 export async function chooseFiles(page: Page, ...files: Buffer[]): Promise<void> {

@@ -218,7 +218,7 @@ test("urgent checkbox and Send don't overlap the draft in LTR or RTL", async ({ 
   await expect(page.locator("[name=urgent]")).toBeVisible();
   for (const text of ["It is getting worse", "الماء في كل مكان"]) {
     await visitor.composer.fill(text);
-    await expectTapTargets(page.locator(".box > *"));
+    await expectTapTargets(page.locator(".box > :visible"));
   }
 });
 

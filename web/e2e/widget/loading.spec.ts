@@ -93,6 +93,7 @@ test("API calls work before and after the widget loads", { tag: "@quick" }, asyn
 });
 
 test("translations load with the widget in one request", async ({ page, server, visitor }) => {
+  server.chat.info.files_allowed = false;
   server.addPage(
     "/",
     `<!doctype html><html lang="de"><title>Laden</title><script src="/widget.js" async></script><body>`,

@@ -18,7 +18,6 @@ test("photo without text starts a chat, shows immediately, and is marked sent on
 }, async ({ page, server, visitor }) => {
   const { promise, resolve: release } = Promise.withResolvers<void>();
   server.files.gate = promise;
-  expect(server.requests.join()).not.toContain("/widget/files-");
   await chooseFiles(page, await makeJpeg(page), PDF);
   await expect(page.locator("#body")).toHaveAttribute("placeholder", "Add a message (optional)");
   await expectPhotoRendered(page.getByRole("img", { name: "Photo 1" }));
@@ -74,23 +73,23 @@ test("photo survives reloads and network loss, and arrives once", async ({ page,
   await expect(page.locator(".tray li")).toHaveCount(0);
 });
 
-test("first photo that's picked offline follows its message", async ({ page, server, visitor }) => {
+test("first photo that's picked offline arrives with its caption, even from the next page", async ({
+  page,
+  server,
+  visitor,
+}) => {
   const photo = await makeJpeg(page);
   await page.context().setOffline(true);
   await chooseFiles(page, photo);
-  await expect(page.getByText("You need to be online to send photos")).toBeVisible();
+  await expect.poll(() => countStoredFiles(page)).toBe(1);
   await visitor.sendFirstMessage("Here is the leak");
-  await visitor.composer.fill("Not sent yet");
-  await chooseFiles(page, PDF);
 
+  await page.goto("about:blank");
   await page.context().setOffline(false);
+  await page.goBack();
+
   await expect(page.getByRole("link", { name: /^Your photo/ })).toBeVisible();
-  expect(server.chat.log).toMatchObject([
-    { body: "Here is the leak" },
-    { body: "", files: [{ kind: "photo" }] },
-  ]);
-  await expect(page.locator(".tray li"), "the file that was picked later isn't sent").toHaveCount(1);
-  await expect(visitor.composer).toHaveValue("Not sent yet");
+  expect(server.chat.log).toMatchObject([{ body: "Here is the leak", files: [{ kind: "photo" }] }]);
 });
 
 test("rejected file can be retried or removed; its text stays sent", async ({ page, server, visitor }) => {
@@ -193,9 +192,14 @@ test("files can be dropped and pasted, and copied text pastes as text", async ({
   await expect(page.locator(".tray li")).toHaveText(["drop.pdf", "paste.pdf"]);
 });
 
-test("failed chunk shows an error and placeholders, and loses nothing", async ({ page, server, visitor }) => {
+test("until the chunk loads, files are placeholders and can't be attached", async ({
+  page,
+  server,
+  visitor,
+}) => {
   await visitor.sendFirstMessage("Hello");
   await page.route("**/widget/files-*", (route) => route.abort());
+  await visitor.reload();
   server.chat.addAgentReply("", [server.files.create("photo", await makeJpeg(page))]);
   server.chat.addVisitorSms("");
   await expect(page.locator(".bubble")).toHaveText([
@@ -203,10 +207,9 @@ test("failed chunk shows an error and placeholders, and loses nothing", async ({
     /^Photo, video, or file · No connection/,
     "Message from your phone",
   ]);
-  await chooseFiles(page, PDF);
-  await expect(page.getByText("You need to be online to send photos and voice messages.")).toBeVisible();
+  await expect(page.locator(".box > .icon").first()).toBeDisabled();
   await page.unroute("**/widget/files-*");
-  await expect(page.locator(".tray li")).toHaveText("Offer.pdf");
+  await expect(page.locator(".box > .icon").first()).toBeEnabled();
   await expectPhotoRendered(visitor.log);
   await expect(page.locator(".bubble")).toHaveText(["Hello", "Message from your phone"]);
 });

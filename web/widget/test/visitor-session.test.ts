@@ -12,9 +12,7 @@ const NO_FILES: FilesLoader = {
   load: async () => undefined,
   choose: () => undefined,
   record: () => undefined,
-  hand: () => undefined,
   sync: () => undefined,
-  clear: () => undefined,
 };
 
 const ANN = { email: "ann@example.com" };

@@ -44,7 +44,6 @@ export interface FilesPart {
   tray(): VNode;
   /** The message field's placeholder while files are attached. */
   hint(): string | undefined;
-  isPreparing(): boolean;
   /** Returns true if a photo is still being resized, and clicks Send again when it's ready. */
   defer(): boolean;
   /** Takes the attached files for the message being sent. */

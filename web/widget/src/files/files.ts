@@ -1,4 +1,4 @@
-/** Entry point for attachments, loaded on first use. */
+/** Entry point for attachments, loaded once the widget opens. */
 
 import { setJsxFactory } from "../chunk-host.ts";
 import { Context } from "./context.ts";
@@ -71,7 +71,6 @@ export const start: FilesModule["start"] = (host) => {
     },
     tray: () => renderTray(services),
     hint: () => (outgoing.preparing || outgoing.drafts.length ? context.strings.captionHint : undefined),
-    isPreparing: () => outgoing.preparing > 0,
     defer() {
       deferred = outgoing.preparing > 0;
       return deferred;

@@ -25,7 +25,7 @@ import { applyTheme, createHost } from "./shadow-root.ts";
 import { ReplySound } from "./sound.ts";
 import { getBuiltInStrings, loadStrings } from "./strings.ts";
 import { UnsentInput } from "./unsent-input.ts";
-import type { Actions, PresetMessage } from "./view-props.ts";
+import type { Actions } from "./view-props.ts";
 import { VisitorSession } from "./visitor-session.ts";
 
 /** Filled in by the build. */
@@ -49,8 +49,6 @@ export function start(launcher: Launcher): ChatWidget {
     renderer.soon();
   });
   const readContact = () => engine.dispatch({ type: "contact_wanted" });
-  const sendPreset = (message: PresetMessage) =>
-    engine.dispatch({ type: "submitted", clientId: newId(), urgent: false, ...message });
   const verifyIdentity = createIdentityVerifier(api, login, readContact, renderer.soon);
 
   // The screen.
@@ -63,7 +61,7 @@ export function start(launcher: Launcher): ChatWidget {
 
   // The visitor.
   const input = new UnsentInput(storage);
-  const files = createFilesLoader(launcher, host, () => session.saveOwner(), sendPreset);
+  const files = createFilesLoader(launcher, host, () => session.saveOwner());
   const session: VisitorSession = new VisitorSession(launcher, engine, storage, input, files);
 
   const act: Actions = {
@@ -72,7 +70,8 @@ export function start(launcher: Launcher): ChatWidget {
       session.send(...message);
       renderer.soon();
     },
-    sendPreset,
+    sendPreset: (message) =>
+      engine.dispatch({ type: "submitted", clientId: newId(), urgent: false, ...message }),
     give: (given) => engine.dispatch({ type: "contact_given", given }),
     readContact,
     retry: (clientId) => engine.dispatch({ type: "retried", clientId }),

@@ -52,19 +52,30 @@ export function MessageBox({ state, strings, files, urgent, setUrgent, idle, chi
     <>
       <p class="hint" role="status">
         {urgent && urgentStatus({ info, presence: null }, strings)}{" "}
-        {urgent && <EmergencyLink {...{ info, strings }} />}{" "}
-        {files?.loadFailed && files.requested && strings.filesWait}
+        {urgent && <EmergencyLink {...{ info, strings }} />}
       </p>
       <div class="box">
         {files?.part?.tray()}
         {children}
         {info?.files_allowed && files && (
           <>
-            <button type="button" class="icon" aria-label={strings.attach} onClick={files.choose}>
+            <button
+              type="button"
+              class="icon"
+              disabled={!files.part}
+              aria-label={strings.attach}
+              onClick={files.choose}
+            >
               <Icon name="camera" />
             </button>
             {canRecord() && (
-              <button type="button" class="icon" aria-label={strings.voice} onClick={files.record}>
+              <button
+                type="button"
+                class="icon"
+                disabled={!files.part}
+                aria-label={strings.voice}
+                onClick={files.record}
+              >
                 <Icon name="microphone" />
               </button>
             )}

@@ -30,7 +30,7 @@ export interface Contact {
   email?: string;
 }
 
-export type PresetMessage = Pick<PendingMessage, "body" | "notUrgent" | "files"> & { urgent?: boolean };
+type PresetMessage = Pick<PendingMessage, "body" | "notUrgent"> & { urgent?: boolean };
 
 export interface Actions {
   send(body: string, urgent: boolean, contact?: ContactInput): void;

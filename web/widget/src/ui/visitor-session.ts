@@ -78,7 +78,7 @@ export class VisitorSession {
 
     this.#input.saveDraft("");
     this.saveOwner();
-    const files = this.#files.hand();
+    const files = this.#files.part?.hand();
     if (body || files) {
       this.#engine.dispatch({ type: "submitted", clientId: newId(), body, urgent, files, visitor: contact });
     }
@@ -125,7 +125,7 @@ export class VisitorSession {
   forget(): void {
     this.#endedToken = this.#engine.state.identity?.token;
     this.#input.forget();
-    this.#files.clear();
+    this.#files.part?.clear();
     this.#engine.dispatch({ type: "left" });
     this.syncFromStorage();
   }

@@ -69,7 +69,6 @@ export const words: Strings = {
   tooLong: "% Zeichen zu lang",
   attach: "Foto, Video oder Datei",
   voice: "Sprachnachricht",
-  filesWait: "Für Fotos und Sprachnachrichten müssen Sie online sein. Bitte lassen Sie diese Seite geöffnet.",
   soundOn: "Ton einschalten",
   soundOff: "Ton ausschalten",
   contactPrompt: "Wie können wir Sie erreichen?",

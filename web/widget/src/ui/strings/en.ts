@@ -68,7 +68,6 @@ export const words = {
   tooLong: "Over the character limit by %",
   attach: "Photo, video, or file",
   voice: "Voice message",
-  filesWait: "You need to be online to send photos and voice messages. Please keep this page open.",
   soundOn: "Turn sound on",
   soundOff: "Turn sound off",
   contactPrompt: "How can we reach you?",

@@ -69,7 +69,6 @@ export const words: Strings = {
   tooLong: "Caracteres de más: %",
   attach: "Foto, video o archivo",
   voice: "Mensaje de voz",
-  filesWait: "Necesitas conexión para enviar fotos y mensajes de voz. Mantén esta página abierta.",
   soundOn: "Activar sonido",
   soundOff: "Desactivar sonido",
   contactPrompt: "¿Cómo podemos contactarte?",

@@ -69,8 +69,6 @@ export const words: Strings = {
   tooLong: "Caractères en trop : %",
   attach: "Photo, vidéo ou fichier",
   voice: "Message vocal",
-  filesWait:
-    "Vous devez être en ligne pour envoyer des photos et des messages vocaux. Gardez cette page ouverte.",
   soundOn: "Activer le son",
   soundOff: "Couper le son",
   contactPrompt: "Comment pouvons-nous vous joindre ?",

@@ -69,7 +69,6 @@ export const words: Strings = {
   tooLong: "Caracteres a mais: %",
   attach: "Foto, vídeo ou arquivo",
   voice: "Mensagem de voz",
-  filesWait: "Você precisa estar online para enviar fotos e mensagens de voz. Mantenha esta página aberta.",
   soundOn: "Ativar som",
   soundOff: "Desativar som",
   contactPrompt: "Como podemos falar com você?",
