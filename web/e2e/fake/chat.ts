@@ -129,13 +129,14 @@ export class FakeChat {
     for (const field of ["name", "phone", "email"] as const) {
       this.contact[field] = change[field] || this.contact[field];
     }
-    const { phone, email, agrees_to_texts, sms_consent } = change;
-    const hasAgreed = sms_consent ?? agrees_to_texts;
+    const { phone, email, sms_consent } = change;
     if (phone) {
-      this.contact.answers_to = hasAgreed && !this.landlines.includes(phone) ? phone : null;
+      const isTextable = this.info.answers_by.includes("text") && !this.landlines.includes(phone);
+      this.contact.answers_to = isTextable && sms_consent !== false ? phone : null;
+      this.contact.sms_declined = isTextable && sms_consent === false;
     }
-    if (phone) {
-      this.contact.sms_declined = sms_consent === false && !!this.info.sms_consent_required;
+    if (!phone && sms_consent === false && this.contact.answers_to) {
+      Object.assign(this.contact, { answers_to: null, sms_declined: true });
     }
     if (email && this.info.answers_by.includes("mail")) {
       this.contact.mails_to = email;

@@ -83,9 +83,7 @@ test("number can be corrected up to the server's limit", async ({ page, server, 
   await visitor.open();
   await visitor.sendFirstMessage();
   await visitor.submitPhone("(415) 555-0199");
-  await expect(visitor.replyChannelHint).toHaveText(
-    "We'll reply here. We may also contact you at (415) 555-0199.",
-  );
+  await expect(visitor.replyChannelHint).toHaveText("We can't text (415) 555-0199. We'll reply here.");
   await change.click();
   await expect(page.locator("#phone")).toHaveValue("(415) 555-0199");
   await visitor.submitPhone();
@@ -144,7 +142,7 @@ test("pre-chat form asks for email when email is the only channel", async ({ pag
   await expect(visitor.replyChannelHint).toContainText("we'll email you at boris@example.com.");
 });
 
-test("mobile number outranks email, and email outranks a landline", async ({ page, server, visitor }) => {
+test("customer can switch between email and texts", async ({ page, server, visitor }) => {
   const tap = (name: string) => page.getByRole("button", { name }).click();
   server.chat.info.answers_by = ["text", "mail"];
   server.chat.landlines = ["(415) 555-0199"];
@@ -164,7 +162,9 @@ test("mobile number outranks email, and email outranks a landline", async ({ pag
   await expect(visitor.replyChannelHint).toHaveText(TEXT_PROMISE);
   await tap("Change");
   await tap("Use email instead");
-  await expect(page.locator("#email")).toHaveAccessibleDescription("");
+  await expect(page.locator("#email")).toHaveAccessibleDescription(EMAIL_PROMISE);
+  await tap("Save");
+  await expect(visitor.replyChannelHint).toHaveText("If you leave, we'll email you at maria@example.com.");
 });
 
 test("prompt doesn't mention texts when texting is off", async ({ server, visitor }) => {
@@ -181,7 +181,7 @@ test("details from identify() are sent without implying consent", async ({ page,
   await visitor.open();
   await page.evaluate(`deskbell.identify({ name: "Maria", phone: "${NUMBER}" })`);
   await visitor.sendFirstMessage();
-  await expect(visitor.replyChannelHint).toContainText("We may also contact");
+  await expect(visitor.replyChannelHint).toHaveText(TEXT_PROMISE);
   await expect(visitor.contactForm).toBeHidden();
   expect(server.chat.started).toMatchObject({ name: "Maria", phone: NUMBER });
   expect(server.chat.contactChanges).toEqual([]);

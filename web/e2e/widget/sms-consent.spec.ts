@@ -108,7 +108,7 @@ test("pre-chat form sends the empty checkbox with the first message", async ({ p
 
   Object.assign(server.chat.contact, { text_only: true, answers_to: NUMBER });
   server.chat.addVisitorSms("");
-  await expect(visitor.replyChannelHint).toHaveText("We'll reply by text only.");
+  await expect(visitor.replyChannelHint).toContainText("We'll reply by text only.");
 });
 
 test("number from identify() has no consent, so the visitor is asked", async ({ page, server, visitor }) => {

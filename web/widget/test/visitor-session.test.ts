@@ -55,6 +55,7 @@ async function chatAs(visitor: VisitorDetails) {
   page.session.send("The key is under the mat", false);
   await page.settle();
   page.session.typeMessage("The code is 47");
+  page.session.typeContact({ phone: "415 555 0101" });
   return page;
 }
 
@@ -65,6 +66,7 @@ test("the same visitor keeps their chat and draft on the next page", async () =>
   await page.settle();
 
   expect(page.onScreen()).toEqual(["The key is under the mat", "The code is 47"]);
+  expect(page.session.view().typed).toEqual({ phone: "415 555 0101" });
 });
 
 test("a different visitor sees nothing, and nothing stays on the device", async () => {
@@ -73,6 +75,7 @@ test("a different visitor sees nothing, and nothing stays on the device", async 
   page.identify(BEN);
 
   expect(page.onScreen()).toEqual([]);
+  expect(page.session.view().typed).toEqual({});
   expect({ ...localStorage }).toEqual({ "deskbell:visitor": JSON.stringify(BEN) });
 });
 
@@ -103,6 +106,7 @@ test("a logged-in visitor's chat is hidden until the page identifies them again"
   const page = openPage({});
   await page.settle();
   expect(page.onScreen()).toEqual([]);
+  expect(page.session.view().typed).toEqual({});
 
   page.identify(loggedInAs("ann"));
   expect(page.onScreen()).toEqual(["The key is under the mat", "The code is 47"]);

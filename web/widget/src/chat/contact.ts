@@ -26,6 +26,10 @@ export function handleContactInput(step: Step, given: ContactInput | undefined):
     return;
   }
   const { agrees_to_texts: _, ...visitor } = { ...identity.visitor, ...given };
+  // An earlier answer about texts doesn't cover a number that's entered again.
+  if (given?.phone && given.sms_consent === undefined) {
+    delete visitor.sms_consent;
+  }
   step.state.identity = { ...identity, visitor, given: given ?? identity.given, asked: true };
   step.state.contactRefused = false;
   flushContact(step);

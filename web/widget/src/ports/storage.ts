@@ -1,15 +1,18 @@
 /** Persists chat state in localStorage. If storage is blocked or full, the chat still works without it. */
 import type { ChatStorage, PersistedState } from "../chat/engine.ts";
-import type { Identity, PageVisitor, PersistedMessage } from "../chat/state.ts";
+import type { Identity, PageVisitor, PersistedMessage, Visitor } from "../chat/state.ts";
 import { IDENTITY_KEY, STORAGE_PREFIX, VISITOR_KEY } from "../contract.ts";
 
 const PENDING_PREFIX = "deskbell:pending:";
 const DRAFT_KEY = "deskbell:draft";
+const CONTACT_DRAFT_KEY = "deskbell:contact-draft";
 const SOUND_KEY = "deskbell:sound";
 
 export interface BrowserStorage extends ChatStorage {
   draft(): string;
   saveDraft(text: string): void;
+  contactDraft(): Visitor;
+  saveContactDraft(contact: Visitor | null): void;
   sound(): boolean;
   saveSound(on: boolean): void;
   /** The visitor the host page had identified when this data was saved. */
@@ -45,6 +48,8 @@ export function createBrowserStorage(onOtherTabChange: () => void): BrowserStora
     notifyTabs: () => tryOrNull(() => channel?.postMessage(0)),
     draft: () => tryOrNull(() => localStorage.getItem(DRAFT_KEY)) ?? "",
     saveDraft: (text) => writeStorage(DRAFT_KEY, text || null),
+    contactDraft: () => (readStorage(CONTACT_DRAFT_KEY) as Visitor | null) ?? {},
+    saveContactDraft: (contact) => writeStorage(CONTACT_DRAFT_KEY, contact && JSON.stringify(contact)),
     sound: () => readStorage(SOUND_KEY) === true,
     saveSound: (on) => writeStorage(SOUND_KEY, on ? "true" : null),
     visitor: () => (readStorage(VISITOR_KEY) as PageVisitor | null) ?? {},

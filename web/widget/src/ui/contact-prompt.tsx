@@ -4,7 +4,7 @@ import { findPhoneNumbers } from "../../../links/find-links.ts";
 import { pinnedAdvice } from "../chat/emergency.ts";
 import type { ChatState, ContactInput } from "../chat/state.ts";
 import { interpolateLtr } from "./bidi.tsx";
-import { isEmailOnly } from "./reply-channels.ts";
+import { hasReplyChannel, isEmailOnly } from "./reply-channels.ts";
 import { useContactFields } from "./use-contact-fields.tsx";
 import type { ViewProps } from "./view-props.ts";
 
@@ -82,6 +82,12 @@ export function ContactPrompt(props: ContactPromptProps) {
   );
 }
 
+/** Whether the customer expects texts that they won't get, as with a typo or a landline. */
+function isNumberUntextable({ info, contact, identity }: ChatState): boolean {
+  const hasDeclined = contact?.sms_declined || identity?.visitor.sms_consent === false;
+  return hasReplyChannel(info, "text") && !!contact?.phone && !contact.answers_to && !hasDeclined;
+}
+
 function describeReplyChannel(state: ChatState, strings: ViewProps["strings"]) {
   const { contact } = state;
   const address = getContactAddress(state);
@@ -92,8 +98,17 @@ function describeReplyChannel(state: ChatState, strings: ViewProps["strings"]) {
   if (contact?.answers_to) {
     return interpolateLtr(strings.replyByText, contact.answers_to);
   }
-  if (contact?.mails_to) {
-    return interpolateLtr(strings.replyByEmail, contact.mails_to);
+  const byEmail = contact?.mails_to && interpolateLtr(strings.replyByEmail, contact.mails_to);
+  if (isNumberUntextable(state)) {
+    return (
+      <>
+        <span class="problem">{interpolateLtr(strings.cantText, contact?.phone)}</span>{" "}
+        {byEmail || strings.replyHere}
+      </>
+    );
+  }
+  if (byEmail) {
+    return byEmail;
   }
   if (contact?.sms_declined) {
     return strings.noConsent;
@@ -132,6 +147,9 @@ export function ContactStatus({ state, strings, act, isHidden, onEdit }: Contact
     return null;
   }
 
+  // Once a number has texted us, only its owner can stop the texts.
+  const isWithdrawalIgnored =
+    identity?.visitor.sms_consent === false && !identity.given && !!contact?.answers_to;
   const addLabel = isEmailOnly(info) ? strings.leaveEmail : strings.leavePhone;
   return (
     <div class="reach row">
@@ -140,6 +158,7 @@ export function ContactStatus({ state, strings, act, isHidden, onEdit }: Contact
         <span role="status" aria-live={shouldAnnounce.current ? "polite" : "off"}>
           {contactRefused && <span class="problem">{strings.contactNotSaved} </span>}
           {!identity?.given && (isEditable ? contact : info) && describeReplyChannel(state, strings)}
+          {isWithdrawalIgnored && ` ${strings.replyStop}`}
         </span>
       </p>
       {isEditable && (

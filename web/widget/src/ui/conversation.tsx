@@ -15,7 +15,7 @@ import { buildMessageItems } from "./message-items.ts";
 import { canOfferTexts, TextOffer } from "./sms-consent.tsx";
 import { StatusNotices } from "./status-notices.tsx";
 import { CallOffOffer, offersCallOff } from "./urgent-offer.tsx";
-import type { ViewProps } from "./view-props.ts";
+import { hasUnsavedContact, type ViewProps } from "./view-props.ts";
 
 /** Within this distance, the list counts as scrolled to the bottom. */
 const NEAR_END_PX = 48;
@@ -39,8 +39,10 @@ export function Conversation(view: ViewProps) {
   const [editingContact, setEditingContact] = useState(false);
   const hasAgentReply = timeline.messages.some(({ author }) => author === "agent");
   const hasPostChatForm = hasAgentReply && postChat.part?.hasField(state);
+  // An edit from the previous page carries on, once the form can show what's on record.
+  const isEditing = editingContact || (hasUnsavedContact(view.typed) && !!state.contact);
   // The prompt keeps its phone field in view, which would scroll a post-chat field away.
-  const showContactPrompt = editingContact || (shouldAskForContact(state) && !hasPostChatForm);
+  const showContactPrompt = isEditing || (shouldAskForContact(state) && !hasPostChatForm);
   // Only right after a number is entered, so a visitor who declined isn't asked each time the widget opens.
   // A fast server may have stored the first message before this first renders.
   const hasJustStarted = !state.identity?.conversationId || (historyUpTo === 0 && !state.contact);

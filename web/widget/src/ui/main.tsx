@@ -72,10 +72,14 @@ export function start(launcher: Launcher): ChatWidget {
     },
     sendPreset: (message) =>
       engine.dispatch({ type: "submitted", clientId: newId(), urgent: false, ...message }),
-    give: (given) => engine.dispatch({ type: "contact_given", given }),
+    give(given) {
+      input.clearContact();
+      engine.dispatch({ type: "contact_given", given });
+    },
     readContact,
     retry: (clientId) => engine.dispatch({ type: "retried", clientId }),
     typed: (text) => session.typeMessage(text),
+    typedContact: (change) => session.typeContact(change),
     markSeen: createReadReceipts(engine, renderer.soon),
     end: () => session.clear(),
     close: () => panel.minimize(),

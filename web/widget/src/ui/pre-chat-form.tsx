@@ -1,5 +1,5 @@
 /** Collects the first message and an optional name, or full contact details if the business requires them. */
-import { useLayoutEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Greeting } from "./greeting.tsx";
 import { autoResize, MessageBox, onEnter } from "./message-box.tsx";
 import { StatusNotices } from "./status-notices.tsx";
@@ -8,11 +8,15 @@ import type { ViewProps } from "./view-props.ts";
 import { pickContactFields } from "./visitor-change.ts";
 
 export function PreChatForm(view: ViewProps) {
-  const { state, strings, draft, act, files } = view;
+  const { state, strings, draft, typed, act, files } = view;
   const { info } = state;
   const [urgent, setUrgent] = useState(false);
   // Without a connection, the prompt that follows the first message wouldn't appear.
-  const contactFirst = info ? info.contact_first : state.unreachable;
+  const asksFirst = info ? info.contact_first : state.unreachable;
+  // A number or address that was typed while offline goes with the message, so it stays on screen.
+  const hasTypedContact = useRef(false);
+  hasTypedContact.current ||= !!(typed.phone || typed.email);
+  const contactFirst = asksFirst || hasTypedContact.current;
   const { form, field, problem, nameInput, contact, switchChannel, known } = useContactFields(
     view,
     contactFirst,

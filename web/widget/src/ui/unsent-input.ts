@@ -1,10 +1,10 @@
-/** What the visitor has typed but not sent. */
+/** What the visitor has typed but not sent. It follows them from page to page, but their consent never does. */
 import type { ChatState } from "../chat/state.ts";
 import type { BrowserStorage } from "../ports/storage.ts";
 import type { Contact } from "./view-props.ts";
 
 export class UnsentInput {
-  draft: string;
+  draft = "";
   contact: Contact = {};
   /** The fields are uncontrolled, so they show outside changes only when a new key remounts them. */
   formKey = {};
@@ -15,12 +15,22 @@ export class UnsentInput {
 
   constructor(storage: BrowserStorage) {
     this.#storage = storage;
-    this.draft = storage.draft();
+    this.reload();
   }
 
   saveDraft(text: string): void {
     this.draft = text;
     this.#storage.saveDraft(text);
+  }
+
+  /** Changes the object in place, since the form reads it between renders. */
+  saveContact(change: Contact): void {
+    this.#storage.saveContactDraft(Object.assign(this.contact, change));
+  }
+
+  clearContact(): void {
+    this.contact = {};
+    this.#storage.saveContactDraft(null);
   }
 
   /** Returns false, and changes nothing, if the visitor has typed a message of their own. */
@@ -43,8 +53,9 @@ export class UnsentInput {
 
   /** Picks up what the visitor typed on other pages. */
   reload(): void {
-    this.forget();
     this.draft = this.#storage.draft();
+    this.contact = this.#storage.contactDraft();
+    this.formKey = {};
   }
 
   /** Leaves storage alone, since it may already belong to the next visitor. */

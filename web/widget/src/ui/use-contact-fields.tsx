@@ -15,7 +15,20 @@ const EMAIL = /[^\s@]@[^\s@]+\.[^\s@]/;
 /** Some towns have numbers this short. */
 const PHONE_DIGITS_MIN = 5;
 
+/** With fewer digits, a number could be the end of a different one. */
+const NATIONAL_DIGITS_MIN = 9;
+
 const digitsOf = (phone: string) => phone.replace(/\P{N}/gu, "");
+
+/** One may have a country code in place of the other's leading zero. */
+function isSameNumber(typed: string, saved: string): boolean {
+  const national = (phone: string) => digitsOf(phone).replace(/^0+/, "");
+  const addsCountryCode = (long: string, short: string) =>
+    national(short).length >= NATIONAL_DIGITS_MIN && national(long).endsWith(national(short));
+  return (
+    digitsOf(typed) === digitsOf(saved) || addsCountryCode(typed, saved) || addsCountryCode(saved, typed)
+  );
+}
 
 /** Only rendered fields are validated. */
 export function useContactFields(
@@ -27,11 +40,16 @@ export function useContactFields(
   const { state, options, strings, draft, typed, act, files } = view;
   const hasFiles = files?.part?.hint();
   const { rejected, info } = state;
-  const saved = state.contact ? pickContactFields(state.contact) : state.identity?.visitor;
+  // A change that's still being sent is newer than the server's copy.
+  const sending = state.identity?.given;
+  const saved = state.contact
+    ? { ...pickContactFields(state.contact), ...pickContactFields(sending ?? {}) }
+    : state.identity?.visitor;
   const known = { ...toPageVisitor(options.visitor), ...saved, ...typed };
   const ref = useRef<HTMLFormElement>(null);
 
-  const smsNumber = state.contact?.answers_to;
+  const isWithdrawing = sending?.sms_consent === false;
+  const smsNumber = !isWithdrawing && state.contact?.answers_to;
   const prefersEmail = (!smsNumber && state.contact?.mails_to) || (!(saved ?? known).phone && known.email);
   const [emailChoice, setByEmail] = useState<boolean | null>(prefersEmail ? true : null);
   // Reply channels may load late. Don't swap out a field the visitor has typed in.
@@ -44,18 +62,27 @@ export function useContactFields(
   const [lastPhone, setLastPhone] = useState(saved?.phone);
 
   const contactField = byEmail ? "email" : "phone";
-  /** Whether replies will go to this contact field. Visitors who get texts aren't promised email. */
-  const receivesReplies = byEmail
-    ? hasReplyChannel(info, "mail") && !smsNumber
-    : hasReplyChannel(info, "text");
+  const canEmail = hasReplyChannel(info, "mail") && !state.contact?.text_only;
+  /** Whether replies will go to this contact field. */
+  const receivesReplies = byEmail ? canEmail : hasReplyChannel(info, "text");
+  const hasNote = receivesReplies || (byEmail && !!info);
   const asksForConsent = !byEmail && info?.sms_consent_required;
-  known.phone ??= suggestedPhone;
+  /** Saving without a number stops texts to the saved one, which the team keeps for calls. */
+  const canWithdraw = !needsName && !!saved?.phone;
+
+  // Without a checkbox, saving a number is consent, so one that was withdrawn has to be typed again.
+  const isNumberWithdrawn = (isWithdrawing || state.contact?.sms_declined) && !isOptInOnly(info);
+  known.phone = isNumberWithdrawn ? (typed.phone ?? "") : (known.phone ?? suggestedPhone);
 
   // They may have agreed on another device, or by text. That covers only the saved number.
-  const keepsTextedNumber = !!smsNumber && digitsOf(known.phone) === digitsOf(saved?.phone ?? "");
-  const hadAgreed = keepsTextedNumber || (!!smsNumber && !!state.identity?.visitor.sms_consent);
-  /** Once they've used the checkbox, editing the number doesn't change it. */
-  const [consentChoice, setConsentChoice] = useState<boolean>();
+  const keepsTextedNumber = !!smsNumber && isSameNumber(known.phone, state.contact?.phone ?? "");
+  const isCorrection = !!smsNumber && !!known.phone && !!state.identity?.visitor.sms_consent;
+  const hadAgreed = keepsTextedNumber || isCorrection;
+  const isNumberRestored = !!typed.phone && !keepsTextedNumber;
+  /** Once they've used the checkbox, editing the number doesn't change it. A number from the last page has no consent. */
+  const [consentChoice, setConsentChoice] = useState<boolean | undefined>(
+    isNumberRestored ? false : undefined,
+  );
 
   useLayoutEffect(() => {
     if (!rejected) {
@@ -79,13 +106,14 @@ export function useContactFields(
     if (!(text("body") || hasFiles) || charsOverLimit(text("body"))) {
       invalid.push("body");
     }
-    if (needsName && !text("name")) {
+    // The server would keep a saved name that's sent blank.
+    if ((needsName || state.contact?.name) && !text("name")) {
       invalid.push("name");
     }
     if (!EMAIL.test(text("email"))) {
       invalid.push("email");
     }
-    if (digitsOf(phone).length < digitsMin) {
+    if (digitsOf(phone).length < digitsMin && (phone || !canWithdraw)) {
       invalid.push("phone");
     }
     return invalid.filter(input);
@@ -109,7 +137,9 @@ export function useContactFields(
       [contactField]: text(contactField),
     });
     const hasUncheckedBox = input("consent")?.checked === false;
-    if (keepsTextedNumber && !hasUncheckedBox) {
+    if (canWithdraw && !details.phone) {
+      details.sms_consent = false;
+    } else if (keepsTextedNumber && !hasUncheckedBox && !sending?.phone) {
       // Sending the number again would replace the consent that's on record.
       delete details.phone;
     } else if (!byEmail && isOptInOnly(info)) {
@@ -128,8 +158,8 @@ export function useContactFields(
       setConsentChoice(checked);
     } else if (name === "body") {
       act.typed(value);
-    } else if (name) {
-      Object.assign(typed, { [name]: value });
+    } else if (name && name !== "urgent") {
+      act.typedContact({ [name]: value });
     }
     // While typing, clear errors that are fixed but don't add new ones.
     setInvalidFields(
@@ -144,7 +174,7 @@ export function useContactFields(
     id: name,
     name,
     "aria-invalid": isInvalid(name),
-    "aria-describedby": `${name}-problem${receivesReplies && name === contactField ? " terms" : ""}`,
+    "aria-describedby": `${name}-problem${hasNote && name === contactField ? " terms" : ""}`,
   });
 
   const problem = (name: Field) => (
@@ -190,9 +220,9 @@ export function useContactFields(
           <SmsCheckbox strings={strings} hasAgreed={consentChoice ?? hadAgreed} />
         </div>
       )}
-      {receivesReplies && (
+      {hasNote && (
         <p class="terms" id="terms">
-          {byEmail ? strings.mails : smsNotice(info, strings)}
+          {byEmail ? strings[canEmail ? "mails" : "noMails"] : smsNotice(info, strings)}
         </p>
       )}
     </>

@@ -11,7 +11,7 @@ export interface ViewProps {
   options: Options;
   strings: Strings;
   draft: string;
-  /** Unsubmitted form input, kept across closing and reopening the widget. */
+  /** Unsubmitted form input, kept until it's saved or canceled. */
   typed: Contact;
   sound: boolean;
   /** False when the widget reopened automatically after navigation. */
@@ -30,6 +30,8 @@ export interface Contact {
   email?: string;
 }
 
+export const hasUnsavedContact = (typed: Contact) => Object.keys(typed).length > 0;
+
 type PresetMessage = Pick<PendingMessage, "body" | "notUrgent"> & { urgent?: boolean };
 
 export interface Actions {
@@ -42,6 +44,7 @@ export interface Actions {
   readContact(): void;
   retry(clientId: string): void;
   typed(text: string): void;
+  typedContact(change: Contact): void;
   markSeen(): void;
   /** Clears the chat from this device. */
   end(): void;

@@ -10,7 +10,7 @@ import type { Launcher } from "../contract.ts";
 import type { BrowserStorage } from "../ports/storage.ts";
 import type { FilesLoader } from "./files-loader.ts";
 import type { UnsentInput } from "./unsent-input.ts";
-import type { Actions, Contact, ViewProps } from "./view-props.ts";
+import { type Actions, type Contact, hasUnsavedContact, type ViewProps } from "./view-props.ts";
 import { isDifferentVisitor, toPageVisitor } from "./visitor-change.ts";
 
 type Page = Pick<Launcher, "options" | "key">;
@@ -68,6 +68,15 @@ export class VisitorSession {
     }
   }
 
+  typeContact(change: Contact): void {
+    if (this.isChatHidden) {
+      Object.assign(this.#held.typed, change);
+      return;
+    }
+    this.#input.saveContact(change);
+    this.saveOwner();
+  }
+
   send(text: string, urgent: boolean, contact?: ContactInput): void {
     // Pasted text can contain NUL, which the server rejects.
     const body = text.replace(/\0/g, "");
@@ -77,6 +86,9 @@ export class VisitorSession {
     }
 
     this.#input.saveDraft("");
+    if (contact) {
+      this.#input.clearContact();
+    }
     this.saveOwner();
     const files = this.#files.part?.hand();
     if (body || files) {
@@ -97,7 +109,7 @@ export class VisitorSession {
 
     if (hasVisitorChanged) {
       this.#handOver();
-    } else if (identity || this.#input.draft || this.#files.part?.hint()) {
+    } else if (identity || this.#hasUnsentInput()) {
       this.saveOwner();
     }
   }
@@ -154,11 +166,17 @@ export class VisitorSession {
     this.clear();
     this.#held = emptyInput();
 
-    this.#input.contact = typed;
+    if (hasUnsavedContact(typed)) {
+      this.typeContact(typed);
+    }
     this.typeMessage(draft);
     if (sent) {
       this.send(...sent);
     }
+  }
+
+  #hasUnsentInput(): boolean {
+    return !!this.#input.draft || hasUnsavedContact(this.#input.contact) || !!this.#files.part?.hint();
   }
 
   /** Also true until the host page identifies the visitor. An SMS link counts as proof of identity. */
