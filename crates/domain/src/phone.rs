@@ -45,7 +45,7 @@ pub struct PhoneNumber(String);
 pub enum PhoneError {
     #[error("enter a phone number, such as +1 415 555 2671")]
     Empty,
-    #[error("enter a single phone number with no more than 15 digits")]
+    #[error("enter only one phone number, with no more than 15 digits")]
     TooLong,
     #[error("enter the phone number without letters or symbols")]
     Characters,
@@ -225,15 +225,15 @@ fn check_input(typed: &str) -> Result<(), PhoneError> {
 
     let opened = typed.trim_start_matches(['(', ' ']);
     let after_plus = opened.strip_prefix('+').unwrap_or(opened);
-    if !after_plus.chars().all(is_phone_char) {
-        return Err(PhoneError::Characters);
-    }
+    let has_other_chars = !after_plus.chars().all(is_phone_char);
 
-    // Three more than E.164 allows, for the default country's international prefix.
-    if typed.bytes().filter(u8::is_ascii_digit).count() > E164_MAX_DIGITS + 3 {
+    // A number that's typed without + may start with the default country's international prefix.
+    let digits_max = if has_other_chars { E164_MAX_DIGITS } else { E164_MAX_DIGITS + 3 };
+    // This comes first, because two numbers are usually joined by a comma or a word.
+    if typed.bytes().filter(u8::is_ascii_digit).count() > digits_max {
         return Err(PhoneError::TooLong);
     }
-    Ok(())
+    if has_other_chars { Err(PhoneError::Characters) } else { Ok(()) }
 }
 
 fn is_phone_char(c: char) -> bool {
