@@ -54,6 +54,49 @@ pub fn plan<'a>(
     recipients: &'a [Recipient],
     now: Timestamp,
 ) -> Vec<RecipientPlan<'a>> {
+    let mut plans = plan_texts(notice, settings, recipients, now);
+
+    // An unconfirmed or opted-out number needs attention in the log, but only where it cost someone a text.
+    for planned in &mut plans {
+        let Some(person) = planned.recipient.filter(|person| !person.is_textable()) else { continue };
+        if let Some((reason, cause)) = routine_skip(notice, settings, person, recipients, now) {
+            planned.disposition = Disposition::Suppress(reason);
+            planned.skip_cause = cause;
+        }
+    }
+    plans
+}
+
+/// Why `person` would be skipped even if their number could be texted.
+fn routine_skip(
+    notice: &Notice,
+    settings: &NotificationSettings,
+    person: &Recipient,
+    recipients: &[Recipient],
+    now: Timestamp,
+) -> Option<(DeliveryReason, Option<SkipCause>)> {
+    use DeliveryReason::{Away, RoutedToOthers, TypeOff};
+
+    // Routing passes over people it can't text, so the whole notice is planned again.
+    let mut team = recipients.to_vec();
+    let textable = team.iter_mut().find(|other| other.id == person.id)?;
+    textable.verified_at = Some(now);
+    textable.disabled_reason = None;
+
+    let plans = plan_texts(notice, settings, &team, now);
+    let own = plans.into_iter().find(|planned| planned.recipient.is_some_and(|to| to.id == person.id))?;
+    match own.disposition {
+        Disposition::Suppress(reason @ (RoutedToOthers | Away | TypeOff)) => Some((reason, own.skip_cause)),
+        _ => None,
+    }
+}
+
+fn plan_texts<'a>(
+    notice: &Notice,
+    settings: &NotificationSettings,
+    recipients: &'a [Recipient],
+    now: Timestamp,
+) -> Vec<RecipientPlan<'a>> {
     let notice = &fall_back_to_everyone(*notice, settings, recipients, now);
     let mut listed: Vec<&Recipient> =
         recipients.iter().filter(|recipient| notice.only.is_none_or(|only| recipient.id == only)).collect();

@@ -9,7 +9,7 @@ use crate::delivery::{Delivery, DeliveryState};
 use crate::notices::dispatch::BusinessSnapshot;
 use crate::notices::kind::NoticeKind;
 use crate::notices::quiet_hours;
-use crate::team::recipient::RecipientRole;
+use crate::team::recipient::{Recipient, RecipientRole};
 use crate::time::Timestamp;
 
 /// Picks which skipped deliveries of a chat's latest notice to send: the owner's, then everyone else's, then
@@ -26,10 +26,12 @@ pub fn failover_deliveries<'a>(
         return Vec::new();
     }
 
+    let recipient_of = |delivery: &Delivery| {
+        business.recipients.iter().find(|person| Some(person.id) == delivery.recipient_id)
+    };
     let would_wait = |delivery: &Delivery| {
-        let person = business.recipients.iter().find(|person| Some(person.id) == delivery.recipient_id);
         !quiet_hours::is_exempt_at_sending(delivery.kind, &delivery.facts)
-            && person
+            && recipient_of(delivery)
                 .is_some_and(|person| quiet_hours::next_allowed_at(person, &business.settings, now) > now)
     };
     let rank = |delivery: &Delivery| match delivery.reason? {
@@ -40,9 +42,10 @@ pub fn failover_deliveries<'a>(
         _ => None,
     };
 
-    let Some(next) = latest().filter_map(rank).min() else { return Vec::new() };
+    let textable = || latest().filter(|delivery| recipient_of(delivery).is_some_and(Recipient::is_textable));
+    let Some(next) = textable().filter_map(rank).min() else { return Vec::new() };
     let mut phones = HashSet::new();
-    latest().filter(|delivery| rank(delivery) == Some(next) && phones.insert(&delivery.phone)).collect()
+    textable().filter(|delivery| rank(delivery) == Some(next) && phones.insert(&delivery.phone)).collect()
 }
 
 const fn did_not_notify(delivery: &Delivery) -> bool {
@@ -63,7 +66,6 @@ mod tests {
     use crate::ids::{DeliveryId, EventId};
     use crate::notices::kind::NoticeType;
     use crate::notices::recipients::tests::{NOW, hours, recipient};
-    use crate::team::recipient::Recipient;
     use crate::time::ManualClock;
 
     type Outcome = (DeliveryState, Option<DeliveryReason>);
@@ -77,12 +79,23 @@ mod tests {
     }
 
     fn next_while_quiet(quiet: &[usize], kind: NoticeType, notices: &[[Outcome; 4]]) -> String {
+        let make_quiet = |index, person| Recipient {
+            quiet_hours: quiet.contains(&index).then(|| hours("20:00", "22:00")),
+            ..person
+        };
+        next_among(&make_quiet, kind, notices)
+    }
+
+    fn next_among(
+        change: &dyn Fn(usize, Recipient) -> Recipient,
+        kind: NoticeType,
+        notices: &[[Outcome; 4]],
+    ) -> String {
         let clock = ManualClock::new(NOW);
         let mut all = Vec::new();
         let person = |index| {
             let role = if index == 0 { RecipientRole::Owner } else { RecipientRole::Manager };
-            let quiet_hours = quiet.contains(&index).then(|| hours("20:00", "22:00"));
-            Recipient { quiet_hours, ..recipient(&format!("+1415555267{index}"), role) }
+            change(index, recipient(&format!("+1415555267{index}"), role))
         };
         let business =
             BusinessSnapshot { recipients: (0..4).map(person).collect(), ..BusinessSnapshot::default() };
@@ -119,6 +132,15 @@ mod tests {
         assert_eq!(next(&[[AWAY, FAILED, SKIPPED, AWAY]]), "2");
         assert_eq!(next(&[[AWAY, FAILED, FAILED, AWAY]]), "03");
         assert_eq!(next(&[[FAILED; 4]]), "");
+    }
+
+    #[test]
+    fn unconfirmed_owner_does_not_delay_failover() {
+        let unconfirm_owner = |index, person| Recipient { verified_at: (index > 0).then_some(NOW), ..person };
+        assert_eq!(
+            next_among(&unconfirm_owner, NoticeType::UrgentChat, &[[SKIPPED, FAILED, SKIPPED, AWAY]]),
+            "2"
+        );
     }
 
     #[test]

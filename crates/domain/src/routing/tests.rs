@@ -294,6 +294,35 @@ fn skipped_recipient_gets_the_cause_that_applied() {
 }
 
 #[test]
+fn unusable_number_is_the_reason_only_if_a_text_was_due() {
+    use crate::delivery::DeliveryReason::{RecipientDisabled, RoutedToOthers, TypeOff, Unverified};
+    use crate::notices::recipients::Disposition::Suppress;
+    use crate::team::recipient::DisabledReason;
+
+    let (settings, people) = business();
+    let sam = 1;
+    let ben = 2;
+    let outcome = |person: usize, change: fn(&mut Recipient)| {
+        let mut people = people.clone();
+        change(&mut people[person]);
+        let notice = Notice::new(NoticeKind::Chat(NoticeType::NewChat));
+        plan(&notice, &settings, &people, at(SUNDAY_NIGHT))[person].disposition
+    };
+    let unconfirm: fn(&mut Recipient) = |person| person.verified_at = None;
+    let opt_out: fn(&mut Recipient) = |person| person.disabled_reason = Some(DisabledReason::OptedOut);
+    let only_urgent: fn(&mut Recipient) = |person| {
+        person.verified_at = None;
+        person.types = Some([NoticeType::UrgentChat].into());
+    };
+
+    assert_eq!(outcome(ben, unconfirm), Suppress(RoutedToOthers));
+    assert_eq!(outcome(ben, opt_out), Suppress(RoutedToOthers));
+    assert_eq!(outcome(sam, only_urgent), Suppress(TypeOff));
+    assert_eq!(outcome(sam, unconfirm), Suppress(Unverified), "Sam is on call");
+    assert_eq!(outcome(sam, opt_out), Suppress(RecipientDisabled));
+}
+
+#[test]
 fn without_groups_all_are_notified_and_time_off_skips_only_non_urgent() {
     let (mut settings, mut people) = business();
     settings.routing.groups.clear();
