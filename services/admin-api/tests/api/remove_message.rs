@@ -9,6 +9,8 @@ use crate::harness::{Chat, TestApp};
 
 on_each_database![
     reply_that_was_removed_unseen_is_not_the_first_response,
+    removed_replies_are_no_response_while_the_customer_waits,
+    corrected_reply_is_the_first_response_unless_removed_much_later,
     agents_remove_only_their_own_replies,
     wait_resumes_only_when_no_reply_is_left,
     whoever_removes_a_reply_says_whether_one_is_still_needed,
@@ -139,4 +141,51 @@ async fn reply_that_was_removed_unseen_is_not_the_first_response(app: TestApp) {
         .await
         .ok(200);
     assert_eq!(report().await["totals"]["replied"], 2, "a reply that's removed for privacy still counts");
+}
+
+async fn removed_replies_are_no_response_while_the_customer_waits(app: TestApp) {
+    let admin = app.admin().await;
+
+    for (mistakes, answer) in [(1, Some("Who is this for?")), (2, Some("Who is this for?")), (2, None)] {
+        let chat = app.chat("Maria", "Can you come today?").await;
+        let mut replies = Vec::new();
+        for _ in 0..mistakes {
+            app.clock.advance(Duration::from_secs(10));
+            replies.push(reply(&admin, &chat, "Wrong chat").await);
+        }
+        app.store.mark_seen(chat.id, Author::Visitor, 1 + mistakes).await.unwrap();
+        if let Some(answer) = answer {
+            app.clock.advance(Duration::from_secs(10));
+            app.send_as_visitor(&chat, answer).await;
+        }
+
+        for mistake in &replies {
+            remove(&admin, &chat, mistake).await.ok(200);
+        }
+
+        let after = admin.get(&chat.path("")).await.ok(200);
+        assert!(after["first_reply_at"].is_null(), "{mistakes} mistakes, {answer:?}: {after}");
+    }
+
+    let waiting = admin.get("/api/v1/conversations?needs_answer=true").await.ok(200);
+    assert_eq!(waiting["conversations"].as_array().unwrap().len(), 3);
+}
+
+async fn corrected_reply_is_the_first_response_unless_removed_much_later(app: TestApp) {
+    let admin = app.admin().await;
+
+    for (removed_after, was_mistake) in [(Duration::from_mins(1), true), (Duration::from_mins(20), false)] {
+        let chat = app.chat("Maria", "Can you come today?").await;
+        let first = reply(&admin, &chat, "Gate code 7788").await;
+        app.store.mark_seen(chat.id, Author::Visitor, 2).await.unwrap();
+        app.clock.advance(Duration::from_secs(10));
+        app.send_as_visitor(&chat, "Who is this for?").await;
+        let second = reply(&admin, &chat, "At 3").await;
+
+        app.clock.advance(removed_after);
+        remove(&admin, &chat, &first).await.ok(200);
+
+        let counted = if was_mistake { second } else { first };
+        assert_eq!(admin.get(&chat.path("")).await.ok(200)["first_reply_at"], counted["created_at"]);
+    }
 }

@@ -54,26 +54,27 @@ pub(crate) async fn preview_removal(
         return Ok(RemovalPreview::default());
     }
 
-    let is_recent = now.since(message.created_at) < MISTAKE_NOTICED_WITHIN;
-    let needs_reply = is_recent || !has_arrived(conn, &chat, message).await?;
+    let needs_reply = is_likely_mistake(message, now) || !has_arrived(conn, &chat, message).await?;
     Ok(RemovalPreview { can_restart_wait: true, needs_reply })
 }
 
+pub(super) fn is_likely_mistake(reply: &Message, removed_at: Timestamp) -> bool {
+    removed_at.since(reply.created_at) < MISTAKE_NOTICED_WITHIN
+}
+
 /// Settles the wait that removing `message` brings up. Removing an earlier reply later can't bring it up again.
-/// Returns whether the customer is waiting again.
 pub(super) async fn settle(
     conn: &mut Conn,
     chat: &Conversation,
     message: &Message,
     needs_reply: bool,
     now: Timestamp,
-) -> QueryResult<bool> {
-    let Some(wait) = ended_wait(conn, chat, message, now).await? else { return Ok(false) };
+) -> QueryResult<()> {
+    let Some(wait) = ended_wait(conn, chat, message, now).await? else { return Ok(()) };
     let settled = messages::ended_wait_since.eq(None::<Timestamp>);
     diesel::update(messages::table.find((chat.id, wait.seq))).set(settled).execute(conn).await?;
 
-    let restarts = needs_reply && wait.can_restart(chat);
-    if restarts {
+    if needs_reply && wait.can_restart(chat) {
         let assignee = match chat.assignee() {
             Some(assignee) => Some(handling::teammate(conn, assignee).await?.id),
             None => None,
@@ -81,7 +82,7 @@ pub(super) async fn settle(
         let event = Event::ReplyRemoved { waiting_since: wait.since, assignee, was_claim: wait.was_claim };
         lifecycle::apply(conn, chat, event, now).await?;
     }
-    Ok(restarts)
+    Ok(())
 }
 
 /// `None` unless the chat would end in removed replies without `removed`, and one of them ended a wait. For the reply

@@ -67,10 +67,15 @@ pub(crate) async fn remove_message_once(
         if message.author == Author::Agent {
             reachability::schedule_check(conn, chat.id, Some(now), now).await?;
             let needs_reply = request.needs_reply.unwrap_or(by_default);
-            let is_waiting_again = ended_waits::settle(conn, &chat, &message, needs_reply, now).await?;
+            ended_waits::settle(conn, &chat, &message, needs_reply, now).await?;
             drop_failure(conn, &chat, &changed, now).await?;
 
-            if is_waiting_again || !had_arrived {
+            // A wrong reply is no response, even if the customer answered it or the right one followed.
+            let was_mistake = request.needs_reply.unwrap_or(
+                ended_waits::is_likely_mistake(&message, now)
+                    || first_response::is_unanswered(conn, &chat).await?,
+            );
+            if was_mistake || !had_arrived {
                 first_response::discount(conn, &chat, &message, now).await?;
             }
         }

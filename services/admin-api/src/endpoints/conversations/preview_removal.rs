@@ -10,8 +10,8 @@ use crate::state::AppState;
 /// What removing a message would do to its chat.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct RemovalPreview {
-    /// Whether the chat would be left without the reply that ended the customer's wait. If not, `needs_reply` has no
-    /// effect on the removal.
+    /// Whether the chat would be left without the reply that ended the customer's wait. If not, `needs_reply`
+    /// doesn't change the wait.
     can_restart_wait: bool,
     /// The removal's default for `needs_reply`.
     needs_reply: bool,
