@@ -12,6 +12,7 @@ const TOM: &str = "+14155550101";
 e2e_tests! {
     only_phone_owner_sees_replies_to_texts with Setup::standard().with_email(),
     safety_advice_appears_without_notifications with Setup::standard().without("TWILIO_ACCOUNT_SID").without("TWILIO_AUTH_TOKEN"),
+    calling_off_a_hazard_unpins_the_advice,
     claim_by_text_updates_widget_and_assigns_linked_user,
     owner_is_warned_of_shortened_reply_and_daily_cap,
     busy_owner_still_gets_receipts,
@@ -89,6 +90,22 @@ async fn safety_advice_appears_without_notifications(deskbell: &mut Deployment) 
     );
     let preview = admin.post("/api/v1/routing/preview", &json!({ "message": "Hello" })).await;
     assert_eq!(preview["steps"][0]["told"][0]["warning"], "Texting isn't set up.");
+}
+
+async fn calling_off_a_hazard_unpins_the_advice(deskbell: &mut Deployment) {
+    let chat = deskbell.website.start_chat(FirstMessage::new("I smell gas")).await;
+    let mut widget = open_socket(deskbell, &chat).await;
+    while widget.frame_of_type("status").await["safety_seq"].is_null() {}
+
+    chat.send("It can wait").await;
+    let mut status = widget.frame_of_type("status").await;
+    while status["alerted"] == true {
+        status = widget.frame_of_type("status").await;
+    }
+    assert!(status["safety_seq"].is_null(), "{status}");
+
+    chat.send("I smell gas again").await;
+    while widget.frame_of_type("status").await["safety_seq"].is_null() {}
 }
 
 async fn claim_by_text_updates_widget_and_assigns_linked_user(deskbell: &mut Deployment) {

@@ -29,6 +29,7 @@ type Columns = (
     conversations::seen_by_visitor,
     conversations::seen_by_agent,
     Nullable<conversation_extras::safety_seq>,
+    Nullable<chat_handling::marked_not_urgent_at>,
 );
 
 type Row = (
@@ -41,6 +42,7 @@ type Row = (
     i64,
     i64,
     Option<i64>,
+    Option<Timestamp>,
 );
 
 fn columns() -> Columns {
@@ -54,6 +56,7 @@ fn columns() -> Columns {
         conversations::seen_by_visitor,
         conversations::seen_by_agent,
         conversation_extras::safety_seq.nullable(),
+        chat_handling::marked_not_urgent_at.nullable(),
     )
 }
 
@@ -69,8 +72,20 @@ fn is_teammate_to_name() -> _ {
 }
 
 fn view_from_row(row: Row) -> LiveView {
-    let (id, last_seq, status, urgent_since, agent, claimant, seen_by_visitor, seen_by_agent, safety_seq) =
-        row;
+    let (
+        id,
+        last_seq,
+        status,
+        urgent_since,
+        agent,
+        claimant,
+        seen_by_visitor,
+        seen_by_agent,
+        safety_seq,
+        lowered_at,
+    ) = row;
+    let is_called_off = lowered_at.is_some() && urgent_since.is_none();
+
     LiveView {
         is_claimed: status == ConversationStatus::Open && (agent.is_some() || claimant.is_some()),
         id,
@@ -80,7 +95,7 @@ fn view_from_row(row: Row) -> LiveView {
         agent,
         seen_by_visitor,
         seen_by_agent,
-        safety_seq,
+        safety_seq: if is_called_off { None } else { safety_seq },
         is_opened_by_link: false,
         proven_after: None,
     }

@@ -169,7 +169,8 @@ pub(crate) enum ServerFrame<'a> {
         /// Present once someone has claimed the chat, even if `agent` is null.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         claimed: bool,
-        /// The `seq` of the latest message with safety advice, if any. Keep it visible until someone replies.
+        /// The `seq` of the latest message with safety advice, unless the emergency was called off. Keep it visible until
+        /// someone replies.
         #[serde(skip_serializing_if = "Option::is_none")]
         safety_seq: Option<i64>,
         /// Whether the chat is closed. A new request reopens it, but a simple thanks doesn't.
