@@ -128,7 +128,7 @@ async fn transcript_is_available_only_after_reply(deskbell: &mut Deployment) {
     let customer_copy = email_to("ada@example.com").await;
     let office_copy = email_to("office@bright.example").await;
     assert!(
-        customer_copy.body.contains("Bright Homes: See bright.example")
+        customer_copy.body.contains(" owner: See bright.example")
             && !customer_copy.body.contains("evil.example"),
         "{}",
         customer_copy.body

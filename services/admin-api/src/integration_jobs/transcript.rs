@@ -4,6 +4,7 @@ use deskbell_domain::integrations::transcript::{RequestedBy, Transcript, Transcr
 use deskbell_domain::notices::templates::EmailText;
 use deskbell_mail::{Email, Failure};
 use deskbell_store::StoreResult;
+use deskbell_store::model::conversation::Message;
 use deskbell_store::model::export::FullConversation;
 use deskbell_store::model::integration::{AttemptResult, OutboundJob};
 
@@ -76,8 +77,10 @@ async fn is_for_team(state: &AppState, job: &OutboundJob) -> StoreResult<bool> {
 
 fn for_customer(formatter: &ConversationFormatter, chat: &FullConversation) -> (String, String) {
     let locale = chat.conversation.locale.as_deref().unwrap_or_default();
+    // The name that the customer saw in the chat.
+    let sender = |reply: &Message| reply.author_name.as_ref().unwrap_or(&formatter.business_name).clone();
     let entries = chat.messages.iter().map(|message| TranscriptEntry {
-        author: (message.author == Author::Agent).then(|| formatter.business_name.clone()),
+        author: (message.author == Author::Agent).then(|| sender(message)),
         is_reply: message.is_reply(),
         at: message.created_at,
         content: message.files.with_localized_label(locale, &message.body),
