@@ -121,6 +121,7 @@ async fn failed_changes_leave_the_working_account_in_use() {
     let other_account = json!({ "account_sid": ACCOUNT_SID.replace('1', "2") });
     site.assert_rejected("/twilio", &with(&other, "credentials", other_account), "/auth_token").await;
     site.assert_rejected("/twilio", &twilio("+15005550007"), "isn't in your Twilio account").await;
+    site.assert_rejected("/twilio", &twilio(OWNER), "can't text itself").await;
     site.deskbell.twilio.update_account(|account| account.is_trial = true);
     site.assert_rejected("/twilio", &other, "trial account").await;
 

@@ -54,6 +54,10 @@ pub(crate) async fn handle(
         return Err(Problem::conflict("too_many_numbers", "Release one of your former numbers first."));
     }
 
+    if same_number.is_none() {
+        refuse_recipients_number(&state, &body.phone_number).await?;
+    }
+
     let takeover = Takeover { texts: body.take_over_texts, calls: body.take_over_calls };
     let connector = body.credentials.into_connector(&state)?;
     let prepared = connector.prepare(&body.phone_number, takeover, same_number, state.now()).await;
@@ -75,4 +79,19 @@ pub(crate) async fn handle(
     edit.preview().sms_provider().map_err(|error| Problem::conflict("set_on_server", error.to_string()))?;
 
     change::save(&state, &admin, edit, description).await.map(Json)
+}
+
+/// Setup asks for the owner's phone before it knows the Twilio number, so this is the first chance to compare them.
+async fn refuse_recipients_number(state: &AppState, number: &str) -> Result<(), Problem> {
+    let recipients = state.store.recipients().await?;
+    let Some(recipient) = recipients.iter().find(|recipient| recipient.phone.as_e164() == number) else {
+        return Ok(());
+    };
+
+    let message = format!(
+        "This is also saved as {}'s mobile number, and it can't text itself. Change their number to the phone that \
+         should get the texts, and then connect again.",
+        recipient.name
+    );
+    Err(Problem::invalid(message.clone()).with_field("/phone_number", message))
 }
