@@ -11,6 +11,8 @@ const POLL_MS = 30_000;
 const FAST_POLL_MS = 5_000;
 /** The link is revoked or expired. */
 const CLOSE_UNAUTHORIZED = 4401;
+/** The same, or the chat was deleted. */
+const HTTP_UNAUTHORIZED = 401;
 /** The user counts as viewing the page for this long after any input. */
 const IDLE_AFTER_MS = 20_000;
 const TYPING_THROTTLE_MS = 3_000;
@@ -42,6 +44,8 @@ let socket;
 let reconnectMs = RECONNECT_MIN_MS;
 let isStale = false;
 let isSending = false;
+/** The reply that's being sent. It leaves the field meanwhile, so that what's typed next is a new message. */
+let sendingText = "";
 let typedAt = 0;
 let lastActiveAt = Date.now();
 /** Whether the reply in the field is waiting for a connection. */
@@ -66,6 +70,10 @@ function fetchPage(method, url, body) {
     request.responseType = "document";
     request.timeout = POLL_MS;
     request.onloadend = () => {
+      if (request.status === HTTP_UNAUTHORIZED) {
+        clearChat();
+      }
+
       const hasPage = request.status >= 200 && request.status < 500 && request.response;
       if (hasPage) {
         resolve(request.response);
@@ -125,6 +133,18 @@ function render(page) {
     thread.scrollTop -= thread.scrollHeight - height;
   }
   return true;
+}
+
+/** Takes the customer's words and details off the screen. The draft stays, and a new link brings the rest back. */
+function clearChat() {
+  for (const id of serverHtml.keys()) {
+    serverHtml.set(id, "");
+    document.getElementById(id)?.replaceWith(Object.assign(document.createElement("div"), { id }));
+  }
+  const back = Object.assign(document.createElement("a"), { href: "/r/chat", textContent: "All chats" });
+  document.getElementById("messages")?.append(back);
+  document.title = "Chat unavailable";
+  field.placeholder = "";
 }
 
 /** @type {(text: string, isError?: boolean) => void} */
@@ -214,7 +234,8 @@ async function send() {
   }
 
   isSending = true;
-  const text = field.value;
+  sendingText = field.value;
+  field.value = "";
   if (!unsent) {
     showNotice("Sending…");
   }
@@ -222,7 +243,7 @@ async function send() {
   form.ariaBusy = "true";
 
   try {
-    const params = new URLSearchParams({ client_message_id: messageId.value, body: text });
+    const params = new URLSearchParams({ client_message_id: messageId.value, body: sendingText });
     if (attachments.length) {
       params.set("files", JSON.stringify(attachments));
     }
@@ -239,15 +260,18 @@ async function send() {
       return;
     }
 
-    if (field.value === text) {
-      field.value = "";
-    }
+    sendingText = "";
     thread.scrollTop = 0;
   } catch {
     // Retry with the same ID, so the reply isn't duplicated if it did arrive.
-    unsent = field.value === text;
+    unsent = field.value === "";
     showNotice(unsent ? OFFLINE_NOTICE : EDITED_NOTICE, true);
   } finally {
+    // A reply that wasn't stored goes back into the field.
+    if (sendingText) {
+      field.value = joinText(sendingText, field.value);
+    }
+    sendingText = "";
     isSending = false;
     form.ariaBusy = "false";
     saveDraft();
@@ -268,11 +292,17 @@ async function loadFiles() {
   files = new Files({ chat: chat.split("/").at(-1) ?? "", chooser, say: showNotice, changed: onDraftChange });
 }
 
+/** @type {(first: string, second: string) => string} */
+function joinText(first, second) {
+  return first && second ? `${first.trimEnd()} ${second}` : first || second;
+}
+
 function saveDraft() {
+  const draft = joinText(sendingText, field.value);
   // Storage may be blocked.
   try {
-    if (field.value) {
-      localStorage.setItem(draftKey, field.value);
+    if (draft) {
+      localStorage.setItem(draftKey, draft);
     } else {
       localStorage.removeItem(draftKey);
     }
@@ -305,6 +335,10 @@ function onDraftChange() {
   saveDraft();
 }
 
+function closeMenu() {
+  document.getElementById("more")?.removeAttribute("open");
+}
+
 function retryUnsent() {
   if (unsent) {
     void send();
@@ -323,8 +357,11 @@ form.addEventListener("submit", (event) => {
 
   const button = event.submitter;
   if (button instanceof HTMLButtonElement && button.name === "quick_reply") {
-    field.value = [field.value.trimEnd(), button.value].filter(Boolean).join(" ");
-    find("#more", HTMLDetailsElement).open = false;
+    const isRepeatedTap = field.value.trimEnd().endsWith(button.value);
+    if (!isRepeatedTap) {
+      field.value = joinText(field.value, button.value);
+    }
+    closeMenu();
     onDraftChange();
   } else {
     void send();
@@ -359,7 +396,7 @@ document.addEventListener("click", ({ target }) => {
 // The menu covers the chat, so close it on an outside click.
 document.addEventListener("click", ({ target }) => {
   if (target instanceof Element && !target.closest("#more")) {
-    find("#more", HTMLDetailsElement).open = false;
+    closeMenu();
   }
 });
 

@@ -9,6 +9,7 @@ pub(crate) use csrf::require_same_origin;
 use std::time::Duration;
 
 use actix_web::dev::ServiceRequest;
+use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{FromRequest as _, HttpMessage as _};
 use deskbell_domain::ConversationId;
@@ -117,7 +118,18 @@ async fn authenticate_link(state: &AppState, request: &ServiceRequest) -> Result
             opened.first().map(|latest| latest.conversation_id)
         }
     };
-    find_link_holder(state, browser, id.ok_or_else(not_open)?).await?.ok_or_else(not_open)
+    let id = id.ok_or_else(not_open)?;
+    if let Some(holder) = find_link_holder(state, browser, id).await? {
+        return Ok(holder);
+    }
+
+    // Deleting a chat also deletes the record of who opened it.
+    let is_deleted = state.store.conversation(id).await?.is_none();
+    Err(if is_deleted {
+        Problem::new(StatusCode::UNAUTHORIZED, "chat_deleted", "Chat deleted")
+    } else {
+        not_open()
+    })
 }
 
 /// `None` unless the chat is currently open in this browser.

@@ -212,6 +212,34 @@ test("link page keeps an unsendable reply and explains the error", async ({ brow
   await expect(phone.getByText("You don't have access to this chat")).toBeVisible({ timeout: 10_000 });
   await expect(field).toHaveValue("See you at five");
   await expect(phone.getByText("Are you there?")).toBeHidden();
+  await expect(phone.getByText(question)).toBeHidden();
+  for (const context of [visitorContext, phoneContext]) {
+    await context.close();
+  }
+});
+
+test("link page sends each word once, and forgets a deleted chat", async ({ browser, harness }) => {
+  const question = `${uniqueMarker()} No heat`;
+  const [visitorContext, visitor] = await startChat(browser, harness, question);
+  const [phoneContext, phone] = await openIsolatedPage(browser, PHONE);
+  await phone.goto(await waitForSmsLink(harness, question.slice(0, 8)));
+  await phone.getByRole("button", { name: "Open chat" }).click();
+  const field = phone.getByRole("textbox");
+
+  const { promise: networkRecovers, resolve: recover } = Promise.withResolvers<void>();
+  await phone.route("**/reply", (route) => networkRecovers.then(() => route.continue()));
+  await field.fill("On my way");
+  await phone.getByRole("button", { name: "Send", exact: true }).click();
+  await expect(phone.getByText("Sending…")).toBeVisible();
+  await phone.keyboard.type("Is the dog in?");
+  recover();
+  await expect(visitor.log).toContainText("On my way");
+  await expect(phone.getByText("Sending…")).toBeHidden();
+  await expect(field).toHaveValue("Is the dog in?");
+
+  await (await harness.agent()).deleteConversation(new URL(phone.url()).pathname.split("/").at(-1) ?? "");
+  await expect(phone.getByText("This chat was deleted")).toBeVisible();
+  await expect(phone.getByText(question)).toBeHidden();
   for (const context of [visitorContext, phoneContext]) {
     await context.close();
   }

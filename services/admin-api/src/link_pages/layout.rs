@@ -100,6 +100,11 @@ pub(super) fn problem_page(problem: &Problem) -> HttpResponse {
             "Chat links only work in the browser that opened them, and only for a limited time.",
             "Tap the link in your most recent text, or log in.",
         ),
+        "chat_deleted" => (
+            "This chat was deleted",
+            "Its messages are gone, and you can no longer reply to it.",
+            "To open another chat, tap the link in its text.",
+        ),
         "too_many_requests" => (
             "Too many requests",
             "We've received too many requests from your network.",

@@ -5,11 +5,12 @@ use std::cmp::Reverse;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
-use deskbell_domain::{ConversationId, Timestamp};
+use deskbell_domain::conversations::Author;
+use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use deskbell_http::Problem;
-use deskbell_store::model::conversation::Conversation;
+use deskbell_store::model::conversation::{Conversation, Preview};
 use deskbell_store::model::link::OpenedChat;
-use maud::html;
+use maud::{Markup, html};
 
 use super::layout::{error_page, list_page, problem_page, see_other};
 use super::status_line::{is_waiting, status_line};
@@ -68,8 +69,10 @@ async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, P
                         strong { bdi { (chat.display_name()) } }
                         @if let Some(opened) = reader_of(chat) {
                             span.by { (status_line(chat, opened.recipient_id, &names, &clock)) }
+                            @if let Some(preview) = previews.get(&chat.id) {
+                                (last_message(preview, opened.recipient_id, &names))
+                            }
                         }
-                        @if let Some(preview) = previews.get(&chat.id) { span.said dir="auto" { (preview.body) } }
                     }
                 }
             }
@@ -79,6 +82,24 @@ async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, P
     };
 
     Ok(list_page(&title, &content))
+}
+
+/// A reply starts with its author, so that it isn't taken for the customer's words.
+fn last_message(preview: &Preview, viewer: RecipientId, names: &Names) -> Markup {
+    let is_own_account = preview.author_id.is_some() && preview.author_id == names.linked_user(viewer);
+    let is_own = preview.recipient_id == Some(viewer) || is_own_account;
+    let teammate = names.author(preview.author_id, preview.recipient_id);
+
+    html! {
+        span.said {
+            @if is_own {
+                "You: "
+            } @else if preview.author == Author::Agent {
+                bdi { (teammate.as_deref().unwrap_or("Teammate")) } ": "
+            }
+            bdi { (preview.body) }
+        }
+    }
 }
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]

@@ -44,7 +44,9 @@ pub(super) async fn submit(
     let is_visible = true;
     let text = parse_form::normalize_newlines(&input.body);
     if let Some(quick_reply) = input.quick_reply {
-        let text = format!("{} {}", text.trim_end(), parse_form::normalize_newlines(&quick_reply));
+        let addition = parse_form::normalize_newlines(&quick_reply);
+        let is_repeated_tap = text.trim_end().ends_with(&addition);
+        let text = if is_repeated_tap { text } else { format!("{} {addition}", text.trim_end()) };
         return show(
             state,
             holder,

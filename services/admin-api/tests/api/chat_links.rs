@@ -309,11 +309,14 @@ async fn browser_keeps_access_to_all_opened_chats(app: TestApp) {
     let first = list.text.find(&jonas.page(""));
     let second = list.text.find(&maria.page(""));
     assert!(list.text.contains("1 customer waiting") && first.is_some() && first < second, "{list:?}");
-    assert!(list.text.contains("For Maria"), "{list:?}");
+    assert!(list.text.contains("You: <bdi>For Maria"), "{list:?}");
+    app.reply(&jonas, "For Jonas").await;
+    let list = client.get("/r/chat").await;
+    assert!(list.text.contains("</bdi>: <bdi>For Jonas"), "a teammate's reply has their name: {list:?}");
 
     let agent = app.agent("Ada").await;
     assert_eq!(agent.get(&maria.path("")).await.ok(200)["last_seq"], 2);
-    assert_eq!(agent.get(&jonas.path("")).await.ok(200)["last_seq"], 1);
+    assert_eq!(agent.get(&jonas.path("")).await.ok(200)["last_seq"], 2);
     let (unopened, _) = chat_with_notice(&app).await;
     assert_eq!(client.get(&unopened.page("")).await.status, 401, "unopened chats are inaccessible");
 }
@@ -551,9 +554,27 @@ async fn review_request_is_only_a_draft(app: TestApp) {
     let page = phone.get(&chat.page("")).await.text;
     assert!(page.contains("Ask for a review") && page.contains(request.as_str().unwrap()), "{page}");
     assert_eq!(admin.get(&chat.path("")).await.ok(200)["last_seq"], 1);
+
+    let key = Uuid::new_v4().to_string();
+    let text = request.as_str().unwrap();
+    let second_tap = [("client_message_id", key.as_str()), ("body", text), ("quick_reply", text)];
+    let page = phone.submit(&chat.page("/reply"), &second_tap).await.text;
+    assert!(page.contains(&format!("\n{text}</textarea>")), "it's inserted only once: {page}");
+}
+
+async fn deleted_chat_says_so(app: TestApp) {
+    let (chat, notice) = chat_with_notice(&app).await;
+    let phone = open_in_new_browser(&app, &notice).await;
+
+    let deleted = app.admin().await.delete(&chat.path("")).await;
+    assert!(deleted.status < 300, "{deleted:?}");
+
+    let page = phone.get(&chat.page("")).await;
+    assert!(page.status == 401 && page.text.contains("This chat was deleted"), "{page:?}");
 }
 
 on_each_database! {
+    deleted_chat_says_so,
     review_request_is_only_a_draft,
     used_or_expired_link_can_be_renewed_by_text,
     renewal_is_rate_limited_and_rejects_revoked_links,
