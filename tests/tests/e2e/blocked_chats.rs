@@ -1,6 +1,6 @@
-//! A hazard in a blocked chat reaches the team, with each service's own database privileges.
+//! Blocked chats and addresses, with each service's own database privileges.
 
-use deskbell_e2e::{ChatLink, Deployment, FirstMessage, OWNER, e2e_tests};
+use deskbell_e2e::{Chat, ChatLink, Deployment, FirstMessage, OWNER, Setup, e2e_tests};
 use reqwest::Method;
 use serde_json::json;
 
@@ -10,6 +10,7 @@ use crate::opt_outs::{BORIS, text_from_boris};
 e2e_tests! {
     hazard_in_a_blocked_chat_alerts_the_team,
     hazard_from_a_blocked_number_alerts_the_team,
+    chat_from_a_blocked_address_is_marked_until_someone_claims_it with Setup::standard().with("DESKBELL__HTTP__TRUSTED_PROXIES", "127.0.0.1"),
 }
 
 async fn hazard_in_a_blocked_chat_alerts_the_team(deskbell: &mut Deployment) {
@@ -36,4 +37,21 @@ async fn hazard_from_a_blocked_number_alerts_the_team(deskbell: &mut Deployment)
     let alert = deskbell.first_text(OWNER).await.body;
     assert!(alert.contains("(Blocked chat) I smell gas"), "{alert}");
     assert!(deskbell.first_text(BORIS).await.body.contains("get everyone outside"));
+}
+
+async fn chat_from_a_blocked_address_is_marked_until_someone_claims_it(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    let path = |chat: &Chat| format!("/api/v1/conversations/{}", chat.id);
+    let is_marked = async |chat: &Chat| admin.get(&path(chat)).await["from_blocked_ip"] == true;
+
+    let website = deskbell.website.with_ip("198.18.0.1");
+    let earlier = website.start_chat(FirstMessage::new("My tap drips")).await;
+    let spam = website.start_chat(FirstMessage::new("Cheap ads")).await;
+    admin.post(&format!("{}/block", path(&spam)), &json!({})).await;
+    let later = website.start_chat(FirstMessage::new("Cheaper ads")).await;
+
+    assert!(is_marked(&later).await);
+    assert!(!is_marked(&earlier).await && !is_marked(&spam).await);
+    admin.post(&format!("{}/claim", path(&later)), &json!({})).await;
+    assert!(!is_marked(&later).await);
 }

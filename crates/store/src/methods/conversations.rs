@@ -37,6 +37,7 @@ methods! {
     pub read blocked_numbers() -> Vec<(String, Timestamp)> => blocking;
     pub read is_number_blocked(phone: &str) -> bool => blocking;
     pub read chats_with_blockable_network(ids: &[ConversationId], now: Timestamp) -> HashSet<ConversationId> => blocked_networks;
+    pub read chats_from_blocked_networks(chats: &[Conversation], now: Timestamp) -> HashSet<ConversationId> => blocked_networks;
     pub read is_network_blocked(network: NetworkHash, at: Timestamp) -> bool => blocked_networks;
     pub read blocked_network_of(chat: &Conversation, now: Timestamp) -> Option<NetworkHash> => blocked_networks;
     /// Also blocks the chats that the number started by text, and returns them.

@@ -65,6 +65,10 @@ pub(crate) struct ConversationView {
     /// Omitted if false.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     block_covers_ip: bool,
+    /// Whether the chat's notifications are limited, because it has the same IP address as a blocked chat. Omitted if
+    /// false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    from_blocked_ip: bool,
     /// The user assigned to the chat.
     assignee: Option<Person>,
     /// The name of the recipient who claimed the chat through a link in a text, if no user is assigned.
@@ -187,6 +191,7 @@ impl ConversationView {
         let mut extras = store.extras_by_conversation(&ids).await?;
         let calls = store.chat_calls(&ids).await?;
         let blockable_networks = store.chats_with_blockable_network(&ids, now).await?;
+        let from_blocked_networks = store.chats_from_blocked_networks(&conversations, now).await?;
         let reach = store.customer_reachability(&conversations, default_country, now).await?;
 
         let mut escalating = Vec::new();
@@ -228,6 +233,7 @@ impl ConversationView {
                 first_spoke_at,
                 still_urgent,
                 block_covers_ip: blockable_networks.contains(&conversation.id),
+                from_blocked_ip: from_blocked_networks.contains(&conversation.id),
                 escalating: escalating.contains(&conversation.id),
                 passed: passed.contains(&conversation.id),
                 was_asked: extras.asked_at.is_some(),
@@ -292,6 +298,7 @@ impl ConversationView {
             hand_over: hand_over.map(|(id, by)| ChatAssignment { id, by: names.person(by) }),
             still_urgent: false,
             block_covers_ip: false,
+            from_blocked_ip: false,
             escalating: false,
             passed: false,
             offer: None,

@@ -2,7 +2,7 @@
 //! addresses, so those chats aren't blocked. They only get no repeats or calls, and at most one ordinary and one urgent
 //! text an hour.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
 use deskbell_domain::conversations::{Author, ConversationStatus};
@@ -57,7 +57,8 @@ pub(crate) async fn is_network_blocked(
     let blocked = conversations::table
         .filter(sql::<Bool>("is_blocked"))
         .filter(conversations::closed_at.between(at.minus(HASH_LIFETIME), at))
-        .filter(exists(is_from_network));
+        .filter(exists(is_from_network))
+        .select(conversations::id);
     diesel::select(exists(blocked)).get_result(conn).await
 }
 
@@ -84,6 +85,50 @@ pub(crate) async fn blocked_network_of(
         || has_used_phone(conn, chat).await?
         || reports_hazard(conn, chat).await?;
     Ok((!is_exempt).then_some(network))
+}
+
+/// Those of the chats that another chat's block covers. It takes one query unless a website chat was recently blocked.
+pub(crate) async fn chats_from_blocked_networks(
+    conn: &mut Conn,
+    chats: &[Conversation],
+    now: Timestamp,
+) -> QueryResult<HashSet<ConversationId>> {
+    let unanswered: Vec<&Conversation> =
+        chats.iter().filter(|chat| chat.open_wait().is_some() && chat.first_reply_at.is_none()).collect();
+    let Some(oldest) = unanswered.iter().map(|chat| chat.created_at).min() else { return Ok(HashSet::new()) };
+
+    let blocked = conversations::table
+        .filter(sql::<Bool>("is_blocked"))
+        .filter(conversations::closed_at.ge(oldest.minus(HASH_LIFETIME)))
+        .select(conversations::id);
+    let networks: Vec<Option<i64>> = messages::table
+        .filter(messages::conversation_id.eq_any(blocked).and(messages::seq.eq(1)))
+        .filter(messages::network.is_not_null())
+        .select(messages::network)
+        .distinct()
+        .load(conn)
+        .await?;
+    if networks.is_empty() {
+        return Ok(HashSet::new());
+    }
+
+    let ids: Vec<ConversationId> = unanswered.iter().map(|chat| chat.id).collect();
+    let origins: HashMap<ConversationId, Option<i64>> = messages::table
+        .filter(messages::conversation_id.eq_any(ids).and(messages::seq.eq(1)))
+        .select((messages::conversation_id, messages::network))
+        .load(conn)
+        .await?
+        .into_iter()
+        .collect();
+
+    let mut covered = HashSet::new();
+    for chat in unanswered {
+        let shares_network = origins.get(&chat.id).is_some_and(|network| networks.contains(network));
+        if shares_network && blocked_network_of(conn, chat, now).await?.is_some() {
+            covered.insert(chat.id);
+        }
+    }
+    Ok(covered)
 }
 
 /// Checks the chats that an unblocked chat was covering for the repeats that they've missed.

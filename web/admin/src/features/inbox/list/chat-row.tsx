@@ -121,7 +121,7 @@ function Timestamp({ conversation, followUp }: { conversation: Conversation; fol
 }
 
 function Badges({ conversation }: { conversation: Conversation }) {
-  const { id, assignee, waiting_since, blocked, rating } = conversation;
+  const { id, assignee, waiting_since, blocked, from_blocked_ip, rating } = conversation;
   const me = useMe();
   const assignment = unseenAssignment(me.id, conversation);
   const assigneeLabel = assignee?.id === me.id ? "You" : assigneeName(conversation)?.split(" ")[0];
@@ -144,6 +144,7 @@ function Badges({ conversation }: { conversation: Conversation }) {
       {(draft || hasFiles) && <Badge>Draft</Badge>}
       {rating?.rating === "bad" && <Badge tone="notice">Not helpful</Badge>}
       {blocked && <Badge>Blocked</Badge>}
+      {from_blocked_ip && <Badge>Blocked IP</Badge>}
       {assignment && <Badge tone="accent">{`From ${assignment.by.name.split(" ")[0]}`}</Badge>}
       {!assignment && waiting_since && assigneeLabel && (
         <Badge>

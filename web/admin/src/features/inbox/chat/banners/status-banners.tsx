@@ -31,6 +31,14 @@ export function StatusBanners({
     <>
       <OfflinePreview conversation={conversation} />
       <Reminder id={conversation.id} />
+      {conversation.from_blocked_ip && (
+        <p className={styles.line} role="status">
+          <small>
+            This chat has the same IP address as a blocked chat, so texts about it can wait up to an hour, and
+            there are no reminders or calls. If it's a real customer, claim it or reply.
+          </small>
+        </p>
+      )}
       {reach.state === "night" && (
         <div className={styles.line} role="status">
           <small>
