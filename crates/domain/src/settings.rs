@@ -74,6 +74,9 @@ pub struct NotificationSettings {
     /// Whether customers who text the business get an automatic acknowledgment.
     #[serde(default = "on")]
     pub acknowledge_texts: bool,
+    /// Whether an admin has answered setup's questions about hours. "Always open" looks the same as no answer.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub hours_confirmed: bool,
     /// `None` hides costs.
     #[serde(default = "list_price")]
     pub price_per_segment: Option<Amount>,
@@ -119,6 +122,7 @@ impl Default for NotificationSettings {
             require_text_consent: false,
             mail_customers: true,
             acknowledge_texts: true,
+            hours_confirmed: false,
             price_per_segment: list_price(),
             currency: list_currency(),
             routing: Routing::default(),

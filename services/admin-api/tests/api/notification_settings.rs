@@ -157,6 +157,16 @@ async fn patch_accepts_null_only_where_it_clears_something(app: TestApp) {
     }
 }
 
+async fn hours_stay_confirmed_if_a_program_omits_the_field(app: TestApp) {
+    let admin = app.admin().await;
+    let mut settings = admin.patch(PATH, json!({ "hours_confirmed": true })).await.ok(200);
+
+    settings.as_object_mut().unwrap().remove("hours_confirmed");
+    admin.put(PATH, settings).await.ok(200);
+
+    assert_eq!(admin.get(PATH).await.ok(200)["hours_confirmed"], true);
+}
+
 async fn what_get_returns_can_be_sent_back(app: TestApp) {
     let admin = app.admin().await;
     let mut settings = admin.patch(PATH, json!({ "time_zone": "America/Denver" })).await.ok(200);
@@ -190,6 +200,7 @@ on_each_database! {
     patch_changes_only_what_it_names,
     patch_accepts_null_only_where_it_clears_something,
     what_get_returns_can_be_sent_back,
+    hours_stay_confirmed_if_a_program_omits_the_field,
     concurrent_patches_without_a_version_all_apply,
     update_is_saved_audited_and_published,
     concurrent_updates_have_one_winner,

@@ -46,6 +46,7 @@ pub(super) async fn save(
     body.require_text_consent.get_or_insert(before.settings.require_text_consent);
     body.mail_customers.get_or_insert(before.settings.mail_customers);
     body.acknowledge_texts.get_or_insert(before.settings.acknowledge_texts);
+    body.hours_confirmed.get_or_insert(before.settings.hours_confirmed);
     let settings = NotificationSettings { routing: before.settings.routing.clone(), ..body.try_into()? };
 
     let version = change_settings(state, admin, trace, "settings.update", before, &settings, version).await?;

@@ -89,6 +89,10 @@ pub(crate) struct SettingsBody {
     /// if omitted.
     #[schema(nullable = false)]
     pub(crate) acknowledge_texts: Option<bool>,
+    /// Whether setup's Hours step is complete, so that it no longer suggests hours. Unchanged if omitted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub(crate) hours_confirmed: Option<bool>,
     /// Whether you must provide terms and a privacy policy before texting customers, as in the United States
     /// and Canada.
     #[serde(default)]
@@ -107,7 +111,7 @@ pub(crate) struct SettingsBody {
 
 impl Patchable for SettingsBody {
     const UNCHANGED_IF_OMITTED: &[&str] =
-        &["customer_texts", "require_text_consent", "mail_customers", "acknowledge_texts"];
+        &["customer_texts", "require_text_consent", "mail_customers", "acknowledge_texts", "hours_confirmed"];
 }
 
 fn customer_reply_after_s() -> u32 {
@@ -141,6 +145,7 @@ impl SettingsBody {
             require_text_consent: Some(settings.require_text_consent),
             mail_customers: Some(settings.mail_customers),
             acknowledge_texts: Some(settings.acknowledge_texts),
+            hours_confirmed: settings.hours_confirmed.then_some(true),
             needs_text_terms: CustomerTexts::requires_terms_in(settings.country.unwrap_or(default_country)),
             price_per_segment: settings.price_per_segment.map(String::from),
             currency: settings.currency.into(),
@@ -186,6 +191,7 @@ impl TryFrom<SettingsBody> for NotificationSettings {
             require_text_consent: body.require_text_consent.unwrap_or_default(),
             mail_customers: body.mail_customers.unwrap_or(true),
             acknowledge_texts: body.acknowledge_texts.unwrap_or(true),
+            hours_confirmed: body.hours_confirmed.unwrap_or_default(),
             price_per_segment: body.price_per_segment.as_deref().map(price).transpose()?,
             currency: body.currency.parse().map_err(|error: CurrencyError| {
                 Problem::invalid_field("/currency", format!("must be {error}"))

@@ -69,6 +69,9 @@ export const BUSINESS_FORMATTERS: ChangeFormatters = {
   time_zone: diffTimeZone,
   country: diffValue("Country", formatCountry),
   opening_hours: diffHours({ label: "Business hours", empty: "closed", absent: "always open" }),
+  hours_confirmed: ({ to }) => [
+    to ? phrase`completed the Hours step of setup` : phrase`reset the Hours step of setup`,
+  ],
 };
 
 export const notificationFormatters = (defaultKeywords: unknown): ChangeFormatters => ({

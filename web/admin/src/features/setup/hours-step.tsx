@@ -42,7 +42,12 @@ export function HoursStep({ hasPhone, onDone }: { hasPhone: boolean; onDone: () 
   const save = useMutation({
     mutationFn: async () => {
       const opening_hours = draft.alwaysOpen ? null : toWire(draft.hours);
-      await updateSettings.mutateAsync((stored) => ({ ...stored, opening_hours, quiet_hours }));
+      await updateSettings.mutateAsync((stored) => ({
+        ...stored,
+        opening_hours,
+        quiet_hours,
+        hours_confirmed: true,
+      }));
       await updateRouting.mutateAsync((stored) => {
         const urgent = { ...stored.routing.urgent, call_after_min };
         return { ...stored, routing: { ...stored.routing, urgent } };

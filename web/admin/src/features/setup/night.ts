@@ -15,8 +15,11 @@ const DAYS_PER_WEEK = 7;
 export const SUGGESTED_CALL_DELAY_MIN = 3;
 
 /** If so, setup shows the business's own settings instead of suggestions. */
-export function hasNightSettings({ opening_hours, quiet_hours }: Settings, { urgent }: Routing): boolean {
-  return Boolean(opening_hours || quiet_hours) || typeof urgent.call_after_min === "number";
+export function hasNightSettings(settings: Settings, { urgent }: Routing): boolean {
+  const { hours_confirmed, opening_hours, quiet_hours } = settings;
+  return (
+    Boolean(hours_confirmed || opening_hours || quiet_hours) || typeof urgent.call_after_min === "number"
+  );
 }
 
 /** Ends sooner for a business that opens early. */

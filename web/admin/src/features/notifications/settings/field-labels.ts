@@ -18,6 +18,7 @@ export const FIELD_LABELS: Record<keyof SettingsValues, string> = {
   visitor_may_mark_urgent: "Let customers mark messages as urgent",
   quiet_hours: "Quiet hours",
   opening_hours: "Business hours",
+  hours_confirmed: "Hours step of setup",
   daily_cap_segments: "Daily limit",
   price_per_segment: "Price per text",
   currency: "Currency",
