@@ -192,7 +192,7 @@ test("allowed websites are normalized when added and can be removed", async ({ p
   await expect(page.getByText("Not secure")).toBeVisible();
   await field.fill("https://harbor.example/");
   await page.keyboard.press("Enter");
-  await expect(page.getByText("already added this website")).toBeVisible();
+  await expect(field, "a website that's already listed isn't added twice").toHaveValue("");
   await page.getByRole("button", { name: "Remove https://www.harbor.example" }).click();
 
   const errors = [{ pointer: "/allowed_origins/1", message: "is not allowed here" }];

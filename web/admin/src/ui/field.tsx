@@ -1,6 +1,12 @@
 /** Form controls with a label, hint, and error message. */
 import { Field as Base } from "@base-ui/react/field";
-import type { InputHTMLAttributes, ReactNode, SelectHTMLAttributes, TextareaHTMLAttributes } from "react";
+import type {
+  InputHTMLAttributes,
+  ReactNode,
+  Ref,
+  SelectHTMLAttributes,
+  TextareaHTMLAttributes,
+} from "react";
 import styles from "./field.module.css";
 
 interface LabelProps {
@@ -27,7 +33,8 @@ export function Field({ label, hint, error, children }: FieldProps) {
   );
 }
 
-type InputProps = LabelProps & Omit<InputHTMLAttributes<HTMLInputElement>, "defaultValue">;
+type InputProps = LabelProps &
+  Omit<InputHTMLAttributes<HTMLInputElement>, "defaultValue"> & { ref?: Ref<HTMLInputElement> };
 
 export function TextField({ label, hint, error, ...rest }: InputProps) {
   return (

@@ -2,6 +2,7 @@
 import { type ClipboardEvent, type KeyboardEvent, useId, useRef, useState } from "react";
 import { Icon } from "./icon.tsx";
 import styles from "./tag-input.module.css";
+import { useAddOnSubmit } from "./use-add-on-submit.ts";
 
 interface Props {
   label: string;
@@ -36,7 +37,7 @@ export function TagInput({
     const isOnlySymbols = text.trim() !== "" && !/[\p{L}\p{N}]/u.test(text);
     setIsInvalid(isOnlySymbols);
     if (isOnlySymbols) {
-      return;
+      return false;
     }
 
     const known = new Set(tags.map((tag) => tag.toLowerCase()));
@@ -53,7 +54,9 @@ export function TagInput({
       onChange([...fresh, ...tags]);
     }
     setDraft("");
+    return true;
   };
+  useAddOnSubmit(input, () => add(draft));
 
   const onKey = (event: KeyboardEvent) => {
     if (event.key === "Enter" || event.key === ",") {

@@ -1,9 +1,10 @@
 /** Edits the websites allowed to embed the widget. */
-import { type KeyboardEvent, useState } from "react";
+import { type KeyboardEvent, useRef, useState } from "react";
 import { Badge } from "../../ui/badge.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { Section } from "../../ui/section.tsx";
+import { useAddOnSubmit } from "../../ui/use-add-on-submit.ts";
 import { isInsecure, parseOrigin } from "./origins.ts";
 import styles from "./page.module.css";
 
@@ -12,25 +13,29 @@ interface Props {
   /** Server errors by field path, such as `allowed_origins/0`. */
   errors: Readonly<Record<string, string>>;
   onChange: (origins: string[]) => void;
+  /** The address being typed, which counts as an unsaved change. */
+  input: string;
+  onInput: (input: string) => void;
 }
 
-export function OriginsEditor({ origins, errors, onChange }: Props) {
-  const [input, setInput] = useState("");
-  const [error, setError] = useState<string | undefined>();
+export function OriginsEditor({ origins, errors, onChange, input, onInput }: Props) {
+  const field = useRef<HTMLInputElement>(null);
+  const [rejected, setRejected] = useState<{ input: string; error: string }>();
+  const error = rejected?.input === input ? rejected.error : undefined;
 
   const add = () => {
     const parsed = parseOrigin(input);
     if ("error" in parsed) {
-      return setError(parsed.error);
-    }
-    if (origins.includes(parsed.origin)) {
-      return setError("You've already added this website.");
+      setRejected({ input, error: parsed.error });
+      return false;
     }
 
-    onChange([...origins, parsed.origin]);
-    setInput("");
-    setError(undefined);
+    onChange([...new Set([...origins, parsed.origin])]);
+    onInput("");
+    setRejected(undefined);
+    return true;
   };
+  useAddOnSubmit(field, add);
 
   // Enter adds the website instead of submitting the form.
   const onKeyDown = (event: KeyboardEvent) => {
@@ -69,6 +74,7 @@ export function OriginsEditor({ origins, errors, onChange }: Props) {
       )}
       <div className={styles.add}>
         <TextField
+          ref={field}
           label="Add a website"
           inputMode="url"
           autoComplete="off"
@@ -76,10 +82,7 @@ export function OriginsEditor({ origins, errors, onChange }: Props) {
           placeholder="www.shop.example"
           value={input}
           error={error ?? errors.allowed_origins}
-          onChange={(event) => {
-            setInput(event.target.value);
-            setError(undefined);
-          }}
+          onChange={({ target }) => onInput(target.value)}
           onKeyDown={onKeyDown}
         />
         <Button onClick={add}>Add</Button>

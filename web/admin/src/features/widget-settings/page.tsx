@@ -1,7 +1,7 @@
 /** The Chat widget page: installation, appearance, and allowed websites. */
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { Outlet } from "@tanstack/react-router";
-import type { FormEvent } from "react";
+import { type FormEvent, useState } from "react";
 import { MoreOnPhones } from "../../app/more-on-phones.tsx";
 import { InsideMain } from "../../app/route-fallbacks.tsx";
 import { useMe } from "../../app/session.ts";
@@ -13,7 +13,7 @@ import { Section } from "../../ui/section.tsx";
 import { type Tab, Tabs } from "../../ui/tabs.tsx";
 import { CustomButtonHelp } from "./custom-button-help.tsx";
 import { useDraft } from "./draft.ts";
-import { firstFieldError, validateSettings } from "./form-fields.ts";
+import { firstFieldError, validateSettings, widgetModel } from "./form-fields.ts";
 import { HiddenPages } from "./hidden-pages.tsx";
 import { InstallStatus, InstallSummary } from "./install-status.tsx";
 import { InstallSteps } from "./install-steps.tsx";
@@ -50,6 +50,8 @@ export function SetupTab() {
   const { data: site } = useSuspenseQuery(siteQuery);
   const readOnly = useMe().role !== "admin";
   const { draft, set, changed, discard, save, allow, isSaving, error, fieldErrors, dialog } = useDraft(site);
+  const [newOrigin, setNewOrigin] = useState("");
+  const unsaved = newOrigin.trim() ? [...new Set([...changed, widgetModel.labels.allowed_origins])] : changed;
   const errors = { ...fieldErrors, ...validateSettings(draft) };
   const firstError = firstFieldError(errors);
 
@@ -74,7 +76,7 @@ export function SetupTab() {
       <MoreOnPhones
         title="Appearance, websites, and QR code"
         anchors={["look", "beginning", "files", "hidden-pages", "websites", "link"]}
-        forceOpen={Boolean(firstError)}
+        forceOpen={Boolean(firstError || newOrigin)}
       >
         <div className="columns">
           <fieldset disabled={readOnly} aria-label="Widget design">
@@ -96,6 +98,8 @@ export function SetupTab() {
                 origins={draft.allowed_origins}
                 errors={errors}
                 onChange={(allowed_origins) => set({ ...draft, allowed_origins })}
+                input={newOrigin}
+                onInput={setNewOrigin}
               />
             </fieldset>
           </div>
@@ -103,10 +107,13 @@ export function SetupTab() {
         </div>
       </MoreOnPhones>
       <SaveBar
-        changed={changed}
+        changed={unsaved}
         validationError={firstError}
         saving={isSaving}
-        onDiscard={discard}
+        onDiscard={() => {
+          discard();
+          setNewOrigin("");
+        }}
         saveError={error && !firstError && <Notice kind="bad">{error.message}</Notice>}
       />
       {dialog}
