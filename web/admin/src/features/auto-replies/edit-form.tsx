@@ -1,12 +1,12 @@
 /** Edits an auto-reply's text in each language. */
-import type { FormEvent } from "react";
 import type { SettingsModel } from "../../settings/save.ts";
 import { useVersionedSettings } from "../../settings/use-versioned-settings.tsx";
 import { Button } from "../../ui/button.tsx";
 import { DialogActions } from "../../ui/dialog.tsx";
 import { TextArea, TextField } from "../../ui/field.tsx";
-import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
+import { useForm } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
+import { parseInteger } from "../notifications/settings/parse-integer.ts";
 import { MissingPhoneNotice } from "./missing-phone-notice.tsx";
 import { type AutoReplies, autoRepliesResource, LANGUAGES } from "./queries.ts";
 import type { AutoReplyKind } from "./titles.ts";
@@ -39,7 +39,7 @@ function autoReplyModel(
       );
       return {
         ...stored,
-        late_after_min: Number.parseInt(minutes, 10) || 0,
+        late_after_min: parseInteger(minutes),
         [kind]: { ...stored[kind], texts: Object.fromEntries(custom) },
       };
     },
@@ -55,21 +55,20 @@ export function AutoReplyForm({ kind, replies, onClose }: Props) {
   const defaults = Object.fromEntries(
     Object.keys(LANGUAGES).map((tag) => [tag, replies[kind].standard?.[tag] ?? ""]),
   );
-  const { value, set, save, isSaving, fieldErrors, formError, dialog } = useVersionedSettings(
+  const { value, set, save, isSaving, error, fieldErrors, formError, dialog } = useVersionedSettings(
     autoReplyModel(kind, defaults),
     replies,
   );
 
-  const submit = (event: FormEvent<HTMLElement>) => {
-    event.preventDefault();
-    // React events bubble through portals, so this would also submit the page's form.
-    event.stopPropagation();
-    const form = event.currentTarget;
-    save({ onSaved: onClose, onError: () => focusFirstInvalid(form) });
-  };
+  const isDelayInvalid = Number.isNaN(parseInteger(value.minutes ?? ""));
+  const { form, errorOf } = useForm(
+    { late_after_min: isDelayInvalid ? "Enter a whole number of minutes, such as 10." : undefined },
+    error,
+    () => save({ onSaved: onClose }),
+  );
 
   return (
-    <form className="stack" onSubmit={submit} noValidate>
+    <form className="stack" {...form}>
       {formError && <Notice kind="bad">{formError}</Notice>}
       <p className="hint">{HELP[kind]}</p>
       <MissingPhoneNotice inNewTab />
@@ -78,7 +77,7 @@ export function AutoReplyForm({ kind, replies, onClose }: Props) {
           label="Send after (minutes)"
           inputMode="numeric"
           value={value.minutes}
-          error={fieldErrors.late_after_min}
+          error={errorOf("late_after_min")}
           onChange={({ target }) => set({ minutes: target.value })}
         />
       )}
