@@ -24,6 +24,19 @@ interface Props {
 const VALIDATE_DEBOUNCE_MS = 350;
 const PARTIAL_DIGITS_MAX = 6;
 
+/** The server's reading of a typed number. Both parts are unset until it has answered for this very input. */
+export function useParsedPhone(value: string) {
+  const debounced = useDebounced(value.trim(), VALIDATE_DEBOUNCE_MS);
+  const { data, error } = useQuery({
+    queryKey: ["phone", debounced],
+    queryFn: ({ signal }) => parsePhone(debounced, signal),
+    enabled: debounced !== "",
+    staleTime: Number.POSITIVE_INFINITY,
+    retry: false,
+  });
+  return debounced === value.trim() ? { parsed: data, rejection: error } : {};
+}
+
 export function PhoneField({
   value,
   onChange,
@@ -34,23 +47,15 @@ export function PhoneField({
   required = true,
 }: Props) {
   const [blurred, setBlurred] = useState(false);
-  const debounced = useDebounced(value.trim(), VALIDATE_DEBOUNCE_MS);
-  const { data, error: rejection } = useQuery({
-    queryKey: ["phone", debounced],
-    queryFn: ({ signal }) => parsePhone(debounced, signal),
-    enabled: debounced !== "",
-    staleTime: Number.POSITIVE_INFINITY,
-    retry: false,
-  });
+  const { parsed, rejection } = useParsedPhone(value);
 
-  const isCurrent = debounced === value.trim();
   // Don't show an error while the user is typing the first few digits.
   const canShowError = submitted || blurred || value.replace(/\D/g, "").length > PARTIAL_DIGITS_MAX;
   const isRejected = Problem.is(rejection) && rejection.status === 422;
-  const validationError = isCurrent && canShowError && isRejected ? phoneErrorMessage(rejection) : undefined;
+  const validationError = canShowError && isRejected ? phoneErrorMessage(rejection) : undefined;
 
-  const country = data && countryName(data.country ?? null);
-  const formatted = isCurrent && data ? `${formatPhone(data.e164)}${country ? ` · ${country}` : ""}` : null;
+  const country = parsed && countryName(parsed.country ?? null);
+  const formatted = parsed ? `${formatPhone(parsed.e164)}${country ? ` · ${country}` : ""}` : null;
 
   return (
     <TextField

@@ -18,7 +18,7 @@ import { recipientsQuery, sendersQuery } from "../queries.ts";
 import { EMAIL_NOT_CONFIGURED } from "../strings.ts";
 import type { EmailPolicy, NotificationType, Recipient, RecipientRole } from "../types.ts";
 import { useAddRecipient, useEditRecipient } from "./mutations.ts";
-import { PhoneField } from "./phone-field.tsx";
+import { PhoneField, useParsedPhone } from "./phone-field.tsx";
 import { QuietHoursField, useRecipientQuietHours } from "./quiet-hours-field.tsx";
 import { TeammateConsentScript } from "./teammate-consent-script.tsx";
 
@@ -73,7 +73,13 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
 
   const [role, setRole] = useState<RecipientRole>(recipient?.role ?? (suggestOwner ? "owner" : "manager"));
   const [types, setTypes] = useState<readonly NotificationType[] | null>(recipient?.types ?? null);
-  const [verified, setVerified] = useState(recipient?.verified ?? false);
+  const [opened] = useState(recipient);
+  const { parsed } = useParsedPhone(phone);
+  const isSameNumber = opened !== null && [phone.trim(), parsed?.e164].includes(opened.phone);
+  /** Unset until the checkbox is used for this number. */
+  const [confirmation, setConfirmation] = useState<boolean>();
+  const verified = confirmation ?? (isSameNumber && opened.verified);
+
   const hours = useRecipientQuietHours(recipient?.quiet_hours);
   const [submitted, setSubmitted] = useState(false);
 
@@ -83,7 +89,7 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
 
   const values = {
     name: name.trim(),
-    phone: phone.trim(),
+    phone: isSameNumber ? opened.phone : phone.trim(),
     email: address,
     email_when: address ? emailWhen : "never",
     user_id: userId,
@@ -108,8 +114,9 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
     const onError = () => focusFirstInvalid(form);
 
     if (recipient) {
-      // The server unconfirms a new number, unless it comes with the confirmation.
-      const change = isNewNumber ? { ...changed, verified } : changed;
+      // The server unconfirms a new number unless it comes with a confirmation, and knows a retyped one isn't new.
+      const { verified: _, ...others } = changed;
+      const change = isNewNumber ? { ...others, ...(confirmation !== undefined && { verified }) } : changed;
       return edit.mutate(
         { id: recipient.id, change, shownPhone: values.phone },
         { onSuccess: onClose, onError },
@@ -155,8 +162,8 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
         error={submitted && phone.trim() === "" ? "Enter a phone number." : fields.phone}
         onChange={(next) => {
           setPhone(next);
-          if (recipient && next.trim() !== recipient.phone) {
-            setVerified(false);
+          if (recipient && confirmation) {
+            setConfirmation(undefined);
           }
           mutation.reset();
         }}
@@ -166,7 +173,7 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
         label={CONSENT_LABEL}
         hint={verified ? "They'll get texts about customer chats." : unconfirmedHint}
         checked={verified}
-        onChange={setVerified}
+        onChange={setConfirmation}
       />
       <TextField
         label="Email"
