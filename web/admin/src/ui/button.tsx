@@ -1,5 +1,5 @@
 /** Buttons. Icon-only buttons require a `label`. */
-import type { ButtonHTMLAttributes, Ref } from "react";
+import type { ButtonHTMLAttributes, MouseEvent, Ref } from "react";
 import styles from "./button.module.css";
 import { Icon, type IconName } from "./icon.tsx";
 
@@ -29,13 +29,23 @@ export function Button({
   children,
   ...rest
 }: Props) {
+  const click = (event: MouseEvent<HTMLButtonElement>) => {
+    // The first click of a double click may have put another action here, such as Reopen after Close.
+    const isRepeat = event.detail > 1;
+    if (isRepeat) {
+      event.preventDefault();
+    } else if (!busy) {
+      onClick?.(event);
+    }
+  };
+
   return (
     <button
       {...rest}
       type={busy ? "button" : type}
       className={`${buttonClass(variant)} ${small ? styles.small : ""} ${className}`}
       aria-disabled={busy || undefined}
-      onClick={busy ? undefined : onClick}
+      onClick={click}
     >
       {icon && <Icon name={icon} />}
       {children}
