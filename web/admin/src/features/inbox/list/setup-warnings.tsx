@@ -9,6 +9,7 @@ import { Notice } from "../../../ui/notice.tsx";
 import { healthQuery } from "../../health/queries.ts";
 import { recipientsQuery } from "../../notifications/queries.ts";
 import { useOwnPhone } from "../../notifications/recipients/use-own-phone.ts";
+import { NamePrompt } from "../../profile/name-prompt.tsx";
 import styles from "./setup-warnings.module.css";
 
 export default function SetupWarnings() {
@@ -36,6 +37,7 @@ export default function SetupWarnings() {
           </p>
         </Notice>
       )}
+      <NamePrompt />
       <LinkPhonePrompt />
     </div>
   );
