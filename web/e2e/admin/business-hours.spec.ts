@@ -116,3 +116,14 @@ test("holiday lasts until midnight in the business's time zone", async ({ page, 
   await page.getByLabel("Time zone").selectOption({ label: "Berlin" });
   await expect(page.getByText("1 past date")).toBeVisible();
 });
+
+test("a half-typed end date isn't taken for a blank one", async ({ page, server }) => {
+  await page.goto(`${server.url}/business`);
+  await page.getByRole("button", { name: "Add holiday" }).click();
+  await page.getByLabel("Start date").fill("2030-04-30");
+  await page.getByLabel("End date").pressSequentially("0502");
+  await page.getByRole("button", { name: "Add", exact: true }).click();
+
+  await expect(page.getByLabel("End date")).toBeFocused();
+  await expect(page.getByText("April 30, 2030")).toBeHidden();
+});

@@ -18,6 +18,13 @@ export const validateNewPassword = (text: string) =>
 export const validateEmail = (text: string) =>
   /^\S+@\S+$/.test(text.trim()) ? undefined : "Enter a valid email address, like dana@example.com.";
 
+/** A half-filled date reads as blank. Has the browser point to one, and returns whether there is one. */
+export function reportIncompleteField(form: HTMLElement): boolean {
+  const incomplete = [...form.querySelectorAll("input")].find(({ validity }) => validity.badInput);
+  incomplete?.reportValidity();
+  return incomplete !== undefined;
+}
+
 /** `errors` must have a key for every field. `submit` runs only if all are valid. */
 export function useForm<Name extends string>(
   errors: Readonly<Record<Name, string | undefined>>,
@@ -42,7 +49,7 @@ export function useForm<Name extends string>(
     setShowErrors(isInvalid);
     if (isInvalid) {
       focusFirstInvalid(event.currentTarget);
-    } else {
+    } else if (!reportIncompleteField(event.currentTarget)) {
       submit();
     }
   };

@@ -4,6 +4,7 @@ import { type FormEvent, useState } from "react";
 import { FormActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
+import { reportIncompleteField } from "../../ui/form.ts";
 import { addRange, type DateRange } from "./holidays.ts";
 
 interface Props {
@@ -31,6 +32,10 @@ export function HolidayForm({ dates, today, onAdd, onClose }: Props) {
     if ("errors" in result) {
       setErrors(result.errors);
       return focusFirstInvalid(event.currentTarget);
+    }
+
+    if (reportIncompleteField(event.currentTarget)) {
+      return;
     }
 
     onAdd(result.dates);
