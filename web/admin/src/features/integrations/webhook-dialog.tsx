@@ -54,15 +54,14 @@ export function WebhookDialog({ webhook: latest, onSaved, onClose }: Props) {
   const [auth, setAuth] = useState(toAuthDraft(webhook?.auth));
 
   const keepsAuth = isAuthUnchanged(auth, webhook?.auth);
-  // Otherwise the server chooses, in case the URL is now an ntfy topic.
-  const isFormatChanged = format !== "automatic" && format !== webhook?.format;
-
   const endpoint = { url: url.trim(), events };
   const changed = useChangedValues(endpoint);
+  // Without a format, the server would choose one for a new URL.
+  const sendsFormat = format !== "automatic" && (format !== webhook?.format || "url" in changed);
 
   const save = useMutation({
     mutationFn: () => {
-      const options = { ...(isFormatChanged && { format }), ...(!keepsAuth && { auth: toAuth(auth) }) };
+      const options = { ...(sendsFormat && { format }), ...(!keepsAuth && { auth: toAuth(auth) }) };
       if (!webhook) {
         return unwrap<Webhook>(api.POST("/api/v1/webhooks", { body: { ...endpoint, ...options } }));
       }
