@@ -62,7 +62,7 @@ export function SelectField({
   hint,
   error,
   ...rest
-}: LabelProps & SelectHTMLAttributes<HTMLSelectElement>) {
+}: LabelProps & SelectHTMLAttributes<HTMLSelectElement> & { ref?: Ref<HTMLSelectElement> }) {
   return (
     <Field label={label} hint={hint} error={error}>
       <Base.Control render={<select {...rest} className={`${styles.control} ${styles.select}`} />} />

@@ -3,7 +3,10 @@ import { type RefObject, useEffect, useEffectEvent } from "react";
 import { flushSync } from "react-dom";
 
 /** If `add` returns false, the form isn't submitted, and the field gets focus to show its error. */
-export function useAddOnSubmit(field: RefObject<HTMLInputElement | null>, add: () => boolean): void {
+export function useAddOnSubmit(
+  field: RefObject<HTMLInputElement | HTMLSelectElement | null>,
+  add: () => boolean,
+): void {
   const onSubmit = useEffectEvent((event: SubmitEvent) => {
     if (!field.current?.value.trim() || flushSync(add)) {
       return;

@@ -33,11 +33,11 @@ test("saves countries, the daily limit, and switches", async ({ db }) => {
   await open("/replies/offline");
   const card = await find("region", "Offline replies");
   await expand("Terms, privacy, and other countries");
-  for (const country of ["Canada", "Mexico"]) {
-    await select(/^Other countries/, country);
-    await press(`Add ${country}`, card);
-  }
+  await select(/^Other countries/, "Canada");
+  await press("Add Canada", card);
   await press("Remove Canada", card);
+  // Save adds a country that was only chosen.
+  await select(/^Other countries/, "Mexico");
   for (const name of [/^Text unread replies/, /^Email unread replies/, /^Acknowledge customer texts/]) {
     await click("switch", name, card);
   }

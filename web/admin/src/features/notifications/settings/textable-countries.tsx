@@ -1,7 +1,8 @@
 /** Additional countries where customers can be texted. */
-import { useMemo, useState } from "react";
+import { useMemo, useRef, useState } from "react";
 import { Button } from "../../../ui/button.tsx";
 import { SelectField } from "../../../ui/field.tsx";
+import { useAddOnSubmit } from "../../../ui/use-add-on-submit.ts";
 import { listCountries } from "../../business/countries.ts";
 import { countryName } from "../strings.ts";
 import styles from "./textable-countries.module.css";
@@ -26,12 +27,16 @@ export function TextableCountries({ homeCountry, selected, readOnly, error, onCh
   const add = () => {
     onChange([...selected, picked]);
     setPicked("");
+    return true;
   };
+  const select = useRef<HTMLSelectElement>(null);
+  useAddOnSubmit(select, add);
 
   const isFull = selected.length >= COUNTRIES_MAX;
   return (
     <>
       <SelectField
+        ref={select}
         label="Other countries"
         hint={`Texts only go to numbers in your country${homeCountry ? ` (${countryName(homeCountry)})` : ""} and any countries you add. International texts may cost more.`}
         disabled={readOnly || isFull}
