@@ -1,6 +1,7 @@
 /** Buttons. Icon-only buttons require a `label`. */
 import type { ButtonHTMLAttributes, MouseEvent, Ref } from "react";
 import styles from "./button.module.css";
+import { onFirstClick } from "./first-click.ts";
 import { Icon, type IconName } from "./icon.tsx";
 
 type Variant = "primary" | "plain" | "quiet" | "gray" | "danger";
@@ -29,23 +30,16 @@ export function Button({
   children,
   ...rest
 }: Props) {
-  const click = (event: MouseEvent<HTMLButtonElement>) => {
-    // The first click of a double click may have put another action here, such as Reopen after Close.
-    const isRepeat = event.detail > 1;
-    if (isRepeat) {
-      event.preventDefault();
-    } else if (!busy) {
-      onClick?.(event);
-    }
-  };
+  // Enter in a field clicks the submit button, so canceling the click also prevents a second submit.
+  const ignore = (event: MouseEvent) => event.preventDefault();
 
   return (
     <button
       {...rest}
-      type={busy ? "button" : type}
+      type={type}
       className={`${buttonClass(variant)} ${small ? styles.small : ""} ${className}`}
       aria-disabled={busy || undefined}
-      onClick={click}
+      onClick={busy ? ignore : onFirstClick(onClick)}
     >
       {icon && <Icon name={icon} />}
       {children}
@@ -56,11 +50,28 @@ export function Button({
 interface IconButtonProps extends Omit<Props, "busy" | "children" | "variant" | "small"> {
   icon: IconName;
   label: string;
+  /** Every click counts, as when paging through photos. */
+  repeats?: boolean;
 }
 
-export function IconButton({ icon, label, className = "", type = "button", ...rest }: IconButtonProps) {
+export function IconButton({
+  icon,
+  label,
+  repeats,
+  onClick,
+  className = "",
+  type = "button",
+  ...rest
+}: IconButtonProps) {
   return (
-    <button {...rest} type={type} className={`${styles.icon} ${className}`} aria-label={label} title={label}>
+    <button
+      {...rest}
+      type={type}
+      className={`${styles.icon} ${className}`}
+      aria-label={label}
+      title={label}
+      onClick={repeats ? onClick : onFirstClick(onClick)}
+    >
       <Icon name={icon} />
     </button>
   );

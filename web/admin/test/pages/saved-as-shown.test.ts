@@ -1,5 +1,5 @@
 /** Forms save what's on screen: nothing typed is dropped, and nothing is made up. */
-import { fireEvent, waitFor } from "@testing-library/react";
+import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect } from "vitest";
 import { noticesOf } from "../../../e2e/fake/admin/notice-state.ts";
 import { orgOf } from "../../../e2e/fake/admin/organization-state.ts";
@@ -87,4 +87,23 @@ test("the second click of a double click does nothing", async () => {
   fireEvent.click(addPage, { detail: 2 });
   await field("Page 1");
   await expectNoText("Page 2");
+
+  fireEvent.click(await find("button", "Remove empty row"), { detail: 2 });
+  await field("Page 1");
+});
+
+test("a form that's being saved ignores Enter and keeps its result", async ({ db }) => {
+  await open("/setup?step=phone");
+  await fill("Your mobile number", "415 555 2671");
+  const number = await field("Your mobile number");
+
+  fireEvent.click(await find("button", "Continue"));
+  await waitFor(() => expect(number).toHaveAttribute("readonly"), { interval: 1 });
+  const save = screen.getByRole("button", { name: "Saving…" });
+  expect(save).toHaveAttribute("type", "submit");
+  expect(fireEvent.click(save), "the click that Enter causes is canceled").toBe(false);
+  fireEvent.change(number, { target: { value: "415 555 2672" } });
+
+  await expectText("When are you open?");
+  expect(noticesOf(db).recipients).toMatchObject([{ phone: "+14155552671" }]);
 });

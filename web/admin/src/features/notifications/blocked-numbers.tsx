@@ -1,9 +1,11 @@
 /** Manages blocked numbers. Changes apply immediately, and agents can make them too. */
+
 import { formatPhone } from "@deskbell/core/phone.ts";
 import { queryOptions, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
 import { Button } from "../../ui/button.tsx";
+import { clearError } from "../../ui/clear-error.ts";
 import { TextField } from "../../ui/field.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Section } from "../../ui/section.tsx";
@@ -61,7 +63,7 @@ export function BlockedNumbers() {
           error={block.error?.message}
           onChange={({ target }) => {
             setInput(target.value);
-            block.reset();
+            clearError(block);
           }}
         />
         <Button busy={block.isPending} onClick={submit}>

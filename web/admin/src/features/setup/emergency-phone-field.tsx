@@ -4,6 +4,7 @@ import { Problem } from "@deskbell/core/api/problem.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useUpdateSettings } from "../../settings/save.ts";
+import { clearError } from "../../ui/clear-error.ts";
 import { TextField } from "../../ui/field.tsx";
 import { siteQuery, siteResource } from "../widget-settings/queries.ts";
 
@@ -34,7 +35,7 @@ export function useEmergencyPhoneField() {
       error={(Problem.is(error) ? error.fields.emergency_phone : undefined) ?? error?.message}
       onChange={({ target }) => {
         setTyped(target.value);
-        reset();
+        clearError({ error, reset });
       }}
     />
   );

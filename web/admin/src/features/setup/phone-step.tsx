@@ -6,6 +6,7 @@ import { formatPhone } from "@deskbell/core/phone.ts";
 import { type FormEvent, useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/checkbox.tsx";
+import { clearError } from "../../ui/clear-error.ts";
 import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { useAddRecipient, useEditRecipient } from "../notifications/recipients/mutations.ts";
@@ -60,8 +61,9 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
     }
 
     const role = isAddingAnother ? "manager" : "owner";
-    // Users don't need to verify their own number.
-    const number = { phone: phone.trim(), verified: true };
+    // Users don't need to verify their own number, but an unconfirmed teammate hasn't agreed to texts.
+    const isUnconfirmedTeammate = editing !== undefined && editing.id !== own?.id && !editing.verified;
+    const number = { phone: phone.trim(), verified: !isUnconfirmedTeammate };
 
     const onSuccess = () => {
       // The last test went to a different number.
@@ -115,11 +117,12 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
         label={editing ? `Mobile number for ${editing.name}` : newNumberLabel}
         autoFocus={!isAddingAnother}
         value={phone}
+        readOnly={saving.isPending}
         submitted={submitted}
         error={isPhoneMissing ? "Enter a phone number." : phoneError}
         onChange={(next) => {
           setPhone(next);
-          saving.reset();
+          clearError(saving);
         }}
       />
       {emergencyPhone.field}

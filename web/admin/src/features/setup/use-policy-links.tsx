@@ -4,6 +4,7 @@ import { Problem } from "@deskbell/core/api/problem.ts";
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useUpdateSettings } from "../../settings/save.ts";
+import { clearError } from "../../ui/clear-error.ts";
 import { TextField } from "../../ui/field.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { settingsQuery } from "../notifications/queries.ts";
@@ -44,7 +45,7 @@ export function usePolicyLinks() {
           error={errorFor(field)}
           onChange={({ target }) => {
             setTyped({ ...typed, [field]: toPolicyUrl(target.value) });
-            reset();
+            clearError({ error, reset });
           }}
         />
       ))}

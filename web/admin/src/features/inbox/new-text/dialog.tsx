@@ -1,4 +1,5 @@
 /** Texts a phone number, then opens its chat. */
+
 import type { Schemas } from "@deskbell/api-client/admin";
 import { toSentence } from "@deskbell/core/api/problem.ts";
 import { interpolateName } from "@deskbell/core/conversations/customer-name.ts";
@@ -10,6 +11,7 @@ import { api, unwrap } from "../../../api/client.ts";
 import { quickRepliesQuery } from "../../../conversations/queries.ts";
 import { newId } from "../../../live/browser-ports.ts";
 import { Button } from "../../../ui/button.tsx";
+import { clearError } from "../../../ui/clear-error.ts";
 import { Dialog, FormActions } from "../../../ui/dialog.tsx";
 import { TextArea, TextField } from "../../../ui/field.tsx";
 import { useForm, validateRequired } from "../../../ui/form.ts";
@@ -57,9 +59,7 @@ function TextForm({ onClose }: { onClose: () => void }) {
   const edit = (change: Partial<typeof text>) => {
     const needsNewId = change.phone || change.body;
     setText({ ...text, ...change, ...(needsNewId && { client_message_id: newId() }) });
-    if (error) {
-      reset();
-    }
+    clearError({ error, reset });
   };
 
   const refusal = preview?.why ? toSentence(preview.why) : undefined;
@@ -69,6 +69,8 @@ function TextForm({ onClose }: { onClose: () => void }) {
     sms_consent: preview?.needs_consent && !refusal && !text.sms_consent ? "Required" : undefined,
   };
   const { form, errorOf, formError } = useForm(errors, error, () => isPending || mutate());
+  /** The text joins this chat, so a name that was typed earlier no longer applies. */
+  const chatName = preview?.conversation_id ? preview.name : undefined;
   const isNumberUnfinished = isTyping && preview?.reason === "no_number";
 
   return (
@@ -85,7 +87,7 @@ function TextForm({ onClose }: { onClose: () => void }) {
         onChange={({ target }) => edit({ phone: target.value })}
       />
       {preview && <NumberStatus preview={preview} onLeave={onClose} />}
-      {!(preview?.conversation_id && preview.name) && (
+      {!chatName && (
         <TextField
           label="Name (optional)"
           maxLength={100}
@@ -108,7 +110,9 @@ function TextForm({ onClose }: { onClose: () => void }) {
       />
       <QuickReplies
         insert={(reply) =>
-          edit({ body: `${text.body} ${interpolateName(reply, text.name || preview?.name)}`.trim() })
+          edit({
+            body: `${text.body} ${interpolateName(reply, chatName || text.name || preview?.name)}`.trim(),
+          })
         }
       />
       {errorOf("sms_consent") && <Notice kind="bad">Confirm that the customer agreed to get texts.</Notice>}

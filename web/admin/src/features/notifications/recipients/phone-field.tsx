@@ -19,6 +19,8 @@ interface Props {
   label?: string;
   autoFocus?: boolean;
   required?: boolean;
+  /** Set while saving, since a correction would be too late. */
+  readOnly?: boolean;
 }
 
 const VALIDATE_DEBOUNCE_MS = 350;
@@ -45,6 +47,7 @@ export function PhoneField({
   label = "Mobile number",
   autoFocus,
   required = true,
+  readOnly,
 }: Props) {
   const [blurred, setBlurred] = useState(false);
   const { parsed, rejection } = useParsedPhone(value);
@@ -65,6 +68,7 @@ export function PhoneField({
       autoComplete="tel"
       required={required}
       autoFocus={autoFocus}
+      readOnly={readOnly}
       maxLength={64}
       value={value}
       onChange={({ target }) => onChange(target.value)}

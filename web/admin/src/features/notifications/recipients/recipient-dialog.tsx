@@ -6,6 +6,7 @@ import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { useChangedValues } from "../../../settings/use-changed-values.ts";
 import { Checkbox, CheckboxGroup } from "../../../ui/checkbox.tsx";
+import { clearError } from "../../../ui/clear-error.ts";
 import { Dialog, FormActions } from "../../../ui/dialog.tsx";
 import { SelectField, TextField } from "../../../ui/field.tsx";
 import { focusFirstInvalid } from "../../../ui/focus-invalid.ts";
@@ -158,6 +159,7 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
       />
       <PhoneField
         value={phone}
+        readOnly={mutation.isPending}
         submitted={submitted}
         error={submitted && phone.trim() === "" ? "Enter a phone number." : fields.phone}
         onChange={(next) => {
@@ -165,7 +167,7 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
           if (recipient && confirmation) {
             setConfirmation(undefined);
           }
-          mutation.reset();
+          clearError(mutation);
         }}
       />
       {(!recipient?.verified || isNewNumber) && <TeammateConsentScript />}
@@ -188,7 +190,7 @@ function RecipientForm({ recipient, member, suggestOwner, onAdded, onClose }: Fo
         error={fields.email}
         onChange={({ target }) => {
           setEmail(target.value);
-          mutation.reset();
+          clearError(mutation);
         }}
       />
       {address && (
