@@ -177,7 +177,9 @@ test("a customer can say that a guessed emergency can wait", async ({ page, serv
   await visitor.startChat("Water leak at the garden hose");
   server.chat.setStatus({ alerted: true, agent: null });
   const button = page.getByRole("button", { name: "It can wait" });
-  await button.click();
+  await expect(button).toBeEnabled();
+  await button.press("Enter");
+  await expect(visitor.composer).toBeFocused();
   await expect.poll(() => server.chat.log.at(-1)?.body).toBe("It can wait");
   server.chat.setStatus({ alerted: false, agent: null });
   await expect(button).toBeHidden();

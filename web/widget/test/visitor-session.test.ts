@@ -131,3 +131,54 @@ test("a link that we texted opens the chat without a login", async () => {
 
   expect(page.onScreen()).toContain("The key is under the mat");
 });
+
+test.each([
+  ["an unsaved name", undefined, { name: "Ann" }, { name: "Ben" }],
+  ["a saved number", { name: "Ann", phone: "415 555 0101" }, {}, { ...BEN, phone: "415 555 0102" }],
+])("a guest's chat is cleared when someone who doesn't match %s logs in", async (_, saved, unsaved, next) => {
+  const page = openPage({});
+  page.session.send("From Ann", false, saved);
+  page.session.typeContact(unsaved);
+  await page.settle();
+
+  page.identify(next);
+
+  expect(page.onScreen()).toEqual([]);
+});
+
+test.each(["its owner returns", "a reset", "nothing"])(
+  "what's typed over a hidden chat doesn't reach someone else, after %s",
+  async (between) => {
+    await chatAs(loggedInAs("ann"));
+    const page = openPage({});
+    page.session.typeMessage("My code is 12");
+    if (between === "its owner returns") {
+      page.identify(loggedInAs("ann"));
+    } else if (between === "a reset") {
+      page.session.clear();
+      page.identify(loggedInAs("cy"));
+    } else {
+      page.session.typeContact({ name: "Ann" });
+    }
+
+    page.identify({ ...loggedInAs("ben"), name: "Ben" });
+
+    expect(page.onScreen()).toEqual([]);
+    expect(page.session.view().typed).toEqual({});
+  },
+);
+
+test("an identified visitor is stored at once, so that a reset in another tab is noticed", () => {
+  openPage(ANN);
+
+  expect(localStorage.getItem("deskbell:visitor")).toBe(JSON.stringify(ANN));
+});
+
+test("the host page can prefill a message over a hidden chat", async () => {
+  await chatAs(loggedInAs("ann"));
+  const page = openPage({});
+
+  page.session.prefill("About my order");
+
+  expect(page.onScreen()).toEqual(["About my order"]);
+});

@@ -1,5 +1,5 @@
 /** A button that a double tap can't hit, for actions that send something as soon as they're tapped. */
-import type { ComponentChildren } from "preact";
+import type { ComponentChildren, TargetedEvent } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 
 const DOUBLE_TAP_MS = 700;
@@ -19,7 +19,11 @@ export function GuardedButton({ onClick, children, ...props }: Props) {
     return () => clearTimeout(timer);
   }, [isReady]);
 
-  const tap = () => {
+  const tap = ({ currentTarget }: TargetedEvent<HTMLElement>) => {
+    // A disabled button would drop keyboard focus onto the host page.
+    if (currentTarget.matches(":focus-visible")) {
+      currentTarget.closest(".panel")?.querySelector<HTMLElement>(".composer textarea")?.focus();
+    }
     setIsReady(false);
     onClick();
   };

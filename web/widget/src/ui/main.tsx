@@ -151,7 +151,7 @@ export function start(launcher: Launcher): ChatWidget {
     open(openOptions) {
       panel.open();
       const message = openOptions?.message;
-      if (typeof message === "string" && input.prefill(message)) {
+      if (typeof message === "string" && session.prefill(message)) {
         panel.takesFocus = true;
         renderer.now();
       }

@@ -38,20 +38,25 @@ function decodeClaims(token: string): Claims {
 
 /**
  * Compares the host page's current and previous details by user ID, then email, phone, and name. If none are
- * comparable, falls back to the name the visitor typed, unless their email or phone matches.
+ * comparable, falls back to what the visitor typed, where one match is enough.
  */
 export function isDifferentVisitor(current: PageVisitor, previous: PageVisitor, typed: Visitor): boolean {
   if (current.sub && previous.sub) {
     return current.sub !== previous.sub;
   }
-  let matches = false;
+  let hasMatch = false;
+  let hasMismatch = false;
   for (const field of FIELDS) {
     if (current[field] && previous[field]) {
       return !isLooseMatch(current[field], previous[field]);
     }
-    matches ||= !!current[field] && !!typed[field] && isLooseMatch(current[field], typed[field]);
+    if (current[field] && typed[field]) {
+      const isMatch = isLooseMatch(current[field], typed[field]);
+      hasMatch ||= isMatch;
+      hasMismatch ||= !isMatch;
+    }
   }
-  return !matches && !!current.name && !!typed.name;
+  return hasMismatch && !hasMatch;
 }
 
 /**

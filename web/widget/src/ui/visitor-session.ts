@@ -4,7 +4,7 @@
  */
 import { newId } from "../../../files/prepare.js";
 import type { Engine } from "../chat/engine.ts";
-import type { ContactInput } from "../chat/state.ts";
+import type { ContactInput, PageVisitor } from "../chat/state.ts";
 import { INITIAL_STATE } from "../chat/state-machine.ts";
 import type { Launcher } from "../contract.ts";
 import type { BrowserStorage } from "../ports/storage.ts";
@@ -19,9 +19,11 @@ interface HeldInput {
   draft: string;
   typed: Contact;
   sent?: Parameters<Actions["send"]>;
+  /** Whoever the host page had identified while this was typed. */
+  owner: PageVisitor;
 }
 
-const emptyInput = (): HeldInput => ({ draft: "", typed: {} });
+const emptyInput = (): HeldInput => ({ draft: "", typed: {}, owner: {} });
 
 export class VisitorSession {
   /** Set if the chat's owner may have logged out, or a new visitor arrived while its messages are still sending. */
@@ -54,6 +56,16 @@ export class VisitorSession {
       };
     }
     return { state, draft: this.#input.draft, typed: this.#input.contact, files: this.#files };
+  }
+
+  /** Returns false if the visitor has typed a message of their own. */
+  prefill(message: string): boolean {
+    if (!this.isChatHidden) {
+      return this.#input.prefill(message);
+    }
+    this.#held.draft ||= message;
+    this.#input.formKey = {};
+    return this.#held.draft === message;
   }
 
   typeMessage(text: string): void {
@@ -98,6 +110,13 @@ export class VisitorSession {
 
   /** Hides, shows, or hands over the chat, to match the visitor that the host page has identified. */
   reconcile(): void {
+    const visitor = this.#pageVisitor();
+    if (isDifferentVisitor(visitor, this.#held.owner, this.#held.typed)) {
+      this.#held = emptyInput();
+      this.#input.formKey = {};
+    }
+    this.#held.owner = visitor;
+
     const { identity, outbox } = this.#engine.state;
     const hasVisitorChanged = this.hasVisitorChanged();
     // The previous visitor's messages are sent before their chat is cleared.
@@ -108,8 +127,13 @@ export class VisitorSession {
     }
 
     if (hasVisitorChanged) {
-      this.#handOver();
-    } else if (identity || this.#hasUnsentInput()) {
+      return this.#handOver();
+    }
+
+    // The chat's owner is back, and whatever was typed meanwhile may be someone else's.
+    this.#held = emptyInput();
+    // Other tabs learn of a reset when the stored owner is removed.
+    if (identity || Object.keys(visitor).length > 0) {
       this.saveOwner();
     }
   }
@@ -118,7 +142,7 @@ export class VisitorSession {
     if (this.#held.sent && this.#isLoggedOut()) {
       return true;
     }
-    const typed = this.#engine.state.identity?.visitor ?? this.#input.contact;
+    const typed = { ...this.#input.contact, ...this.#engine.state.identity?.visitor };
     return isDifferentVisitor(this.#pageVisitor(), this.#storage.visitor(), typed);
   }
 
@@ -136,6 +160,7 @@ export class VisitorSession {
   /** Resets this tab's memory, then picks up any chat that the next visitor started in another tab. */
   forget(): void {
     this.#endedToken = this.#engine.state.identity?.token;
+    this.#held = emptyInput();
     this.#input.forget();
     this.#files.part?.clear();
     this.#engine.dispatch({ type: "left" });
@@ -164,7 +189,6 @@ export class VisitorSession {
   #handOver(): void {
     const { draft, typed, sent } = this.#held;
     this.clear();
-    this.#held = emptyInput();
 
     if (hasUnsavedContact(typed)) {
       this.typeContact(typed);
@@ -173,10 +197,6 @@ export class VisitorSession {
     if (sent) {
       this.send(...sent);
     }
-  }
-
-  #hasUnsentInput(): boolean {
-    return !!this.#input.draft || hasUnsavedContact(this.#input.contact) || !!this.#files.part?.hint();
   }
 
   /** Also true until the host page identifies the visitor. An SMS link counts as proof of identity. */
