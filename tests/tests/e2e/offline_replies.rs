@@ -370,7 +370,7 @@ async fn contact_form_sends_no_text_and_untextable_numbers_show_reason(deskbell:
     deskbell.twilio.inject_fault(landline);
 
     for (number, reason) in [
-        ("1 900 555 0101", "This isn't a mobile number."),
+        ("1 900 555 0101", "This isn't a mobile number, or it's mistyped."),
         ("+44 7400 123456", "Texts to this country are turned off."),
         (OWNER, "Replies aren't texted to your team's own numbers."),
         (BORIS, "This number can't receive texts."),

@@ -307,7 +307,7 @@ impl DeliveryReason {
                 "The customer didn't leave a phone number.",
                 "They'll see your reply if they return to the website.",
             ),
-            Self::NotTextable => ("This isn't a mobile number.", CALL),
+            Self::NotTextable => ("This isn't a mobile number, or it's mistyped.", CALL),
             Self::Country => (
                 "Texts to this country are turned off.",
                 "Call the customer, or add the country in Settings > Replies > Offline replies.",
