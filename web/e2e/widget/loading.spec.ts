@@ -105,3 +105,14 @@ test("translations load with the widget in one request", async ({ page, server, 
     expect.stringContaining("/window-de-"),
   ]);
 });
+
+test("the second tap of a double tap doesn't send", async ({ page, server, visitor }) => {
+  await page.goto(`${server.url}/demo`);
+  await visitor.open();
+
+  await page.locator("button.primary").dispatchEvent("click", { detail: 2 });
+  await expect(page.locator("#body")).toHaveAttribute("aria-invalid", "false");
+
+  await page.locator("button.primary").dispatchEvent("click", { detail: 1 });
+  await expect(page.locator("#body")).toHaveAttribute("aria-invalid", "true");
+});

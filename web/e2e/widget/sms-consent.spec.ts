@@ -83,6 +83,22 @@ test("declined text offer doesn't return", async ({ page, server, visitor }) => 
   expect(server.chat.contactChanges).toEqual([]);
 });
 
+test("editing the name doesn't offer texts to a withdrawn number", async ({ page, visitor }) => {
+  const change = page.getByRole("button", { name: "Change" });
+  await visitor.open();
+  await visitor.sendFirstMessage();
+  await page.locator("#consent").check();
+  await visitor.submitPhone();
+  await change.click();
+  await visitor.submitPhone("");
+  await expect(visitor.replyChannelHint).toContainText("Texts are off");
+
+  await change.click();
+  await visitor.submitPhone(NUMBER, "Maria Lopez");
+  await expect(visitor.replyChannelHint).toContainText("Texts are off");
+  await expect(page.getByRole("button", { name: CHECKBOX })).toBeHidden();
+});
+
 test("consent survives a reload while offline", async ({ page, server, visitor }) => {
   await visitor.open();
   await visitor.sendFirstMessage();

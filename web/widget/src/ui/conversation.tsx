@@ -111,9 +111,9 @@ export function Conversation(view: ViewProps) {
   };
 
   const closeContactPrompt = (given?: ContactInput) => {
-    // A visitor who was getting texts cleared the checkbox on purpose.
-    const hasOptedOut = !!state.contact?.answers_to && given?.phone === state.contact.phone;
-    setIsNumberNew(!!given?.phone && !hasOptedOut);
+    // A visitor who reopens the form and keeps their number has seen the checkbox before.
+    const keepsNumber = editingContact && given?.phone === state.contact?.phone;
+    setIsNumberNew(!!given?.phone && !keepsNumber);
     setEditingContact(false);
     composer.current?.focus();
   };

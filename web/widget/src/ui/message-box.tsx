@@ -24,6 +24,9 @@ export const onEnter = (send: (event: Event) => void) => (event: KeyboardEvent) 
   }
 };
 
+/** On a phone, Send appears where the chat button was. */
+const ignoreSecondTap = (event: MouseEvent) => event.detail > 1 && event.preventDefault();
+
 interface Props extends ViewProps {
   urgent: boolean;
   setUrgent: (urgent: boolean) => void;
@@ -87,7 +90,7 @@ export function MessageBox({ state, strings, files, urgent, setUrgent, idle, chi
             {strings.urgent}
           </label>
         )}
-        <button type="submit" class="primary" aria-disabled={idle}>
+        <button type="submit" class="primary" aria-disabled={idle} onClick={ignoreSecondTap}>
           {strings.send}
         </button>
       </div>
