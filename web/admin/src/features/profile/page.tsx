@@ -1,6 +1,7 @@
 /** Profile page: name, security, sessions, and browser preferences. */
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
+import { api, unwrap } from "../../api/client.ts";
 import { useMe } from "../../app/session.ts";
 import { TextField } from "../../ui/field.tsx";
 import { useForm, validateRequired } from "../../ui/form.ts";
@@ -13,7 +14,7 @@ import { BrowserPreferences } from "./browser-preferences.tsx";
 import { ChangePassword } from "./change-password.tsx";
 import styles from "./page.module.css";
 import { Passkeys } from "./passkeys.tsx";
-import { rename } from "./rename.ts";
+import { refetchAccount } from "./refetch-account.ts";
 import { Sessions } from "./sessions.tsx";
 import { TwoFactor } from "./two-factor.tsx";
 
@@ -69,6 +70,11 @@ export function ProfilePage() {
       </form>
     </main>
   );
+}
+
+async function rename(name: string): Promise<void> {
+  await unwrap(api.PUT("/api/v1/me", { body: { name } }));
+  await refetchAccount();
 }
 
 function useName(saved: string) {
