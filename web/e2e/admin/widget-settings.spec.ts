@@ -242,3 +242,15 @@ test("business texting number has its own QR code", async ({ page, server, db })
   await page.reload();
   await expect(page.getByText("can't text customers back")).toBeVisible();
 });
+
+test("a double click adds or removes one row", async ({ page, server }) => {
+  await page.goto(`${server.url}/widget`);
+  const rows = page.getByRole("button", { name: "Remove empty row" });
+  const addPage = page.getByRole("button", { name: "Add page" });
+  await addPage.dblclick();
+  await expect(rows).toHaveCount(1);
+
+  await addPage.click();
+  await rows.first().dblclick();
+  await expect(rows).toHaveCount(1);
+});

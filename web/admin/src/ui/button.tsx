@@ -1,7 +1,6 @@
 /** Buttons. Icon-only buttons require a `label`. */
 import type { ButtonHTMLAttributes, MouseEvent, Ref } from "react";
 import styles from "./button.module.css";
-import { onFirstClick } from "./first-click.ts";
 import { Icon, type IconName } from "./icon.tsx";
 
 type Variant = "primary" | "plain" | "quiet" | "gray" | "danger";
@@ -39,7 +38,7 @@ export function Button({
       type={type}
       className={`${buttonClass(variant)} ${small ? styles.small : ""} ${className}`}
       aria-disabled={busy || undefined}
-      onClick={busy ? ignore : onFirstClick(onClick)}
+      onClick={busy ? ignore : onClick}
     >
       {icon && <Icon name={icon} />}
       {children}
@@ -50,28 +49,11 @@ export function Button({
 interface IconButtonProps extends Omit<Props, "busy" | "children" | "variant" | "small"> {
   icon: IconName;
   label: string;
-  /** Every click counts, as when paging through photos. */
-  repeats?: boolean;
 }
 
-export function IconButton({
-  icon,
-  label,
-  repeats,
-  onClick,
-  className = "",
-  type = "button",
-  ...rest
-}: IconButtonProps) {
+export function IconButton({ icon, label, className = "", type = "button", ...rest }: IconButtonProps) {
   return (
-    <button
-      {...rest}
-      type={type}
-      className={`${styles.icon} ${className}`}
-      aria-label={label}
-      title={label}
-      onClick={repeats ? onClick : onFirstClick(onClick)}
-    >
+    <button {...rest} type={type} className={`${styles.icon} ${className}`} aria-label={label} title={label}>
       <Icon name={icon} />
     </button>
   );

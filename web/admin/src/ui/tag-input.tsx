@@ -1,6 +1,5 @@
 /** Edits a list of words or phrases, newest first. Enter or a comma adds a tag; Backspace edits the newest. */
 import { type ClipboardEvent, type KeyboardEvent, useId, useRef, useState } from "react";
-import { onFirstClick } from "./first-click.ts";
 import { Icon } from "./icon.tsx";
 import styles from "./tag-input.module.css";
 import { useAddOnSubmit } from "./use-add-on-submit.ts";
@@ -126,11 +125,11 @@ export function TagInput({
                 <button
                   type="button"
                   aria-label={`Remove ${tag}`}
-                  onClick={onFirstClick((event) => {
+                  onClick={(event) => {
                     event.stopPropagation();
                     onChange(tags.filter((other) => other !== tag));
                     input.current?.focus();
-                  })}
+                  }}
                 >
                   <Icon name="close" size={12} />
                 </button>

@@ -9,7 +9,6 @@ import {
   click,
   expectFieldError,
   expectGone,
-  expectNoText,
   expectText,
   field,
   fill,
@@ -35,9 +34,9 @@ test("setup keeps a choice of no hours, quiet hours, or calls", async ({ db }) =
 
 test("Save adds a website that was only typed", async ({ db }) => {
   await open("/widget");
-  await fill("Add a website", "not a website");
+  await fill("Add a website", "a.example, b.example");
   await press("Save");
-  await expectFieldError("Add a website", /^Enter/);
+  await expectFieldError("Add a website", /^Enter one website/);
 
   await fill("Add a website", "www.shop.example");
   await press("Save");
@@ -73,23 +72,11 @@ test("retyping a recipient's number in another format keeps it confirmed", async
 test("an admin who is named after their email address is asked for their name", async ({ db }) => {
   db.me.name = "dana";
   await open("/inbox");
-  await expectText("Customers see your replies as from “dana”");
+  await expectText("Customers see you as “dana”");
+  await click("link", "Add your name");
   await fill("Your name", "Dana W.");
-  await press("Save name");
-  await expectNoText("Customers see your replies");
-  expect(db.me.name).toBe("Dana W.");
-});
-
-test("the second click of a double click does nothing", async () => {
-  await open("/widget");
-  const addPage = await find("button", "Add page");
-  fireEvent.click(addPage, { detail: 1 });
-  fireEvent.click(addPage, { detail: 2 });
-  await field("Page 1");
-  await expectNoText("Page 2");
-
-  fireEvent.click(await find("button", "Remove empty row"), { detail: 2 });
-  await field("Page 1");
+  await press("Save");
+  await waitFor(() => expect(db.me.name).toBe("Dana W."));
 });
 
 test("a form that's being saved ignores Enter and keeps its result", async ({ db }) => {

@@ -11,6 +11,9 @@ export function parseOrigin(input: string): ParsedOrigin {
   if (text === "*") {
     return { error: "You can't allow all websites. Add each one separately." };
   }
+  if (/[\s,;]/.test(text)) {
+    return { error: "Enter one website at a time, such as https://www.shop.example." };
+  }
 
   const address = /^[a-z][a-z\d+.-]*:\/\//i.test(text) ? text : `https://${text}`;
   // `*.shop.example` matches all subdomains. Parse the rest as usual.

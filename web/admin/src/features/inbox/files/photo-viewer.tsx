@@ -74,10 +74,10 @@ export default function PhotoViewer({ chat, id, open }: Props) {
           </div>
           <footer>
             {photos.length > 1 && (
-              <IconButton icon="back" label="Previous photo" repeats onClick={() => showAdjacent(-1)} />
+              <IconButton icon="back" label="Previous photo" data-repeats onClick={() => showAdjacent(-1)} />
             )}
             {photos.length > 1 && (
-              <IconButton icon="next" label="Next photo" repeats onClick={() => showAdjacent(1)} />
+              <IconButton icon="next" label="Next photo" data-repeats onClick={() => showAdjacent(1)} />
             )}
             <span />
             {isAdmin && (

@@ -1,7 +1,6 @@
 /** Quick reply pickers. Tapping a reply or pressing Enter inserts it into the composer. */
 import { Link } from "@tanstack/react-router";
 import { useMe } from "../../../../app/session.ts";
-import { onFirstClick } from "../../../../ui/first-click.ts";
 import styles from "./quick-replies.module.css";
 import { LIST_ID, type QuickReplies } from "./use-quick-replies.ts";
 
@@ -20,7 +19,7 @@ export function QuickReplyRow({ replies: { all, matches, insert } }: { replies: 
       onFocus={({ target }) => target.scrollIntoView({ block: "nearest", inline: "nearest" })}
     >
       {all.map(({ id, title, body }) => (
-        <button key={id} type="button" onClick={onFirstClick(() => insert(body))}>
+        <button key={id} type="button" onClick={() => insert(body)}>
           {title}
         </button>
       ))}
@@ -61,7 +60,7 @@ export function QuickReplyList({
               aria-selected={index === activeIndex}
               tabIndex={-1}
               dir="auto"
-              onClick={onFirstClick(() => insert(body))}
+              onClick={() => insert(body)}
             >
               {body}
             </button>
