@@ -26,7 +26,8 @@
 //! In those last two rows, photos alone aren't statements, and a call about a photo or a thank-you may be ignored. A
 //! customer who keeps asking alerts everyone again, at most every 30 minutes.
 //!
-//! Without routing groups, everyone is on call. Reminders pause outside business hours and during quiet hours, but
+//! Without routing groups, everyone is on call. If a group has an office, its ordinary reminders to everyone go only to
+//! the office, the handler, and the business owner. Reminders pause outside business hours and during quiet hours, but
 //! emergencies don't.
 //!
 //! The whole schedule is derived from the chat on every check, so checking early or twice is harmless. Code that

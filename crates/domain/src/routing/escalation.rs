@@ -145,8 +145,20 @@ impl<'a> EscalationSteps<'a> {
                 steps.includes(step, person) && !person.is_sms_unreachable() && is_texted(person)
             })
         };
+        let is_office_open = group.is_some_and(|group| !group.office().is_empty())
+            && settings.opening_hours.as_ref().is_some_and(|hours| hours.is_open(now));
+        let reaches_owner = recipients.iter().any(|person| {
+            person.role == RecipientRole::Owner
+                && !person.is_away(now)
+                && !person.is_sms_unreachable()
+                && is_texted(person)
+        });
+        let office_has_chat = is_office_open
+            && (matches!(steps.first, FirstStep::Office(_))
+                || reaches_owner
+                || reaches_someone(Step::Handler));
         let step_at = |minute: u8| {
-            let scheduled = scheduled_step(notice, settings, minute);
+            let scheduled = scheduled_step(notice, settings, minute, office_has_chat);
             all_steps
                 .iter()
                 .copied()
@@ -234,7 +246,12 @@ impl<'a> EscalationSteps<'a> {
 }
 
 /// The step that the settings ask for, `minute` minutes into the wait.
-fn scheduled_step(notice: &Notice, settings: &NotificationSettings, minute: u8) -> Step {
+fn scheduled_step(
+    notice: &Notice,
+    settings: &NotificationSettings,
+    minute: u8,
+    office_has_chat: bool,
+) -> Step {
     if notice.is_for_handler {
         return Step::Handler;
     }
@@ -244,9 +261,12 @@ fn scheduled_step(notice: &Notice, settings: &NotificationSettings, minute: u8) 
 
     let urgent = settings.routing.urgent;
     let has_passed = |threshold: Option<u8>| threshold.is_some_and(|threshold| threshold <= minute);
+    // By day, the technicians are on jobs, and ordinary chats are the office's.
+    let is_office_reminder = office_has_chat && notice.occasion.is_some_and(Occasion::is_reminder);
     match notice.kind {
         NoticeKind::Chat(NoticeType::UrgentChat) if has_passed(urgent.everybody_after_min) => Step::Everyone,
         NoticeKind::Chat(NoticeType::UrgentChat) if has_passed(urgent.owner_after_min) => Step::Owner,
+        NoticeKind::Chat(NoticeType::UnassignedChat) if is_office_reminder => Step::Owner,
         NoticeKind::Chat(NoticeType::UnassignedChat) => Step::Everyone,
         _ => Step::OnCall,
     }

@@ -187,6 +187,26 @@ fn office_takes_the_first_step_only_while_open_and_reachable() {
 }
 
 #[test]
+fn office_reminders_skip_technicians_unless_no_one_else_can_be_reached() {
+    let (settings, mut people) = with_office();
+    people.push(Recipient { name: "Kim".to_owned(), position: 9, ..another_phone(&people[SAM]) });
+    let first_reminder =
+        |people: &[_]| notified(&settings, people, "A new tap").split(", ").nth(1).unwrap().to_owned();
+    assert_eq!(first_reminder(&people), "5 Ana Ben");
+
+    people[BEN].disabled_reason = Some(DisabledReason::OptedOut);
+    assert_eq!(first_reminder(&people), "5 Ana Sam", "the person on call got the chat");
+
+    people[ANA].disabled_reason = Some(DisabledReason::OptedOut);
+    assert_eq!(first_reminder(&people), "5 Sam Kim");
+}
+
+fn another_phone(like: &Recipient) -> Recipient {
+    let phone = crate::phone::PhoneNumber::from_e164_stored("+14155552699").unwrap();
+    Recipient { id: RecipientId::mint(&ManualClock::new(NOW)), phone, ..like.clone() }
+}
+
+#[test]
 fn substitute_takes_an_office_members_chats_and_calls() {
     let (settings, mut people) = with_office();
     let substitute = Some(people[0].id);
