@@ -1,5 +1,8 @@
 //! What staff type to mean one customer. A label is computed, and never stored.
 
+use unicode_normalization::UnicodeNormalization as _;
+use unicode_normalization::char::is_combining_mark;
+
 use super::command::Command;
 use super::name_matching::{is_start_of, is_stock_reply, last_digits, short_name};
 use super::{NotifiedChat, SmsThread};
@@ -58,7 +61,9 @@ impl SmsThread<'_> {
 /// What a notification tells its reader to type. If it turns out to mean two customers, we ask which.
 pub fn notification_label(name: Option<&str>, chat: ConversationId) -> String {
     let is_typable = |word: &&str| word.chars().all(|c| c.is_ascii_alphanumeric() || "'-".contains(c));
-    let [_, transliterated] = sent_forms(name.unwrap_or_default());
+    // "Jose" matches José.
+    let unaccented: String = name.unwrap_or_default().nfd().filter(|c| !is_combining_mark(*c)).collect();
+    let [_, transliterated] = sent_forms(&unaccented);
 
     let first_word = if is_nameless(name) {
         transliterated.split(' ').find(|word| word.starts_with(|c: char| c.is_ascii_digit()))
