@@ -66,7 +66,11 @@ GRANT SELECT, INSERT, UPDATE ON chat_handling TO chat_api, admin_api;
 GRANT SELECT, DELETE ON customer_texts TO chat_api;
 GRANT SELECT, INSERT, UPDATE (reason, since, lifted_in) ON silenced TO chat_api, admin_api, sms_notifier;
 GRANT SELECT ON blocked_numbers TO chat_api, sms_notifier;
-GRANT SELECT, INSERT (conversation_id), UPDATE (
+-- Job details may hold a door code.
+GRANT SELECT (
+    conversation_id, asked_at, is_question_over, rating, rating_words, rated_at, rating_changes, customer_id, customer_name,
+    imported_at, safety_seq, was_urgent, source
+), INSERT (conversation_id), UPDATE (
     rating, rating_words, rated_at, rating_changes, customer_id, customer_name, was_urgent, source
 ) ON conversation_extras TO chat_api;
 GRANT SELECT (id, events, off_reason) ON hooks TO chat_api, sms_notifier;
@@ -179,7 +183,7 @@ GRANT SELECT, INSERT, DELETE ON password_resets TO admin_api;
 GRANT SELECT, INSERT, UPDATE (confirmed_at, last_step), DELETE ON totp TO admin_api;
 GRANT SELECT, INSERT, UPDATE (credential, last_used_at), DELETE ON passkeys TO admin_api;
 GRANT SELECT, INSERT (conversation_id), UPDATE (
-    asked_at, is_question_over, safety_seq, source, was_urgent
+    asked_at, is_question_over, safety_seq, source, was_urgent, job_details, job_recipient_id, outcome
 ) ON conversation_extras TO admin_api;
 GRANT SELECT, INSERT, UPDATE, DELETE ON hooks, outgoing TO admin_api;
 GRANT SELECT, INSERT, UPDATE (last_used_at), DELETE ON api_tokens TO admin_api;

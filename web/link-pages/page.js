@@ -20,6 +20,7 @@ const TYPING_TIMEOUT_MS = 5_000;
 
 const OFFLINE_NOTICE = "Not sent yet. We'll send it when the connection is back.";
 const EDITED_NOTICE = "Not sent yet. Tap Send when you're ready.";
+const NOTE_OFFLINE_NOTICE = "Not saved. Check your connection and try again.";
 
 /** @type {<E extends Element>(selector: string, kind: new () => E) => E} */
 function find(selector, kind) {
@@ -33,6 +34,8 @@ function find(selector, kind) {
 const form = find("#answer", HTMLFormElement);
 const field = find("#body", HTMLTextAreaElement);
 const messageId = find("#answer [name=client_message_id]", HTMLInputElement);
+const noteForm = find("#note form", HTMLFormElement);
+const noteField = find("#note-text", HTMLTextAreaElement);
 const notice = find("#notice", HTMLParagraphElement);
 const thread = find("#thread", HTMLDivElement);
 const chat = new URL(form.action).pathname.replace(/\/\w+$/, "");
@@ -366,6 +369,27 @@ form.addEventListener("submit", (event) => {
   } else {
     void send();
   }
+});
+
+// Without the script, a failed request would replace the page, and lose the note.
+noteForm.addEventListener("submit", async (event) => {
+  event.preventDefault();
+  const id = find("#note [name=client_note_id]", HTMLInputElement);
+  const params = new URLSearchParams({ client_note_id: id.value, note: noteField.value });
+  const page = await fetchPage("POST", noteForm.action, params).catch(() => undefined);
+
+  const nextId = page?.querySelector("[name=client_note_id]")?.getAttribute("value");
+  if (!page || !nextId) {
+    noteField.setCustomValidity(page?.querySelector("main p")?.textContent ?? NOTE_OFFLINE_NOTICE);
+    noteField.reportValidity();
+    noteField.setCustomValidity("");
+    return;
+  }
+
+  id.value = nextId;
+  noteField.value = "";
+  find("#note", HTMLDetailsElement).open = false;
+  render(page);
 });
 
 field.addEventListener("input", () => {

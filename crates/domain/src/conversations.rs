@@ -3,6 +3,7 @@
 pub mod channel;
 pub mod expiry;
 pub mod files;
+pub mod job;
 pub mod lifecycle;
 pub mod message_input;
 pub mod no_reply_needed;

@@ -99,7 +99,8 @@ macro_rules! enums {
 
 enums! {
     conversations::Author conversations::ConversationStatus conversations::TextPrivacy conversations::files::FileKind
-    crate::auto_replies::AutoReplyKind conversations::rating::Rating incoming_calls::CallState
+    crate::auto_replies::AutoReplyKind conversations::job::Outcome conversations::rating::Rating
+    incoming_calls::CallState
     incoming_calls::CallOutcome incoming_calls::EmergencyKey integrations::webhooks::WebhookDisabledReason
     delivery::AttemptOutcome delivery::DeliveryReason delivery::DeliveryState delivery::Resend NoticeKind
     team::recipient::DisabledReason team::recipient::RecipientRole team::user::UserRole crate::reports::ChatSource

@@ -15,7 +15,7 @@ pub(crate) mod notice;
 pub mod planner;
 pub mod policy;
 pub mod priority;
-pub(crate) mod quiet_hours;
+pub mod quiet_hours;
 pub mod recipients;
 pub mod staff_reachability;
 pub mod template_facts;

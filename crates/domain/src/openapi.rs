@@ -70,6 +70,7 @@ pub fn describe_enums(components: &mut Components) {
     describe_values::<crate::conversations::Via>(components);
     describe_values::<crate::conversations::files::FileKind>(components);
     describe_values::<crate::conversations::files::FileState>(components);
+    describe_values::<crate::conversations::job::Outcome>(components);
     describe_values::<crate::conversations::rating::Rating>(components);
     describe_values::<crate::contact_forms::FieldRole>(components);
     describe_values::<crate::delivery::DeliveryReason>(components);

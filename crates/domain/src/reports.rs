@@ -10,6 +10,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
+use crate::conversations::job::Outcome;
 use crate::conversations::rating::Rating;
 use crate::time::Timestamp;
 
@@ -139,6 +140,7 @@ pub struct ReportChat {
     pub source: ChatSource,
     pub step: FunnelStep,
     pub rating: Option<Rating>,
+    pub outcome: Option<Outcome>,
 }
 
 impl ReportChat {

@@ -150,7 +150,8 @@ impl Activity {
 
     /// Whether it may have shown a customer's message.
     pub const fn is_notification(&self) -> bool {
-        matches!(self.kind, ActivityKind::Notification | ActivityKind::Reminder | ActivityKind::Other)
+        use ActivityKind::{Job, Notification, Other, Reminder};
+        matches!(self.kind, Notification | Reminder | Job | Other)
     }
 
     fn is_about(&self, chat: &NotifiedChat) -> bool {
@@ -164,6 +165,8 @@ pub enum ActivityKind {
     Notification,
     /// A reminder, digest, or emergency repeat, on any channel.
     Reminder,
+    /// An assignment, or news of a job's details or its move, on any channel.
+    Job,
     /// Any other notification, on any channel.
     Other,
     /// Our response to one of their texts.

@@ -18,6 +18,7 @@ pub mod inbound_sms;
 pub mod incoming_call;
 pub mod integration;
 pub mod invitation;
+pub mod job;
 pub mod link;
 pub mod marker;
 pub(crate) mod message;

@@ -206,7 +206,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::sql::{BigInt, Binary, Id, Instant, Integer, Json, Nullable, Text};
+    use crate::sql::{Bool, Id, Instant, Text};
     notes (id) {
         id -> Id,
         conversation_id -> Id,
@@ -214,6 +214,7 @@ diesel::table! {
         author_id -> Id,
         body -> Text,
         created_at -> Instant,
+        is_by_link -> Bool,
     }
 }
 

@@ -4,6 +4,7 @@ pub(crate) mod cancel_fallback_texts;
 pub(crate) mod change_state;
 pub(crate) mod customer_matching;
 mod follow_up;
+pub(crate) mod job;
 pub(crate) mod log_call;
 pub(crate) mod notify_teammates;
 pub(crate) mod opt_out;

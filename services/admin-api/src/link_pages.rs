@@ -16,9 +16,11 @@ mod chat_view;
 mod icons;
 mod layout;
 mod linkify;
+mod map_link;
 mod parse_form;
 mod status_line;
 
+pub(crate) mod add_note;
 pub(crate) mod assets;
 pub(crate) mod chat_actions;
 pub(crate) mod list_chats;

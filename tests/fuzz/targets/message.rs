@@ -3,6 +3,8 @@
 
 #[path = "../../../services/admin-api/src/link_pages/linkify.rs"]
 mod linkify;
+#[path = "../../../services/admin-api/src/link_pages/map_link.rs"]
+mod map_link;
 
 use std::hint::black_box;
 use std::time::Duration;
@@ -44,6 +46,7 @@ fn read(input: &[u8]) {
     black_box(message_from_sms("+14155550134", &text, &Attachments::default(), false));
     black_box(missed_call_message(&add_speech(&add_speech("", 0, &start, true), 0, &text, true)));
     black_box(linkify::linkify(&text, Country::US));
+    black_box(linkify::linkify_job_details(&text, Country::US));
     black_box(SearchDocument::new(&text));
 
     let searched = SearchedText { id: Uuid::nil(), body: text.clone() };

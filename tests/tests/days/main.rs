@@ -24,6 +24,11 @@ async fn crew_finishes_jobs_by_text() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn jobs_are_dispatched_and_quiet_quotes_are_listed() {
+    assert_script(include_str!("jobs.txt"), Setup::standard()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn doubtful_text_gets_a_question() {
     assert_script(include_str!("doubtful_texts.txt"), Setup::standard()).await;
 }

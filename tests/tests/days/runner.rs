@@ -4,6 +4,7 @@
 
 mod actions;
 mod callers;
+mod jobs;
 mod mobile_app;
 mod on_call;
 mod repeat_customers;
@@ -301,12 +302,8 @@ impl ScriptRunner {
                 .iter()
                 .find(|(_, number)| text.from.as_deref() == Some(*number))
                 .map(|(name, _)| format!(" from {name}"));
-            read.entry((
-                text.body.rsplit_once(' ').expect("text ends with a link").0,
-                from.unwrap_or_default(),
-            ))
-            .or_default()
-            .push(name);
+            let before_link = text.body.rsplit_once(" http").map_or(&*text.body, |(words, _)| words);
+            read.entry((before_link, from.unwrap_or_default())).or_default().push(name);
         }
         for ((body, from), mut people) in read {
             people.sort_by_key(|name| RECIPIENTS.iter().position(|(known, _)| known == name));

@@ -387,8 +387,9 @@ impl Change {
 
     /// The assignee, if that's someone else who is still handling the chat.
     fn rival(&self, by: Claimant) -> Option<Assignee> {
-        let is_open_to_others =
-            by.is_assignee_disabled || by.is_escalating || self.owner().handler().is_none();
+        // A job can be days away, so it stays with its technician until someone reassigns it.
+        let has_lapsed = self.owner().handler().is_none() && !by.is_assignees_job;
+        let is_open_to_others = by.is_assignee_disabled || by.is_escalating || has_lapsed;
         if by.is_assignee || is_open_to_others { None } else { self.chat.assignee() }
     }
 

@@ -57,10 +57,10 @@ pub struct SearchedText {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct SearchMatch {
-    /// The ID of the message or note.
+    /// The ID of the message or note, or the chat's own ID for a match in its job details.
     #[cfg_attr(feature = "openapi", schema(value_type = String, format = Uuid, required = false))]
     pub id: Uuid,
-    /// Whether the match is in a note instead of a message.
+    /// Whether the match is in a note or the job details instead of a message.
     pub in_note: bool,
     /// A few words before the match.
     pub before: String,

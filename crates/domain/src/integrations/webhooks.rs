@@ -43,6 +43,9 @@ pub enum WebhookEvent {
     /// The customer rated the chat, changed their rating, or added a comment.
     #[serde(rename = "chat.rated")]
     Rated,
+    /// A teammate changed the chat's job details or outcome.
+    #[serde(rename = "chat.updated")]
+    Updated,
 }
 
 crate::stable_names!(WebhookEvent {
@@ -50,6 +53,7 @@ crate::stable_names!(WebhookEvent {
     Waiting = "chat.waiting",
     Closed = "chat.closed",
     Rated = "chat.rated",
+    Updated = "chat.updated",
 });
 
 /// Why a webhook is turned off.

@@ -1,65 +1,121 @@
-//! Notifications for chat assignments and follow-up reminders.
+//! Notifications for assignments, changes to a job, and follow-up reminders.
 
 use std::time::Duration;
 
+use crate::notices::excerpt::word_end;
 use crate::notices::kind::NoticeKind;
 use crate::notices::template_facts::{Content, Customer, NoticeFacts};
-use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
 /// Time to open the chat before being texted. An open admin panel doesn't prove that anyone is watching it.
 const ONLINE_GRACE_PERIOD: Duration = Duration::from_secs(2 * 60);
 /// More than fits in a text.
 const MAX_PREVIEW_CHARS: usize = 160;
+/// What three segments have room for beside the names, the instructions, and the link.
+const DETAILS_IN_TEXT_CHARS: usize = 200;
 
 #[derive(Clone, Copy, Debug)]
 pub enum AssignmentNotice<'a> {
-    Assigned { assigner: &'a str, is_urgent: bool },
+    Assigned {
+        assigner: &'a str,
+        details: Option<&'a str>,
+    },
+    /// `None` if the details were cleared.
+    JobChanged {
+        details: Option<&'a str>,
+    },
+    JobMoved,
     FollowUp,
+}
+
+/// The chat that a notice is about.
+#[derive(Clone, Copy, Debug)]
+pub struct Topic<'a> {
+    pub customer: &'a str,
+    pub first_message: &'a str,
+    pub is_urgent: bool,
 }
 
 impl AssignmentNotice<'_> {
     pub const fn kind(self) -> NoticeKind {
         match self {
             Self::Assigned { .. } => NoticeKind::Assigned,
+            Self::JobChanged { .. } => NoticeKind::JobChanged,
+            Self::JobMoved => NoticeKind::JobMoved,
             Self::FollowUp => NoticeKind::FollowUp,
         }
     }
 
-    const fn is_urgent(self) -> bool {
-        matches!(self, Self::Assigned { is_urgent: true, .. })
+    const fn has_details(self) -> bool {
+        matches!(self, Self::Assigned { details: Some(_), .. } | Self::JobChanged { details: Some(_) })
     }
 
-    pub fn not_before(self, is_online: bool, now: Timestamp) -> Timestamp {
-        if is_online && !self.is_urgent() { now.plus(ONLINE_GRACE_PERIOD) } else { now }
+    /// Job details are needed on the road, so opening the chat is no substitute for their text.
+    pub fn not_before(self, is_online: bool, is_urgent: bool, now: Timestamp) -> Timestamp {
+        let may_be_needless = is_online && !is_urgent && !self.has_details();
+        if may_be_needless { now.plus(ONLINE_GRACE_PERIOD) } else { now }
     }
 
-    /// The customer's first message provides the topic.
-    pub fn facts(
-        self,
-        customer: Option<&str>,
-        first_message: &str,
-        settings: &NotificationSettings,
-    ) -> NoticeFacts {
-        let excerpt: String = first_message.chars().take(MAX_PREVIEW_CHARS).collect();
-        let topic = format!(" \"{excerpt}\"");
-        let preview = match self {
-            Self::Assigned { assigner, is_urgent: true } => {
-                format!("URGENT. {assigner} assigned it to you. Text 1 to claim it.{topic}")
-            }
-            Self::Assigned { assigner, .. } => format!("{assigner} assigned it to you.{topic}"),
-            Self::FollowUp => format!("Reminder to follow up.{topic}"),
-        };
-
+    pub fn facts(self, topic: Topic<'_>) -> NoticeFacts {
         let content = Content::Assignment {
-            customer: Customer::named(customer.map(str::to_owned)),
-            is_urgent: self.is_urgent(),
+            customer: Customer::named(Some(topic.customer.to_owned())),
+            is_urgent: topic.is_urgent,
+            has_details: self.has_details(),
         };
-        NoticeFacts { business_name: settings.business_name.clone(), ..NoticeFacts::new(content, preview) }
+        NoticeFacts::new(content, self.preview(topic))
     }
+
+    fn preview(self, topic: Topic<'_>) -> String {
+        let excerpt: String = topic.first_message.chars().take(MAX_PREVIEW_CHARS).collect();
+        let quote = format!("\"{excerpt}\"");
+
+        match self {
+            Self::Assigned { assigner, details } if topic.is_urgent => {
+                let details = details.map_or_default(|details| format!("{}. ", one_line(details)));
+                format!("URGENT. {assigner} assigned it to you. Text 1 to claim it. {details}{quote}")
+            }
+            Self::Assigned { assigner, details } => {
+                format!("{assigner} assigned it to you. {}", details.map_or(quote, one_line))
+            }
+            Self::JobChanged { details } => details.map_or("the details were removed".to_owned(), one_line),
+            Self::JobMoved => "it's no longer yours.".to_owned(),
+            Self::FollowUp => format!("Reminder to follow up. {quote}"),
+        }
+    }
+}
+
+/// A text has no line breaks, and a space alone would run an apartment number into the time.
+fn one_line(details: &str) -> String {
+    let lines = details.lines().map(|line| line.trim().trim_end_matches([',', ';', '.']));
+    let joined = lines.filter(|line| !line.is_empty()).collect::<Vec<_>>().join("; ");
+
+    let Some((limit, _)) = joined.char_indices().nth(DETAILS_IN_TEXT_CHARS) else { return joined };
+    format!("{}... (see the link for the rest)", joined[..word_end(&joined, limit)].trim_end())
 }
 
 /// An assignment's preview without its quote of the customer.
 pub(super) fn without_topic(preview: &str) -> &str {
     preview.find(". \"").map_or(preview, |period| &preview[..=period])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::notices::templates::{ComposeInput, OtherScripts, SmsText};
+
+    #[test]
+    fn long_details_fit_three_segments_and_say_that_there_is_more() {
+        let details = format!("418 Elm St,\n\nApt 4\n{}", "Bring the long ladder. ".repeat(20));
+        let notice = AssignmentNotice::Assigned { assigner: "Sofia Reyes", details: Some(&details) };
+        let topic = Topic { customer: "Walter Fitzgerald", first_message: "Hello", is_urgent: false };
+        let facts = NoticeFacts { business_name: "Bright Homes Plumbing".to_owned(), ..notice.facts(topic) };
+
+        let ending = "- Text \"Walter: ...\" to write to the customer. https://admin.bright.example/r/JybmkBBp_8f3K_z9TEZfzQ";
+        let input = ComposeInput::new(notice.kind(), &facts, Duration::ZERO, ending, OtherScripts::AsWritten);
+        let text = SmsText::compose(&input);
+
+        assert_eq!(text.segments(), 3);
+        assert!(text.body().contains("to you. 418 Elm St; Apt 4; Bring"), "{}", text.body());
+        assert!(text.body().contains("(see the link for the rest) - Text"), "{}", text.body());
+    }
 }

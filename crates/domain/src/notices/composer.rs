@@ -54,6 +54,12 @@ impl Composer<'_> {
             return self.compose_for_customer(delivery, &token);
         }
 
+        if delivery.kind == NoticeKind::JobMoved && delivery.is_text() {
+            let input =
+                ComposeInput::new(delivery.kind, &delivery.facts, Duration::ZERO, "", settings.other_scripts);
+            return self.unlinked_attempt(SmsText::compose(&input), &token);
+        }
+
         // A push notification or a call has no link that works without a login.
         let opens_chat = links_to_chat(delivery) && (delivery.is_text() || delivery.is_email());
         let ending = self.ending(delivery, summary, &token, business);
@@ -71,16 +77,7 @@ impl Composer<'_> {
     fn compose_for_customer(&self, delivery: &Delivery, token: &LinkToken) -> NewAttempt {
         let facts = &delivery.facts;
         if delivery.kind == NoticeKind::CustomerReceipt {
-            // Receipts have no link. A number gets only one per day, so the body identifies it in the
-            // provider's list.
-            let opens_chat = false;
-            let attempt = self.new_attempt(
-                SmsText::new(facts.preview.clone()).into(),
-                token,
-                opens_chat,
-                self.customer_link_ttl,
-            );
-            return NewAttempt { reference: facts.preview.clone(), ..attempt };
+            return self.unlinked_attempt(SmsText::new(facts.preview.clone()), token);
         }
 
         let reply = facts.reply();
@@ -116,6 +113,7 @@ impl Composer<'_> {
 
         let hints = match delivery.conversation_id.filter(|_| self.accepts_replies(delivery)) {
             Some(chat) if delivery.kind.is_urgent() => CommandHints::Urgent(Some(chat)),
+            Some(chat) if delivery.kind.is_about_job() => CommandHints::Job(chat),
             Some(chat) => CommandHints::Ordinary(chat),
             None => CommandHints::None,
         };
@@ -181,6 +179,13 @@ impl Composer<'_> {
         delivery.is_text()
             && self.sender_kind != SenderKind::OneWay
             && PhoneNumber::can_reply(&delivery.phone)
+    }
+
+    /// A phone rarely gets the same words twice in a day, so they identify the text in the provider's list.
+    fn unlinked_attempt(&self, text: SmsText, token: &LinkToken) -> NewAttempt {
+        let opens_chat = false;
+        let attempt = self.new_attempt(text.into(), token, opens_chat, self.link_ttl);
+        NewAttempt { reference: attempt.body.clone(), ..attempt }
     }
 
     fn new_attempt(
@@ -273,6 +278,7 @@ fn push_path(delivery: &Delivery, summary: Option<&BundleSummary>) -> String {
     }
 }
 
-const fn links_to_chat(delivery: &Delivery) -> bool {
-    delivery.conversation_id.is_some() && delivery.recipient_id.is_some() && !delivery.facts.withholds_link()
+fn links_to_chat(delivery: &Delivery) -> bool {
+    let is_withheld = delivery.facts.withholds_link() || delivery.kind == NoticeKind::JobMoved;
+    delivery.conversation_id.is_some() && delivery.recipient_id.is_some() && !is_withheld
 }

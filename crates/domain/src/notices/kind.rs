@@ -235,13 +235,26 @@ kinds! {
         CustomerReceipt = "customer_receipt" => Self::OfflineReply.rules(),
         /// A teammate assigned a chat to the recipient.
         Assigned = "handed_over" => KindRules {
+            // It also says how to write to the customer.
+            segments: 2,
+            ..Self::FollowUp.rules()
+        },
+        /// The details of the recipient's job changed.
+        JobChanged = "job_changed" => KindRules {
+            segments: 2,
+            can_wait: true,
+            opens_thread: true,
+            ..plain("New job details", " for ")
+        },
+        /// The recipient's job was reassigned or unassigned.
+        JobMoved = "job_moved" => KindRules { can_wait: true, ..plain("Job moved", ": ") },
+        /// The recipient has asked to be reminded of a conversation.
+        FollowUp = "follow_up" => KindRules {
             can_wait: true,
             when_settled: Some(DeliveryReason::AlreadyHandled),
             opens_thread: true,
             ..plain("Chat", " with ")
         },
-        /// The recipient has asked to be reminded of a conversation.
-        FollowUp = "follow_up" => Self::Assigned.rules(),
         /// The recipient's shift is starting, or a teammate is covering it.
         OnCall = "on_duty" => KindRules {
             // The dates must not be cut off.
@@ -273,6 +286,12 @@ kinds! {
 
 impl NoticeKind {
     pub const TO_CUSTOMERS: [Self; 2] = [Self::OfflineReply, Self::CustomerReceipt];
+    /// The office's word on whose job a chat is, and what it involves.
+    pub const ABOUT_JOBS: [Self; 3] = [Self::Assigned, Self::JobChanged, Self::JobMoved];
+
+    pub fn is_about_job(self) -> bool {
+        Self::ABOUT_JOBS.contains(&self)
+    }
 
     /// Whether it ignores quiet hours and is sent before all other notices.
     pub const fn is_urgent(self) -> bool {
@@ -304,6 +323,9 @@ impl NoticeKind {
         if facts.length == TextLength::OverLimit {
             return 1;
         }
+        if facts.has_job_details() {
+            return FULL_TEXT_SEGMENTS;
+        }
 
         // Even a repeat needs room to say who the customer is, and how to reach one who can't be texted.
         if facts.must_be_called() || facts.needs_label() {
@@ -313,8 +335,7 @@ impl NoticeKind {
             return 1;
         }
 
-        let has_instructions = facts.callback().is_some() || facts.is_urgent_assignment();
-        if has_instructions { 2 } else { self.rules().segments }
+        if facts.callback().is_some() { 2 } else { self.rules().segments }
     }
 }
 

@@ -18,11 +18,7 @@ use crate::time::Timestamp;
 const PAUSES_MAX: usize = 8;
 
 /// `now`, or the end of the recipient's quiet hours.
-pub(crate) fn next_allowed_at(
-    recipient: &Recipient,
-    settings: &NotificationSettings,
-    now: Timestamp,
-) -> Timestamp {
+pub fn next_allowed_at(recipient: &Recipient, settings: &NotificationSettings, now: Timestamp) -> Timestamp {
     let hours = recipient.quiet_hours.as_ref().or(settings.quiet_hours.as_ref());
     hours.filter(|hours| hours.is_quiet(now)).map_or(now, |hours| hours.ends_at(now))
 }

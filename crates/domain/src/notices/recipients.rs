@@ -259,12 +259,13 @@ pub fn recheck<'a>(
     {
         return Err(reason);
     }
-    match kind {
-        NoticeKind::Chat(_) | NoticeKind::RecipientUnreachable if chat.is_superseded => {
-            Err(DeliveryReason::Superseded)
-        }
-        _ => Ok((recipient, not_before)),
+
+    let can_be_superseded =
+        matches!(kind, NoticeKind::Chat(_) | NoticeKind::RecipientUnreachable) || kind.is_about_job();
+    if can_be_superseded && chat.is_superseded {
+        return Err(DeliveryReason::Superseded);
     }
+    Ok((recipient, not_before))
 }
 
 /// Time off delays the same notices as quiet hours, provided a teammate is notified. With routing groups,

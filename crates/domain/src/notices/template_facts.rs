@@ -232,8 +232,8 @@ impl NoticeFacts {
         if let ClaimStatus::Passed(name) = &self.chat()?.emergency.claim { Some(name) } else { None }
     }
 
-    pub const fn is_urgent_assignment(&self) -> bool {
-        matches!(self.content, Content::Assignment { is_urgent: true, .. })
+    pub const fn has_job_details(&self) -> bool {
+        matches!(self.content, Content::Assignment { has_details: true, .. })
     }
 
     pub const fn withholds_link(&self) -> bool {

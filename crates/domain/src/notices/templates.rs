@@ -200,6 +200,7 @@ impl SmsText {
         let segments_max = match input.kind {
             // An emergency's address often comes last.
             NoticeKind::Chat(_) => doubled.min(FULL_TEXT_SEGMENTS + u32::from(input.kind.is_urgent())),
+            kind if kind.is_about_job() => doubled.min(FULL_TEXT_SEGMENTS),
             _ => doubled,
         };
 
@@ -262,8 +263,7 @@ impl SmsText {
         room = room
             .saturating_sub(part_cost(encoding, &business, ": ") + part_cost(encoding, &customer, separator));
         push_part(&mut body, &truncate(encoding, preview, room.saturating_sub(2)), ": ", "");
-        body.push(' ');
-        body.push_str(input.link);
+        push_part(&mut body, input.link, " ", "");
         Self::new(body)
     }
 

@@ -11,6 +11,7 @@ pub enum Doubt {
     NoOneExpected,
     /// An earlier text is still waiting for its answer.
     TextIsHeld,
+    MayBeForOffice,
     LooksAutomatic,
     CrossedOurText,
     NamesSomeoneElse,

@@ -123,6 +123,12 @@ fn check_plain_text<'a>(situation: &Situation<'a>, text: &str) -> Verdict<'a> {
         return Verdict::Ask(Doubt::MayBeCommand(command));
     }
 
+    // A text about a job comes from a teammate, who may be the one that the sender is answering.
+    // Example: "Got it, I'll go after lunch", after an assignment.
+    if situation.follows_job_text() {
+        return Verdict::Ask(Doubt::MayBeForOffice);
+    }
+
     // The expected customer is the first of these:
     //
     // 1. The one that the sender claimed, or that got their last text, within `CONTINUATION`. For a held text, that

@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, ConversationId, MessageId, Timestamp, UserId};
 
@@ -13,6 +14,7 @@ use crate::model::conversation::{
     Assignee, Assignment, ChangeOutcome, Conversation, ConversationChange, FollowUp, Message, NewReply,
     PassStatus, ReplyOutcome,
 };
+use crate::model::job::DetailsEdit;
 use crate::model::new_text::{NewText, NewTextOutcome, TextPreview};
 use crate::model::offline_reply::{InboundText, TextedChat};
 use crate::model::removal::{RemovalPreview, RemoveMessage, RemovedMessage};
@@ -50,7 +52,12 @@ methods! {
     /// Plans the notice, once, unless the follow-up was changed meanwhile.
     pub change plan_follow_up_reminder(follow_up: FollowUp, is_online: bool, clock: &dyn Clock, default_country: Country) -> () => follow_ups;
 
-    /// Also plans the teammate's notice, unless they are already the assignee. `None` if not found.
+    /// Also plans the assignee's notice. `None` if not found.
+    pub change edit_job_details(id: ConversationId, edit: &DetailsEdit, clock: &dyn Clock, default_country: Country) -> Option<Conversation> => jobs;
+    /// `None` if not found.
+    pub change set_outcome(id: ConversationId, outcome: Option<Outcome>, entry: &AuditEntry) -> Option<Conversation> => jobs;
+
+    /// Also plans the notices to the new and previous assignees. `None` if not found.
     pub change assign_conversation(
         id: ConversationId, assignment: Assignment<'_>, entry: &AuditEntry, clock: &dyn Clock, default_country: Country,
     ) -> Option<Conversation> => assignment;

@@ -19,6 +19,7 @@ use crate::model::conversation::{
     Preview,
 };
 use crate::model::integration::ConversationExtras;
+use crate::model::job::Job;
 use crate::model::note::{Note, NoteOutcome};
 use crate::model::settings_and_audit::AuditEntry;
 
@@ -128,6 +129,8 @@ methods! {
     /// Conversations without any are omitted.
     pub read extras_by_conversation(ids: &[ConversationId]) -> HashMap<ConversationId, ConversationExtras> => chat_extras;
     /// False if the chat belongs to a different verified customer.
+    pub read jobs(ids: &[ConversationId]) -> HashMap<ConversationId, Job> => chat_extras;
+    pub read job(id: ConversationId) -> Job => chat_extras;
     pub change set_verified_customer(id: ConversationId, customer: &VerifiedCustomer) -> bool => chat_extras;
 }
 

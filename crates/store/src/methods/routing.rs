@@ -33,6 +33,7 @@ methods! {
     /// or missing.
     pub change transfer_to_group(
         id: ConversationId, group: GroupId, event: &OutboxEvent, entry: &AuditEntry, lease_until: Timestamp,
+        default_country: Country,
     ) -> Option<Conversation> => groups;
 
     /// Returns the conversations whose offer has changed.

@@ -1,16 +1,19 @@
 use deskbell_domain::conversations::expiry::LastActivity;
 use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::lifecycle::Chat;
 use deskbell_domain::conversations::visitor_name::visitor_name;
 use deskbell_domain::conversations::{Author, ConversationStatus, ReplySource};
 use deskbell_domain::notices::network_hash::NetworkQuota;
 use deskbell_domain::reports::ReportFilter;
+use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{
     ClientMessageId, ConversationId, EventId, GroupId, MessageId, RecipientId, Timestamp, UserId,
 };
 use deskbell_events::chat::ChatDetails;
 use diesel::prelude::*;
 
+use super::job::DetailsEdit;
 use crate::schema::{conversations, follow_ups};
 
 pub use super::message::Message;
@@ -122,6 +125,10 @@ impl Conversation {
     pub fn assignee(&self) -> Option<Assignee> {
         self.state().assignee()
     }
+
+    pub fn is_assigned_to(&self, person: &Recipient) -> bool {
+        self.assignee().is_some_and(|assignee| person.is_teammate(assignee.into()))
+    }
 }
 
 /// A customer's contact details, either as typed or normalized for comparison.
@@ -165,9 +172,13 @@ pub struct ConversationFilter {
     /// `true`: the customer is waiting, regardless of assignee. `false`: all others that are not closed.
     pub needs_reply: Option<bool>,
     /// `Some(None)` selects unassigned conversations.
-    pub assignee: Option<Option<UserId>>,
+    pub assignee: Option<Option<Assignee>>,
     pub urgent: bool,
-    /// Searches the customer's name, email and phone, and the messages and notes.
+    /// `None` stands for no outcome. Empty matches all chats.
+    pub outcomes: Vec<Option<Outcome>>,
+    /// Selects the chats that have gone quiet as of this time.
+    pub gone_quiet_at: Option<Timestamp>,
+    /// Searches the customer's name, email and phone, and the messages, notes, and job details.
     pub text: Option<String>,
     pub report_filter: Option<ReportFilter>,
     pub order: ConversationOrder,
@@ -257,9 +268,23 @@ impl ConversationChange {
 pub struct Assignment<'a> {
     pub by: UserId,
     pub by_name: &'a str,
-    pub to: Assignee,
+    /// `None` unassigns the chat.
+    pub to: Option<Assignee>,
     /// Whether the new assignee has the panel open and is not away.
     pub is_online: bool,
+    /// `None` keeps the job details.
+    pub details: Option<&'a DetailsEdit>,
+}
+
+impl Assignment<'_> {
+    /// Assigning a chat to yourself claims it.
+    pub fn change(&self) -> ConversationChange {
+        match self.to {
+            Some(Assignee::User(user)) if user == self.by => ConversationChange::TakeOver(user),
+            Some(teammate) => ConversationChange::Assign(teammate),
+            None => ConversationChange::Release,
+        }
+    }
 }
 
 /// A user's reminder about a conversation. Lasts until they remove it, or handle the chat once it is due.
@@ -325,7 +350,7 @@ pub struct NewUrgentMark {
     pub now: Timestamp,
 }
 
-/// The unit of search indexing: up to 200 messages of a chat. Part 0 also has the customer's details and the notes.
+/// The unit of search indexing: up to 200 messages of a chat. Part 0 also has the customer's details, the job details, and the notes.
 #[derive(Debug)]
 pub struct ChatPart {
     pub(crate) conversation_id: ConversationId,

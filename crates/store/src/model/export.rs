@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::chat_call::ChatCall;
 use super::conversation::{Conversation, FollowUp, Message};
 use super::integration::ConversationExtras;
+use super::job::Job;
 use super::note::Note;
 use crate::schema::{chat_numbers, customer_contacts};
 
@@ -17,6 +18,7 @@ use crate::schema::{chat_numbers, customer_contacts};
 pub struct FullConversation {
     pub conversation: Conversation,
     pub extras: ConversationExtras,
+    pub job: Job,
     /// Only the first messages, if the caller set a limit.
     pub messages: Vec<Message>,
     pub notes: Vec<Note>,

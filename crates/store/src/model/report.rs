@@ -1,4 +1,5 @@
 use deskbell_domain::UserId;
+use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::reports::{ChatSource, FunnelStep, ReportChat};
 use diesel::QueryableByName;
@@ -16,7 +17,7 @@ pub struct TextUsage {
     pub segments: u64,
 }
 
-/// A decimal place in the integer that a report groups chats by. PostgreSQL sorts that much faster than five columns.
+/// A decimal place in the integer that a report groups chats by. PostgreSQL sorts that much faster than six columns.
 #[derive(Clone, Copy)]
 pub(crate) enum ChatTrait {
     /// A position in [`Rating::ALL`] counting from 1, or 0 if unrated.
@@ -27,6 +28,8 @@ pub(crate) enum ChatTrait {
     Source = 100,
     WasUrgent = 1_000,
     IsWaiting = 10_000,
+    /// A position in [`Outcome::ALL`] counting from 1, or 0 if there's none.
+    Outcome = 100_000,
 }
 
 impl ChatTrait {
@@ -61,6 +64,9 @@ impl ChatGroup {
             needed_no_reply: wait_s == NO_REPLY_NEEDED,
             responder: self.responder.map_or(Uuid::nil(), UserId::as_uuid),
             rating: digit(ChatTrait::Rating).checked_sub(1).and_then(|index| Rating::ALL.get(index).copied()),
+            outcome: digit(ChatTrait::Outcome)
+                .checked_sub(1)
+                .and_then(|index| Outcome::ALL.get(index).copied()),
             step: *FunnelStep::ALL.get(digit(ChatTrait::Step))?,
             source: *ChatSource::ALL.get(digit(ChatTrait::Source))?,
             was_urgent: digit(ChatTrait::WasUrgent) == 1,

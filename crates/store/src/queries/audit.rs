@@ -1,11 +1,12 @@
 //! The audit log. An entry is written in the transaction of the change that it records.
 
-use deskbell_domain::{AuditId, UserId};
+use deskbell_domain::{AuditId, ConversationId, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::Conn;
-use crate::model::settings_and_audit::AuditEntry;
+use crate::model::job::SET_OUTCOME;
+use crate::model::settings_and_audit::{AuditEntry, conversation_target};
 use crate::run_query::RunQueryDsl;
 use crate::schema::audit;
 use crate::sql::SqlJson;
@@ -66,4 +67,11 @@ pub(crate) async fn audit_by_user(
         .select(AuditEntry::as_select())
         .load(conn)
         .await
+}
+
+/// The log outlives a deleted chat, but the chat's outcome doesn't.
+pub(crate) async fn erase_outcomes(conn: &mut Conn, chats: &[ConversationId]) -> QueryResult<usize> {
+    let targets: Vec<_> = chats.iter().copied().map(conversation_target).collect();
+    let entries = audit::table.filter(audit::target.eq_any(targets).and(audit::action.eq(SET_OUTCOME)));
+    diesel::delete(entries).execute(conn).await
 }

@@ -7,6 +7,7 @@ mod first_response;
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::channel::{ANSWERED_CALL, MISSED_CALL_PREFIX};
+use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::delivery::{AttemptOutcome, NON_SMS_PROVIDERS};
 use deskbell_domain::reports::{ChatSource, Period, ReportChat, TOP_PAGES};
@@ -39,9 +40,13 @@ pub(crate) async fn report_chats(
     let FirstResponse { at, by } = &response;
 
     let [good, bad] = Rating::ALL;
+    let [booked, lost, not_a_lead] = Outcome::ALL;
     let traits = [
         ChatTrait::Rating
             .sql(&format!("CASE extras.rating WHEN '{good}' THEN 1 WHEN '{bad}' THEN 2 ELSE 0 END")),
+        ChatTrait::Outcome.sql(&format!(
+            "CASE extras.outcome WHEN '{booked}' THEN 1 WHEN '{lost}' THEN 2 WHEN '{not_a_lead}' THEN 3 ELSE 0 END"
+        )),
         ChatTrait::Step.sql(&response.funnel_step()),
         ChatTrait::Source.sql(&source_sql("extras.source")),
         ChatTrait::WasUrgent.sql("urgent_since IS NOT NULL OR extras.was_urgent IS TRUE"),

@@ -12,7 +12,7 @@ use super::{
     ASCII_COLLATION_SQL, Conn, Db, FIND_SQL, MATCHES_SQL, WORD_INDEX_SQL, contains_pattern, word_query,
 };
 use crate::run_query::RunQueryDsl;
-use crate::schema::{conversations, deliveries, messages, notes};
+use crate::schema::{conversation_extras, conversations, deliveries, messages, notes};
 use crate::sql::Id;
 
 /// The whole text of these chats is scanned, hence the limit.
@@ -151,7 +151,7 @@ pub(crate) fn delivery_condition(text: &str) -> Condition<deliveries::table> {
     Box::new(recipient.or(has("name")).or(has("email")).or(number))
 }
 
-/// A chat's latest messages, and its latest notes.
+/// A chat's latest messages, and its job details followed by its latest notes.
 pub(crate) async fn snippet_sources(
     conn: &mut Conn,
     id: ConversationId,
@@ -166,10 +166,16 @@ pub(crate) async fn snippet_sources(
         .order(notes::id.desc())
         .limit(NOTES_MAX)
         .select((notes::id, notes::body));
-    let (messages, notes) =
-        run_all!(conn, messages.load::<(MessageId, String)>(conn), notes.load::<(NoteId, String)>(conn))?;
+    let details = conversation_extras::table.find(id).select(conversation_extras::job_details);
+    let (messages, notes, details) = run_all!(
+        conn,
+        messages.load::<(MessageId, String)>(conn),
+        notes.load::<(NoteId, String)>(conn),
+        details.load::<Option<String>>(conn)
+    )?;
 
     let messages = messages.into_iter().map(|(id, body)| SearchedText { id: id.as_uuid(), body });
     let notes = notes.into_iter().map(|(id, body)| SearchedText { id: id.as_uuid(), body });
-    Ok((messages.collect(), notes.collect()))
+    let details = details.into_iter().flatten().map(|body| SearchedText { id: id.as_uuid(), body });
+    Ok((messages.collect(), details.chain(notes).collect()))
 }

@@ -23,6 +23,7 @@ fn text_sql() -> String {
     format!(
         "concat_ws('\n', \
             (SELECT concat_ws('\n', name, email, phone) FROM conversations WHERE id = $1 AND $2 = 0), \
+            (SELECT job_details FROM conversation_extras WHERE conversation_id = $1 AND $2 = 0), \
             (SELECT string_agg(body, '\n' ORDER BY id) FROM (SELECT id, body FROM notes \
                 WHERE conversation_id = $1 AND $2 = 0 ORDER BY id DESC LIMIT {NOTES_MAX}) AS latest), \
             (SELECT string_agg(body, '\n' ORDER BY seq) FROM messages WHERE conversation_id = $1 \
@@ -42,7 +43,7 @@ pub(crate) async fn queue_message(conn: &mut Conn, chat: ConversationId, seq: i6
     insert.bind::<Id, _>(chat).bind::<BigInt, _>(seq / MESSAGES_PER_PART).execute(conn).await.map(drop)
 }
 
-/// For a note whose text changed. Notes are indexed with a chat's first message.
+/// For a note or job details whose text changed. They're indexed with a chat's first message.
 pub(crate) async fn queue_notes(conn: &mut Conn, chat: ConversationId) -> QueryResult<()> {
     queue_message(conn, chat, 1).await
 }

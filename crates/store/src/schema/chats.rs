@@ -130,5 +130,8 @@ diesel::table! {
         safety_seq -> Nullable<BigInt>,
         was_urgent -> Bool,
         source -> Nullable<Text>,
+        job_details -> Nullable<Text>,
+        job_recipient_id -> Nullable<Id>,
+        outcome -> Nullable<Text>,
     }
 }

@@ -6,7 +6,7 @@ use deskbell_domain::conversations::quick_reply::{QuickReplies, QuickReply};
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ClientNoteId, ConversationId, NoteId, QuickReplyId, UserId};
 use deskbell_store::model::conversation::{
-    ConversationChange, ConversationCounts, ConversationFilter, ConversationOrder, Preview,
+    Assignee, ConversationChange, ConversationCounts, ConversationFilter, ConversationOrder, Preview,
 };
 use deskbell_store::model::note::{Note, NoteOutcome};
 use deskbell_store::{StartConversation, Visitor};
@@ -67,7 +67,7 @@ async fn list_filters_by_assignee(db: Db) {
     apply_change(&db, &anns, ConversationChange::Claim(ann)).await;
     apply_change(&db, &bos, ConversationChange::Claim(bo)).await;
     let list_by = async |assignee| list_ids(&db, ConversationFilter { assignee, ..Default::default() }).await;
-    assert_eq!(list_by(Some(Some(ann))).await, [anns.conversation_id]);
+    assert_eq!(list_by(Some(Some(Assignee::User(ann)))).await, [anns.conversation_id]);
     assert_eq!(list_by(Some(None)).await, [unassigned.conversation_id]);
     assert_eq!(list_by(None).await.len(), 3);
 }
@@ -88,7 +88,7 @@ async fn urgent_chat_stays_listed_until_its_reply_is_delivered(db: Db) {
     db.store.create_reply(&reply(&db, &chat, None, "On our way")).await.unwrap();
     for (undelivered_seq, expected) in [(3, 1), (0, 0)] {
         db.execute(&format!("UPDATE conversations SET unreached_seq = {undelivered_seq}")).await;
-        for assignee in [None, Some(Some(me))] {
+        for assignee in [None, Some(Some(Assignee::User(me)))] {
             let filter = ConversationFilter { urgent: true, assignee, ..Default::default() };
             assert_eq!(list_ids(&db, filter).await, vec![chat.conversation_id; expected]);
         }
@@ -250,7 +250,7 @@ async fn add_note_is_idempotent(db: Db) {
         id: NoteId::mint(&db.clock),
         conversation_id: chat.conversation_id,
         client_note_id: ClientNoteId::mint(&db.clock),
-        author_id: ann,
+        author: Assignee::User(ann).into(),
         body: body.to_owned(),
         created_at: db.now(),
     };
@@ -260,7 +260,7 @@ async fn add_note_is_idempotent(db: Db) {
     assert_eq!(db.store.add_note(&again).await.unwrap(), NoteOutcome::Duplicate(first.clone()));
     let other_text = Note { body: "Paid".to_owned(), ..again.clone() };
     assert_eq!(db.store.add_note(&other_text).await.unwrap(), NoteOutcome::Conflict);
-    let by_another = Note { author_id: UserId::mint(&db.clock), ..again };
+    let by_another = Note { author: Assignee::User(UserId::mint(&db.clock)).into(), ..again };
     assert_eq!(db.store.add_note(&by_another).await.unwrap(), NoteOutcome::Conflict);
     let elsewhere = Note { conversation_id: ConversationId::mint(&db.clock), ..note("Lost") };
     assert_eq!(db.store.add_note(&elsewhere).await.unwrap(), NoteOutcome::NotFound);

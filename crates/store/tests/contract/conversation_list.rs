@@ -2,8 +2,11 @@
 
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::job::JobDetails;
 use deskbell_domain::conversations::search::SearchDocument;
+use deskbell_domain::phone::Country;
 use deskbell_store::model::conversation::{ConversationChange, ConversationFilter};
+use deskbell_store::model::job::DetailsEdit;
 use deskbell_store::model::offline_reply::ContactChange;
 use deskbell_store::{StartConversation, Visitor};
 
@@ -19,6 +22,7 @@ on_both_databases![
     search_finds_words_in_any_order_in_old_chats,
     search_merges_word_and_partial_matches_by_recency,
     search_matches_words_joined_or_apart,
+    search_finds_the_current_job_details,
     search_index_follows_changes_and_deletions,
     search_index_keeps_changes_made_while_indexing,
 ];
@@ -210,6 +214,19 @@ async fn search_matches_words_joined_or_apart(db: Db) {
         let filter = ConversationFilter { text: Some(text.to_owned()), ..ConversationFilter::default() };
         assert_eq!(db.store.conversations(&filter, 10).await.unwrap().len(), count, "{text}");
     }
+}
+
+async fn search_finds_the_current_job_details(db: Db) {
+    let id = create_chat(&db, "Hello").await.conversation_id;
+    for street in ["Quimby Lane", "Zwicky Road"] {
+        let details = JobDetails::parse(street).unwrap();
+        let edit = DetailsEdit { details, by_name: "Ben".to_owned(), entry: db.audit_entry("edit") };
+        db.store.edit_job_details(id, &edit, &db.clock, Country::US).await.unwrap();
+        assert_eq!(search(&db, street).await, [id]);
+    }
+
+    assert_eq!(search(&db, "Quimby").await, []);
+    assert_eq!(db.store.search_hit(id, "zwicky").await.unwrap().unwrap().after, " Road");
 }
 
 async fn search_index_follows_changes_and_deletions(db: Db) {

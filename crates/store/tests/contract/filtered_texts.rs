@@ -1,9 +1,8 @@
 //! After a carrier filters a customer's words, later texts to staff leave them out.
 
 use deskbell_domain::delivery::NewDelivery;
-use deskbell_domain::notices::assignment::AssignmentNotice;
+use deskbell_domain::notices::assignment::{AssignmentNotice, Topic};
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::{Recipient, RecipientRole};
 use deskbell_domain::{ConversationId, EventId};
 use deskbell_testkit::postgres_roles::apply_roles;
@@ -34,10 +33,10 @@ async fn assignment_and_question_leave_out_filtered_words() {
     lease_due(&db).await;
     db.execute("UPDATE deliveries SET state = 'undelivered', code = 30007, next_at = NULL").await;
 
-    let assigned = AssignmentNotice::Assigned { assigner: "Sam", is_urgent: false };
-    for name in [None, Some("Ada")] {
+    let assigned = AssignmentNotice::Assigned { assigner: "Sam", details: None };
+    for customer in ["Visitor 4821", "Ada"] {
         db.advance_s(60);
-        let facts = assigned.facts(name, FILTERED_WORDS, &NotificationSettings::default());
+        let facts = assigned.facts(Topic { customer, first_message: FILTERED_WORDS, is_urgent: false });
         plan_deliveries(&db, vec![NewDelivery { facts, ..notice(&db, &owner, chat, assigned.kind()) }]).await;
 
         let lease = LeaseOptions::default().lease(&db, &store_as("sms_notifier", &db)).await;

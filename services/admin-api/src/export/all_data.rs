@@ -152,11 +152,20 @@ fn message(message: &Message) -> ChatMessage {
 /// Leaves `messages` empty for `write_chat` to stream.
 fn chat(record: FullConversation) -> Line {
     let FullConversation {
-        conversation: chat, extras, notes, calls, follow_ups, contact, chat_numbers, ..
+        conversation: chat,
+        extras,
+        job,
+        notes,
+        calls,
+        follow_ups,
+        contact,
+        chat_numbers,
+        ..
     } = record;
     let notes = notes.into_iter().map(|note| ChatNote {
         at: note.created_at,
-        user_id: note.author_id,
+        user_id: note.author.id,
+        by_link: note.author.is_by_link,
         text: note.body,
     });
 
@@ -179,6 +188,9 @@ fn chat(record: FullConversation) -> Line {
         rating: extras.rating,
         rating_words: extras.rating_words,
         rated_at: extras.rated_at,
+        outcome: job.outcome,
+        job_details: job.details,
+        job_recipient_id: job.recipient_id,
         group_id: chat.group_id,
         contact,
         chat_numbers,

@@ -16,7 +16,7 @@ const CHAT_COLUMNS: &[&str] = &[
     "started_local", "customer_name", "customer_phone", "customer_email", "first_message", "status", "is_urgent",
     "answered_after_s", "answered_by", "step", "rating", "rating_words", "messages", "texts", "page_url", "language",
     "customer_id", "is_blocked", "closed_local", "started_at", "closed_at", "chat_id", "chat_url", "transcript",
-    "source", "was_urgent",
+    "source", "was_urgent", "outcome", "job_details",
 ];
 const MESSAGE_COLUMNS: &[&str] =
     &["sent_local", "customer_name", "author", "by", "text", "sent_at", "chat_id", "seq"];

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use deskbell_domain::business::business_hours::QuietHours;
 use deskbell_domain::conversations::files::Attachment;
+use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::message_input::normalize_email;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::{Author, ConversationStatus};
@@ -13,7 +14,7 @@ use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::reports::ChatSource;
 use deskbell_domain::team::recipient::{DisabledReason, EmailPolicy, RecipientRole};
 use deskbell_domain::team::user::UserRole;
-use deskbell_domain::{ConversationId, GroupId, RecipientId, TimeOffId, Timestamp, UserId};
+use deskbell_domain::{ConversationId, GroupId, RecipientId, TeammateId, TimeOffId, Timestamp, UserId};
 use deskbell_store::model::chat_call::ChatCall;
 use deskbell_store::model::export::{ChatNumber, ContactRecord};
 use serde::{Deserialize, Serialize};
@@ -112,6 +113,12 @@ pub(super) struct Chat {
     pub(super) rating_words: Option<String>,
     pub(super) rated_at: Option<Timestamp>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) outcome: Option<Outcome>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) job_details: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) job_recipient_id: Option<RecipientId>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) group_id: Option<GroupId>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) contact: Option<ContactRecord>,
@@ -152,7 +159,10 @@ pub(super) struct ChatMessage {
 #[derive(Debug, Deserialize, Serialize)]
 pub(super) struct ChatNote {
     pub(super) at: Timestamp,
-    pub(super) user_id: UserId,
+    /// With `by_link`, a recipient's ID.
+    pub(super) user_id: TeammateId,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) by_link: bool,
     pub(super) text: String,
 }
 

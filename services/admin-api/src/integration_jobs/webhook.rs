@@ -103,6 +103,11 @@ fn summarize(job: &OutboundJob, chat: &ConversationSummary) -> String {
                 .map(|comment| format!(": {}", sanitize_for_chat_service(comment, QUOTED_MAX)));
             format!("Chat rated {verdict} by {customer}{}", comment.as_deref().unwrap_or("."))
         }
+        // The details stay out of this, because it may be posted to a public channel.
+        Ok(WebhookEvent::Updated) => {
+            let outcome = chat.outcome.map_or_default(|outcome| format!(" ({})", outcome.label()));
+            format!("Chat with {customer} was updated{outcome}.")
+        }
         Err(_) => "This is a test from Deskbell. Your webhook is working.".to_owned(),
     }
 }

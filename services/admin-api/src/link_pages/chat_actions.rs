@@ -2,6 +2,7 @@
 
 use actix_web::HttpResponse;
 use actix_web::web::Data;
+use deskbell_domain::conversations::job::Outcome;
 use deskbell_http::{BoundedBody, Problem};
 use deskbell_store::model::conversation::{Assignee, ChangeOutcome, ConversationChange};
 use serde::Deserialize;
@@ -10,7 +11,7 @@ use serde_json::json;
 use super::layout::{problem_page, see_other};
 use super::{chat_path, parse_form};
 use crate::audit::Actor;
-use crate::conversations::{change_state, log_call, opt_out, reply};
+use crate::conversations::{change_state, job, log_call, opt_out, reply};
 use crate::principal::LinkHolder;
 use crate::problems::{no_one_to_alert, no_such_conversation};
 use crate::state::AppState;
@@ -90,6 +91,25 @@ pub(crate) async fn log_call(state: Data<AppState>, holder: LinkHolder, body: Bo
     let by = Assignee::Recipient(holder.recipient_id);
     let logged = async { log_call::log_call(&state, id, by, parse_form::parse(&body)?).await };
     logged.await.map_or_else(|problem| problem_page(&problem), |_| see_other(&chat_path(id)))
+}
+
+/// Tapping the current outcome sends none, which clears it.
+#[derive(Deserialize)]
+struct OutcomeForm {
+    outcome: Option<Outcome>,
+}
+
+pub(crate) async fn set_outcome(
+    state: Data<AppState>,
+    holder: LinkHolder,
+    body: BoundedBody,
+) -> HttpResponse {
+    let id = holder.conversation_id;
+    let set = async {
+        let OutcomeForm { outcome } = parse_form::parse(&body)?;
+        job::set_outcome(&state, id, outcome, &actor(&state, holder).await?).await
+    };
+    set.await.map_or_else(|problem| problem_page(&problem), |_| see_other(&chat_path(id)))
 }
 
 async fn actor(state: &AppState, holder: LinkHolder) -> Result<Actor, Problem> {

@@ -2,19 +2,22 @@ use std::time::Duration;
 
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
-use deskbell_domain::ClientMessageId;
 use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::files::UPLOAD_OVERDUE_AFTER;
 use deskbell_domain::conversations::message_input::mailto_uri;
+use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::conversations::quick_reply::{QuickReply, fill_name};
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::phone::extract_number;
+use deskbell_domain::{ClientMessageId, Timestamp};
 use deskbell_files::Files;
 use deskbell_http::Problem;
 use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_store::model::chat_call::ChatCall;
 use deskbell_store::model::conversation::{Assignee, Conversation, Message, PassStatus};
+use deskbell_store::model::job::Job;
+use deskbell_store::model::note::Note;
 use maud::{Markup, html};
 
 use super::icons::{BACK, MORE, PHONE, SEND, icon};
@@ -31,8 +34,10 @@ use crate::view::conversation::Presence;
 use crate::view::offline_reply::CustomerReachability;
 use crate::view::user::Names;
 
+mod actions;
 mod calls;
 mod delivery_status;
+mod job;
 
 /// Older messages are only in the inbox.
 const MESSAGES_MAX: u16 = 200;
@@ -72,7 +77,17 @@ pub(super) async fn show(
         texted = texted_summary(&deliveries, holder.recipient_id);
     }
 
+    let mut notes = store.notes(id, MESSAGES_MAX.into()).await?;
+    notes.retain(|note| note.author.is_by_link);
+
+    let is_unreached_emergency = conversation.is_urgent(state.now()) && is_waiting(&conversation);
+    let is_unreached_claim = is_unreached_emergency
+        && store.owner(&conversation, state.now()).await? == Owner::Claimed(holder.recipient_id.into());
+
     let chat = ChatPage {
+        is_unreached_claim,
+        notes,
+        job: store.job(id).await?,
         is_escalating: store.is_escalating(&conversation, state.now()).await?,
         can_block_network: store.chats_with_blockable_network(&[id], state.now()).await?.contains(&id),
         pass_status: store
@@ -148,6 +163,11 @@ struct ChatPage<'a> {
     pass_status: PassStatus,
     messages: Vec<Message>,
     calls: Vec<ChatCall>,
+    job: Job,
+    /// Only those written on a link page.
+    notes: Vec<Note>,
+    /// Whether the viewer has claimed an emergency, and has yet to reach the customer.
+    is_unreached_claim: bool,
 }
 
 impl ChatPage<'_> {
@@ -159,6 +179,8 @@ impl ChatPage<'_> {
     fn render(&self, draft: Draft<'_>) -> Markup {
         html! {
             (self.header())
+            (self.job_details())
+            (self.claimant_call_prompt())
             details id="more" data-live {
                 summary.sign aria-label="More" { (icon(MORE)) }
                 div.menu {
@@ -173,6 +195,7 @@ impl ChatPage<'_> {
             // Laid out bottom-up, so that it opens at the latest message even without a script.
             div id="thread" tabindex="0" role="region" aria-label="Messages" data-customer=(self.customer()) {
                 p id="refresh" { a href=(chat_path(self.holder.conversation_id)) { "Show new messages" } }
+                (self.note_form())
                 ol.messages id="messages" data-live {
                     @if self.messages.first().is_some_and(|message| message.seq > 1) {
                         li { "Open the full inbox to see earlier messages." }
@@ -180,9 +203,12 @@ impl ChatPage<'_> {
                     @for (index, message) in self.messages.iter().enumerate() {
                         (self.message(message, self.messages.get(index + 1)))
                         (self.calls_between(message, self.messages.get(index + 1)))
+                        (self.notes_between(message, self.messages.get(index + 1)))
                     }
                     @if let Some(texted) = &self.texted { li.told { (texted) } }
                     @if self.conversation.first_reply_at.is_none() { li.told { (self.spam_prompt()) } }
+                    // While the customer waits, these are in the menu.
+                    @if !is_waiting(&self.conversation) { li.told { (self.outcome_buttons()) } }
                 }
             }
             (self.call_prompt())
@@ -211,6 +237,7 @@ impl ChatPage<'_> {
                     p {
                         (status_line(chat, self.holder.recipient_id, &self.names, &self.clock))
                         @if self.pass_status == PassStatus::Passed { " · passed to the team" }
+                        @if let Some(outcome) = self.job.outcome { " · " (outcome.label()) }
                         @if self.presence.online { " · on the website" }
                     }
                 }
@@ -331,80 +358,9 @@ impl ChatPage<'_> {
             }
         }
     }
+}
 
-    fn action(&self, path: &str, label: &str) -> Markup {
-        html! {
-            form method="post" action=(format_args!("{}/{path}", chat_path(self.holder.conversation_id))) {
-                input type="hidden" name="seen" value=(self.conversation.last_seq);
-                button.quiet type="submit" { (label) }
-            }
-        }
-    }
-
-    fn actions(&self) -> Markup {
-        let chat = &self.conversation;
-        let is_open = chat.status != ConversationStatus::Closed;
-        let is_urgent = chat.is_urgent(self.files.addresses.clock.now())
-            || (chat.urgent_since.is_some() && is_waiting(chat));
-
-        html! {
-            div.actions {
-                @if self.pass_status == PassStatus::Available { (self.action("pass", "Pass to the team")) }
-                @if is_open && is_urgent { (self.action("not-urgent", "Not urgent")) }
-                @if is_waiting(chat) { (self.action("end-wait", "No reply needed")) }
-                @if is_open && !is_waiting(chat) {
-                    (self.action("close", "Close chat"))
-                }
-                // Like a quick reply, it only fills the reply box.
-                @if let Some(request) = &self.review_request && !chat.is_blocked {
-                    button.quiet form="answer" name="quick_reply" value=(request) formnovalidate { "Ask for a review" }
-                }
-            }
-            @if is_open && !is_urgent {
-                details id="emergency" {
-                    summary { "Is this an emergency?" }
-                    p { "We'll notify your team, even during quiet hours, until someone claims the chat." }
-                    (self.action("mark-urgent", "Mark urgent"))
-                }
-            }
-            @if is_waiting(chat) {
-                details id="unanswered" {
-                    summary { "Close without replying?" }
-                    p { "The customer is still waiting. They'll see “This chat has ended,” and your team \
-                         won't get more reminders." }
-                    (self.action("close", "Close chat"))
-                }
-            }
-            @if self.reach.can_text {
-                details id="opt-out" {
-                    summary { "Asked not to be texted?" }
-                    p { "We won't text this number again, in any chat. Only the customer can undo this, by \
-                         texting START." }
-                    (self.action("stop-texting", "Stop texting this customer"))
-                }
-            }
-            @if chat.first_reply_at.is_some() { (self.spam_prompt()) }
-        }
-    }
-
-    /// Until the first reply, it's below the messages, where someone woken by a sales pitch will see it.
-    fn spam_prompt(&self) -> Markup {
-        html! {
-            @if !self.conversation.is_blocked {
-                details id="spam" {
-                    summary { "Spam?" }
-                    div {
-                        p { "Blocking stops this chat's notifications, except for one a day about gas, fire, or carbon \
-                             monoxide. If it started by text, the number is blocked too." }
-                        @if self.can_block_network {
-                            p { "Until midnight, you'll get at most one ordinary and one urgent text an hour about new \
-                                 chats from the same IP address, and no reminders or calls, except for \
-                                 safety hazards." }
-                        }
-                        (self.action("block", "Block chat"))
-                    }
-                }
-            }
-        }
-    }
+/// Whether something that happened `at` this time is shown after `message`.
+fn is_between(at: Timestamp, message: &Message, next: Option<&Message>) -> bool {
+    at >= message.created_at && next.is_none_or(|next| at < next.created_at)
 }

@@ -5,11 +5,10 @@ use deskbell_domain::phone::{Country, find_numbers, tel_uri};
 use maud::{Markup, html};
 use url::Url;
 
+use super::map_link::{match_job_address, match_street};
+
 const LINKS_MAX: usize = 5;
 const EMAIL_MAX_CHARS: usize = 254;
-const STREET_MAX_CHARS: usize = 80;
-const STREET_TYPES: &str = "street road avenue lane drive close way court place crescent terrace gardens boulevard st rd ave ln dr blvd";
-const STREET_SUFFIXES: [&str; 7] = ["straße", "strasse", "str.", "weg", "platz", "allee", "gasse"];
 
 pub(super) fn linkify(text: &str, country: Country) -> Markup {
     let mut links = Vec::new();
@@ -44,39 +43,14 @@ pub(super) fn linkify(text: &str, country: Country) -> Markup {
     }
 }
 
-/// Matches a leading address such as "12 Mill Road, Bristol" or "Hauptstraße 12, 10115 Berlin". Returns it
-/// with a map URL.
-fn match_street(text: &str) -> Option<(&str, String)> {
-    let line = take_prefix(text, STREET_MAX_CHARS, |ch| ch.is_alphanumeric() || " ,.'’-".contains(ch));
-    let words: Vec<&str> = line.split(' ').collect();
-    let bare = |index: usize| words.get(index).map_or("", |word| word.trim_end_matches([',', '.']));
-    let is_number = |index| bare(index).starts_with(|ch: char| ch.is_ascii_digit()) && bare(index).len() <= 6;
-    let is_name = |index| bare(index).starts_with(char::is_uppercase) && bare(index).len() > 1;
-    let is_kind = |index| STREET_TYPES.split(' ').any(|kind| kind.eq_ignore_ascii_case(bare(index)));
-
-    let mut last = if is_number(0) {
-        (2..=4)
-            .take_while(|index| is_name(index - 1) || is_number(index - 1))
-            .find(|index| is_kind(*index))?
-    } else {
-        let is_street = is_name(0) && STREET_SUFFIXES.iter().any(|ending| words[0].ends_with(ending));
-        if !is_street || !is_number(1) {
-            return None;
+/// Job details start with the address, so their first line opens a map even if we don't recognize its street.
+pub(super) fn linkify_job_details(details: &str, country: Country) -> Markup {
+    match match_job_address(details) {
+        Some((address, map)) => {
+            html! { a href=(map) { (address) } (linkify(&details[address.len()..], country)) }
         }
-        1
-    };
-
-    if words[last].ends_with(',') {
-        let town = last + 1 + usize::from(is_number(last + 1));
-        if is_name(town) {
-            last = town;
-        }
+        None => linkify(details, country),
     }
-
-    let matched = line[..words[..=last].join(" ").len()].trim_end_matches([',', '.']);
-    let map =
-        Url::parse_with_params("https://www.google.com/maps/search/?api=1", [("query", matched)]).ok()?;
-    Some((matched, map.into()))
 }
 
 /// Returns the leading web address and its URL.
@@ -115,21 +89,6 @@ fn take_prefix(text: &str, chars_max: usize, predicate: impl Fn(char) -> bool) -
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn street_requires_house_number_but_not_town() {
-        for (text, found) in [
-            ("12 Dock Street, Portland. Side door", Some("12 Dock Street, Portland")),
-            ("350 5th Ave. please", Some("350 5th Ave")),
-            ("9 Elm Close, I am in", Some("9 Elm Close")),
-            ("Hauptstraße 12a, 10115 Berlin bitte", Some("Hauptstraße 12a, 10115 Berlin")),
-            ("9 m from the road", None),
-            ("Hauptstraße", None),
-            ("", None),
-        ] {
-            assert_eq!(match_street(text).map(|(matched, _)| matched), found, "{text}");
-        }
-    }
 
     #[test]
     fn url_is_linked_without_the_punctuation_around_it() {

@@ -118,7 +118,8 @@ async fn chat_changed(hints: &mut broadcast::Receiver<Hint>, id: ConversationId)
         };
 
         let Some(about) = hint::parse_conversation(&received) else { continue };
-        if about.conversation_id == id && about.what == ConversationActivity::Changed {
+        let is_change = matches!(about.what, ConversationActivity::Changed | ConversationActivity::Noted);
+        if about.conversation_id == id && is_change {
             return;
         }
     }

@@ -1,13 +1,16 @@
 use std::collections::HashMap;
 
 use deskbell_domain::conversations::files::{ChatFile, FileUrlSigner};
+use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::message_input::mailto_uri;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::search::SearchMatch;
 use deskbell_domain::conversations::{Author, ConversationStatus, PRESENCE_TTL, Via};
 use deskbell_domain::phone::{Country, tel_uri};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::{ClientMessageId, ConversationId, EventId, GroupId, MessageId, Timestamp, UserId};
+use deskbell_domain::{
+    ClientMessageId, ConversationId, EventId, GroupId, MessageId, RecipientId, Timestamp, UserId,
+};
 use deskbell_store::model::conversation::{Assignee, Conversation, Message, Preview};
 use deskbell_store::{Store, StoreResult};
 use serde::Serialize;
@@ -73,6 +76,21 @@ pub(crate) struct ConversationView {
     assignee: Option<Person>,
     /// The name of the recipient who claimed the chat through a link in a text, if no user is assigned.
     taker: Option<String>,
+    /// That recipient's ID.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    assigned_recipient_id: Option<RecipientId>,
+    /// Where, when, and how to get in. Customers never see it. Render it as plain text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    job_details: Option<String>,
+    /// Who is texted when the job details change: whoever was dispatched with them, and the chat's assignee. A teammate
+    /// who has no login has their recipient ID. Omitted if empty.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    job_assignees: Vec<Person>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    outcome: Option<Outcome>,
     /// Present from when a teammate assigns the chat until the assignee claims it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -116,7 +134,7 @@ pub(crate) struct ConversationView {
     /// A preview of the latest message.
     preview: Option<MessagePreview>,
     reach: CustomerReachability,
-    /// The latest matching message or, if there's none, the latest matching note. Included only in search
+    /// The latest matching message or, if there's none, the matching job details or latest note. Included only in search
     /// results.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -189,6 +207,7 @@ impl ConversationView {
         let mut previews = store.previews(&ids).await?;
         let online_until = store.visitors_online_until(&ids).await?;
         let mut extras = store.extras_by_conversation(&ids).await?;
+        let mut jobs = store.jobs(&ids).await?;
         let calls = store.chat_calls(&ids).await?;
         let blockable_networks = store.chats_with_blockable_network(&ids, now).await?;
         let from_blocked_networks = store.chats_from_blocked_networks(&conversations, now).await?;
@@ -215,6 +234,7 @@ impl ConversationView {
             let group = if routing.groups.len() > 1 { routing.group(conversation.group_id) } else { None };
 
             let extras = extras.remove(&conversation.id).unwrap_or_default();
+            let job = jobs.remove(&conversation.id).unwrap_or_default();
             let rated = extras.rating.zip(extras.rated_at);
             let first_spoke_at = calls
                 .get(&conversation.id)
@@ -230,6 +250,9 @@ impl ConversationView {
                 known_customer: extras
                     .customer_id
                     .map(|id| VerifiedCustomerView { id, name: extras.customer_name }),
+                job_assignees: names.job_assignees(&job, &conversation),
+                job_details: job.details,
+                outcome: job.outcome,
                 first_spoke_at,
                 still_urgent,
                 block_covers_ip: blockable_networks.contains(&conversation.id),
@@ -268,12 +291,12 @@ impl ConversationView {
         let hand_over = conversation.assignment_id.zip(conversation.assigned_by);
 
         // A chat claimed by phone is shown as assigned to the linked user.
-        let (assignee, taker) = match conversation.assignee() {
+        let (user, phone) = match conversation.assignee() {
             Some(Assignee::Recipient(id)) => match names.linked_user(id) {
-                Some(user) => (Some(names.person(user)), None),
-                None => (None, Some(names.recipient(id).to_owned())),
+                Some(user) => (Some(user), None),
+                None => (None, Some(id)),
             },
-            Some(Assignee::User(id)) => (Some(names.person(id)), None),
+            Some(Assignee::User(id)) => (Some(id), None),
             None => (None, None),
         };
 
@@ -293,8 +316,12 @@ impl ConversationView {
             waiting_since,
             blocked: conversation.is_blocked,
             urgent_since,
-            assignee,
-            taker,
+            assignee: user.map(|id| names.person(id)),
+            taker: phone.map(|id| names.recipient(id).to_owned()),
+            assigned_recipient_id: phone,
+            job_details: None,
+            job_assignees: Vec::new(),
+            outcome: None,
             hand_over: hand_over.map(|(id, by)| ChatAssignment { id, by: names.person(by) }),
             still_urgent: false,
             block_covers_ip: false,

@@ -1,6 +1,7 @@
 //! A flat summary of a chat, used for CSV rows, the JSON export, and the `data` of every webhook.
 
 use deskbell_domain::business::local_time::BusinessClock;
+use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::integrations::transcript::{Transcript, TranscriptEntry};
@@ -59,6 +60,9 @@ pub(crate) struct ConversationSummary {
     texts: i64,
     pub(crate) rating: Option<Rating>,
     pub(crate) rating_words: Option<String>,
+    pub(crate) outcome: Option<Outcome>,
+    /// Where, when, and how to get in.
+    job_details: Option<String>,
     /// The transcript, excluding notes, up to 500 messages and 30,000 characters. Ends with `[…]` if
     /// truncated.
     transcript: String,
@@ -146,6 +150,8 @@ impl ConversationFormatter {
             texts: record.segments,
             rating: extras.rating,
             rating_words: extras.rating_words,
+            outcome: record.job.outcome,
+            job_details: record.job.details.clone(),
             transcript: self.transcript(record, TRANSCRIPT_MAX),
         }
     }
@@ -179,6 +185,8 @@ impl ConversationFormatter {
             texts: 1,
             rating: Some(Rating::Good),
             rating_words: text("Thank you."),
+            outcome: Some(Outcome::Booked),
+            job_details: text("418 Elm St, Oak Park. Thursday at 2."),
             transcript: format!(
                 "{} Ada Example (customer): This is a test.",
                 self.clock.format_with_date(now)

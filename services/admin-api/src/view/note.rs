@@ -11,7 +11,11 @@ use super::user::{Names, Person};
 pub(crate) struct NoteView {
     id: NoteId,
     client_note_id: ClientNoteId,
+    /// With `by_link`, a teammate who has no login has their recipient ID.
     author: Person,
+    /// Present if the note was written on a link page. Only these notes are shown there.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    by_link: bool,
     /// The note text. Render it as plain text.
     body: String,
     /// Present if the note was removed. Its `body` then says so.
@@ -25,7 +29,8 @@ impl NoteView {
         Self {
             id: note.id,
             client_note_id: note.client_note_id,
-            author: names.person(note.author_id),
+            author: names.teammate(note.author.id),
+            by_link: note.author.is_by_link,
             removed: note.is_removed(),
             body: note.body,
             created_at: note.created_at,

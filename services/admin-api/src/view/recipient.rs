@@ -47,6 +47,10 @@ pub(crate) struct RecipientView {
     text_after_s: i32,
     /// When the recipient returns, if they're currently away. Set only in responses to GET.
     pub(crate) away_until: Option<Timestamp>,
+    /// When the recipient's quiet hours end, if they're currently in effect. Set only in responses to GET.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub(crate) quiet_until: Option<Timestamp>,
     created_at: Timestamp,
 }
 
@@ -79,6 +83,7 @@ impl From<Recipient> for RecipientView {
             alerts_fail: false,
             text_after_s: recipient.text_after_s,
             away_until: None,
+            quiet_until: None,
             created_at: recipient.created_at,
         }
     }

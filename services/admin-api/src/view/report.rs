@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::reports::{
     CELLS_IN_DAY, ChatSource, FunnelStep, HOURS_IN_CELL, Interval, Period, ReportChat, ResponseStats,
@@ -28,6 +29,7 @@ pub(crate) struct Report {
     #[schema(value_type = String, format = Date, example = "2026-12-22")]
     to: Date,
     chats: usize,
+    leads: LeadCount,
     totals: ResponseStats,
     /// The number of open chats that are waiting for their first reply.
     waiting: usize,
@@ -79,10 +81,37 @@ struct TeammateStats {
     urgent: ResponseStats,
 }
 
-/// First response times for the chats from one source.
+/// Chats by outcome, including those that your team started. Chats marked `not_a_lead` aren't counted.
+#[derive(Default, Serialize, ToSchema)]
+struct LeadCount {
+    total: usize,
+    booked: usize,
+    lost: usize,
+    /// The leads that have no outcome yet.
+    undecided: usize,
+}
+
+impl LeadCount {
+    fn of<'a>(chats: impl Iterator<Item = &'a ReportChat>) -> Self {
+        let mut count = Self::default();
+        for chat in chats {
+            match chat.outcome {
+                Some(Outcome::Booked) => count.booked += 1,
+                Some(Outcome::Lost) => count.lost += 1,
+                Some(Outcome::NotALead) => continue,
+                None => count.undecided += 1,
+            }
+            count.total += 1;
+        }
+        count
+    }
+}
+
+/// Leads and first response times for the chats from one source.
 #[derive(Serialize, ToSchema)]
 struct SourceStats {
     source: ChatSource,
+    leads: LeadCount,
     stats: ResponseStats,
 }
 
@@ -162,7 +191,8 @@ pub(crate) struct ReportData {
 
 impl ReportData {
     pub(crate) fn into_report(mut self, interval: Interval, settings: &NotificationSettings) -> Report {
-        let staff_started = self.chats.extract_if(.., |chat| chat.source == ChatSource::Staff).count();
+        let staff_started: Vec<_> =
+            self.chats.extract_if(.., |chat| chat.source == ChatSource::Staff).collect();
         self.chats.sort_unstable_by_key(|chat| chat.started_s);
         let TextUsage { messages, segments } = self.texts;
         let now = self.now;
@@ -177,12 +207,17 @@ impl ReportData {
             reached: self.count(|chat| chat.step >= step),
             stopped: self.count(|chat| chat.step == step),
         };
+        let all_chats = || self.chats.iter().chain(&staff_started);
         let source = |source| {
             let stats = match source {
-                ChatSource::Staff => ResponseStats { chats: staff_started, ..ResponseStats::default() },
+                ChatSource::Staff => ResponseStats { chats: staff_started.len(), ..ResponseStats::default() },
                 _ => self.stats(|chat| chat.source == source),
             };
-            SourceStats { source, stats }
+            SourceStats {
+                source,
+                leads: LeadCount::of(all_chats().filter(|chat| chat.source == source)),
+                stats,
+            }
         };
         let rated = |rating| self.count(|chat| chat.rating == Some(rating));
         let pages: Vec<PageCount> = self
@@ -195,6 +230,7 @@ impl ReportData {
             from: self.period.from,
             to: self.period.to,
             chats: self.chats.len(),
+            leads: LeadCount::of(all_chats()),
             totals: self.stats(|_| true),
             waiting: self.count(|chat| chat.is_waiting),
             previous: self.period_stats(&self.previous_period, &self.previous_chats),

@@ -3,10 +3,11 @@ use std::collections::HashMap;
 use deskbell_domain::team::names::{FORMER_RECIPIENT, FORMER_USER};
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::user::UserRole;
-use deskbell_domain::{RecipientId, Timestamp, UserId};
+use deskbell_domain::{RecipientId, TeammateId, Timestamp, UserId};
 use deskbell_store::model::account::SignInStatus;
 use deskbell_store::model::conversation::Message;
 use deskbell_store::model::conversation::{Assignee, Conversation};
+use deskbell_store::model::job::Job;
 use deskbell_store::model::user::{Teammate, User};
 use deskbell_store::{Store, StoreResult};
 use serde::Serialize;
@@ -93,6 +94,29 @@ impl Names {
     /// A removed user keeps their id and gets a placeholder name.
     pub(crate) fn person(&self, id: UserId) -> Person {
         Person { id, name: self.user_name(id).to_owned() }
+    }
+
+    /// A linked recipient is shown as their user.
+    pub(crate) fn teammate(&self, id: TeammateId) -> Person {
+        let id = self.teammate_id(id.as_uuid());
+        Person { id: UserId::from_uuid(id), name: self.teammate_name(id).to_owned() }
+    }
+
+    /// The user or recipient with this ID.
+    pub(crate) fn find_assignee(&self, id: Uuid) -> Assignee {
+        let id = self.teammate_id(id);
+        let phone = RecipientId::from_uuid(id);
+        if self.recipients.contains_key(&phone) {
+            Assignee::Recipient(phone)
+        } else {
+            Assignee::User(UserId::from_uuid(id))
+        }
+    }
+
+    pub(crate) fn job_assignees(&self, job: &Job, chat: &Conversation) -> Vec<Person> {
+        let mut assignees = job.assignees(chat, self.recipients.values());
+        assignees.sort_by_key(|person| person.position);
+        assignees.into_iter().map(|person| self.teammate(person.id.into())).collect()
     }
 
     pub(crate) fn user_name(&self, id: UserId) -> &str {

@@ -44,6 +44,7 @@ mod harness;
 mod import_fuzz;
 mod inbox;
 mod invitations;
+mod jobs;
 mod link_page_security;
 mod live;
 mod notes;

@@ -52,6 +52,24 @@ fn is_signed(call: &WebhookRequest, secret: &str) -> bool {
     Webhook::new(secret).unwrap().verify(call.body.as_bytes(), &headers).is_ok()
 }
 
+async fn outcome_sends_an_update_with_the_job(app: TestApp) {
+    let receiver = WebhookReceiver::start().await;
+    let admin = app.admin().await;
+    let chat = app.chat("Walt", "Hello").await;
+    admin.put(&chat.path("/job-details"), json!({ "job_details": "Gate 4411" })).await.ok(200);
+    admin.post(WEBHOOKS, json!({ "url": receiver.url, "events": ["chat.updated"] })).await.ok(201);
+
+    admin.put(&chat.path("/outcome"), json!({ "outcome": "booked" })).await.ok(200);
+    attempt_after(&app, 0).await;
+
+    let payload: Value = serde_json::from_str(&receiver.requests()[0].body).unwrap();
+    assert_eq!(
+        (&payload["data"]["outcome"], &payload["data"]["job_details"]),
+        (&json!("booked"), &json!("Gate 4411"))
+    );
+    assert!(!payload["text"].as_str().unwrap().contains("4411"));
+}
+
 async fn retries_keep_id_and_are_signed_again(app: TestApp) {
     // The Standard Webhooks library rejects timestamps over five minutes from the system clock.
     app.clock.set(SystemClock.now().minus(Duration::from_secs(150)));
@@ -224,6 +242,7 @@ async fn private_address_is_rejected_and_test_event_uses_real_delivery(app: Test
 }
 
 on_each_database! {
+    outcome_sends_an_update_with_the_job,
     retries_keep_id_and_are_signed_again,
     retry_after_holds_every_event_for_the_endpoint,
     summary_formats_and_credentials_are_sent_but_not_shown,

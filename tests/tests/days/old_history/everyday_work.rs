@@ -87,6 +87,7 @@ async fn use_admin_panel(admin: &Admin, chat: &Chat) {
         "conversations?needs_answer=true",
         "conversations?needs_answer=true&order=waiting",
         "conversations?urgent=true",
+        "conversations?gone_quiet=true",
         "conversations/waiting-count",
         "conversations/text-preview?phone=4155550105",
         "notifications/deliveries",

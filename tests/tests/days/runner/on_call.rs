@@ -110,8 +110,8 @@ impl ScriptRunner {
         }
     }
 
-    async fn recipient_id(&self, name: &str) -> Value {
-        let recipients = self.deskbell.admin().await.recipients().await;
+    pub(super) async fn recipient_id(&self, name: &str) -> Value {
+        let recipients = self.desk().await.recipients().await;
         recipients.into_iter().find(|person| person["name"] == name).expect("recipient exists")["id"].take()
     }
 }

@@ -90,8 +90,17 @@ export const INBOX_ROUTES = [
   actionRoute("assign", ({ db, body }) => {
     const people = [db.me, db.teammate].map(({ id, name }) => ({ id, name }));
     const taker = noticesOf(db).recipients.find(({ id }) => id === body.recipient_id)?.name ?? null;
-    return { assignee: people.find(({ id }) => id === body.user_id) ?? null, taker };
+    return {
+      assignee: people.find(({ id }) => id === body.user_id) ?? null,
+      taker,
+      ...(taker && { assigned_recipient_id: String(body.recipient_id) }),
+      ...(typeof body.job_details === "string" && { job_details: body.job_details }),
+    };
   }),
+  route("PUT", "/conversations/{id}/job-details", ({ db, params, body }) =>
+    ok(db.update(params.id ?? "", body)),
+  ),
+  route("PUT", "/conversations/{id}/outcome", ({ db, params, body }) => ok(db.update(params.id ?? "", body))),
   actionRoute("end-wait", () => ({ status: "open", waiting_since: null })),
   actionRoute("send-now", () => ({ reach: { can_text: true, state: "sending" } })),
   route("PUT", "/conversations/{id}/contact", ({ db, params, body }) => {
@@ -257,7 +266,7 @@ function filterConversations({ db, query }: FakeRequest): StoredConversation[] {
         (status === null || item.status === status) &&
         (needsReply === null ||
           (item.status !== "closed" && String(item.waiting_since !== null) === needsReply)) &&
-        (assignee === null || (item.assignee?.id ?? null) === assigneeId) &&
+        (assignee === null || (item.assignee?.id ?? item.assigned_recipient_id ?? null) === assigneeId) &&
         (query.get("urgent") !== "true" || item.urgent_since !== null) &&
         (!text || matchesSearch(db, item, text)),
     )

@@ -15,12 +15,20 @@ const stats = (chats: number, median_s: number | null = 240, slow = 0): Schemas[
   p90_s: median_s && median_s * 5,
 });
 
+const leads = (booked: number, lost: number, undecided: number): Schemas["LeadCount"] => ({
+  total: booked + lost + undecided,
+  booked,
+  lost,
+  undecided,
+});
+
 /** Returns a sample report that tests can mutate. */
 export function reportOf(db: FakeDb): Schemas["Report"] {
   const report = STATES.get(db) ?? {
     from: "2026-09-18",
     to: "2026-12-16",
     chats: 6,
+    leads: leads(3, 1, 2),
     totals: stats(6, 240, 2),
     waiting: 0,
     previous: { from: "2026-06-20", to: "2026-09-17", stats: stats(4, 320, 1) },
@@ -34,9 +42,9 @@ export function reportOf(db: FakeDb): Schemas["Report"] {
     urgent: stats(2, 45),
     not_urgent: stats(4, 400, 2),
     sources: [
-      { source: "website", stats: stats(5, 240, 2) },
-      { source: "text", stats: stats(0, null) },
-      { source: "call", stats: stats(1) },
+      { source: "website", leads: leads(2, 1, 2), stats: stats(5, 240, 2) },
+      { source: "text", leads: leads(0, 0, 0), stats: stats(0, null) },
+      { source: "call", leads: leads(1, 0, 0), stats: stats(1) },
     ],
     waited: [
       { waited: "minute", up_to_s: 60, chats: 1 },

@@ -153,6 +153,8 @@ pub struct Claimant {
     pub person: Teammate,
     pub is_assignee: bool,
     pub is_assignee_disabled: bool,
+    /// Whether the chat is open, and its assignee was sent its job details.
+    pub is_assignees_job: bool,
     /// Whether an emergency is still looking for someone to take it.
     pub is_escalating: bool,
 }

@@ -12,7 +12,13 @@ const WROTE: Option<Timestamp> = Some(START);
 fn phone(number: u128) -> Claimant {
     let id = RecipientId::from_uuid(Uuid::from_u128(number));
     let person = Teammate { id: id.into(), acting_as: Assignee::Recipient(id) };
-    Claimant { person, is_assignee: false, is_assignee_disabled: false, is_escalating: false }
+    Claimant {
+        person,
+        is_assignee: false,
+        is_assignee_disabled: false,
+        is_assignees_job: false,
+        is_escalating: false,
+    }
 }
 
 fn message(kind: MessageKind) -> Event {

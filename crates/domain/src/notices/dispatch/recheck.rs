@@ -33,9 +33,13 @@ pub struct RecheckContext {
     pub delivered_by_text: Vec<DeliveryId>,
     /// Undelivered replies that no one has followed up on.
     pub undelivered: Vec<(ConversationId, i64)>,
+    /// The blocked chats among those with an assignment due.
+    pub blocked: Vec<ConversationId>,
     /// Unacknowledged assignments and unfinished follow-ups.
     pub pending_assignments: Vec<EventId>,
     pub latest: LatestNotices,
+    /// The last word on each job for each recipient, even if it wasn't sent.
+    pub latest_job_notices: HashMap<(ConversationId, RecipientId), EventId>,
     /// Loaded only for texts that recap earlier messages, even fresh ones.
     pub sent_texts: Vec<SentText>,
     /// Loaded only for texts that may repeat earlier words, even fresh ones.
@@ -195,6 +199,8 @@ impl RecheckContext {
     fn chat_changes(&self, delivery: &Delivery, chat: ConversationId) -> ChatChanges {
         let is_settled = match delivery.kind {
             NoticeKind::ReplyUndelivered => !self.undelivered.contains(&(chat, delivery.reply_seq())),
+            // The office may close a chat as soon as it's booked, and the technician still needs the address.
+            NoticeKind::Assigned if delivery.facts.has_job_details() => self.blocked.contains(&chat),
             NoticeKind::Assigned | NoticeKind::FollowUp => {
                 !self.pending_assignments.contains(&delivery.event_id)
             }
@@ -202,7 +208,14 @@ impl RecheckContext {
             // A blocked chat was closed all along.
             _ => self.settled.contains(&chat) && !delivery.facts.is_about_blocked_chat(),
         };
-        ChatChanges { is_settled, is_superseded: self.latest.supersede(delivery) }
+
+        let is_superseded = if delivery.kind.is_about_job() {
+            let latest = delivery.recipient_id.and_then(|to| self.latest_job_notices.get(&(chat, to)));
+            latest.is_some_and(|latest| *latest != delivery.event_id)
+        } else {
+            self.latest.supersede(delivery)
+        };
+        ChatChanges { is_settled, is_superseded }
     }
 }
 

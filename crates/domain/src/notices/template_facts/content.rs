@@ -9,8 +9,8 @@ pub enum Content {
     Chat(Box<ChatFacts>),
     /// A new link to a chat, or the news that a teammate has dealt with it.
     ChatUpdate(Customer),
-    /// An assignment, or a reminder to follow up.
-    Assignment { customer: Customer, is_urgent: bool },
+    /// An assignment, a change to a job, or a reminder to follow up.
+    Assignment { customer: Customer, is_urgent: bool, has_details: bool },
     /// Tells staff that a reply didn't reach the customer.
     UndeliveredReply(UndeliveredFacts),
     /// Responds to a teammate's text, from the number that they texted.

@@ -12,6 +12,8 @@ pub enum CommandHints {
     /// Its reader can't reply, or it's a sample of an ordinary text.
     None,
     Ordinary(ConversationId),
+    /// The text is from the office, so a reply needs the customer's name.
+    Job(ConversationId),
     /// A sample has no chat.
     Urgent(Option<ConversationId>),
 }
@@ -43,6 +45,10 @@ impl NoticeFacts {
             }
             CommandHints::Ordinary(chat) if is_reminder && self.must_be_called() => {
                 [call.map(|call| call + "."), Some(format!("Called them? Text {}", self.done(chat)))]
+            }
+            CommandHints::Job(chat) => {
+                let label = notification_label(self.customer_name(), chat);
+                [Some(format!("Text \"{label}: ...\" to write to the customer.")), None]
             }
             _ => [call, None],
         };

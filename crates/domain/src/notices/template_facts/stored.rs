@@ -69,6 +69,8 @@ struct StoredFacts {
     goes_first: Option<bool>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     withholds_link: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    has_job_details: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     answer: Option<StoredReply>,
 }
@@ -150,9 +152,11 @@ impl StoredFacts {
         match content {
             Content::Chat(chat) => Self::from_chat(*chat),
             Content::ChatUpdate(customer) => Self::from_customer(customer),
-            Content::Assignment { customer, is_urgent } => {
-                Self { is_in_conversation: is_urgent, ..Self::from_customer(customer) }
-            }
+            Content::Assignment { customer, is_urgent, has_details } => Self {
+                is_in_conversation: is_urgent,
+                has_job_details: has_details,
+                ..Self::from_customer(customer)
+            },
             Content::UndeliveredReply(reply) => Self {
                 is_in_conversation: reply.ignores_quiet_hours,
                 withholds_link: reply.withholds_link,
@@ -184,8 +188,12 @@ impl StoredFacts {
         match kind {
             NoticeKind::Chat(_) => self.into_chat(customer).into(),
             NoticeKind::NewLink | NoticeKind::ChatClaimed => Content::ChatUpdate(customer),
-            NoticeKind::Assigned | NoticeKind::FollowUp => {
-                Content::Assignment { customer, is_urgent: self.is_in_conversation }
+            NoticeKind::Assigned | NoticeKind::JobChanged | NoticeKind::JobMoved | NoticeKind::FollowUp => {
+                Content::Assignment {
+                    customer,
+                    is_urgent: self.is_in_conversation,
+                    has_details: self.has_job_details,
+                }
             }
             NoticeKind::ReplyUndelivered => Content::UndeliveredReply(UndeliveredFacts {
                 customer,

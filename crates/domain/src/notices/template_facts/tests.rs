@@ -60,7 +60,7 @@ fn kind_decides_what_shared_fields_mean() {
     let customer = Customer::named(Some("Sam".to_owned()));
 
     assert!(round_trip("customer_reply", &fields).is_talking_to_customer());
-    assert!(round_trip("handed_over", &fields).is_urgent_assignment());
+    assert!(round_trip("handed_over", &fields).ignores_quiet_hours());
     assert_eq!(
         round_trip("recipient_unreachable", &fields).content,
         Content::UnreachableTeammate { name: "Sam".to_owned(), is_own_opt_out: true }

@@ -16,6 +16,7 @@ pub(super) fn who_gets(question: &SmsQuestion, is_per_chat_number: bool, clock: 
     let note = match &question.doubt {
         Doubt::NoMatch(name) => format!("no customer named {}; ", quote(name.as_str(), QUOTE_CHARS)),
         Doubt::MayBeCommand(command) => suggest_command(*command, question, is_per_chat_number),
+        Doubt::MayBeForOffice => "texts to this number don't reach the office; ".to_owned(),
         Doubt::UncertainAnswer => "just to be sure, ".to_owned(),
         Doubt::NamelessAnswer | Doubt::SeveralHeld => "not sent yet; ".to_owned(),
         _ => String::new(),

@@ -2,7 +2,7 @@
 
 use super::{CONTINUATION, CROSSING, DAY, RECENT, STILL_WAITING};
 use crate::ids::ConversationId;
-use crate::staff_texts::ActivityKind::{Call, Notification, Receipt, Reminder, Reply, Restore};
+use crate::staff_texts::ActivityKind::{Call, Job, Notification, Receipt, Reminder, Reply, Restore};
 use crate::staff_texts::{Activity, NotifiedChat, Question, SmsThread, WaitKind};
 use crate::time::Timestamp;
 
@@ -83,6 +83,21 @@ impl<'a> Situation<'a> {
     pub(super) fn follows_alert(&self) -> bool {
         let news = self.read_news.into_iter().chain(self.latest_news);
         news.filter_map(|news| self.thread.chat_of(news)).any(NotifiedChat::is_emergency)
+    }
+
+    /// Whether the sender may be answering a text about a job. Technicians read those between visits, so it lasts until
+    /// they write to anyone or claim a chat, an emergency is announced, or a customer writes after `STILL_WAITING`.
+    pub(super) fn follows_job_text(&self) -> bool {
+        let thread = self.thread;
+        let Some(job) = thread.latest(|activity| activity.kind == Job) else { return false };
+
+        let is_later = |activity: &Activity| activity.until > job.until;
+        let has_replied = thread.latest(|activity| activity.kind == Reply).is_some_and(is_later);
+        let has_claimed = thread.state.last_chat().is_some_and(|(_, at)| at > job.until);
+        let later_announcement = self.announcement.filter(|announcement| is_later(announcement));
+        let is_old_news =
+            later_announcement.is_some_and(|later| later.is_urgent || thread.age(job) >= STILL_WAITING);
+        !has_replied && !has_claimed && !is_old_news
     }
 
     /// Whether a text that starts with this customer's name, and no colon, may only mention them.

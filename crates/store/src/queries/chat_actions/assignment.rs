@@ -1,15 +1,14 @@
-//! Assigns a conversation to a teammate and queues their notification in one transaction.
+//! Changes who a chat is assigned to, and queues the notifications in the same transaction.
 
 use deskbell_domain::notices::assignment::AssignmentNotice;
-use deskbell_domain::notices::planner::ChatNotice;
 use deskbell_domain::phone::Country;
-use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, EventId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::conversations::{conversation, handling};
-use super::notices::enqueue::{enqueue, planning_context};
+use super::conversations::{chat_extras, conversation, handling};
+use super::direct_notices::{DirectNotice, Notifier};
+use super::jobs::{self, Move};
 use super::{Conn, audit, staff_changes};
 use crate::model::conversation::{Assignee, Assignment, ChangeOutcome, Conversation, ConversationChange};
 use crate::model::settings_and_audit::AuditEntry;
@@ -25,66 +24,72 @@ pub(crate) async fn assign_conversation(
     default_country: Country,
 ) -> QueryResult<Option<Conversation>> {
     in_transaction!(conn, async |conn| {
-        // Assigning the chat to a previous owner makes them its handler again.
-        if staff_changes::is_assigned_to(conn, id, assignment.to).await?
-            && let Some(chat) = conversation::conversation(conn, id).await?
-            && handling::owner(conn, &chat, entry.at).await?.handler().is_some()
+        let Some(before) = conversation::lock(conn, id).await? else { return Ok(None) };
+        let notifier = Notifier::load(conn, clock, default_country).await?;
+
+        let handover = Move { to: assignment.to, by: Some(assignment.by) };
+        jobs::take_from_assignee(conn, &notifier, &before, handover).await?;
+
+        let changed_details = match assignment.details {
+            Some(edit) if jobs::save_details(conn, id, edit).await? => Some(edit),
+            _ => None,
+        };
+
+        let change = assignment.change();
+        if let ConversationChange::Assign(to) = change
+            && is_handler(conn, &before, to, entry).await?
         {
-            return Ok(Some(chat));
+            if let Some(edit) = changed_details {
+                jobs::notify_of_details(conn, &notifier, &before, edit).await?;
+            }
+            return Ok(Some(before));
         }
 
-        let changed =
-            staff_changes::change(conn, id, ConversationChange::Assign(assignment.to), entry.at).await?;
-        let ChangeOutcome::Done(chat) = changed else { return Ok(None) };
-
-        let event_id = EventId::mint(clock);
-        diesel::update(conversations::table.find(id))
-            .set((conversations::assignment_id.eq(event_id), conversations::assigned_by.eq(assignment.by)))
-            .execute(conn)
-            .await?;
+        let ChangeOutcome::Done(chat) = staff_changes::change(conn, id, change, entry.at).await? else {
+            return Ok(None);
+        };
         audit::write_audit(conn, entry).await?;
-
-        let is_urgent = chat.is_urgent(entry.at) && chat.open_wait().is_some();
-        let occasion = AssignmentNotice::Assigned { assigner: assignment.by_name, is_urgent };
-        let notice = DirectNotice { to: assignment.to, is_online: assignment.is_online, occasion, event_id };
-        notify(conn, &chat, notice, clock, default_country).await?;
+        if let ConversationChange::Assign(to) = change {
+            notify_assignee(conn, &notifier, &chat, to, assignment).await?;
+        }
 
         conversation::conversation(conn, id).await
     })
     .await
 }
 
-#[derive(Clone, Copy)]
-pub(super) struct DirectNotice<'a> {
-    pub(super) to: Assignee,
-    pub(super) is_online: bool,
-    pub(super) occasion: AssignmentNotice<'a>,
-    /// The notices are only sent if the assignment or follow-up still has this ID when they're due.
-    pub(super) event_id: EventId,
-}
-
-/// Plans the notices for one person.
-pub(super) async fn notify(
+/// False for a previous owner, whom an assignment makes the handler again.
+async fn is_handler(
     conn: &mut Conn,
     chat: &Conversation,
-    DirectNotice { to, is_online, occasion, event_id }: DirectNotice<'_>,
-    clock: &dyn Clock,
-    default_country: Country,
+    person: Assignee,
+    entry: &AuditEntry,
+) -> QueryResult<bool> {
+    Ok(staff_changes::is_assigned_to(conn, chat.id, person).await?
+        && handling::owner(conn, chat, entry.at).await?.handler().is_some())
+}
+
+async fn notify_assignee(
+    conn: &mut Conn,
+    notifier: &Notifier<'_>,
+    chat: &Conversation,
+    to: Assignee,
+    Assignment { by, by_name, is_online, .. }: Assignment<'_>,
 ) -> QueryResult<()> {
-    let setup = planning_context(conn, default_country).await?;
-    let is_target = |person: &&Recipient| match to {
-        Assignee::User(user) => person.user_id == Some(user),
-        Assignee::Recipient(id) => person.id == id,
-    };
-    let Some(person) = setup.recipients.iter().find(is_target) else { return Ok(()) };
+    let event_id = EventId::mint(notifier.clock);
+    diesel::update(conversations::table.find(chat.id))
+        .set((conversations::assignment_id.eq(event_id), conversations::assigned_by.eq(by)))
+        .execute(conn)
+        .await?;
 
-    let first = conversation::topic_message(conn, chat).await?;
-    let preview = &first.map_or_default(|first| first.body_with_file_labels());
-    let now = clock.now();
-    let facts = occasion.facts(chat.name.as_deref(), preview, &setup.settings);
-    let not_before = occasion.not_before(is_online, now);
+    let phone = notifier.setup.recipients.iter().find(|person| person.is_teammate(to.into()));
+    let Some(phone) = phone else { return Ok(()) };
 
-    let notice = ChatNotice { event_id, chat: chat.id, kind: occasion.kind(), facts: &facts };
-    let planned = setup.planner(clock).direct(notice, person.id, not_before);
-    enqueue(conn, planned, now).await
+    let details = chat_extras::job(conn, chat.id).await?.details;
+    if details.is_some() {
+        chat_extras::set_job_recipient(conn, chat.id, Some(phone.id)).await?;
+    }
+
+    let occasion = AssignmentNotice::Assigned { assigner: by_name, details: details.as_deref() };
+    notifier.notify(conn, chat, DirectNotice { to: phone.id, is_online, occasion, event_id }).await
 }

@@ -7,9 +7,9 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::Conn;
-use super::assignment::{DirectNotice, notify};
 use super::conversations::conversation;
-use super::team::users;
+use super::direct_notices::{DirectNotice, Notifier};
+use super::team::{self, users};
 use crate::model::conversation::{Assignee, FollowUp};
 use crate::run_query::RunQueryDsl;
 use crate::schema::follow_ups::{dsl, table};
@@ -92,13 +92,10 @@ pub(crate) async fn plan_follow_up_reminder(
         }
 
         let Some(chat) = conversation::conversation(conn, id).await? else { return Ok(()) };
-        let notice = DirectNotice {
-            to: Assignee::User(user_id),
-            is_online,
-            occasion: AssignmentNotice::FollowUp,
-            event_id,
-        };
-        notify(conn, &chat, notice, clock, default_country).await
+        let Some(to) = team::recipients::id_by_user(conn, user_id).await? else { return Ok(()) };
+
+        let notice = DirectNotice { to, is_online, occasion: AssignmentNotice::FollowUp, event_id };
+        Notifier::load(conn, clock, default_country).await?.notify(conn, &chat, notice).await
     })
     .await
 }

@@ -4,12 +4,13 @@ use std::collections::HashMap;
 
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
 use deskbell_domain::reports::ChatSource;
-use deskbell_domain::{ConversationId, Timestamp};
+use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::{Conn, conversation};
 use crate::model::integration::ConversationExtras;
+use crate::model::job::Job;
 use crate::run_query::RunQueryDsl;
 use crate::schema::conversation_extras as table;
 
@@ -25,6 +26,29 @@ pub(crate) async fn extras_by_conversation(
 
 pub(crate) async fn find(conn: &mut Conn, id: ConversationId) -> QueryResult<ConversationExtras> {
     Ok(extras_by_conversation(conn, &[id]).await?.remove(&id).unwrap_or_default())
+}
+
+pub(crate) async fn jobs(
+    conn: &mut Conn,
+    ids: &[ConversationId],
+) -> QueryResult<HashMap<ConversationId, Job>> {
+    let rows = table::table.filter(table::conversation_id.eq_any(ids));
+    let rows: Vec<(ConversationId, Job)> =
+        rows.select((table::conversation_id, Job::as_select())).load(conn).await?;
+    Ok(rows.into_iter().collect())
+}
+
+pub(crate) async fn job(conn: &mut Conn, id: ConversationId) -> QueryResult<Job> {
+    let row = table::table.find(id).select(Job::as_select()).first(conn).await;
+    Ok(row.optional()?.unwrap_or_default())
+}
+
+pub(crate) async fn set_job_recipient(
+    conn: &mut Conn,
+    id: ConversationId,
+    to: Option<RecipientId>,
+) -> QueryResult<usize> {
+    diesel::update(table::table.find(id)).set(table::job_recipient_id.eq(to)).execute(conn).await
 }
 
 pub(crate) async fn ensure(conn: &mut Conn, id: ConversationId) -> QueryResult<usize> {

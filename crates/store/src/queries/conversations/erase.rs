@@ -249,8 +249,10 @@ async fn reassign_links(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResu
     Ok(())
 }
 
-/// Messages and notes are not listed here: they are deleted by cascade.
+/// Messages, notes, and jobs are not listed here: they are deleted by cascade.
 async fn purge_dependent_rows(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<()> {
+    audit::erase_outcomes(conn, &ids).await?;
+
     let notices = deliveries::table.filter(deliveries::conversation_id.eq_any(ids.clone()));
     diesel::delete(notices).execute(conn).await?;
     let jobs = outbound_jobs::table.filter(outbound_jobs::conversation_id.eq_any(ids.clone()));

@@ -11,7 +11,7 @@ use diesel::prelude::*;
 
 use super::notices::deliveries::urgent_notice_recipients;
 use super::team::{recipients, users};
-use super::{Conn, PipelinedConn, unanswered};
+use super::{Conn, PipelinedConn, chat_extras, unanswered};
 use crate::model::conversation::{Assignee, Conversation};
 use crate::model::handling::HandlingRow;
 use crate::run_query::RunQueryDsl;
@@ -106,6 +106,7 @@ pub(crate) async fn claimant(
     now: Timestamp,
 ) -> QueryResult<Claimant> {
     let person = teammate(conn, person).await?;
+    let is_assignee = is_assignee(conn, chat, person).await?;
     let is_assignee_disabled = match chat.assignee_id {
         Some(user) => users::is_disabled(conn, user).await?,
         None => false,
@@ -113,8 +114,17 @@ pub(crate) async fn claimant(
 
     Ok(Claimant {
         person,
-        is_assignee: is_assignee(conn, chat, person).await?,
+        is_assignee,
         is_assignee_disabled,
+        is_assignees_job: !is_assignee && is_assignees_job(conn, chat).await?,
         is_escalating: is_escalating(conn, chat, now).await?,
     })
+}
+
+async fn is_assignees_job(conn: &mut Conn, chat: &Conversation) -> QueryResult<bool> {
+    let Some(assignee) = chat.assignee().filter(|_| chat.status == ConversationStatus::Open) else {
+        return Ok(false);
+    };
+    let Some(phone) = chat_extras::job(conn, chat.id).await?.recipient_id else { return Ok(false) };
+    Ok(teammate(conn, assignee).await?.id == phone.into())
 }

@@ -3,8 +3,9 @@
 use std::collections::HashMap;
 
 use deskbell_domain::auto_replies::MAX_PER_DAY;
+use deskbell_domain::conversations::job::{Outcome, gone_quiet_range};
 use deskbell_domain::conversations::{Author, ConversationStatus, MessageUrgency};
-use deskbell_domain::{ConversationId, RecipientId, UserId};
+use deskbell_domain::{ConversationId, RecipientId, TeammateId, UserId};
 use diesel::QueryResult;
 use diesel::dsl::{count, not, sql};
 use diesel::prelude::*;
@@ -15,7 +16,7 @@ use super::search::SearchScope;
 use super::team::recipients;
 use super::{Conn, PipelinedConn, reports, uuid_sql};
 use crate::model::conversation::{
-    Conversation, ConversationCounts, ConversationFilter, ConversationOrder, Preview,
+    Assignee, Conversation, ConversationCounts, ConversationFilter, ConversationOrder, Preview,
 };
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, messages};
@@ -40,6 +41,10 @@ const NO_OWNER: &str = "'00000000-0000-0000-0000-000000000000'";
 /// `coalesce` only avoids the index. Few chats are waiting, so it's faster to sort them than to look for them among
 /// all chats, newest first.
 const UNINDEXED_LAST_MESSAGE_AT: &str = "coalesce(conversations.last_message_at, conversations.created_at)";
+
+/// Automatic replies don't count.
+const IS_TEAMS_WORD_LAST: &str = "(SELECT author FROM messages WHERE conversation_id = conversations.id \
+    AND auto IS NULL AND NOT is_automated ORDER BY seq DESC LIMIT 1) = 'agent'";
 
 #[derive(Clone, Copy)]
 enum WaitKind {
@@ -126,6 +131,17 @@ async fn page(
     if filter.urgent {
         query = query.filter(conversations::urgent_since.is_not_null());
     }
+    if !filter.outcomes.is_empty() {
+        query = query.filter(sql::<Bool>(&has_outcome(&filter.outcomes)));
+    }
+    if let Some(now) = filter.gone_quiet_at {
+        let (earliest, latest) = gone_quiet_range(now).into_inner();
+        query = query
+            .filter(conversations::last_message_at.between(earliest, latest))
+            .filter(conversations::status.ne(ConversationStatus::Closed))
+            .filter(sql::<Bool>(&has_outcome(&[None])))
+            .filter(sql::<Bool>(IS_TEAMS_WORD_LAST));
+    }
     if let Some(owner) = owner {
         query = query.filter(sql::<Bool>(owner));
     }
@@ -164,6 +180,14 @@ async fn page(
     query.limit(i64::from(limit)).load(conn).await
 }
 
+fn has_outcome(outcomes: &[Option<Outcome>]) -> String {
+    let names: Vec<_> = outcomes.iter().map(|outcome| outcome.map_or("", Outcome::as_str)).collect();
+    format!(
+        "coalesce((SELECT outcome FROM conversation_extras WHERE conversation_id = conversations.id), '') IN ('{}')",
+        names.join("', '")
+    )
+}
+
 #[diesel::dsl::auto_type(no_type_alias)]
 fn is_answered() -> _ {
     conversations::waiting_since
@@ -171,10 +195,15 @@ fn is_answered() -> _ {
         .and(conversations::undelivered_seq.le(conversations::seen_by_visitor))
 }
 
-/// SQL literals for the IDs that own a user's chats: their account's first, then their phone's, if any.
-async fn owner_ids(conn: &mut Conn, user: UserId) -> QueryResult<Vec<String>> {
-    let phone = recipients::id_by_user(conn, user).await?.map(RecipientId::as_uuid);
-    Ok(std::iter::once(user.as_uuid()).chain(phone).map(uuid_sql).collect())
+/// The IDs that a person's chats are stored under: their account's and their phone's.
+async fn owners(conn: &mut Conn, person: Assignee) -> QueryResult<Vec<Assignee>> {
+    let Assignee::User(user) = person else { return Ok(vec![person]) };
+    let phone = recipients::id_by_user(conn, user).await?.map(Assignee::Recipient);
+    Ok(std::iter::once(person).chain(phone).collect())
+}
+
+fn owner_sql(owner: Option<Assignee>) -> String {
+    owner.map_or(NO_OWNER.to_owned(), |owner| uuid_sql(TeammateId::from(owner).as_uuid()))
 }
 
 /// One SQL condition for each owner that the assignee filter matches, written so that it uses the best index.
@@ -185,27 +214,31 @@ async fn owner_conditions(
 ) -> QueryResult<Vec<Option<String>>> {
     let Some(assignee) = filter.assignee else { return Ok(vec![None]) };
     let owners = match assignee {
-        Some(user) => owner_ids(conn, user).await?,
-        None => vec![NO_OWNER.to_owned()],
+        Some(person) => owners(conn, person).await?.into_iter().map(Some).collect(),
+        None => vec![None],
     };
-
-    if filter.urgent {
-        // `IS TRUE` keeps SQLite from preferring the owner's index to the much smaller one of urgent chats.
-        return Ok(owners.iter().map(|owner| Some(format!("({OWNER} = {owner}) IS TRUE"))).collect());
-    }
 
     let may_be_closed = !only_waiting && filter.needs_reply != Some(false);
-    let condition = |(index, owner): (usize, &String)| match index {
-        // The owner's indexes leave out closed chats. Those can have an assignee, but no claim by phone.
-        0 if may_be_closed && assignee.is_some() => format!("conversations.assignee_id = {owner}"),
-        1 if may_be_closed => format!("{OWNER} = {owner} AND conversations.status = 'open'"),
-        _ => format!("{OWNER} = {owner}"),
+    let condition = |owner: Option<Assignee>| {
+        let id = owner_sql(owner);
+        match owner {
+            // `IS TRUE` keeps SQLite from preferring the owner's index to the much smaller one of urgent chats.
+            _ if filter.urgent => format!("({OWNER} = {id}) IS TRUE"),
+            // The owner's indexes leave out closed chats. Those can have an assignee, but no claim by phone.
+            Some(Assignee::User(_)) if may_be_closed => format!("conversations.assignee_id = {id}"),
+            Some(Assignee::Recipient(_)) if may_be_closed => {
+                format!("{OWNER} = {id} AND conversations.status = 'open'")
+            }
+            _ => format!("{OWNER} = {id}"),
+        }
     };
-    Ok(owners.iter().enumerate().map(condition).map(Some).collect())
+    Ok(owners.into_iter().map(condition).map(Some).collect())
 }
 
 pub(crate) async fn conversation_counts(conn: &mut Conn, user: UserId) -> QueryResult<ConversationCounts> {
-    let is_mine = format!("{OWNER} IN ({})", owner_ids(conn, user).await?.join(", "));
+    let own_ids: Vec<_> =
+        owners(conn, Assignee::User(user)).await?.into_iter().map(Some).map(owner_sql).collect();
+    let is_mine = format!("{OWNER} IN ({})", own_ids.join(", "));
     let (waiting, answered, mine, unassigned, urgent) = conversations::table
         .filter(conversations::status.eq_any(ConversationStatus::NOT_CLOSED))
         .select((

@@ -27,7 +27,7 @@ pub(crate) async fn add_note(conn: &mut Conn, note: &Note) -> QueryResult<NoteOu
             .first(conn)
             .await?;
         let has_same_text = existing.body == note.body || existing.is_removed();
-        let is_same = existing.author_id == note.author_id && has_same_text;
+        let is_same = existing.author == note.author && has_same_text;
         Ok(if is_same { NoteOutcome::Duplicate(existing) } else { NoteOutcome::Conflict })
     })
     .await
@@ -39,7 +39,7 @@ pub(crate) async fn insert(conn: &mut Conn, note: &Note) -> QueryResult<usize> {
             notes::id.eq(note.id),
             notes::conversation_id.eq(note.conversation_id),
             notes::client_note_id.eq(note.client_note_id),
-            notes::author_id.eq(note.author_id),
+            note.author,
             notes::body.eq(&note.body),
             notes::created_at.eq(note.created_at),
         ))

@@ -40,6 +40,7 @@ pub(crate) async fn export_chats(
 
     let ids: Vec<ConversationId> = found.iter().map(|(chat, ..)| chat.id).collect();
     let mut extras = chat_extras::extras_by_conversation(conn, &ids).await?;
+    let mut jobs = chat_extras::jobs(conn, &ids).await?;
     let chat_messages: Vec<Message> = messages::table
         .filter(messages::conversation_id.eq_any(ids.clone()).and(messages::seq.le(messages_max)))
         .order((messages::conversation_id, messages::seq))
@@ -63,6 +64,7 @@ pub(crate) async fn export_chats(
 
     let exported = found.into_iter().map(|(conversation, step, segments)| FullConversation {
         extras: extras.remove(&conversation.id).unwrap_or_default(),
+        job: jobs.remove(&conversation.id).unwrap_or_default(),
         messages: chat_messages.remove(&conversation.id).unwrap_or_default(),
         notes: chat_notes.remove(&conversation.id).unwrap_or_default(),
         calls: calls.remove(&conversation.id).unwrap_or_default(),

@@ -103,6 +103,9 @@ async fn insert_extras(conn: &mut Conn, chat: &FullConversation) -> QueryResult<
         extras::was_urgent.eq(chat.extras.was_urgent),
         extras::source.eq(chat.extras.source),
         extras::imported_at.eq(chat.extras.imported_at),
+        extras::job_details.eq(&chat.job.details),
+        extras::job_recipient_id.eq(chat.job.recipient_id),
+        extras::outcome.eq(chat.job.outcome),
     );
     diesel::insert_into(extras::table).values(row).execute(conn).await
 }

@@ -74,7 +74,7 @@ async fn for_listeners(
     Ok(())
 }
 
-pub(super) async fn event(
+pub(crate) async fn event(
     conn: &mut Conn,
     event: WebhookEvent,
     chat: ConversationId,

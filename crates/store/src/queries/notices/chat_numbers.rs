@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use deskbell_domain::delivery::DeliveryState;
 use deskbell_domain::notices::dispatch::{Bundle, LeaseRequest};
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::Content;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
@@ -30,9 +31,10 @@ pub(crate) async fn assign(
         return Ok(None);
     };
     let is_about_others = text.others.iter().any(|other| other.conversation_id != Some(chat));
-    let is_main_number_receipt =
-        delivery.facts.content == Content::ReplyReceipt { is_from_chat_number: false };
-    if request.chat_numbers.is_empty() || is_about_others || is_main_number_receipt || delivery.attempts > 1 {
+    // In the customer's thread, an answer to "Job moved" would go to the customer.
+    let is_for_main_number = delivery.kind == NoticeKind::JobMoved
+        || delivery.facts.content == Content::ReplyReceipt { is_from_chat_number: false };
+    if request.chat_numbers.is_empty() || is_about_others || is_for_main_number || delivery.attempts > 1 {
         return Ok(None);
     }
 

@@ -121,6 +121,8 @@ pub(crate) async fn conversation_states(
         pending_assignments: [pending_assignments(conn, due).await?, open_follow_ups(conn, due).await?]
             .concat(),
         latest: latest(conn, &chats, planned, request).await?.without_unsent_alarms(&not_urgent_since),
+        blocked: blocked_assignments(conn, due).await?,
+        latest_job_notices: latest_job_notices(conn, due).await?,
         not_urgent_since,
         urgent_history,
         calls: if Channel::of(request.sender) == Channel::Voice {
@@ -198,6 +200,37 @@ async fn pending_assignments(conn: &mut Conn, due: &[Delivery]) -> QueryResult<V
         .select(conversations::assignment_id.assume_not_null())
         .load(conn)
         .await
+}
+
+async fn blocked_assignments(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<ConversationId>> {
+    let chats = chat_ids_for(NoticeKind::Assigned, due);
+    if chats.is_empty() {
+        return Ok(Vec::new());
+    }
+    conversations::table
+        .filter(conversations::id.eq_any(chats).and(conversations::is_blocked))
+        .select(conversations::id)
+        .load(conn)
+        .await
+}
+
+async fn latest_job_notices(
+    conn: &mut Conn,
+    due: &[Delivery],
+) -> QueryResult<HashMap<(ConversationId, RecipientId), EventId>> {
+    let chats: Vec<_> = NoticeKind::ABOUT_JOBS.into_iter().flat_map(|kind| chat_ids_for(kind, due)).collect();
+    if chats.is_empty() {
+        return Ok(HashMap::new());
+    }
+
+    let oldest_first: Vec<(Option<ConversationId>, Option<RecipientId>, EventId)> = deliveries::table
+        .filter(deliveries::conversation_id.eq_any(chats))
+        .filter(deliveries::kind.eq_any(NoticeKind::ABOUT_JOBS))
+        .order((deliveries::created_at, deliveries::event_id))
+        .select((deliveries::conversation_id, deliveries::recipient_id, deliveries::event_id))
+        .load(conn)
+        .await?;
+    Ok(oldest_first.into_iter().filter_map(|(chat, to, event)| Some((chat.zip(to)?, event))).collect())
 }
 
 async fn open_follow_ups(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<EventId>> {

@@ -53,9 +53,8 @@ impl SentNotice {
         let is_repeat = facts.occasion().is_some_and(|occasion| occasion != Occasion::Message);
         let kind = if facts.withholds_link() {
             ActivityKind::Receipt
-        } else if facts.is_urgent_assignment() {
-            // "OK" probably accepts an urgent assignment, and isn't for the customer.
-            ActivityKind::Other
+        } else if notice.is_some_and(NoticeKind::is_about_job) {
+            ActivityKind::Job
         } else if is_repeat {
             ActivityKind::Reminder
         } else {
@@ -70,8 +69,9 @@ impl SentNotice {
             is_text && self.state == DeliveryState::Delivered && self.updated_at.since(self.at) > USUAL_DELAY;
         let until = if was_late { self.updated_at.min(now) } else { self.at };
 
-        // "Leo claimed it" invites a text to Leo.
-        let chat = if notice == Some(NoticeKind::ChatClaimed) { None } else { chat };
+        // "Leo claimed it" invites a text to Leo, and "Job moved" one to the office.
+        let is_about_teammate = matches!(notice, Some(NoticeKind::ChatClaimed | NoticeKind::JobMoved));
+        let chat = if is_about_teammate { None } else { chat };
 
         Activity { kind, chat, at: self.at, until, is_urgent: notice.is_some_and(NoticeKind::is_urgent) }
     }

@@ -1,10 +1,13 @@
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::lifecycle::Event;
-use deskbell_domain::{ConversationId, GroupId, RecipientId, Timestamp};
+use deskbell_domain::phone::Country;
+use deskbell_domain::{ConversationId, GroupId, ManualClock, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::settings;
+use super::chat_actions::direct_notices::Notifier;
+use super::chat_actions::jobs::{self, Move};
 use super::conversations::{conversation, lifecycle, unanswered};
 use super::team::recipients;
 use super::{Conn, audit, auto_assignment, events};
@@ -21,14 +24,22 @@ pub(crate) async fn transfer_to_group(
     event: &OutboxEvent,
     entry: &AuditEntry,
     lease_until: Timestamp,
+    default_country: Country,
 ) -> QueryResult<Option<Conversation>> {
     in_transaction!(conn, async |conn| {
-        let open_chat =
-            conversations::table.find(id).filter(conversations::status.ne(ConversationStatus::Closed));
-        if diesel::update(open_chat).set(conversations::group_id.eq(group)).execute(conn).await? == 0 {
+        let chat = conversation::lock(conn, id).await?;
+        let Some(chat) = chat.filter(|chat| chat.status != ConversationStatus::Closed) else {
             return Ok(None);
-        }
+        };
 
+        let clock = ManualClock::new(entry.at);
+        let notifier = Notifier::load(conn, &clock, default_country).await?;
+        jobs::take_from_assignee(conn, &notifier, &chat, Move { to: None, by: entry.actor_id }).await?;
+
+        diesel::update(conversations::table.find(id))
+            .set(conversations::group_id.eq(group))
+            .execute(conn)
+            .await?;
         let customer_wrote_at = unanswered::customer_wrote_at(conn, id).await?;
         lifecycle::lock_and_apply(conn, id, Event::Transfer { customer_wrote_at }, entry.at).await?;
         auto_assignment::revoke_offers(conn, id).await?;

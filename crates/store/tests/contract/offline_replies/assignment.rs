@@ -1,9 +1,11 @@
 //! Assignments and follow-ups: admin-api plans the text, and the notifier sends it unless the chat was
 //! handled.
 
+use std::collections::HashSet;
 use std::time::Duration;
 
 use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::recipient::RecipientRole::Manager;
@@ -43,7 +45,7 @@ impl Fixture {
     }
 
     async fn assign(&self, id: ConversationId, to: Assignee, is_online: bool) {
-        let assignment = Assignment { by: self.ben, by_name: "Ben", to, is_online };
+        let assignment = Assignment { by: self.ben, by_name: "Ben", to: Some(to), is_online, details: None };
         let db = &self.services.db;
         let chat = self
             .services
@@ -89,15 +91,28 @@ async fn offline_assignee_is_texted_once_per_assignment(db: Db) {
         .add_recipient(&sam, &fixture.services.db.audit_entry("recipient.add"))
         .await
         .unwrap();
-    for (to, phone) in
-        [(Assignee::Recipient(sam.id), &sam), (Assignee::User(fixture.ana), &fixture.anas_phone)]
+    let ana = &fixture.anas_phone;
+    for (to, phone, previous) in
+        [(Assignee::Recipient(sam.id), &sam, ana), (Assignee::User(fixture.ana), ana, &sam)]
     {
         fixture.services.db.advance_s(10);
         fixture.assign(id, to, false).await;
+
+        let texts = fixture.services.lease_texts().await;
+        let told: HashSet<_> =
+            texts.iter().map(|text| (text.delivery.recipient_id, text.delivery.kind)).collect();
         assert_eq!(
-            previews(&fixture.services.lease_texts().await),
-            [(phone.phone.as_e164(), "Ben assigned it to you. \"My tap drips\"")]
+            told,
+            [(Some(phone.id), NoticeKind::Assigned), (Some(previous.id), NoticeKind::JobMoved)].into()
         );
+        for text in texts {
+            assert_eq!(
+                text.body.contains("/r/"),
+                text.delivery.kind == NoticeKind::Assigned,
+                "{}",
+                text.body
+            );
+        }
     }
 }
 

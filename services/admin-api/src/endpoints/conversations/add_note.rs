@@ -7,6 +7,7 @@ use deskbell_domain::{ClientNoteId, ConversationId, NoteId};
 use deskbell_http::{JsonBody, Problem};
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
+use deskbell_store::model::conversation::Assignee;
 use deskbell_store::model::note::{Note, NoteOutcome};
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -51,7 +52,7 @@ pub(crate) async fn handle(
         id: NoteId::mint(&*state.clock),
         conversation_id: *id,
         client_note_id: body.client_note_id,
-        author_id: user.id,
+        author: Assignee::User(user.id).into(),
         body: text.into_string(),
         created_at: state.now(),
     };

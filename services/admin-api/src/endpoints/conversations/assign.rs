@@ -8,9 +8,8 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use super::apply_change;
 use crate::audit;
-use crate::conversations::{cancel_fallback_texts, change_state, load_view};
+use crate::conversations::{cancel_fallback_texts, change_state, job, load_view};
 use crate::principal::CurrentUser;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
@@ -27,6 +26,8 @@ pub(crate) struct Assign {
     user_id: Option<Option<UserId>>,
     /// The ID of a recipient to assign the chat to instead of a user.
     recipient_id: Option<RecipientId>,
+    /// Replaces the chat's job details, so that the assignee gets one text with both. An empty string clears them.
+    job_details: Option<String>,
 }
 
 fn given<'de, T: Deserialize<'de>, D: Deserializer<'de>>(field: D) -> Result<Option<T>, D::Error> {
@@ -35,9 +36,10 @@ fn given<'de, T: Deserialize<'de>, D: Deserializer<'de>>(field: D) -> Result<Opt
 
 /// Assign a chat
 ///
-/// Texts the teammate if they're linked to a verified recipient. Unless the chat is urgent, quiet hours apply, and
-/// someone with the admin panel open first gets two minutes to claim it. Assigning a chat to yourself, or to the
-/// token's creator, claims it without a text.
+/// Texts the teammate, with any job details, if they're linked to a verified recipient. The previous assignee is told
+/// that the job has moved. Unless the chat is urgent, quiet hours apply, and without job details, someone with the
+/// admin panel open first gets two minutes to claim it. Assigning a chat to yourself, or to the token's creator, claims
+/// it without a text.
 #[utoipa::path(post, path = "/api/v1/conversations/{id}/assign", operation_id = "assign_conversation",
     params(("id" = Uuid, Path)), request_body = Assign,
     responses((status = 200, description = "The updated chat.", body = ConversationView))
@@ -49,21 +51,13 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<Assign>,
 ) -> Result<Json<ConversationView>, Problem> {
     let id = *id;
-    let me = Assignee::User(user.id);
-    let Some((to, name)) = body.assignee(&state).await? else {
-        return apply_change::apply(&state, &user, id, ConversationChange::Release, json!({ "to": null }))
-            .await;
-    };
+    let (to, name) = body.assignee(&state).await?.unzip();
+    let edit = body.job_details.map(|typed| job::details_edit(&state, &user, id, &typed)).transpose()?;
 
-    let change = ConversationChange::Assign(to);
-    let detail = json!({ "to": name });
-    if to == me {
-        return apply_change::apply(&state, &user, id, ConversationChange::TakeOver(user.id), detail).await;
-    }
-
-    let entry = audit::conversation_entry(&*state.clock, &user.actor(), id, change, detail);
-    let is_online = matches!(to, Assignee::User(to) if state.live.is_available(to));
-    let assignment = Assignment { by: user.id, by_name: &user.name, to, is_online };
+    let is_online = matches!(to, Some(Assignee::User(to)) if state.live.is_available(to));
+    let assignment = Assignment { by: user.id, by_name: &user.name, to, is_online, details: edit.as_ref() };
+    let change = assignment.change();
+    let entry = audit::conversation_entry(&*state.clock, &user.actor(), id, change, json!({ "to": name }));
     let result = state
         .store
         .assign_conversation(id, assignment, &entry, &*state.clock, state.site.default_country)
@@ -71,9 +65,11 @@ pub(crate) async fn handle(
     let conversation = result?.ok_or_else(no_such_conversation)?;
 
     hint::publish_work(&state.bus, Work::Delivery);
-    change_state::broadcast(&state, id, change, me).await;
+    change_state::broadcast(&state, id, change, Assignee::User(user.id)).await;
     // An emergency's calls continue until the assignee claims it.
-    if !conversation.is_urgent(state.now()) {
+    if let ConversationChange::Assign(to) = change
+        && !conversation.is_urgent(state.now())
+    {
         cancel_fallback_texts::on_claim(&state, id, to).await;
     }
 

@@ -1,14 +1,15 @@
 use std::str::FromStr;
 
 use actix_web::web::{Data, Json};
-use deskbell_domain::UserId;
 use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::enum_names::NameError;
 use deskbell_domain::reports::{
     CELLS_IN_DAY, ChatSource, FunnelStep, HOURS_IN_CELL, PageFilter, ReportFilter,
 };
+use deskbell_domain::{Timestamp, UserId};
 use deskbell_http::{Problem, QueryParams};
-use deskbell_store::model::conversation::{ConversationFilter, ConversationOrder};
+use deskbell_store::model::conversation::{Assignee, ConversationFilter, ConversationOrder};
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
@@ -34,13 +35,20 @@ pub(crate) struct ListConversations {
     /// If `true`, only return chats that need a reply, including assigned chats. If `false`, only return
     /// chats that don't need a reply and aren't closed.
     needs_answer: Option<bool>,
-    /// Only return chats with this assignee: `me`, `none` (unassigned), or a user ID.
+    /// Only return chats with this assignee: `me`, `none` (unassigned), or a user's or recipient's ID.
     #[param(example = "me")]
     assignee: Option<String>,
     /// If `true`, only return urgent chats that need a reply.
     urgent: Option<bool>,
-    /// Searches customer names, email addresses, phone numbers, messages, and notes for these words, in any
-    /// order. Ignores case and accents.
+    /// A comma-separated list of outcomes: `booked`, `lost`, `not_a_lead`, or `none`. With `from` and `to`, it lists
+    /// the chats behind a report's `leads`.
+    #[param(example = "booked,lost")]
+    outcome: Option<String>,
+    /// If `true`, only return chats that aren't closed and have no outcome, in which a teammate wrote last, between 2
+    /// and 30 days ago.
+    gone_quiet: Option<bool>,
+    /// Searches customer names, email addresses, phone numbers, messages, notes, and job details for these words, in
+    /// any order. Ignores case and accents.
     #[validate(length(max = 100))]
     q: Option<String>,
     /// The first day of a date range, in the business's time zone. Use with `to` to return the chats that
@@ -125,7 +133,7 @@ pub(crate) async fn handle(
     let limit = query.limit.unwrap_or(DEFAULT_LIMIT);
     let names = Names::load(&state.store).await?;
     let report_filter = query.report_filter(&state, &names).await?;
-    let filter = ConversationFilter { report_filter, ..query.filter(user.id)? };
+    let filter = ConversationFilter { report_filter, ..query.filter(user.id, &names, state.now())? };
 
     let rows = state.store.conversations(&filter, limit_plus_one(limit)).await?;
     let (rows, next_cursor) = split_page(rows, limit, |last| encode_cursor(filter.order.sort_key(last)));
@@ -188,7 +196,7 @@ impl ListConversations {
             is_slow: self.slow,
             was_urgent: self.was_urgent,
             source: self.source,
-            includes_staff_started: self.source == Some(ChatSource::Staff),
+            includes_staff_started: self.source == Some(ChatSource::Staff) || self.outcome.is_some(),
             responders: self.replied_by.map_or_default(|id| names.teammate_aliases(id)),
             ratings: parse_list("rating", self.rating.as_deref())?,
             counts_calls: self.count_calls == Some(true),
@@ -196,7 +204,7 @@ impl ListConversations {
         }))
     }
 
-    fn filter(self, me: UserId) -> Result<ConversationFilter, Problem> {
+    fn filter(self, me: UserId, names: &Names, now: Timestamp) -> Result<ConversationFilter, Problem> {
         let order = match self.order.unwrap_or_default() {
             Order::Recent => ConversationOrder::Recent,
             Order::Waiting if self.needs_answer == Some(true) => ConversationOrder::Waiting,
@@ -207,11 +215,13 @@ impl ListConversations {
 
         let assignee = match self.assignee.as_deref() {
             None => None,
-            Some("me") => Some(Some(me)),
+            Some("me") => Some(Some(Assignee::User(me))),
             Some("none") => Some(None),
-            Some(id) => Some(Some(
-                id.parse().map_err(|_| invalid_param("assignee", "must be me, none, or a user ID"))?,
-            )),
+            Some(id) => {
+                let invalid =
+                    |_| invalid_param("assignee", "must be me, none, or a user's or recipient's ID");
+                Some(Some(names.find_assignee(id.parse().map_err(invalid)?)))
+            }
         };
 
         Ok(ConversationFilter {
@@ -219,12 +229,25 @@ impl ListConversations {
             needs_reply: self.needs_answer,
             assignee,
             urgent: self.urgent.unwrap_or(false),
+            outcomes: parse_outcomes(self.outcome.as_deref())?,
+            gone_quiet_at: (self.gone_quiet == Some(true)).then_some(now),
             text: search_text(self.q.as_deref())?,
             report_filter: None,
             order,
             after: self.cursor.as_deref().map(decode_cursor).transpose()?,
         })
     }
+}
+
+fn parse_outcomes(list: Option<&str>) -> Result<Vec<Option<Outcome>>, Problem> {
+    let parse = |name: &str| match name {
+        "none" => Ok(None),
+        name => name
+            .parse()
+            .map(Some)
+            .map_err(|_| invalid_param("outcome", "must be booked, lost, not_a_lead, or none")),
+    };
+    list.into_iter().flat_map(|list| list.split(',')).map(parse).collect()
 }
 
 fn parse_list<T: FromStr<Err = NameError>>(

@@ -28,7 +28,9 @@ pub(crate) async fn handle(
 ) -> Result<Json<NoteView>, Problem> {
     let (chat, id) = path.into_inner();
     let note = state.store.note(chat, id).await?.ok_or_else(no_such_note)?;
-    if user.role != UserRole::Admin && note.author_id != user.id {
+    let names = Names::load(&state.store).await?;
+    let is_own = names.teammate_id(note.author.id.as_uuid()) == user.id.as_uuid();
+    if user.role != UserRole::Admin && !is_own {
         return Err(Problem::forbidden("You can remove only your own notes. Ask an administrator."));
     }
 
@@ -37,7 +39,7 @@ pub(crate) async fn handle(
     let removed = state.store.remove_note(&note, &entry).await?;
 
     hint::publish_activity(&state.bus, chat, ConversationActivity::Noted);
-    Ok(Json(NoteView::new(removed, &Names::load(&state.store).await?)))
+    Ok(Json(NoteView::new(removed, &names)))
 }
 
 fn no_such_note() -> Problem {

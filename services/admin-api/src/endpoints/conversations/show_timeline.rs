@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use utoipa::ToSchema;
 
 use crate::audit;
+use crate::conversations::job::EDIT_DETAILS;
 use crate::conversations::valid_number;
 use crate::principal::CurrentUser;
 use crate::problems::no_such_conversation;
@@ -79,7 +80,7 @@ pub(crate) async fn handle(
     let earlier = (conversation.last_seq - i64::from(ENTRIES_PER_KIND_MAX)).max(0);
     let page = store.messages(*id, earlier, ENTRIES_PER_KIND_MAX).await?;
     let planned = store.conversation_deliveries(*id, ENTRIES_PER_KIND_MAX.into()).await?;
-    let changes =
+    let mut changes =
         store.audit_for_target(&audit::conversation_target(*id), ENTRIES_PER_KIND_MAX.into()).await?;
     let notes = store.notes(*id, ENTRIES_PER_KIND_MAX.into()).await?;
 
@@ -89,6 +90,13 @@ pub(crate) async fn handle(
         || is_full(planned.len())
         || is_full(changes.len())
         || is_full(notes.len());
+
+    // Only the current job details are stored, and the latest edit wrote them.
+    if !is_full(changes.len())
+        && let Some(edit) = changes.iter_mut().rfind(|change| change.action == EDIT_DETAILS)
+    {
+        edit.detail = json!({ "job_details": store.job(*id).await?.details });
+    }
 
     let mut deliveries = with_attempts(store, planned, DetailLevel::for_admin(user.is_admin())).await?;
     deliveries.sort_by(|one, next| one.sort_key().cmp(&next.sort_key()));

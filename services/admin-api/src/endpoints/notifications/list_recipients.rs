@@ -1,6 +1,7 @@
 //! Agents see masked numbers.
 
 use actix_web::web::{Data, Json};
+use deskbell_domain::notices::quiet_hours;
 use deskbell_domain::notices::staff_reachability::StaffReachability;
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::team::recipient::Recipient;
@@ -52,15 +53,19 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
 pub(super) async fn recipient_views(state: &AppState, user: &CurrentUser) -> StoreResult<Vec<RecipientView>> {
     let recipients = state.store.recipients().await?;
     let failing = state.store.failing_devices().await?;
+    let settings = state.store.settings().await?.settings;
+    let now = state.now();
 
     let views = recipients.into_iter().map(|recipient| {
-        let away_until = recipient.away_until(state.now());
+        let away_until = recipient.away_until(now);
+        let allowed_at = quiet_hours::next_allowed_at(&recipient, &settings, now);
         let alerts_fail = failing.iter().any(|(_, owner, _)| *owner == recipient.id);
         let mut view = match user.role {
             UserRole::Admin => RecipientView::from(recipient),
             UserRole::Agent => RecipientView::masked(recipient),
         };
         view.away_until = away_until;
+        view.quiet_until = (allowed_at > now).then_some(allowed_at);
         view.alerts_fail = alerts_fail;
         view
     });

@@ -2,7 +2,7 @@ use actix_web::web::{Data, Json, Path};
 use deskbell_domain::conversations::Author;
 use deskbell_domain::{ConversationId, GroupId};
 use deskbell_http::{JsonBody, Problem, RequestTrace};
-use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_live::hint::{self, ConversationActivity, Work};
 use serde::Deserialize;
 use serde_json::json;
 use utoipa::ToSchema;
@@ -76,11 +76,14 @@ pub(crate) async fn handle(
         audit::conversation_target(*id),
         json!({ "group": group.name }),
     );
-    let transferred = store.transfer_to_group(*id, group.id, &event, &entry, state.lease_until()).await?;
+    let transferred = store
+        .transfer_to_group(*id, group.id, &event, &entry, state.lease_until(), state.site.default_country)
+        .await?;
     let transferred = transferred
         .ok_or_else(|| Problem::conflict("conversation_closed", "This chat is closed. Reopen it first."))?;
 
     state.publish(event);
+    hint::publish_work(&state.bus, Work::Delivery);
     hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
     load_view(&state, transferred).await.map(Json)
 }

@@ -2,6 +2,7 @@
 
 use anyhow::{Context as _, ensure};
 use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::job::JobDetails;
 use deskbell_domain::conversations::message_input::{
     ContactEmail, ContactPhone, CustomerName, Locale, PageUrl,
 };
@@ -12,10 +13,11 @@ use deskbell_domain::{
     ClientMessageId, ClientNoteId, ConversationId, ManualClock, MessageId, NoteId, Timestamp,
 };
 use deskbell_store::model::chat_call::ChatCall;
-use deskbell_store::model::conversation::{Conversation, FollowUp, Message};
+use deskbell_store::model::conversation::{Assignee, Conversation, FollowUp, Message};
 use deskbell_store::model::export::{ChatNumber, ContactRecord, FullConversation};
 use deskbell_store::model::integration::ConversationExtras;
-use deskbell_store::model::note::Note;
+use deskbell_store::model::job::Job;
+use deskbell_store::model::note::{Note, NoteAuthor};
 
 use super::business::BusinessImporter;
 use super::check_times;
@@ -87,10 +89,19 @@ pub(super) fn to_rows(
         ..ConversationExtras::default()
     };
 
+    let details =
+        JobDetails::parse(chat.job_details.as_deref().unwrap_or_default()).context("job_details")?;
+    let job = Job {
+        details: details.map(JobDetails::into_string),
+        recipient_id: chat.job_recipient_id.map(|person| importer.recipient(person)),
+        outcome: chat.outcome,
+    };
+
     let notes = chat.notes.iter().map(|line| note(id, line, importer)).collect();
     Ok(FullConversation {
         conversation,
         extras,
+        job,
         messages,
         notes,
         calls: chat.calls.iter().map(call).collect(),
@@ -211,12 +222,17 @@ fn message(
 }
 
 fn note(chat: ConversationId, line: &ChatNote, importer: &BusinessImporter<'_>) -> Note {
+    let author = match Assignee::from(NoteAuthor { id: line.user_id, is_by_link: line.by_link }) {
+        Assignee::User(id) => Assignee::User(importer.user(id)),
+        Assignee::Recipient(id) => Assignee::Recipient(importer.recipient(id)),
+    };
+
     let clock = ManualClock::new(line.at);
     Note {
         id: NoteId::mint(&clock),
         conversation_id: chat,
         client_note_id: ClientNoteId::mint(&clock),
-        author_id: importer.user(line.user_id),
+        author: author.into(),
         body: without_nul(&line.text),
         created_at: line.at,
     }

@@ -2,13 +2,11 @@ use deskbell_domain::incoming_calls::CallOutcome;
 use deskbell_store::model::conversation::Message;
 use maud::{Markup, html};
 
-use super::{ChatPage, chat_path};
+use super::{ChatPage, chat_path, is_between};
 
 impl ChatPage<'_> {
     pub(super) fn calls_between(&self, message: &Message, next: Option<&Message>) -> Markup {
-        let calls = self.calls.iter().filter(|call| {
-            call.called_at >= message.created_at && next.is_none_or(|next| call.called_at < next.created_at)
-        });
+        let calls = self.calls.iter().filter(|call| is_between(call.called_at, message, next));
 
         html! {
             @for call in calls {
@@ -27,25 +25,40 @@ impl ChatPage<'_> {
         }
     }
 
+    /// An emergency's claimant usually calls. Unless they say so, the check on their claim wakes the whole team.
+    pub(super) fn claimant_call_prompt(&self) -> Markup {
+        html! {
+            div id="spoke" data-live {
+                @if self.is_unreached_claim { (self.call_button(CallOutcome::Spoke)) }
+            }
+        }
+    }
+
     /// The script opens this after a tap on a phone number. It's always there while someone should call, because
     /// the call may start from a text instead.
     pub(super) fn call_prompt(&self) -> Markup {
-        let chat = &self.conversation;
-        let should_call = chat.needs_reply_since().is_some()
+        let should_call = self.conversation.needs_reply_since().is_some()
             && (self.number().is_some() || self.messages.iter().any(Message::is_call));
 
         html! {
-            details id="called" data-live data-expected[should_call] {
+            details id="called" data-live data-expected[should_call && !self.is_unreached_claim] {
                 summary { "Did you call them?" }
                 div.actions {
-                    @for (spoke, label) in [(true, "I spoke to them"), (false, "No answer")] {
-                        form method="post" action=(format_args!("{}/calls", chat_path(chat.id))) {
-                            input type="hidden" name="seen" value=(chat.last_seq);
-                            input type="hidden" name="spoke" value=(spoke);
-                            button.quiet[!spoke] type="submit" { (label) }
-                        }
-                    }
+                    (self.call_button(CallOutcome::Spoke))
+                    (self.call_button(CallOutcome::NoAnswer))
                 }
+            }
+        }
+    }
+
+    fn call_button(&self, outcome: CallOutcome) -> Markup {
+        let chat = &self.conversation;
+        let spoke = outcome == CallOutcome::Spoke;
+        html! {
+            form method="post" action=(format_args!("{}/calls", chat_path(chat.id))) {
+                input type="hidden" name="seen" value=(chat.last_seq);
+                input type="hidden" name="spoke" value=(spoke);
+                button.quiet[!spoke] type="submit" { @if spoke { "I spoke to them" } @else { "No answer" } }
             }
         }
     }

@@ -5,6 +5,7 @@ use std::time::Duration;
 use anyhow::Context as _;
 use deskbell_domain::conversations::channel::MISSED_CALL_PREFIX;
 use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
 use deskbell_domain::notices::kind::NoticeType;
@@ -15,6 +16,7 @@ use deskbell_store::Store;
 use deskbell_store::model::conversation::{Conversation, Message};
 use deskbell_store::model::export::{FullConversation, SampleText};
 use deskbell_store::model::integration::ConversationExtras;
+use deskbell_store::model::job::Job;
 use jiff::civil::Weekday;
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
@@ -109,6 +111,11 @@ impl History {
             chat.extras.rating = Some(if wait_s > 1_800.0 { Rating::Bad } else { Rating::Good });
             chat.extras.rated_at = chat.conversation.closed_at;
         }
+
+        // Slow replies lose jobs.
+        let booking_chance = if is_answered && wait_s < 900.0 { 0.75 } else { 0.2 };
+        let outcome = if self.random.random_bool(booking_chance) { Outcome::Booked } else { Outcome::Lost };
+        chat.job.outcome = self.random.random_bool(0.85).then_some(outcome);
         chat
     }
 
@@ -166,6 +173,7 @@ fn closed_chat(
     FullConversation {
         conversation,
         extras: ConversationExtras::default(),
+        job: Job::default(),
         messages,
         notes: Vec::new(),
         calls: Vec::new(),

@@ -269,7 +269,8 @@ impl Business {
     async fn assign(&mut self, staff: usize) {
         let System { store, clock, .. } = &self.system;
         let to = Assignee::Recipient(self.system.staff[staff]);
-        let assignment = Assignment { by: self.sam, by_name: "Sam", to, is_online: false };
+        let assignment =
+            Assignment { by: self.sam, by_name: "Sam", to: Some(to), is_online: false, details: None };
         let before = store.conversation(self.chat()).await.unwrap();
         let entry = self.system.entry();
         let after = store.assign_conversation(self.chat(), assignment, &entry, &**clock, Country::US).await;
@@ -285,7 +286,14 @@ impl Business {
         let event =
             OutboxEvent { id: EventId::mint(&**clock), name: "new_chat".to_owned(), payload: Vec::new() };
         store
-            .transfer_to_group(self.chat(), self.rotation.id, &event, &self.system.entry(), self.now())
+            .transfer_to_group(
+                self.chat(),
+                self.rotation.id,
+                &event,
+                &self.system.entry(),
+                self.now(),
+                Country::US,
+            )
             .await
             .unwrap();
         self.oracle.handed_off();

@@ -18,6 +18,7 @@ const formatEvent = enumFormatter({
   "chat.waiting": "unanswered chats",
   "chat.closed": "closed chats",
   "chat.rated": "ratings",
+  "chat.updated": "outcomes and job details",
 });
 const formatEvents = (detail: Fields) => formatList(asArray(detail.events).map(formatEvent));
 const describeWebhook = (detail: Fields) => phrase`the webhook to ${formatValue(detail.host)}`;

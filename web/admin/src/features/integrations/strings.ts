@@ -10,6 +10,7 @@ export const EVENTS: Readonly<Record<WebhookEvent, { name: string; hint: string 
   "chat.waiting": { name: "Unanswered chat", hint: "Sent with each reminder." },
   "chat.closed": { name: "Chat closed", hint: "Someone closes a chat." },
   "chat.rated": { name: "Chat rated", hint: "The customer answers “Was this chat helpful?”" },
+  "chat.updated": { name: "Chat updated", hint: "Someone changes the outcome or job details." },
 };
 
 export const EVENT_NAMES = Object.keys(EVENTS) as readonly WebhookEvent[];

@@ -69,6 +69,8 @@ export const NOTICE_KINDS: {
   },
   follow_up: { title: "Reminder", timelineSuffix: " with a follow-up reminder", standalone: true },
   handed_over: { title: "Chat assigned", timelineSuffix: " about the chat assignment", standalone: true },
+  job_changed: { title: "New job details", timelineSuffix: " with the new job details", standalone: true },
+  job_moved: { title: "Job moved", timelineSuffix: " that the job has moved", standalone: true },
   answer_receipt: { title: "Text reply status", timelineSuffix: " with the status of a reply" },
   on_duty: { title: "On call", timelineSuffix: " about an on-call shift" },
   daily_limit: { title: "Daily limit", timelineSuffix: " about the daily limit" },
