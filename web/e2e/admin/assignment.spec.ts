@@ -44,3 +44,29 @@ test("phone-only recipients can be assigned if they receive texts", async ({ pag
   await choices.nth(1).click();
   await expect(chatPane(page).locator("header")).toContainText("Assigned to Sam");
 });
+
+test("a job is dispatched with its details, and closing offers the outcomes", async ({
+  page,
+  server,
+  db,
+}) => {
+  const { tom } = seedChats(db);
+  db.addAgentReply(tom, "Thursday works.", db.teammate);
+  noticesOf(db).addRecipient("Sam", "+14155552671");
+  await page.goto(`${server.url}/inbox/${tom}`);
+
+  await page.getByRole("button", { name: "Assign…" }).click();
+  await page.getByLabel("Job details").fill("418 Elm St\nGate 4411");
+  await page.getByRole("button", { name: "Sam" }).click();
+  await expect(page.getByRole("region", { name: "Customer" })).toContainText("Gate 4411");
+  expect(db.find(tom)).toMatchObject({ taker: "Sam", job_details: "418 Elm St\nGate 4411" });
+
+  await page.getByRole("button", { name: "Filter" }).click();
+  await page.getByRole("menuitemradio", { name: "Assigned to Sam" }).click();
+  await expect(page.getByRole("navigation", { name: "1 chats" })).toContainText("Tom Baker");
+
+  await page.getByRole("button", { name: "Close", exact: true }).click();
+  const toast = page.getByRole("dialog", { name: "Chat with Tom Baker closed" });
+  await toast.getByRole("button", { name: "Booked" }).click();
+  await expect.poll(() => db.find(tom).outcome).toBe("booked");
+});

@@ -93,7 +93,7 @@ test("unassigned, teammate, and urgent filters update live", async ({ page, serv
   };
   await page.getByRole("button", { name: "Unassigned" }).click();
   await expect(names).toHaveText(["Maria Keller", /^Visitor \d{4}$/, "Priya Raman"]);
-  db.update(maria, { taker: "Olga" });
+  db.update(maria, { taker: "Olga", assigned_recipient_id: crypto.randomUUID() });
   await expect(names).toHaveText([/^Visitor \d{4}$/, "Priya Raman"]);
   await filter("Assigned to Luis Ortega");
   await page.reload();

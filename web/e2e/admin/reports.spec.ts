@@ -141,6 +141,7 @@ test("agent sees the empty, offline, and low-data states, and can't export", asy
   db.me = { ...db.me, role: "agent" };
   const report = reportOf(db);
   report.chats = 0;
+  report.leads.total = 0;
   await page.goto(`${server.url}/reports`);
   const main = page.getByRole("main");
   await expect(main).toContainText("No chats in this period");

@@ -99,6 +99,8 @@ function affectsTimeline(before: Conversation, after: Conversation): boolean {
     before.reach?.can_text !== after.reach?.can_text ||
     before.blocked !== after.blocked ||
     before.assignee?.id !== after.assignee?.id ||
-    before.taker !== after.taker
+    before.taker !== after.taker ||
+    before.job_details !== after.job_details ||
+    before.outcome !== after.outcome
   );
 }

@@ -3,16 +3,17 @@ import { Toast as Base } from "@base-ui/react/toast";
 import { useEffect } from "react";
 import { Icon } from "./icon.tsx";
 import styles from "./toast.module.css";
-import { registerRenderer, type ToastEntry } from "./toast.tsx";
+import { registerRenderer, type ToastAction, type ToastEntry } from "./toast.tsx";
 
 const MAX_VISIBLE = 3;
 const manager = Base.createToastManager();
 
-function show({ id, title, text, action, bad, timeoutMs }: ToastEntry): void {
+function show({ id, title, text, action, choices = [], bad, timeoutMs }: ToastEntry): void {
   manager.add({
     id,
     title,
     description: text,
+    data: { choices },
     timeout: timeoutMs,
     priority: bad ? "high" : "low",
     type: bad ? "bad" : "good",
@@ -42,7 +43,7 @@ export default function ToastList() {
 }
 
 function List() {
-  const { toasts } = Base.useToastManager();
+  const { toasts } = Base.useToastManager<{ choices: readonly ToastAction[] }>();
   return toasts.map((toast) => (
     <Base.Root key={toast.id} toast={toast} className={styles.toast}>
       <Base.Content className={styles.content}>
@@ -56,6 +57,21 @@ function List() {
           <Icon name="close" size={16} />
         </Base.Close>
       </Base.Content>
+      <div className={styles.choices}>
+        {toast.data?.choices.map(({ label, run }) => (
+          <button
+            key={label}
+            type="button"
+            className={styles.button}
+            onClick={() => {
+              manager.close(toast.id);
+              run();
+            }}
+          >
+            {label}
+          </button>
+        ))}
+      </div>
     </Base.Root>
   ));
 }

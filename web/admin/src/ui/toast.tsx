@@ -2,10 +2,17 @@
 import { lazy, type ReactNode, useEffect, useSyncExternalStore } from "react";
 import { LazyBoundary, lazyImport } from "./lazy-import.tsx";
 
+export interface ToastAction {
+  label: string;
+  run: () => void;
+}
+
 interface ToastOptions {
   title: string;
   text?: string;
-  action?: { label: string; run: () => void };
+  action?: ToastAction;
+  /** Shown in a row of their own. Choosing one closes the toast. */
+  choices?: readonly ToastAction[];
   bad?: boolean;
   timeoutMs?: number;
 }

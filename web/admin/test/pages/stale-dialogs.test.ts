@@ -1,5 +1,6 @@
 /** A dialog that's left open saves only what its user changed. */
 import { expect } from "vitest";
+import { seedChats } from "../../../e2e/admin/sample-data.ts";
 import { noticesOf } from "../../../e2e/fake/admin/notice-state.ts";
 import { orgOf } from "../../../e2e/fake/admin/organization-state.ts";
 import { queryClient } from "../../src/app/query-client.ts";
@@ -62,4 +63,18 @@ test("renaming a teammate doesn't restore a role that was taken away", async ({ 
   await save();
 
   expect(orgOf(db).teammates[0]).toMatchObject({ name: "Kimberly", role: "agent" });
+});
+
+test("editing job details shows what a teammate saved meanwhile", async ({ db }) => {
+  const { tom } = seedChats(db);
+  db.update(tom, { job_details: "Thursday at 8" });
+  await open(`/inbox/${tom}`);
+  await chooseFromMenu("More", "Assign…");
+  await fill("Job details", "Thursday at 8. Gate 9999");
+
+  db.update(tom, { job_details: "Friday at 3" });
+  await queryClient.invalidateQueries();
+
+  await expectText("Friday at 3");
+  await expectText(/A teammate just changed the details/);
 });

@@ -9,6 +9,7 @@ export type ConversationStatus = Schemas["ConversationStatus"];
 export type ConversationPage = Schemas["ConversationPage"];
 export type EditContact = Schemas["EditContact"];
 export type Assign = Schemas["Assign"];
+export type Outcome = Schemas["Outcome"];
 export type FollowUp = Schemas["FollowUp"];
 export type Message = Schemas["Message"];
 /** An attachment. */

@@ -1,13 +1,14 @@
 /** Actions that change a chat's state and return the updated chat. */
 import { type Api, unwrap } from "../api/client.ts";
-import type { Assign, Conversation } from "../api/types.ts";
+import type { Assign, Conversation, Outcome } from "../api/types.ts";
 
 export type Command =
   | { do: "claim" | "reopen" | "sendNow" | "markUrgent" | "pass" }
   /** `seen` is the sequence number of the last message displayed. */
-  | { do: "markNoReplyNeeded" | "close"; seen: number; ask?: boolean }
-  | { do: "markNotUrgent"; seen: number }
+  | { do: "close"; seen: number; ask?: boolean; outcome?: Outcome | null }
+  | { do: "markNoReplyNeeded" | "markNotUrgent"; seen: number }
   | { do: "logCall"; seen: number; spoke: boolean }
+  | { do: "setOutcome"; outcome: Outcome | null }
   | { do: "assign"; to: Assign };
 
 export async function perform(api: Api, id: string, command: Command): Promise<Conversation> {
@@ -32,6 +33,10 @@ export async function perform(api: Api, id: string, command: Command): Promise<C
     case "pass":
       return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/pass", { params }));
     case "close":
+      // First, so that the `chat.closed` webhook has it.
+      if (command.outcome !== undefined) {
+        await perform(api, id, { do: "setOutcome", outcome: command.outcome });
+      }
       return unwrap<Conversation>(
         api.POST("/api/v1/conversations/{id}/close", {
           params: { ...params, query: { seen: command.seen, ...(command.ask === false && { ask: false }) } },
@@ -48,6 +53,10 @@ export async function perform(api: Api, id: string, command: Command): Promise<C
       return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/send-now", { params }));
     case "reopen":
       return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/reopen", { params }));
+    case "setOutcome":
+      return unwrap<Conversation>(
+        api.PUT("/api/v1/conversations/{id}/outcome", { params, body: { outcome: command.outcome } }),
+      );
     case "assign":
       return unwrap<Conversation>(
         api.POST("/api/v1/conversations/{id}/assign", { params, body: command.to }),
@@ -65,5 +74,6 @@ export const ERROR_TITLES = {
   sendNow: "Couldn't send the text now",
   close: "Couldn't close the chat",
   reopen: "Couldn't reopen the chat",
+  setOutcome: "Couldn't save the outcome",
   assign: "Couldn't assign the chat",
 };

@@ -1,4 +1,6 @@
 /** Describes a timeline event, such as "Luis Ortega claimed the chat". */
+import type { Outcome } from "../api/types.ts";
+import { OUTCOME_LABELS } from "./outcomes.ts";
 import { describeFile } from "./strings.ts";
 
 export function describeChange(
@@ -8,7 +10,7 @@ export function describeChange(
   names: ReadonlyMap<string, string>,
 ): string {
   const actorName = names.get(actor) ?? actor;
-  const { to, was_unassigned, note_id } = (detail ?? {}) as Record<string, unknown>;
+  const { to, was_unassigned, note_id, outcome, job_details } = (detail ?? {}) as Record<string, unknown>;
   const targetName = typeof to === "string" ? (names.get(to) ?? to) : null;
 
   switch (action) {
@@ -47,6 +49,16 @@ export function describeChange(
       return `${actorName} sent the scheduled text early`;
     case "conversation.edit_contact":
       return `${actorName} updated the customer's details`;
+    case "conversation.edit_job_details":
+      if (job_details === null) {
+        return `${actorName} removed the job details`;
+      }
+      // Only the latest edit comes with its text.
+      return `${actorName} updated the job details${job_details ? `: ${job_details}` : ""}`;
+    case "conversation.set_outcome":
+      return outcome
+        ? `${actorName} marked the chat “${OUTCOME_LABELS[outcome as Outcome]}”`
+        : `${actorName} cleared the outcome`;
     case "conversation.close":
       return `${actorName} closed the chat`;
     case "conversation.block":

@@ -1,20 +1,22 @@
 /** Pure functions for filtering and ordering the inbox lists. */
 import type { InfiniteData } from "@tanstack/react-query";
 import type { Conversation, ConversationPage, ConversationStatus } from "../api/types.ts";
+import { DAY_MS } from "../time/calendar.ts";
 
 export interface Filter {
   status?: ConversationStatus;
   /** `true`: chats that need a reply, regardless of assignee. `false`: all other chats that aren't closed. */
   needs_answer?: boolean;
-  /** `me`, `none` or a user's id. */
+  /** `me`, `none` or a user's or recipient's ID. */
   assignee?: string;
   urgent?: true;
+  gone_quiet?: true;
   q?: string;
   /** `waiting` sorts by longest wait. The default is most recent message first. */
   order?: "waiting";
 }
 
-/** `all`, `mine`, `nobodys` (unassigned), `closed`, `urgent`, or a teammate's ID. */
+/** `all`, `mine`, `nobodys` (unassigned), `closed`, `urgent`, `quiet`, or a teammate's ID. */
 export type View = string;
 
 const VIEWS = new Map<View, Filter>([
@@ -23,6 +25,7 @@ const VIEWS = new Map<View, Filter>([
   ["nobodys", { assignee: "none" }],
   ["closed", { status: "closed" }],
   ["urgent", { urgent: true }],
+  ["quiet", { gone_quiet: true }],
 ]);
 
 export const isView = (text: string) =>
@@ -48,6 +51,9 @@ export function getSections(view: View, q: string): readonly Section[] {
   }
   if (view === "closed") {
     return [{ title: "Closed", filter: base }];
+  }
+  if (view === "quiet") {
+    return [{ title: "No answer for 2 to 30 days", filter: base }];
   }
 
   const waiting = { ...base, needs_answer: true, order: "waiting" } as const;
@@ -80,8 +86,14 @@ export function needsAttention(current: Conversation, before: Conversation | und
   return needsReply(current) && last_seq > seen_by_agent && !(before && before.last_seq > seen_by_agent);
 }
 
+/** The server has the same rule, in `conversations/job.rs`. */
+function hasGoneQuiet({ status, outcome, preview, last_message_at }: Conversation, now: number): boolean {
+  const days = (now - Date.parse(last_message_at)) / DAY_MS;
+  return status !== "closed" && !outcome && preview?.author === "agent" && days >= 2 && days <= 30;
+}
+
 export function matchesFilter(filter: Filter, conversation: Conversation, userId: string): boolean {
-  const { status, assignee, taker, urgent_since } = conversation;
+  const { status, assignee, assigned_recipient_id, urgent_since } = conversation;
   if (filter.status && filter.status !== status) {
     return false;
   }
@@ -91,7 +103,10 @@ export function matchesFilter(filter: Filter, conversation: Conversation, userId
   ) {
     return false;
   }
-  const owner = assignee?.id ?? (taker ? "somebody" : "none");
+  if (filter.gone_quiet && !hasGoneQuiet(conversation, Date.now())) {
+    return false;
+  }
+  const owner = assignee?.id ?? assigned_recipient_id ?? "none";
   if (filter.assignee && owner !== (filter.assignee === "me" ? userId : filter.assignee)) {
     return false;
   }

@@ -10,6 +10,14 @@ export function assigneeName({ assignee, taker }: Conversation): string | null {
   return assignee?.name ?? taker ?? null;
 }
 
+/** What precedes a search match that isn't in a message. */
+export function matchPrefix({ id, hit }: Conversation): string {
+  if (!hit?.in_note) {
+    return "";
+  }
+  return hit.id === id ? "Job: " : "Note: ";
+}
+
 /** The chat's assignment to this user, until they view it. */
 export function unseenAssignment(
   userId: string,

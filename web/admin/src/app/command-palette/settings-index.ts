@@ -14,6 +14,7 @@ export const SETTINGS: readonly Page[] = [
   {
     to: "/reports",
     settings: [
+      ["leads", "Leads", "outcomes booked lost undecided gone quiet quotes"],
       ["", "Response times", "statistics analytics numbers ratings results median teammate urgent source"],
     ],
   },

@@ -4,8 +4,9 @@ import type { Conversation } from "@deskbell/core/api/types.ts";
 const PREFIX = "match-";
 
 /** It's in the hash because, unlike a search parameter, that doesn't carry over to the next chat. */
-export function matchHash({ hit }: Conversation): { hash?: string } {
-  return hit?.id ? { hash: PREFIX + hit.id } : {};
+export function matchHash({ id, hit }: Conversation): { hash?: string } {
+  const isInJobDetails = hit?.id === id;
+  return hit?.id && !isInJobDetails ? { hash: PREFIX + hit.id } : {};
 }
 
 export function parseMatchHash(hash: string): string | undefined {

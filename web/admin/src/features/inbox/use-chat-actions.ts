@@ -1,10 +1,11 @@
 /** Conversation actions. Each updates the cache with the server's response. */
 
 import { Problem } from "@deskbell/core/api/problem.ts";
-import type { Assign, Conversation, EditContact } from "@deskbell/core/api/types.ts";
+import type { Assign, Conversation, EditContact, Outcome } from "@deskbell/core/api/types.ts";
 import { type Command, ERROR_TITLES, perform } from "@deskbell/core/conversations/commands.ts";
 import { customerName } from "@deskbell/core/conversations/customer-name.ts";
 import { type ConversationPages, findNextWaiting } from "@deskbell/core/conversations/filter-and-sort.ts";
+import { OUTCOME_LABELS, OUTCOMES } from "@deskbell/core/conversations/outcomes.ts";
 import { assigneeName } from "@deskbell/core/conversations/strings.ts";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "@tanstack/react-router";
@@ -18,7 +19,9 @@ const UNDO_TIMEOUT_MS = 10_000;
 
 export interface ChatActions {
   claim: (conversation: Conversation) => void;
-  assign: (conversation: Conversation, to: Assign) => void;
+  assign: (conversation: Conversation, to: Assign, onAssigned: () => void) => void;
+  editJobDetails: (conversation: Conversation, details: string) => Promise<void>;
+  setOutcome: (conversation: Conversation, outcome: Outcome | null) => void;
   /** Marks the chat as not needing a reply. */
   markNoReplyNeeded: (conversation: Conversation) => void;
   markUrgent: (conversation: Conversation) => void;
@@ -30,7 +33,7 @@ export interface ChatActions {
   sendNow: (conversation: Conversation) => void;
   editContact: (conversation: Conversation, change: EditContact) => Promise<void>;
   /** `ask: false` skips the rating prompt. */
-  close: (conversation: Conversation, options?: { ask: boolean }) => void;
+  close: (conversation: Conversation, options?: { ask: boolean; outcome?: Outcome | null }) => void;
   reopen: (conversation: Conversation) => void;
   /** Closes the chat until a teammate reopens it, even if the customer writes again. */
   block: (conversation: Conversation) => Promise<void>;
@@ -46,7 +49,7 @@ export interface ChatActions {
 interface Action {
   id: string;
   command: Command;
-  confirmation?: { title: string; text: string };
+  confirmation?: { title: string; text?: string };
 }
 
 const PASSED = { title: "Passed to the team", text: "Alerts continue until someone claims the chat." };
@@ -84,7 +87,7 @@ export function useChatActions(): ChatActions {
       if (command.do !== "close") {
         return;
       }
-      offerUndo(conversation);
+      confirmClosed(conversation);
 
       const lists = queries.getQueriesData<ConversationPages>({
         queryKey: ["conversations"],
@@ -131,9 +134,19 @@ export function useChatActions(): ChatActions {
   };
 
   const reopen = ({ id }: Conversation) => mutate({ id, command: { do: "reopen" } });
-  const offerUndo = (conversation: Conversation) =>
+  const outcomeChoices = (conversation: Conversation) =>
+    OUTCOMES.map((outcome) => {
+      const label = OUTCOME_LABELS[outcome];
+      const confirmation = { title: `Chat with ${customerName(conversation)} marked “${label}”` };
+      return {
+        label,
+        run: () => mutate({ id: conversation.id, command: { do: "setOutcome", outcome }, confirmation }),
+      };
+    });
+  const confirmClosed = (conversation: Conversation) =>
     toast({
       title: `Chat with ${customerName(conversation)} closed`,
+      choices: conversation.outcome ? [] : outcomeChoices(conversation),
       action: {
         label: "Undo",
         run: () => {
@@ -146,7 +159,13 @@ export function useChatActions(): ChatActions {
 
   return {
     claim: ({ id }) => mutate({ id, command: { do: "claim" } }),
-    assign: ({ id }, to) => mutate({ id, command: { do: "assign", to } }),
+    assign: ({ id }, to, onAssigned) =>
+      mutate({ id, command: { do: "assign", to } }, { onSuccess: onAssigned }),
+    editJobDetails: async ({ id }, job_details) => {
+      const request = { params: { path: { id } }, body: { job_details } };
+      updateCache(await unwrap(api.PUT("/api/v1/conversations/{id}/job-details", request)));
+    },
+    setOutcome: ({ id }, outcome) => mutate({ id, command: { do: "setOutcome", outcome } }),
     reopen,
     markNoReplyNeeded: ({ id, last_seq }) =>
       mutate({ id, command: { do: "markNoReplyNeeded", seen: last_seq } }),

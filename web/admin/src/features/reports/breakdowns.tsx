@@ -61,7 +61,7 @@ export function SourceBreakdown({ report: { sources } }: Props) {
     <ReportSection
       title="By source"
       anchor="sources"
-      text="Chats that your team started are counted only here."
+      text="Chats that your team started are counted only here and under Leads."
     >
       <StatsTable heading="Source" rows={rows} />
     </ReportSection>

@@ -2,6 +2,7 @@
 
 import type { Conversation } from "@deskbell/core/api/types.ts";
 import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { OUTCOME_LABELS } from "@deskbell/core/conversations/outcomes.ts";
 import { formatWaitTime } from "@deskbell/core/time/format.ts";
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { getRouteApi, Link, Navigate } from "@tanstack/react-router";
@@ -133,7 +134,7 @@ function describeResponse({ created_at, first_reply_at, first_spoke_at }: Conver
 }
 
 function ChatRow({ chat, startedAt }: { chat: Conversation; startedAt: string }) {
-  const { id, created_at, preview, rating } = chat;
+  const { id, created_at, preview, rating, outcome } = chat;
   return (
     <Link to="/inbox/$id" params={{ id }} state={{ isFromReports: true }} className={styles.row}>
       <span className={styles.first}>
@@ -144,7 +145,10 @@ function ChatRow({ chat, startedAt }: { chat: Conversation; startedAt: string })
           <time dateTime={created_at}>{startedAt}</time>
         </small>
       </span>
-      <span>{describeResponse(chat)}</span>
+      <span>
+        {outcome && `${OUTCOME_LABELS[outcome]} · `}
+        {describeResponse(chat)}
+      </span>
       {preview && (
         <span className={styles.preview}>
           {preview.by && <bdi>{preview.by}: </bdi>}

@@ -1,4 +1,4 @@
-/** Reports page: response times compared with the previous period, trends, and breakdowns. */
+/** Reports page: leads, response times compared with the previous period, trends, and breakdowns. */
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { MoreOnPhones } from "../../app/more-on-phones.tsx";
@@ -15,6 +15,7 @@ import { Comparison } from "./comparison.tsx";
 import { CustomRangeForm, DateRangeSelect } from "./date-range-picker.tsx";
 import { Heatmap } from "./heatmap.tsx";
 import { Highlights } from "./highlights.tsx";
+import { Leads } from "./leads.tsx";
 import { LoadStatus } from "./load-status.tsx";
 import { ChatsSearchContext, MetricLink } from "./metric-link.tsx";
 import styles from "./page.module.css";
@@ -60,11 +61,11 @@ export function ReportsPage() {
       {search.range && <CustomRangeForm range={search.range} onChange={show} />}
       {report ? (
         <ChatsSearchContext value={{ ...search, from: report.from, to: report.to }}>
-          {report.chats > 0 ? (
+          {report.leads.total > 0 && <Leads report={report} />}
+          {report.chats > 0 && (
             <ReportBody report={report} onIntervalChange={(interval) => show({ ...search, interval })} />
-          ) : (
-            <NoChats />
           )}
+          {report.chats === 0 && report.leads.total === 0 && <NoChats />}
           <small className={styles.foot}>
             {report.chats > 0 && "Select a metric to see its chats. Response times include closed hours. "}
             Deleted, blocked, and imported chats aren't included.

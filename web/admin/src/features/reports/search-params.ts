@@ -1,7 +1,7 @@
 /** URL search parameters for Reports. */
 
 import { daysBetween } from "@deskbell/core/time/calendar.ts";
-import { FUNNEL_LABELS, RATING_LABELS, SOURCE_LABELS, WAIT_LABELS } from "./strings.ts";
+import { FUNNEL_LABELS, LEAD_LABELS, RATING_LABELS, SOURCE_LABELS, WAIT_LABELS } from "./strings.ts";
 import type { DateRange, ReportChatsFilter, ReportInterval, ReportParams } from "./types.ts";
 
 export interface ReportsSearch {
@@ -94,6 +94,7 @@ export function parseChatsFilter(search: Record<string, unknown>): ReportChatsFi
     ...(isKey(FUNNEL_LABELS, stopped_at) && { stopped_at }),
     ...(typeof page === "string" ? { page } : search.other_pages === true && { other_pages: true }),
     ...(isListOfKeys(RATING_LABELS, rating) && { rating }),
+    ...(isKey(LEAD_LABELS, search.outcome) && { outcome: search.outcome }),
     ...(typeof was_urgent === "boolean" && { was_urgent }),
     ...(isKey(SOURCE_LABELS, source) && { source }),
     ...(typeof replied_by === "string" && /^[\da-f-]{36}$/.test(replied_by) && { replied_by }),

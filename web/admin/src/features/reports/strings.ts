@@ -43,6 +43,14 @@ export const FUNNEL_LABELS: Record<FunnelStep, { label: string; reached: string;
   answered: { label: "Replied", reached: "with a reply", stopped: "with a reply" },
 };
 
+/** By the API's `outcome` parameter. */
+export const LEAD_LABELS = {
+  "booked,lost,none": { label: "Leads", heading: "Leads" },
+  booked: { label: "Booked", heading: "Booked leads" },
+  lost: { label: "Lost", heading: "Lost leads" },
+  none: { label: "Undecided", heading: "Undecided leads" },
+} as const;
+
 export const RATING_LABELS = { good: "rated helpful", bad: "rated not helpful" } as const;
 
 export const WEEKDAYS = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
@@ -121,6 +129,9 @@ export function filterHeading(filter: ReportChatsFilter, teammate = "one teammat
     rating && (rating === "good" || rating === "bad" ? RATING_LABELS[rating] : "with a rating"),
   ].filter(Boolean);
 
+  if (filter.outcome) {
+    return [LEAD_LABELS[filter.outcome].heading, ...qualifiers].join(" ");
+  }
   if (was_urgent === undefined && qualifiers.length === 0) {
     return "All chats";
   }

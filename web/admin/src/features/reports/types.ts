@@ -32,6 +32,7 @@ export interface MetricFilter extends Partial<DateRange> {
   other_pages?: boolean;
   /** Comma-separated. */
   rating?: string;
+  outcome?: "booked,lost,none" | "booked" | "lost" | "none";
   was_urgent?: boolean;
   source?: ChatSource;
   replied_by?: string;

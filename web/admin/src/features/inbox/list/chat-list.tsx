@@ -171,7 +171,7 @@ function ListPlaceholder({ inbox }: { inbox: Inbox }) {
   if (inbox.q) {
     return (
       <EmptyState title="No results">
-        <p>No names, phone numbers, emails, messages, or notes match “{inbox.q}”.</p>
+        <p>No names, phone numbers, emails, messages, notes, or job details match “{inbox.q}”.</p>
       </EmptyState>
     );
   }
@@ -200,6 +200,10 @@ const EMPTY_STATES: Record<Inbox["view"], { title: string; text: string }> = {
     text: "New chats stay here until someone claims them or replies.",
   },
   urgent: { title: "No urgent chats", text: "Urgent chats stay here until someone replies." },
+  quiet: {
+    title: "No chats have gone quiet",
+    text: "When a customer hasn't answered you for 2 days, their chat appears here until you close it or choose an outcome.",
+  },
   closed: {
     title: "No closed chats yet",
     text: "Closed chats are saved here, and you can search them anytime.",

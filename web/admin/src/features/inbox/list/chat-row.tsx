@@ -3,8 +3,10 @@
 import type { Conversation } from "@deskbell/core/api/types.ts";
 import { customerName } from "@deskbell/core/conversations/customer-name.ts";
 import { hasUrgentBadge } from "@deskbell/core/conversations/filter-and-sort.ts";
+import { OUTCOME_LABELS } from "@deskbell/core/conversations/outcomes.ts";
 import {
   assigneeName,
+  matchPrefix,
   previewWarning,
   undeliveredLabel,
   unseenAssignment,
@@ -72,7 +74,7 @@ function Preview({ conversation }: { conversation: Conversation }) {
   if (hit) {
     return (
       <span className={styles.preview} dir="auto">
-        {hit.in_note && "Note: "}
+        {matchPrefix(conversation)}
         {hit.before}
         <mark>{hit.found}</mark>
         {hit.after}
@@ -121,7 +123,7 @@ function Timestamp({ conversation, followUp }: { conversation: Conversation; fol
 }
 
 function Badges({ conversation }: { conversation: Conversation }) {
-  const { id, assignee, waiting_since, blocked, from_blocked_ip, rating } = conversation;
+  const { id, assignee, waiting_since, blocked, from_blocked_ip, rating, outcome } = conversation;
   const me = useMe();
   const assignment = unseenAssignment(me.id, conversation);
   const assigneeLabel = assignee?.id === me.id ? "You" : assigneeName(conversation)?.split(" ")[0];
@@ -143,6 +145,7 @@ function Badges({ conversation }: { conversation: Conversation }) {
       )}
       {(draft || hasFiles) && <Badge>Draft</Badge>}
       {rating?.rating === "bad" && <Badge tone="notice">Not helpful</Badge>}
+      {outcome && !waiting_since && <Badge>{OUTCOME_LABELS[outcome]}</Badge>}
       {blocked && <Badge>Blocked</Badge>}
       {from_blocked_ip && <Badge>Blocked IP</Badge>}
       {assignment && <Badge tone="accent">{`From ${assignment.by.name.split(" ")[0]}`}</Badge>}

@@ -9,6 +9,7 @@ import { usersQuery } from "../../../conversations/queries.ts";
 import { buttonClass, IconButton } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { MenuButton } from "../../../ui/menu-button.tsx";
+import { recipientsQuery } from "../../notifications/queries.ts";
 import { NewTextButton } from "../new-text/button.tsx";
 import styles from "./list-header.module.css";
 import type { Inbox } from "./use-inbox.ts";
@@ -20,11 +21,15 @@ const TABS: Readonly<Record<View, string>> = {
   closed: "Closed",
 };
 
+const FILTERS: Readonly<Record<View, string>> = { urgent: "Urgent only", quiet: "Gone quiet" };
+
 export function ListHeader({ inbox: { view, q } }: { inbox: Inbox }) {
   const navigate = useNavigate();
   const me = useMe();
   const { data: users = [] } = useQuery(usersQuery);
-  const teammates = users.filter(({ id, active }) => active && id !== me.id);
+  const { data: recipients = [] } = useQuery(recipientsQuery);
+  const withoutLogin = recipients.filter(({ user_id }) => !user_id);
+  const teammates = [...users.filter(({ id, active }) => active && id !== me.id), ...withoutLogin];
 
   const show = (next: View) => void navigate({ to: ".", search: { view: next, ...(q && { q }) } });
   const viewOption = (target: View) => ({
@@ -32,8 +37,8 @@ export function ListHeader({ inbox: { view, q } }: { inbox: Inbox }) {
     run: () => show(view === target ? "all" : target),
   });
 
-  const assigneeLabel = `Assigned to ${users.find(({ id }) => id === view)?.name ?? "a teammate"}`;
-  const viewLabel = view === "urgent" ? "Urgent only" : assigneeLabel;
+  const assigneeLabel = `Assigned to ${[...users, ...withoutLogin].find(({ id }) => id === view)?.name ?? "a teammate"}`;
+  const viewLabel = FILTERS[view] ?? assigneeLabel;
   const activeFilters = [TABS[view] ? "" : viewLabel, q && `“${q}”`].filter(Boolean);
 
   return (
@@ -47,7 +52,10 @@ export function ListHeader({ inbox: { view, q } }: { inbox: Inbox }) {
           className={buttonClass("icon")}
           align="end"
           entries={[
-            [{ icon: "alert", label: "Urgent only", ...viewOption("urgent") }],
+            [
+              { icon: "alert", label: "Urgent only", ...viewOption("urgent") },
+              { icon: "clock", label: "Gone quiet", ...viewOption("quiet") },
+            ],
             teammates.map(({ id, name }) => ({
               avatarName: name,
               label: `Assigned to ${name}`,

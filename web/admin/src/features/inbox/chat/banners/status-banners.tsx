@@ -1,9 +1,10 @@
-/** Banners at the end of a chat for undelivered replies, scheduled texts, and reminders. */
+/** Banners at the end of a chat for undelivered replies, scheduled texts, reminders, and the outcome. */
 
 import type { Conversation } from "@deskbell/core/api/types.ts";
 import { undeliveredLabel } from "@deskbell/core/conversations/strings.ts";
 import { formatTime, formatUpcoming } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
+import { useIsWide } from "../../../../app/breakpoints.ts";
 import { useMe } from "../../../../app/session.ts";
 import { useLive } from "../../../../live/provider.tsx";
 import { useNowEverySecond } from "../../../../time/use-now.ts";
@@ -13,6 +14,7 @@ import { receivesTexts } from "../../../notifications/channel.ts";
 import { recipientsQuery } from "../../../notifications/queries.ts";
 import { useChatActions } from "../../use-chat-actions.ts";
 import { useFollowUp } from "../../use-follow-up.ts";
+import { ChatOutcome } from "../details/outcome-buttons.tsx";
 import { OnlineOnlyButton } from "../online-only-button.tsx";
 import styles from "./status-banners.module.css";
 
@@ -26,11 +28,18 @@ export function StatusBanners({
   const actions = useChatActions();
   const { reach, phone_uri: phoneUri, email_uri: emailUri } = conversation;
   const deliveryError = undeliveredLabel(conversation);
+  // Wide screens have these buttons in the customer's details.
+  const offersOutcome = !useIsWide() && !conversation.waiting_since && !conversation.blocked;
 
   return (
     <>
       <OfflinePreview conversation={conversation} />
       <Reminder id={conversation.id} />
+      {offersOutcome && (
+        <div className={styles.line}>
+          <ChatOutcome conversation={conversation} />
+        </div>
+      )}
       {conversation.from_blocked_ip && (
         <p className={styles.line} role="status">
           <small>

@@ -1,4 +1,4 @@
-/** The customer's contact details, source page, other chats, and assignee, and the rare actions on their data. */
+/** The customer's contact details, source page, job, other chats, and assignee, and the rare actions on their data. */
 
 import type { Conversation } from "@deskbell/core/api/types.ts";
 import { customerName, firstName, isNameless } from "@deskbell/core/conversations/customer-name.ts";
@@ -18,6 +18,7 @@ import { toastError } from "../../../../ui/toast.tsx";
 import type { ChatProps } from "../dialogs/lazy-dialogs.tsx";
 import { OnlineOnlyButton } from "../online-only-button.tsx";
 import styles from "./customer-details.module.css";
+import { ChatOutcome } from "./outcome-buttons.tsx";
 
 const VerifiedCustomer = lazy(lazyImport(() => import("./verified-customer.tsx")));
 
@@ -61,6 +62,7 @@ export function CustomerDetails(chat: ChatProps) {
           {phone ? "Edit" : "Add a number"}
         </OnlineOnlyButton>
       </section>
+      <JobSection {...chat} />
       <OtherChats {...chat} />
       <AssigneeSection {...chat} />
       <DataActions {...chat} />
@@ -108,6 +110,33 @@ function DetailRow({ icon, href, text, hint }: DetailRowProps) {
         {hint && <small>{hint}</small>}
       </span>
     </p>
+  );
+}
+
+function JobSection({ conversation, openDialog }: ChatProps) {
+  const { job_details, job_assignees = [], assignee, assigned_recipient_id } = conversation;
+  // Closing a chat can end its assignment, but not its job.
+  const dispatched = job_assignees.find(({ id }) => id !== (assignee?.id ?? assigned_recipient_id));
+  return (
+    <section>
+      <h3>Job</h3>
+      {job_details && (
+        <p className={styles.job} dir="auto">
+          {job_details}
+        </p>
+      )}
+      {dispatched && (
+        <p>
+          <small>
+            <bdi>{dispatched.name}</bdi> has this job.
+          </small>
+        </p>
+      )}
+      <OnlineOnlyButton variant="gray" className={styles.first} onClick={() => openDialog("job")}>
+        {job_details ? "Edit job details" : "Add job details"}
+      </OnlineOnlyButton>
+      <ChatOutcome conversation={conversation} />
+    </section>
   );
 }
 

@@ -1,10 +1,12 @@
 /** Confirms closing a chat that still needs a reply. */
 
+import type { Outcome } from "@deskbell/core/api/types.ts";
 import { customerName } from "@deskbell/core/conversations/customer-name.ts";
 import { undeliveredLabel } from "@deskbell/core/conversations/strings.ts";
 import { useState } from "react";
 import { Checkbox } from "../../../../ui/checkbox.tsx";
 import { ConfirmDialog } from "../../../../ui/confirm-dialog.tsx";
+import { OutcomeButtons } from "../details/outcome-buttons.tsx";
 import { usePostChat } from "../use-post-chat.ts";
 import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 
@@ -12,6 +14,7 @@ export function CloseDialog({ conversation, actions, onClose }: ChatDialogProps)
   const { urgent_since, preview } = conversation;
   const { willAskForRating } = usePostChat(conversation);
   const [ask, setAsk] = useState(true);
+  const [outcome, setOutcome] = useState<Outcome | null>();
 
   return (
     <ConfirmDialog
@@ -19,7 +22,7 @@ export function CloseDialog({ conversation, actions, onClose }: ChatDialogProps)
       onClose={onClose}
       title={`Close ${urgent_since ? "this urgent chat" : "this chat"} without replying?`}
       action="Close anyway"
-      onConfirm={async () => actions.close(conversation, { ask })}
+      onConfirm={async () => actions.close(conversation, { ask, ...(outcome !== undefined && { outcome }) })}
     >
       <p>
         <bdi>{customerName(conversation)}</bdi>
@@ -33,6 +36,10 @@ export function CloseDialog({ conversation, actions, onClose }: ChatDialogProps)
         )}
       </p>
       <p>They'll see “This chat has ended,” and your team won't be reminded to reply.</p>
+      <OutcomeButtons
+        value={outcome === undefined ? (conversation.outcome ?? null) : outcome}
+        onChange={setOutcome}
+      />
       {willAskForRating && <Checkbox label="Ask for a rating" checked={ask} onChange={setAsk} />}
     </ConfirmDialog>
   );

@@ -9,6 +9,7 @@ import { CloseDialog } from "./close-dialog.tsx";
 import { ConsentDialog } from "./consent-dialog.tsx";
 import { ContactDialog, SaveNumberDialog } from "./contact-dialog.tsx";
 import { DeleteDialog } from "./delete-dialog.tsx";
+import { JobDialog } from "./job-dialog.tsx";
 import { ReminderDialog } from "./reminder-dialog.tsx";
 import { StopTextingDialog } from "./stop-texting-dialog.tsx";
 import { TranscriptDialog } from "./transcript-dialog.tsx";
@@ -20,6 +21,7 @@ const DIALOGS = {
   contact: ContactDialog,
   delete: DeleteDialog,
   give: AssignDialog,
+  job: JobDialog,
   mail: TranscriptDialog,
   reminder: ReminderDialog,
   saveNumber: SaveNumberDialog,
