@@ -1,12 +1,14 @@
 import type { Conversation } from "@deskbell/core/api/types.ts";
 import { customerName } from "@deskbell/core/conversations/customer-name.ts";
 import { hasUrgentBadge } from "@deskbell/core/conversations/filter-and-sort.ts";
+import { OUTCOME_LABELS } from "@deskbell/core/conversations/outcomes.ts";
 import { assigneeName, describePresence, unseenAssignment } from "@deskbell/core/conversations/strings.ts";
 import { useIsFocused } from "expo-router";
 import { useEffect, useEffectEvent, useState } from "react";
 import { ScrollView, StyleSheet } from "react-native";
 import { useAppState, useIsOffline, useLive, useSession } from "../session/provider.tsx";
 import { Button } from "../ui/button.tsx";
+import { Notice } from "../ui/notice.tsx";
 import { Header, Screen } from "../ui/screen.tsx";
 import { useNow } from "../ui/use-now.ts";
 import { Banners } from "./banners.tsx";
@@ -40,6 +42,11 @@ export function Chat({ chat }: { chat: Conversation }) {
         />
       </Header>
       {hasMore && <MoreActions chat={chat} actions={actions} onDone={() => setHasMore(false)} />}
+      {!!chat.job_details && (
+        <ScrollView style={styles.job} contentContainerStyle={styles.bannerList}>
+          <Notice text={chat.job_details} />
+        </ScrollView>
+      )}
       <Messages chat={chat} isVisible={isVisible} onCall={actions.call} />
       <ScrollView
         style={styles.banners}
@@ -63,6 +70,7 @@ function useStatusLine(chat: Conversation): string {
   const assignee = chat.assignee?.id === userId ? "you" : assigneeName(chat);
   const parts = [
     hasUrgentBadge(chat) && "Urgent",
+    chat.outcome && OUTCOME_LABELS[chat.outcome],
     assignee && `Assigned to ${assignee}`,
     isOffline ? "Not connected" : describePresence(chat, now),
     viewer && `${viewer} is also viewing`,
@@ -110,5 +118,6 @@ function useClaimOnView(chat: Conversation, isVisible: boolean, actions: ChatAct
 const styles = StyleSheet.create({
   // With large text, the banners scroll instead of hiding the messages.
   banners: { flexGrow: 0, maxHeight: "35%" },
+  job: { flexGrow: 0, maxHeight: "20%" },
   bannerList: { gap: 6, paddingHorizontal: 12 },
 });

@@ -1,6 +1,7 @@
 import type { Conversation } from "@deskbell/core/api/types.ts";
 import type { Command } from "@deskbell/core/conversations/commands.ts";
 import { hasUrgentBadge } from "@deskbell/core/conversations/filter-and-sort.ts";
+import { OUTCOME_LABELS, OUTCOMES } from "@deskbell/core/conversations/outcomes.ts";
 import { useState } from "react";
 import { Linking, ScrollView, StyleSheet } from "react-native";
 import { useSession } from "../session/provider.tsx";
@@ -34,6 +35,18 @@ export function MoreActions({ chat, actions, onDone }: Props) {
       keyboardShouldPersistTaps="handled"
     >
       {!!contact && <Text selectable>{contact}</Text>}
+      <ButtonRow>
+        {OUTCOMES.map((outcome) => (
+          <Button
+            key={outcome}
+            label={OUTCOME_LABELS[outcome]}
+            {...(outcome === chat.outcome && { variant: "primary" })}
+            onPress={() =>
+              actions.run({ do: "setOutcome", outcome: outcome === chat.outcome ? null : outcome })
+            }
+          />
+        ))}
+      </ButtonRow>
       {isConfirming ? (
         <Notice
           tone="warning"

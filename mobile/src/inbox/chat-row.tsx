@@ -21,6 +21,7 @@ export function ChatRow({ chat, now, hasNamesake }: Props) {
   const { account, drafts, queries, inbox } = useSession();
   const { line, raised } = useColors();
   const { id, preview, hit, waiting_since, last_message_at } = chat;
+  const isInJobDetails = hit?.id === id;
   const hasDraft = !!useRow(drafts, id);
 
   const assignee = chat.assignee?.id === account.userId ? "You" : assigneeName(chat);
@@ -34,7 +35,7 @@ export function ChatRow({ chat, now, hasNamesake }: Props) {
     queries.setQueryData(inbox.conversationQuery(id).queryKey, (saved) =>
       saved && saved.last_seq > chat.last_seq ? saved : chat,
     );
-    router.navigate(hit?.id ? `/chat/${id}?match=${hit.id}` : `/chat/${id}`);
+    router.navigate(hit?.id && !isInJobDetails ? `/chat/${id}?match=${hit.id}` : `/chat/${id}`);
   };
 
   return (

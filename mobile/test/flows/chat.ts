@@ -47,6 +47,15 @@ describe("chat", () => {
     expect(await ada.replies()).toEqual([]);
   });
 
+  test("shows the job details, and sets an outcome", async () => {
+    const walt = await chatWith("Walt");
+    await deskbell.asAdmin("PUT", `conversations/${walt.id}/job-details`, { job_details: "418 Elm St" });
+    await see("418 Elm St");
+    await press("More actions");
+    await press("Booked");
+    await see(/^Booked · /);
+  });
+
   test("fills in a quick reply, and holds back a reply that's too long", async () => {
     const { version } = await deskbell.asAdmin<{ version: number }>("GET", "quick-replies");
     const replies = [{ id: randomUUID(), title: "Greeting", body: "Hi {name}, we're on it." }];
