@@ -13,7 +13,7 @@ use super::clock::DemoClock;
 use super::sample_business::WEBSITE;
 
 /// How far in the past the clock starts: slightly before the first line.
-pub(super) const START_OFFSET: Duration = Duration::from_secs(26 * 3_600);
+pub(super) const START_OFFSET: Duration = Duration::from_secs(72 * 3_600);
 
 const PHOTO: &[u8] = include_bytes!("water-heater.jpg");
 
@@ -118,12 +118,28 @@ async fn play_line(
             let note = json!({ "client_note_id": ClientNoteId::mint(&SystemClock), "body": text });
             client.admin_request(StaffMember::Agent, Method::POST, &path("notes"), Some(note)).await.map(drop)
         }
+        "Job" => {
+            let details = json!({ "job_details": text });
+            client
+                .admin_request(StaffMember::Agent, Method::PUT, &path("job-details"), Some(details))
+                .await
+                .map(drop)
+        }
+        "Outcome" => {
+            let outcome = json!({ "outcome": text });
+            client
+                .admin_request(StaffMember::Agent, Method::PUT, &path("outcome"), Some(outcome))
+                .await
+                .map(drop)
+        }
         "Closed" => client
             .admin_request(StaffMember::Owner, Method::POST, &path("close"), Some(json!({})))
             .await
             .map(drop),
         other => {
-            anyhow::bail!("chats.txt: expected Customer, Photo, Owner, Agent, Note, or Closed, not {other}")
+            anyhow::bail!(
+                "chats.txt: expected Customer, Photo, Owner, Agent, Note, Job, Outcome, or Closed, not {other}"
+            )
         }
     }
 }
