@@ -23,8 +23,8 @@ pub struct Job {
 }
 
 impl Job {
-    /// Who is told when the details change: whoever was dispatched, and the chat's assignee. They differ once someone
-    /// else claims a reopened chat or an emergency.
+    /// Who is notified when the details change: whoever was dispatched, and the chat's assignee. They differ once
+    /// someone else claims a reopened chat or an emergency.
     pub fn assignees<'a>(
         &self,
         chat: &Conversation,

@@ -1,4 +1,4 @@
-//! Saves a chat's job details and outcome, and keeps the job's assignee informed. No one is told of their own change.
+//! Saves a chat's job details and outcome, and notifies the job's assignees, except of their own changes.
 
 use deskbell_domain::conversations::job::{JobDetails, Outcome};
 use deskbell_domain::delivery::DeliveryReason;
