@@ -84,6 +84,22 @@ query_imports() {
 }
 report "The store's query subjects import each other in a cycle. Move the code that needs both to a higher subject." \
   "$(query_imports | tsort 2>&1 >/dev/null)"
+# Prints "MODULE IMPORTED_MODULE" for each `crate::` path in the domain, outside comments and tests.
+domain_imports() {
+  cd crates/domain/src || return
+  find -- * -name '*.rs' ! -name tests.rs ! -path '*/tests/*' ! -name lib.rs | while read -r file; do
+    sed -z 's/\n#\[cfg(test)\]\n[a-z() ]*mod tests {.*//' "$file" | sed 's|//.*||' |
+      grep -ozP '\bcrate::\K(\w+|\{[^;]*)' | tr '\0' '\n' | grep -oP '(?<!::)\b\w+' |
+      while read -r name; do [ ! -f "$name.rs" ] || echo "${file%%[./]*} $name"; done
+  done
+}
+# Puts each module between its layer and the one below, so that an import from a higher layer makes a cycle too.
+domain_layers() {
+  awk -F '[ ;]' '/^\/\/ Layer:/ { layer++ } /^pub mod/ { print "layer-" layer, $3; print $3, "layer-" (layer - 1) }' \
+    crates/domain/src/lib.rs
+}
+report "The domain's modules import each other in a cycle, or from a higher layer of lib.rs. Move the shared part down." \
+  "$({ domain_layers; domain_imports; } | tsort 2>&1 >/dev/null)"
 features() { cargo tree --quiet --edges "$1" --prefix none --format '{p} {f}' | sed '/^deskbell-testkit/d; s/ (\*)$//' | sort -u; }
 report 'Tests enable more features of this crate, so `make test` would compile it again. Enable them in tests/Cargo.toml.' \
   "$(comm -23 <(features normal,build) <(features normal,build,dev))"

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Context as _;
 use deskbell_domain::FileId;
 use deskbell_domain::conversations::files::FileVariant;
-use deskbell_domain::diesel_mappings::Id;
+use deskbell_domain::sql_types::Id;
 use deskbell_runtime::disk_space::DiskSpace;
 use diesel::RunQueryDsl as _;
 use diesel::dsl::sql;

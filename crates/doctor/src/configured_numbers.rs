@@ -2,7 +2,7 @@
 //! in the admin panel.
 
 use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::notices::recipients::why_never_texted_first;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::settings::NotificationSettings;

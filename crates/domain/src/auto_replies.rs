@@ -2,6 +2,7 @@
 //! counts as a staff reply.
 
 mod default_texts;
+pub mod offer_timing;
 mod safety;
 mod settings;
 mod templates;
@@ -13,14 +14,13 @@ pub use settings::{AutoReplySettings, AutoReplyTemplate, InvalidAutoReply};
 
 use crate::business::business_hours::is_open;
 use crate::business::widget_settings::WidgetSettings;
-use crate::notices::kind::NoticeType;
-use crate::notices::policy::ACTIVE_CHAT_WINDOW;
+use crate::conversations::lifecycle::AUTO_REPLY_POLL_INTERVAL;
+use crate::conversations::owner::ACTIVE_CHAT_WINDOW;
+use crate::notice_kinds::NoticeType;
 use crate::phone::Country;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-/// Delay before the first check, and between checks for whether an urgent notice was sent.
-pub const POLL_INTERVAL: Duration = Duration::from_secs(2);
 /// Per chat, excluding safety advice.
 pub const MAX_PER_DAY: u8 = 3;
 const DAY: Duration = Duration::from_secs(86_400);
@@ -113,15 +113,18 @@ impl AutoReplyRules {
             .filter(|(kind, due_at)| self.can_send(*kind, context, now) && now.since(*due_at) <= OVERDUE_MAX);
         match candidates.next() {
             None => AutoReplyDecision::default(),
-            Some((AutoReplyKind::Urgent, due_at)) if due_at > now => {
-                AutoReplyDecision { reply: None, next_check_at: Some(due_at.min(now.plus(POLL_INTERVAL))) }
-            }
+            Some((AutoReplyKind::Urgent, due_at)) if due_at > now => AutoReplyDecision {
+                reply: None,
+                next_check_at: Some(due_at.min(now.plus(AUTO_REPLY_POLL_INTERVAL))),
+            },
             Some((_, due_at)) if due_at > now => {
                 AutoReplyDecision { reply: None, next_check_at: Some(due_at) }
             }
             Some((kind, _)) => AutoReplyDecision {
                 reply: self.render(kind, context, now).map(|text| AutoReply { kind, at: now, text }),
-                next_check_at: candidates.next().map(|(_, due_at)| due_at.max(now.plus(POLL_INTERVAL))),
+                next_check_at: candidates
+                    .next()
+                    .map(|(_, due_at)| due_at.max(now.plus(AUTO_REPLY_POLL_INTERVAL))),
             },
         }
     }
@@ -138,7 +141,7 @@ impl AutoReplyRules {
         };
 
         let mut timeline = Vec::new();
-        let mut check_at = Some(first.at.plus(POLL_INTERVAL));
+        let mut check_at = Some(first.at.plus(AUTO_REPLY_POLL_INTERVAL));
         while let Some(now) = check_at {
             let AutoReplyDecision { reply, next_check_at } = self.evaluate(&context, now);
             context.sent.extend(reply.iter().map(|auto_reply| (auto_reply.kind, now)));
@@ -157,11 +160,11 @@ impl AutoReplyRules {
         if self.replies.urgent.on
             && let Some(urgent_at) = self.urgent_at(context)
         {
-            let after = if context.is_team_notified { POLL_INTERVAL } else { NOTIFY_TIMEOUT };
+            let after = if context.is_team_notified { AUTO_REPLY_POLL_INTERVAL } else { NOTIFY_TIMEOUT };
             return Some((AutoReplyKind::Urgent, urgent_at.plus(after)));
         }
         let is_closed = !self.is_open(context.since) && !self.is_open(now) && self.opens_at(now).is_some();
-        is_closed.then(|| (AutoReplyKind::Closed, context.since.plus(POLL_INTERVAL)))
+        is_closed.then(|| (AutoReplyKind::Closed, context.since.plus(AUTO_REPLY_POLL_INTERVAL)))
     }
 
     fn late_reply(&self, context: &AutoReplyContext) -> Option<(AutoReplyKind, Timestamp)> {

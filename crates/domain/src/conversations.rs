@@ -1,6 +1,7 @@
 //! Conversation states, message content, and message classification.
 
 pub mod channel;
+pub mod emergency;
 pub mod expiry;
 pub mod files;
 pub mod job;
@@ -17,6 +18,7 @@ pub mod removal;
 pub mod search;
 pub mod vcard;
 pub mod visitor_name;
+pub mod wait_check;
 
 use std::time::Duration;
 

@@ -18,7 +18,6 @@
 mod backoff;
 mod channel;
 mod lease_transitions;
-mod reason;
 mod reconcile;
 mod record;
 mod send_outcome;
@@ -28,7 +27,6 @@ mod status_report;
 pub use backoff::{Backoff, Jitter};
 pub use channel::{CALL, Channel, DRY_RUN, EMAIL, NON_SMS_PROVIDERS, PUSH, TWILIO};
 pub use lease_transitions::{begin_attempt, cancel_obsolete, fail_if_expired, hold_back, postpone, suppress};
-pub use reason::DeliveryReason;
 pub use reconcile::{Lookup, after_crash, after_lookup, next_poll_at};
 pub use record::{Delivery, DeliveryRecipient, NewAttempt, NewDelivery, URGENT_PRIORITY_LIMIT};
 pub use send_outcome::{AttemptOutcome, Rejection, SendOutcome, after_send, fall_back_to_main_number};
@@ -37,8 +35,16 @@ pub use status_report::{ProviderStatus, StatusReport, after_status};
 
 use std::time::Duration;
 
+pub use crate::delivery_reason::DeliveryReason;
 use crate::team::recipient::DisabledReason;
 use crate::time::Timestamp;
+
+/// Held-back notices created within this time of each other are sent as one text.
+pub const BATCH_DELAY: Duration = Duration::from_secs(1);
+/// The longest a circuit stays open before sending is retried, whatever the cause.
+pub const CIRCUIT_MAX: Duration = Duration::from_secs(3_600);
+/// A text to a customer that is not sent within this time fails, so staff can call instead.
+pub const SEND_DEADLINE: Duration = Duration::from_secs(3_600);
 
 /// The part of a delivery that determines its next transition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -10,33 +10,18 @@ use diesel::backend::Backend;
 use diesel::deserialize::{self, FromSql, FromSqlRow, FromStaticSqlRow, Queryable};
 use diesel::expression::AsExpression;
 use diesel::pg::{Pg, PgValue};
-use diesel::query_builder::QueryId;
 use diesel::serialize::{self, IsNull, Output, ToSql};
-use diesel::sql_types::{BigInt, Binary, SqlOrd, SqlType, Text};
+use diesel::sql_types::{BigInt, Binary, Text};
 use diesel::sqlite::{Sqlite, SqliteValue};
 use uuid::Uuid;
 
 use crate::ids::*;
+use crate::notice_facts::NoticeFacts;
+use crate::notice_kinds::{NoticeKind, NoticeType};
 use crate::notices::call_limits::CallCapability;
-use crate::notices::kind::{NoticeKind, NoticeType};
-use crate::notices::template_facts::NoticeFacts;
+use crate::sql_types::{Id, Instant, Json};
 use crate::time::Timestamp;
 use crate::{conversations, delivery, incoming_calls, integrations, offline_replies, team};
-
-#[derive(Clone, Copy, Debug, QueryId, SqlType)]
-#[diesel(postgres_type(oid = 2950, array_oid = 2951), sqlite_type(name = "Binary"))]
-pub struct Id;
-
-#[derive(Clone, Copy, Debug, QueryId, SqlType)]
-#[diesel(postgres_type(oid = 1184, array_oid = 1185), sqlite_type(name = "Long"))]
-pub struct Instant;
-
-#[derive(Clone, Copy, Debug, QueryId, SqlType)]
-#[diesel(postgres_type(oid = 3802, array_oid = 3807), sqlite_type(name = "Text"))]
-pub struct Json;
-
-impl SqlOrd for Id {}
-impl SqlOrd for Instant {}
 
 macro_rules! ids {
     ($($id:ident)*) => {$(
@@ -101,7 +86,7 @@ enums! {
     conversations::Author conversations::ConversationStatus conversations::TextPrivacy conversations::files::FileKind
     crate::auto_replies::AutoReplyKind conversations::job::Outcome conversations::rating::Rating
     incoming_calls::CallState
-    incoming_calls::CallOutcome incoming_calls::EmergencyKey integrations::webhooks::WebhookDisabledReason
+    incoming_calls::CallOutcome crate::urgency::detect::EmergencyKey integrations::webhooks::WebhookDisabledReason
     delivery::AttemptOutcome delivery::DeliveryReason delivery::DeliveryState delivery::Resend NoticeKind
     team::recipient::DisabledReason team::recipient::RecipientRole team::user::UserRole crate::reports::ChatSource
     team::push_device::Platform team::recipient::EmailPolicy NoticeType CallCapability conversations::MessageUrgency

@@ -50,7 +50,7 @@ mod tests {
     use crate::business::widget_settings::WidgetPosition;
     use crate::conversations::{Author, ConversationStatus};
     use crate::delivery::{AttemptOutcome, DeliveryReason, DeliveryState, Resend};
-    use crate::notices::kind::NoticeType;
+    use crate::notice_kinds::NoticeType;
     use crate::team::recipient::{DisabledReason, RecipientRole};
     use crate::team::user::UserRole;
 

@@ -20,7 +20,7 @@ macro_rules! ids {
         #[serde(transparent)]
         #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema) $(, schema(as = $schema))?)]
         #[cfg_attr(feature = "diesel", derive(diesel::expression::AsExpression, diesel::deserialize::FromSqlRow))]
-        #[cfg_attr(feature = "diesel", diesel(sql_type = crate::diesel_mappings::Id))]
+        #[cfg_attr(feature = "diesel", diesel(sql_type = crate::sql_types::Id))]
         pub struct $name(pub(crate) Uuid);
 
         impl $name {

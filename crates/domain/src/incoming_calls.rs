@@ -14,7 +14,7 @@ pub use forwarding::{CALL_TIME_LIMIT, FORWARDING_TIME, RING_TIME, person_to_ring
 pub use limits::{CallLimit, IncomingCallLimits};
 pub use prompts::{CallerPrompts, RECIPIENT_PROMPT, SCREENING_PROMPT};
 pub use transcript::add_speech;
-pub use voicemail::{EMERGENCY_DIGIT, EmergencyKey, Voicemail};
+pub use voicemail::{EMERGENCY_DIGIT, Voicemail};
 
 use crate::conversations::channel::MISSED_CALL_PREFIX;
 use crate::conversations::message_input::MessageBody;

@@ -13,6 +13,7 @@ pub mod failure_recovery;
 mod inbound;
 mod limits;
 mod opt_out;
+mod planning;
 mod reach_forecast;
 mod send_checks;
 mod suppressions;
@@ -23,15 +24,13 @@ mod wrong_number;
 pub use channel_choice::Destination;
 pub use consent::TextConsent;
 pub use eligibility::{EmailAudience, OfflineReplyPolicy, SenderKind};
-pub use inbound::{UNSUPPORTED_ATTACHMENT, message_from_sms, sms_sender_name};
+pub use inbound::{UNSUPPORTED_ATTACHMENT, message_from_sms};
 pub use limits::{LIMITS_WINDOW, SentText, check_email_limits, check_limits, check_receipt_limit};
 pub use opt_out::is_opt_out_request;
 pub use reach_forecast::{ContactHistory, ReplyForecast};
 pub use send_checks::CustomerChecks;
 pub use suppressions::{Suppression, Suppressions};
-pub use timing::{
-    CustomerPresence, GRACE_MAX, REPLY_WINDOW, SEND_DEADLINE, TEXT_VALIDITY, UnseenReplies, asleep_until,
-};
+pub use timing::{CustomerPresence, GRACE_MAX, REPLY_WINDOW, TEXT_VALIDITY, UnseenReplies, asleep_until};
 pub use undelivered_notice::{ADMIN_GRACE_PERIOD, UndeliveredReply, explain_undelivered};
 pub use wrong_number::{may_be_from_stranger, says_wrong_number};
 

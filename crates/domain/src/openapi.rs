@@ -7,7 +7,7 @@ use utoipa::openapi::{Components, RefOr};
 use utoipa::{PartialSchema, ToSchema};
 
 use crate::business::business_hours::{BusinessHours, BusinessHoursJson, QuietHours, QuietHoursJson};
-use crate::notices::kind::NoticeKind;
+use crate::notice_kinds::NoticeKind;
 
 macro_rules! delegate_schema {
     ($($type:ident = $json:ident),+) => {$(
@@ -80,9 +80,9 @@ pub fn describe_enums(components: &mut Components) {
     describe_values::<crate::integrations::webhooks::WebhookEvent>(components);
     describe_values::<crate::integrations::webhooks::WebhookDisabledReason>(components);
     describe_values::<crate::integrations::webhooks::WebhookFormat>(components);
-    describe_values::<crate::notices::kind::NoticeType>(components);
+    describe_values::<crate::notice_kinds::NoticeType>(components);
     describe_values::<crate::notices::staff_reachability::NotificationBlocker>(components);
-    describe_values::<crate::notices::templates::OtherScripts>(components);
+    describe_values::<crate::settings::OtherScripts>(components);
     describe_values::<crate::reports::WaitBucket>(components);
     describe_values::<crate::reports::FunnelStep>(components);
     describe_values::<crate::reports::ChatSource>(components);

@@ -1,14 +1,9 @@
-//! Decides who is notified of a chat and who it's assigned to. With no groups, everyone is notified
-//! immediately.
+//! Routing groups, their on-call rotations, and auto-assignment. `notices/escalation.rs` applies them to a notice.
+//! With no groups, everyone is notified immediately.
 
 pub mod auto_assignment;
-pub(crate) mod escalation;
-pub mod failover;
 mod group;
-pub mod office_cover;
 pub mod on_call;
-pub mod preview;
-pub mod removal;
 mod skip_cause;
 mod validation;
 

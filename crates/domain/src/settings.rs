@@ -10,12 +10,13 @@ use crate::business::business_hours::{BusinessHours, QuietHours};
 use crate::business::local_time::{BusinessClock, LocalDay};
 use crate::business::sms_prices::{Amount, Currency};
 use crate::business::time_zone::NamedTimeZone;
-use crate::notices::kind::{NoticeType, known_types};
-use crate::notices::templates::OtherScripts;
+use crate::notice_kinds::{NoticeType, known_types};
 use crate::phone::Country;
-use crate::routing::Routing;
+use crate::routing::on_call::Rotation;
+use crate::routing::{Group, Routing};
+use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
-use crate::urgency::UrgentKeywords;
+use crate::urgent_keywords::UrgentKeywords;
 
 pub const CUSTOMER_REPLY_AFTER_S_MAX: u32 = 3_600;
 pub const UNASSIGNED_AFTER_S: std::ops::RangeInclusive<u32> = 60..=86_400;
@@ -130,6 +131,18 @@ impl Default for NotificationSettings {
     }
 }
 
+/// How text notifications handle non-Latin scripts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema, strum::EnumMessage, strum::VariantArray))]
+pub enum OtherScripts {
+    /// Send the original text in up to three segments, or four for an urgent chat.
+    #[default]
+    AsWritten,
+    /// Send only the name of the script, in one segment.
+    Named,
+}
+
 /// Settings for offline replies, which are texted to customers who haven't seen a reply in the chat.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
@@ -239,6 +252,11 @@ impl NotificationSettings {
     /// `default_country` applies if the settings have none.
     pub fn clock(&self, default_country: Country, now: Timestamp) -> BusinessClock {
         BusinessClock::new(self.local_time_zone(), self.country.unwrap_or(default_country), now)
+    }
+
+    /// `None` if no one is on call for the group.
+    pub fn rotation<'a>(&self, group: &Group, recipients: &'a [Recipient]) -> Option<Rotation<'a>> {
+        Rotation::new(group, recipients, self.local_time_zone(), self.opening_hours.is_some())
     }
 
     pub fn day_at(&self, at: Timestamp) -> LocalDay {

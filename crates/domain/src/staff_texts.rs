@@ -7,9 +7,7 @@ mod label;
 mod name_matching;
 pub mod outcome;
 mod parse_choice;
-mod phone_auto_replies;
 mod question;
-mod reactions;
 pub mod receipt;
 mod router;
 mod sms_thread;
@@ -25,11 +23,8 @@ pub use command::Command;
 pub use doubt::{Doubt, TypedName};
 pub use introductions::{introduced_name, possible_names};
 pub use label::{Choice, notification_label};
-pub use name_matching::{is_placeholder_name, is_same_number, may_address, names_customer, without_number};
-pub use parse_choice::{is_same_text, is_yes};
-pub use phone_auto_replies::{
-    is_approving_reaction, is_automatic, is_definite_auto_reply, own_words, should_ignore,
-};
+pub use name_matching::{is_same_number, may_address, names_customer, without_number};
+pub use parse_choice::is_same_text;
 pub use question::Question;
 pub use router::{route, tick};
 pub use sms_thread::{OurCall, SmsThread};

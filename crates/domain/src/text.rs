@@ -2,4 +2,6 @@
 
 pub mod clean_input;
 pub mod labels;
+pub mod language;
+pub mod line;
 pub(crate) mod simplify;

@@ -15,7 +15,7 @@ pub const CLOCK_SKEW_MAX: Duration = Duration::from_secs(5);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(value_type = String, format = DateTime))]
 #[cfg_attr(feature = "diesel", derive(diesel::expression::AsExpression, diesel::deserialize::FromSqlRow))]
-#[cfg_attr(feature = "diesel", diesel(sql_type = crate::diesel_mappings::Instant))]
+#[cfg_attr(feature = "diesel", diesel(sql_type = crate::sql_types::Instant))]
 pub struct Timestamp(i64);
 
 #[derive(Debug, thiserror::Error)]

@@ -1,9 +1,9 @@
 //! The events that admin-api raises. Each function that builds one is followed by the one that reads it.
 
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_facts::{Content, NoticeFacts};
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::notices::planner::Notification;
 use deskbell_domain::notices::recipients::Notice;
-use deskbell_domain::notices::template_facts::{Content, NoticeFacts};
 use deskbell_domain::staff_texts::receipt::Receipt;
 use deskbell_domain::text::labels::{escape_quotes, quote};
 use deskbell_domain::{Clock, DeliveryId, EventId, RecipientId, UserId};

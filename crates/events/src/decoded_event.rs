@@ -2,7 +2,7 @@
 //!
 //! Input is untrusted: other programs may publish, and a newer release may send unknown events.
 
-use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::notices::planner::Notification;
 use deskbell_domain::{ConversationId, EventId, Timestamp};
 

@@ -2,7 +2,7 @@
 
 use std::str::FromStr;
 
-use deskbell_domain::notices::template_facts::Customer;
+use deskbell_domain::notice_facts::Customer;
 
 /// Limit for stored names and previews.
 const STORED_CHARS_MAX: usize = 200;

@@ -1,8 +1,8 @@
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::conversations::message_input::preview;
 use deskbell_domain::team::push_device::Device;
+use deskbell_domain::text::line::preview;
 use deskbell_http::ssrf;
 use p256::SecretKey;
 use reqwest::header::{AUTHORIZATION, CONTENT_ENCODING, CONTENT_TYPE, RETRY_AFTER};

@@ -6,8 +6,8 @@
 use std::cell::RefCell;
 
 use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::wait_check::WaitNotice;
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
-use deskbell_domain::notices::policy::WaitNotice;
 use deskbell_domain::staff_texts::outcome::{StaffText, StaffTextOutcome};
 use deskbell_domain::{ConversationId, EventId};
 use deskbell_events::{DecodedEvent, decode_event};

@@ -1,6 +1,7 @@
 //! SQL types and functions shared by both databases.
 
-pub use deskbell_domain::diesel_mappings::{Id, Instant, Json, SqlJson};
+pub use deskbell_domain::diesel_mappings::SqlJson;
+pub use deskbell_domain::sql_types::{Id, Instant, Json};
 pub use diesel::sql_types::{BigInt, Binary, Bool, Integer, Nullable, Text};
 
 use diesel::dsl::Eq;

@@ -3,9 +3,9 @@
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use deskbell_domain::conversations::message_input::single_line;
 use deskbell_domain::team::bearer_token::ApiSecret;
 use deskbell_domain::team::user::UserRole;
+use deskbell_domain::text::line::single_line;
 use deskbell_domain::{ApiTokenId, Clock, Timestamp, UserId};
 use deskbell_http::Problem;
 use deskbell_store::model::integration::ApiToken;

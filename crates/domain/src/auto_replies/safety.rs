@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::{AutoReply, AutoReplyContext, AutoReplyKind, AutoReplyRules};
 use crate::phone::Country;
 use crate::time::Timestamp;
-use crate::urgency::is_hazard;
+use crate::urgent_keywords::is_hazard;
 
 const COOLDOWN: Duration = Duration::from_secs(12 * 3_600);
 

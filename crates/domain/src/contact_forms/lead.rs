@@ -8,10 +8,11 @@ use super::submission::{digest, hash_id};
 use super::{ChosenRoles, DUPLICATE_WINDOW, FieldRole, Submission, urgency};
 use crate::conversations::channel::FORM_PREFIX;
 use crate::conversations::message_input::{
-    BODY_MAX_CHARS, ContactEmail, ContactPhone, CustomerName, normalize_email, preview,
+    BODY_MAX_CHARS, ContactEmail, ContactPhone, CustomerName, normalize_email,
 };
 use crate::phone::{Country, extract_number};
 use crate::settings::NotificationSettings;
+use crate::text::line::preview;
 use crate::text::simplify::simplify;
 use crate::urgency::detect::Urgency;
 use crate::{ClientMessageId, Timestamp};

@@ -10,7 +10,8 @@ use super::answers::Answer;
 use super::field::{Field, InputKind, key_words, readable, words};
 use super::payload::{FormBody, short_key};
 use super::{FieldRole, Lead, senders};
-use crate::conversations::message_input::{PageUrl, preview};
+use crate::conversations::message_input::PageUrl;
+use crate::text::line::preview;
 use crate::{ClientMessageId, FileId, Timestamp};
 
 const METADATA: &str = "form id,form name,form title,entry id,submission id,id,submit,remote ip,ip,ip address,user agent,powered by,\

@@ -4,7 +4,7 @@ use super::FieldRole;
 use super::field::{Field, InputKind, is_among, without_street};
 use super::field_roles::{Entry, MESSAGE_WORDS};
 use crate::urgency::detect::Urgency;
-use crate::urgency::{UrgentKeywords, is_hazard};
+use crate::urgent_keywords::{UrgentKeywords, is_hazard};
 
 const URGENT_LABELS: &str = "emergency urgent emergencia urgente urgence notfall dringend";
 /// After "emergency", these make a label ask something else.

@@ -4,9 +4,10 @@
 
 use std::time::Duration;
 
-use crate::offline_replies::chat_matching::THREAD_TIMEOUT;
 use crate::time::Timestamp;
 
+/// A text that arrives later than this starts a new chat.
+pub const THREAD_TIMEOUT: Duration = Duration::from_secs(30 * 86_400);
 /// For this long after a chat is closed, a request is probably about the same job.
 const FOLLOW_UP_PERIOD: Duration = Duration::from_hours(7 * 24);
 

@@ -12,8 +12,8 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::message_input::single_line;
 use crate::FileId;
+use crate::text::line::single_line;
 
 pub use mms::MmsPart;
 pub use signed_url::{ChatFile, FileState, FileUrlSigner, Grant, GrantError};

@@ -26,13 +26,17 @@ pub use change::{Change, Effects, Refusal, Timer, Timers};
 pub use chat::{Assignee, Chat};
 pub use event::{Claimant, Event, MessageKind, NewMessage, Teammate};
 
+use std::time::Duration;
+
 use super::ConversationStatus::{Closed, Open, Waiting};
 use super::channel::MessageChannel;
 use super::owner::{CLAIM_CHECK, Handling, Owner};
-use crate::auto_replies::POLL_INTERVAL;
+use super::wait_check::{Occasion, WaitCheck};
 use crate::ids::TeammateId;
-use crate::notices::policy::{Occasion, WaitCheck};
 use crate::time::Timestamp;
+
+/// Delay before the first check for an auto-reply, and between checks for whether an urgent notice was sent.
+pub const AUTO_REPLY_POLL_INTERVAL: Duration = Duration::from_secs(2);
 
 pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Result<Change, Refusal> {
     let mut change = Change::new(chat, handling, now);
@@ -113,7 +117,8 @@ impl Change {
         }
 
         // Auto-replies appear only in the widget.
-        let auto_reply_at = (message.channel == MessageChannel::Widget).then(|| self.now.plus(POLL_INTERVAL));
+        let auto_reply_at =
+            (message.channel == MessageChannel::Widget).then(|| self.now.plus(AUTO_REPLY_POLL_INTERVAL));
         if self.chat.is_blocked {
             if message.kind == MessageKind::NewHazard {
                 self.receive_blocked_hazard(auto_reply_at);

@@ -5,7 +5,7 @@ use super::removal::MESSAGE_REMOVED;
 use crate::conversations::channel::{
     ANSWERED_CALL, FORM_PREFIX, MISSED_CALL_PREFIX, OPTED_OUT_PREFIX, WORDLESS_EMERGENCY,
 };
-use crate::staff_texts::is_placeholder_name;
+use crate::conversations::visitor_name::is_placeholder_name;
 use crate::text::labels::{escape_quotes, quote};
 
 /// Enough to get past a greeting, while three choices fit into two segments.

@@ -4,12 +4,14 @@ use std::time::Duration;
 
 use super::ConversationStatus;
 use super::passers::Passers;
+use crate::conversations::emergency::stays_urgent;
 use crate::ids::TeammateId;
-use crate::notices::policy::stays_urgent;
 use crate::time::Timestamp;
 
 /// How long a reply, claim, or assignment keeps someone responsible.
 pub const OWNERSHIP: Duration = Duration::from_hours(12);
+/// How long a phone counts as active in a chat after replying.
+pub const ACTIVE_CHAT_WINDOW: Duration = Duration::from_mins(30);
 /// An emergency's claimant who hasn't reached the customer by then may have fallen asleep.
 pub(crate) const CLAIM_CHECK: Duration = Duration::from_mins(30);
 /// For this long after a teammate acts on a passed emergency, the passer's replies are probably about the handoff.

@@ -5,8 +5,8 @@
 
 use super::channel::{FORM_PREFIX, MISSED_CALL_PREFIX, NUMBER_REMOVED_PREFIX, OPTED_OUT_PREFIX};
 use super::opening::without_markers;
-use crate::notices::excerpt::SEPARATOR;
 use crate::text::labels::QUOTE_MARKS;
+use crate::text::line::SEPARATOR;
 
 pub const MESSAGE_REMOVED: &str = "(Message removed)";
 pub const NOTE_REMOVED: &str = "(Note removed)";

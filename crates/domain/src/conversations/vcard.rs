@@ -5,7 +5,7 @@ mod properties;
 use percent_encoding::percent_decode_str;
 
 use super::Author;
-use super::message_input::preview;
+use crate::text::line::preview;
 
 /// Each ends in a no-break space, which tells it apart from the same words typed by a customer.
 const CONTACT_LABEL: &str = "(Contact)\u{a0}";
@@ -160,7 +160,7 @@ mod tests {
 
     #[test]
     fn card_is_never_mistaken_for_a_reaction() {
-        use crate::staff_texts::should_ignore;
+        use crate::phone_auto_replies::should_ignore;
 
         let card =
             summarize(b"FN:Joe's Electric\nURL:https://reviews.example/r/abc", Author::Visitor).unwrap();

@@ -8,6 +8,7 @@ const PREFIX: &str = "Visitor ";
 const DIGITS: u32 = 4;
 /// Tells apart the rare chats whose usual digits are the same.
 const LONG_DIGITS: u32 = 6;
+const PHONE_DIGITS: usize = 4;
 
 pub fn visitor_name(chat: ConversationId) -> String {
     format!("{PREFIX}{}", visitor_digits(chat))
@@ -32,6 +33,19 @@ fn digits_of(chat: ConversationId, count: u32) -> String {
     let [.., a, b, c, d] = chat.as_uuid().into_bytes();
     let lowest = 10_u32.pow(count - 1);
     (lowest + u32::from_be_bytes([a, b, c, d]) % (9 * lowest)).to_string()
+}
+
+/// "Phone 0199", which is short enough to type. An empty number is a hidden one.
+pub fn sms_sender_name(e164: &str) -> String {
+    if e164.is_empty() {
+        return "Hidden number".to_owned();
+    }
+    format!("Phone {}", e164.get(e164.len().saturating_sub(PHONE_DIGITS)..).unwrap_or(e164))
+}
+
+/// Whether it's "Phone 0199", "Hidden number", or "Visitor 4821".
+pub fn is_placeholder_name(name: &str) -> bool {
+    is_visitor_name(name) || name == sms_sender_name(name.trim_start_matches(|c: char| !c.is_ascii_digit()))
 }
 
 #[cfg(test)]

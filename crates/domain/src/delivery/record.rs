@@ -3,12 +3,11 @@
 use std::time::Duration;
 
 use super::{Channel, DeliveryReason, DeliveryState, Progress, Resend, Transition};
+use crate::delivery::{BATCH_DELAY, SEND_DEADLINE};
 use crate::ids::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId};
-use crate::notices::bundling::BATCH_DELAY;
-use crate::notices::kind::NoticeKind;
-use crate::notices::priority::Priority;
-use crate::notices::template_facts::{Content, NoticeFacts};
-use crate::offline_replies::SEND_DEADLINE;
+use crate::notice_facts::{Content, NoticeFacts};
+use crate::notice_kinds::NoticeKind;
+use crate::priority::Priority;
 use crate::team::recipient::{Recipient, RecipientRole};
 use crate::time::{Clock, Timestamp};
 

@@ -8,7 +8,7 @@ use super::{
     Backoff, DeliveryPolicy, DeliveryReason, DeliveryState, Effect, Jitter, Progress, Resend, StatusReport,
     Transition, after_status,
 };
-use crate::notices::budget::CIRCUIT_MAX;
+use crate::delivery::CIRCUIT_MAX;
 use crate::team::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
 use crate::time::Timestamp;
 

@@ -2,9 +2,8 @@
 
 use std::time::Duration;
 
-use crate::notices::quiet_hours::next_allowed_at;
+use crate::quiet_hours::next_allowed_at;
 use crate::routing::CallHandling;
-use crate::routing::on_call::Rotation;
 use crate::settings::NotificationSettings;
 use crate::team::recipient::{Recipient, RecipientRole};
 use crate::time::Timestamp;
@@ -29,7 +28,7 @@ pub fn person_to_ring<'a>(
 
     let group = settings.routing.groups.first();
     let office = group.map(|group| group.office_at(settings.opening_hours.as_ref(), recipients, now));
-    let rotation = group.and_then(|group| Rotation::for_group(group, recipients, settings));
+    let rotation = group.and_then(|group| settings.rotation(group, recipients));
     let on_call = rotation.and_then(|rotation| rotation.at(now).recipient);
     let owners = recipients.iter().filter(|person| person.role == RecipientRole::Owner);
 

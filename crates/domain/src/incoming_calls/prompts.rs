@@ -1,7 +1,7 @@
 //! What callers hear, in the widget's languages.
 
 use super::Voicemail;
-use crate::notices::templates::offline_reply::language;
+use crate::text::language::language;
 
 /// Heard by the teammate before they're connected. Voicemail can't press a key.
 pub const SCREENING_PROMPT: &str = "Customer call. Press 1 to connect.";

@@ -2,22 +2,12 @@
 
 use serde::Deserialize;
 
-use crate::urgency::is_hazard;
+use crate::urgency::detect::EmergencyKey;
+use crate::urgent_keywords::is_hazard;
 
 pub const EMERGENCY_DIGIT: &str = "9";
 /// People in a panic press the key several times.
 const TURNS_MAX: u8 = 6;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "diesel", derive(diesel::expression::AsExpression, diesel::deserialize::FromSqlRow))]
-#[cfg_attr(feature = "diesel", diesel(sql_type = diesel::sql_types::Text))]
-pub enum EmergencyKey {
-    Offered,
-    Pressed,
-}
-
-crate::stable_names!(EmergencyKey { Offered = "offered", Pressed = "pressed" });
 
 /// Travels in each webhook's URL, so that any process can handle the next step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]

@@ -1,6 +1,6 @@
 //! The words that ask a customer for a review. They only fill the reply box: a person sends them.
 
-use crate::notices::templates::offline_reply::language;
+use crate::text::language::language;
 
 /// Asks for any review, because review sites forbid asking only for good ones. The link is last, so that no
 /// punctuation joins it.

@@ -3,9 +3,9 @@
 use serde::Serialize;
 
 use crate::business::local_time::BusinessClock;
-use crate::conversations::message_input::preview;
-use crate::notices::templates::offline_reply::language;
 use crate::sms::disable_links::unlink;
+use crate::text::language::language;
+use crate::text::line::preview;
 use crate::time::Timestamp;
 
 /// Limits customers' ability to email arbitrary text to strangers in the business's name. Allows one retry

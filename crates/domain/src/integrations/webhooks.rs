@@ -11,10 +11,10 @@ use sha2::Sha256;
 
 use super::secrets::Secrets;
 use super::webhook_auth::WebhookAuth;
-use crate::conversations::message_input::preview;
 use crate::ids::{OutboundJobId, WebhookId};
 use crate::sms::disable_links::unlink;
 use crate::text::clean_input::is_invisible;
+use crate::text::line::preview;
 use crate::time::Timestamp;
 
 pub const WEBHOOKS_MAX: i64 = 10;

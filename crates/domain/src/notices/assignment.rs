@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
+use crate::notice_facts::{Content, Customer, NoticeFacts};
+use crate::notice_kinds::NoticeKind;
 use crate::notices::excerpt::word_end;
-use crate::notices::kind::NoticeKind;
-use crate::notices::template_facts::{Content, Customer, NoticeFacts};
 use crate::time::Timestamp;
 
 /// Time to open the chat before being texted. An open admin panel doesn't prove that anyone is watching it.
@@ -94,14 +94,15 @@ fn one_line(details: &str) -> String {
 }
 
 /// An assignment's preview without its quote of the customer.
-pub(super) fn without_topic(preview: &str) -> &str {
+pub(crate) fn without_topic(preview: &str) -> &str {
     preview.find(". \"").map_or(preview, |period| &preview[..=period])
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::notices::templates::{ComposeInput, OtherScripts, SmsText};
+    use crate::notices::templates::{ComposeInput, SmsText};
+    use crate::settings::OtherScripts;
 
     #[test]
     fn long_details_fit_three_segments_and_say_that_there_is_more() {

@@ -12,7 +12,9 @@ mod spacing;
 use std::time::Duration;
 
 use crate::business::local_time::LocalDay;
+use crate::delivery::CIRCUIT_MAX;
 use crate::ids::AttemptId;
+use crate::notice_kinds::Reserve;
 use crate::time::Timestamp;
 
 pub use spacing::{SpacedText, SpacedTexts, Spacing};
@@ -20,8 +22,6 @@ pub use spacing::{SpacedText, SpacedTexts, Spacing};
 /// How far a fast sender may run ahead of its rate.
 const BURST_ALLOWANCE: Duration = Duration::from_millis(50);
 const TEXT_SEGMENTS_MAX: u32 = 10;
-/// The longest a circuit stays open before sending is retried, whatever the cause.
-pub const CIRCUIT_MAX: Duration = Duration::from_secs(3_600);
 /// Applies to customers and to recipients separately. Ordinary mailboxes may send about 500 a day.
 pub const EMAILS_PER_DAY: u32 = 200;
 const URGENT_RESERVE_MIN: u32 = 5;
@@ -41,21 +41,6 @@ pub struct SenderBudget {
     pub warned_segments: u32,
     /// Nothing is sent before this instant, because of a configuration or account error.
     pub circuit_until: Option<Timestamp>,
-}
-
-/// How much a message may use of the last part of the daily cap, which ordinary notices leave alone.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Reserve {
-    None,
-    /// For emergencies.
-    Half,
-    /// For safety hazards.
-    ThreeQuarters,
-    /// For tests and system alerts, so that spam can't silence them.
-    All,
-    /// For responses to a teammate's own text, which may exceed the cap. A reply that we hold reaches no one unless its
-    /// sender gets our question.
-    Unlimited,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -127,7 +112,7 @@ impl SenderBudget {
     }
 
     /// Whether a text of this length would go beyond half of the daily cap.
-    pub(super) fn would_pass_half(&self, segments: u32, rules: &SpendRules) -> bool {
+    pub(crate) fn would_pass_half(&self, segments: u32, rules: &SpendRules) -> bool {
         let spent = if self.day == rules.today.number { self.segments } else { 0 };
         spent.saturating_add(segments) > rules.daily_cap / 2
     }
@@ -216,9 +201,9 @@ mod tests {
 
     use super::*;
     use crate::ids::RecipientId;
-    use crate::notices::kind::NoticeKind;
-    use crate::notices::priority::Priority::Emergency;
-    use crate::notices::template_facts::NoticeFacts;
+    use crate::notice_facts::NoticeFacts;
+    use crate::notice_kinds::NoticeKind;
+    use crate::priority::Priority::Emergency;
     use crate::time::ManualClock;
 
     const START: Timestamp = Timestamp::from_micros(1_780_000_000_000_000);

@@ -10,10 +10,10 @@ mod summary;
 
 use std::time::Duration;
 
-use crate::notices::budget::Reserve;
-use crate::notices::kind::{FloodLane, NoticeKind};
-use crate::notices::network_hash::{NetworkHash, UrgentQuotaUsage};
-use crate::notices::template_facts::NoticeFacts;
+use crate::delivery::BATCH_DELAY;
+use crate::network_hash::{NetworkHash, UrgentQuotaUsage};
+use crate::notice_facts::NoticeFacts;
+use crate::notice_kinds::{FloodLane, NoticeKind, Reserve};
 use crate::text::simplify::simplify_phrase;
 use crate::time::Timestamp;
 
@@ -23,8 +23,6 @@ pub use summary::BundleSummary;
 pub const WINDOW: Duration = Duration::from_secs(10 * 60);
 /// Recent notices read per phone: enough to detect a flood.
 pub const LOOK_BACK_MAX: usize = 100;
-/// Held-back notices created within this time of each other are sent as one text.
-pub const BATCH_DELAY: Duration = Duration::from_secs(1);
 /// The limit for emergencies, as a multiple of `texts_max`.
 const URGENT_LIMIT_MULTIPLIER: usize = 3;
 
@@ -116,7 +114,7 @@ impl FloodRules {
         (until > now).then_some(until)
     }
 
-    pub(super) fn exceeds_limit<'a>(
+    pub(crate) fn exceeds_limit<'a>(
         self,
         notice: &FloodFingerprint,
         earlier: impl Iterator<Item = &'a FloodFingerprint>,
@@ -156,7 +154,7 @@ mod tests {
 
     use super::*;
     use crate::business::local_time::BusinessClock;
-    use crate::notices::kind::NoticeType;
+    use crate::notice_kinds::NoticeType;
 
     const RULES: FloodRules = FloodRules { texts_max: 10 };
     const GAP: i64 = 120;

@@ -7,9 +7,9 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use super::priority::Priority;
 use crate::delivery::{Delivery, DeliveryReason};
 use crate::ids::{ConversationId, RecipientId};
+use crate::priority::Priority;
 use crate::time::Timestamp;
 
 const GAP: Duration = Duration::from_mins(3);
@@ -128,7 +128,7 @@ impl RecentCalls {
     }
 
     /// Like [`Self::next_at`], and counts the call if it can be made now.
-    pub(super) fn admit(
+    pub(crate) fn admit(
         &mut self,
         call: UrgentCall,
         is_first_chat: bool,

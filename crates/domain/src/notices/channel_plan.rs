@@ -5,14 +5,14 @@
 
 use std::time::Duration;
 
-use super::kind::NoticeKind;
 use crate::delivery::{Channel, DRY_RUN, DeliveryRecipient, EMAIL, NewDelivery, PUSH};
+use crate::notice_kinds::NoticeKind;
 use crate::team::recipient::Recipient;
 
 /// Plans a notice's texts to a list of people.
 pub(super) type PlanTexts<'a> = dyn Fn(&[Recipient]) -> Vec<NewDelivery> + 'a;
 
-pub(super) fn plan_all_channels(
+pub(crate) fn plan_all_channels(
     recipients: &[Recipient],
     has_email: bool,
     texts: &PlanTexts<'_>,
@@ -81,7 +81,7 @@ mod tests {
     use super::*;
     use crate::delivery::{DeliveryReason, TWILIO};
     use crate::ids::{DeliveryId, EventId};
-    use crate::notices::kind::NoticeType::{NewChat, UrgentChat};
+    use crate::notice_kinds::NoticeType::{NewChat, UrgentChat};
     use crate::notices::recipients::tests::{NOW, recipient};
     use crate::team::recipient::{DisabledReason, EmailPolicy, RecipientRole};
     use crate::time::ManualClock;

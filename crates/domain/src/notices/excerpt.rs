@@ -1,13 +1,11 @@
 //! Chooses which of a customer's words a notification quotes.
 
-use crate::conversations::message_input::{preview, single_line};
+use crate::text::line::{SEPARATOR, preview, single_line};
 use crate::urgency::offer::is_acceptance;
 
 pub const EXCERPT_CHARS: usize = 300;
 /// The limit of an event's `preview`.
 pub const PREVIEW_CHARS: usize = 200;
-/// Between the quoted messages.
-pub const SEPARATOR: &str = " / ";
 const ELLIPSIS: &str = "...";
 /// The first message keeps this much, however long the later ones are.
 const FIRST_CHARS_MIN: usize = 60;

@@ -1,7 +1,7 @@
 //! Which notice a customer's first message causes.
 
 use crate::business::business_hours::is_open;
-use crate::notices::kind::NoticeType;
+use crate::notice_kinds::NoticeType;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 use crate::urgency::detect::Urgency;

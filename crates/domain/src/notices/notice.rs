@@ -1,10 +1,10 @@
 //! A notice before its recipients are chosen.
 
-use super::kind::{NoticeKind, NoticeType};
-use super::policy::Occasion;
-use super::template_facts::{ClaimStatus, Content, NoticeFacts};
 use crate::conversations::owner::Owner;
+use crate::conversations::wait_check::Occasion;
 use crate::ids::{GroupId, RecipientId, TeammateId};
+use crate::notice_facts::{ClaimStatus, Content, NoticeFacts};
+use crate::notice_kinds::{NoticeKind, NoticeType};
 use crate::team::recipient::Recipient;
 
 #[derive(Clone, Copy, Debug)]

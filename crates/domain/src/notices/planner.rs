@@ -6,22 +6,16 @@ use std::time::Duration;
 
 use super::channel_plan::plan_all_channels;
 use super::recipients::{ChatChanges, Disposition, Notice, RecipientPlan, plan, recheck};
-use crate::conversations::Via;
-use crate::delivery::{CALL, DRY_RUN, Delivery, DeliveryReason, EMAIL, NewDelivery};
+use crate::delivery::{BATCH_DELAY, CALL, DRY_RUN, DeliveryReason, NewDelivery};
 use crate::ids::{ConversationId, EventId, RecipientId};
-use crate::notices::bundling::BATCH_DELAY;
-use crate::notices::kind::NoticeKind;
-use crate::notices::template_facts::NoticeFacts;
-use crate::offline_replies::{Destination, OfflineReplyPolicy, UndeliveredReply};
+use crate::notice_facts::NoticeFacts;
+use crate::notice_kinds::NoticeKind;
 use crate::settings::NotificationSettings;
 use crate::team::recipient::Recipient;
 use crate::time::{Clock, Timestamp};
 
 /// An event this old was held up by the broker or the notifier.
 const LATE_THRESHOLD: Duration = Duration::from_secs(5);
-
-/// The `recipient_role` of a delivery to a customer.
-const CUSTOMER_ROLE: &str = "customer";
 
 #[derive(Clone, Debug)]
 pub struct Notification {
@@ -126,47 +120,6 @@ impl Planner<'_> {
         })
     }
 
-    /// Notifies staff that a reply didn't reach the customer.
-    pub fn undelivered_reply(
-        &self,
-        chat: ConversationId,
-        reply: &UndeliveredReply<'_>,
-        policy: OfflineReplyPolicy<'_>,
-    ) -> Vec<NewDelivery> {
-        let event_id = EventId::mint(self.clock);
-        plan_all_channels(self.recipients, self.has_email, &|recipients| {
-            let (facts, targets) = reply.notices(&OfflineReplyPolicy { recipients, ..policy }, self.now);
-            let notice = ChatNotice { event_id, chat, kind: NoticeKind::ReplyUndelivered, facts: &facts };
-            let text = |(to, due_at)| self.text_to(to, notice, Ok(due_at));
-            targets.into_iter().map(text).collect()
-        })
-    }
-
-    /// Without a destination, the delivery is suppressed, so it's logged and followed up like a failed text.
-    pub fn for_customer(
-        &self,
-        chat: ConversationId,
-        name: Option<&str>,
-        kind: NoticeKind,
-        facts: NoticeFacts,
-        to: Result<Destination, DeliveryReason>,
-    ) -> Delivery {
-        let is_email = to.as_ref().is_ok_and(|to| to.via == Via::Mail);
-        let planned = NewDelivery {
-            conversation_id: Some(chat),
-            provider: if is_email { EMAIL } else { self.sms_provider },
-            suppressed: to.as_ref().err().copied(),
-            ..self.text(kind, facts)
-        };
-
-        Delivery {
-            recipient_name: name.unwrap_or("Customer").to_owned(),
-            recipient_role: CUSTOMER_ROLE.to_owned(),
-            phone: to.map_or_default(|to| to.address),
-            ..Delivery::planned(planned, self.now)
-        }
-    }
-
     fn routed_text(
         &self,
         event_id: EventId,
@@ -199,7 +152,7 @@ impl Planner<'_> {
         NewDelivery { event_id, conversation_id, recipient, suppressed, due_at, ..self.text(kind, facts) }
     }
 
-    fn text_to(
+    pub(crate) fn text_to(
         &self,
         to: &Recipient,
         ChatNotice { event_id, chat, kind, facts }: ChatNotice<'_>,
@@ -215,7 +168,7 @@ impl Planner<'_> {
         }
     }
 
-    fn text(&self, kind: NoticeKind, facts: NoticeFacts) -> NewDelivery {
+    pub(crate) fn text(&self, kind: NoticeKind, facts: NoticeFacts) -> NewDelivery {
         let facts = NoticeFacts { business_name: self.settings.business_name.clone(), ..facts };
         NewDelivery { due_at: self.now, ..NewDelivery::new(self.sms_provider, kind, facts, self.clock) }
     }

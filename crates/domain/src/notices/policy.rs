@@ -32,7 +32,7 @@
 //!
 //! The whole schedule is derived from the chat on every check, so checking early or twice is harmless. Code that
 //! changes a chat only has to make it due. `conversations/lifecycle.rs` decides when a wait starts and ends, and
-//! `routing/escalation.rs` turns each notice into recipients.
+//! `notices/escalation.rs` turns each notice into recipients.
 
 mod emergencies;
 mod timing;
@@ -40,19 +40,17 @@ mod waits;
 
 use std::time::Duration;
 
-use serde::{Deserialize, Serialize};
-
 use crate::conversations::ConversationStatus;
-use crate::conversations::owner::{Handling, OWNERSHIP, Owner};
+use crate::conversations::emergency::stays_urgent;
+use crate::conversations::owner::{ACTIVE_CHAT_WINDOW, Handling, OWNERSHIP, Owner};
+use crate::conversations::wait_check::{Audience, Occasion, WaitCheck, WaitNotice};
 use crate::ids::RecipientId;
-use crate::notices::kind::NoticeType;
+use crate::notice_kinds::NoticeType;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-pub use emergencies::{EMERGENCY_LIFETIME, THIRD_REPEAT, should_raise_urgent, stays_urgent};
+pub use emergencies::THIRD_REPEAT;
 
-/// How long a phone counts as active in a chat after replying.
-pub const ACTIVE_CHAT_WINDOW: Duration = Duration::from_mins(30);
 /// The longest that a message waits for more to join its announcement.
 pub const BATCHING_MAX: Duration = Duration::from_hours(1);
 /// The batching delay for someone who is expecting the customer's messages.
@@ -109,74 +107,6 @@ pub struct Wait {
     pub ignored: u32,
     /// When the last of those was written.
     pub last_ignored_at: Timestamp,
-}
-
-/// Why staff are notified again. A later variant replaces an earlier one that's due at the same time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Occasion {
-    Message,
-    Digest,
-    /// The first notice about a chat that started after hours, while those aren't notified. It's read back as a
-    /// message, because it's no repeat.
-    Opening,
-    HandlerReminder,
-    /// A reminder that also rings the handler. It's stored under a name that 1.2 can read.
-    #[serde(rename(serialize = "handler_reminder"))]
-    HandlerCall,
-    TeamReminder,
-    /// The first notice after a teammate marks the chat urgent. It's stored under a name that 1.2 can read.
-    #[serde(rename(serialize = "message"))]
-    MarkedUrgent,
-    /// Asks an emergency's claimant whether they're still handling it.
-    ClaimCheck,
-    Escalation,
-    /// Places no calls, and never spends the urgent reserve.
-    HourlyRepeat,
-    /// A teammate can't take the emergency. It's stored as a message, because it announces the chat to everyone else.
-    #[serde(rename(serialize = "message"))]
-    Passed,
-}
-
-impl Occasion {
-    /// Whether it counts toward the chat's `reminders`, and triggers the `chat.waiting` webhook.
-    pub const fn is_reminder(self) -> bool {
-        !matches!(self, Self::Message | Self::MarkedUrgent | Self::Passed | Self::Digest | Self::Opening)
-    }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Audience {
-    /// A phone that just replied, even during its quiet hours.
-    ActivePhone(RecipientId),
-    /// The handler if they can be reached, or else whoever is on call.
-    Handler,
-    /// Whoever routing selects.
-    Team,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct WaitNotice {
-    pub at: Timestamp,
-    pub occasion: Occasion,
-    pub audience: Audience,
-    pub is_urgent: bool,
-    /// When the escalation that this is a step of began.
-    pub escalates_from: Option<Timestamp>,
-}
-
-impl WaitNotice {
-    const fn new(at: Timestamp, occasion: Occasion, audience: Audience) -> Self {
-        Self { at, occasion, audience, is_urgent: false, escalates_from: None }
-    }
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct WaitCheck {
-    /// What to send now.
-    pub notice: Option<WaitNotice>,
-    pub announce_at: Option<Timestamp>,
-    pub repeat_at: Option<Timestamp>,
 }
 
 impl Wait {

@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 
-use super::kind::NoticeType;
 use crate::ids::RecipientId;
+use crate::notice_kinds::NoticeType;
 use crate::settings::NotificationSettings;
 use crate::team::recipient::Recipient;
 

@@ -14,15 +14,13 @@ mod push;
 use std::borrow::Cow;
 use std::time::Duration;
 
-use serde::{Deserialize, Serialize};
 use unicode_segmentation::UnicodeSegmentation as _;
 
 use super::bundling::BundleSummary;
 use super::excerpt::word_end;
-use super::kind::{FULL_TEXT_SEGMENTS, Headline};
-use crate::notices::kind::NoticeKind;
-use crate::notices::kind::NoticeType;
-use crate::notices::template_facts::{NoticeFacts, TextLength};
+use crate::notice_facts::{NoticeFacts, TextLength};
+use crate::notice_kinds::{FULL_TEXT_SEGMENTS, Headline, NoticeKind, NoticeType};
+use crate::settings::OtherScripts;
 use crate::sms::bidi::{LEFT_TO_RIGHT, is_right_to_left, isolate_rtl_names};
 use crate::sms::disable_links::{is_email, unlink};
 use crate::sms::segments::{Encoding, GSM7_PART, GSM7_SINGLE};
@@ -61,18 +59,6 @@ impl MaxLength {
             several => Self(several * (GSM7_PART - 1)),
         }
     }
-}
-
-/// How text notifications handle non-Latin scripts.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema, strum::EnumMessage, strum::VariantArray))]
-pub enum OtherScripts {
-    /// Send the original text in up to three segments, or four for an urgent chat.
-    #[default]
-    AsWritten,
-    /// Send only the name of the script, in one segment.
-    Named,
 }
 
 /// A UCS-2 segment holds less than half as much as a GSM-7 one.
@@ -286,13 +272,8 @@ impl std::fmt::Debug for SmsText {
     }
 }
 
-/// The forms in which a name or quote may appear in a sent text: as written, and transliterated.
-pub fn sent_forms(text: &str) -> [String; 2] {
-    [sanitize(text, MaxLength::ONE_SEGMENT), unlink(&to_gsm7(text, GSM7_SINGLE as usize))]
-}
-
 /// A customer's message as a text shows it, unless it's truncated.
-pub(super) fn as_quoted(message: &str) -> String {
+pub(crate) fn as_quoted(message: &str) -> String {
     unlink(&normalize_preview(message, MaxLength::segments(FULL_TEXT_SEGMENTS)))
 }
 

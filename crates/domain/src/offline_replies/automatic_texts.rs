@@ -5,14 +5,15 @@
 
 use std::time::Duration;
 
-use super::{SEND_DEADLINE, is_opt_out_request};
+use super::is_opt_out_request;
 use crate::auto_replies::AutoReplyRules;
 use crate::business::business_hours::is_open;
-use crate::notices::template_facts::TextPurpose;
+use crate::delivery::SEND_DEADLINE;
+use crate::notice_facts::TextPurpose;
 use crate::notices::templates;
 use crate::time::Timestamp;
 use crate::urgency::can_wait::CorrectionOffer;
-use crate::urgency::{hazard_language, is_hazard};
+use crate::urgent_keywords::{hazard_language, is_hazard};
 
 /// No receipt is sent within this time of any other text, so that two auto-responders can't loop.
 pub const COOLDOWN: Duration = Duration::from_hours(24);

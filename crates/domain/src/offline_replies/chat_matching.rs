@@ -8,8 +8,6 @@ use std::time::Duration;
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
-/// A text that arrives later than this starts a new chat.
-pub const THREAD_TIMEOUT: Duration = Duration::from_secs(30 * 86_400);
 /// For this long after a text in an open chat, entering the number in another chat doesn't redirect its
 /// texts.
 const ACTIVE_FOR: Duration = Duration::from_secs(2 * 86_400);

@@ -3,7 +3,7 @@
 use super::TEXT_VALIDITY;
 use crate::conversations::no_reply_needed::needs_no_reply;
 use crate::delivery::{Delivery, DeliveryReason};
-use crate::notices::template_facts::ReplyFacts;
+use crate::notice_facts::ReplyFacts;
 use crate::notices::templates::fits_in_text;
 use crate::time::Timestamp;
 

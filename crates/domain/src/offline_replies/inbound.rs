@@ -7,7 +7,6 @@ use crate::phone::PhoneNumber;
 pub const UNSUPPORTED_ATTACHMENT: &str = "(Sent an attachment that can't be displayed)";
 /// Above the provider's SMS limit and below our message limit.
 const CHARS_MAX: usize = 3_000;
-const NAME_DIGITS: usize = 4;
 
 /// Returns `None` if the SMS is empty or not from a phone number: short codes and sender names are automated.
 pub fn message_from_sms(
@@ -21,12 +20,4 @@ pub fn message_from_sms(
     let text: String = body.chars().take(CHARS_MAX).collect();
     let text = if has_unsupported { format!("{text} {UNSUPPORTED_ATTACHMENT}") } else { text };
     MessageBody::parse_with_files(&text, files).ok()
-}
-
-/// "Phone 0199", which is short enough to type. An empty number is a hidden one.
-pub fn sms_sender_name(e164: &str) -> String {
-    if e164.is_empty() {
-        return "Hidden number".to_owned();
-    }
-    format!("Phone {}", e164.get(e164.len().saturating_sub(NAME_DIGITS)..).unwrap_or(e164))
 }

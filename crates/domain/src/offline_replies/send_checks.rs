@@ -4,10 +4,10 @@ use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
 use super::limits::{check_email_limits, check_limits, check_receipt_limit};
-use super::{OfflineReplyPolicy, SEND_DEADLINE, SentText, Suppressions};
-use crate::delivery::{Delivery, DeliveryReason};
+use super::{OfflineReplyPolicy, SentText, Suppressions};
+use crate::delivery::{Delivery, DeliveryReason, SEND_DEADLINE};
 use crate::ids::ConversationId;
-use crate::notices::template_facts::{Content, TextPurpose};
+use crate::notice_facts::{Content, TextPurpose};
 use crate::time::Timestamp;
 
 /// US rules presume that a confirmation is welcome for this long after an opt-out (47 CFR 64.1200).

@@ -6,8 +6,8 @@ use crate::delivery::DeliveryReason::{
     CustomerCap, CustomerTextsOff, NewNumbersLimit, NoNumber, NotTextable, NumberLimit,
 };
 use crate::phone::Country;
+use crate::phone_auto_replies::is_automatic;
 use crate::settings::{CustomerTexts, NotificationSettings};
-use crate::staff_texts::is_automatic;
 use crate::time::Timestamp;
 
 fn business_in(country: &str) -> NotificationSettings {

@@ -10,8 +10,6 @@ use crate::time::Timestamp;
 
 /// The longest delay of a text, except at night.
 pub const GRACE_MAX: Duration = Duration::from_secs(5 * 60);
-/// A text not sent within this time fails, so staff can call instead.
-pub const SEND_DEADLINE: Duration = Duration::from_secs(3_600);
 /// How long the provider may queue a text: a late "I'm at the door" is useless.
 pub const TEXT_VALIDITY: Duration = Duration::from_secs(4 * 3_600);
 /// A text within this time of the customer's last message counts as a reply.

@@ -11,7 +11,7 @@ use crate::business::local_time::LocalDay;
 use crate::ids::{GroupId, RecipientId};
 use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
-use crate::urgency::UrgentKeywords;
+use crate::urgent_keywords::UrgentKeywords;
 
 /// Applies separately to members, pages, and keywords.
 const LIST_MAX: usize = 50;

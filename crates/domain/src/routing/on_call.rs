@@ -7,7 +7,6 @@ use jiff::tz::TimeZone;
 use super::{Group, RotationSettings};
 use crate::business::local_time::BusinessClock;
 use crate::ids::RecipientId;
-use crate::settings::NotificationSettings;
 use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
 
@@ -38,17 +37,17 @@ pub struct Rotation<'a> {
 
 impl<'a> Rotation<'a> {
     /// Returns `None` if the group has no rotation or no remaining members.
-    pub fn for_group(
+    pub(crate) fn new(
         group: &Group,
         recipients: &'a [Recipient],
-        settings: &NotificationSettings,
+        zone: TimeZone,
+        has_business_hours: bool,
     ) -> Option<Self> {
         let turns = group.turns?;
         let members = Some(group.members_among(recipients)).filter(|members| !members.is_empty())?;
 
-        let office =
-            if settings.opening_hours.is_some() { group.office_among(recipients) } else { Vec::new() };
-        Some(Self { turns, members, recipients, zone: settings.local_time_zone(), office })
+        let office = if has_business_hours { group.office_among(recipients) } else { Vec::new() };
+        Some(Self { turns, members, recipients, zone, office })
     }
 
     /// Who is on call from `now` until the next possible change.

@@ -4,16 +4,15 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::auto_assignment::{AvailableAgent, UnclaimedChat};
-use super::office_cover::TimeOffChange;
-use super::on_call::Rotation;
-use super::preview::{PreviewInput, preview_routing};
-use super::removal::preview_removal;
 use super::*;
 use crate::conversations::owner::Owner;
 use crate::incoming_calls::person_to_ring;
-use crate::notices::kind::{NoticeKind, NoticeType};
+use crate::notice_kinds::{NoticeKind, NoticeType};
+use crate::notices::office_cover::TimeOffChange;
+use crate::notices::recipient_removal::preview_removal;
 use crate::notices::recipients::tests::{NOW, recipient, time_off};
 use crate::notices::recipients::{Disposition, Notice, plan};
+use crate::notices::routing_preview::{PreviewInput, preview_routing};
 use crate::phone::Country;
 use crate::settings::NotificationSettings;
 use crate::team::recipient::{DisabledReason, RecipientRole};
@@ -76,7 +75,7 @@ fn notified(settings: &NotificationSettings, people: &[Recipient], message: &str
 }
 
 fn shifts(settings: &NotificationSettings, people: &[Recipient], from: &str, until: &str) -> Vec<String> {
-    let rotation = Rotation::for_group(&settings.routing.groups[0], people, settings).unwrap();
+    let rotation = settings.rotation(&settings.routing.groups[0], people).unwrap();
     let shifts = rotation.shifts(at(from), at(until)).into_iter();
     shifts
         .map(|shift| {
@@ -373,7 +372,7 @@ fn outgoing_on_call_is_notified_unless_shift_ends_on_schedule() {
     let sam = people[1].id;
     let now = at(SUNDAY_NIGHT);
     let messages = |people: &[Recipient], before| {
-        let rotation = Rotation::for_group(&settings.routing.groups[0], people, &settings).unwrap();
+        let rotation = settings.rotation(&settings.routing.groups[0], people).unwrap();
         let messages =
             rotation.handoff_messages(Some(before), None, &settings.clock("DE".parse().unwrap(), now), now);
         messages.into_iter().map(|(_, message)| message).collect::<Vec<_>>()
@@ -397,7 +396,7 @@ fn substitute_is_notified_when_shift_is_added_or_canceled() {
     let (settings, usual) = business();
     let now = at(SUNDAY_NIGHT);
     let messages = |before: &[Recipient], after: &[Recipient]| {
-        let rotation = |people| Rotation::for_group(&settings.routing.groups[0], people, &settings).unwrap();
+        let rotation = |people| settings.rotation(&settings.routing.groups[0], people).unwrap();
         rotation(after).schedule_change_messages(
             &rotation(before),
             None,
@@ -538,7 +537,7 @@ fn editing_members_keeps_current_shift() {
         let mut routing = before.routing.clone();
         routing.groups[0].members = members.iter().map(|index: &usize| people[*index].id).collect();
         routing.keep_current_shifts(&before.routing, &before.local_time_zone(), &people, now);
-        let shift = Rotation::for_group(&routing.groups[0], &people, &before).unwrap().at(now);
+        let shift = before.rotation(&routing.groups[0], &people).unwrap().at(now);
         assert_eq!((&*shift.recipient.unwrap().name, shift.until), (on_call, at("2027-01-25T07:00:00Z")));
     }
 }

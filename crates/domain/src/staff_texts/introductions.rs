@@ -3,9 +3,9 @@
 use super::name_matching::{
     APOSTROPHES, is_capitalized, is_greeting, is_part_of, is_stock_reply, short_name,
 };
-use super::phone_auto_replies::own_words;
 use crate::conversations::opening::without_markers;
 use crate::conversations::vcard::without_summaries;
+use crate::phone_auto_replies::own_words;
 use crate::settings::NotificationSettings;
 use crate::text::simplify::simplify;
 

@@ -9,7 +9,7 @@ use super::{NotifiedChat, SmsThread};
 use crate::conversations::opening::is_nameless;
 use crate::conversations::visitor_name::{long_visitor_digits, visitor_digits};
 use crate::ids::ConversationId;
-use crate::notices::templates::sent_forms;
+use crate::sms::sent_forms;
 
 /// No one wants to type more.
 const LABEL_CHARS_MAX: usize = 24;

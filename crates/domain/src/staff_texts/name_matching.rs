@@ -8,9 +8,10 @@ use super::NotifiedChat;
 use super::parse_choice::parse_yes_no;
 use crate::conversations::no_reply_needed::needs_no_reply;
 use crate::conversations::vcard::without_summaries;
-use crate::conversations::visitor_name::{is_visitor_name, long_visitor_digits, visitor_digits};
-use crate::notices::templates::sent_forms;
-use crate::offline_replies::sms_sender_name;
+use crate::conversations::visitor_name::{
+    is_placeholder_name, long_visitor_digits, sms_sender_name, visitor_digits,
+};
+use crate::sms::sent_forms;
 use crate::text::simplify::simplify;
 
 /// The fewest letters that identify a name within a sentence.
@@ -118,11 +119,6 @@ pub fn may_address(text: &str, name: Option<&str>, phone: Option<&str>) -> bool 
 /// Whether the text starts with this customer's number, or has their name anywhere.
 pub fn names_customer(text: &str, name: Option<&str>, phone: Option<&str>) -> bool {
     may_address(text, name, phone) || name.is_some_and(|name| mentions(text, name, None))
-}
-
-/// Whether it's "Phone 0199", "Hidden number", or "Visitor 4821".
-pub fn is_placeholder_name(name: &str) -> bool {
-    is_visitor_name(name) || name == sms_sender_name(name.trim_start_matches(|c: char| !c.is_ascii_digit()))
 }
 
 /// The shortest way to address a customer.

@@ -1,12 +1,12 @@
 //! Parses the shortest texts: a digit, a yes, or a no.
 
-use super::reactions::QUOTES;
+use crate::phone_auto_replies::reactions::QUOTES;
+use crate::text::language::YES;
 use crate::text::simplify::simplify;
 
 /// Characters that may surround a number, besides quotes; the last two form a keycap emoji.
 const NUMBER_PUNCTUATION: [char; 9] = [' ', '.', ',', ')', '(', '#', '!', '\u{fe0f}', '\u{20e3}'];
 
-const YES: [&str; 11] = ["y", "yes", "yep", "yup", "yeah", "si", "oui", "ja", "sim", "نعم", "اجل"];
 /// These confirm our question, but don't mean yes to just anything.
 const CONFIRMATIONS: [&str; 4] = ["ok", "okay", "sure", "send"];
 /// "Cancel" is left out: the provider treats it as STOP.
@@ -16,10 +16,6 @@ const NO: &[&str] = &[
     "discard", "nobody", "no one", "noone", "none", "neither", "none of them", "never mind", "nevermind", "forget it",
     "nadie", "ninguno", "ninguna", "personne", "aucun", "niemand", "keiner", "keinem", "ninguem", "nenhum", "لا احد",
 ];
-
-pub fn is_yes(text: &str) -> bool {
-    YES.contains(&simplify(text).trim())
-}
 
 /// `None` unless the whole text is a yes or a no.
 pub(super) fn parse_yes_no(text: &str) -> Option<bool> {

@@ -39,9 +39,9 @@ use self::input::{Address, Input};
 use self::situation::Situation;
 use super::command::first_line;
 use super::name_matching::opens_with_chat;
-use super::phone_auto_replies::is_likely_unintended;
 use super::{Command, Decision, Doubt, NotifiedChat, Reason, SmsThread, TypedName};
 use crate::conversations::vcard::without_summaries;
+use crate::phone_auto_replies::is_likely_unintended;
 
 /// A text that arrives this soon after ours was written without reading ours.
 const CROSSING: Duration = Duration::from_secs(5);

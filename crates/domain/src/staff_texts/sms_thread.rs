@@ -7,9 +7,9 @@ use super::name_matching::{
     find, is_addressed_as, is_introduced_as, is_label_of, is_named, is_part_of, is_start_of,
 };
 use super::parse_choice::is_same_text;
-use super::phone_auto_replies::is_likely_unintended;
 use super::{Activity, NotifiedChat, ThreadState};
 use crate::ids::ConversationId;
+use crate::phone_auto_replies::is_likely_unintended;
 use crate::time::Timestamp;
 
 /// An SMS thread at the moment a staff text arrives in it.

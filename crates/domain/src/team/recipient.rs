@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::time_off::TimeOff;
 use crate::business::business_hours::QuietHours;
 use crate::ids::{RecipientId, TeammateId, UserId};
-use crate::notices::kind::{NoticeKind, NoticeType};
+use crate::notice_kinds::{NoticeKind, NoticeType};
 use crate::phone::PhoneNumber;
 use crate::time::{Clock, Timestamp};
 

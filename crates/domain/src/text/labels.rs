@@ -1,6 +1,6 @@
 //! Short labels and quotes that identify customers and messages in a text.
 
-use crate::conversations::message_input::single_line;
+use crate::text::line::single_line;
 use crate::text::simplify::simplify;
 
 /// Short enough for six customers to fit into a text.

@@ -1,9 +1,9 @@
 //! A customer may call off an emergency that Deskbell only guessed from their own words.
 
-use super::is_hazard;
 use crate::conversations::MessageUrgency;
 use crate::conversations::channel::MessageChannel;
 use crate::text::simplify::simplify;
+use crate::urgent_keywords::is_hazard;
 
 /// The word that our texts ask for, and the condition that they give for it, in each language.
 const CORRECTIONS: [&str; 7] = [

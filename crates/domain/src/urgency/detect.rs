@@ -1,14 +1,15 @@
 //! Whether a message, text, or call is urgent, and why.
 
-use super::is_hazard;
+use serde::Deserialize;
+
 use super::offer::{accepts_offer, had_recent_reply, is_acceptance, is_away, says_it_cannot_wait};
 use crate::conversations::MessageUrgency;
 use crate::conversations::recovery::URGENT_AGE_MAX;
-use crate::incoming_calls::EmergencyKey;
-use crate::notices::priority::Priority;
+use crate::phone_auto_replies::own_words;
+use crate::priority::Priority;
 use crate::settings::NotificationSettings;
-use crate::staff_texts::own_words;
 use crate::time::Timestamp;
+use crate::urgent_keywords::is_hazard;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Urgency {
@@ -62,6 +63,17 @@ pub fn detect_urgency(text: &str, is_marked: bool, settings: &NotificationSettin
         settings.visitor_may_mark_urgent && is_marked,
     )
 }
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "diesel", derive(diesel::expression::AsExpression, diesel::deserialize::FromSqlRow))]
+#[cfg_attr(feature = "diesel", diesel(sql_type = diesel::sql_types::Text))]
+pub enum EmergencyKey {
+    Offered,
+    Pressed,
+}
+
+crate::stable_names!(EmergencyKey { Offered = "offered", Pressed = "pressed" });
 
 /// A customer's text or voicemail.
 #[derive(Clone, Copy, Debug)]

@@ -8,18 +8,12 @@ use crate::business::business_hours::is_open;
 use crate::conversations::channel::WORDLESS_EMERGENCY;
 use crate::conversations::no_reply_needed::needs_no_reply;
 use crate::conversations::owner::OWNERSHIP;
-use crate::notices::policy::ACTIVE_CHAT_WINDOW;
-use crate::notices::quiet_hours::{is_business_quiet, next_allowed_at};
-use crate::notices::templates::offline_reply::offer_sentence;
+use crate::quiet_hours::is_business_quiet;
 use crate::settings::NotificationSettings;
-use crate::staff_texts::is_yes;
-use crate::team::recipient::Recipient;
+use crate::text::language::{is_yes, language};
 use crate::text::simplify::simplify;
 use crate::time::Timestamp;
-use crate::urgency::is_hazard;
-
-/// The minimum time between offers by text in one chat.
-pub const TEXT_OFFER_COOLDOWN: Duration = Duration::from_hours(12);
+use crate::urgent_keywords::is_hazard;
 
 /// For this long after a chat is marked not urgent, "It can't wait" makes it urgent again, even without an offer.
 pub const UNDO_WINDOW: Duration = Duration::from_hours(24);
@@ -38,50 +32,20 @@ const YES_WORDS_MAX: usize = 2;
 const CONDITION_WORDS: [(&str, usize); 6] =
     [("en", 2), ("es", 3), ("fr", 2), ("de", 2), ("pt", 2), ("ar", 3)];
 
-/// When the customer began to wait, given the times of their unanswered requests. A "That works" from days ago is
-/// among them, but they haven't been waiting since.
-pub fn waited_since(requested_at: &[Timestamp]) -> Option<Timestamp> {
-    let latest = requested_at.last()?;
-    requested_at.iter().copied().find(|at| latest.since(*at) < OWNERSHIP)
-}
-
-/// When to make the offer for a wait that began at `since`: immediately if the business is closed or in quiet hours,
-/// and otherwise at the first reminder.
-pub fn offer_at(
-    settings: &NotificationSettings,
-    since: Timestamp,
-    replied_at: Option<Timestamp>,
-) -> Timestamp {
-    let is_unattended = is_away(settings, since) && !is_in_conversation(replied_at, since);
-    if is_unattended { since } else { settings.first_reminder_at(since) }
-}
-
-/// A teammate who replied just before the customer wrote is probably still there.
-pub fn is_in_conversation(replied_at: Option<Timestamp>, written_at: Timestamp) -> bool {
-    replied_at.is_some_and(|at| written_at.since(at) <= ACTIVE_CHAT_WINDOW)
+pub(crate) fn offer_sentence(locale: &str) -> &'static str {
+    match &*language(locale) {
+        "es" => "Responde URGENTE si no puede esperar.",
+        "fr" => "Répondez URGENT si cela ne peut pas attendre.",
+        "de" => "Antworten Sie DRINGEND, wenn es eilt.",
+        "pt" => "Responda URGENTE se precisar de ajuda agora.",
+        "ar" => "أرسل كلمة عاجل إذا كان الأمر لا يحتمل الانتظار.",
+        _ => "Reply URGENT if this can't wait.",
+    }
 }
 
 /// Such a customer is in the middle of a conversation, so an offer by text would mostly confuse them.
 pub fn had_recent_reply(replied_at: Timestamp, at: Timestamp) -> bool {
     at.since(replied_at) < OWNERSHIP
-}
-
-/// Whether quiet hours are keeping a message from the chat's handler. They don't apply to a phone that just replied.
-pub fn is_held_by_quiet_hours(
-    settings: &NotificationSettings,
-    handler: Option<&Recipient>,
-    phone_replied_at: Option<Timestamp>,
-    written_at: Timestamp,
-    now: Timestamp,
-) -> bool {
-    let is_quiet = |at| match handler {
-        Some(person) => next_allowed_at(person, settings, at) > at,
-        None => is_business_quiet(settings, at),
-    };
-    let announced_at = written_at.plus(Duration::from_secs(settings.customer_reply_after_s.into()));
-    phone_replied_at.is_none_or(|at| written_at.since(at) > ACTIVE_CHAT_WINDOW)
-        && is_quiet(announced_at)
-        && is_quiet(now)
 }
 
 /// Whether the message only accepts the offer, and says nothing about the problem.
@@ -132,13 +96,6 @@ pub fn says_only_urgent(text: &str) -> bool {
 
 fn words(text: &str) -> Vec<String> {
     simplify(&text.replace(['\'', '’'], "")).split_whitespace().map(str::to_owned).collect()
-}
-
-/// Whether an offer sent at `offered_at` makes another needless. One from the afternoon doesn't cover the night.
-pub fn covers(settings: &NotificationSettings, offered_at: Timestamp, written_at: Timestamp) -> bool {
-    let is_recent = written_at.since(offered_at) < TEXT_OFFER_COOLDOWN;
-    offered_at >= written_at
-        || (is_recent && (is_away(settings, offered_at) || !is_away(settings, written_at)))
 }
 
 pub fn is_away(settings: &NotificationSettings, at: Timestamp) -> bool {

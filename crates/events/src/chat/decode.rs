@@ -2,17 +2,17 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::owner::Owner;
+use deskbell_domain::conversations::wait_check::Occasion;
 use deskbell_domain::integrations::webhooks::WebhookEvent;
-use deskbell_domain::notices::excerpt::EXCERPT_CHARS;
-use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
-use deskbell_domain::notices::network_hash::NetworkHash;
-use deskbell_domain::notices::planner::Notification;
-use deskbell_domain::notices::policy::Occasion;
-use deskbell_domain::notices::recipients::Notice;
-use deskbell_domain::notices::template_facts::{
+use deskbell_domain::network_hash::NetworkHash;
+use deskbell_domain::notice_facts::{
     Callback, ChatFacts, ClaimStatus, EmergencyFacts, NoticeFacts, QuotedMessage,
 };
-use deskbell_domain::urgency::is_hazard;
+use deskbell_domain::notice_kinds::{NoticeKind, NoticeType};
+use deskbell_domain::notices::excerpt::EXCERPT_CHARS;
+use deskbell_domain::notices::planner::Notification;
+use deskbell_domain::notices::recipients::Notice;
+use deskbell_domain::urgent_keywords::is_hazard;
 
 use super::enums::{decode_occasion, decode_quota_usage};
 use crate::fields::{

@@ -1,12 +1,12 @@
 //! Builds the events that a customer's message, or a transfer, raises immediately.
 
+use deskbell_domain::network_hash::{NetworkHash, UrgentQuotaUsage};
+use deskbell_domain::notice_facts::Callback;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::first_message::MessageNotice;
-use deskbell_domain::notices::kind::NoticeType;
-use deskbell_domain::notices::network_hash::{NetworkHash, UrgentQuotaUsage};
-use deskbell_domain::notices::template_facts::Callback;
 use deskbell_domain::urgency::detect::Urgency;
-use deskbell_domain::urgency::is_hazard;
+use deskbell_domain::urgent_keywords::is_hazard;
 use deskbell_domain::{Clock, EventId, GroupId, MessageId, TeammateId, Timestamp};
 
 use super::enums::encode_quota_usage;

@@ -1,14 +1,14 @@
 //! Builds the events that follow a chat's first one: announcements, reminders, digests, and escalation steps.
 
-use deskbell_domain::conversations::message_input::preview;
 use deskbell_domain::conversations::opening::{OPENING_CHARS, without_markers};
 use deskbell_domain::conversations::owner::Owner;
+use deskbell_domain::conversations::wait_check::{Audience, Occasion, WaitNotice};
+use deskbell_domain::network_hash::{NetworkHash, UrgentQuotaUsage};
+use deskbell_domain::notice_facts::Callback;
 use deskbell_domain::notices::excerpt::Quotes;
-use deskbell_domain::notices::network_hash::{NetworkHash, UrgentQuotaUsage};
-use deskbell_domain::notices::policy::{Audience, Occasion, WaitNotice};
-use deskbell_domain::notices::template_facts::Callback;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::urgency::is_hazard;
+use deskbell_domain::text::line::preview;
+use deskbell_domain::urgent_keywords::is_hazard;
 use deskbell_domain::{Clock, EventId, TeammateId, Timestamp};
 
 use super::encode::{FIRST_SEQ, encode_callback, payload};

@@ -1,7 +1,7 @@
 //! Maps the payload's enums to the domain's, in both directions.
 
-use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
-use deskbell_domain::notices::policy::Occasion;
+use deskbell_domain::conversations::wait_check::Occasion;
+use deskbell_domain::network_hash::UrgentQuotaUsage;
 
 use crate::v1;
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use deskbell_domain::business::time_zone::NamedTimeZone;
-use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::phone::{Country, PhoneNumber};
 use deskbell_domain::team::recipient::RecipientRole;
 use deskbell_domain::text::clean_input::normalize_digits;

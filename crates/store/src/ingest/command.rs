@@ -1,12 +1,12 @@
 use deskbell_domain::conversations::channel::ChatOrigin;
 use deskbell_domain::conversations::files::Attachments;
-use deskbell_domain::conversations::lifecycle::MessageKind;
+use deskbell_domain::conversations::lifecycle::{AUTO_REPLY_POLL_INTERVAL, MessageKind};
 use deskbell_domain::conversations::{Author, MessageUrgency, TextPrivacy};
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
-use deskbell_domain::notices::network_hash::NetworkHash;
+use deskbell_domain::network_hash::NetworkHash;
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::team::bearer_token::TokenHash;
-use deskbell_domain::{ClientMessageId, ConversationId, GroupId, MessageId, Timestamp, auto_replies};
+use deskbell_domain::{ClientMessageId, ConversationId, GroupId, MessageId, Timestamp};
 use deskbell_events::NewEvent;
 use deskbell_events::chat::ChatDetails;
 
@@ -159,7 +159,7 @@ impl StartConversation {
     }
 
     pub(crate) fn auto_reply_at(&self) -> Option<Timestamp> {
-        (self.origin() == ChatOrigin::Widget).then(|| self.now.plus(auto_replies::POLL_INTERVAL))
+        (self.origin() == ChatOrigin::Widget).then(|| self.now.plus(AUTO_REPLY_POLL_INTERVAL))
     }
 
     pub(crate) fn first_message(&self) -> Message {

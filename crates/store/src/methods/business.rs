@@ -6,7 +6,7 @@ use deskbell_domain::Timestamp;
 use deskbell_domain::auto_replies::{AutoReplyRules, AutoReplySettings};
 use deskbell_domain::business::widget_settings::WidgetSettings;
 use deskbell_domain::conversations::quick_reply::QuickReplies;
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 

@@ -7,7 +7,7 @@ use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
-use deskbell_domain::notices::network_hash::{DailySecret, NetworkHash, UrgentQuotaUsage};
+use deskbell_domain::network_hash::{DailySecret, NetworkHash, UrgentQuotaUsage};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::urgency::can_wait::CorrectionOffer;
 use deskbell_domain::{Clock, ConversationId, MessageId, NoteId, Timestamp, UserId};

@@ -1,6 +1,6 @@
 //! Plans the deliveries for events, and leases those that are due.
 
-use deskbell_domain::notices::dispatch::LeaseRequest;
+use deskbell_domain::dispatch::LeaseRequest;
 
 use crate::backend::methods;
 use crate::model::delivery_lease::{EventBatch, LeasedBatch, RecordedEvent};

@@ -1,13 +1,12 @@
 //! Rows for bulk writes. Each declares its columns once for both databases: SQLite writes rows one by one,
 //! and PostgreSQL binds one array per column.
 
-use deskbell_domain::conversations::MessageUrgency;
-use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
+use deskbell_domain::conversations::{Author, ConversationStatus, MessageUrgency, TextPrivacy};
 use deskbell_domain::delivery::{
     AttemptOutcome, Delivery, DeliveryReason, DeliveryState, NewAttempt, Resend,
 };
-use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::network_hash::NetworkHash;
+use deskbell_domain::network_hash::NetworkHash;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::{
     AttemptId, ClientMessageId, ConversationId, DeliveryId, EventId, GroupId, MessageId, RecipientId,
     Timestamp,

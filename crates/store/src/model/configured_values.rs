@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use deskbell_domain::notices::kind::{NoticeType, known_types};
+use deskbell_domain::notice_kinds::{NoticeType, known_types};
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{RecipientId, Timestamp};
 use serde::{Deserialize, Serialize};

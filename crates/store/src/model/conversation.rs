@@ -4,7 +4,7 @@ use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::lifecycle::Chat;
 use deskbell_domain::conversations::visitor_name::visitor_name;
 use deskbell_domain::conversations::{Author, ConversationStatus, ReplySource};
-use deskbell_domain::notices::network_hash::NetworkQuota;
+use deskbell_domain::network_hash::NetworkQuota;
 use deskbell_domain::reports::ReportFilter;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{

@@ -1,5 +1,5 @@
 use deskbell_domain::delivery::{AttemptOutcome, DeliveryState};
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, RecipientId, Timestamp};
 use diesel::prelude::*;
 

@@ -3,7 +3,7 @@
 use deskbell_domain::delivery::{
     AttemptEvent, AttemptOutcome, Channel, Delivery, DeliveryPolicy, NewAttempt, NewDelivery, Progress,
 };
-use deskbell_domain::notices::dispatch::{Bundle, BusinessSnapshot, Decisions, UnsentOutcome};
+use deskbell_domain::dispatch::{Bundle, BusinessSnapshot, Decisions, UnsentOutcome};
 use deskbell_domain::notices::planner::{Planner, PlannerOptions};
 use deskbell_domain::{AttemptId, ConversationId, EventId, Timestamp};
 use deskbell_events::DecodedEvent;

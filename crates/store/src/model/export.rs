@@ -1,6 +1,6 @@
 use deskbell_domain::conversations::channel::MessageChannel;
-use deskbell_domain::notices::kind::NoticeType;
-use deskbell_domain::notices::template_facts::NoticeFacts;
+use deskbell_domain::notice_facts::NoticeFacts;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::reports::{ChatSource, FunnelStep, ReportFilter};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;

@@ -9,7 +9,7 @@ use deskbell_domain::conversations::no_reply_needed::{
 use deskbell_domain::conversations::opening::without_markers;
 use deskbell_domain::conversations::{Author, MessageUrgency, TextPrivacy, Via};
 use deskbell_domain::notices::policy::Intent;
-use deskbell_domain::staff_texts::{is_definite_auto_reply, should_ignore};
+use deskbell_domain::phone_auto_replies::{is_definite_auto_reply, should_ignore};
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId, Timestamp, UserId};
 use deskbell_events::chat::MessageDetails;
 use diesel::prelude::*;

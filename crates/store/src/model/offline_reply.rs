@@ -3,7 +3,7 @@
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{TextPrivacy, Via};
 use deskbell_domain::delivery::{DRY_RUN, DeliveryReason, DeliveryState, TWILIO};
-use deskbell_domain::incoming_calls::{CallState, EmergencyKey};
+use deskbell_domain::incoming_calls::CallState;
 use deskbell_domain::notices::planner::Planner;
 use deskbell_domain::offline_replies::consent_rules::ConsentRecord;
 use deskbell_domain::offline_replies::{EmailAudience, OfflineReplyPolicy, SenderKind, TextConsent};
@@ -11,6 +11,7 @@ use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::urgency::detect::EmergencyKey;
 use deskbell_domain::{ClientMessageId, Clock, ConversationId, DeliveryId, RecipientId, Timestamp};
 use diesel::prelude::*;
 

@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
 use deskbell_domain::business::business_hours::QuietHours;
-use deskbell_domain::notices::kind::{NoticeType, known_types};
+use deskbell_domain::notice_kinds::{NoticeType, known_types};
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::team::recipient::{DisabledReason, Recipient, RecipientRole};
 use deskbell_domain::{RecipientId, Timestamp, UserId};

@@ -1,10 +1,10 @@
 //! Plans events' deliveries and leases due ones. The budget is reserved and the attempt committed before any request.
 
 use deskbell_domain::delivery::{Delivery, NewAttempt};
-use deskbell_domain::notices::budget::SenderBudget;
-use deskbell_domain::notices::dispatch::{
+use deskbell_domain::dispatch::{
     Bundle, BusinessSnapshot, Candidates, Decisions, DueBatch, DueCustomerTexts, LeaseRequest, decide,
 };
+use deskbell_domain::notices::budget::SenderBudget;
 use deskbell_domain::offline_replies::{EmailAudience, OfflineReplyPolicy, SenderKind};
 use deskbell_domain::{AttemptId, ConversationId, Timestamp};
 use diesel::QueryResult;

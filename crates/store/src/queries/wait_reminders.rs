@@ -1,15 +1,15 @@
 //! Runs the notification policy on the chats that are due.
 
+use deskbell_domain::auto_replies::offer_timing::waited_since;
 use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::lifecycle::{Chat, Event};
 use deskbell_domain::conversations::opening::choose_opening;
-use deskbell_domain::notices::network_hash::NetworkHash;
-use deskbell_domain::notices::policy::{
-    ACTIVE_CHAT_WINDOW, Audience, CustomerMessage, Intent, Occasion, PhoneReply, Wait, WaitNotice,
-};
+use deskbell_domain::conversations::owner::ACTIVE_CHAT_WINDOW;
+use deskbell_domain::conversations::wait_check::{Audience, Occasion, WaitNotice};
+use deskbell_domain::network_hash::NetworkHash;
+use deskbell_domain::notices::policy::{CustomerMessage, Intent, PhoneReply, Wait};
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::urgency::offer::waited_since;
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_events::chat::{DueNotice, wait_event};
 use diesel::QueryResult;

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState, NewDelivery};
+use deskbell_domain::notice_facts::NoticeFacts;
 use deskbell_domain::notices::planner::Notification;
 use deskbell_domain::notices::recipients::Notice;
-use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::RecipientRole::{self, Manager, Owner};
 use deskbell_domain::{ConversationId, EventId};

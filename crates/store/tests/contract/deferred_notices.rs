@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use deskbell_domain::business::business_hours::QuietHours;
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState, NewDelivery, SendOutcome};
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;

@@ -7,9 +7,9 @@ use deskbell_domain::EventId;
 use deskbell_domain::delivery::{
     Channel, Delivery, DeliveryPolicy, DeliveryReason, DeliveryState, NewDelivery,
 };
+use deskbell_domain::dispatch::LeaseRequest;
+use deskbell_domain::dispatch::composer::Composer;
 use deskbell_domain::notices::bundling::FloodRules;
-use deskbell_domain::notices::composer::Composer;
-use deskbell_domain::notices::dispatch::LeaseRequest;
 use deskbell_domain::notices::planner::PlannerOptions;
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::phone::Country;

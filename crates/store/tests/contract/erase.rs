@@ -3,7 +3,7 @@
 use std::assert_matches;
 
 use deskbell_domain::delivery::{NewDelivery, SendOutcome};
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_domain::{DeadLetterId, EventId};

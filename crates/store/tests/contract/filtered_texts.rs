@@ -1,8 +1,8 @@
 //! After a carrier filters a customer's words, later texts to staff leave them out.
 
 use deskbell_domain::delivery::NewDelivery;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::notices::assignment::{AssignmentNotice, Topic};
-use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::team::recipient::{Recipient, RecipientRole};
 use deskbell_domain::{ConversationId, EventId};
 use deskbell_testkit::postgres_roles::apply_roles;

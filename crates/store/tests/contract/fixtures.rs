@@ -1,11 +1,10 @@
 //! Test fixtures: plausible, unique values for tests to adjust.
 
-use deskbell_domain::conversations::MessageUrgency;
-use deskbell_domain::conversations::ReplySource;
+use deskbell_domain::conversations::{MessageUrgency, ReplySource};
 use deskbell_domain::delivery::{DeliveryRecipient, NewDelivery};
-use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notice_facts::NoticeFacts;
+use deskbell_domain::notice_kinds::{NoticeKind, NoticeType};
 use deskbell_domain::notices::planner::PlannerOptions;
-use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::{Recipient, RecipientRole};

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::MessageId;
-use deskbell_domain::notices::network_hash::{DailySecret, NetworkHash, NetworkQuota, UrgentQuotaUsage};
+use deskbell_domain::network_hash::{DailySecret, NetworkHash, NetworkQuota, UrgentQuotaUsage};
 use deskbell_store::NewUrgentMark;
 use futures_util::future::join_all;
 

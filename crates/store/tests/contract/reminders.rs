@@ -2,7 +2,7 @@
 
 use deskbell_domain::UserId;
 use deskbell_domain::conversations::ConversationStatus;
-use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::{DisabledReason, Recipient, RecipientRole};

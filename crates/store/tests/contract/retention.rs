@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::delivery::NewDelivery;
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_store::model::conversation::FollowUp;
 use deskbell_testkit::wait_until;

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState};
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_store::LeasedBatch;

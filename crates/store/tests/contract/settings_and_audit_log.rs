@@ -1,8 +1,8 @@
 //! Settings and the audit log.
 
-use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::urgency::UrgentKeywords;
+use deskbell_domain::urgent_keywords::UrgentKeywords;
 use deskbell_domain::{AuditId, UserId};
 use deskbell_store::model::settings_and_audit::{AuditEntry, VersionedSettings};
 use futures_util::future::join_all;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use deskbell_domain::EventId;
 use deskbell_domain::conversations::visitor_name::visitor_name;
 use deskbell_domain::delivery::NewDelivery;
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::phone::Country;
 use deskbell_domain::staff_texts::Reason;
 use deskbell_domain::staff_texts::outcome::{StaffText, StaffTextOutcome};

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use deskbell_domain::UserId;
-use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::team::recipient::RecipientRole::{Manager, Owner};
 use deskbell_domain::team::recipient::{DisabledReason, Recipient};
 use deskbell_store::RecipientEditOutcome;

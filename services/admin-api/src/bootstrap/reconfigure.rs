@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use anyhow::bail;
 use deskbell_domain::Clock;
-use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::{Recipient, RecipientRole};

@@ -9,7 +9,7 @@ use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::message_input::normalize_email;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::{Author, ConversationStatus};
-use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::reports::ChatSource;
 use deskbell_domain::team::recipient::{DisabledReason, EmailPolicy, RecipientRole};

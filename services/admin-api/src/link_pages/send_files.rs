@@ -7,7 +7,7 @@ use actix_multipart::Multipart;
 use actix_web::web::Data;
 use actix_web::{HttpResponse, ResponseError as _};
 use deskbell_domain::conversations::files::{Attachment, FILES_PER_MESSAGE, MEDIA_BYTES_MAX};
-use deskbell_domain::conversations::message_input::preview;
+use deskbell_domain::text::line::preview;
 use deskbell_domain::{ClientMessageId, FileId};
 use deskbell_files::{Expected, FileError, SpooledFile};
 use deskbell_http::Problem;

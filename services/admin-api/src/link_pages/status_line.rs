@@ -4,7 +4,7 @@ use deskbell_domain::RecipientId;
 use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::delivery::Delivery;
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_store::model::conversation::{Assignee, Conversation};
 use maud::{Markup, html};
 

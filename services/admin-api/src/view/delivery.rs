@@ -7,7 +7,7 @@ use std::collections::HashMap;
 
 use deskbell_domain::conversations::message_input::mask_email;
 use deskbell_domain::delivery::{AttemptOutcome, Channel, Delivery, DeliveryReason, DeliveryState, Resend};
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use deskbell_http::Problem;

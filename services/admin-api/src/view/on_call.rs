@@ -1,4 +1,3 @@
-use deskbell_domain::routing::on_call::Rotation;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::time_off::TimeOff;
@@ -42,7 +41,7 @@ impl ShiftView {
         until: Timestamp,
     ) -> Vec<Self> {
         let shifts = settings.routing.groups.iter().flat_map(|group| {
-            let rotation = Rotation::for_group(group, recipients, settings);
+            let rotation = settings.rotation(group, recipients);
             rotation.into_iter().flat_map(move |rotation| rotation.shifts(from, until)).map(|shift| Self {
                 group_id: group.id,
                 recipient: shift.recipient.map(Into::into),

@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 
 use deskbell_domain::business::business_hours::QuietHours;
 use deskbell_domain::conversations::message_input::mask_email;
-use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::team::recipient::{DisabledReason, EmailPolicy, Recipient, RecipientRole};
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use serde::Serialize;

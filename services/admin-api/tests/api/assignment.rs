@@ -1,5 +1,5 @@
 use deskbell_domain::Clock as _;
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use serde_json::{Value, json};
 use uuid::Uuid;
 

@@ -7,12 +7,12 @@ use deskbell_domain::delivery::{
     AttemptEvent, AttemptOutcome, Channel, DeliveryPolicy, DeliveryState, Jitter, Lookup, NewDelivery,
     ProviderStatus, SendOutcome, StatusReport,
 };
+use deskbell_domain::dispatch::LeaseRequest;
+use deskbell_domain::dispatch::composer::Composer;
+use deskbell_domain::notice_facts::NoticeFacts;
+use deskbell_domain::notice_kinds::{NoticeKind, NoticeType};
 use deskbell_domain::notices::bundling::FloodRules;
-use deskbell_domain::notices::composer::Composer;
-use deskbell_domain::notices::dispatch::LeaseRequest;
-use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::notices::planner::PlannerOptions;
-use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::bearer_token::LinkToken;

@@ -2,7 +2,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_domain::business::business_hours;
-use deskbell_domain::notices::policy::stays_urgent;
+use deskbell_domain::conversations::emergency::stays_urgent;
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_live::Rooms;
 use deskbell_runtime::CancellationToken;

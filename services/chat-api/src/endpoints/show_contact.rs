@@ -4,7 +4,7 @@ use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Via;
 use deskbell_domain::conversations::channel::MessageChannel;
-use deskbell_domain::offline_replies::sms_sender_name;
+use deskbell_domain::conversations::visitor_name::sms_sender_name;
 use deskbell_domain::urgency::can_wait::CorrectionOffer;
 use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::conversation::Conversation;

@@ -11,7 +11,7 @@ use deskbell_domain::ClientMessageId;
 use deskbell_domain::contact_forms::{DUPLICATE_WINDOW, Lead, Submission};
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::MessageBody;
-use deskbell_domain::notices::template_facts::Callback;
+use deskbell_domain::notice_facts::Callback;
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::phone::extract_number;
 use deskbell_domain::team::bearer_token::TokenHash;

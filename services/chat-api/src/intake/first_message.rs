@@ -2,10 +2,10 @@
 
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::MessageBody;
+use deskbell_domain::network_hash::UrgentQuotaUsage;
+use deskbell_domain::notice_facts::Callback;
 use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::first_message::notice_for_first_message;
-use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
-use deskbell_domain::notices::template_facts::Callback;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::urgency::detect::Urgency;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, Timestamp};

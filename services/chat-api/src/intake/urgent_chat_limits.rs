@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use deskbell_domain::notices::network_hash::{DailySecret, NetworkHash, NetworkQuota, UrgentQuotaUsage};
+use deskbell_domain::network_hash::{DailySecret, NetworkHash, NetworkQuota, UrgentQuotaUsage};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::urgency::detect::Urgency;
 use deskbell_domain::{MessageId, Timestamp};

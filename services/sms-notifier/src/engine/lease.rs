@@ -1,8 +1,8 @@
 //! Leasing: each due notice within budget gets an attempt, committed before its request starts.
 
 use deskbell_domain::delivery::Channel;
-use deskbell_domain::notices::composer::Composer;
-use deskbell_domain::notices::dispatch::LeaseRequest;
+use deskbell_domain::dispatch::LeaseRequest;
+use deskbell_domain::dispatch::composer::Composer;
 use deskbell_store::LeasedBatch;
 
 use super::hints::hint_for_leased;

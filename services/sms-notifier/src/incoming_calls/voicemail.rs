@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use deskbell_domain::auto_replies::AutoReplyRules;
 use deskbell_domain::business::business_hours::is_open;
-use deskbell_domain::incoming_calls::{CallerPrompts, EmergencyKey, Voicemail, is_valid_caller_id};
+use deskbell_domain::incoming_calls::{CallerPrompts, Voicemail, is_valid_caller_id};
 use deskbell_domain::phone::{PhoneNumber, extract_number};
-use deskbell_domain::urgency::detect::detect_call_urgency;
-use deskbell_domain::urgency::is_hazard;
+use deskbell_domain::urgency::detect::{EmergencyKey, detect_call_urgency};
+use deskbell_domain::urgent_keywords::is_hazard;
 use deskbell_store::model::incoming_call::{CallContext, CallEvent};
 use deskbell_twilio::callback::IncomingCall;
 use deskbell_twilio::twiml::{self, Speech};

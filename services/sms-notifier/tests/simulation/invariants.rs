@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use deskbell_domain::conversations::Author;
 use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState};
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::{DeliveryId, EventId};
 use deskbell_store::Store;
 use deskbell_store::model::conversation::Message;

@@ -1,4 +1,4 @@
-/** The links in notifications that don't name a page directly. See `admin_page` in the domain's `notices/kind.rs`. */
+/** The links in notifications that don't name a page directly. See `admin_page` in the domain's `notice_kinds.rs`. */
 import type { LinkProps } from "@tanstack/react-router";
 
 /** Returns the page that the link means, or `undefined` for any other URL. */

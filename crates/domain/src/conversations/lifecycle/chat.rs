@@ -1,8 +1,8 @@
 //! The part of a chat that the lifecycle reads and changes.
 
+use crate::conversations::emergency::stays_urgent;
 use crate::conversations::{ConversationStatus, ReplySource};
 use crate::ids::{RecipientId, TeammateId, UserId};
-use crate::notices::policy::stays_urgent;
 use crate::time::Timestamp;
 
 /// Each field is a column of `conversations`, explained in the store's `schema/chats.rs`.

@@ -3,8 +3,8 @@
 use super::Assignee;
 use crate::conversations::channel::MessageChannel;
 use crate::conversations::owner::Handling;
+use crate::conversations::wait_check::WaitCheck;
 use crate::ids::TeammateId;
-use crate::notices::policy::WaitCheck;
 use crate::time::Timestamp;
 
 /// `seen` is the last message that the teammate has seen. `customer_wrote_at` is the time of the customer's last one.

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use super::{Change, Chat, Claimant, MessageKind, Refusal, Timer};
+use crate::conversations::emergency::should_raise_urgent;
 use crate::conversations::owner::Handling;
 use crate::ids::TeammateId;
-use crate::notices::policy::should_raise_urgent;
 use crate::time::Timestamp;
 
 const BLOCKED_ALERT_GAP: Duration = Duration::from_hours(24);

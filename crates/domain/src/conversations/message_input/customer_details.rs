@@ -5,8 +5,8 @@ use std::fmt;
 use serde::Serialize;
 use url::Url;
 
-use super::single_line;
 use crate::text::clean_input::{is_invisible, normalize_digits};
+use crate::text::line::single_line;
 
 pub const NAME_MAX_CHARS: usize = 100;
 /// The longest possible address (RFC 5321 §4.5.3.1.3, without the angle brackets).

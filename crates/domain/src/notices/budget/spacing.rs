@@ -5,8 +5,8 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use crate::ids::{AttemptId, RecipientId};
-use crate::notices::network_hash::NetworkHash;
-use crate::notices::priority::Priority;
+use crate::network_hash::NetworkHash;
+use crate::priority::Priority;
 use crate::time::Timestamp;
 
 /// Each value has an interval of its own on each phone.

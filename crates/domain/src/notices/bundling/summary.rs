@@ -6,11 +6,12 @@ use std::time::Duration;
 use crate::business::local_time::BusinessClock;
 use crate::conversations::opening::{OPENING_CHARS, is_nameless, nameless_label, quote_opening};
 use crate::conversations::visitor_name::is_visitor_name;
-use crate::notices::excerpt::{SEPARATOR, whole_words};
-use crate::notices::priority::Priority;
-use crate::notices::template_facts::{NoticeFacts, TextLength};
+use crate::notice_facts::{NoticeFacts, TextLength};
+use crate::notices::excerpt::whole_words;
 use crate::notices::templates::as_quoted;
+use crate::priority::Priority;
 use crate::sms::gsm7::is_gsm7;
+use crate::text::line::SEPARATOR;
 use crate::time::Timestamp;
 
 /// Shared among the nameless customers, so that their quotes don't crowd out the names.

@@ -4,10 +4,10 @@ use super::{Notification, Planner};
 use crate::delivery::NewDelivery;
 use crate::ids::{EventId, RecipientId};
 use crate::integrations::webhooks::WebhookDisabledReason;
+use crate::notice_facts::{Content, NoticeFacts};
+use crate::notice_kinds::NoticeKind;
 use crate::notices::budget::CapWarning;
-use crate::notices::kind::NoticeKind;
 use crate::notices::recipients::Notice;
-use crate::notices::template_facts::{Content, NoticeFacts};
 use crate::self_check::Alert;
 use crate::team::recipient::{DisabledReason, EmailPolicy, Recipient, RecipientRole};
 

@@ -3,15 +3,14 @@
 use std::time::Duration;
 
 use super::timing::after_gap;
-use super::{Audience, CustomerMessage, Intent, Occasion, Wait, WaitNotice};
+use super::{CustomerMessage, Intent, Wait};
+use crate::conversations::emergency::EMERGENCY_LIFETIME;
 use crate::conversations::owner::CLAIM_CHECK;
+use crate::conversations::wait_check::{Audience, Occasion, WaitNotice};
 use crate::ids::TeammateId;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-pub const EMERGENCY_LIFETIME: Duration = Duration::from_hours(12);
-/// For this long after an urgent message, further ones belong to the same emergency.
-const SAME_EMERGENCY: Duration = Duration::from_mins(30);
 const SECOND_REPEAT: Duration = Duration::from_mins(10);
 /// The last step of an escalation. Later repeats reach no one new.
 pub const THIRD_REPEAT: Duration = Duration::from_mins(30);
@@ -21,15 +20,6 @@ const JUST_HANDLED: Duration = Duration::from_mins(15);
 const ASKING_GAP: Duration = Duration::from_mins(30);
 /// A customer who writes more often than this is asking for someone, even if they give up before the call.
 const LATE_STATEMENTS_MAX: usize = 2;
-
-/// Whether a further urgent message raises `urgent_chat`, which was last raised at `urgent_since`.
-pub fn should_raise_urgent(urgent_since: Option<Timestamp>, now: Timestamp) -> bool {
-    urgent_since.is_none_or(|raised_at| now.since(raised_at) >= SAME_EMERGENCY || raised_at.is_ahead_of(now))
-}
-
-pub fn stays_urgent(urgent_since: Timestamp, now: Timestamp) -> bool {
-    now.since(urgent_since) < EMERGENCY_LIFETIME
-}
 
 impl Wait {
     /// Whether an emergency's repeats concern only its handler.

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use crate::business::business_hours::is_open;
+use crate::notice_kinds::NoticeType;
 use crate::notices::bundling::WINDOW;
-use crate::notices::kind::NoticeType;
-use crate::notices::quiet_hours::{is_business_quiet, reminders_resume_at};
+use crate::quiet_hours::{is_business_quiet, reminders_resume_at};
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 

@@ -4,9 +4,10 @@
 
 use std::time::Duration;
 
-use super::emergencies::EMERGENCY_LIFETIME;
-use super::{Audience, CustomerMessage, Intent, Occasion, Wait, WaitNotice};
+use super::{CustomerMessage, Intent, Wait};
+use crate::conversations::emergency::EMERGENCY_LIFETIME;
 use crate::conversations::owner::OWNERSHIP;
+use crate::conversations::wait_check::{Audience, Occasion, WaitNotice};
 use crate::settings::NotificationSettings;
 
 /// Before the second team reminder, and after a claim, an assignment, or a failed reply.

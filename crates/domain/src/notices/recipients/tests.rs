@@ -282,7 +282,8 @@ fn untextable_number_is_called_unless_opted_out() {
 
 #[test]
 fn recap_goes_to_teammates_but_not_assignee() {
-    use crate::notices::templates::{CallScript, ComposeInput, OtherScripts, SmsText};
+    use crate::notices::templates::{CallScript, ComposeInput, SmsText};
+    use crate::settings::OtherScripts;
 
     let sam = Recipient { name: "Sam".to_owned(), ..recipient("+14155552671", RecipientRole::Manager) };
     let people = [sam, recipient("+14155552672", RecipientRole::Owner)];

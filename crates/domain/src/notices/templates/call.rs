@@ -3,10 +3,10 @@
 use std::fmt;
 
 use super::ComposeInput;
-use crate::conversations::message_input::preview;
+use crate::notice_kinds::NoticeKind;
 use crate::notices::call_limits::CallCapability;
-use crate::notices::kind::NoticeKind;
 use crate::sms::disable_links::unlink;
+use crate::text::line::preview;
 
 /// In characters.
 const NAME_MAX: usize = 40;
@@ -80,9 +80,9 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
-    use crate::notices::kind::NoticeType;
-    use crate::notices::template_facts::NoticeFacts;
-    use crate::notices::templates::OtherScripts;
+    use crate::notice_facts::NoticeFacts;
+    use crate::notice_kinds::NoticeType;
+    use crate::settings::OtherScripts;
 
     #[test]
     fn script_omits_addresses_and_unsupported_key_prompts() {

@@ -2,10 +2,10 @@
 
 use std::fmt;
 
-use super::offline_reply::language;
 use super::{ComposeInput, CustomerText};
-use crate::conversations::message_input::single_line;
 use crate::sms::disable_links::unlink;
+use crate::text::language::language;
+use crate::text::line::single_line;
 
 /// `Display` gives the form stored in the log: subject, empty line, body.
 pub struct EmailText {

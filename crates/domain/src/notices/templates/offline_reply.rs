@@ -7,14 +7,12 @@ use unicode_segmentation::UnicodeSegmentation as _;
 use super::{ELLIPSIS, SmsText};
 use crate::sms::gsm7;
 use crate::sms::transliterate::normalize_keeping_symbols;
+use crate::text::language::language;
 use crate::urgency::can_wait::CorrectionOffer;
+use crate::urgency::offer::offer_sentence;
 
 /// Replies up to this length are texted whole in any script. Even in emoji, that's within the provider's limit.
 pub const REPLY_CHARS_MAX: usize = 400;
-
-pub(crate) fn language(locale: &str) -> String {
-    locale.split('-').next().unwrap_or(locale).to_ascii_lowercase()
-}
 
 /// Template strings in one of the widget's languages.
 struct Strings {
@@ -240,17 +238,6 @@ pub fn urgent_offer(
 
 fn with_offer(message: &str, locale: &str, offers_urgent: bool) -> String {
     if offers_urgent { format!("{message} {}", offer_sentence(locale)) } else { message.to_owned() }
-}
-
-pub(crate) fn offer_sentence(locale: &str) -> &'static str {
-    match &*language(locale) {
-        "es" => "Responde URGENTE si no puede esperar.",
-        "fr" => "Répondez URGENT si cela ne peut pas attendre.",
-        "de" => "Antworten Sie DRINGEND, wenn es eilt.",
-        "pt" => "Responda URGENTE se precisar de ajuda agora.",
-        "ar" => "أرسل كلمة عاجل إذا كان الأمر لا يحتمل الانتظار.",
-        _ => "Reply URGENT if this can't wait.",
-    }
 }
 
 fn automatic_text(business_name: &str, locale: &str, message: &str, emergency_phone: Option<&str>) -> String {

@@ -3,10 +3,10 @@
 use std::fmt;
 
 use super::ComposeInput;
-use crate::conversations::message_input::preview;
-use crate::notices::kind::NoticeKind;
-use crate::notices::kind::NoticeType::{CustomerReply, NewChat, OfflineHours, UnassignedChat, UrgentChat};
+use crate::notice_kinds::NoticeKind;
+use crate::notice_kinds::NoticeType::{CustomerReply, NewChat, OfflineHours, UnassignedChat, UrgentChat};
 use crate::sms::disable_links::unlink;
+use crate::text::line::preview;
 
 /// In characters. At four bytes each, the payload stays within the 2,048 bytes it's padded to.
 const NAME_MAX: usize = 60;
@@ -79,8 +79,9 @@ impl fmt::Display for PushText {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{MaxLength, OtherScripts};
+    use super::super::MaxLength;
     use super::*;
+    use crate::settings::OtherScripts;
 
     #[test]
     fn customer_newlines_cannot_replace_link() {

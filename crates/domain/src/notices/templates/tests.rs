@@ -1,8 +1,8 @@
 use proptest::prelude::*;
 
 use super::*;
-use crate::notices::kind::NoticeKind::Chat;
-use crate::notices::kind::NoticeType::*;
+use crate::notice_kinds::NoticeKind::Chat;
+use crate::notice_kinds::NoticeType::*;
 use crate::sms::disable_links::tests::looks_like_a_link;
 
 const LINK: &str = "https://chat.acme.example/r/AbCdEfGhIjKlMnOpQrStUv";

@@ -7,10 +7,10 @@ mod command;
 pub(super) use self::address::Address;
 pub(super) use self::answer::Answer;
 use super::situation::Situation;
+use crate::phone_auto_replies::is_likely_unintended;
+use crate::phone_auto_replies::reactions::QUOTES;
 use crate::staff_texts::command::first_line;
 use crate::staff_texts::name_matching::{ends_with_mark, opens_with};
-use crate::staff_texts::phone_auto_replies::is_likely_unintended;
-use crate::staff_texts::reactions::QUOTES;
 use crate::staff_texts::{Command, NotifiedChat, SmsThread};
 
 pub(super) enum Input<'a, 't> {

@@ -1,6 +1,6 @@
 //! Quotes, labels, and reactions.
 
-use super::*;
+use crate::phone_auto_replies::should_ignore;
 use crate::text::labels::quote;
 
 const BUSINESS: &str = "Acme Plumbing";

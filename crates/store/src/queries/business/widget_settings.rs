@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use deskbell_domain::Timestamp;
 use deskbell_domain::business::widget_settings::WidgetSettings;
 use deskbell_domain::delivery::{AttemptOutcome, NON_SMS_PROVIDERS};
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
 use diesel::QueryResult;
 use diesel::dsl::{sql, sum};

@@ -1,8 +1,8 @@
 //! Plans a notice about a chat for one teammate, outside of routing.
 
 use deskbell_domain::delivery::{DeliveryState, NewDelivery};
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::notices::assignment::{AssignmentNotice, Topic};
-use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::planner::ChatNotice;
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, ConversationId, EventId, RecipientId};

@@ -6,7 +6,7 @@ use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::Delivery;
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use diesel::QueryResult;
 use diesel::prelude::*;
 

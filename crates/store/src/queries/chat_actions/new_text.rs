@@ -1,12 +1,12 @@
 //! Texts a customer first. The text is stored as a reply, so it's sent and followed up like any other.
 
+use deskbell_domain::conversations::expiry::THREAD_TIMEOUT;
 use deskbell_domain::conversations::lifecycle::Event;
+use deskbell_domain::conversations::visitor_name::sms_sender_name;
 use deskbell_domain::conversations::{ConversationStatus, ReplySource};
 use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::offline_replies::chat_matching::{THREAD_TIMEOUT, chat_for_text};
-use deskbell_domain::offline_replies::{
-    REPLY_WINDOW, SentText, asleep_until, check_receipt_limit, sms_sender_name,
-};
+use deskbell_domain::offline_replies::chat_matching::chat_for_text;
+use deskbell_domain::offline_replies::{REPLY_WINDOW, SentText, asleep_until, check_receipt_limit};
 use deskbell_domain::phone::{Country, extract_number};
 use deskbell_domain::reports::ChatSource;
 use deskbell_domain::team::bearer_token::TokenHash;

@@ -5,7 +5,7 @@ use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::removal::{MESSAGE_REMOVED, Redactor, body_after_removal};
 use deskbell_domain::delivery::{Delivery, DeliveryState};
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::{ConversationId, DeliveryId, EventId, MessageId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

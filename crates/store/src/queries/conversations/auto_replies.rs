@@ -8,7 +8,7 @@ use deskbell_domain::auto_replies::{
 use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::{DRY_RUN, DeliveryState, EMAIL};
-use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{ClientMessageId, Clock, ConversationId, DeliveryId, MessageId, Timestamp};
 use diesel::QueryResult;

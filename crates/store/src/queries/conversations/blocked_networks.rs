@@ -6,8 +6,8 @@ use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
 use deskbell_domain::conversations::{Author, ConversationStatus};
-use deskbell_domain::notices::network_hash::NetworkHash;
-use deskbell_domain::urgency::is_hazard;
+use deskbell_domain::network_hash::NetworkHash;
+use deskbell_domain::urgent_keywords::is_hazard;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::{exists, sql};

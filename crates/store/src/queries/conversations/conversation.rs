@@ -1,13 +1,13 @@
 //! Reads and locks a chat, and reads its messages.
 
 use deskbell_domain::ConversationId;
-use deskbell_domain::conversations::message_input::preview;
 use deskbell_domain::conversations::opening::{OPENING_CHARS, OPENING_MESSAGES, choose_opening, is_nameless};
+use deskbell_domain::conversations::visitor_name::sms_sender_name;
 use deskbell_domain::conversations::{Author, MessageUrgency};
-use deskbell_domain::offline_replies::sms_sender_name;
 use deskbell_domain::team::bearer_token::TokenHash;
-use deskbell_domain::urgency::UrgentKeywords;
+use deskbell_domain::text::line::preview;
 use deskbell_domain::urgency::offer::{UNDO_WINDOW, says_it_cannot_wait, says_only_urgent};
+use deskbell_domain::urgent_keywords::UrgentKeywords;
 use diesel::QueryResult;
 use diesel::prelude::*;
 

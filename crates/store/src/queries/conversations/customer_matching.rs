@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use crate::sql::{Bool, Nullable};
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Author;
-use deskbell_domain::offline_replies::sms_sender_name;
+use deskbell_domain::conversations::visitor_name::sms_sender_name;
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;

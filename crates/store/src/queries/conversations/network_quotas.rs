@@ -1,6 +1,6 @@
 //! Per-network limits on urgent chats, and the daily secret for hashing networks.
 
-use deskbell_domain::notices::network_hash::{DailySecret, NetworkHash, UrgentQuotaUsage};
+use deskbell_domain::network_hash::{DailySecret, NetworkHash, UrgentQuotaUsage};
 use deskbell_domain::{MessageId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

@@ -1,16 +1,16 @@
 //! When a waiting customer is offered a way to make their chat urgent.
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::auto_replies::offer_timing::{
+    TEXT_OFFER_COOLDOWN, covers, is_held_by_quiet_hours, is_in_conversation, offer_at, waited_since,
+};
 use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::conversations::channel::MessageChannel;
-use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::template_facts::{NoticeFacts, TextPurpose};
+use deskbell_domain::notice_facts::{NoticeFacts, TextPurpose};
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::offline_replies::automatic_texts::TextOffer;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::urgency::offer::{
-    TEXT_OFFER_COOLDOWN, covers, had_recent_reply, is_held_by_quiet_hours, is_in_conversation, offer_at,
-    waited_since,
-};
+use deskbell_domain::urgency::offer::had_recent_reply;
 use diesel::QueryResult;
 use diesel::prelude::*;
 

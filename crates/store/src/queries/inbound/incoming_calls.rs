@@ -5,11 +5,12 @@ use std::time::Duration;
 use deskbell_domain::conversations::channel::MISSED_CALL_PREFIX;
 use deskbell_domain::incoming_calls::CallState::{self, Answered, Missed, Ringing};
 use deskbell_domain::incoming_calls::{
-    EmergencyKey, POSTED_AFTER_ANSWER, POSTED_AFTER_END, POSTED_AFTER_PARTIAL, POSTED_AFTER_SPEECH,
-    POSTED_AFTER_START, RING_TIME, add_speech, missed_call_message,
+    POSTED_AFTER_ANSWER, POSTED_AFTER_END, POSTED_AFTER_PARTIAL, POSTED_AFTER_SPEECH, POSTED_AFTER_START,
+    RING_TIME, add_speech, missed_call_message,
 };
 use deskbell_domain::phone::{Country, PhoneNumber};
 use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::urgency::detect::EmergencyKey;
 use deskbell_domain::{ClientMessageId, ManualClock, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::{DeliveryId, ManualClock, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

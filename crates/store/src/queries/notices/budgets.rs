@@ -3,8 +3,8 @@
 use std::str::FromStr;
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::delivery::{CALL, EMAIL, PUSH};
-use deskbell_domain::notices::budget::{CIRCUIT_MAX, SenderBudget};
+use deskbell_domain::delivery::{CALL, CIRCUIT_MAX, EMAIL, PUSH};
+use deskbell_domain::notices::budget::SenderBudget;
 use deskbell_domain::notices::call_limits::CallCapability;
 use deskbell_domain::offline_replies::{EmailAudience, SenderKind};
 use diesel::QueryResult;

@@ -4,10 +4,9 @@ use crate::sql::unindexed;
 use std::time::Duration;
 
 use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery, DeliveryReason, DeliveryState};
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::notices::call_limits::{CALL_LIMIT_WINDOW, CallCapability, RecentCalls, UrgentCall};
-use deskbell_domain::notices::kind::NoticeType;
-use deskbell_domain::staff_texts::OurCall;
-use deskbell_domain::staff_texts::StaffTextState;
+use deskbell_domain::staff_texts::{OurCall, StaffTextState};
 use deskbell_domain::{AttemptId, DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

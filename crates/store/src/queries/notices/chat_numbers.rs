@@ -4,9 +4,9 @@ use crate::sql::unindexed;
 use std::time::Duration;
 
 use deskbell_domain::delivery::DeliveryState;
-use deskbell_domain::notices::dispatch::{Bundle, LeaseRequest};
-use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::template_facts::Content;
+use deskbell_domain::dispatch::{Bundle, LeaseRequest};
+use deskbell_domain::notice_facts::Content;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

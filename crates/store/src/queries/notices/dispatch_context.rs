@@ -1,17 +1,17 @@
-//! Loads the state that `deskbell_domain::notices::dispatch` needs to decide on due notices.
+//! Loads the state that `deskbell_domain::dispatch` needs to decide on due notices.
 
 use crate::sql::unindexed;
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::delivery::{AttemptOutcome, Channel, Delivery, DeliveryReason, DeliveryState};
-use deskbell_domain::notices::bundling::{LOOK_BACK_MAX, WINDOW};
-use deskbell_domain::notices::call_limits::{CALL_LIMIT_WINDOW, RecentCalls};
-use deskbell_domain::notices::dispatch::{
+use deskbell_domain::dispatch::{
     LatestNotices, LeaseRequest, ORDER_WAIT_MAX, RecentTexts, RecheckContext, UrgentHistory, can_be_bundled,
     is_fresh, keeps_order,
 };
-use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notice_kinds::{NoticeKind, NoticeType};
+use deskbell_domain::notices::bundling::{LOOK_BACK_MAX, WINDOW};
+use deskbell_domain::notices::call_limits::{CALL_LIMIT_WINDOW, RecentCalls};
 use deskbell_domain::{ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

@@ -3,11 +3,11 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
+use deskbell_domain::conversations::emergency::EMERGENCY_LIFETIME;
 use deskbell_domain::delivery::Delivery;
-use deskbell_domain::notices::dispatch::{FilteredChat, is_fresh};
-use deskbell_domain::notices::excerpt::SEPARATOR;
-use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
-use deskbell_domain::notices::policy::EMERGENCY_LIFETIME;
+use deskbell_domain::dispatch::{FilteredChat, is_fresh};
+use deskbell_domain::notice_kinds::{NoticeKind, NoticeType};
+use deskbell_domain::text::line::SEPARATOR;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

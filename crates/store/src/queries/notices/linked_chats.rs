@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use deskbell_domain::delivery::{DeliveryState, EMAIL};
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

@@ -1,7 +1,7 @@
 //! Locks due work without blocking on other workers, by skipping locked rows.
 
 use deskbell_domain::delivery::{Delivery, DeliveryState, URGENT_PRIORITY_LIMIT};
-use deskbell_domain::notices::dispatch::LeaseRequest;
+use deskbell_domain::dispatch::LeaseRequest;
 use deskbell_domain::notices::policy::BATCHING_MAX;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};

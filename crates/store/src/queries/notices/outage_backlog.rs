@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::recovery::LOOK_BACK_MAX;
 use deskbell_domain::delivery::{Delivery, DeliveryState, NON_SMS_PROVIDERS, TWILIO};
-use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notice_kinds::{NoticeKind, NoticeType};
 use deskbell_domain::{Clock, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

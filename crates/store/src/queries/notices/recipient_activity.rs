@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use deskbell_domain::conversations::wait_check::Occasion;
 use deskbell_domain::delivery::{CALL, Channel, DeliveryState, EMAIL};
-use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::policy::Occasion;
-use deskbell_domain::notices::template_facts::NoticeFacts;
+use deskbell_domain::notice_facts::NoticeFacts;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::staff_texts::{Activity, ActivityKind};
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};

@@ -5,7 +5,7 @@ use super::deliveries::is_unsettled;
 use std::time::Duration;
 
 use deskbell_domain::delivery::{Delivery, DeliveryState, EMAIL};
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::offline_replies::ADMIN_GRACE_PERIOD;
 use deskbell_domain::team::recipient::EMAIL_AFTER;
 use deskbell_domain::time::CLOCK_SKEW_MAX;

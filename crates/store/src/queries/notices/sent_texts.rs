@@ -2,7 +2,7 @@
 
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::delivery::DeliveryState::{Accepted, Delivered, Sent, Simulated};
-use deskbell_domain::notices::dispatch::SentText;
+use deskbell_domain::dispatch::SentText;
 use diesel::QueryResult;
 use diesel::prelude::*;
 

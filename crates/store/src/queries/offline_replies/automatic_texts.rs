@@ -4,13 +4,13 @@ use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::channel::{MessageChannel, OPTED_OUT_PREFIX};
 use deskbell_domain::conversations::files::UploadState;
 use deskbell_domain::conversations::recovery::Staleness;
-use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::template_facts::{Content, NoticeFacts};
+use deskbell_domain::delivery::{DeliveryReason, SEND_DEADLINE};
+use deskbell_domain::notice_facts::{Content, NoticeFacts};
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::offline_replies::automatic_texts::{
     AutomaticText, COOLDOWN, EarlierText, NewEmergency, OptOut, Situation,
 };
-use deskbell_domain::offline_replies::{SEND_DEADLINE, TextConsent, UNSUPPORTED_ATTACHMENT};
+use deskbell_domain::offline_replies::{TextConsent, UNSUPPORTED_ATTACHMENT};
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{Clock, ConversationId, Timestamp};

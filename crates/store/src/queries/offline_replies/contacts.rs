@@ -1,10 +1,10 @@
 //! Updates a customer's name, phone number, and email address during a chat.
 
+use deskbell_domain::conversations::expiry::THREAD_TIMEOUT;
 use deskbell_domain::conversations::message_input::normalize_email;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::offline_replies::TextConsent;
-use deskbell_domain::offline_replies::chat_matching::THREAD_TIMEOUT;
 use deskbell_domain::offline_replies::consent_rules::ConsentEvent;
 use deskbell_domain::phone::{Country, extract_number};
 use deskbell_domain::team::bearer_token::TokenHash;

@@ -2,22 +2,22 @@
 
 use std::time::Duration;
 
+use deskbell_domain::auto_replies::offer_timing::TEXT_OFFER_COOLDOWN;
 use deskbell_domain::conversations::channel::ChatOrigin;
-use deskbell_domain::conversations::expiry::LastActivity;
+use deskbell_domain::conversations::emergency::stays_urgent;
+use deskbell_domain::conversations::expiry::{LastActivity, THREAD_TIMEOUT};
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::incoming_calls::CALL_TIME_LIMIT;
-use deskbell_domain::notices::policy::stays_urgent;
-use deskbell_domain::offline_replies::chat_matching::{Candidate, THREAD_TIMEOUT, chat_for_text};
+use deskbell_domain::offline_replies::chat_matching::{Candidate, chat_for_text};
 use deskbell_domain::offline_replies::consent_rules::{
     ConsentChange, ConsentEvent, may_declining_caller_join,
 };
 use deskbell_domain::offline_replies::{OfflineReplyPolicy, TextConsent, message_from_sms};
 use deskbell_domain::phone::Country;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
-use deskbell_domain::urgency::offer::TEXT_OFFER_COOLDOWN;
 use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

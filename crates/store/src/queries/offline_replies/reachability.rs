@@ -2,8 +2,8 @@
 
 use deskbell_domain::conversations::Via;
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
-use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::template_facts::{Callback, NoticeFacts, TextPurpose};
+use deskbell_domain::notice_facts::{Callback, NoticeFacts, TextPurpose};
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::notices::templates::fits_in_text;
 use deskbell_domain::offline_replies::{Destination, OfflineReplyPolicy};
 use deskbell_domain::phone::{Country, extract_number};

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, EMAIL, TWILIO};
-use deskbell_domain::notices::dispatch::LeaseRequest;
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::dispatch::LeaseRequest;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::offline_replies::{
     ContactHistory, CustomerChecks, LIMITS_WINDOW, OfflineReplyPolicy, SentText, TextConsent,
 };

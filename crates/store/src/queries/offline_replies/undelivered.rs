@@ -4,7 +4,7 @@
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
-use deskbell_domain::notices::template_facts::Content;
+use deskbell_domain::notice_facts::Content;
 use deskbell_domain::offline_replies::UndeliveredReply;
 use deskbell_domain::offline_replies::failure_recovery::{ChatAfterFailure, may_fall_back_to_email};
 use deskbell_domain::phone::Country;

@@ -1,12 +1,12 @@
 //! Turns unseen replies into deliveries. `planned_seq` advances in the same transaction, so none is sent twice.
 
 use deskbell_domain::conversations::{Author, PRESENCE_TTL, Via};
-use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState};
-use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::template_facts::{Content, NoticeFacts, ReplyFacts};
+use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState, SEND_DEADLINE};
+use deskbell_domain::notice_facts::{Content, NoticeFacts, ReplyFacts};
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::offline_replies::failure_recovery::{PackedReplies, pack_replies, should_resend};
 use deskbell_domain::offline_replies::{
-    CustomerPresence, Destination, REPLY_WINDOW, ReplyForecast, SEND_DEADLINE, UnseenReplies,
+    CustomerPresence, Destination, REPLY_WINDOW, ReplyForecast, UnseenReplies,
 };
 use deskbell_domain::phone::Country;
 use deskbell_domain::time::CLOCK_SKEW_MAX;

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use deskbell_domain::conversations::ConversationStatus;
-use deskbell_domain::notices::policy::ACTIVE_CHAT_WINDOW;
+use deskbell_domain::conversations::owner::ACTIVE_CHAT_WINDOW;
 use deskbell_domain::routing::Routing;
 use deskbell_domain::routing::auto_assignment::{AvailableAgent, UnclaimedChat};
 use deskbell_domain::{ConversationId, Timestamp, UserId};

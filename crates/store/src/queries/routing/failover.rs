@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState};
-use deskbell_domain::notices::dispatch::BusinessSnapshot;
-use deskbell_domain::routing::failover::failover_deliveries;
+use deskbell_domain::dispatch::BusinessSnapshot;
+use deskbell_domain::dispatch::failover::failover_deliveries;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;

@@ -3,11 +3,10 @@
 
 use std::time::Duration;
 
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
+use deskbell_domain::notices::office_cover::TimeOffChange;
 use deskbell_domain::phone::Country;
 use deskbell_domain::routing::Group;
-use deskbell_domain::routing::office_cover::TimeOffChange;
-use deskbell_domain::routing::on_call::Rotation;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, GroupId, RecipientId, Timestamp, UserId};
@@ -42,7 +41,7 @@ impl ShiftRow {
         people: &[Recipient],
         now: Timestamp,
     ) -> Option<Self> {
-        let shift = Rotation::for_group(group, people, settings)?.at(now);
+        let shift = settings.rotation(group, people)?.at(now);
         Some(Self {
             group_id: group.id,
             on_call: shift.recipient.map(|person| person.id),
@@ -95,7 +94,7 @@ pub(crate) async fn notify_on_call(
 
         for group in &settings.routing.groups {
             let Some(current) = ShiftRow::current(group, settings, &setup.recipients, now) else { continue };
-            let Some(rotation) = Rotation::for_group(group, &setup.recipients, settings) else { continue };
+            let Some(rotation) = settings.rotation(group, &setup.recipients) else { continue };
             current.save(conn).await?;
 
             let before =
@@ -134,7 +133,7 @@ pub(crate) async fn notify_substitutes(
 
     let mut planned = Vec::new();
     for group in &settings.routing.groups {
-        let rotation = |people| Rotation::for_group(group, people, settings);
+        let rotation = |people| settings.rotation(group, people);
         let Some((old, new)) = rotation(before).zip(rotation(people)) else { continue };
         let name = if settings.routing.groups.len() > 1 { Some(&*group.name) } else { None };
         let local_clock = settings.clock(default_country, now);

@@ -1,6 +1,6 @@
 //! Records which chats a held text or a receipt mentions, so that deleting a chat can find them by ID.
 
-use deskbell_domain::offline_replies::chat_matching::THREAD_TIMEOUT;
+use deskbell_domain::conversations::expiry::THREAD_TIMEOUT;
 use deskbell_domain::staff_texts::names_customer;
 use deskbell_domain::staff_texts::outcome::StaffText;
 use deskbell_domain::{ConversationId, EventId, Timestamp};

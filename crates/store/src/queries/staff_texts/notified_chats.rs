@@ -6,11 +6,11 @@ use std::collections::HashMap;
 
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::opening::is_nameless;
+use deskbell_domain::conversations::visitor_name::sms_sender_name;
 use deskbell_domain::delivery::DeliveryState;
-use deskbell_domain::notices::dispatch::FilteredChat;
-use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::template_facts::NoticeFacts;
-use deskbell_domain::offline_replies::sms_sender_name;
+use deskbell_domain::dispatch::FilteredChat;
+use deskbell_domain::notice_facts::NoticeFacts;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::staff_texts::outcome::TextedCustomer;
 use deskbell_domain::staff_texts::{Activity, NotifiedChat, may_address};
 use deskbell_domain::team::recipient::Recipient;

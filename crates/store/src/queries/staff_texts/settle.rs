@@ -2,12 +2,13 @@
 
 use std::slice::from_ref;
 
+use deskbell_domain::phone_auto_replies::should_ignore;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::staff_texts::outcome::{StaffText, StaffTextOutcome};
 use deskbell_domain::staff_texts::receipt::{self, ATTACHMENT_RECEIPT_COOLDOWN, RATE_WINDOW, ReceiptQuota};
 use deskbell_domain::staff_texts::{
-    Command, Decision, Doubt, HeldTexts, Reason, ReplyAction, StaffTextState, is_same_text, route,
-    should_ignore, tick, without_number,
+    Command, Decision, Doubt, HeldTexts, Reason, ReplyAction, StaffTextState, is_same_text, route, tick,
+    without_number,
 };
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, EventId, RecipientId, Timestamp};

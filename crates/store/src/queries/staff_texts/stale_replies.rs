@@ -2,7 +2,8 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::recovery::Staleness;
-use deskbell_domain::staff_texts::{StaffTextState, should_ignore};
+use deskbell_domain::phone_auto_replies::should_ignore;
+use deskbell_domain::staff_texts::StaffTextState;
 use diesel::QueryResult;
 use diesel::prelude::*;
 

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::recipient::RecipientRole::Manager;

@@ -3,7 +3,7 @@
 use std::assert_matches;
 
 use deskbell_domain::incoming_calls::{CallState, Voicemail};
-use deskbell_domain::notices::template_facts::Content;
+use deskbell_domain::notice_facts::Content;
 use deskbell_domain::team::recipient::RecipientRole;
 use deskbell_store::AppendMessage;
 use deskbell_store::model::conversation::Conversation;

@@ -1,6 +1,7 @@
 use actix_web::web::{Data, Json};
+use deskbell_domain::conversations::visitor_name::sms_sender_name;
 use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::offline_replies::{explain_undelivered, sms_sender_name};
+use deskbell_domain::offline_replies::explain_undelivered;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::{ConversationId, Timestamp};
 use deskbell_http::{Problem, QueryParams};

@@ -5,13 +5,14 @@ use std::time::Duration;
 
 use actix_web::web::{Data, Json, block};
 use deskbell_domain::contact_forms::{ChosenRoles, FieldRole, Lead, Submission};
-use deskbell_domain::conversations::message_input::preview;
+use deskbell_domain::dispatch::CommandHints;
+use deskbell_domain::notice_facts::{Callback, ChatFacts, Customer, NoticeFacts};
+use deskbell_domain::notice_kinds::{NoticeKind, NoticeType};
 use deskbell_domain::notices::excerpt::Quotes;
-use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
-use deskbell_domain::notices::template_facts::{Callback, ChatFacts, CommandHints, Customer, NoticeFacts};
 use deskbell_domain::notices::templates::{ComposeInput, SmsText};
 use deskbell_domain::phone::{Country, extract_number};
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::text::line::preview;
 use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -1,6 +1,6 @@
 use actix_web::web::{Data, Json};
 use deskbell_domain::contact_forms::{CHOSEN_ROLES_MAX, ChosenRole, FieldRole};
-use deskbell_domain::conversations::message_input::single_line;
+use deskbell_domain::text::line::single_line;
 use deskbell_http::{JsonBody, Problem};
 use serde::Deserialize;
 use serde_json::json;

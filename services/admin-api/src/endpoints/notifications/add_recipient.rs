@@ -8,7 +8,7 @@ use actix_web::web::Data;
 use deskbell_domain::UserId;
 use deskbell_domain::business::business_hours::QuietHours;
 use deskbell_domain::conversations::message_input::normalize_email;
-use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::team::recipient::{EmailPolicy, Recipient, RecipientRole};
 use deskbell_http::{JsonBody, Problem};

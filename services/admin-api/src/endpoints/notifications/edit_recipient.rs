@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::business::business_hours::QuietHours;
-use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::team::recipient::{EmailPolicy, Recipient, RecipientRole};
 use deskbell_domain::{RecipientId, Timestamp, UserId};

@@ -1,6 +1,6 @@
 use actix_web::web::{Data, Json};
 use deskbell_domain::delivery::{Delivery, DeliveryState};
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::{ConversationId, DeliveryId, RecipientId, Timestamp};
 use deskbell_http::{Problem, QueryParams};
 use deskbell_store::model::delivery::DeliveryFilter;

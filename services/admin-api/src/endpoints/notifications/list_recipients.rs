@@ -1,9 +1,9 @@
 //! Agents see masked numbers.
 
 use actix_web::web::{Data, Json};
-use deskbell_domain::notices::quiet_hours;
 use deskbell_domain::notices::staff_reachability::StaffReachability;
 use deskbell_domain::offline_replies::SenderKind;
+use deskbell_domain::quiet_hours;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::user::UserRole;
 use deskbell_http::Problem;

@@ -1,5 +1,5 @@
 use actix_web::web::{Data, Json, Path};
-use deskbell_domain::routing::removal::{Coverage, preview_removal};
+use deskbell_domain::notices::recipient_removal::{Coverage, preview_removal};
 use deskbell_domain::{RecipientId, Timestamp};
 use deskbell_http::Problem;
 use serde::Serialize;

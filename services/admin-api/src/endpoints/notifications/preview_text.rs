@@ -1,10 +1,12 @@
 //! Composes the preview with the same code as real notices.
 
 use actix_web::web::{Data, Json};
+use deskbell_domain::dispatch::CommandHints;
+use deskbell_domain::notice_facts::NoticeFacts;
+use deskbell_domain::notice_kinds::{NoticeKind, NoticeType};
 use deskbell_domain::notices::excerpt::Quotes;
-use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
-use deskbell_domain::notices::template_facts::{CommandHints, NoticeFacts};
-use deskbell_domain::notices::templates::{ComposeInput, MaxLength, OtherScripts, SmsText};
+use deskbell_domain::notices::templates::{ComposeInput, MaxLength, SmsText};
+use deskbell_domain::settings::OtherScripts;
 use deskbell_domain::sms::{Encoding, count};
 use deskbell_http::{JsonBody, Problem};
 use serde::{Deserialize, Serialize};

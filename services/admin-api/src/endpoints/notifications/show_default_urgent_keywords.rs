@@ -1,5 +1,5 @@
 use actix_web::web::Json;
-use deskbell_domain::urgency::UrgentKeywords;
+use deskbell_domain::urgent_keywords::UrgentKeywords;
 
 /// Get default urgent keywords
 ///

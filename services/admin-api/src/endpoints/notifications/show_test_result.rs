@@ -1,6 +1,6 @@
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
-use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notice_kinds::{NoticeKind, NoticeType};
 use deskbell_domain::notices::recipients::why_never_texted_first;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{EventId, RecipientId};

@@ -3,7 +3,7 @@
 
 use actix_web::web::{Data, Json};
 use deskbell_domain::Timestamp;
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_http::Problem;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;

@@ -1,8 +1,8 @@
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
 use deskbell_domain::delivery::{CALL, Delivery, NewDelivery};
-use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::template_facts::{Content, NoticeFacts};
+use deskbell_domain::notice_facts::{Content, NoticeFacts};
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::{EventId, RecipientId};
 use deskbell_http::Problem;
 use deskbell_live::hint::{self, Work};

@@ -1,5 +1,5 @@
 use actix_web::web::{Data, Json};
-use deskbell_domain::routing::preview::{PreviewInput, preview_routing};
+use deskbell_domain::notices::routing_preview::{PreviewInput, preview_routing};
 use deskbell_http::{Problem, StrictJsonBody};
 use serde::Deserialize;
 use utoipa::ToSchema;

@@ -1,8 +1,7 @@
 //! Says why a notification is waiting, was skipped, or failed.
 
-use deskbell_domain::delivery::{Channel, Delivery, DeliveryReason, DeliveryState};
-use deskbell_domain::notices::bundling::BATCH_DELAY;
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::delivery::{BATCH_DELAY, Channel, Delivery, DeliveryReason, DeliveryState};
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_twilio::{UNKNOWN_CODE_REMEDY, lookup_code, needs_attention};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -102,8 +101,8 @@ fn explain_push_delay(text: &Delivery) -> Option<Explanation> {
 #[cfg(test)]
 mod tests {
     use deskbell_domain::delivery::{NewDelivery, TWILIO};
-    use deskbell_domain::notices::kind::NoticeType;
-    use deskbell_domain::notices::template_facts::{NoticeFacts, RoutingFacts};
+    use deskbell_domain::notice_facts::{NoticeFacts, RoutingFacts};
+    use deskbell_domain::notice_kinds::NoticeType;
     use deskbell_domain::routing::SkipCause;
     use deskbell_domain::time::{Clock, SystemClock};
 

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use anyhow::anyhow;
 use deskbell_domain::Clock;
-use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::template_facts::Content;
+use deskbell_domain::notice_facts::Content;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::notices::templates::PushText;
 use deskbell_domain::team::push_device::{Device, Platform};
 use deskbell_push::{ExpoClient, ExpoMessage, PushOutcome, Urgency};

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use deskbell_domain::ConversationId;
 use deskbell_domain::delivery::Delivery;
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::notices::templates::PushText;
 use deskbell_domain::team::push_device::Device;
 use serde_json::json;

@@ -1,6 +1,6 @@
 //! Replies to STOP, START and HELP. Twilio replies itself, except for a short code without a Messaging Service.
 
-use deskbell_domain::notices::templates;
+use deskbell_domain::sms::sent_forms;
 use deskbell_store::model::inbound_sms::{InboundSmsOutcome, SmsKeyword};
 use deskbell_twilio::callback::InboundMessage;
 use deskbell_twilio::twiml::escape;
@@ -23,7 +23,7 @@ pub(super) fn for_keyword(keyword: SmsKeyword, outcome: InboundSmsOutcome) -> Op
 
 /// Prefixes the business name, as in all our texts.
 pub(super) fn with_business_name(business_name: &str, body: &str) -> String {
-    let [name, _] = templates::sent_forms(business_name);
+    let [name, _] = sent_forms(business_name);
     if name.is_empty() { body.to_owned() } else { format!("{name}: {body}") }
 }
 

@@ -2,8 +2,7 @@
 
 use std::time::Duration;
 
-use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState};
-use deskbell_domain::notices::bundling::BATCH_DELAY;
+use deskbell_domain::delivery::{BATCH_DELAY, Delivery, DeliveryReason, DeliveryState};
 
 use crate::world::World;
 

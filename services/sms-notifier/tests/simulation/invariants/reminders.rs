@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use deskbell_domain::business::business_hours::is_quiet;
 use deskbell_domain::delivery::{Delivery, DeliveryState};
-use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notice_kinds::{NoticeKind, NoticeType};
 use deskbell_domain::{DeliveryId, Timestamp};
 
 use crate::world::{ChatHistory, IDLE_PERIOD, World};

@@ -3,7 +3,7 @@
 use std::sync::Mutex;
 use std::time::Duration;
 
-use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::routing::{EscalationSettings, Group, Routing};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::{DisabledReason, Recipient};

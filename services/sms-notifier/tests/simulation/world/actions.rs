@@ -3,7 +3,7 @@
 use deskbell_bus::Event;
 use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::delivery::{EMAIL, PUSH};
-use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::team::bearer_token::{TokenHash, VisitorToken};
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, MessageId};
 use deskbell_events::v1;

@@ -1,9 +1,9 @@
 //! Reads the name or number at the start of a text.
 
+use crate::phone_auto_replies::is_likely_unintended;
 use crate::staff_texts::name_matching::{
     after_name, has_only_words, is_digits, is_ordinary_word, name_splits, split_prefix,
 };
-use crate::staff_texts::phone_auto_replies::is_likely_unintended;
 use crate::staff_texts::{NotifiedChat, SmsThread, is_same_text};
 use crate::text::simplify::simplify;
 

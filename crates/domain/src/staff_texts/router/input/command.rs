@@ -1,11 +1,11 @@
 //! Tells a command from a message that only looks like one.
 
 use super::Input;
+use crate::phone_auto_replies::reactions::QUOTES;
 use crate::staff_texts::command::first_line;
 use crate::staff_texts::name_matching::{
     COLONS, after_name, has_only_words, is_ordinary_word, is_stock_reply, name_splits,
 };
-use crate::staff_texts::reactions::QUOTES;
 use crate::staff_texts::router::commands::has_chat_to_claim;
 use crate::staff_texts::router::situation::Situation;
 use crate::staff_texts::{Activity, Command, NotifiedChat, SmsThread, WaitKind};
