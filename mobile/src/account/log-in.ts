@@ -37,11 +37,6 @@ export async function logIn({ address, email, password, code }: Credentials): Pr
   const cookies = response.headers.get("Set-Cookie")?.match(COOKIE)?.join("; ") ?? "";
 
   const server = new Server(origin, cookies);
-  if (!(await supportsApp(server))) {
-    await server.api.DELETE("/api/v1/session").catch(() => undefined);
-    throw new UserError("This app needs Deskbell 1.1 or later. Ask your server administrator to upgrade.");
-  }
-
   const me = await unwrap(server.api.GET("/api/v1/me"));
   saveCookies(origin, cookies);
   return { origin, userId: me.id, email: me.email, name: me.name };
@@ -63,15 +58,4 @@ async function checkAddress(origin: string): Promise<void> {
   throw new UserError(
     `${host} isn't a Deskbell admin panel. Enter the address where you log in on a computer.`,
   );
-}
-
-async function supportsApp({ api }: Server): Promise<boolean> {
-  try {
-    return (await unwrap(api.GET("/api/v1/me/push"))).features?.includes("native_app") ?? false;
-  } catch (error) {
-    if (Problem.is(error) && error.status === 404) {
-      return false;
-    }
-    throw error;
-  }
 }

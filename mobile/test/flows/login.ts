@@ -73,18 +73,6 @@ describe("login", () => {
     expect(posted).toEqual([`${deskbell.admin}/api/v1/session`]);
   });
 
-  test("turns down an older server and leaves no session behind", async () => {
-    network.intercept = async (request, response) =>
-      request.url.endsWith("/me/push")
-        ? Response.json({ ...(await response.json()), features: undefined })
-        : response;
-    await launch();
-    await submitLogin();
-    await see(/needs Deskbell 1.1 or later/);
-    const agent = await deskbell.logIn(email);
-    expect(await agent("GET", "me/sessions")).toMatchObject({ sessions: [{ current: true }] });
-  });
-
   test("asks for a two-factor code, and stays logged in after a restart", async () => {
     const agent = await deskbell.logIn(email);
     const { secret } = await agent<{ secret: string }>("POST", "me/totp", {});

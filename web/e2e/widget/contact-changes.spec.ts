@@ -115,7 +115,7 @@ test("unsaved details follow the customer to the next page, without consent", as
   visitor,
 }) => {
   const text_terms = { terms_url: `${server.url}/terms`, privacy_url: `${server.url}/privacy` };
-  Object.assign(server.chat.info, { sms_consent_required: true, text_terms });
+  Object.assign(server.chat.info, { sms_consent_required: true, sms_opt_in_only: true, text_terms });
   await visitor.open();
   await visitor.sendFirstMessage();
 

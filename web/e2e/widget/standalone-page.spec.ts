@@ -198,7 +198,7 @@ test("saving the contact form on the link page keeps consent, but only for that 
   visitor,
 }) => {
   const text_terms = { terms_url: `${server.url}/terms`, privacy_url: `${server.url}/privacy` };
-  Object.assign(server.chat.info, { sms_consent_required: true, text_terms });
+  Object.assign(server.chat.info, { sms_consent_required: true, sms_opt_in_only: true, text_terms });
   await page.goto(createChatLink(server));
   await clickButton(page, "Open chat");
   const checkbox = page.getByLabel("Text me about this request");

@@ -235,7 +235,7 @@ for (const viewport of [
       terms_url: "https://shop.example/terms",
       privacy_url: "https://shop.example/privacy",
     };
-    const texts = { answers_by: ["text"], sms_consent_required: true, text_terms };
+    const texts = { answers_by: ["text"], sms_consent_required: true, sms_opt_in_only: true, text_terms };
     Object.assign(server.chat.info, { open: false, contact_first: false, ...texts });
     server.chat.setStatus({ open: false, agent: null });
     server.chat.contact.offer_urgent_in_s = 0;

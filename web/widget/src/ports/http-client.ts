@@ -12,7 +12,6 @@ import type {
 } from "@deskbell/api-client";
 import type { SendOutcome, Server } from "../chat/engine.ts";
 import { EXPIRED_CODE, toMessage } from "../chat/frames.ts";
-import { isOptInOnly } from "../chat/opt-in.ts";
 import { toSendMessage } from "../chat/outbox.ts";
 import type { PendingMessage, RequestFailure } from "../chat/state.ts";
 
@@ -59,7 +58,7 @@ export function createHttpClient(
     info,
     async start({ token, visitor }, pending) {
       const sawNoCheckbox = visitor.phone && visitor.sms_consent === undefined;
-      const lacksConsent = sawNoCheckbox && isOptInOnly(latestInfo ?? (await info()));
+      const lacksConsent = sawNoCheckbox && (latestInfo ?? (await info()))?.sms_opt_in_only;
       const customer_token = login.token();
       const response = await call("conversations", undefined, {
         ...toSendMessage(pending),

@@ -1,6 +1,5 @@
 /** Contact fields and validation, shared by the pre-chat form and the contact prompt. */
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { isOptInOnly } from "../chat/opt-in.ts";
 import type { ContactInput } from "../chat/state.ts";
 import { interpolate } from "./format.ts";
 import { hasReplyChannel, isEmailOnly } from "./reply-channels.ts";
@@ -71,7 +70,7 @@ export function useContactFields(
   const canWithdraw = !needsName && !!saved?.phone;
 
   // Without a checkbox, saving a number is consent, so one that was withdrawn has to be typed again.
-  const isNumberWithdrawn = (isWithdrawing || state.contact?.sms_declined) && !isOptInOnly(info);
+  const isNumberWithdrawn = (isWithdrawing || state.contact?.sms_declined) && !info?.sms_opt_in_only;
   known.phone = isNumberWithdrawn ? (typed.phone ?? "") : (known.phone ?? suggestedPhone);
 
   // They may have agreed on another device, or by text. That covers only the saved number.
@@ -142,7 +141,7 @@ export function useContactFields(
     } else if (keepsTextedNumber && !hasUncheckedBox && !sending?.phone) {
       // Sending the number again would replace the consent that's on record.
       delete details.phone;
-    } else if (!byEmail && isOptInOnly(info)) {
+    } else if (!byEmail && info?.sms_opt_in_only) {
       // Without a checkbox, this is false. The server takes an omitted field for consent.
       details.sms_consent = !!input("consent")?.checked;
     } else if (receivesReplies && !byEmail) {
