@@ -43,7 +43,7 @@ GRANT SELECT, INSERT, UPDATE (
     seen_by_visitor, told_seq, added_due_at, unreached_seq, name, email, phone, known_email, known_phone, auto_due_at, is_blocked
 ) ON conversations TO chat_api;
 GRANT SELECT, INSERT (
-    conversation_id, seq, id, author, client_message_id, body, created_at, via, files, urgency, network
+    conversation_id, seq, id, author, client_message_id, body, created_at, channel, via, files, urgency, network
 ), UPDATE (ended_wait_since) ON messages TO chat_api;
 GRANT SELECT, INSERT, UPDATE (conversation_id, seq, keep_until) ON files TO chat_api;
 GRANT SELECT, INSERT, UPDATE (lease_until, published_at), DELETE ON outbox TO chat_api;
@@ -85,7 +85,7 @@ GRANT INSERT, SELECT (replayed_at) ON dead_letters TO sms_notifier;
 GRANT SELECT ON settings TO sms_notifier;
 GRANT SELECT, UPDATE (disabled_reason, texts_fail, unreachable_told, opted_at) ON recipients TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (
-    phone, state, reason, new_reason, code, resend, attempts, due_at, next_at, created_at, updated_at, told_with, text_after_s,
+    phone, state, reason, code, resend, attempts, due_at, next_at, created_at, updated_at, told_with, text_after_s,
     kind, priority
 ) ON deliveries TO sms_notifier;
 GRANT SELECT, INSERT ON push_keys TO sms_notifier;
@@ -104,7 +104,8 @@ GRANT SELECT, INSERT, UPDATE (started_at, ended_at, outcome, sid, status, code) 
 GRANT SELECT, INSERT, UPDATE ON sender_budgets TO sms_notifier;
 GRANT INSERT, SELECT (attempt_id) ON links TO sms_notifier;
 GRANT INSERT, SELECT (conversation_id) ON link_chats TO sms_notifier;
-GRANT SELECT, INSERT, UPDATE (received_at) ON inbound_sms TO sms_notifier;
+GRANT SELECT, INSERT ON inbound_sms TO sms_notifier;
+GRANT SELECT, UPDATE (upgraded_at, complete_until) ON inbound_polling TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (conversation_id, used_at) ON chat_numbers TO sms_notifier;
 GRANT INSERT, SELECT (key, conversation_id, seq, position, kind, media_type, bytes, small_bytes, sms_sid, fetch_at), UPDATE (
     media_type, bytes, small_bytes, width, height, duration_ms, refused_at, sms_sid, fetch_at
@@ -169,7 +170,6 @@ GRANT SELECT, DELETE ON link_chats TO admin_api;
 GRANT SELECT, DELETE ON inbound_sms TO admin_api;
 GRANT SELECT, UPDATE (state, body, held_for), DELETE ON sms_answers TO admin_api;
 GRANT SELECT, INSERT, DELETE ON receipt_chats TO admin_api;
-GRANT SELECT, INSERT, UPDATE (offered, chosen, at) ON sms_choices TO admin_api;
 GRANT SELECT, INSERT, UPDATE (state, tip_shown_at) ON sms_threads TO admin_api;
 GRANT SELECT, INSERT, UPDATE (caller), DELETE ON reply_topics TO admin_api;
 GRANT SELECT, UPDATE (conversation_id) ON chat_numbers TO admin_api;

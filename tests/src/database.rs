@@ -115,7 +115,7 @@ impl Database {
         let events = format!("'id', {}, 'name', name, 'published_at', published_at", id("id"));
         let deliveries = format!(
             "'id', {}, 'event_id', {}, 'conversation_id', {}, 'phone', phone, 'kind', kind, 'provider', provider, \
-             'state', state, 'reason', coalesce(new_reason, reason), 'resend', resend",
+             'state', state, 'reason', reason, 'resend', resend",
             id("id"),
             id("event_id"),
             id("conversation_id")
@@ -149,6 +149,15 @@ impl Database {
             rows: u64,
         }
         self.rows::<Count>("'rows', count(*)", &format!("FROM {from}")).await.remove(0).rows
+    }
+
+    /// Makes it look as if texts were last received and polled for at this time, which is an SQL expression.
+    pub async fn backdate_inbound_texts(&self, at: &str) {
+        self.execute(&format!("UPDATE inbound_sms SET received_at = {at}")).await;
+        for column in ["recorded_since", "upgraded_at", "complete_until"] {
+            self.execute(&format!("UPDATE inbound_polling SET {column} = {at} WHERE {column} IS NOT NULL"))
+                .await;
+        }
     }
 
     /// Counts write transactions across the server, using transaction IDs. PostgreSQL only.

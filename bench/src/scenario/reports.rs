@@ -58,7 +58,7 @@ async fn median_ms(staff: &mut StaffClient, days: u32, expected_chats: Option<u6
 
 /// One chat in ten has no reply, one in five has a rating, one in seven came by text, and one in eleven is urgent.
 /// Five teammates reply, after an auto-reply in a third of the chats.
-fn seed_statements(sql: Deployment, chats: u64) -> [String; 5] {
+fn seed_statements(sql: Deployment, chats: u64) -> [String; 6] {
     let numbers = with_numbers(chats);
     let bytes = sql.bytes(&[1; 32]);
     let ago = format!("(n - {chats}) * {SPAN_SECONDS} / {chats} - 7200");
@@ -80,11 +80,15 @@ fn seed_statements(sql: Deployment, chats: u64) -> [String; 5] {
                  CASE WHEN n % 11 = 0 THEN {began} END FROM numbers"
         ),
         format!(
-            "{numbers} INSERT INTO messages (conversation_id, seq, id, author, author_id, auto, via, client_message_id, body, created_at) \
+            "{numbers} INSERT INTO messages (conversation_id, seq, id, author, author_id, auto, via, channel, client_message_id, body, created_at) \
              SELECT {id}, seq, {id}, CASE WHEN {is_auto} OR {is_reply} THEN 'agent' ELSE 'visitor' END, \
                  CASE WHEN {is_reply} AND NOT ({is_auto}) THEN {teammate} END, CASE WHEN {is_auto} THEN 'closed' END, \
-                 CASE WHEN n % 7 = 0 THEN 'text' END, {message_id}, 'My sink is leaking, can you come today?', {began} \
+                 CASE WHEN n % 7 = 0 THEN 'text' END, CASE WHEN n % 7 = 0 THEN 'sms' ELSE 'widget' END, \
+                 {message_id}, 'My sink is leaking, can you come today?', {began} \
              FROM numbers CROSS JOIN (SELECT 1 AS seq UNION SELECT 2 UNION SELECT 3 UNION SELECT 4) AS four ORDER BY n, seq"
+        ),
+        format!(
+            "{numbers} INSERT INTO conversation_extras (conversation_id, source) SELECT {id}, 'text' FROM numbers WHERE n % 7 = 0"
         ),
         format!(
             "{numbers} INSERT INTO deliveries (id, event_id, conversation_id, recipient_id, recipient_name, recipient_role, phone, \

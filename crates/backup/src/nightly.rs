@@ -154,16 +154,15 @@ impl NightlyBackups {
     /// Saves the database as it is before migrating to `version`. Attachments don't change, so they're left out.
     pub fn create_before_upgrade(&self, version: &str) -> anyhow::Result<PathBuf> {
         let path = self.folder.join(self.name_for(format_args!("{BEFORE_UPGRADE}{version}")));
-        // After a failed attempt, the database may be partly migrated.
-        if !path.exists() {
-            if !self.folder.exists() {
-                DirBuilder::new().recursive(true).mode(0o700).create(&self.folder)?;
-                if let Database::Sqlite(file) = &self.database {
-                    file.chown_to_folder_owner(&File::open(&self.folder)?);
-                }
+        if !self.folder.exists() {
+            DirBuilder::new().recursive(true).mode(0o700).create(&self.folder)?;
+            if let Database::Sqlite(file) = &self.database {
+                file.chown_to_folder_owner(&File::open(&self.folder)?);
             }
-            self.database.back_up(&path, &[]).map(drop)?;
         }
+
+        // One from an earlier try is replaced, because it lacks the chats since the owner went back.
+        self.database.back_up(&path, &[]).map(drop)?;
         Ok(path)
     }
 

@@ -275,13 +275,13 @@ fn scrub_removes_stale_rows_once_per_deletion() {
 }
 
 #[test]
-fn backup_before_an_upgrade_survives_a_retry_and_expires() {
+fn backup_before_an_upgrade_is_replaced_by_a_later_try_and_expires() {
     let (fixture, mut connection) = Fixture::running();
     let nightly = NightlyBackups::new(&fixture.database, None, 3).unwrap();
     let path = nightly.create_before_upgrade("7").unwrap();
-    connection.batch_execute("DELETE FROM notes").unwrap();
+    connection.batch_execute("DELETE FROM notes; INSERT INTO notes VALUES ('since going back')").unwrap();
     nightly.create_before_upgrade("7").unwrap();
-    assert_eq!(sql::<Text>(NOTES).get_result::<String>(&mut open(&path)).unwrap(), "early");
+    assert_eq!(sql::<Text>(NOTES).get_result::<String>(&mut open(&path)).unwrap(), "since going back");
 
     fs::File::open(&path).unwrap().set_modified(std::time::UNIX_EPOCH).unwrap();
     for (day, is_kept) in [(3, true), (4, false)] {

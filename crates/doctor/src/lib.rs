@@ -167,13 +167,7 @@ impl Doctor {
             return writes_rejected(refusal);
         }
 
-        let is_newer = store.migrations().await.is_ok_and(|migrations| !migrations.unknown.is_empty());
         match (store.heartbeat(DOCTOR, now).await, store.check_writes()) {
-            (Ok(()), _) if is_newer => Check::warning(
-                Subject::Database,
-                "a newer release has upgraded the database; this release is still compatible",
-            )
-            .with_remedy("Upgrade this server to the newer release."),
             (Err(error), _) if error.is_transaction_pooling() => unusable_database(error),
             // This database user may lack write permission here, which is fine.
             (Ok(()) | Err(StoreError::Query(_)), _) => {

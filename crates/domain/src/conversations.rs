@@ -6,6 +6,7 @@ pub mod expiry;
 pub mod files;
 pub mod job;
 pub mod lifecycle;
+pub mod markers;
 pub mod message_input;
 pub mod no_reply_needed;
 pub mod opening;

@@ -88,7 +88,8 @@ enums! {
     incoming_calls::CallState
     incoming_calls::CallOutcome crate::urgency::detect::EmergencyKey integrations::webhooks::WebhookDisabledReason
     delivery::AttemptOutcome delivery::DeliveryReason delivery::DeliveryState delivery::Resend NoticeKind
-    team::recipient::DisabledReason team::recipient::RecipientRole team::user::UserRole crate::reports::ChatSource
+    team::recipient::DisabledReason team::recipient::RecipientRole team::user::UserRole
+    conversations::channel::ChatSource conversations::channel::MessageChannel
     team::push_device::Platform team::recipient::EmailPolicy NoticeType CallCapability conversations::MessageUrgency
     offline_replies::EmailAudience offline_replies::SenderKind offline_replies::TextConsent
     crate::staff_texts::StaffTextState
@@ -170,7 +171,7 @@ where
     type Row = (String, SqlJson);
 
     fn build((kind, json): Self::Row) -> deserialize::Result<Self> {
-        Ok(Self::from_stored(kind.parse().ok(), json.0)?)
+        Ok(Self::from_stored(kind.parse()?, json.0)?)
     }
 }
 

@@ -16,7 +16,7 @@ pub use prompts::{CallerPrompts, RECIPIENT_PROMPT, SCREENING_PROMPT};
 pub use transcript::add_speech;
 pub use voicemail::{EMERGENCY_DIGIT, Voicemail};
 
-use crate::conversations::channel::MISSED_CALL_PREFIX;
+use crate::conversations::markers::MISSED_CALL_PREFIX;
 use crate::conversations::message_input::MessageBody;
 use crate::phone::{Country, PhoneNumber};
 

@@ -85,7 +85,7 @@ pub fn describe_enums(components: &mut Components) {
     describe_values::<crate::settings::OtherScripts>(components);
     describe_values::<crate::reports::WaitBucket>(components);
     describe_values::<crate::reports::FunnelStep>(components);
-    describe_values::<crate::reports::ChatSource>(components);
+    describe_values::<crate::conversations::channel::ChatSource>(components);
     describe_values::<crate::reports::Interval>(components);
     describe_values::<crate::routing::CallHandling>(components);
     describe_values::<crate::routing::RotationInterval>(components);

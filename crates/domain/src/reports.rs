@@ -10,6 +10,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
+use crate::conversations::channel::ChatSource;
 use crate::conversations::job::Outcome;
 use crate::conversations::rating::Rating;
 use crate::time::Timestamp;
@@ -101,27 +102,6 @@ crate::stable_names!(FunnelStep {
     Opened = "opened",
     Answered = "answered",
 });
-
-/// How a chat started.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema, strum::EnumMessage, strum::VariantArray))]
-#[cfg_attr(feature = "diesel", derive(diesel::expression::AsExpression, diesel::deserialize::FromSqlRow))]
-#[cfg_attr(feature = "diesel", diesel(sql_type = diesel::sql_types::Text))]
-pub enum ChatSource {
-    /// The chat widget or the API.
-    Website,
-    /// A text to your number.
-    Text,
-    /// A missed call to your number.
-    Call,
-    /// A contact form on your website.
-    Form,
-    /// A text from your team. No one was waiting, so reports count these chats only under their source.
-    Staff,
-}
-
-crate::stable_names!(ChatSource { Website = "website", Text = "text", Call = "call", Form = "form", Staff = "staff" });
 
 /// What reports need to know about one chat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

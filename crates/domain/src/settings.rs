@@ -30,7 +30,7 @@ const URL_CHARS_MAX: usize = 500;
 /// Twilio's list price in USD for a segment within the United States, without carrier fees.
 const LIST_PRICE: Amount = Amount::from_millionths(8_300);
 
-/// Unknown fields are ignored, because another release may have stored the document.
+/// Unknown fields are ignored, because an earlier release may have stored them.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct NotificationSettings {
     /// The main on/off switch for notifications.

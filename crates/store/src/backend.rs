@@ -126,7 +126,7 @@ impl Store {
         })
     }
 
-    /// Checks that the schema is compatible with this release.
+    /// Checks that the database has this release's migrations, and no others.
     pub async fn check_schema(&self) -> StoreResult<()> {
         let migrations = self.migrations().await?;
         if let Some(missing) = migrations.pending.first() {
@@ -136,12 +136,10 @@ impl Store {
             )));
         }
 
-        // A later release may have extended the schema; only removals matter here. Such a migration has "contract"
-        // in the version part of its name: `2027-01-31-000001-contract_drop_names`.
-        match migrations.unknown.iter().find(|version| version.contains("contract")) {
+        match migrations.unknown.first() {
             Some(newer) => Err(StoreError::Schema(format!(
-                "the database has migration {newer}, which this release doesn't recognize: upgrade to a \
-                 newer release"
+                "a newer release has upgraded the database (migration {newer}): run that release, or restore the \
+                 backup from before the upgrade"
             ))),
             None => Ok(()),
         }

@@ -117,8 +117,6 @@ diesel::table! {
         shown_at -> Nullable<Instant>,
         seen_at -> Nullable<Instant>,
         taken_by -> Nullable<Text>,
-        /// Overrides `reason`, where a release stored a substitute that its predecessor could read.
-        new_reason -> Nullable<Text>,
     }
 }
 
@@ -167,8 +165,6 @@ diesel::table! {
         #[sql_name = "told_segments"]
         warned_segments -> Integer,
         kind -> Nullable<Text>,
-        /// Unused since 1.5, which still has to run on this schema.
-        hazard_segments -> Integer,
         /// The recent texts that make others of their kind wait, such as emergencies over the daily limit.
         spaced_texts -> Nullable<Json>,
     }
@@ -237,6 +233,17 @@ diesel::table! {
 }
 
 diesel::table! {
+    use crate::sql::{Instant, Integer, Nullable};
+    /// One row, which holds the `PollHistory` for missed texts and calls.
+    inbound_polling (id) {
+        id -> Integer,
+        recorded_since -> Nullable<Instant>,
+        upgraded_at -> Nullable<Instant>,
+        complete_until -> Nullable<Instant>,
+    }
+}
+
+diesel::table! {
     use crate::sql::{Bool, Id, Instant, Json, Nullable, Text};
     #[sql_name = "sms_answers"]
     staff_texts (sid) {
@@ -256,10 +263,9 @@ diesel::table! {
 
 diesel::table! {
     use crate::sql::{Id, Instant};
-    /// The chats that each question or receipt mentions. Those from version 1.3 or earlier have no rows.
+    /// The chats that each question or receipt mentions. See `erase_older_receipts.rs` for those from 1.3 or earlier.
     receipt_chats (event_id, conversation_id) {
         event_id -> Id,
-        /// Nil if it mentions none.
         conversation_id -> Id,
         created_at -> Instant,
     }
@@ -272,16 +278,6 @@ diesel::table! {
         number -> Text,
         conversation_id -> Nullable<Id>,
         used_at -> Instant,
-    }
-}
-
-diesel::table! {
-    use crate::sql::{Id, Instant, Json, Nullable};
-    sms_choices (recipient_id) {
-        recipient_id -> Id,
-        offered -> Json,
-        chosen -> Nullable<Id>,
-        at -> Instant,
     }
 }
 

@@ -23,9 +23,6 @@ where
 extern "SQL" {
     fn coalesce(value: Nullable<Text>, otherwise: Text) -> Text;
 
-    #[sql_name = "coalesce"]
-    fn coalesce_nullable(one: Nullable<Text>, other: Nullable<Text>) -> Nullable<Text>;
-
     /// `first` counts from 1; both arguments are in characters.
     fn substr(text: Text, first: Integer, length: Integer) -> Text;
 }

@@ -63,7 +63,7 @@ pub async fn open_exclusive_store(
     if was_empty {
         tracing::info!("created a new, empty database");
     } else if migrations > 0 {
-        tracing::info!(migrations, "applied database migrations; the previous release is still compatible");
+        tracing::info!(migrations, "applied database migrations");
     }
 
     if settings.bus.is_memory() {

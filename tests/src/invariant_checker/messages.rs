@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use deskbell_domain::conversations::channel::FORM_PREFIX;
+use deskbell_domain::conversations::markers::FORM_PREFIX;
 use deskbell_domain::conversations::removal::body_after_removal;
 use uuid::Uuid;
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use deskbell_domain::conversations::channel::ANSWERED_CALL;
+use deskbell_domain::conversations::markers::ANSWERED_CALL;
 use uuid::Uuid;
 
 use super::{DatabaseSnapshot, Delivery, Violation};

@@ -256,7 +256,9 @@ async fn move_to_postgres_without_the_saved_account_is_an_outage() {
 async fn texts_from_before_connecting_are_not_imported() {
     let mut site = Site::start().await;
     let database = site.deskbell.database();
-    database.execute(&format!("UPDATE inbound_sms SET received_at = {}", database.seconds_ago(7_200))).await;
+    database
+        .execute(&format!("UPDATE inbound_polling SET recorded_since = {}", database.seconds_ago(7_200)))
+        .await;
     site.deskbell.twilio.receive(sms("+14155550101", "For the other system")).await.unwrap();
     site.deskbell.twilio.backdate(Duration::from_mins(5));
     site.change(Method::PUT, "/twilio", &twilio(SENDER)).await;

@@ -137,8 +137,8 @@ async fn newer_schema_is_reported(deskbell: &mut Deployment) {
         .database()
         .execute("INSERT INTO __diesel_schema_migrations (version) VALUES ('29990101000001')")
         .await;
-    let report = deskbell.run(&["doctor"]).expect("newer schema is compatible");
-    assert!(report.contains("note  Database: a newer release"), "{report}");
+    let report = deskbell.run(&["doctor"]).expect_err("the schema is too new");
+    assert!(report.contains("a newer release has upgraded the database"), "{report}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -59,7 +59,7 @@ async fn deleted_chat_does_not_return_after_an_outage() {
     deskbell.twilio.receive(text("+14155550102", "Hello")).await.expect("simulator accepts the text");
     deskbell.twilio.backdate(Duration::from_hours(99));
     let stopped_at = deskbell.database().seconds_ago(100 * 3_600);
-    deskbell.database().execute(&format!("UPDATE inbound_sms SET received_at = {stopped_at}")).await;
+    deskbell.database().backdate_inbound_texts(&stopped_at).await;
 
     deskbell.start_all().await;
 
@@ -71,7 +71,8 @@ async fn deleted_chat_does_not_return_after_an_outage() {
 async fn texts_and_calls_are_recovered_after_sixty_hours(deskbell: &mut Deployment) {
     const CUSTOMERS: [&str; 3] = ["+14155550101", "+14155550102", "+14155550103"];
     enable_offline_replies(deskbell, json!(["text"])).await;
-    let has_polled = async || deskbell.database().count("inbound_sms").await > 1;
+    let has_polled =
+        async || deskbell.database().count("inbound_polling WHERE complete_until IS NOT NULL").await > 0;
     wait_until("the first poll has finished", EVENTUALLY, has_polled).await;
     deskbell.terminate(Service::SmsNotifier);
     for (from, body) in [
@@ -89,7 +90,7 @@ async fn texts_and_calls_are_recovered_after_sixty_hours(deskbell: &mut Deployme
     }
     deskbell.twilio.backdate(Duration::from_hours(59));
     let stopped_at = deskbell.database().seconds_ago(60 * 3_600);
-    deskbell.database().execute(&format!("UPDATE inbound_sms SET received_at = {stopped_at}")).await;
+    deskbell.database().backdate_inbound_texts(&stopped_at).await;
 
     deskbell.start_all().await;
 

@@ -141,7 +141,7 @@ async fn opt_out_is_replayed_on_a_blank_server_before_any_text_to_a_customer() {
     enable_offline_replies(&deskbell, json!(["text"])).await;
     deskbell.stop();
     let month_ago = deskbell.database().seconds_ago(30 * 86_400);
-    deskbell.database().execute(&format!("UPDATE inbound_sms SET received_at = {month_ago}")).await;
+    deskbell.database().backdate_inbound_texts(&month_ago).await;
     deskbell.run(&["backup", "copy.sqlite"]).unwrap();
     // Twilio doesn't enforce these words, and they're too old to be recovered as a missed text.
     text_from_boris(&deskbell, "Don't text me again").await;

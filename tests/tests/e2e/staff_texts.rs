@@ -22,7 +22,7 @@ e2e_tests! {
     removing_a_reply_takes_it_out_of_the_claim_notice with with_manager(),
     receipt_links_to_a_page_that_needs_no_login with with_manager(),
     passing_an_emergency_alerts_the_others with with_manager(),
-    no_reply_claims_a_chat_that_version_1_5_stored_as_passed_by_several with with_manager(),
+    no_reply_claims_a_chat_whose_passers_are_unknown with with_manager(),
 }
 
 pub fn with_manager() -> Setup {
@@ -216,13 +216,14 @@ async fn rate_limited_sender_is_notified(deskbell: &mut Deployment) {
     .await;
 }
 
-async fn no_reply_claims_a_chat_that_version_1_5_stored_as_passed_by_several(deskbell: &mut Deployment) {
+async fn no_reply_claims_a_chat_whose_passers_are_unknown(deskbell: &mut Deployment) {
     deskbell.website.start_chat(FirstMessage::new("Burst pipe").with_name("Ada").urgent()).await;
     deskbell.wait_for_texts(OWNER, 1).await;
     deskbell.wait_for_texts(MANAGER, 1).await;
     deliver_sms(deskbell, sms(OWNER, "PASS")).await;
     deskbell.wait_for_texts(MANAGER, 2).await;
-    deskbell.database().execute("UPDATE chat_handling SET is_passed_by_several = true, passers = NULL").await;
+    let with_unknown = r#"'[null, "00000000-0000-7000-8000-000000000001"]'"#;
+    deskbell.database().execute(&format!("UPDATE chat_handling SET passers = {with_unknown}")).await;
 
     deliver_sms(deskbell, sms(MANAGER, "Ada: Trying to find someone")).await;
     let receipt = deskbell.wait_for_texts(MANAGER, 3).await.remove(2);

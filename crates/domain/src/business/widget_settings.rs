@@ -96,7 +96,7 @@ impl From<WebOrigin> for String {
     }
 }
 
-/// Stored as one JSON document. Unknown fields are ignored, because another release may have written it.
+/// Stored as one JSON document. Unknown fields are ignored, because an earlier release may have stored them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WidgetSettings {
     /// Websites that may embed the widget, in addition to `ALLOWED_ORIGINS`.

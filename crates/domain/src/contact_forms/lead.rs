@@ -6,7 +6,7 @@ use super::field::Field;
 use super::field_roles::{self, Entry, FIRST_NAMES, LAST_NAMES};
 use super::submission::{digest, hash_id};
 use super::{ChosenRoles, DUPLICATE_WINDOW, FieldRole, Submission, urgency};
-use crate::conversations::channel::FORM_PREFIX;
+use crate::conversations::markers::FORM_PREFIX;
 use crate::conversations::message_input::{
     BODY_MAX_CHARS, ContactEmail, ContactPhone, CustomerName, normalize_email,
 };

@@ -2,7 +2,7 @@
 
 use super::recovery::without_delay_note;
 use super::removal::MESSAGE_REMOVED;
-use crate::conversations::channel::{
+use crate::conversations::markers::{
     ANSWERED_CALL, FORM_PREFIX, MISSED_CALL_PREFIX, OPTED_OUT_PREFIX, WORDLESS_EMERGENCY,
 };
 use crate::conversations::visitor_name::is_placeholder_name;

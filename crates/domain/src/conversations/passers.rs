@@ -1,19 +1,25 @@
 //! The teammates who have passed an emergency.
 
+use serde::{Deserialize, Serialize};
+
 use crate::ids::TeammateId;
 
 /// An emergency that more people pass than this is rare enough to take a claim from anyone.
 const KNOWN_MAX: usize = 4;
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+/// Stored as a list in the order that they passed, with a `null` first if some are unknown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "Vec<Option<TeammateId>>", into = "Vec<Option<TeammateId>>")]
 pub struct Passers {
     /// Latest first.
     known: [Option<TeammateId>; KNOWN_MAX],
-    /// Whether someone else has passed too. Version 1.5 stored only the latest passer.
-    pub has_unknown: bool,
+    /// Whether someone else has passed too.
+    has_unknown: bool,
 }
 
 impl Passers {
+    pub const UNKNOWN: Self = Self { known: [None; KNOWN_MAX], has_unknown: true };
+
     #[must_use]
     pub fn with(mut self, teammate: TeammateId) -> Self {
         let earlier_place = self.known.iter().position(|known| *known == Some(teammate));
@@ -32,16 +38,19 @@ impl Passers {
     pub fn may_include(&self, teammate: TeammateId) -> bool {
         self.has_unknown || self.known.contains(&Some(teammate))
     }
+}
 
-    /// In the order that they passed.
-    pub fn known(&self) -> Vec<TeammateId> {
-        self.known.iter().rev().flatten().copied().collect()
+impl From<Vec<Option<TeammateId>>> for Passers {
+    fn from(list: Vec<Option<TeammateId>>) -> Self {
+        let none_known = Self { has_unknown: list.contains(&None), ..Self::default() };
+        list.into_iter().flatten().fold(none_known, Self::with)
     }
 }
 
-impl FromIterator<TeammateId> for Passers {
-    fn from_iter<I: IntoIterator<Item = TeammateId>>(teammates: I) -> Self {
-        teammates.into_iter().fold(Self::default(), Self::with)
+impl From<Passers> for Vec<Option<TeammateId>> {
+    fn from(passers: Passers) -> Self {
+        let known = passers.known.into_iter().rev().filter(Option::is_some);
+        passers.has_unknown.then_some(None).into_iter().chain(known).collect()
     }
 }
 
@@ -55,16 +64,17 @@ mod tests {
 
     #[test]
     fn passing_again_counts_once() {
-        let passers: Passers = [1, 2, 1, 3, 4, 2].into_iter().map(teammate).collect();
+        let passers = [1, 2, 1, 3, 4, 2].into_iter().map(teammate).fold(Passers::default(), Passers::with);
 
-        assert_eq!(passers.known(), [1, 3, 4, 2].map(teammate));
+        assert_eq!(Vec::from(passers), [1, 3, 4, 2].map(teammate).map(Some));
         assert_eq!(passers.latest(), Some(teammate(2)));
         assert!(!passers.may_include(teammate(5)));
     }
 
     #[test]
     fn passer_who_no_longer_fits_still_counts() {
-        let passers: Passers = (1..=5).map(teammate).collect();
+        let passers = (1..=5).map(teammate).fold(Passers::default(), Passers::with);
         assert!(passers.may_include(teammate(1)));
+        assert_eq!(Passers::from(Vec::from(passers)), passers);
     }
 }

@@ -35,7 +35,7 @@ impl Staleness {
     }
 }
 
-/// What's known about earlier polls of the provider's lists. A start time is `None` once it's too old to matter.
+/// What's known about earlier polls of the provider's lists. A start time may be `None` if it's too old to matter.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct PollHistory {
     /// When this database began to record the IDs of texts.

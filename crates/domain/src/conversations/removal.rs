@@ -3,8 +3,10 @@
 //! A notice doesn't record which messages it quotes, so the quotes are found by their words. They may have been
 //! shortened, put on one line, joined to other messages, or wrapped in quotation marks.
 
-use super::channel::{FORM_PREFIX, MISSED_CALL_PREFIX, NUMBER_REMOVED_PREFIX, OPTED_OUT_PREFIX};
 use super::opening::without_markers;
+use crate::conversations::markers::{
+    FORM_PREFIX, MISSED_CALL_PREFIX, NUMBER_REMOVED_PREFIX, OPTED_OUT_PREFIX,
+};
 use crate::text::labels::QUOTE_MARKS;
 use crate::text::line::SEPARATOR;
 
@@ -12,7 +14,7 @@ pub const MESSAGE_REMOVED: &str = "(Message removed)";
 pub const NOTE_REMOVED: &str = "(Note removed)";
 const ELLIPSIS: &str = "...";
 
-/// What a removed message says instead. It keeps the prefix that records how it arrived.
+/// What a removed message says instead. It keeps the prefix that shows staff how it arrived.
 pub fn body_after_removal(body: &str) -> String {
     let prefixes = [MISSED_CALL_PREFIX, FORM_PREFIX, OPTED_OUT_PREFIX, NUMBER_REMOVED_PREFIX];
     match prefixes.into_iter().find(|prefix| body.starts_with(prefix)) {

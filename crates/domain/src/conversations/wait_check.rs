@@ -15,27 +15,29 @@ pub enum Occasion {
     /// message, because it's no repeat.
     Opening,
     HandlerReminder,
-    /// A reminder that also rings the handler. It's stored under a name that 1.2 can read.
-    #[serde(rename(serialize = "handler_reminder"))]
+    /// A reminder that also rings the handler.
     HandlerCall,
     TeamReminder,
-    /// The first notice after a teammate marks the chat urgent. It's stored under a name that 1.2 can read.
-    #[serde(rename(serialize = "message"))]
+    /// The first notice after a teammate marks the chat urgent.
     MarkedUrgent,
     /// Asks an emergency's claimant whether they're still handling it.
     ClaimCheck,
     Escalation,
     /// Places no calls, and never spends the urgent reserve.
     HourlyRepeat,
-    /// A teammate can't take the emergency. It's stored as a message, because it announces the chat to everyone else.
-    #[serde(rename(serialize = "message"))]
+    /// A teammate can't take the emergency.
     Passed,
 }
 
 impl Occasion {
+    /// Whether it tells staff something new, rather than that the customer is still waiting.
+    pub const fn is_announcement(self) -> bool {
+        matches!(self, Self::Message | Self::MarkedUrgent | Self::Passed)
+    }
+
     /// Whether it counts toward the chat's `reminders`, and triggers the `chat.waiting` webhook.
     pub const fn is_reminder(self) -> bool {
-        !matches!(self, Self::Message | Self::MarkedUrgent | Self::Passed | Self::Digest | Self::Opening)
+        !self.is_announcement() && !matches!(self, Self::Digest | Self::Opening)
     }
 }
 

@@ -99,7 +99,7 @@ impl LatestNotices {
             other.order > sort_key(notice) && (other.is_urgent || !notice.kind.is_urgent())
         };
         match notice.facts.occasion() {
-            Some(Occasion::Message) => self.is_quoted(notice, is_newer),
+            Some(occasion) if occasion.is_announcement() => self.is_quoted(notice, is_newer),
             _ => self.alongside(notice).any(is_newer),
         }
     }

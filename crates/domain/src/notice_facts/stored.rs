@@ -1,4 +1,4 @@
-//! The JSON format of [`NoticeFacts`]. Other releases read and write it too, so fields are only ever added.
+//! The JSON format of [`NoticeFacts`]. Stored rows must still load, so a new field needs a default.
 //!
 //! One flat object serves every kind of notice, and the delivery's `kind` column says how to read it.
 
@@ -48,9 +48,6 @@ struct StoredFacts {
     is_blocked: bool,
     #[serde(default, skip_serializing_if = "UrgentQuotaUsage::is_available")]
     emergency_share: UrgentQuotaUsage,
-    /// [`SkipCause::OnCall`], which was released before the other causes.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    on_duty: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     skip_cause: Option<SkipCause>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -105,8 +102,7 @@ struct StoredReply {
 }
 
 impl NoticeFacts {
-    /// `kind` is `None` for a kind that only a newer release knows, whose notice then has no particular content.
-    pub fn from_stored(kind: Option<NoticeKind>, json: serde_json::Value) -> serde_json::Result<Self> {
+    pub fn from_stored(kind: NoticeKind, json: serde_json::Value) -> serde_json::Result<Self> {
         let mut stored: StoredFacts = serde_json::from_value(json)?;
 
         Ok(Self {
@@ -115,11 +111,11 @@ impl NoticeFacts {
             waiting_s: stored.waiting_s,
             routing: RoutingFacts {
                 goes_first: stored.goes_first,
-                skip_cause: stored.skip_cause.take().or(stored.on_duty.take().map(SkipCause::OnCall)),
+                skip_cause: stored.skip_cause.take(),
                 waits_for_return: stored.waits_for_return,
             },
             length: TextLength::Full,
-            content: kind.map_or(Content::System, |kind| stored.into_content(kind)),
+            content: stored.into_content(kind),
         })
     }
 }
@@ -128,18 +124,12 @@ impl Serialize for NoticeFacts {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let Self { business_name, preview, waiting_s, routing, length: _, content } = self.clone();
 
-        let (on_duty, skip_cause) = match routing.skip_cause {
-            Some(SkipCause::OnCall(name)) => (Some(name), None),
-            other => (None, other),
-        };
-
         let stored = StoredFacts {
             business_name,
             preview,
             waiting_s,
             goes_first: routing.goes_first,
-            on_duty,
-            skip_cause,
+            skip_cause: routing.skip_cause,
             waits_for_return: routing.waits_for_return,
             ..StoredFacts::from_content(content)
         };
@@ -321,8 +311,6 @@ impl StoredReply {
 
     fn from_purpose(purpose: TextPurpose) -> Self {
         Self {
-            // Without this, an older release would drop the text as already seen in the widget.
-            answers_a_text: true,
             is_safety_advice: purpose.is_safety_advice(),
             is_file_refusal: purpose == TextPurpose::FileRefusal,
             is_urgent_offer: purpose.is_urgent_offer(),

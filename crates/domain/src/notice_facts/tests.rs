@@ -14,14 +14,13 @@ fn round_trip(kind: &str, fields: &Value) -> NoticeFacts {
     let shared = json!({ "business_name": "Acme", "customer_name": null, "preview": "Hi", "waiting_s": 60 });
     let stored = merged(shared, fields);
 
-    let facts = NoticeFacts::from_stored(kind.parse().ok(), stored.clone()).unwrap();
+    let facts = NoticeFacts::from_stored(kind.parse().unwrap(), stored.clone()).unwrap();
     assert_eq!(json!(facts), stored, "{kind}");
     facts
 }
 
 fn with_reply(fields: &Value) -> Value {
-    let required =
-        json!({ "seq": 0, "locale": null, "is_confirmed": false, "is_first": false, "answers_a_text": true });
+    let required = json!({ "seq": 0, "locale": null, "is_confirmed": false, "is_first": false, "answers_a_text": false });
     json!({ "answer": merged(required, fields) })
 }
 
@@ -38,7 +37,7 @@ fn chat_notice_keeps_each_stored_field() {
         "waits_for_return": true,
         "network": crate::network_hash::NetworkHash::from_number(7),
         "emergency_share": "begun",
-        "on_duty": "Mia",
+        "skip_cause": { "on_call": "Mia" },
         "locale": "es",
         "urgent_preview": "Gas",
         "claimed_by": "Leo",
@@ -66,7 +65,7 @@ fn kind_decides_what_shared_fields_mean() {
         Content::UnreachableTeammate { name: "Sam".to_owned(), is_own_opt_out: true }
     );
 
-    let mut undelivered = merged(fields, &with_reply(&json!({ "seq": 4, "answers_a_text": false })));
+    let mut undelivered = merged(fields, &with_reply(&json!({ "seq": 4 })));
     undelivered["withholds_link"] = json!(true);
     assert_eq!(
         round_trip("customer_unreached", &undelivered).content,
@@ -84,11 +83,16 @@ fn other_notices_keep_their_stored_fields() {
     round_trip("chat_taken", &json!({ "customer_name": "Phone 0199", "opening": "My sink" }));
     round_trip("answer_receipt", &json!({ "is_in_thread": true }));
     round_trip("test_notification", &json!({ "is_urgent_test": true }));
-    round_trip("kind_from_a_newer_release", &json!({}));
 
-    for flag in
-        ["is_confirmed", "is_first", "is_text_only", "is_automated", "has_staff_consent", "is_unprompted"]
-    {
+    for flag in [
+        "is_confirmed",
+        "is_first",
+        "answers_a_text",
+        "is_text_only",
+        "is_automated",
+        "has_staff_consent",
+        "is_unprompted",
+    ] {
         round_trip("customer_answer", &with_reply(&json!({ "seq": 3, "locale": "de", flag: true })));
     }
 }

@@ -76,8 +76,6 @@ impl Planner<'_> {
         let notice = &notification.notice;
         let text = |to: &RecipientPlan<'_>| self.routed_text(id, notification, to, now.since(occurred_at));
 
-        // Give calls the lower IDs: a release without call support would drop a text in favor of a later
-        // delivery.
         let mut deliveries = Vec::new();
         let may_be_spam =
             notification.facts.blocked_network().is_some() || notification.facts.is_about_blocked_chat();

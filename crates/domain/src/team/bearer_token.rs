@@ -24,10 +24,8 @@ pub struct TokenError;
 pub struct TokenHash([u8; 32]);
 
 impl TokenHash {
-    /// Matches no token. Used for conversations that began by SMS.
+    /// Matches no token. Only a chat from the widget has one.
     pub const NONE: Self = Self([0; 32]);
-    /// Matches no token either. Used for conversations that began with a contact form.
-    pub const FORM: Self = Self([0xff; 32]);
 
     pub const fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use std::time::Duration;
 
 use crate::business::business_hours::is_open;
-use crate::conversations::channel::WORDLESS_EMERGENCY;
+use crate::conversations::markers::WORDLESS_EMERGENCY;
 use crate::conversations::no_reply_needed::needs_no_reply;
 use crate::conversations::owner::OWNERSHIP;
 use crate::quiet_hours::is_business_quiet;

@@ -86,9 +86,7 @@ fn wait_payload(due: &DueNotice<'_>) -> ChatEvent {
     }
 
     // Only a repeat, or a notice that was held until opening, says how long the customer has waited.
-    let is_news =
-        matches!(due.notice.occasion, Occasion::Message | Occasion::MarkedUrgent | Occasion::Passed);
-    if !is_news {
+    if !due.notice.occasion.is_announcement() {
         payload.waiting_seconds = due.now.since(due.trigger.created_at).as_secs().max(1);
         payload.repeat = due.reminders_sent.unsigned_abs() + 1;
     }

@@ -71,6 +71,7 @@ fn message(seq: i64) -> Message {
         files: Default::default(),
         created_at: Timestamp::default(),
         recipient_id: None,
+        channel: deskbell_domain::conversations::channel::MessageChannel::Widget,
         privacy: None,
         auto: None,
         is_automated: false,

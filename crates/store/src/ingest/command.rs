@@ -1,4 +1,4 @@
-use deskbell_domain::conversations::channel::ChatOrigin;
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::lifecycle::{AUTO_REPLY_POLL_INTERVAL, MessageKind};
 use deskbell_domain::conversations::{Author, MessageUrgency, TextPrivacy};
@@ -57,6 +57,7 @@ pub struct StartConversation {
     /// Idempotency key, chosen by the client.
     pub client_message_id: ClientMessageId,
     pub token_hash: TokenHash,
+    pub channel: MessageChannel,
     pub body: String,
     pub files: Attachments,
     pub visitor: Visitor,
@@ -76,10 +77,11 @@ pub struct AppendMessage {
     /// Idempotency key, chosen by the client.
     pub client_message_id: ClientMessageId,
     pub token_hash: TokenHash,
+    pub channel: MessageChannel,
     pub body: String,
     pub files: Attachments,
     pub now: Timestamp,
-    /// Set if it came by SMS.
+    /// Set for a text or call.
     pub privacy: Option<TextPrivacy>,
     /// False for messages like "Thank you", which neither start a wait nor reopen a conversation.
     pub needs_reply: bool,
@@ -142,24 +144,23 @@ impl AppendMessage {
 
 impl StartConversation {
     /// Whether it takes more than inserting the chat, its message, and its event.
-    pub(crate) const fn has_extra_steps(&self) -> bool {
-        self.visitor.consent.is_some() || self.visitor.verified.is_some() || self.visitor.is_blocked
-    }
-
-    fn origin(&self) -> ChatOrigin {
-        ChatOrigin::decode(self.token_hash)
+    pub(crate) fn has_extra_steps(&self) -> bool {
+        self.channel != MessageChannel::Widget
+            || self.visitor.consent.is_some()
+            || self.visitor.verified.is_some()
+            || self.visitor.is_blocked
     }
 
     pub(crate) fn is_form(&self) -> bool {
-        self.origin() == ChatOrigin::Form
+        self.channel == MessageChannel::Form
     }
 
     pub(crate) fn privacy(&self) -> Option<TextPrivacy> {
-        (self.origin() == ChatOrigin::Phone).then_some(TextPrivacy::Shown)
+        self.channel.is_phone().then_some(TextPrivacy::Shown)
     }
 
     pub(crate) fn auto_reply_at(&self) -> Option<Timestamp> {
-        (self.origin() == ChatOrigin::Widget).then(|| self.now.plus(AUTO_REPLY_POLL_INTERVAL))
+        (self.channel == MessageChannel::Widget).then(|| self.now.plus(AUTO_REPLY_POLL_INTERVAL))
     }
 
     pub(crate) fn first_message(&self) -> Message {
@@ -175,6 +176,7 @@ impl StartConversation {
             files: self.files.clone(),
             created_at: self.now,
             recipient_id: None,
+            channel: self.channel,
             privacy: self.privacy(),
             auto: None,
             is_automated: false,

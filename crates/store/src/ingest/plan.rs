@@ -2,7 +2,6 @@
 
 use std::collections::HashMap;
 
-use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::expiry::LastActivity;
 use deskbell_domain::conversations::lifecycle::{self, Change, Chat, Effects, Event, NewMessage};
 use deskbell_domain::conversations::owner::Handling;
@@ -55,7 +54,7 @@ impl ConversationState {
         };
         let event = Event::Message(NewMessage {
             kind: command.kind(),
-            channel: MessageChannel::decode(self.last_seq + 1, command.privacy, &command.body),
+            channel: command.channel,
             is_announcement_pending: self.announce_at.is_some(),
         });
 
@@ -169,6 +168,7 @@ fn plan_append(
         files: command.files,
         created_at: command.now,
         recipient_id: None,
+        channel: command.channel,
         privacy: command.privacy,
         auto: None,
         is_automated: false,

@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use deskbell_domain::auto_replies::AutoReplyRules;
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::channel::MessageChannel;
+use deskbell_domain::conversations::channel::{ChatSource, MessageChannel};
 use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
 use deskbell_domain::network_hash::{DailySecret, NetworkHash, UrgentQuotaUsage};
@@ -48,7 +48,7 @@ methods! {
 
     pub read conversation(id: ConversationId) -> Option<Conversation> => conversation;
     /// Whether the chat began with a text or call, in either direction.
-    pub read started_by_phone(id: ConversationId) -> bool => conversation;
+    pub read chat_source(id: ConversationId) -> ChatSource => chat_extras;
     pub read messages(id: ConversationId, after_seq: i64, limit: u16) -> MessagePage => conversation;
 
     change erase_once(ids: &[ConversationId], now: Timestamp, entry: &AuditEntry) -> usize => erase;

@@ -1,6 +1,7 @@
 //! Rows for bulk writes. Each declares its columns once for both databases: SQLite writes rows one by one,
 //! and PostgreSQL binds one array per column.
 
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::{Author, ConversationStatus, MessageUrgency, TextPrivacy};
 use deskbell_domain::delivery::{
     AttemptOutcome, Delivery, DeliveryReason, DeliveryState, NewAttempt, Resend,
@@ -157,6 +158,7 @@ row! {
         author: Author,
         client_message_id: ClientMessageId,
         body: &'a str,
+        channel: MessageChannel,
         privacy: Option<TextPrivacy>,
         files: Option<String>,
         urgency: Option<MessageUrgency>,
@@ -174,6 +176,7 @@ impl<'a> MessageInsert<'a> {
             author: message.author,
             client_message_id: message.client_message_id,
             body: &message.body,
+            channel: message.channel,
             privacy: message.privacy,
             files: message.files.to_json(),
             urgency: message.urgency,

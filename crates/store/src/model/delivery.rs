@@ -4,7 +4,6 @@ use deskbell_domain::{AttemptId, ConversationId, DeliveryId, RecipientId, Timest
 use diesel::prelude::*;
 
 use crate::schema::{attempts, deliveries};
-use crate::sql::coalesce_nullable;
 
 /// The columns of `NoticeFacts`. The kind says how to read the JSON.
 pub(crate) const FACTS_COLUMNS: (deliveries::kind, deliveries::facts) = (deliveries::kind, deliveries::facts);
@@ -24,7 +23,7 @@ pub(crate) fn delivery_columns() -> _ {
         deliveries::kind,
         (deliveries::kind, deliveries::facts),
         deliveries::state,
-        coalesce_nullable(deliveries::new_reason, deliveries::reason),
+        deliveries::reason,
         deliveries::code,
         deliveries::resend,
         deliveries::attempts,

@@ -1,7 +1,7 @@
-use deskbell_domain::conversations::channel::MessageChannel;
+use deskbell_domain::conversations::channel::ChatSource;
 use deskbell_domain::notice_facts::NoticeFacts;
 use deskbell_domain::notice_kinds::NoticeType;
-use deskbell_domain::reports::{ChatSource, FunnelStep, ReportFilter};
+use deskbell_domain::reports::{FunnelStep, ReportFilter};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
 use serde::{Deserialize, Serialize};
@@ -39,11 +39,7 @@ impl FullConversation {
     }
 
     pub fn source(&self) -> ChatSource {
-        match self.messages.first().map(Message::channel) {
-            Some(MessageChannel::Call) => ChatSource::Call,
-            Some(MessageChannel::Sms) => ChatSource::Text,
-            _ => self.extras.source.unwrap_or(ChatSource::Website),
-        }
+        self.extras.source.unwrap_or(ChatSource::Website)
     }
 }
 

@@ -4,7 +4,6 @@ use deskbell_domain::conversations::owner::Handling;
 use deskbell_domain::conversations::passers::Passers;
 use deskbell_domain::{TeammateId, Timestamp};
 use diesel::prelude::*;
-use serde::Deserialize;
 use serde_json::json;
 
 use crate::schema::chat_handling;
@@ -24,24 +23,7 @@ pub(crate) struct HandlingRow {
     marked_urgent_at: Option<Timestamp>,
     marked_not_urgent_at: Option<Timestamp>,
     passed_at: Option<Timestamp>,
-    passed_by: Option<TeammateId>,
-    is_passed_by_several: bool,
     passers: Option<SqlJson>,
-}
-
-impl HandlingRow {
-    /// Version 1.5 writes only the latest passer, and whether there were others. It leaves any list as it was.
-    fn passers(&self) -> Passers {
-        let listed = self.passers.as_ref().and_then(|json| Vec::<TeammateId>::deserialize(&json.0).ok());
-        let listed: Passers = listed.into_iter().flatten().collect();
-        if self.is_passed_by_several && listed.known().len() > 1 && listed.latest() == self.passed_by {
-            return listed;
-        }
-
-        let mut passers: Passers = self.passed_by.into_iter().collect();
-        passers.has_unknown = self.is_passed_by_several;
-        passers
-    }
 }
 
 impl From<HandlingRow> for Handling {
@@ -58,14 +40,15 @@ impl From<HandlingRow> for Handling {
             marked_urgent_at: row.marked_urgent_at,
             marked_not_urgent_at: row.marked_not_urgent_at,
             passed_at: row.passed_at,
-            passers: row.passers(),
+            passers: row
+                .passers
+                .map_or_default(|json| serde_json::from_value(json.0).unwrap_or(Passers::UNKNOWN)),
         }
     }
 }
 
 impl From<Handling> for HandlingRow {
     fn from(handling: Handling) -> Self {
-        let passers = handling.passers;
         Self {
             handler_id: handling.handler_id,
             handled_at: handling.handled_at,
@@ -78,9 +61,7 @@ impl From<Handling> for HandlingRow {
             marked_urgent_at: handling.marked_urgent_at,
             marked_not_urgent_at: handling.marked_not_urgent_at,
             passed_at: handling.passed_at,
-            passed_by: passers.latest(),
-            is_passed_by_several: passers.has_unknown || passers.known().len() > 1,
-            passers: (!passers.has_unknown).then(|| SqlJson(json!(passers.known()))),
+            passers: Some(SqlJson(json!(handling.passers))),
         }
     }
 }

@@ -1,6 +1,6 @@
+use deskbell_domain::conversations::channel::ChatSource;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::integrations::webhooks::{Webhook, WebhookEvent};
-use deskbell_domain::reports::ChatSource;
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{ApiTokenId, ConversationId, OutboundJobId, Timestamp, UserId, WebhookId};
 use diesel::prelude::*;

@@ -1,8 +1,7 @@
 use deskbell_domain::auto_replies::AutoReplyKind;
-use deskbell_domain::conversations::channel::{
-    MessageChannel, NUMBER_REMOVED_PREFIX, OPTED_OUT_PREFIX, is_wordless_call,
-};
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::files::{Attachment, Attachments, FileKind};
+use deskbell_domain::conversations::markers::{NUMBER_REMOVED_PREFIX, OPTED_OUT_PREFIX, is_wordless_call};
 use deskbell_domain::conversations::no_reply_needed::{
     has_word_of_thanks, is_acknowledgment, is_short_remark, needs_no_reply,
 };
@@ -33,6 +32,7 @@ pub struct Message {
     pub created_at: Timestamp,
     /// Set if a recipient wrote it through a link.
     pub recipient_id: Option<RecipientId>,
+    pub channel: MessageChannel,
     /// Set if the customer sent it by SMS, or if it's a reply that may only be texted.
     pub privacy: Option<TextPrivacy>,
     /// Only [`Store::messages`](crate::Store::messages) loads the files' upload status.
@@ -80,7 +80,7 @@ impl Message {
 
     /// `None` for the widget.
     pub fn via(&self) -> Option<Via> {
-        self.channel().is_phone().then_some(Via::Text)
+        self.channel.is_phone().then_some(Via::Text)
     }
 
     /// When the provider received a text or call, which is when its ID was minted.
@@ -93,7 +93,8 @@ impl Message {
         let body = &*self.body;
         // The first message, an urgent one, and a file always start a wait.
         let may_be_courtesy = self.seq > 1 && self.files.is_empty() && !self.is_urgent();
-        let is_from_stranger = self.channel().is_phone() && body.starts_with(NUMBER_REMOVED_PREFIX);
+        let is_text_marked = |marker| self.channel == MessageChannel::Sms && body.starts_with(marker);
+        let is_from_stranger = is_text_marked(NUMBER_REMOVED_PREFIX);
 
         if self.urgency == Some(MessageUrgency::Withdrawn) || (is_from_stranger && !self.is_urgent()) {
             None
@@ -104,7 +105,7 @@ impl Message {
             Some(Intent::Statement)
         } else if may_be_courtesy && needs_no_reply(body) {
             is_acknowledgment(body).then_some(Intent::Acknowledgment)
-        } else if may_be_courtesy && self.channel().is_phone() && should_ignore(body, "") {
+        } else if may_be_courtesy && self.channel.is_phone() && should_ignore(body, "") {
             (!is_definite_auto_reply(body)).then_some(Intent::Acknowledgment)
         } else if self.is_call() && is_wordless_call(body) {
             Some(Intent::WordlessCall)
@@ -114,7 +115,7 @@ impl Message {
             Some(Intent::Photo)
         } else if has_word_of_thanks(body) {
             Some(Intent::Thanks)
-        } else if is_short_remark(without_markers(body)) || body.starts_with(OPTED_OUT_PREFIX) {
+        } else if is_short_remark(without_markers(body)) || is_text_marked(OPTED_OUT_PREFIX) {
             Some(Intent::Remark)
         } else {
             Some(Intent::Statement)
@@ -134,21 +135,18 @@ impl Message {
         self.intent().is_some_and(|intent| intent != Intent::Acknowledgment)
     }
 
-    pub fn channel(&self) -> MessageChannel {
-        MessageChannel::decode(self.seq, self.privacy, &self.body)
-    }
-
     pub fn is_call(&self) -> bool {
-        self.channel() == MessageChannel::Call
+        self.channel == MessageChannel::Call
     }
 
     pub fn is_text_only_reply(&self) -> bool {
-        self.author == Author::Agent && self.channel().is_phone()
+        self.author == Author::Agent && self.channel.is_phone()
     }
 
     /// Makes a text-only reply readable for a visitor who has proved that its number is theirs.
     pub fn reveal(&mut self, proven_after: Option<i64>) {
         if self.is_text_only_reply() && proven_after.is_some_and(|seq| self.seq > seq) {
+            self.channel = MessageChannel::Widget;
             self.privacy = None;
         }
     }
@@ -177,5 +175,7 @@ pub(crate) fn is_written_by_person() -> _ {
 /// A text, a call, or a text-only reply: [`MessageChannel::is_phone`] in SQL.
 #[diesel::dsl::auto_type]
 pub(crate) fn is_by_phone() -> _ {
-    messages::privacy.is_not_null()
+    let sms: MessageChannel = MessageChannel::Sms;
+    let call: MessageChannel = MessageChannel::Call;
+    messages::channel.eq(sms).or(messages::channel.eq(call))
 }

@@ -1,5 +1,6 @@
 //! Offline replies: sending unseen replies to customers by text or email, and receiving their texts.
 
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{TextPrivacy, Via};
 use deskbell_domain::delivery::{DRY_RUN, DeliveryReason, DeliveryState, TWILIO};
@@ -231,6 +232,10 @@ impl InboundText {
 
     pub const fn is_call(&self) -> bool {
         self.call_state.is_some()
+    }
+
+    pub const fn channel(&self) -> MessageChannel {
+        if self.is_call() { MessageChannel::Call } else { MessageChannel::Sms }
     }
 }
 

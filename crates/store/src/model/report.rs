@@ -1,7 +1,8 @@
 use deskbell_domain::UserId;
+use deskbell_domain::conversations::channel::ChatSource;
 use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::rating::Rating;
-use deskbell_domain::reports::{ChatSource, FunnelStep, ReportChat};
+use deskbell_domain::reports::{FunnelStep, ReportChat};
 use diesel::QueryableByName;
 use uuid::Uuid;
 

@@ -6,11 +6,11 @@ mod drill_down;
 mod first_response;
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::conversations::channel::{ANSWERED_CALL, MISSED_CALL_PREFIX};
+use deskbell_domain::conversations::channel::ChatSource;
 use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::delivery::{AttemptOutcome, NON_SMS_PROVIDERS};
-use deskbell_domain::reports::{ChatSource, Period, ReportChat, TOP_PAGES};
+use deskbell_domain::reports::{Period, ReportChat, TOP_PAGES};
 use diesel::dsl::{count_star, sql, sum};
 use diesel::prelude::*;
 use diesel::result::Error::DeserializationError;
@@ -140,20 +140,8 @@ fn period_sql(period: &Period) -> String {
     )
 }
 
-/// The index of a chat's source. Texts and calls have no page, which saves most lookups.
+/// The index of a chat's source.
 fn source_sql(stored_source: &str) -> String {
-    let [website, text, call, form, staff] = ChatSource::ALL.map(|source| source as u8);
-    format!(
-        "CASE WHEN {stored_source} = 'form' THEN {form} WHEN {stored_source} = 'staff' THEN {staff} \
-         WHEN conversations.page_url IS NOT NULL THEN {website} ELSE coalesce(( \
-            SELECT CASE WHEN {} THEN {call} ELSE {text} END FROM messages \
-            WHERE conversation_id = conversations.id AND seq = 1 AND via IS NOT NULL), {website}) END",
-        is_call_sql()
-    )
-}
-
-/// Matches `MessageChannel::decode`, for a message that came by phone.
-pub(crate) fn is_call_sql() -> String {
-    let length = MISSED_CALL_PREFIX.len();
-    format!("(substr(body, 1, {length}) = '{MISSED_CALL_PREFIX}' OR body = '{ANSWERED_CALL}')")
+    let cases = ChatSource::ALL.map(|source| format!("WHEN '{source}' THEN {}", source as u8));
+    format!("CASE {stored_source} {} ELSE {} END", cases.join(" "), ChatSource::Website as u8)
 }

@@ -223,7 +223,7 @@ impl<'a> LoadedWait<'a> {
     /// A customer who texts is offered a way to make the chat urgent. Returns when to ask again.
     async fn request_urgent_offer(&self, conn: &mut Conn) -> QueryResult<Option<Timestamp>> {
         let Some(since) = self.chat.open_wait() else { return Ok(None) };
-        let is_texting = self.requests.last().is_some_and(|message| message.channel() == MessageChannel::Sms);
+        let is_texting = self.requests.last().is_some_and(|message| message.channel == MessageChannel::Sms);
         if !is_texting {
             return Ok(None);
         }

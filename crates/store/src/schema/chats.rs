@@ -5,7 +5,7 @@ diesel::table! {
     conversations (id) {
         id -> Id,
         start_client_message_id -> Id,
-        /// Of the visitor's token. A chat that didn't start in the widget holds a marker instead.
+        /// Of the visitor's token. Only a chat from the widget has one, so no token matches the others.
         token_hash -> Binary,
         status -> Text,
         name -> Nullable<Text>,
@@ -75,6 +75,7 @@ diesel::table! {
         created_at -> Instant,
         /// Set for a reply that was written on a phone.
         recipient_id -> Nullable<Id>,
+        channel -> Text,
         /// A `TextPrivacy`. Set for a customer's text or call, and for a reply that may only be texted.
         #[sql_name = "via"]
         privacy -> Nullable<Text>,
@@ -129,6 +130,7 @@ diesel::table! {
         imported_at -> Nullable<Instant>,
         safety_seq -> Nullable<BigInt>,
         was_urgent -> Bool,
+        /// Where the chat started: a `ChatSource`. Null for the website, so that those chats need no row here.
         source -> Nullable<Text>,
         job_details -> Nullable<Text>,
         job_recipient_id -> Nullable<Id>,

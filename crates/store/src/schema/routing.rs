@@ -72,8 +72,6 @@ diesel::table! {
         /// When the customer said that it can wait. Cleared once admin-api has told the team.
         all_clear_due_at -> Nullable<Instant>,
         passed_at -> Nullable<Instant>,
-        passed_by -> Nullable<Id>,
-        is_passed_by_several -> Bool,
         /// Everyone who has passed the emergency, in order. NULL if they aren't all known.
         passers -> Nullable<Json>,
         /// The account of whoever last replied, even by text. Cleared when the chat changes hands.

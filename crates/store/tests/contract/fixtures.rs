@@ -1,5 +1,6 @@
 //! Test fixtures: plausible, unique values for tests to adjust.
 
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::{MessageUrgency, ReplySource};
 use deskbell_domain::delivery::{DeliveryRecipient, NewDelivery};
 use deskbell_domain::notice_facts::NoticeFacts;
@@ -42,6 +43,7 @@ pub fn start_with_clock(clock: &dyn Clock, body: &str) -> StartConversation {
         message_id: MessageId::mint(clock),
         client_message_id: ClientMessageId::mint(clock),
         token_hash: random_hash(),
+        channel: MessageChannel::Widget,
         body: body.to_owned(),
         files: Default::default(),
         visitor: Visitor::default(),
@@ -66,6 +68,7 @@ pub fn append(db: &Db, to: &StartConversation, body: &str) -> AppendMessage {
         raises_priority: false,
         can_roll_over: false,
         urgency: None,
+        channel: MessageChannel::Widget,
         privacy: None,
         urgent_event: None,
     }

@@ -143,8 +143,7 @@ async fn old_inbound_sms_records_are_purged(db: Db) {
     receive_keyword(&db, &db.store, &person, "SM1", SmsKeyword::Help).await;
     receive_reply(&db, &db.store, &person, "SM2", "On my way").await;
     assert_eq!(db.store.purge_inbound_sms(db.now()).await.unwrap(), 0);
-    assert_eq!(db.store.purge_inbound_sms(db.in_s(1)).await.unwrap(), 3);
-    assert_eq!(db.store.poll_history().await.unwrap().recorded_since, None);
+    assert_eq!(db.store.purge_inbound_sms(db.in_s(1)).await.unwrap(), 2);
 
     db.store.finish_poll(since, since).await.unwrap();
     db.store.purge_inbound_sms(db.in_s(1)).await.unwrap();

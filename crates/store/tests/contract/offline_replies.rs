@@ -7,12 +7,12 @@ mod inbound_texts;
 mod incoming_calls;
 mod new_text;
 
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::{Author, TextPrivacy};
 use deskbell_domain::delivery::{DeliveryReason, Rejection};
 use deskbell_domain::offline_replies::{EmailAudience, SenderKind, TextConsent};
 use deskbell_domain::phone::Country;
-use deskbell_domain::settings::CustomerTexts;
-use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::settings::{CustomerTexts, NotificationSettings};
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::EmailPolicy;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
@@ -434,6 +434,7 @@ async fn opt_out_is_confirmed_within_five_minutes_or_never(db: Db) {
         let body = format!("Please stop texting me. You're {delay_s} dollars over");
         let chat = StartConversation {
             token_hash: TokenHash::NONE,
+            channel: MessageChannel::Sms,
             ..crate::fixtures::start(&services.db, &format!("(Opted out of texts) {body}"))
         };
         services.chat.start_conversation(chat.clone()).await.unwrap();

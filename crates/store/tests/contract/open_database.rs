@@ -16,8 +16,7 @@ use crate::test_database::Db;
 
 on_both_databases![
     migrate_is_idempotent,
-    newer_additive_migration_is_accepted,
-    newer_destructive_migration_is_rejected,
+    schema_of_a_newer_release_is_rejected,
     ping_succeeds_and_debug_omits_url,
 ];
 
@@ -182,17 +181,10 @@ async fn migrate_is_idempotent(db: Db) {
     db.store.check_schema().await.unwrap();
 }
 
-async fn newer_additive_migration_is_accepted(db: Db) {
+async fn schema_of_a_newer_release_is_rejected(db: Db) {
     db.execute("INSERT INTO __diesel_schema_migrations (version) VALUES ('29990101000001')").await;
-    db.store.check_schema().await.unwrap();
-    db.store.migrate().await.unwrap();
-}
-
-/// `2999-01-01-000002-contract_drop_names` is the version `29990101000002contract`.
-async fn newer_destructive_migration_is_rejected(db: Db) {
-    db.execute("INSERT INTO __diesel_schema_migrations (version) VALUES ('29990101000002contract')").await;
     let error = db.store.check_schema().await.unwrap_err().to_string();
-    assert!(error.contains("29990101000002contract") && error.contains("newer release"), "{error}");
+    assert!(error.contains("29990101000001") && error.contains("newer release"), "{error}");
 }
 
 async fn ping_succeeds_and_debug_omits_url(db: Db) {

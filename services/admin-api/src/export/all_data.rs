@@ -143,7 +143,8 @@ fn message(message: &Message) -> ChatMessage {
         recipient_id: message.recipient_id,
         automatic: message.auto.map(|kind| kind.as_str().to_owned()),
         automated: message.is_automated,
-        by_text: message.channel().is_phone(),
+        by_text: message.channel.is_phone(),
+        channel: Some(message.channel),
         files: message.files.to_vec(),
         text: message.body.clone(),
     }

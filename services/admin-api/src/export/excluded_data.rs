@@ -19,7 +19,7 @@ pub const EXCLUDED: [(&str, &str); 8] = [
     ),
     (
         "Texts and notifications that were still being processed.",
-        "outbox inbox inbound_sms customer_texts sms_answers sms_choices sms_threads reply_topics offers chat_handling",
+        "outbox inbox inbound_sms inbound_polling customer_texts sms_answers sms_threads reply_topics offers chat_handling",
     ),
     (
         "Usage counters, status information, and the search index, which Deskbell rebuilds.",
@@ -48,6 +48,7 @@ mod tests {
         let statements = sql.lines().filter(|line| line.starts_with("CREATE") && !line.contains("TRIGGER"));
         let mut tables: Vec<_> =
             statements.filter_map(|line| line.split_once(" TABLE ")?.1.split(' ').next()).collect();
+        tables.retain(|table| !sql.contains(&format!("DROP TABLE {table};")));
         let lists = EXCLUDED.iter().map(|(_, tables)| *tables).chain([EXPORTED]);
         let mut listed: Vec<_> = lists.flat_map(str::split_whitespace).collect();
         tables.sort_unstable();

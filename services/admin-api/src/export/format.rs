@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use deskbell_domain::business::business_hours::QuietHours;
+use deskbell_domain::conversations::channel::{ChatSource, MessageChannel};
 use deskbell_domain::conversations::files::Attachment;
 use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::message_input::normalize_email;
@@ -11,7 +12,6 @@ use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::reports::ChatSource;
 use deskbell_domain::team::recipient::{DisabledReason, EmailPolicy, RecipientRole};
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{ConversationId, GroupId, RecipientId, TeammateId, TimeOffId, Timestamp, UserId};
@@ -150,6 +150,7 @@ pub(super) struct ChatMessage {
     pub(super) automated: bool,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) by_text: bool,
+    pub(super) channel: Option<MessageChannel>,
     pub(super) text: String,
     /// Metadata only.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -314,7 +314,7 @@ impl ChatPage<'_> {
                         span.who { bdi { (by) } ", " }
                         time datetime=(message.created_at) { (self.clock.format_time(message.created_at)) }
                         @if seen { " · Seen" }
-                        @if message.channel() == MessageChannel::Sms { " · by text" }
+                        @if message.channel == MessageChannel::Sms { " · by text" }
                     }
                 }
             }

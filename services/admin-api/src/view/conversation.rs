@@ -1,5 +1,6 @@
 use std::collections::HashMap;
 
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::files::{ChatFile, FileUrlSigner};
 use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::message_input::mailto_uri;
@@ -386,8 +387,8 @@ pub(crate) struct MessageView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     user_id: Option<UserId>,
-    /// The channel the message arrived on. Omitted for chat widget messages and team replies. SMS senders can
-    /// be spoofed.
+    channel: MessageChannel,
+    /// Present on a customer's text or call, which `channel` tells apart. SMS senders can be spoofed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     via: Option<Via>,
@@ -425,6 +426,7 @@ impl MessageView {
             by_link,
             user_id: names.author_account(message),
             removed: message.is_removed(),
+            channel: message.channel,
             via,
             automatic: message.auto.is_some(),
             from_integration: message.is_automated,

@@ -1,12 +1,13 @@
 //! A flat summary of a chat, used for CSV rows, the JSON export, and the `data` of every webhook.
 
 use deskbell_domain::business::local_time::BusinessClock;
+use deskbell_domain::conversations::channel::ChatSource;
 use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::integrations::transcript::{Transcript, TranscriptEntry};
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::reports::{ChatSource, FunnelStep};
+use deskbell_domain::reports::FunnelStep;
 use deskbell_domain::{ConversationId, Timestamp};
 use deskbell_store::model::conversation::Message;
 use deskbell_store::model::export::FullConversation;

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::channel::ChatSource;
 use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::reports::{
-    CELLS_IN_DAY, ChatSource, FunnelStep, HOURS_IN_CELL, Interval, Period, ReportChat, ResponseStats,
-    WaitBucket,
+    CELLS_IN_DAY, FunnelStep, HOURS_IN_CELL, Interval, Period, ReportChat, ResponseStats, WaitBucket,
 };
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_store::model::report::TextUsage;

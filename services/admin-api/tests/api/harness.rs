@@ -7,6 +7,7 @@ use std::time::Duration;
 use deskbell_admin_api::{Application, create_admin};
 use deskbell_domain::auto_replies::AutoReplySettings;
 use deskbell_domain::conversations::MessageUrgency;
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::team::bearer_token::{SessionToken, TokenHash, VisitorToken};
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, ManualClock, MessageId, UserId};
@@ -165,6 +166,7 @@ impl TestApp {
             message_id: MessageId::mint(clock),
             client_message_id: ClientMessageId::mint(clock),
             token_hash: if opening == Opening::Text { TokenHash::NONE } else { token.hash() },
+            channel: if opening == Opening::Text { MessageChannel::Sms } else { MessageChannel::Widget },
             body: text.to_owned(),
             files: Default::default(),
             visitor,
@@ -205,6 +207,7 @@ impl TestApp {
             raises_priority: false,
             can_roll_over: false,
             urgency: None,
+            channel: MessageChannel::Widget,
             privacy: None,
             urgent_event: None,
         };

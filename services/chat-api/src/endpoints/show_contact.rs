@@ -73,7 +73,7 @@ impl Contact {
             run_query(state.store.visitor_reachability(id)).await?;
 
         // Staff chose this name, or it's from an earlier chat. The number may have a new owner.
-        let is_name_private = run_query(state.store.started_by_phone(id)).await?;
+        let is_name_private = run_query(state.store.chat_source(id)).await?.is_phone();
         let name = if is_name_private { phone.as_deref().map(sms_sender_name) } else { name };
         let (name, email) = if is_text_only { (None, None) } else { (name, email) };
 

@@ -6,6 +6,7 @@
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::message_input::{
     ContactEmail, ContactPhone, CustomerName, Locale, MessageBody, PageUrl,
@@ -126,6 +127,7 @@ impl FirstMessage {
             callback: None,
             delayed_since: None,
             token_hash: token.hash(),
+            channel: MessageChannel::Widget,
         };
         Ok((first, token))
     }

@@ -9,6 +9,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::{Data, Json, Path, Payload};
 use deskbell_domain::ClientMessageId;
 use deskbell_domain::contact_forms::{DUPLICATE_WINDOW, Lead, Submission};
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::notice_facts::Callback;
@@ -177,6 +178,7 @@ async fn first_message(
         visitor,
         urgency,
         callback,
-        token_hash: TokenHash::FORM,
+        token_hash: TokenHash::NONE,
+        channel: MessageChannel::Form,
     })
 }

@@ -6,7 +6,7 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
-use deskbell_domain::conversations::channel::{NUMBER_REMOVED_PREFIX, WORDLESS_EMERGENCY, is_wordless_call};
+use deskbell_domain::conversations::markers::{NUMBER_REMOVED_PREFIX, WORDLESS_EMERGENCY, is_wordless_call};
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::no_reply_needed::needs_no_reply;
 use deskbell_domain::conversations::opening::is_nameless;
@@ -193,6 +193,7 @@ async fn add_to_chat(
         urgency,
         calls_off_emergency: false,
         callback,
+        channel: text.channel(),
         privacy: Some(chat.privacy),
         is_reaction,
         is_silent,
@@ -238,6 +239,7 @@ async fn start_chat(
         urgency: urgency(state, text, None),
         callback: callback(text, was_textable),
         token_hash: TokenHash::NONE,
+        channel: text.channel(),
     };
     create_conversation(state, source(text), RequestTrace::generate(), first).await
 }

@@ -1,5 +1,6 @@
 //! Starts a conversation with a first message, from the widget, a form, a text, or a call.
 
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::network_hash::UrgentQuotaUsage;
@@ -27,6 +28,7 @@ pub(crate) struct FirstMessage {
     /// Set for a missed call, and for a form whose sender can't be texted.
     pub(crate) callback: Option<Callback>,
     pub(crate) token_hash: TokenHash,
+    pub(crate) channel: MessageChannel,
     /// When a recovered text or call arrived. Late notifications are combined into a summary.
     pub(crate) delayed_since: Option<Timestamp>,
 }
@@ -56,6 +58,7 @@ async fn build_command(
         urgency,
         callback,
         token_hash,
+        channel,
         delayed_since,
     } = first;
 
@@ -104,6 +107,7 @@ async fn build_command(
         message_id,
         client_message_id,
         token_hash,
+        channel,
         body: body.into_string(),
         files,
         visitor,

@@ -87,6 +87,7 @@ pub(crate) async fn send(
         urgency,
         calls_off_emergency,
         callback: None,
+        channel: MessageChannel::Widget,
         privacy: None,
         is_silent: false,
         is_reaction: false,
@@ -116,6 +117,7 @@ pub(crate) struct IncomingMessage {
     pub(crate) calls_off_emergency: bool,
     /// Set for a missed call.
     pub(crate) callback: Option<Callback>,
+    pub(crate) channel: MessageChannel,
     pub(crate) privacy: Option<TextPrivacy>,
     /// The text is never urgent and starts no wait: a phone generated it, or its sender is blocked or a stranger.
     pub(crate) is_silent: bool,
@@ -160,6 +162,7 @@ pub(crate) async fn append(
         client_message_id: message.client_message_id,
         token_hash: message.token_hash,
         now,
+        channel: message.channel,
         privacy: message.privacy,
         needs_reply,
         is_acknowledgment: counts_as_acknowledgment,
@@ -195,9 +198,9 @@ async fn correction(state: &AppState, message: &IncomingMessage) -> Result<Optio
         return Ok(None);
     };
 
-    let from = MessageChannel::decode(chat.last_seq + 1, message.privacy, message.body.as_str());
     let may_correct =
-        run_query(state.store.may_customer_correct(&chat, from, &state.settings.current(), now)).await?;
+        run_query(state.store.may_customer_correct(&chat, message.channel, &state.settings.current(), now))
+            .await?;
     Ok(Some(if may_correct { MessageUrgency::Withdrawn } else { MessageUrgency::CanWait }))
 }
 
@@ -350,7 +353,7 @@ async fn await_and_publish(
     let ingested = ingested.map_err(ingest_problem)?;
 
     let (IngestedMessage::Created(message) | IngestedMessage::Duplicate(message)) = &ingested;
-    if message.channel() == MessageChannel::Widget {
+    if message.channel == MessageChannel::Widget {
         state.record_visit(message.conversation_id);
     }
 

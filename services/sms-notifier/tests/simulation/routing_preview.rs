@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use deskbell_domain::conversations::MessageUrgency;
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::delivery::{CALL, ProviderStatus, SendOutcome, TWILIO};
 use deskbell_domain::notice_facts::NoticeFacts;
 use deskbell_domain::notice_kinds::NoticeType;
@@ -247,6 +248,7 @@ fn first_message(
         message_id,
         client_message_id: ClientMessageId::mint(clock),
         token_hash: TokenHash::from_bytes([1; 32]),
+        channel: MessageChannel::Widget,
         body: message.to_owned(),
         files: Default::default(),
         visitor: Visitor { name: Some("Ada".to_owned()), group_id, ..Visitor::default() },

@@ -50,14 +50,7 @@ export const CHANNEL_NAMES = { text: "text", mail: "email" } as const;
 
 /** The channel used if the next reply goes unread. `reach.by` may refer to the previous reply. */
 export function nextReplyChannel({ reach }: Conversation): "text" | "mail" | null {
-  if (reach.next) {
-    return reach.next.by ?? null;
-  }
-  // A chat that an earlier release cached for offline use.
-  if (reach.can_text) {
-    return "text";
-  }
-  return reach.by === "mail" && !reach.why ? "mail" : null;
+  return reach.next?.by ?? null;
 }
 
 /** Delivery status of the latest reply, until the customer sees it. */
@@ -169,10 +162,9 @@ export function replyAuthor({ agent, by_link, user_id, from_integration }: Messa
   return agent?.name ?? by_link ?? "A teammate";
 }
 
-/** The server stores a missed call as a text that starts with this. */
-const CALL_PREFIX = /^\((Missed|Answered) call\)/;
+/** All that a call's message says when there's no voicemail. */
+const CALL_LABEL = /^\((Missed|Answered) call\)$/;
 
-export const isWordlessCall = ({ via, body, files }: Message) =>
-  via === "text" && !files && body.replace(CALL_PREFIX, "") === "";
+export const isWordlessCall = ({ channel, body, files }: Message) => channel === "call" && !files && CALL_LABEL.test(body);
 
-export const wasTexted = ({ via, body }: Message) => via === "text" && !CALL_PREFIX.test(body);
+export const wasTexted = ({ author, channel }: Message) => author === "visitor" && channel === "sms";

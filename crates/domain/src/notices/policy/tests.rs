@@ -163,7 +163,7 @@ fn emergency_repeats_for_twelve_hours_even_with_reminders_off() {
 fn hazard_after_a_pass_needs_a_second_alert_only_with_routing_groups() {
     let passed_at = Some(at("02:01"));
     let handling = Handling {
-        passers: [SAM].into_iter().collect(),
+        passers: vec![Some(SAM)].into(),
         passed_at,
         repeated_at: passed_at,
         ..Handling::default()

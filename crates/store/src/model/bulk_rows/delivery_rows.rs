@@ -134,7 +134,6 @@ row! {
         phone: &'a str,
         state: DeliveryState,
         reason: Option<DeliveryReason>,
-        new_reason: Option<DeliveryReason>,
         code: Option<i32>,
         resend: Option<Resend>,
         attempts: i32,
@@ -155,8 +154,6 @@ impl<'a> DeliveryUpdate<'a> {
             phone: &delivery.phone,
             state: delivery.state,
             reason: delivery.reason,
-            // A value left by an earlier release would hide the reason.
-            new_reason: None,
             code: delivery.code,
             resend: delivery.resend,
             attempts: delivery.attempts,

@@ -2,8 +2,9 @@
 
 use std::collections::HashMap;
 
-use deskbell_domain::conversations::channel::ANSWERED_CALL;
+use deskbell_domain::conversations::channel::{ChatSource, MessageChannel};
 use deskbell_domain::conversations::lifecycle::Event;
+use deskbell_domain::conversations::markers::ANSWERED_CALL;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
 use deskbell_domain::incoming_calls::CallOutcome;
 use deskbell_domain::offline_replies::TextConsent;
@@ -14,7 +15,7 @@ use diesel::prelude::*;
 use uuid::Uuid;
 
 use super::Conn;
-use super::conversations::{auto_replies, conversation, customer_matching, handling, lifecycle};
+use super::conversations::{auto_replies, chat_extras, conversation, customer_matching, handling, lifecycle};
 use super::offline_replies::{consent, reachability};
 use crate::model::chat_call::ChatCall;
 use crate::model::conversation::{Assignee, Conversation};
@@ -145,6 +146,7 @@ async fn call_only_chat(conn: &mut Conn, call: &InboundText) -> QueryResult<(Con
         conversations::seen_by_agent.eq(1),
     );
     diesel::insert_into(conversations::table).values(chat).execute(conn).await?;
+    chat_extras::set_source(conn, id, ChatSource::Call).await?;
 
     let message = (
         messages::conversation_id.eq(id),
@@ -154,6 +156,7 @@ async fn call_only_chat(conn: &mut Conn, call: &InboundText) -> QueryResult<(Con
         messages::client_message_id.eq(call.id),
         messages::body.eq(ANSWERED_CALL),
         messages::created_at.eq(at),
+        messages::channel.eq(MessageChannel::Call),
         messages::privacy.eq(TextPrivacy::Shown),
     );
     diesel::insert_into(messages::table).values(message).execute(conn).await?;

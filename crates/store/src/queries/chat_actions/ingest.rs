@@ -2,6 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use diesel::QueryResult;
@@ -126,6 +127,9 @@ async fn take_extra_steps(
         }
 
         let is_new = message.conversation_id == start.conversation_id;
+        if is_new && start.channel != MessageChannel::Widget {
+            chat_extras::set_source(conn, start.conversation_id, start.channel.into()).await?;
+        }
         if is_new && start.is_form() {
             contact_forms::finish_start(conn, start, &mut committed.events).await?;
         } else if is_new && start.visitor.is_blocked {

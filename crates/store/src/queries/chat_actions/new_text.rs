@@ -1,5 +1,6 @@
 //! Texts a customer first. The text is stored as a reply, so it's sent and followed up like any other.
 
+use deskbell_domain::conversations::channel::ChatSource;
 use deskbell_domain::conversations::expiry::THREAD_TIMEOUT;
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::visitor_name::sms_sender_name;
@@ -8,7 +9,6 @@ use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::offline_replies::chat_matching::chat_for_text;
 use deskbell_domain::offline_replies::{REPLY_WINDOW, SentText, asleep_until, check_receipt_limit};
 use deskbell_domain::phone::{Country, extract_number};
-use deskbell_domain::reports::ChatSource;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, Timestamp};
 use diesel::QueryResult;
@@ -123,7 +123,10 @@ async fn own_chat(conn: &mut Conn, phone: &str, now: Timestamp) -> QueryResult<O
     let mut private = reply_visibility::text_only_chats(conn, &rows).await?;
     for row in rows.iter().filter(|row| row.corrections == 0) {
         private.extend(
-            conversation::started_by_phone(conn, row.conversation_id).await?.then_some(row.conversation_id),
+            chat_extras::chat_source(conn, row.conversation_id)
+                .await?
+                .is_phone()
+                .then_some(row.conversation_id),
         );
     }
     candidates.retain(|chat| private.contains(&chat.id));

@@ -1,5 +1,6 @@
 //! Stores teammates' replies.
 
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::no_reply_needed::needs_no_reply;
 use deskbell_domain::conversations::{Author, ConversationStatus, ReplySource, TextPrivacy};
@@ -191,6 +192,7 @@ async fn insert_reply(
             messages::recipient_id.eq(reply.recipient_id),
             messages::is_automated.eq(reply.source == ReplySource::AutomaticToken),
             messages::ended_wait_since.eq(ended_wait_since),
+            messages::channel.eq(if is_text_only { MessageChannel::Sms } else { MessageChannel::Widget }),
             messages::privacy.eq(is_text_only.then_some(TextPrivacy::Withheld)),
         ))
         .returning(Message::as_returning())

@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
+use deskbell_domain::conversations::channel::ChatSource;
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
-use deskbell_domain::reports::ChatSource;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -62,6 +62,12 @@ pub(crate) async fn ensure(conn: &mut Conn, id: ConversationId) -> QueryResult<u
 pub(crate) async fn mark_was_urgent(conn: &mut Conn, id: ConversationId) -> QueryResult<usize> {
     ensure(conn, id).await?;
     diesel::update(table::table.find(id)).set(table::was_urgent.eq(true)).execute(conn).await
+}
+
+pub(crate) async fn chat_source(conn: &mut Conn, id: ConversationId) -> QueryResult<ChatSource> {
+    let stored: Option<Option<ChatSource>> =
+        table::table.find(id).select(table::source).first(conn).await.optional()?;
+    Ok(stored.flatten().unwrap_or(ChatSource::Website))
 }
 
 pub(crate) async fn set_source(

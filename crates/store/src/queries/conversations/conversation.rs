@@ -13,7 +13,6 @@ use diesel::prelude::*;
 
 use super::{Conn, PipelinedConn, files};
 use crate::model::conversation::{Conversation, Message, MessagePage};
-use crate::model::message::is_by_phone;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, messages};
 use crate::statement_cache::Prepared;
@@ -37,13 +36,6 @@ pub(crate) async fn conversation(conn: &mut Conn, id: ConversationId) -> QueryRe
         .first(conn)
         .await
         .optional()
-}
-
-pub(crate) async fn started_by_phone(conn: &mut Conn, id: ConversationId) -> QueryResult<bool> {
-    let is_phone_chat = is_by_phone().or(messages::author.eq(Author::Agent));
-    diesel::select(diesel::dsl::exists(messages::table.find((id, 1)).filter(is_phone_chat)))
-        .get_result(conn)
-        .await
 }
 
 /// The hash of the conversation's original token.

@@ -87,7 +87,7 @@ pub(crate) async fn may_customer_correct(
 
     let is_own_guess = |message: &Message| {
         let is_since_number_change = number_replaced_after.is_none_or(|seq| message.seq > seq);
-        message.urgency.is_some_and(|urgency| may_take_back(urgency, message.channel(), from))
+        message.urgency.is_some_and(|urgency| may_take_back(urgency, message.channel, from))
             && (!from.is_phone() || is_since_number_change)
     };
     let began_in_this_wait = urgent.iter().any(|message| Some(message.created_at) == chat.urgent_since);
@@ -118,7 +118,7 @@ pub(crate) async fn correct_by_customer(
 ) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
         let Some(chat) = conversation::lock(conn, message.conversation_id).await? else { return Ok(()) };
-        if !may_customer_correct(conn, &chat, message.channel(), settings, now).await? {
+        if !may_customer_correct(conn, &chat, message.channel, settings, now).await? {
             return Ok(());
         }
 

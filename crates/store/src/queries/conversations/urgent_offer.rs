@@ -132,5 +132,5 @@ async fn offers_since(conn: &mut Conn, chat: &Conversation, since: Timestamp) ->
 }
 
 fn is_text(message: &Message) -> bool {
-    message.channel() == MessageChannel::Sms
+    message.channel == MessageChannel::Sms
 }

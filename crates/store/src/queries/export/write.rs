@@ -145,6 +145,7 @@ async fn insert_message(conn: &mut Conn, message: &Message) -> QueryResult<usize
         messages::recipient_id.eq(message.recipient_id),
         messages::client_message_id.eq(message.client_message_id),
         messages::body.eq(&message.body),
+        messages::channel.eq(message.channel),
         messages::privacy.eq(message.privacy),
         messages::auto.eq(message.auto),
         messages::is_automated.eq(message.is_automated),

@@ -1,7 +1,4 @@
 //! Stores the texts and calls whose webhooks were missed, and remembers how far polling has got.
-//!
-//! The progress is kept in rows beside the IDs. An earlier release, which deletes IDs after three days, then deletes
-//! it along with them, so a rollback can't cause duplicates.
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::recovery::PollHistory;
@@ -12,23 +9,15 @@ use super::inbound_sms::{receive, record_id};
 use super::{Conn, incoming_calls};
 use crate::model::inbound_sms::Recovered;
 use crate::run_query::RunQueryDsl;
+use crate::schema::inbound_polling as polling;
 use crate::schema::inbound_sms::dsl::{inbound_sms, received_at, sid};
 
-/// The keys of the rows that hold a [`PollHistory`].
-const RECORDED_SINCE: &str = "";
-const UPGRADED_AT: &str = "upgraded-at";
-const COMPLETE_UNTIL: &str = "complete-until";
-
 pub(crate) async fn poll_history(conn: &mut Conn) -> QueryResult<PollHistory> {
-    let keys = [RECORDED_SINCE, UPGRADED_AT, COMPLETE_UNTIL];
-    let rows: Vec<(String, Timestamp)> =
-        inbound_sms.filter(sid.eq_any(keys)).select((sid, received_at)).load(conn).await?;
-    let time = |wanted| rows.iter().find(|(key, _)| key == wanted).map(|(_, at)| *at);
-    Ok(PollHistory {
-        recorded_since: time(RECORDED_SINCE),
-        upgraded_at: time(UPGRADED_AT),
-        complete_until: time(COMPLETE_UNTIL),
-    })
+    let (recorded_since, upgraded_at, complete_until) = polling::table
+        .select((polling::recorded_since, polling::upgraded_at, polling::complete_until))
+        .first(conn)
+        .await?;
+    Ok(PollHistory { recorded_since, upgraded_at, complete_until })
 }
 
 pub(crate) async fn finish_poll(
@@ -36,17 +25,13 @@ pub(crate) async fn finish_poll(
     complete_until: Timestamp,
     now: Timestamp,
 ) -> QueryResult<()> {
-    in_transaction!(conn, async |conn| {
-        if record_id(conn, COMPLETE_UNTIL, complete_until).await? {
-            record_id(conn, UPGRADED_AT, now).await?;
-        }
-        diesel::update(inbound_sms.find(COMPLETE_UNTIL))
-            .set(received_at.eq(complete_until))
-            .execute(conn)
-            .await
-            .map(drop)
-    })
-    .await
+    let before_first_poll = polling::table.filter(polling::complete_until.is_null());
+    diesel::update(before_first_poll).set(polling::upgraded_at.eq(now)).execute(conn).await?;
+    diesel::update(polling::table)
+        .set(polling::complete_until.eq(complete_until))
+        .execute(conn)
+        .await
+        .map(drop)
 }
 
 pub(crate) async fn recorded_inbound_ids(conn: &mut Conn, ids: Vec<String>) -> QueryResult<Vec<String>> {
@@ -71,5 +56,5 @@ pub(crate) async fn store_recovered(conn: &mut Conn, batch: &[Recovered<'_>]) ->
 }
 
 pub(crate) async fn purge_inbound_sms(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    diesel::delete(inbound_sms.filter(received_at.lt(before).and(sid.ne(COMPLETE_UNTIL)))).execute(conn).await
+    diesel::delete(inbound_sms.filter(received_at.lt(before))).execute(conn).await
 }

@@ -1,8 +1,8 @@
 //! Inbound SMS. The id is recorded in the transaction that acts on the SMS.
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::conversations::channel::OPTED_OUT_PREFIX;
 use deskbell_domain::conversations::files::{Attachments, MmsPart};
+use deskbell_domain::conversations::markers::OPTED_OUT_PREFIX;
 use deskbell_domain::offline_replies::is_opt_out_request;
 use deskbell_domain::staff_texts::StaffTextState;
 use diesel::QueryResult;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use deskbell_domain::conversations::channel::MISSED_CALL_PREFIX;
+use deskbell_domain::conversations::markers::MISSED_CALL_PREFIX;
 use deskbell_domain::incoming_calls::CallState::{self, Answered, Missed, Ringing};
 use deskbell_domain::incoming_calls::{
     POSTED_AFTER_ANSWER, POSTED_AFTER_END, POSTED_AFTER_PARTIAL, POSTED_AFTER_SPEECH, POSTED_AFTER_START,

@@ -11,7 +11,6 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::Conn;
-use super::notices::deliveries::has_known_kind;
 use super::notices::enqueue::insert_deliveries;
 use crate::model::delivery::delivery_columns;
 use crate::run_query::RunQueryDsl;
@@ -30,7 +29,6 @@ pub(super) async fn resend(conn: &mut Conn, phone: &str, now: Timestamp) -> Quer
     let missed: Vec<Delivery> = deliveries::table
         .filter(deliveries::id.gt(DeliveryId::lowest_at(now.minus(LOOK_BACK))))
         .filter(deliveries::phone.eq(phone).and(deliveries::reason.eq_any(OPTED_OUT)))
-        .filter(has_known_kind())
         .filter(diesel::dsl::exists(still_waiting))
         .order((deliveries::priority, deliveries::id))
         .limit(DELIVERIES_MAX)

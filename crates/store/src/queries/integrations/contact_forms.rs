@@ -1,9 +1,9 @@
 //! Contact form settings, and the chats that forms started.
 
 use deskbell_domain::contact_forms::{FormSettings, Submission};
+use deskbell_domain::conversations::channel::ChatSource;
 use deskbell_domain::conversations::lifecycle::{Chat, Event};
 use deskbell_domain::conversations::owner::Handling;
-use deskbell_domain::reports::ChatSource;
 use deskbell_domain::{ClientMessageId, ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -11,7 +11,7 @@ use serde_json::json;
 
 use super::Conn;
 use super::business::settings::{change_section, section};
-use super::conversations::{chat_extras, lifecycle};
+use super::conversations::lifecycle;
 use super::offline_replies::consent;
 use crate::ingest::StartConversation;
 use crate::model::event::OutboxEvent;
@@ -63,7 +63,6 @@ pub(crate) async fn finish_start(
     events: &mut Vec<OutboxEvent>,
 ) -> QueryResult<()> {
     let id = start.conversation_id;
-    chat_extras::set_source(conn, id, ChatSource::Form).await?;
     if let Some(label) = &start.visitor.consent_label {
         consent::record_form_label(conn, id, label).await?;
     }

@@ -76,11 +76,6 @@ pub(super) fn is_unsettled() -> SqlLiteral<Bool> {
     sql("deliveries.state IN ('ready', 'sending', 'ambiguous')")
 }
 
-/// Filters out kinds written by a newer release that is running alongside this one.
-pub(crate) fn has_known_kind() -> diesel::dsl::EqAny<deliveries::kind, [NoticeKind; NoticeKind::ALL.len()]> {
-    deliveries::kind.eq_any(NoticeKind::ALL)
-}
-
 /// `created_at` has no index, so a search from a given time also starts at an ID. That ID can be older, because a
 /// bundle takes on a later notice when its own chat is deleted.
 const ID_DRIFT_MAX: Duration = Duration::from_hours(7 * 24);
@@ -91,8 +86,7 @@ pub(crate) async fn deliveries(
     filter: &DeliveryFilter,
     limit: i64,
 ) -> QueryResult<Vec<Delivery>> {
-    let known = deliveries::table.filter(has_known_kind());
-    let mut query = known.select(delivery_columns()).into_boxed();
+    let mut query = deliveries::table.select(delivery_columns()).into_boxed();
     if let Some(conversation) = filter.conversation_id {
         query = query.filter(deliveries::conversation_id.eq(conversation));
     }
@@ -130,7 +124,6 @@ pub(crate) async fn conversation_deliveries(
 ) -> QueryResult<Vec<Delivery>> {
     deliveries::table
         .filter(deliveries::conversation_id.eq(id))
-        .filter(has_known_kind())
         .order(deliveries::id)
         .limit(limit)
         .select(delivery_columns())
@@ -141,7 +134,6 @@ pub(crate) async fn conversation_deliveries(
 pub(crate) async fn event_deliveries(conn: &mut Conn, id: EventId, limit: i64) -> QueryResult<Vec<Delivery>> {
     deliveries::table
         .filter(deliveries::event_id.eq(id))
-        .filter(has_known_kind())
         .order(deliveries::id)
         .limit(limit)
         .select(delivery_columns())
@@ -284,7 +276,6 @@ pub(crate) async fn urgent_notice_recipients(
         .filter(deliveries::conversation_id.eq(id))
         .filter(deliveries::created_at.ge(since))
         .filter(deliveries::state.eq_any(NOTIFIED_STATES))
-        .filter(has_known_kind())
         .order(deliveries::id)
         .select(delivery_columns())
         .load(conn)

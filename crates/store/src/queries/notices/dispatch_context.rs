@@ -16,7 +16,6 @@ use deskbell_domain::{ConversationId, DeliveryId, EventId, RecipientId, Timestam
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::deliveries::has_known_kind;
 use super::lock_due::lock_deliveries;
 use super::{Conn, PipelinedConn, calls, email_deliveries, filtered_texts, sent_texts};
 use crate::model::delivery::delivery_columns;
@@ -61,7 +60,6 @@ pub(crate) async fn add_bundle_members(
         .filter(unindexed(deliveries::recipient_id.eq_any(people)))
         .filter(deliveries::id.ne_all(candidate_ids.clone()))
         .filter(deliveries::provider.eq_any(&request.providers))
-        .filter(has_known_kind())
         .limit(BUNDLED_MAX)
         .select(deliveries::id)
         .load(conn)
@@ -302,7 +300,6 @@ async fn latest(
     let rows: Vec<Delivery> = deliveries::table
         .filter(deliveries::conversation_id.eq_any(chats.to_vec()))
         .filter(unindexed(deliveries::state.eq_any(ACTIVE_STATES)))
-        .filter(has_known_kind())
         .filter(is_not_deferred)
         .select(delivery_columns())
         .load(conn)
@@ -372,7 +369,6 @@ async fn texts(
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(unsent)))
         .filter(unindexed(deliveries::recipient_id.eq_any(people.to_vec())))
         .filter(deliveries::provider.eq_any(providers))
-        .filter(has_known_kind())
         .order(attempts::started_at)
         .select((delivery_columns(), attempts::started_at))
         .load(conn)
@@ -420,7 +416,6 @@ pub(crate) async fn unfinished_texts(
         .filter(is_recent.and(attempts::number.eq(1)))
         .filter(deliveries::phone.eq_any(phones))
         .filter(unindexed(deliveries::state.eq_any([DeliveryState::Sending, DeliveryState::Ready])))
-        .filter(has_known_kind())
         .select(delivery_columns())
         .load(conn)
         .await

@@ -9,7 +9,6 @@ use diesel::QueryResult;
 use diesel::dsl::{auto_type, exists};
 use diesel::prelude::*;
 
-use super::deliveries::has_known_kind;
 use super::{Conn, PipelinedConn};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
@@ -23,7 +22,7 @@ pub(crate) async fn lock_deliveries(conn: &mut Conn, ids: Vec<DeliveryId>) -> Qu
     locked!(rows).load(conn).await
 }
 
-/// Due deliveries, highest priority first. Unknown kinds are left to the later release that wrote them.
+/// Due deliveries, highest priority first.
 pub(crate) async fn notices(
     conn: &mut impl PipelinedConn,
     request: &LeaseRequest<'_>,
@@ -34,7 +33,6 @@ pub(crate) async fn notices(
         .filter(deliveries::next_at.le(request.now))
         .filter(deliveries::priority.lt(priority_limit))
         .filter(deliveries::provider.eq_any(&request.providers))
-        .filter(has_known_kind())
         .order((deliveries::priority, deliveries::next_at))
         .limit(i64::try_from(request.limit).unwrap_or(i64::MAX))
         .select(delivery_columns());

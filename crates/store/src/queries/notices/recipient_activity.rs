@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use deskbell_domain::conversations::wait_check::Occasion;
 use deskbell_domain::delivery::{CALL, Channel, DeliveryState, EMAIL};
 use deskbell_domain::notice_facts::NoticeFacts;
 use deskbell_domain::notice_kinds::NoticeKind;
@@ -29,7 +28,7 @@ struct SentNotice {
     id: DeliveryId,
     chat: Option<ConversationId>,
     provider: String,
-    kind: String,
+    kind: NoticeKind,
     state: DeliveryState,
     at: Timestamp,
     updated_at: Timestamp,
@@ -49,18 +48,17 @@ impl SentNotice {
         let is_text = Channel::of(&self.provider) == Channel::Sms;
         let is_single_text = is_text && !is_uncertain && self.chat_number.is_none() && !is_summary;
 
-        let notice = self.kind.parse::<NoticeKind>().ok();
-        let is_repeat = facts.occasion().is_some_and(|occasion| occasion != Occasion::Message);
+        let is_repeat = facts.occasion().is_some_and(|occasion| !occasion.is_announcement());
         let kind = if facts.withholds_link() {
             ActivityKind::Receipt
-        } else if notice.is_some_and(NoticeKind::is_about_job) {
+        } else if self.kind.is_about_job() {
             ActivityKind::Job
         } else if is_repeat {
             ActivityKind::Reminder
         } else {
-            match notice {
-                Some(NoticeKind::ReplyReceipt) => ActivityKind::Receipt,
-                Some(kind) if kind.rules().opens_thread && is_single_text => ActivityKind::Notification,
+            match self.kind {
+                NoticeKind::ReplyReceipt => ActivityKind::Receipt,
+                kind if kind.rules().opens_thread && is_single_text => ActivityKind::Notification,
                 _ => ActivityKind::Other,
             }
         };
@@ -70,10 +68,10 @@ impl SentNotice {
         let until = if was_late { self.updated_at.min(now) } else { self.at };
 
         // "Leo claimed it" invites a text to Leo, and "Job moved" one to the office.
-        let is_about_teammate = matches!(notice, Some(NoticeKind::ChatClaimed | NoticeKind::JobMoved));
+        let is_about_teammate = matches!(self.kind, NoticeKind::ChatClaimed | NoticeKind::JobMoved);
         let chat = if is_about_teammate { None } else { chat };
 
-        Activity { kind, chat, at: self.at, until, is_urgent: notice.is_some_and(NoticeKind::is_urgent) }
+        Activity { kind, chat, at: self.at, until, is_urgent: self.kind.is_urgent() }
     }
 }
 

@@ -1,8 +1,9 @@
 //! Loads the facts that decide a customer's automatic texts, and queues the texts that the domain chooses.
 
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::channel::{MessageChannel, OPTED_OUT_PREFIX};
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::files::UploadState;
+use deskbell_domain::conversations::markers::OPTED_OUT_PREFIX;
 use deskbell_domain::conversations::recovery::Staleness;
 use deskbell_domain::delivery::{DeliveryReason, SEND_DEADLINE};
 use deskbell_domain::notice_facts::{Content, NoticeFacts};
@@ -105,7 +106,7 @@ async fn is_waiting(
 
 async fn expects_text(conn: &mut Conn, id: ConversationId, row: &OfflineReplyRow) -> QueryResult<bool> {
     let first_message = conversation::messages(conn, id, 0, 1).await?.messages.pop();
-    let started_by_phone = first_message.is_some_and(|message| message.channel().is_phone());
+    let started_by_phone = first_message.is_some_and(|message| message.channel.is_phone());
 
     Ok(started_by_phone || row.consent() == Some(TextConsent::CallKey))
 }
@@ -133,7 +134,7 @@ async fn new_emergency(
     let Some(cause) = conversation::urgent_cause(conn, chat).await? else { return Ok(None) };
 
     let asked_for_texts = cause.is_call() && row.consent() == Some(TextConsent::CallKey);
-    let expects_text = cause.channel() == MessageChannel::Sms || asked_for_texts;
+    let expects_text = cause.channel == MessageChannel::Sms || asked_for_texts;
     // Otherwise, a teammate marked the chat urgent.
     let was_raised_by_customer = cause.is_urgent() && Some(cause.created_at) == chat.urgent_since;
     let is_unanswered = waiting_since <= cause.created_at;
@@ -153,7 +154,7 @@ async fn new_emergency(
 async fn latest_texts(conn: &mut Conn, chat: &Conversation) -> QueryResult<Vec<Message>> {
     let after_seq = (chat.last_seq - i64::from(MESSAGES_CHECKED)).max(0);
     let mut latest = conversation::messages(conn, chat.id, after_seq, MESSAGES_CHECKED).await?.messages;
-    latest.retain(|message| message.author == Author::Visitor && message.channel().is_phone());
+    latest.retain(|message| message.author == Author::Visitor && message.channel.is_phone());
     Ok(latest)
 }
 

@@ -1,5 +1,6 @@
 //! Updates a customer's name, phone number, and email address during a chat.
 
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::expiry::THREAD_TIMEOUT;
 use deskbell_domain::conversations::message_input::normalize_email;
 use deskbell_domain::conversations::{Author, ConversationStatus};
@@ -10,13 +11,10 @@ use deskbell_domain::phone::{Country, extract_number};
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
-use diesel::dsl::{not, sql};
 use diesel::prelude::*;
 use diesel::sql_types::Bool;
 
-use super::{
-    Conn, audit, consent, customer_links, customer_texts, reachability, reports, suppressions, undelivered,
-};
+use super::{Conn, audit, consent, customer_links, customer_texts, reachability, suppressions, undelivered};
 use crate::model::conversation::Conversation;
 use crate::model::message::is_by_phone;
 use crate::model::offline_reply::{
@@ -147,7 +145,7 @@ pub(super) async fn first_texted_at(
     row: &OfflineReplyRow,
     calls: Calls,
 ) -> QueryResult<Option<Timestamp>> {
-    let is_text = not(sql::<Bool>(&reports::is_call_sql()));
+    let is_text = messages::channel.eq(MessageChannel::Sms);
     messages::table
         .filter(messages::conversation_id.eq(row.conversation_id).and(messages::seq.gt(row.phone_since_seq)))
         .filter(messages::author.eq(Author::Visitor).and(is_by_phone()))
@@ -171,8 +169,7 @@ pub(crate) async fn has_texted_lately(
     let texts = customer_contacts::table
         .inner_join(messages::table.on(messages::conversation_id.eq(customer_contacts::conversation_id)))
         .filter(customer_contacts::phone.eq(phone).and(messages::seq.gt(customer_contacts::phone_since_seq)))
-        .filter(messages::author.eq(Author::Visitor).and(is_by_phone()))
-        .filter(not(sql::<Bool>(&reports::is_call_sql())))
+        .filter(messages::author.eq(Author::Visitor).and(messages::channel.eq(MessageChannel::Sms)))
         .filter(messages::created_at.gt(since));
     diesel::select(diesel::dsl::exists(texts)).get_result(conn).await
 }

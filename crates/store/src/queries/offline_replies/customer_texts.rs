@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use deskbell_domain::auto_replies::offer_timing::TEXT_OFFER_COOLDOWN;
-use deskbell_domain::conversations::channel::ChatOrigin;
 use deskbell_domain::conversations::emergency::stays_urgent;
 use deskbell_domain::conversations::expiry::{LastActivity, THREAD_TIMEOUT};
 use deskbell_domain::conversations::files::Attachments;
@@ -23,7 +22,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::business::{settings, widget_settings};
-use super::conversations::{blocking, conversation, lifecycle, not_urgent, unanswered};
+use super::conversations::{blocking, chat_extras, conversation, lifecycle, not_urgent, unanswered};
 use super::notices::budgets;
 use super::{Conn, automatic_texts, consent, files, lock_name, reachability, suppressions};
 use crate::model::conversation::Message;
@@ -130,7 +129,7 @@ async fn texted_chat(
 
     let Some(token_hash) = conversation::token_hash(conn, id).await? else { return Ok(None) };
 
-    let started_by_sender = ChatOrigin::decode(token_hash) == ChatOrigin::Phone
+    let started_by_sender = chat_extras::chat_source(conn, id).await?.is_phone()
         && row.as_ref().is_none_or(|row| row.corrections == 0);
     let privacy = if started_by_sender { TextPrivacy::Shown } else { TextPrivacy::Withheld };
 

@@ -7,7 +7,6 @@ use diesel::prelude::*;
 
 use super::Conn;
 use super::conversations::auto_replies;
-use super::notices::deliveries::has_known_kind;
 use super::notices::enqueue::insert_deliveries;
 use super::team::recipients;
 use crate::model::conversation::Assignee;
@@ -95,7 +94,6 @@ async fn pending_fallbacks(
         .filter(deliveries::conversation_id.eq(chat).and(deliveries::state.eq(DeliveryState::Ready)))
         .filter(deliveries::text_after_s.gt(0).or(deliveries::provider.eq(CALL)))
         .filter(deliveries::seen_at.is_null())
-        .filter(has_known_kind())
         .select(delivery_columns())
         .load(conn)
         .await?;

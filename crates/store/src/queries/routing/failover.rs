@@ -13,7 +13,6 @@ use diesel::prelude::*;
 
 use super::Conn;
 use super::business::settings;
-use super::notices::deliveries::has_known_kind;
 use super::notices::lock_due::lock_deliveries;
 use super::notices::transitions::write_deliveries;
 use super::team::recipients;
@@ -69,7 +68,6 @@ pub(crate) async fn failover_texts(conn: &mut Conn, now: Timestamp) -> QueryResu
 
     let all: Vec<Delivery> = deliveries::table
         .filter(deliveries::conversation_id.eq_any(chats).and(is_recent))
-        .filter(has_known_kind())
         .order((deliveries::conversation_id, deliveries::id))
         .select(delivery_columns())
         .load(conn)

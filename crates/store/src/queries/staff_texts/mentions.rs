@@ -7,7 +7,6 @@ use deskbell_domain::{ConversationId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use serde_json::json;
-use uuid::Uuid;
 
 use super::{Conn, other_chats};
 use crate::model::staff_text::StaffTextRow;
@@ -76,11 +75,6 @@ async fn record_receipt(
 ) -> QueryResult<()> {
     chats.sort_unstable();
     chats.dedup();
-
-    // Version 1.5, which may share this database, takes a receipt with no row for one from 1.3.
-    if chats.is_empty() {
-        chats.push(ConversationId::from_uuid(Uuid::nil()));
-    }
 
     for chat in chats {
         let row = (

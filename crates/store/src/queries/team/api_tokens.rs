@@ -11,18 +11,12 @@ use crate::schema::api_tokens as table;
 
 const TOKENS_MAX: i64 = 20;
 
-/// A read-only token's hash has a suffix, so that a release that would let it write can't find it.
-fn stored_hash(hash: TokenHash, is_read_only: bool) -> Vec<u8> {
-    hash.as_bytes().iter().copied().chain(is_read_only.then_some(b'r')).collect()
-}
-
 pub(crate) async fn api_tokens(conn: &mut Conn) -> QueryResult<Vec<ApiToken>> {
     table::table.order(table::id).select(ApiToken::as_select()).load(conn).await
 }
 
 pub(crate) async fn api_token(conn: &mut Conn, hash: TokenHash) -> QueryResult<Option<ApiToken>> {
-    let possible_hashes = [false, true].map(|is_read_only| stored_hash(hash, is_read_only));
-    let found = table::table.filter(table::token_hash.eq_any(possible_hashes));
+    let found = table::table.filter(table::token_hash.eq(hash.as_bytes().to_vec()));
     found.select(ApiToken::as_select()).first(conn).await.optional()
 }
 
@@ -39,7 +33,7 @@ pub(crate) async fn add_api_token(
 
         let row = (
             table::id.eq(token.id),
-            table::token_hash.eq(stored_hash(hash, token.is_read_only)),
+            table::token_hash.eq(hash.as_bytes().to_vec()),
             table::name.eq(&token.name),
             table::role.eq(token.role),
             table::user_id.eq(token.user_id),

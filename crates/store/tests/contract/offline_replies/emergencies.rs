@@ -3,6 +3,7 @@
 use deskbell_domain::EventId;
 use deskbell_domain::conversations::MessageUrgency::{self, Certain, Guessed, Withdrawn};
 use deskbell_domain::conversations::ReplySource;
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::delivery::{CALL, NewDelivery};
 use deskbell_store::AppendMessage;
 use deskbell_store::model::conversation::{Conversation, NewReply};
@@ -43,6 +44,7 @@ impl Services {
             urgency: Some(Withdrawn),
             needs_reply: false,
             privacy,
+            channel: privacy.map_or(MessageChannel::Widget, |_| MessageChannel::Sms),
             ..append(&self.db, chat, "LATER")
         };
         let later = expect_created(self.chat.append_message(later).await);

@@ -2,6 +2,7 @@
 
 use std::assert_matches;
 
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_store::AppendMessage;
 use deskbell_store::model::conversation::{NewReply, ReplyOutcome};
 
@@ -25,6 +26,7 @@ impl Services {
     pub(super) async fn start_chat_by_text(&self, phone: &str) -> StartConversation {
         let chat = StartConversation {
             token_hash: TokenHash::NONE,
+            channel: MessageChannel::Sms,
             ..crate::fixtures::start(&self.db, "My tap drips")
         };
         self.db.store.start_conversation(chat.clone()).await.unwrap();
@@ -53,7 +55,8 @@ impl Services {
         let chat = self.replied_chat(BORIS).await;
         self.lease_texts().await;
         let message = crate::fixtures::append(&self.db, &chat, "Who is this?");
-        let message = AppendMessage { privacy: Some(TextPrivacy::Withheld), ..message };
+        let message =
+            AppendMessage { channel: MessageChannel::Sms, privacy: Some(TextPrivacy::Withheld), ..message };
         self.db.store.append_message(message).await.unwrap();
         self.receive_text(BORIS, "Who is this?", chat.conversation_id).await;
         chat

@@ -59,6 +59,7 @@ impl Services {
         let call = self.due().await.remove(0);
         let mut chat = crate::fixtures::start(&self.db, &call.body);
         chat.token_hash = TokenHash::NONE;
+        chat.channel = call.channel();
         chat.visitor.phone = Some(call.phone.clone());
         self.db.store.start_conversation(chat.clone()).await.unwrap();
         let message = self.chat.messages(chat.conversation_id, 0, 1).await.unwrap().messages.remove(0);
@@ -85,7 +86,11 @@ impl Services {
         let message = crate::fixtures::append(&self.db, &chat, &call.body);
         self.db
             .store
-            .append_message(AppendMessage { privacy: Some(TextPrivacy::Withheld), ..message })
+            .append_message(AppendMessage {
+                channel: call.channel(),
+                privacy: Some(TextPrivacy::Withheld),
+                ..message
+            })
             .await
             .unwrap();
         let message = self.chat.messages(chat.conversation_id, 1, 1).await.unwrap().messages.remove(0);

@@ -2,11 +2,10 @@ use std::str::FromStr;
 
 use actix_web::web::{Data, Json};
 use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::channel::ChatSource;
 use deskbell_domain::conversations::job::Outcome;
 use deskbell_domain::enum_names::NameError;
-use deskbell_domain::reports::{
-    CELLS_IN_DAY, ChatSource, FunnelStep, HOURS_IN_CELL, PageFilter, ReportFilter,
-};
+use deskbell_domain::reports::{CELLS_IN_DAY, FunnelStep, HOURS_IN_CELL, PageFilter, ReportFilter};
 use deskbell_domain::{Timestamp, UserId};
 use deskbell_http::{Problem, QueryParams};
 use deskbell_store::model::conversation::{Assignee, ConversationFilter, ConversationOrder};

@@ -1,8 +1,10 @@
 //! Converts an exported chat to database rows, recomputing the fields that derive from its messages.
 
 use anyhow::{Context as _, ensure};
+use deskbell_domain::conversations::channel::{ChatSource, MessageChannel};
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::job::JobDetails;
+use deskbell_domain::conversations::markers::{ANSWERED_CALL, FORM_PREFIX, MISSED_CALL_PREFIX};
 use deskbell_domain::conversations::message_input::{
     ContactEmail, ContactPhone, CustomerName, Locale, PageUrl,
 };
@@ -84,7 +86,7 @@ pub(super) fn to_rows(
         rated_at: chat.rating.map(|_| chat.rated_at.unwrap_or(last_message_at)),
         customer_id: chat.customer_id.as_deref().map(without_nul),
         was_urgent: chat.was_urgent,
-        source: chat.source,
+        source: source(chat.source, first),
         imported_at: Some(now),
         ..ConversationExtras::default()
     };
@@ -195,6 +197,7 @@ fn message(
 ) -> anyhow::Result<Message> {
     let clock = ManualClock::new(line.at);
     let is_reply = line.author == Author::Agent;
+    let channel = line.channel.unwrap_or_else(|| channel_from_markers(seq, &line));
 
     Ok(Message {
         conversation_id: chat,
@@ -207,7 +210,8 @@ fn message(
         body: without_nul(&Attachments::parse(line.files)?.with_label(&line.text)),
         created_at: line.at,
         recipient_id: line.recipient_id.filter(|_| is_reply).map(|person| importer.recipient(person)),
-        privacy: line.by_text.then_some(TextPrivacy::Withheld),
+        channel,
+        privacy: channel.is_phone().then_some(TextPrivacy::Withheld),
         files: Attachments::default(),
         auto: line
             .automatic
@@ -219,6 +223,25 @@ fn message(
         urgency: None,
         removed_at: None,
     })
+}
+
+/// For a file that doesn't give the channel.
+fn channel_from_markers(seq: i64, line: &ChatMessage) -> MessageChannel {
+    let is_call = line.text.starts_with(MISSED_CALL_PREFIX) || line.text == ANSWERED_CALL;
+    let is_from_customer = line.author == Author::Visitor;
+
+    match line.by_text {
+        true if is_from_customer && is_call => MessageChannel::Call,
+        true => MessageChannel::Sms,
+        false if is_from_customer && seq == 1 && line.text.starts_with(FORM_PREFIX) => MessageChannel::Form,
+        false => MessageChannel::Widget,
+    }
+}
+
+/// A file may leave out the source of a chat that began with a text or call.
+fn source(given: Option<ChatSource>, first: &Message) -> Option<ChatSource> {
+    let began_by_phone = first.author == Author::Visitor && first.channel.is_phone();
+    if began_by_phone { Some(first.channel.into()) } else { given }
 }
 
 fn note(chat: ConversationId, line: &ChatNote, importer: &BusinessImporter<'_>) -> Note {

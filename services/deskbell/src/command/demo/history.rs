@@ -3,14 +3,15 @@
 use std::time::Duration;
 
 use anyhow::Context as _;
-use deskbell_domain::conversations::channel::MISSED_CALL_PREFIX;
+use deskbell_domain::conversations::channel::{ChatSource, MessageChannel};
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::job::Outcome;
+use deskbell_domain::conversations::markers::MISSED_CALL_PREFIX;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
 use deskbell_domain::notice_facts::NoticeFacts;
 use deskbell_domain::notice_kinds::NoticeType;
-use deskbell_domain::reports::{ChatSource, FunnelStep, Interval, Period};
+use deskbell_domain::reports::{FunnelStep, Interval, Period};
 use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, MessageId, Timestamp, UserId};
 use deskbell_store::Store;
 use deskbell_store::model::conversation::{Conversation, Message};
@@ -137,8 +138,13 @@ fn closed_chat(
         question.to_owned()
     };
 
-    let privacy = (source != ChatSource::Website).then_some(TextPrivacy::Withheld);
-    let mut messages = vec![Message { privacy, ..message(id, None, started, question) }];
+    let channel = match source {
+        ChatSource::Call => MessageChannel::Call,
+        ChatSource::Text => MessageChannel::Sms,
+        _ => MessageChannel::Widget,
+    };
+    let privacy = channel.is_phone().then_some(TextPrivacy::Withheld);
+    let mut messages = vec![Message { channel, privacy, ..message(id, None, started, question) }];
     messages.extend(reply.map(|(user, at)| message(id, Some(user), at, answer.to_owned())));
     let last_seq = messages.len() as i64;
     let last_message_at = reply.map_or(started, |(_, at)| at);
@@ -172,7 +178,10 @@ fn closed_chat(
 
     FullConversation {
         conversation,
-        extras: ConversationExtras::default(),
+        extras: ConversationExtras {
+            source: channel.is_phone().then_some(source),
+            ..ConversationExtras::default()
+        },
         job: Job::default(),
         messages,
         notes: Vec::new(),
@@ -199,6 +208,7 @@ fn message(chat: ConversationId, teammate: Option<UserId>, at: Timestamp, body: 
         body,
         created_at: at,
         recipient_id: None,
+        channel: MessageChannel::Widget,
         privacy: None,
         files: Attachments::default(),
         auto: None,

@@ -183,7 +183,15 @@ impl Business {
         let (token, privacy) = credentials(scenario);
         match self.system.chat_of(customer(scenario)) {
             Some(id) => self.system.append(id, token, privacy, body).await,
-            None => self.system.start(customer(scenario), token, body).await,
+            None => {
+                let channel = match scenario.channel {
+                    Channel::Widget => MessageChannel::Widget,
+                    Channel::Form => MessageChannel::Form,
+                    Channel::Sms => MessageChannel::Sms,
+                    Channel::Call => MessageChannel::Call,
+                };
+                self.system.start(customer(scenario), channel, body).await
+            }
         };
     }
 
@@ -257,7 +265,7 @@ impl Business {
         let (_, privacy) = credentials(scenario);
         let System { store, settings, .. } = &self.system;
         let chat = store.conversation(self.chat()).await.unwrap().unwrap();
-        let from = MessageChannel::decode(chat.last_seq + 1, privacy, "LATER");
+        let from = privacy.map_or(MessageChannel::Widget, |_| MessageChannel::Sms);
         if store.may_customer_correct(&chat, from, settings, self.now()).await.unwrap() {
             self.send(scenario, "LATER").await;
             let message = self.system.messages(chat.id).await.pop().unwrap();
@@ -338,7 +346,7 @@ const fn customer(scenario: Scenario) -> usize {
 const fn credentials(scenario: Scenario) -> (TokenHash, Option<TextPrivacy>) {
     match scenario.channel {
         Channel::Widget => (TokenHash::from_bytes([1; 32]), None),
-        Channel::Form => (TokenHash::FORM, Some(TextPrivacy::Withheld)),
+        Channel::Form => (TokenHash::NONE, Some(TextPrivacy::Withheld)),
         Channel::Sms | Channel::Call => (TokenHash::NONE, Some(TextPrivacy::Shown)),
     }
 }

@@ -1,9 +1,9 @@
 //! Stores and reads customers' messages the way chat-api does.
 
-use deskbell_domain::conversations::MessageUrgency;
-use deskbell_domain::conversations::ReplySource;
-use deskbell_domain::conversations::TextPrivacy;
+use deskbell_domain::conversations::channel::MessageChannel;
+use deskbell_domain::conversations::markers::MISSED_CALL_PREFIX;
 use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
+use deskbell_domain::conversations::{MessageUrgency, ReplySource, TextPrivacy};
 use deskbell_domain::phone::{Country, PhoneNumber};
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::urgency::can_wait::says_it_can_wait;
@@ -33,11 +33,11 @@ impl System {
     pub async fn write(&mut self, customer: usize, body: &str) {
         let token = TokenHash::from_bytes([1; 32]);
         match self.chat_of(customer) {
-            Some(id) if self.store.started_by_phone(id).await.unwrap() => {
+            Some(id) if self.store.chat_source(id).await.unwrap().is_phone() => {
                 return self.customer_text(customer, body).await;
             }
             Some(id) => self.append(id, token, None, body).await,
-            None => self.start(customer, token, body).await,
+            None => self.start(customer, MessageChannel::Widget, body).await,
         };
     }
 
@@ -57,7 +57,7 @@ impl System {
                 let urgency = message.urgency(&self.settings, self.clock.now());
                 self.append_with_urgency(chat.id, chat.token_hash, Some(chat.privacy), body, urgency).await
             }
-            None => self.start(customer, TokenHash::NONE, body).await,
+            None => self.start(customer, phone_channel(body), body).await,
         };
         let message = self.messages(id).await.pop().unwrap();
         self.store.settle_text(&text, &message, self.clock.now()).await.unwrap();
@@ -103,7 +103,8 @@ impl System {
         }
     }
 
-    pub async fn start(&mut self, customer: usize, token_hash: TokenHash, body: &str) -> ConversationId {
+    pub async fn start(&mut self, customer: usize, channel: MessageChannel, body: &str) -> ConversationId {
+        let has_token = channel == MessageChannel::Widget;
         let clock = &*self.clock;
         let now = self.clock.now();
         let urgent = self.is_urgent(body);
@@ -124,7 +125,8 @@ impl System {
             conversation_id: id,
             message_id: MessageId::mint(clock),
             client_message_id: ClientMessageId::mint(clock),
-            token_hash,
+            token_hash: if has_token { TokenHash::from_bytes([1; 32]) } else { TokenHash::NONE },
+            channel,
             body: body.to_owned(),
             files: Default::default(),
             visitor: Visitor {
@@ -174,6 +176,7 @@ impl System {
             body: body.to_owned(),
             files: Default::default(),
             now: self.clock.now(),
+            channel: privacy.map_or(MessageChannel::Widget, |_| phone_channel(body)),
             privacy,
             needs_reply: !needs_no_reply(body) && correction.is_none(),
             is_acknowledgment: is_acknowledgment(body),
@@ -208,4 +211,8 @@ impl System {
         });
         NewEvent::new(EventId::mint(&*self.clock), self.clock.now(), event)
     }
+}
+
+fn phone_channel(body: &str) -> MessageChannel {
+    if body.starts_with(MISSED_CALL_PREFIX) { MessageChannel::Call } else { MessageChannel::Sms }
 }

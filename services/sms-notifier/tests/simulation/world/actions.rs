@@ -2,6 +2,7 @@
 
 use deskbell_bus::Event;
 use deskbell_domain::conversations::MessageUrgency;
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::delivery::{EMAIL, PUSH};
 use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::team::bearer_token::{TokenHash, VisitorToken};
@@ -37,6 +38,7 @@ impl World {
             message_id,
             client_message_id: ClientMessageId::mint(clock),
             token_hash,
+            channel: if is_by_text { MessageChannel::Sms } else { MessageChannel::Widget },
             body: "Water is leaking".to_owned(),
             files: Default::default(),
             visitor: Visitor {

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use deskbell_domain::conversations::ReplySource;
+use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::TokenHash;
@@ -79,6 +80,7 @@ impl World {
             can_roll_over: false,
             urgency: None,
             privacy: None,
+            channel: MessageChannel::Widget,
             urgent_event: None,
         };
         self.store.append_message(command).await.unwrap();
