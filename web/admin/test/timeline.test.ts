@@ -7,7 +7,15 @@ import { buildTimelineItems } from "../src/features/inbox/chat/timeline/timeline
 const at = (hour: number, day = 2) => new Date(2026, 2, day, hour).toISOString();
 
 function makeMessage(seq: number, created_at: string, author: "visitor" | "agent" = "visitor"): Message {
-  return { id: `m${seq}`, seq, author, client_message_id: `k${seq}`, body: "", created_at };
+  return {
+    id: `m${seq}`,
+    seq,
+    author,
+    channel: "widget",
+    client_message_id: `k${seq}`,
+    body: "",
+    created_at,
+  };
 }
 
 const notice = (id: string, event_id: string, hour: number): TimelineEntry => ({

@@ -12,6 +12,7 @@ function message(seq: number, overrides: Partial<Message> = {}): Message {
     id: `m${seq}`,
     seq,
     author: "visitor",
+    channel: "widget",
     client_message_id: `k${seq}`,
     body: `${seq}`,
     created_at: "2026-03-01T10:00:00Z",

@@ -20,7 +20,8 @@ async function reportGas(page: Page, server: FakeServer, visitor: Visitor, local
     contact_first: false,
     emergency_phone: PHONE,
     answers_by: ["text"],
-    sms_consent_required: true, sms_opt_in_only: true,
+    sms_consent_required: true,
+    sms_opt_in_only: true,
     text_terms: { terms_url: `${server.url}/terms`, privacy_url: `${server.url}/privacy` },
   });
   server.chat.setStatus({ alerted: true, agent: null });

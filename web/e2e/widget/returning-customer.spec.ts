@@ -8,7 +8,8 @@ test.beforeEach(async ({ page, server, visitor }) => {
   Object.assign(server.chat.info, {
     contact_first: false,
     answers_by: ["text"],
-    sms_consent_required: true, sms_opt_in_only: true,
+    sms_consent_required: true,
+    sms_opt_in_only: true,
     text_terms: { terms_url: `${server.url}/terms`, privacy_url: `${server.url}/privacy` },
   });
   await page.goto(`${server.url}/demo`);

@@ -165,6 +165,7 @@ export function replyAuthor({ agent, by_link, user_id, from_integration }: Messa
 /** All that a call's message says when there's no voicemail. */
 const CALL_LABEL = /^\((Missed|Answered) call\)$/;
 
-export const isWordlessCall = ({ channel, body, files }: Message) => channel === "call" && !files && CALL_LABEL.test(body);
+export const isWordlessCall = ({ channel, body, files }: Message) =>
+  channel === "call" && !files && CALL_LABEL.test(body);
 
 export const wasTexted = ({ author, channel }: Message) => author === "visitor" && channel === "sms";

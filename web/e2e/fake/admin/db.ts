@@ -20,6 +20,14 @@ type ActivityEvent = Exclude<Schemas["TimelineEvent"], { type: "message" }>;
 
 const PREVIEW_CHARS = 120;
 
+/** Unless a test says otherwise, the next reply would go the way of the last. */
+function withNextReply(reach: StoredConversation["reach"]): StoredConversation["reach"] {
+  const byEmail = reach.by === "mail" && !reach.why ? "mail" : null;
+  const by = reach.can_text ? "text" : byEmail;
+  const why = by ? null : (reach.why ?? null);
+  return { next: { by, reason: null, why, text_only: false, max_chars: 400 }, ...reach };
+}
+
 export class FakeDb {
   me: Me = {
     id: randomUUID(),
@@ -166,7 +174,7 @@ export class FakeDb {
 
   /** Updates the status of the text to the customer, broadcasting only a `delivery` frame. */
   setReachability(id: string, reach: StoredConversation["reach"]): void {
-    this.conversations.set(id, { ...this.find(id), reach });
+    this.conversations.set(id, { ...this.find(id), reach: withNextReply(reach) });
     this.live.broadcast({ type: "delivery", conversation_id: id, event_id: randomUUID() });
   }
 
@@ -187,7 +195,8 @@ export class FakeDb {
 
   /** Updates a conversation and broadcasts the change. */
   update(id: string, change: Partial<StoredConversation>): StoredConversation {
-    const conversation = { ...this.find(id), ...change };
+    const changed = { ...this.find(id), ...change };
+    const conversation = { ...changed, reach: withNextReply(changed.reach) };
     this.conversations.set(id, conversation);
     this.live.broadcast({ type: "conversation", conversation });
     return conversation;
@@ -211,9 +220,14 @@ export class FakeDb {
     return conversation;
   }
 
-  #append(id: string, fields: Omit<Message, "id" | "seq">, change: Partial<StoredConversation>): Message {
+  #append(
+    id: string,
+    fields: Omit<Message, "id" | "seq" | "channel">,
+    change: Partial<StoredConversation>,
+  ): Message {
     const log = this.messagesOf(id);
-    const message = this.files.withFiles({ id: randomUUID(), seq: log.length + 1, ...fields });
+    const channel = fields.via ? "sms" : "widget";
+    const message = this.files.withFiles({ id: randomUUID(), seq: log.length + 1, channel, ...fields });
     const fileLabels = (message.files ?? []).map(({ kind }) => `(${kind}) `).join("");
     this.#messages.set(id, [...log, message]);
     this.live.broadcastToFollowers({ conversation_id: id, type: "message", message });
