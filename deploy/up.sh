@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Starts or upgrades the Docker Compose stack, or applies a change to .env. A mistake in .env stops this script before
-# it touches a container. It returns once the services are running. See docs/scaling.md.
+# it touches a container, and an upgrade starts with a backup. It returns once the services are running. See docs/scaling.md.
 #
 #   deploy/up.sh [--env-file FILE] [options of `docker compose up`, such as --no-build]
 set -euo pipefail
@@ -10,6 +10,20 @@ root=$(cd "$(dirname "$0")/.." && pwd)
 cd "$root"
 
 has_option() { [[ " ${arguments[*]} " == *" $1 "* ]]; }
+
+# A new database has nothing to back up.
+has_data_to_migrate() {
+  local has_schema applied folder version
+  has_schema=$(sql --command="SELECT to_regclass('__diesel_schema_migrations') IS NOT NULL") || exit
+  [ "$has_schema" = t ] || return 1
+
+  applied=$(sql --command='SELECT version FROM __diesel_schema_migrations') || exit
+  for folder in crates/store/migrations/postgres/*; do
+    version=$(basename "$folder" | sed 's/_.*//; s/-//g')
+    grep --quiet --line-regexp "$version" <<<"$applied" || return 0
+  done
+  return 1
+}
 
 if has_option --help || has_option -h; then
   sed -n '2,5s/^# \?//p' deploy/up.sh
@@ -36,6 +50,16 @@ docker compose config --quiet || fail "Correct the settings, and run this again.
 has_option --no-build || docker compose build
 docker compose --progress quiet run --rm -T check-settings </dev/null ||
   fail "Correct the settings, and run this again. No container was changed."
+
+# The previous release can't run on a migrated database, so going back takes this backup.
+quietly docker compose up --detach --wait --no-recreate postgres
+if has_data_to_migrate </dev/null; then
+  backup=backups/before-upgrade-$(date -u +%Y%m%d-%H%M%S)
+  echo "Backing up the database before it's upgraded..."
+  deploy/backup.sh "$backup" || fail "Deskbell wasn't upgraded, because the backup failed. No service was stopped."
+  echo "Delete it once you're sure that you won't go back to the previous release."
+  docker compose stop chat-api admin-api sms-notifier backup
+fi
 
 start_postgres
 docker compose up --detach --wait --wait-timeout 600 "$@"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Migrates the database and prints the migration's log. The previous release works with the new schema, so run this
-# before updating the services. It's safe to run again, also after a failure.
+# Migrates the database and prints the migration's log. The previous release can't run on the new schema, so stop its
+# services first. It's safe to run again, also after a failure.
 set -euo pipefail
 
 kubectl=(kubectl --namespace deskbell)

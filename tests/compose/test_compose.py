@@ -273,6 +273,24 @@ class Recovery(unittest.TestCase):
         self.assertTrue(client.download_files(chat.path) == [video])
         self.assert_working(client)
 
+    def test_backup_precedes_an_upgrade_that_migrates(self) -> None:
+        self.assertNotIn("Backing up", run("deploy/up.sh", "--no-build"))
+        running = containers(*SERVICES)
+        # This migration is safe to repeat.
+        sql("DELETE FROM __diesel_schema_migrations WHERE version = '20270105000008'")
+
+        failing_tool = self.folder / "sha256sum"
+        failing_tool.write_text("#!/bin/sh\nexit 1\n")
+        failing_tool.chmod(0o755)
+        with self.assertRaisesRegex(OSError, "the backup failed"):
+            run("env", f"PATH={self.folder}:{stack.ENVIRONMENT['PATH']}", "deploy/up.sh", "--no-build")
+        self.assertCountEqual(containers(*SERVICES), running)
+
+        (backup,) = re.findall(r"Wrote (.+) \(", run("deploy/up.sh", "--no-build"))
+        self.addCleanup(shutil.rmtree, backup)
+        self.assertIn("Restored", run("deploy/restore.sh", backup))
+        self.assert_working(Client())
+
     def test_nightly_backup_is_automatic_and_restores(self) -> None:
         client, video = Client(), samples.video(1)
         chat = client.start_chat_with_file("Nightly", "video", video)
