@@ -18,7 +18,10 @@ use deskbell_domain::{EventId, Timestamp};
 use diesel::sql_types::Array;
 use diesel::{IntoSql as _, QueryResult};
 use diesel_async::pooled_connection::deadpool::Pool;
-use diesel_async::{AsyncMigrationHarness, AsyncPgConnection, RunQueryDsl as _, SimpleAsyncConnection as _};
+use diesel_async::{
+    AnsiTransactionManager, AsyncMigrationHarness, AsyncPgConnection, RunQueryDsl as _,
+    SimpleAsyncConnection as _, TransactionManager as _,
+};
 use diesel_migrations::{EmbeddedMigrations, MigrationHarness as _, embed_migrations};
 
 use crate::backend::StoreOptions;
@@ -175,6 +178,8 @@ pub(crate) async fn migrate(pool: &PgPool) -> StoreResult<Vec<String>> {
     connection.batch_execute(NO_TIMEOUTS_SQL).await?;
     diesel::sql_query(format!("SELECT pg_advisory_lock({MIGRATION_LOCK})")).execute(&mut *connection).await?;
 
+    // All or none are applied, so that the previous release still runs after a failure.
+    AnsiTransactionManager::begin_transaction(&mut *connection).await?;
     let work = tokio::task::spawn_blocking(move || {
         let mut harness = AsyncMigrationHarness::new(connection);
         let applied = harness
@@ -184,6 +189,10 @@ pub(crate) async fn migrate(pool: &PgPool) -> StoreResult<Vec<String>> {
         (applied, harness.into_inner())
     });
     let (applied, mut connection) = work.await.map_err(|error| StoreError::Schema(error.to_string()))?;
+    match applied {
+        Ok(_) => AnsiTransactionManager::commit_transaction(&mut *connection).await?,
+        Err(_) => AnsiTransactionManager::rollback_transaction(&mut *connection).await?,
+    }
 
     diesel::sql_query(format!("SELECT pg_advisory_unlock({MIGRATION_LOCK})"))
         .execute(&mut *connection)
