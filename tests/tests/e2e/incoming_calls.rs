@@ -20,6 +20,7 @@ const CALL_NUMBER: &str = "+14155550190";
 e2e_tests! {
     missed_and_answered_calls_become_chats,
     text_after_a_call_needs_a_name,
+    text_that_looks_like_a_call_is_a_text,
     callers_without_a_usable_number_ring_and_leave_messages,
     emergency_key_works_at_every_prompt,
     speaking_to_a_caller_counts_as_a_response,
@@ -101,6 +102,18 @@ async fn missed_and_answered_calls_become_chats(deskbell: &mut Deployment) {
     })
     .await;
     assert_eq!(settled_messages(deskbell).await, ["(Answered call)", "(Missed call) My tap <drips>"]);
+}
+
+async fn text_that_looks_like_a_call_is_a_text(deskbell: &mut Deployment) {
+    deliver_sms(deskbell, sms(BORIS, "(Missed call) from you, is this the plumber?")).await;
+    deskbell.first_text(OWNER).await;
+
+    let admin = deskbell.admin().await;
+    let inbox = admin.get("/api/v1/conversations").await;
+    let id = inbox["conversations"][0]["id"].as_str().expect("the chat is listed");
+    let page = admin.get(&format!("/api/v1/conversations/{id}/messages")).await;
+    assert_eq!(page["messages"][0]["channel"], "sms");
+    assert_eq!(deskbell.database().count("conversation_extras WHERE source = 'text'").await, 1);
 }
 
 async fn text_after_a_call_needs_a_name(deskbell: &mut Deployment) {

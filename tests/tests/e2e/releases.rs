@@ -1,6 +1,7 @@
 //! Backward compatibility of stored data and the API, checked against the release snapshots in
 //! `tests/releases`.
 
+mod converted_values;
 mod openapi_diff;
 mod restore;
 

@@ -223,7 +223,7 @@ async fn opt_outs_consent_and_schedules_survive_a_round_trip(app: TestApp) {
         json!({ "type": "blocked_number", "phone": "+14155550103", "at": at }),
         json!({
             "type": "chat", "id": Uuid::new_v4(), "status": "open", "group_id": Uuid::new_v4(),
-            "messages": [{ "at": at, "author": "visitor", "text": "Hello" }],
+            "messages": [{ "at": at, "author": "visitor", "channel": "form", "text": "Hello" }],
             "outcome": "booked", "job_details": "418 Elm St\nGate 4411", "job_recipient_id": owner,
             "notes": [{ "at": at, "user_id": owner, "by_link": true, "text": "Needs a valve" }],
             "follow_ups": [{ "user_id": user, "due_at": later }],

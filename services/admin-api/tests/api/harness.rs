@@ -43,7 +43,7 @@ const DEFAULTS: [(&str, &str); 8] = [
 enum Opening {
     Ordinary,
     Urgent,
-    Text,
+    Phone(MessageChannel),
 }
 
 pub(crate) struct TestApp {
@@ -153,20 +153,31 @@ impl TestApp {
     }
 
     pub(crate) async fn chat_by_text(&self, text: &str) -> Chat {
-        self.start_chat(Visitor::default(), text, VisitorToken::generate(&mut rand::rng()), Opening::Text)
-            .await
+        self.start_chat(
+            Visitor::default(),
+            text,
+            VisitorToken::generate(&mut rand::rng()),
+            Opening::Phone(MessageChannel::Sms),
+        )
+        .await
+    }
+
+    pub(crate) async fn chat_by_call(&self, text: &str) -> Chat {
+        let opening = Opening::Phone(MessageChannel::Call);
+        self.start_chat(Visitor::default(), text, VisitorToken::generate(&mut rand::rng()), opening).await
     }
 
     async fn start_chat(&self, visitor: Visitor, text: &str, token: VisitorToken, opening: Opening) -> Chat {
         let clock = &*self.clock;
         let id = ConversationId::mint(clock);
         let event_id = EventId::mint(clock);
+        let channel = if let Opening::Phone(channel) = opening { channel } else { MessageChannel::Widget };
         let start = StartConversation {
             conversation_id: id,
             message_id: MessageId::mint(clock),
             client_message_id: ClientMessageId::mint(clock),
-            token_hash: if opening == Opening::Text { TokenHash::NONE } else { token.hash() },
-            channel: if opening == Opening::Text { MessageChannel::Sms } else { MessageChannel::Widget },
+            token_hash: if channel.is_phone() { TokenHash::NONE } else { token.hash() },
+            channel,
             body: text.to_owned(),
             files: Default::default(),
             visitor,

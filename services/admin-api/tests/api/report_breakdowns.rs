@@ -64,7 +64,7 @@ async fn seed(app: &TestApp) {
 async fn start_chat(app: &TestApp, number: usize) -> Chat {
     match number {
         _ if number.is_multiple_of(5) => app.urgent_chat("Burst pipe").await,
-        _ if number % 7 == 1 => app.chat_by_text("(Missed call) Call me").await,
+        _ if number % 7 == 1 => app.chat_by_call("(Missed call) Call me").await,
         _ if number % 7 == 2 => app.chat_by_text("Hello").await,
         _ => {
             let visitor = Visitor {

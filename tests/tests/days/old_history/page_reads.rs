@@ -77,7 +77,8 @@ async fn take_from_postgres(database: &Database) -> PageReads {
 /// These can't scan, but their count depends on which pooled connection ran them: a connection's first insert into a
 /// table reads 50 to 500 catalog pages.
 fn is_plain_insert(query: &str) -> bool {
-    query.starts_with("INSERT") && !query.contains("SELECT")
+    let reads_a_table = query.replace("SELECT * FROM unnest", "").contains("SELECT");
+    query.starts_with("INSERT") && !reads_a_table
 }
 
 /// This count depends on the connection too: planning the cascades to a dozen tables reads up to 1,100 catalog pages.
