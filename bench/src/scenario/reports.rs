@@ -103,7 +103,8 @@ fn seed_statements(sql: Deployment, chats: u64) -> [String; 6] {
                  'abcdefgh', 1, {began}, {began}, 'accepted' FROM numbers"
         ),
         format!(
-            "{numbers} INSERT INTO conversation_extras (conversation_id, rating) SELECT {id}, 'good' FROM numbers WHERE n % 5 = 1"
+            "{numbers} INSERT INTO conversation_extras (conversation_id, rating) SELECT {id}, 'good' FROM numbers WHERE n % 5 = 1 \
+             ON CONFLICT (conversation_id) DO UPDATE SET rating = excluded.rating"
         ),
     ]
 }

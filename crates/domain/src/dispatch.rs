@@ -25,7 +25,7 @@ pub use candidates::Candidates;
 pub use filtered::FilteredChat;
 pub use instructions::CommandHints;
 pub use lease_request::LeaseRequest;
-pub use recap::SentText;
+pub use recap::{ShownMessage, may_recap};
 pub use recent_texts::RecentTexts;
 pub use recheck::{LatestNotices, RecheckContext, is_fresh};
 pub use send_order::{ORDER_WAIT_MAX, keeps_order};
@@ -180,7 +180,7 @@ impl<'a> Dispatch<'a> {
         }
 
         // The cost depends on the wording, so the text is composed before it's known to fit the budget.
-        text.merge_quotes(&context.sent_texts);
+        text.merge_quotes(&context.shown);
         let length = self.length(&text, context);
         let attempt = self.compose(&mut text, length, context);
         match self.admit(&text, |budget, rules| budget.admit(attempt.segments, text.reserve(), rules, now)) {

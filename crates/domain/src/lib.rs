@@ -30,19 +30,19 @@ pub mod team;
 
 // Layer: what the owner configures.
 pub mod integrations;
+pub mod quiet_hours;
 pub mod routing;
 pub mod settings;
 pub mod urgent_keywords;
-
-// Layer: one notice, and what has become of it.
-pub mod delivery;
-pub mod notice_facts;
-pub mod quiet_hours;
 
 // Layer: what a customer's message means.
 pub mod contact_forms;
 pub mod phone_auto_replies;
 pub mod urgency;
+
+// Layer: one notice, and what has become of it.
+pub mod delivery;
+pub mod notice_facts;
 
 // Layer: which teammates are notified, when, and in what words.
 pub mod notices;

@@ -4,11 +4,13 @@
 mod chat;
 mod content;
 mod cost;
+pub mod excerpt;
+mod quotes;
 mod stored;
 
 use std::time::Duration;
 
-pub use chat::{Callback, ChatFacts, ClaimStatus, EmergencyFacts, QuotedMessage};
+pub use chat::{Callback, ChatFacts, ClaimStatus, EmergencyFacts};
 pub use content::{Content, Customer, ReplyFacts, TextPurpose, UndeliveredFacts};
 
 use crate::conversations::opening::{OPENING_CHARS, nameless_label};
@@ -20,7 +22,8 @@ use crate::routing::SkipCause;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoticeFacts {
     pub business_name: String,
-    /// The notice's words: the start of a customer's message, staff replies, or a sentence of our own.
+    /// Staff replies, or a sentence of our own. A notice about a chat uses it only if it has no list of quotes.
+    /// See [`Self::words`].
     pub preview: String,
     /// How long the customer had waited when this was planned; 0 for an immediate notice.
     pub waiting_s: u64,
@@ -118,12 +121,12 @@ impl NoticeFacts {
         match &mut self.content {
             Content::Chat(chat) => {
                 quotes.extend(chat.customer.opening.as_mut());
-                quotes.extend(chat.emergency.cause.as_mut());
-                quotes.extend(chat.recap.iter_mut().map(|message| &mut message.excerpt));
+                quotes.extend(
+                    chat.emergency.cause.iter_mut().chain(&mut chat.quotes).map(|quote| &mut quote.words),
+                );
             }
-            Content::ChatUpdate(customer) | Content::Assignment { customer, .. } => {
-                quotes.extend(customer.opening.as_mut());
-            }
+            Content::ChatUpdate(customer) => quotes.extend(customer.opening.as_mut()),
+            Content::Assignment { topic, .. } => quotes.extend(topic.as_mut()),
             // This notice stores a nameless customer's label as their name.
             Content::UndeliveredReply(reply) => {
                 quotes.extend(reply.customer.name.as_mut().filter(|name| name.contains('"')));
@@ -184,10 +187,6 @@ impl NoticeFacts {
 
     pub fn callback(&self) -> Option<&Callback> {
         self.chat()?.callback.as_ref()
-    }
-
-    pub fn has_recap(&self) -> bool {
-        self.chat().is_some_and(|chat| !chat.recap.is_empty())
     }
 
     pub fn is_talking_to_customer(&self) -> bool {

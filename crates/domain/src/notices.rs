@@ -6,7 +6,6 @@ pub mod bundling;
 pub mod call_limits;
 pub(crate) mod channel_plan;
 mod escalation;
-pub mod excerpt;
 pub mod first_message;
 pub(crate) mod notice;
 pub mod office_cover;

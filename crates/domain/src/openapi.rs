@@ -86,6 +86,7 @@ pub fn describe_enums(components: &mut Components) {
     describe_values::<crate::reports::WaitBucket>(components);
     describe_values::<crate::reports::FunnelStep>(components);
     describe_values::<crate::conversations::channel::ChatSource>(components);
+    describe_values::<crate::conversations::channel::MessageChannel>(components);
     describe_values::<crate::reports::Interval>(components);
     describe_values::<crate::routing::CallHandling>(components);
     describe_values::<crate::routing::RotationInterval>(components);

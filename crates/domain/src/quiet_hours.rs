@@ -3,12 +3,11 @@
 //! | Case | Hours used | Also exempt |
 //! |---|---|---|
 //! | Planning a notice | the recipient's, else the business's | a customer reply to whoever is in the chat |
-//! | Leasing a delayed notice | the same | see [`NoticeFacts::ignores_quiet_hours`] |
+//! | Leasing a delayed notice | the same | see `NoticeFacts::ignores_quiet_hours` |
 //! | Reminders | the business's, plus closed hours | nothing |
 //!
 //! Texts to customers wait overnight instead; see `offline_replies/timing.rs`.
 
-use crate::notice_facts::NoticeFacts;
 use crate::notice_kinds::{NoticeKind, NoticeType};
 use crate::settings::NotificationSettings;
 use crate::team::recipient::Recipient;
@@ -25,10 +24,6 @@ pub fn next_allowed_at(recipient: &Recipient, settings: &NotificationSettings, n
 
 pub(crate) fn is_exempt_at_planning(kind: NoticeKind, is_targeted: bool) -> bool {
     kind.is_urgent() || (kind == NoticeKind::Chat(NoticeType::CustomerReply) && is_targeted)
-}
-
-pub(crate) fn is_exempt_at_sending(kind: NoticeKind, facts: &NoticeFacts) -> bool {
-    kind.is_urgent() || facts.ignores_quiet_hours()
 }
 
 pub(crate) fn is_business_quiet(settings: &NotificationSettings, now: Timestamp) -> bool {

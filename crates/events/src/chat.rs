@@ -10,6 +10,7 @@ mod redact;
 use deskbell_domain::conversations::MessageUrgency;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::lifecycle::Assignee;
+use deskbell_domain::notice_facts::excerpt::Quote;
 use deskbell_domain::{ConversationId, GroupId, MessageId, Timestamp};
 
 pub(crate) use decode::decode;
@@ -40,6 +41,10 @@ pub struct MessageDetails<'a> {
 }
 
 impl MessageDetails<'_> {
+    pub fn quote(&self) -> Quote {
+        Quote::new(Some(self.seq), &self.body_with_file_labels())
+    }
+
     fn body_with_file_labels(&self) -> String {
         self.files.with_label(self.body)
     }

@@ -31,6 +31,9 @@ impl NewEvent {
     pub fn with_seq(mut self, seq: i64) -> Self {
         if let Some(chat) = self.event.chat_mut() {
             chat.seq = seq.unsigned_abs();
+            if let Some(own) = chat.quotes.last_mut() {
+                own.seq = chat.seq;
+            }
         }
         self
     }

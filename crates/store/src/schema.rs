@@ -136,6 +136,8 @@ diesel::table! {
         status -> Nullable<Text>,
         code -> Nullable<Integer>,
         chat_number -> Nullable<Text>,
+        /// What a text to staff showed of the customer's messages, as a list of `QuoteExtent`.
+        shown_quotes -> Json,
     }
 }
 

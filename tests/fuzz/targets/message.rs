@@ -15,8 +15,8 @@ use deskbell_domain::conversations::no_reply_needed;
 use deskbell_domain::conversations::search::{SearchDocument, SearchQuery, SearchedText};
 use deskbell_domain::incoming_calls::{add_speech, missed_call_message};
 use deskbell_domain::notice_facts::NoticeFacts;
+use deskbell_domain::notice_facts::excerpt::Quote;
 use deskbell_domain::notice_kinds::{NoticeKind, NoticeType};
-use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::templates::{ComposeInput, EmailText, PushText, SmsText};
 use deskbell_domain::offline_replies::{is_opt_out_request, message_from_sms, says_wrong_number};
 use deskbell_domain::phone::Country;
@@ -52,8 +52,7 @@ fn read(input: &[u8]) {
     let searched = SearchedText { id: Uuid::nil(), body: text.clone() };
     black_box(SearchQuery::new(&start).best_match(&[searched], &[]));
 
-    let messages = [text];
-    let preview = Quotes::new(&messages).longest().to_owned();
+    let preview = Quote::new(None, &text).words;
     let facts = NoticeFacts::first_message(Some(&start), &preview);
     let kind = NoticeKind::Chat(NoticeType::NewChat);
     let notice = ComposeInput::new(kind, &facts, Duration::ZERO, "https://a.example", SETTINGS.other_scripts);

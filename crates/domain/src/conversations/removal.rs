@@ -1,7 +1,7 @@
 //! Takes a removed message's words out of the message, and out of the notices that quote it.
 //!
-//! A notice doesn't record which messages it quotes, so the quotes are found by their words. They may have been
-//! shortened, put on one line, joined to other messages, or wrapped in quotation marks.
+//! Labels, receipts, and older notices don't record which messages they quote, so quotes are found by their words. They
+//! may have been shortened, put on one line, joined to other messages, or wrapped in quotation marks.
 
 use super::opening::without_markers;
 use crate::conversations::markers::{
@@ -109,7 +109,7 @@ mod tests {
 
     use super::*;
     use crate::conversations::opening::quote_opening;
-    use crate::notices::excerpt::Quotes;
+    use crate::notice_facts::excerpt::{Quote, fit_excerpt, fit_preview, join};
 
     fn redacted(message: &str, text: &str) -> String {
         let mut text = text.to_owned();
@@ -147,8 +147,8 @@ mod tests {
     proptest! {
         #[test]
         fn no_quote_keeps_a_digit(message in "[0-9]([0-9é👍'\"“.,/()]{0,30}[ \n]{1,2}){0,40}[0-9]") {
-            let quotes = Quotes::new(&["Hello".to_owned(), message.clone(), "Thanks".to_owned()]);
-            for quote in [quotes.preview, quotes.excerpt, quote_opening(&message, 36).unwrap()] {
+            let quotes = ["Hello", &message, "Thanks"].map(|words| Quote::new(None, words));
+            for quote in [join(&fit_preview(&quotes)), join(&fit_excerpt(&quotes)), quote_opening(&message, 36).unwrap()] {
                 let left = redacted(&message, &quote);
                 prop_assert!(!left.contains(|c: char| c.is_ascii_digit()), "{quote} became {left}");
             }

@@ -5,6 +5,7 @@ use std::time::Duration;
 use super::{Channel, DeliveryReason, DeliveryState, Progress, Resend, Transition};
 use crate::delivery::{BATCH_DELAY, SEND_DEADLINE};
 use crate::ids::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId};
+use crate::notice_facts::excerpt::QuoteExtent;
 use crate::notice_facts::{Content, NoticeFacts};
 use crate::notice_kinds::NoticeKind;
 use crate::priority::Priority;
@@ -288,7 +289,7 @@ pub struct NewAttempt {
     /// The text without the link's token.
     pub stored_body: String,
     /// Distinguishes this attempt's text from all others; see
-    /// [`LinkToken::reference`](crate::people::token::LinkToken::reference).
+    /// [`LinkToken::reference`](crate::team::bearer_token::LinkToken::reference).
     pub reference: String,
     pub segments: u32,
     /// SHA-256 of the link's token, when the text has a link.
@@ -296,4 +297,6 @@ pub struct NewAttempt {
     pub link_expires_at: Timestamp,
     /// The sending number; `None` for the main one.
     pub chat_number: Option<String>,
+    /// What a text shows of the customer's messages, which later texts to that phone leave out.
+    pub shown_quotes: Vec<QuoteExtent>,
 }

@@ -1,18 +1,17 @@
 //! The notices that go into one text. Emergencies are only bundled with other emergencies.
 
+use std::cmp::Reverse;
 use std::collections::{HashMap, HashSet};
 
-use super::recap::{SentText, omit_shown_messages};
+use super::recap::{ShownMessage, omit_shown_messages};
 use super::{FilteredChat, LeaseRequest};
 use crate::conversations::visitor_name::visitor_name;
 use crate::delivery::Delivery;
 use crate::ids::ConversationId;
 use crate::notice_kinds::Reserve;
 use crate::notices::bundling::{BundleSummary, should_bundle};
-use crate::notices::excerpt::Quotes;
 use crate::phone::Country;
 use crate::settings::NotificationSettings;
-use crate::text::line::SEPARATOR;
 
 /// One text, sent as `delivery`, that also covers `others`.
 #[derive(Debug)]
@@ -53,8 +52,8 @@ impl Bundle {
         self.others.push(delivery);
     }
 
-    /// A text about one chat quotes the messages of all its notices, except those recapped from the `sent` texts.
-    pub(super) fn merge_quotes(&mut self, sent: &[SentText]) {
+    /// A text about one chat quotes the messages of all its notices, except those that its phone has `shown`.
+    pub(super) fn merge_quotes(&mut self, shown: &[ShownMessage]) {
         let has_several_chats =
             self.others.iter().any(|other| other.conversation_id != self.delivery.conversation_id);
         if has_several_chats {
@@ -62,7 +61,7 @@ impl Bundle {
         }
 
         for notice in std::iter::once(&mut self.delivery).chain(&mut self.others) {
-            omit_shown_messages(notice, sent);
+            omit_shown_messages(notice, shown);
         }
         if self.others.is_empty() {
             return;
@@ -70,10 +69,12 @@ impl Bundle {
 
         let mut notices: Vec<_> = self.deliveries().collect();
         notices.sort_by_key(|notice| notice.created_at);
-        let mut seen = HashSet::new();
-        let messages = notices.iter().flat_map(|notice| notice.facts.preview.split(SEPARATOR));
-        let messages: Vec<_> = messages.filter(|message| seen.insert(*message)).map(str::to_owned).collect();
-        Quotes::new(&messages).longest().clone_into(&mut self.delivery.facts.preview);
+        let mut quotes: Vec<_> = notices.iter().flat_map(|notice| notice.facts.quotes()).collect();
+
+        // An emergency's cause is shortened, so the longest quote of each message is kept.
+        quotes.sort_by_key(|quote| (quote.seq, quote.seq.map(|_| Reverse(quote.words.len()))));
+        quotes.dedup_by(|one, other| one == other || (one.seq.is_some() && one.seq == other.seq));
+        self.delivery.facts.replace_quotes(quotes);
     }
 
     pub(super) fn redact_filtered(

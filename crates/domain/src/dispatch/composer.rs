@@ -1,4 +1,4 @@
-//! Turns a delivery into an attempt: its words, its link, and its cost. The wording is in [`super::templates`].
+//! Turns a delivery into an attempt: its words, its link, and its cost. The wording is in [`crate::notices::templates`].
 
 use std::sync::Mutex;
 use std::time::Duration;
@@ -9,6 +9,7 @@ use crate::delivery::{Channel, Delivery, NewAttempt};
 use crate::dispatch::{BusinessSnapshot, CommandHints};
 use crate::ids::AttemptId;
 use crate::notice_facts::TextLength;
+use crate::notice_facts::excerpt::QuoteExtent;
 use crate::notice_kinds::NoticeKind;
 use crate::notices::bundling::BundleSummary;
 use crate::notices::call_limits::CallCapability;
@@ -68,12 +69,12 @@ impl Composer<'_> {
 
         let delay = self.clock.now().since(delivery.created_at);
         let input = ComposeInput::new(delivery.kind, &delivery.facts, delay, &ending, settings.other_scripts);
-        let body = match summary {
+        let (body, shown_quotes) = match summary {
             None => self.render_single(delivery, input, opens_chat),
-            Some(bundle) => self.render_bundle(delivery, bundle, input, opens_chat),
+            Some(bundle) => (self.render_bundle(delivery, bundle, input, opens_chat), Vec::new()),
         };
 
-        self.new_attempt(body, &token, opens_chat, self.link_ttl)
+        NewAttempt { shown_quotes, ..self.new_attempt(body, &token, opens_chat, self.link_ttl) }
     }
 
     fn compose_for_customer(&self, delivery: &Delivery, token: &LinkToken) -> NewAttempt {
@@ -123,12 +124,24 @@ impl Composer<'_> {
         delivery.facts.text_ending(&link, hints, country)
     }
 
-    fn render_single(&self, delivery: &Delivery, input: ComposeInput<'_>, opens_chat: bool) -> RenderedBody {
+    /// Also returns the quotes that a text shows.
+    fn render_single(
+        &self,
+        delivery: &Delivery,
+        input: ComposeInput<'_>,
+        opens_chat: bool,
+    ) -> (RenderedBody, Vec<QuoteExtent>) {
         // A customer with no name is known by their first words.
         let label = delivery.facts.label();
         let customer_name = label.as_deref().or(input.customer_name);
+        let input = ComposeInput { customer_name, ..input };
+        if self.channel != Channel::Sms {
+            return (self.render(&input, opens_chat), Vec::new());
+        }
 
-        self.render(&ComposeInput { customer_name, ..input }, opens_chat)
+        let text = SmsText::compose(&input);
+        let shown_quotes = text.shown_quotes(&delivery.facts);
+        (text.into(), shown_quotes)
     }
 
     fn render_bundle(
@@ -161,7 +174,7 @@ impl Composer<'_> {
             bundle: Some(bundle),
             max_length,
             customer_name,
-            preview: &preview,
+            preview: preview.into(),
             ..input
         };
         self.render(&input, opens_chat)
@@ -206,6 +219,7 @@ impl Composer<'_> {
             link_hash: opens_chat.then(|| *token.hash().as_bytes()),
             link_expires_at: self.clock.now().plus(link_ttl),
             chat_number: None,
+            shown_quotes: Vec::new(),
         }
     }
 }

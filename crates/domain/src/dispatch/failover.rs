@@ -30,7 +30,8 @@ pub fn failover_deliveries<'a>(
         business.recipients.iter().find(|person| Some(person.id) == delivery.recipient_id)
     };
     let would_wait = |delivery: &Delivery| {
-        !quiet_hours::is_exempt_at_sending(delivery.kind, &delivery.facts)
+        !delivery.kind.is_urgent()
+            && !delivery.facts.ignores_quiet_hours()
             && recipient_of(delivery)
                 .is_some_and(|person| quiet_hours::next_allowed_at(person, &business.settings, now) > now)
     };

@@ -1,10 +1,9 @@
 //! A carrier that took a customer's words for spam will do so again, so later texts leave them out.
 
 use crate::delivery::Delivery;
+use crate::notice_facts::excerpt::Quote;
 use crate::notice_facts::{Content, Customer};
-use crate::notices::assignment::without_topic;
 use crate::phone::{Country, PhoneNumber};
-use crate::text::line::SEPARATOR;
 
 /// Texts shorten a message differently, so it's recognized by its start.
 const COMPARED_CHARS: usize = 20;
@@ -12,8 +11,8 @@ const COMPARED_CHARS: usize = 20;
 /// A chat with a recently filtered text to staff.
 #[derive(Debug, Default)]
 pub struct FilteredChat {
-    /// What those texts quoted.
-    pub previews: Vec<String>,
+    /// What those texts quoted. The carrier judges words, so a new message with the same ones is left out too.
+    pub quotes: Vec<Quote>,
     /// As the customer typed it.
     pub phone: Option<String>,
 }
@@ -25,15 +24,15 @@ impl FilteredChat {
         let by_number = Customer::named(number.map(|number| number.format_for(country)));
 
         let is_reminder = text.facts.is_overdue();
-        let preview = &mut text.facts.preview;
+        let mut quotes = text.facts.quotes();
+        quotes.retain(|quote| !is_reminder && !self.quoted(&quote.words));
+        text.facts.replace_quotes(quotes);
+
         match &mut text.facts.content {
-            Content::Chat(chat) => {
-                chat.customer = by_number;
-                *preview = if is_reminder { String::new() } else { self.new_messages(preview) };
-            }
-            Content::Assignment { customer, .. } => {
+            Content::Chat(chat) => chat.customer = by_number,
+            Content::Assignment { customer, topic, .. } => {
                 *customer = by_number;
-                *preview = without_topic(preview).to_owned();
+                *topic = None;
             }
             Content::ChatUpdate(customer) => *customer = by_number,
             Content::UndeliveredReply(reply) => reply.customer = by_number,
@@ -41,14 +40,9 @@ impl FilteredChat {
         }
     }
 
-    fn new_messages(&self, preview: &str) -> String {
-        let new: Vec<_> = preview.split(SEPARATOR).filter(|message| !self.quoted(message)).collect();
-        new.join(SEPARATOR)
-    }
-
     /// Whether a filtered text quoted this message.
     pub fn quoted(&self, message: &str) -> bool {
-        let mut filtered = self.previews.iter().flat_map(|preview| preview.split(SEPARATOR));
+        let mut filtered = self.quotes.iter().map(|quote| &quote.words);
         filtered.any(|other| other.chars().take(COMPARED_CHARS).eq(message.chars().take(COMPARED_CHARS)))
     }
 }

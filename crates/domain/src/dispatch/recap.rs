@@ -1,69 +1,37 @@
 //! An announcement quotes every unread message, since a phone may have missed some. Each text then leaves out the
 //! ones that its phone has shown.
 
+use crate::conversations::wait_check::Occasion;
 use crate::delivery::Delivery;
 use crate::ids::ConversationId;
-use crate::notices::excerpt::Quotes;
-use crate::notices::templates::as_quoted;
-use crate::text::line::SEPARATOR;
-use crate::time::Timestamp;
+use crate::notice_facts::excerpt::QuoteExtent;
 
-/// An earlier text that's assumed to have arrived. Field order must match the store's column order.
+/// A message that was in a text that's assumed to have arrived.
 #[derive(Debug)]
-#[cfg_attr(feature = "diesel", derive(diesel::Queryable))]
-pub struct SentText {
-    pub chat: Option<ConversationId>,
+pub struct ShownMessage {
+    pub chat: ConversationId,
     pub phone: String,
-    pub at: Timestamp,
-    pub body: String,
+    pub extent: QuoteExtent,
 }
 
-pub(super) fn omit_shown_messages(notice: &mut Delivery, sent: &[SentText]) {
-    if !notice.is_text() {
+/// Whether it's an ordinary announcement that may quote messages from earlier ones.
+pub fn may_recap(notice: &Delivery) -> bool {
+    let is_announcement = notice.facts.occasion() == Some(Occasion::Message) && !notice.kind.is_urgent();
+    notice.is_text() && is_announcement && notice.facts.quotes().len() > 1
+}
+
+pub(super) fn omit_shown_messages(notice: &mut Delivery, shown: &[ShownMessage]) {
+    if !may_recap(notice) {
         return;
     }
-    let Some(chat) = notice.facts.chat() else { return };
-    let Some((latest, earlier)) = chat.recap.split_last() else { return };
 
-    // In "Tuesday / No, Wednesday / Tuesday", the text about the first "Tuesday" didn't show the second.
-    let was_shown = |words: &str, written_at: Timestamp| {
-        sent.iter()
-            .filter(|text| text.chat == notice.conversation_id && text.phone == notice.phone)
-            .any(|text| text.at >= written_at && shows(&text.body, words))
-    };
+    let on_this_phone =
+        shown.iter().filter(|old| Some(old.chat) == notice.conversation_id && old.phone == notice.phone);
+    let was_shown = |extent| on_this_phone.clone().any(|old| old.extent.covers(extent));
 
-    let cause = chat.emergency.cause.iter().filter(|cause| !was_shown(cause, Timestamp::default()));
-    let messages =
-        earlier.iter().filter(|message| !was_shown(&message.excerpt, message.written_at)).chain([latest]);
-    let kept: Vec<_> = cause.chain(messages.map(|message| &message.excerpt)).cloned().collect();
-    Quotes::new(&kept).longest().clone_into(&mut notice.facts.preview);
-}
-
-/// Whether a text quotes this message, rather than a longer one that contains it.
-fn shows(body: &str, message: &str) -> bool {
-    let quoted = as_quoted(message);
-    let shortened = quoted.strip_suffix("...");
-    body.match_indices(shortened.unwrap_or(&quoted)).any(|(at, found)| {
-        let rest = &body[at + found.len()..];
-        let is_start = [": ", SEPARATOR].iter().any(|before| body[..at].ends_with(before));
-        let is_end = [SEPARATOR, " - ", " http"].iter().any(|after| rest.starts_with(after));
-        is_start && (is_end || shortened.is_some())
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_whole_messages_count_as_shown() {
-        let body =
-            "Acme: New message from Ada: Yes it's 1 1/4 / (thumbs up) / It drips on... https://a.example";
-        for message in ["Yes it’s 1¼", "👍", "It drips..."] {
-            assert!(shows(body, message), "{message}");
-        }
-        for message in ["Yes", "Ada", "1/4", "It drips on the fuse box"] {
-            assert!(!shows(body, message), "{message}");
-        }
-    }
+    let mut quotes = notice.facts.quotes();
+    let latest = quotes.pop();
+    quotes.retain(|quote| !quote.extent().is_some_and(was_shown));
+    quotes.extend(latest);
+    notice.facts.replace_quotes(quotes);
 }

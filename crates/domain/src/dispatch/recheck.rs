@@ -3,16 +3,16 @@
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
-use super::{BusinessSnapshot, FilteredChat, SentText, UrgentHistory};
+use super::{BusinessSnapshot, FilteredChat, ShownMessage, UrgentHistory};
 use crate::conversations::wait_check::Occasion;
 use crate::delivery::{Delivery, DeliveryReason, DeliveryState};
 use crate::ids::{ConversationId, DeliveryId, EventId, RecipientId};
 use crate::notice_facts::Content;
+use crate::notice_facts::excerpt::QuoteExtent;
 use crate::notice_kinds::{NoticeKind, NoticeType};
 use crate::notices::call_limits::RecentCalls;
 use crate::notices::recipients::{ChatChanges, recheck};
 use crate::team::recipient::Recipient;
-use crate::text::line::SEPARATOR;
 use crate::time::Timestamp;
 
 /// Notices about events more recent than this are not checked again.
@@ -41,7 +41,7 @@ pub struct RecheckContext {
     /// The last word on each job for each recipient, even if it wasn't sent.
     pub latest_job_notices: HashMap<(ConversationId, RecipientId), EventId>,
     /// Loaded only for texts that recap earlier messages, even fresh ones.
-    pub sent_texts: Vec<SentText>,
+    pub shown: Vec<ShownMessage>,
     /// Loaded only for texts that may repeat earlier words, even fresh ones.
     pub filtered: HashMap<ConversationId, FilteredChat>,
     /// Loaded for every urgent notice, except a fresh one that begins its emergency.
@@ -50,7 +50,8 @@ pub struct RecheckContext {
     pub calls: RecentCalls,
 }
 
-/// The notices that were sent or are due, by conversation and recipient.
+/// The notices that were sent or are due, by conversation and recipient. One that doesn't record which messages it
+/// quotes never replaces another, and is never replaced.
 #[derive(Debug, Default)]
 pub struct LatestNotices(HashMap<(ConversationId, RecipientId), Vec<KnownNotice>>);
 
@@ -59,7 +60,7 @@ struct KnownNotice {
     order: (Timestamp, DeliveryId),
     is_urgent: bool,
     was_sent: bool,
-    quote: String,
+    extents: Vec<QuoteExtent>,
 }
 
 impl LatestNotices {
@@ -67,11 +68,12 @@ impl LatestNotices {
         let mut known = Self::default();
         for notice in notices.filter(|notice| matches!(notice.kind, NoticeKind::Chat(_))) {
             let Some(key) = notice.conversation_id.zip(notice.recipient_id) else { continue };
+            let Some(extents) = notice.facts.extents() else { continue };
             known.0.entry(key).or_default().push(KnownNotice {
                 order: sort_key(notice),
                 is_urgent: notice.kind.is_urgent(),
                 was_sent: notice.state != DeliveryState::Ready,
-                quote: notice.facts.preview.clone(),
+                extents,
             });
         }
         known
@@ -100,14 +102,17 @@ impl LatestNotices {
         };
         match notice.facts.occasion() {
             Some(occasion) if occasion.is_announcement() => self.is_quoted(notice, is_newer),
-            _ => self.alongside(notice).any(is_newer),
+            _ => {
+                let lacks_seqs = notice.facts.chat().is_some() && notice.facts.extents().is_none();
+                !lacks_seqs && self.alongside(notice).any(is_newer)
+            }
         }
     }
 
     fn is_quoted(&self, notice: &Delivery, counts: impl Fn(&KnownNotice) -> bool) -> bool {
-        let mut messages = notice.facts.preview.split(SEPARATOR);
-        messages
-            .all(|message| self.alongside(notice).any(|other| counts(other) && other.quote.contains(message)))
+        let others = || self.alongside(notice).filter(|other| counts(other)).flat_map(|other| &other.extents);
+        let is_covered = |own| others().any(|other| other.covers(own));
+        notice.facts.extents().is_some_and(|extents| extents.into_iter().all(is_covered))
     }
 
     fn alongside(&self, notice: &Delivery) -> impl Iterator<Item = &KnownNotice> {

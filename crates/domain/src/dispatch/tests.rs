@@ -1,3 +1,5 @@
+mod quotes;
+
 use std::sync::Mutex;
 
 use rand::SeedableRng as _;
@@ -74,8 +76,7 @@ impl Fixture {
         Self::new(&kinds.iter().map(|kind| (*kind, Duration::ZERO, Duration::ZERO)).collect::<Vec<_>>())
     }
 
-    /// Returns the number of notices in each text and the outcomes of the unsent notices.
-    fn dispatch(mut self) -> (Vec<usize>, Vec<(UnsentOutcome, Option<DeliveryReason>)>) {
+    fn decide(mut self) -> Decisions {
         let flood = FloodRules { texts_max: self.texts_max };
         let clock = &ManualClock::new(NOW);
         let request = LeaseRequest {
@@ -118,6 +119,12 @@ impl Fixture {
         let dispatch = decide(&request, &self.business, self.budget, batch);
         assert_eq!(dispatch.to_insert().count(), count, "every new notice must be saved");
         assert!(dispatch.granted.iter().all(|(text, _)| text.delivery.state == DeliveryState::Sending));
+        dispatch
+    }
+
+    /// Returns the number of notices in each text and the outcomes of the unsent notices.
+    fn dispatch(self) -> (Vec<usize>, Vec<(UnsentOutcome, Option<DeliveryReason>)>) {
+        let dispatch = self.decide();
         (
             dispatch.granted.iter().map(|(text, _)| text.deliveries().count()).collect(),
             dispatch.unsent.iter().map(|(delivery, outcome)| (*outcome, delivery.reason)).collect(),

@@ -3,17 +3,19 @@
 use serde::{Deserialize, Serialize};
 
 use super::Customer;
+use super::excerpt::Quote;
 use crate::conversations::wait_check::Occasion;
 use crate::integrations::webhooks::WebhookEvent;
 use crate::network_hash::{NetworkHash, UrgentQuotaUsage};
 use crate::phone::{Country, PhoneNumber};
-use crate::time::Timestamp;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ChatFacts {
     pub customer: Customer,
-    /// The messages behind the preview, oldest first, if some were announced before.
-    pub recap: Vec<QuotedMessage>,
+    /// Oldest first. Empty if the event had only a preview.
+    pub quotes: Vec<Quote>,
+    /// Comes before the quotes, such as "(Blocked chat) ".
+    pub warning: String,
     /// `None` for the message that began the chat or its emergency.
     pub occasion: Option<Occasion>,
     /// Whether the recipient just replied to this customer, and so expects to hear back.
@@ -36,8 +38,8 @@ pub struct ChatFacts {
 pub struct EmergencyFacts {
     /// Whether it reports gas, carbon monoxide, or fire.
     pub is_hazard: bool,
-    /// The message that made the chat urgent, if the preview lacks it and the recipient may not know.
-    pub cause: Option<String>,
+    /// The message that made the chat urgent, if the quotes lack it and the recipient may not know.
+    pub cause: Option<Quote>,
     pub claim: ClaimStatus,
     /// Whether the recipient has teammates to pass it to.
     pub can_pass: bool,
@@ -59,12 +61,6 @@ pub enum ClaimStatus {
     Teammate(String),
     /// It's unclaimed, because the teammate with this name can't take it.
     Passed(String),
-}
-
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct QuotedMessage {
-    pub excerpt: String,
-    pub written_at: Timestamp,
 }
 
 /// How to reach a customer by phone.

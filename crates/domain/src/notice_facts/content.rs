@@ -9,8 +9,8 @@ pub enum Content {
     Chat(Box<ChatFacts>),
     /// A new link to a chat, or the news that a teammate has dealt with it.
     ChatUpdate(Customer),
-    /// An assignment, a change to a job, or a reminder to follow up.
-    Assignment { customer: Customer, is_urgent: bool, has_details: bool },
+    /// An assignment, a change to a job, or a reminder to follow up. The `topic` quotes the customer.
+    Assignment { customer: Customer, topic: Option<String>, is_urgent: bool, has_details: bool },
     /// Tells staff that a reply didn't reach the customer.
     UndeliveredReply(UndeliveredFacts),
     /// Responds to a teammate's text, from the number that they texted.
@@ -37,7 +37,7 @@ impl From<ChatFacts> for Content {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Customer {
     pub name: Option<String>,
-    /// The words that a nameless customer is known by, unless the notice's preview starts with them.
+    /// The words that a nameless customer is known by, unless the notice's quotes start with them.
     pub opening: Option<String>,
 }
 

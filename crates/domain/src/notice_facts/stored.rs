@@ -4,9 +4,10 @@
 
 use serde::{Deserialize, Serialize, Serializer};
 
+use super::excerpt::Quote;
 use super::{
-    Callback, ChatFacts, ClaimStatus, Content, Customer, EmergencyFacts, NoticeFacts, QuotedMessage,
-    ReplyFacts, RoutingFacts, TextLength, TextPurpose, UndeliveredFacts,
+    Callback, ChatFacts, ClaimStatus, Content, Customer, EmergencyFacts, NoticeFacts, ReplyFacts,
+    RoutingFacts, TextLength, TextPurpose, UndeliveredFacts,
 };
 use crate::conversations::wait_check::Occasion;
 use crate::network_hash::{NetworkHash, UrgentQuotaUsage};
@@ -22,7 +23,11 @@ struct StoredFacts {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     opening: Option<String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    recap: Vec<QuotedMessage>,
+    quotes: Vec<Quote>,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    warning: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    topic: Option<String>,
     waiting_s: u64,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     occasion: Option<Occasion>,
@@ -53,7 +58,7 @@ struct StoredFacts {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     locale: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    urgent_preview: Option<String>,
+    cause: Option<Quote>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     claimed_by: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -142,7 +147,8 @@ impl StoredFacts {
         match content {
             Content::Chat(chat) => Self::from_chat(*chat),
             Content::ChatUpdate(customer) => Self::from_customer(customer),
-            Content::Assignment { customer, is_urgent, has_details } => Self {
+            Content::Assignment { customer, topic, is_urgent, has_details } => Self {
+                topic,
                 is_in_conversation: is_urgent,
                 has_job_details: has_details,
                 ..Self::from_customer(customer)
@@ -181,6 +187,7 @@ impl StoredFacts {
             NoticeKind::Assigned | NoticeKind::JobChanged | NoticeKind::JobMoved | NoticeKind::FollowUp => {
                 Content::Assignment {
                     customer,
+                    topic: self.topic,
                     is_urgent: self.is_in_conversation,
                     has_details: self.has_job_details,
                 }
@@ -224,7 +231,8 @@ impl StoredFacts {
         };
 
         Self {
-            recap: chat.recap,
+            quotes: chat.quotes,
+            warning: chat.warning,
             occasion: chat.occasion,
             is_in_conversation: chat.is_talking_to_customer,
             callback: chat.callback,
@@ -232,7 +240,7 @@ impl StoredFacts {
             is_from_blocked_network: chat.is_from_blocked_network,
             is_blocked: chat.is_blocked,
             is_hazard,
-            urgent_preview: cause,
+            cause,
             emergency_share: quota_usage,
             locale,
             is_claimant,
@@ -257,7 +265,8 @@ impl StoredFacts {
 
         ChatFacts {
             customer,
-            recap: self.recap,
+            quotes: self.quotes,
+            warning: self.warning,
             occasion: self.occasion,
             is_talking_to_customer: self.is_in_conversation,
             callback: self.callback,
@@ -266,7 +275,7 @@ impl StoredFacts {
             is_blocked: self.is_blocked,
             emergency: EmergencyFacts {
                 is_hazard: self.is_hazard,
-                cause: self.urgent_preview,
+                cause: self.cause,
                 claim,
                 can_pass: self.can_pass,
                 quota_usage: self.emergency_share,

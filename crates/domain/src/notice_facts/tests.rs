@@ -29,7 +29,8 @@ fn chat_notice_keeps_each_stored_field() {
     let fields = json!({
         "customer_name": "Ada",
         "opening": "My sink",
-        "recap": [{ "excerpt": "Hi", "written_at": Timestamp::default() }],
+        "quotes": [{ "seq": 2, "words": "Hi" }],
+        "warning": "(Blocked chat) ",
         "occasion": "digest",
         "is_claimant": true,
         "is_hazard": true,
@@ -39,7 +40,7 @@ fn chat_notice_keeps_each_stored_field() {
         "emergency_share": "begun",
         "skip_cause": { "on_call": "Mia" },
         "locale": "es",
-        "urgent_preview": "Gas",
+        "cause": { "seq": 1, "words": "Gas" },
         "claimed_by": "Leo",
         "callback": { "phone": "+14155550199", "can_text": false },
         "goes_first": false,
@@ -81,6 +82,7 @@ fn kind_decides_what_shared_fields_mean() {
 #[test]
 fn other_notices_keep_their_stored_fields() {
     round_trip("chat_taken", &json!({ "customer_name": "Phone 0199", "opening": "My sink" }));
+    round_trip("follow_up", &json!({ "topic": "My sink" }));
     round_trip("answer_receipt", &json!({ "is_in_thread": true }));
     round_trip("test_notification", &json!({ "is_urgent_test": true }));
 

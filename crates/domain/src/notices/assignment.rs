@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
+use crate::notice_facts::excerpt::word_end;
 use crate::notice_facts::{Content, Customer, NoticeFacts};
 use crate::notice_kinds::NoticeKind;
-use crate::notices::excerpt::word_end;
+use crate::text::line::preview;
 use crate::time::Timestamp;
 
 /// Time to open the chat before being texted. An open admin panel doesn't prove that anyone is watching it.
@@ -59,27 +60,37 @@ impl AssignmentNotice<'_> {
     pub fn facts(self, topic: Topic<'_>) -> NoticeFacts {
         let content = Content::Assignment {
             customer: Customer::named(Some(topic.customer.to_owned())),
+            topic: self
+                .quotes_customer(topic.is_urgent)
+                .then(|| preview(topic.first_message, MAX_PREVIEW_CHARS)),
             is_urgent: topic.is_urgent,
             has_details: self.has_details(),
         };
-        NoticeFacts::new(content, self.preview(topic))
+        NoticeFacts::new(content, self.sentence(topic.is_urgent))
     }
 
-    fn preview(self, topic: Topic<'_>) -> String {
-        let excerpt: String = topic.first_message.chars().take(MAX_PREVIEW_CHARS).collect();
-        let quote = format!("\"{excerpt}\"");
-
+    /// Job details take the place of the customer's words, except in an emergency.
+    const fn quotes_customer(self, is_urgent: bool) -> bool {
         match self {
-            Self::Assigned { assigner, details } if topic.is_urgent => {
-                let details = details.map_or_default(|details| format!("{}. ", one_line(details)));
-                format!("URGENT. {assigner} assigned it to you. Text 1 to claim it. {details}{quote}")
+            Self::Assigned { details, .. } => is_urgent || details.is_none(),
+            Self::JobChanged { .. } | Self::JobMoved => false,
+            Self::FollowUp => true,
+        }
+    }
+
+    fn sentence(self, is_urgent: bool) -> String {
+        match self {
+            Self::Assigned { assigner, details } if is_urgent => {
+                let details = details.map_or_default(|details| format!(" {}.", one_line(details)));
+                format!("URGENT. {assigner} assigned it to you. Text 1 to claim it.{details}")
             }
             Self::Assigned { assigner, details } => {
-                format!("{assigner} assigned it to you. {}", details.map_or(quote, one_line))
+                let details = details.map_or_default(|details| format!(" {}", one_line(details)));
+                format!("{assigner} assigned it to you.{details}")
             }
             Self::JobChanged { details } => details.map_or("the details were removed".to_owned(), one_line),
             Self::JobMoved => "it's no longer yours.".to_owned(),
-            Self::FollowUp => format!("Reminder to follow up. {quote}"),
+            Self::FollowUp => "Reminder to follow up.".to_owned(),
         }
     }
 }
@@ -91,11 +102,6 @@ fn one_line(details: &str) -> String {
 
     let Some((limit, _)) = joined.char_indices().nth(DETAILS_IN_TEXT_CHARS) else { return joined };
     format!("{}... (see the link for the rest)", joined[..word_end(&joined, limit)].trim_end())
-}
-
-/// An assignment's preview without its quote of the customer.
-pub(crate) fn without_topic(preview: &str) -> &str {
-    preview.find(". \"").map_or(preview, |period| &preview[..=period])
 }
 
 #[cfg(test)]

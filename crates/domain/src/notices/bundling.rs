@@ -60,7 +60,7 @@ impl FloodFingerprint {
         let is_over_quota = lane == FloodLane::Urgent && facts.quota_usage() == UrgentQuotaUsage::UsedUp;
         Some(Self {
             lane,
-            text: simplify_phrase(&facts.preview),
+            text: simplify_phrase(&facts.words()),
             network: facts.chat().and_then(|chat| chat.network),
             is_over_quota,
             reserve: kind.reserve(facts),

@@ -52,8 +52,8 @@ impl Notice {
 }
 
 impl NoticeFacts {
-    /// Adds what made the chat urgent and who claimed it, unless the recipient is the one talking to the customer.
-    pub fn recap_for(&mut self, to: &Recipient, notice: &Notice, recipients: &[Recipient]) {
+    /// Says who claimed the chat, and keeps what made it urgent, unless the recipient is the one talking to the customer.
+    pub fn adapt_to(&mut self, to: &Recipient, notice: &Notice, recipients: &[Recipient]) {
         let Content::Chat(chat) = &mut self.content else { return };
         let is_claimant = notice.owner.is_claimed() && notice.is_handled_by(to);
         let is_only_recipient = notice.only == Some(to.id);
@@ -90,9 +90,6 @@ impl NoticeFacts {
             return;
         }
 
-        if let Some(cause) = &emergency.cause {
-            self.preview = format!("{cause} / {}", self.preview);
-        }
         let is_about_emergency = notice.kind.is_urgent() || emergency.cause.is_some();
         if notice.owner.is_claimed() && is_about_emergency {
             let claimant = recipients.iter().find(|person| notice.is_handled_by(person));

@@ -143,7 +143,7 @@ impl Planner<'_> {
         if let Some(person) = to.recipient {
             facts.routing.waits_for_return =
                 person.away_until(now).is_some_and(|at| now < at && at <= due_at);
-            facts.recap_for(person, &notice, self.recipients);
+            facts.adapt_to(person, &notice, self.recipients);
         }
 
         let recipient = to.recipient.map(Into::into);

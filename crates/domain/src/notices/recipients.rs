@@ -247,7 +247,7 @@ pub fn recheck<'a>(
     // An urgent notice may have been planned for a recipient who only wants after-hours chats.
     let fallback_type = kind.is_urgent().then_some(NoticeType::OfflineHours);
     let notice = Notice { fallback_type, ..Notice::new(kind) };
-    let ignores_quiet_hours = quiet_hours::is_exempt_at_sending(kind, facts);
+    let ignores_quiet_hours = kind.is_urgent() || facts.ignores_quiet_hours();
     let not_before = match decide_with_time_off(&notice, settings, recipient, teammates, now) {
         Disposition::Suppress(reason) => return Err(reason),
         Disposition::Send { .. } if ignores_quiet_hours => now,

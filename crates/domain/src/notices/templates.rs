@@ -17,7 +17,7 @@ use std::time::Duration;
 use unicode_segmentation::UnicodeSegmentation as _;
 
 use super::bundling::BundleSummary;
-use super::excerpt::word_end;
+use crate::notice_facts::excerpt::{Quote, QuoteExtent, join, word_end};
 use crate::notice_facts::{NoticeFacts, TextLength};
 use crate::notice_kinds::{FULL_TEXT_SEGMENTS, Headline, NoticeKind, NoticeType};
 use crate::settings::OtherScripts;
@@ -65,7 +65,7 @@ impl MaxLength {
 const OTHER_SCRIPTS_SEGMENTS: u32 = 2;
 
 /// Every string except the link may be untrusted, so each is transliterated and made unclickable.
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 pub struct ComposeInput<'a> {
     pub business_name: &'a str,
     pub kind: NoticeKind,
@@ -77,7 +77,7 @@ pub struct ComposeInput<'a> {
     pub claimed_by: Option<&'a str>,
     pub passed_by: Option<&'a str>,
     /// The customer's message, truncated to fit.
-    pub preview: &'a str,
+    pub preview: Cow<'a, str>,
     /// The link, after any instructions that must not be cut. Must be ASCII; sent unchanged.
     pub link: &'a str,
     /// The length limit for Latin script.
@@ -109,7 +109,7 @@ impl<'a> ComposeInput<'a> {
             customer_name: facts.headline_name(),
             claimed_by: facts.claimed_by(),
             passed_by: facts.passed_by(),
-            preview: &facts.preview,
+            preview: facts.words().into(),
             link,
             max_length: MaxLength::segments(kind.segments(facts)),
             other_scripts,
@@ -149,11 +149,13 @@ impl<'a> ComposeInput<'a> {
 pub struct SmsText {
     body: String,
     segments: u32,
+    /// How much of the preview there was room for.
+    shown_preview: String,
 }
 
 impl SmsText {
     pub fn new(body: String) -> Self {
-        Self { segments: count(&body).segments, body }
+        Self { segments: count(&body).segments, body, shown_preview: String::new() }
     }
 
     /// Exceeds the limit only when headline and link alone do.
@@ -161,7 +163,7 @@ impl SmsText {
         let customer = input.customer_name.unwrap_or_default();
         let [business, customer] =
             [input.business_name, customer].map(|text| sanitize(text, input.max_length));
-        let preview = input.unlink_preview(&normalize_preview(input.preview, input.max_length));
+        let preview = input.unlink_preview(&normalize_preview(&input.preview, input.max_length));
         let is_system_text = input.headline().before_script.is_none();
         let preview = if is_system_text { isolate_rtl_names(&preview) } else { preview };
         let parts = [isolate_rtl_names(&business), isolate_rtl_names(&customer), preview];
@@ -248,9 +250,18 @@ impl SmsText {
 
         room = room
             .saturating_sub(part_cost(encoding, &business, ": ") + part_cost(encoding, &customer, separator));
-        push_part(&mut body, &truncate(encoding, preview, room.saturating_sub(2)), ": ", "");
+        let shown_preview = truncate(encoding, preview, room.saturating_sub(2)).into_owned();
+        push_part(&mut body, &shown_preview, ": ", "");
         push_part(&mut body, input.link, " ", "");
-        Self::new(body)
+        Self { shown_preview, ..Self::new(body) }
+    }
+
+    /// The quotes that were not cut off, given the facts that it was composed from.
+    pub(crate) fn shown_quotes(&self, facts: &NoticeFacts) -> Vec<QuoteExtent> {
+        let fitted = facts.fitted_quotes();
+        let survives = |count: &usize| self.shown_preview.starts_with(&as_quoted(&join(&fitted[..*count])));
+        let shown = (1..=fitted.len()).rfind(survives).unwrap_or(0);
+        fitted[..shown].iter().filter_map(Quote::extent).collect()
     }
 
     pub fn body(&self) -> &str {
@@ -273,7 +284,7 @@ impl std::fmt::Debug for SmsText {
 }
 
 /// A customer's message as a text shows it, unless it's truncated.
-pub(crate) fn as_quoted(message: &str) -> String {
+pub(super) fn as_quoted(message: &str) -> String {
     unlink(&normalize_preview(message, MaxLength::segments(FULL_TEXT_SEGMENTS)))
 }
 

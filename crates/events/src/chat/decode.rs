@@ -1,15 +1,12 @@
 //! Reads a chat event into what the planner needs. Its text is untrusted, so it's truncated.
 
-use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::conversations::wait_check::Occasion;
 use deskbell_domain::integrations::webhooks::WebhookEvent;
 use deskbell_domain::network_hash::NetworkHash;
-use deskbell_domain::notice_facts::{
-    Callback, ChatFacts, ClaimStatus, EmergencyFacts, NoticeFacts, QuotedMessage,
-};
+use deskbell_domain::notice_facts::excerpt::{EXCERPT_CHARS, Quote};
+use deskbell_domain::notice_facts::{Callback, ChatFacts, ClaimStatus, EmergencyFacts, NoticeFacts};
 use deskbell_domain::notice_kinds::{NoticeKind, NoticeType};
-use deskbell_domain::notices::excerpt::EXCERPT_CHARS;
 use deskbell_domain::notices::planner::Notification;
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_domain::urgent_keywords::is_hazard;
@@ -31,7 +28,8 @@ pub(crate) fn decode(kind: NoticeType, chat: &ChatEvent) -> Result<Notification,
 
     let content = ChatFacts {
         customer: customer(&chat.customer_name, &chat.opening),
-        recap: recap(&chat.recap),
+        quotes: quotes(&chat.quotes),
+        warning: warning(chat),
         occasion,
         // An event names one recipient only if their phone just replied.
         is_talking_to_customer: only.is_some(),
@@ -46,7 +44,7 @@ pub(crate) fn decode(kind: NoticeType, chat: &ChatEvent) -> Result<Notification,
         webhook_event: webhook_event(kind, occasion, chat),
     };
     let facts =
-        NoticeFacts { waiting_s: chat.waiting_seconds, ..NoticeFacts::new(content, labeled_preview(chat)) };
+        NoticeFacts { waiting_s: chat.waiting_seconds, ..NoticeFacts::new(content, lone_preview(chat)) };
 
     let waited_s = if chat.urgent_seconds > 0 { chat.urgent_seconds } else { chat.waiting_seconds };
     Ok(Notification {
@@ -69,7 +67,8 @@ pub(crate) fn decode(kind: NoticeType, chat: &ChatEvent) -> Result<Notification,
 fn emergency(kind: NoticeType, chat: &ChatEvent) -> EmergencyFacts {
     EmergencyFacts {
         is_hazard: chat.hazard,
-        cause: optional_text(&chat.urgent_preview),
+        cause: optional_text(&chat.urgent_preview)
+            .map(|words| Quote { seq: known_seq(chat.urgent_seq), words }),
         // The planner sets these two for each recipient.
         claim: ClaimStatus::Unclaimed,
         can_pass: false,
@@ -93,13 +92,32 @@ fn webhook_event(kind: NoticeType, occasion: Option<Occasion>, chat: &ChatEvent)
     }
 }
 
-fn recap(messages: &[v1::QuotedMessage]) -> Vec<QuotedMessage> {
-    const MESSAGES_MAX: usize = 20;
-    let decode = |message: &v1::QuotedMessage| QuotedMessage {
-        excerpt: truncate(&message.excerpt, EXCERPT_CHARS),
-        written_at: Timestamp::from_micros(message.written_at_micros),
+/// From a list that's too long, keeps the first message and the latest ones.
+fn quotes(quotes: &[v1::Quote]) -> Vec<Quote> {
+    const LATEST_MAX: usize = 19;
+    let Some((first, later)) = quotes.split_first() else { return Vec::new() };
+    let latest = &later[later.len().saturating_sub(LATEST_MAX)..];
+
+    let decode = |quote: &v1::Quote| Quote {
+        seq: known_seq(quote.seq),
+        words: truncate(&quote.excerpt, EXCERPT_CHARS),
     };
-    messages.iter().skip(messages.len().saturating_sub(MESSAGES_MAX)).map(decode).collect()
+    [first].into_iter().chain(latest).map(decode).collect()
+}
+
+fn known_seq(seq: u64) -> Option<i64> {
+    i64::try_from(seq).ok().filter(|seq| *seq > 0)
+}
+
+/// Empty if the event lists its quotes.
+fn lone_preview(chat: &ChatEvent) -> String {
+    if !chat.quotes.is_empty() {
+        String::new()
+    } else if chat.excerpt.is_empty() {
+        truncate_for_storage(&chat.preview)
+    } else {
+        truncate(&chat.excerpt, EXCERPT_CHARS)
+    }
 }
 
 fn owner(chat: &ChatEvent) -> Owner {
@@ -112,23 +130,18 @@ fn owner(chat: &ChatEvent) -> Owner {
 }
 
 /// A hazard that comes late in a long message would be cut off, so it's named first. So is a block.
-fn labeled_preview(chat: &ChatEvent) -> String {
+fn warning(chat: &ChatEvent) -> String {
     const ALWAYS_SHOWN_CHARS: usize = 100;
     let is_hidden = chat.hazard
         && !is_hazard(&truncate(&chat.preview, ALWAYS_SHOWN_CHARS))
         && !is_hazard(&chat.urgent_preview);
-    let preview = if chat.excerpt.is_empty() {
-        truncate_for_storage(&chat.preview)
-    } else {
-        truncate(&chat.excerpt, EXCERPT_CHARS)
-    };
 
     let labels = [
         (chat.blocked, "(Blocked chat) "),
         (is_hidden, "(Gas, fire, or CO reported) "),
         (chat.from_blocked_network && !is_hidden, "(Same IP as a blocked chat) "),
     ];
-    labels.into_iter().filter(|(applies, _)| *applies).map(|(_, label)| label).chain([&*preview]).collect()
+    labels.into_iter().filter(|(applies, _)| *applies).map(|(_, label)| label).collect()
 }
 
 /// The notice type that would apply if the chat weren't urgent.
@@ -146,9 +159,8 @@ mod tests {
 
     #[test]
     fn hazard_is_named_unless_the_preview_starts_with_it() {
-        let label =
-            |preview: String| labeled_preview(&ChatEvent { hazard: true, preview, ..ChatEvent::default() });
-        assert_eq!(label("I smell gas".to_owned()), "I smell gas");
+        let label = |preview: String| warning(&ChatEvent { hazard: true, preview, ..ChatEvent::default() });
+        assert_eq!(label("I smell gas".to_owned()), "");
         assert!(label("It knocks. ".repeat(15) + "I smell gas").starts_with("(Gas"));
     }
 }

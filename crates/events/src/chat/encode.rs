@@ -2,8 +2,8 @@
 
 use deskbell_domain::network_hash::{NetworkHash, UrgentQuotaUsage};
 use deskbell_domain::notice_facts::Callback;
+use deskbell_domain::notice_facts::excerpt::{PREVIEW_CHARS, Quote, fit_excerpt, fit_preview, join};
 use deskbell_domain::notice_kinds::NoticeType;
-use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::first_message::MessageNotice;
 use deskbell_domain::urgency::detect::Urgency;
 use deskbell_domain::urgent_keywords::is_hazard;
@@ -23,7 +23,8 @@ pub struct MessageEvent<'a> {
     pub chat: ChatDetails<'a>,
     pub message_id: MessageId,
     pub received_at: Timestamp,
-    pub quotes: Quotes,
+    /// Oldest first. The last is this message.
+    pub quotes: Vec<Quote>,
     pub callback: Option<Callback>,
     pub network: Option<NetworkHash>,
     pub is_network_blocked: bool,
@@ -39,7 +40,7 @@ impl MessageEvent<'_> {
             from_blocked_network: self.is_network_blocked,
             blocked: self.is_chat_blocked,
             emergency_share: encode_quota_usage(self.quota_usage),
-            ..payload(self.chat, self.message_id, self.quotes)
+            ..payload(self.chat, self.message_id, &self.quotes)
         }
     }
 }
@@ -86,7 +87,7 @@ pub fn transferred(
         seq: FIRST_SEQ,
         passed_on: true,
         hazard: is_hazard(topic.body),
-        ..payload(chat, topic.id, Quotes::new(&[topic.body_with_file_labels()]))
+        ..payload(chat, topic.id, &[topic.quote()])
     };
 
     let event = if is_urgent { Event::UrgentChat(payload) } else { Event::NewChat(payload) };
@@ -94,13 +95,25 @@ pub fn transferred(
 }
 
 /// The fields that every chat event has.
-pub(super) fn payload(chat: ChatDetails<'_>, message_id: MessageId, quotes: Quotes) -> ChatEvent {
+pub(super) fn payload(chat: ChatDetails<'_>, message_id: MessageId, quotes: &[Quote]) -> ChatEvent {
+    let words = join(&fit_excerpt(quotes));
+    let (preview, excerpt) = if words.chars().count() <= PREVIEW_CHARS {
+        (words, String::new())
+    } else {
+        (join(&fit_preview(quotes)), words)
+    };
+    let encode_quote = |quote: &Quote| v1::Quote {
+        seq: quote.seq.map_or(0, i64::unsigned_abs),
+        excerpt: quote.words.clone(),
+    };
+
     ChatEvent {
         conversation_id: chat.id.to_string(),
         message_id: message_id.to_string(),
         customer_name: or_empty(chat.name),
-        preview: quotes.preview,
-        excerpt: quotes.excerpt,
+        preview,
+        excerpt,
+        quotes: quotes.iter().map(encode_quote).collect(),
         locale: or_empty(chat.locale),
         page_url: or_empty(chat.page_url),
         group_id: or_empty(chat.group_id),

@@ -5,7 +5,7 @@ use deskbell_domain::conversations::owner::Owner;
 use deskbell_domain::conversations::wait_check::{Audience, Occasion, WaitNotice};
 use deskbell_domain::network_hash::{NetworkHash, UrgentQuotaUsage};
 use deskbell_domain::notice_facts::Callback;
-use deskbell_domain::notices::excerpt::Quotes;
+use deskbell_domain::notice_facts::excerpt::{Quote, fit_excerpt};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::text::line::preview;
 use deskbell_domain::urgent_keywords::is_hazard;
@@ -60,8 +60,8 @@ pub fn wait_event(clock: &dyn Clock, due: &DueNotice<'_>) -> NewEvent {
 }
 
 fn wait_payload(due: &DueNotice<'_>) -> ChatEvent {
-    let bodies: Vec<String> = due.quoted.iter().map(MessageDetails::body_with_file_labels).collect();
-    let quotes = Quotes::new(&bodies);
+    let quotes: Vec<_> = due.quoted.iter().map(MessageDetails::quote).collect();
+    let (urgent_seq, urgent_preview) = unquoted_cause(due, &quotes).unwrap_or_default();
 
     let handler = v1::Handler {
         id: or_empty(due.owner.handler()),
@@ -70,7 +70,8 @@ fn wait_payload(due: &DueNotice<'_>) -> ChatEvent {
     };
     let mut payload = ChatEvent {
         seq: due.trigger.seq.unsigned_abs(),
-        urgent_preview: unquoted_cause(due, &quotes).unwrap_or_default(),
+        urgent_preview,
+        urgent_seq,
         opening: unquoted_opening(due).unwrap_or_default(),
         callback: due.callback.clone().map(encode_callback),
         handler: Some(handler),
@@ -78,7 +79,7 @@ fn wait_payload(due: &DueNotice<'_>) -> ChatEvent {
         passed_by_id: or_empty(due.passed_by),
         network: due.blocked_network.map_or(0, NetworkHash::as_number),
         from_blocked_network: due.blocked_network.is_some(),
-        ..payload(due.chat, due.trigger.id, quotes)
+        ..payload(due.chat, due.trigger.id, &quotes)
     };
 
     if let Audience::ActivePhone(phone) = due.notice.audience {
@@ -93,11 +94,13 @@ fn wait_payload(due: &DueNotice<'_>) -> ChatEvent {
     payload
 }
 
-/// The start of the message that made the chat urgent, unless the quotes already have it.
-fn unquoted_cause(due: &DueNotice<'_>, quotes: &Quotes) -> Option<String> {
-    let cause = preview(&due.urgent_message?.body_with_file_labels(), CAUSE_MAX_CHARS);
-    let is_quoted = quotes.longest().contains(cause.trim_end_matches(['…', '.']));
-    (!is_quoted).then_some(cause)
+/// The sequence number and the start of the message that made the chat urgent, unless the quotes already say it.
+fn unquoted_cause(due: &DueNotice<'_>, quotes: &[Quote]) -> Option<(u64, String)> {
+    let message = due.urgent_message?;
+    let cause = preview(&message.body_with_file_labels(), CAUSE_MAX_CHARS);
+    let is_quoted =
+        fit_excerpt(quotes).iter().any(|quote| quote.words.contains(cause.trim_end_matches(['…', '.'])));
+    (!is_quoted).then_some((message.seq.unsigned_abs(), cause))
 }
 
 /// A nameless customer's opening words, unless the quotes start with them.
@@ -114,7 +117,7 @@ fn recap(due: &DueNotice<'_>) -> Vec<v1::QuotedMessage> {
     }
 
     let quote = |message: &MessageDetails<'_>| v1::QuotedMessage {
-        excerpt: Quotes::new(&[message.body_with_file_labels()]).longest().to_owned(),
+        excerpt: message.quote().words,
         written_at_micros: message.created_at.as_micros(),
     };
     due.quoted.iter().map(quote).collect()

@@ -17,6 +17,7 @@ pub fn redacted(clock: &dyn Clock, payload: &[u8], redactor: &Redactor) -> Optio
 
     let mut quotes = vec![&mut chat.preview, &mut chat.excerpt, &mut chat.urgent_preview, &mut chat.opening];
     quotes.extend(chat.recap.iter_mut().map(|message| &mut message.excerpt));
+    quotes.extend(chat.quotes.iter_mut().map(|quote| &mut quote.excerpt));
     if !redactor.redact_all(quotes) {
         return None;
     }

@@ -47,7 +47,6 @@ methods! {
     pub change unblock_number(phone: &str, entry: &AuditEntry) -> Vec<ConversationId> => blocking;
 
     pub read conversation(id: ConversationId) -> Option<Conversation> => conversation;
-    /// Whether the chat began with a text or call, in either direction.
     pub read chat_source(id: ConversationId) -> ChatSource => chat_extras;
     pub read messages(id: ConversationId, after_seq: i64, limit: u16) -> MessagePage => conversation;
 
@@ -128,9 +127,9 @@ methods! {
 
     /// Conversations without any are omitted.
     pub read extras_by_conversation(ids: &[ConversationId]) -> HashMap<ConversationId, ConversationExtras> => chat_extras;
-    /// False if the chat belongs to a different verified customer.
     pub read jobs(ids: &[ConversationId]) -> HashMap<ConversationId, Job> => chat_extras;
     pub read job(id: ConversationId) -> Job => chat_extras;
+    /// False if the chat belongs to a different verified customer.
     pub change set_verified_customer(id: ConversationId, customer: &VerifiedCustomer) -> bool => chat_extras;
 }
 

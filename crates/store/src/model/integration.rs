@@ -28,7 +28,7 @@ pub struct ConversationExtras {
     ///
     /// [`FullConversation::was_urgent`]: super::export::FullConversation::was_urgent
     pub was_urgent: bool,
-    /// Set only if the first message doesn't show the source.
+    /// `None` for the website.
     pub source: Option<ChatSource>,
 }
 

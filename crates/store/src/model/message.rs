@@ -33,7 +33,7 @@ pub struct Message {
     /// Set if a recipient wrote it through a link.
     pub recipient_id: Option<RecipientId>,
     pub channel: MessageChannel,
-    /// Set if the customer sent it by SMS, or if it's a reply that may only be texted.
+    /// Set for a customer's text or call, or if it's a reply that may only be texted.
     pub privacy: Option<TextPrivacy>,
     /// Only [`Store::messages`](crate::Store::messages) loads the files' upload status.
     #[diesel(deserialize_as = Option<String>)]

@@ -1,4 +1,4 @@
-//! JSON settings that another release may have written.
+//! JSON settings that an earlier release may have written.
 
 use std::sync::Once;
 
@@ -6,8 +6,8 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-/// Fields that this release cannot parse fall back to their defaults, so that the old release keeps working
-/// during an update.
+/// Fields that this release cannot parse fall back to their defaults, so that a value that's no longer valid
+/// doesn't stop notifications.
 pub(crate) fn read_settings<T: Default + Serialize + DeserializeOwned>(document: Value) -> T {
     if let Ok(settings) = T::deserialize(&document) {
         return settings;
@@ -50,7 +50,7 @@ fn warn_once(name: &str, error: &serde_json::Error) {
         tracing::warn!(
             setting = name,
             error = %error,
-            "ignoring an unreadable setting from another release; run the same release on all services"
+            "ignoring an unreadable setting from an earlier release; save it again"
         );
     });
 }

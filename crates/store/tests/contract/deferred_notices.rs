@@ -5,6 +5,8 @@ use std::time::Duration;
 
 use deskbell_domain::business::business_hours::QuietHours;
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState, NewDelivery, SendOutcome};
+use deskbell_domain::notice_facts::excerpt::Quote;
+use deskbell_domain::notice_facts::{ChatFacts, NoticeFacts};
 use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::settings::NotificationSettings;
@@ -218,12 +220,17 @@ async fn three_deferred_chats(db: &Db, owner: &Recipient) -> [StartConversation;
 async fn sent_notice_supersedes_deferred_one(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let chat = create_chat(&db, "Hello").await;
-    plan_deferred(&db, &owner, &chat, &[NEW_CHAT]).await;
-    let immediate = NewDelivery {
+    let quoting_first_message = || NewDelivery {
         conversation_id: Some(chat.conversation_id),
+        facts: NoticeFacts::new(
+            ChatFacts { quotes: vec![Quote::new(Some(1), "Hello")], ..ChatFacts::default() },
+            "",
+        ),
         ..delivery(&db, EventId::mint(&db.clock), &owner, NEW_CHAT)
     };
-    plan_deliveries(&db, vec![immediate]).await;
+    plan_deliveries(&db, vec![NewDelivery { due_at: db.in_s(60), ..quoting_first_message() }]).await;
+    db.advance_s(1);
+    plan_deliveries(&db, vec![quoting_first_message()]).await;
     let [sent] = <[_; 1]>::try_from(lease_due(&db).await).unwrap();
     db.store.apply_delivery_changes(SENDER, &[accepted(&db, sent.attempt_id)]).await.unwrap();
     db.advance_s(60);

@@ -41,7 +41,7 @@ async fn assignment_and_question_leave_out_filtered_words() {
 
         let lease = LeaseOptions::default().lease(&db, &store_as("sms_notifier", &db)).await;
         let facts = &lease.attempts[0].delivery.facts;
-        assert_eq!(facts.preview, "Sam assigned it to you.");
+        assert_eq!(facts.words(), "Sam assigned it to you.");
         assert!(facts.customer_name().unwrap().ends_with("0199"), "{facts:?}");
         db.execute("UPDATE deliveries SET state = 'sent', next_at = NULL WHERE state = 'sending'").await;
     }

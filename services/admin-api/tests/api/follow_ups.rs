@@ -83,7 +83,7 @@ async fn requester_is_texted_once_when_due(app: TestApp) {
     let notified = notices(&app, &maria)
         .await
         .into_iter()
-        .map(|delivery| (delivery.recipient_name, delivery.facts.preview));
+        .map(|delivery| (delivery.recipient_name, delivery.facts.words()));
     let expected = ("Ana".to_owned(), "Reminder to follow up. \"The boiler hums\"".to_owned());
     assert_eq!(notified.collect::<Vec<_>>(), [expected]);
 }

@@ -5,7 +5,7 @@ use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::network_hash::UrgentQuotaUsage;
 use deskbell_domain::notice_facts::Callback;
-use deskbell_domain::notices::excerpt::Quotes;
+use deskbell_domain::notice_facts::excerpt::Quote;
 use deskbell_domain::notices::first_message::notice_for_first_message;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::urgency::detect::Urgency;
@@ -93,7 +93,7 @@ async fn build_command(
         chat: visitor.chat_details(conversation_id),
         message_id,
         received_at: delayed_since.unwrap_or(now),
-        quotes: Quotes::new(&[files.with_label(body.as_str())]),
+        quotes: vec![Quote::new(Some(1), &files.with_label(body.as_str()))],
         callback,
         network,
         is_network_blocked,

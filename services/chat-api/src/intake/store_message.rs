@@ -10,7 +10,7 @@ use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_n
 use deskbell_domain::conversations::{ConversationStatus, MessageUrgency, TextPrivacy};
 use deskbell_domain::network_hash::UrgentQuotaUsage;
 use deskbell_domain::notice_facts::Callback;
-use deskbell_domain::notices::excerpt::Quotes;
+use deskbell_domain::notice_facts::excerpt::Quote;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::urgency::can_wait::says_it_can_wait;
 use deskbell_domain::urgency::detect::{Urgency, detect_urgency};
@@ -307,15 +307,15 @@ async fn urgent_quotes(
     state: &AppState,
     chat: &Conversation,
     message: &IncomingMessage,
-) -> Result<Quotes, Problem> {
-    let text = message.files.with_label(message.body.as_str());
+) -> Result<Vec<Quote>, Problem> {
+    // It has no sequence number until it's stored.
+    let own = Quote::new(None, &message.files.with_label(message.body.as_str()));
     if chat.is_blocked {
-        return Ok(Quotes::new(&[text]));
+        return Ok(vec![own]);
     }
 
     let earlier = run_query(state.store.unanswered_messages(chat, state.clock.now())).await?;
-    let bodies: Vec<String> = earlier.iter().map(Message::body_with_file_labels).chain([text]).collect();
-    Ok(Quotes::new(&bodies))
+    Ok(earlier.iter().map(|message| message.details().quote()).chain([own]).collect())
 }
 
 pub(crate) struct StoredMessage {

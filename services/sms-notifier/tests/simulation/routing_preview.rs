@@ -234,6 +234,7 @@ fn first_message(
         seq: 1,
         hazard: raised.urgency.is_some_and(Urgency::is_hazard),
         preview: message.to_owned(),
+        quotes: vec![deskbell_events::v1::Quote { seq: 1, excerpt: message.to_owned() }],
         customer_name: "Ada".to_owned(),
         group_id: group_id.map_or_default(|id| id.to_string()),
         ..ChatEvent::default()

@@ -6,12 +6,11 @@ use std::time::Duration;
 use crate::business::local_time::BusinessClock;
 use crate::conversations::opening::{OPENING_CHARS, is_nameless, nameless_label, quote_opening};
 use crate::conversations::visitor_name::is_visitor_name;
+use crate::notice_facts::excerpt::whole_words;
 use crate::notice_facts::{NoticeFacts, TextLength};
-use crate::notices::excerpt::whole_words;
 use crate::notices::templates::as_quoted;
 use crate::priority::Priority;
 use crate::sms::gsm7::is_gsm7;
-use crate::text::line::SEPARATOR;
 use crate::time::Timestamp;
 
 /// Shared among the nameless customers, so that their quotes don't crowd out the names.
@@ -84,7 +83,7 @@ impl BundleSummary {
         let latest = quoted.map_or_else(Default::default, |(facts, _)| {
             let is_opening_quoted = facts.opening().is_none();
             let name = if is_opening_quoted { name_with_number(facts, clock) } else { quoted_name };
-            (name, facts.preview.clone())
+            (name, facts.words())
         });
 
         Self {
@@ -136,19 +135,20 @@ fn quote_chars(notices: &[(&NoticeFacts, Timestamp)]) -> Option<usize> {
     (share >= QUOTE_CHARS_MIN).then_some(share.min(OPENING_CHARS))
 }
 
-fn opening_of(facts: &NoticeFacts) -> Option<&str> {
-    facts.opening().or_else(|| facts.preview.split(SEPARATOR).next())
+fn opening_of(facts: &NoticeFacts) -> String {
+    let first_quote = || facts.fitted_quotes().into_iter().next().map_or_default(|quote| quote.words);
+    facts.opening().map_or_else(first_quote, str::to_owned)
 }
 
 /// `None` for a customer who has a name or a number.
 fn visitor_opening(facts: &NoticeFacts) -> Option<String> {
     let is_visitor = facts.customer_name().is_none_or(is_visitor_name);
-    quote_opening(opening_of(facts).filter(|_| is_visitor)?, OPENING_CHARS)
+    if is_visitor { quote_opening(&opening_of(facts), OPENING_CHARS) } else { None }
 }
 
 fn by_opening(facts: &NoticeFacts, chars_max: usize, clock: &BusinessClock) -> Option<String> {
     let name = facts.customer_name();
-    let opening = opening_of(facts)?;
+    let opening = &opening_of(facts);
     match number_to_call(facts, clock) {
         Some(number) if is_nameless(name) => Some(format!("{number} {}", quote_opening(opening, chars_max)?)),
         _ => nameless_label(name, opening, chars_max),

@@ -290,8 +290,9 @@ fn recap_goes_to_teammates_but_not_assignee() {
     let notice = Notice { owner: owner::Owner::Claimed(people[0].id.into()), ..chat(NoticeType::UrgentChat) };
     for (to, has_recap) in people.iter().zip([false, true]) {
         let mut facts = NoticeFacts::first_message(None, "Side door");
-        facts.chat_mut().unwrap().emergency.cause = Some("Burst pipe".to_owned());
-        facts.recap_for(to, &notice, &people);
+        facts.chat_mut().unwrap().emergency.cause =
+            Some(crate::notice_facts::excerpt::Quote::new(Some(1), "Burst pipe"));
+        facts.adapt_to(to, &notice, &people);
         let input = ComposeInput::new(notice.kind, &facts, Duration::ZERO, "LINK", OtherScripts::AsWritten);
         for text in [SmsText::compose(&input).into_body(), CallScript::notice(&input, None).to_string()] {
             assert_eq!(

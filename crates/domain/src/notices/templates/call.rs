@@ -50,7 +50,7 @@ impl CallScript {
                 "Urgent chat for {business}.{claimed} {} wrote:",
                 name.as_deref().unwrap_or("A customer")
             ),
-            message: for_speech(input.preview, MESSAGE_MAX),
+            message: for_speech(&input.preview, MESSAGE_MAX),
             closing: closing.to_owned(),
         }
     }

@@ -16,7 +16,7 @@ pub struct EmailText {
 impl EmailText {
     /// Composes a staff notification. As in a text, only our link is clickable.
     pub fn notice(input: &ComposeInput<'_>, opens_chat: bool) -> Self {
-        let ComposeInput { customer_name, preview, link, .. } = *input;
+        let ComposeInput { customer_name, link, .. } = *input;
         let sanitize = |text| unlink(&single_line(text).collect::<String>());
         let name = customer_name.map(|name| format!("{}{}", input.headline().before_name, sanitize(name)));
         let link = if opens_chat {
@@ -26,7 +26,7 @@ impl EmailText {
         };
 
         let subject = format!("{}{}", input.format_headline(), name.unwrap_or_default());
-        let message = input.unlink_preview(&single_line(preview).collect::<String>());
+        let message = input.unlink_preview(&single_line(&input.preview).collect::<String>());
         Self { subject, body: format!("{message}\n\n{link}").trim_start().to_owned() }
     }
 

@@ -34,7 +34,7 @@ impl PushText {
             (_, Some(name)) => format!("{}{}{name}", input.format_headline(), input.headline().before_name),
         };
 
-        let mut body = input.unlink_preview(&preview(input.preview, BODY_MAX));
+        let mut body = input.unlink_preview(&preview(&input.preview, BODY_MAX));
         // System messages start in lowercase because they follow a colon in texts.
         let is_system_message = !matches!(input.kind, NoticeKind::Chat(_));
         if is_system_message && let Some(first) = body.get_mut(..1) {
@@ -94,7 +94,7 @@ mod tests {
             waiting_s: 0,
             bundle: None,
             customer_name: Some("Ada\nX"),
-            preview: &"Help\r\nevil.example\n".repeat(50),
+            preview: "Help\r\nevil.example\n".repeat(50).into(),
             link,
             max_length: MaxLength::ONE_SEGMENT,
             other_scripts: OtherScripts::Named,

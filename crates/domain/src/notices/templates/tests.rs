@@ -16,7 +16,7 @@ fn input<'a>(customer_name: Option<&'a str>, preview: &'a str) -> ComposeInput<'
         waiting_s: 0,
         bundle: None,
         customer_name,
-        preview,
+        preview: preview.into(),
         link: LINK,
         max_length: MaxLength::ONE_SEGMENT,
         other_scripts: OtherScripts::AsWritten,
@@ -95,7 +95,7 @@ fn other_scripts_are_sent_as_written_or_named() {
         format!("Acme Plumbing: New chat from أحمد\u{200e}: الماء يتسرب من السقف (grinning) {LINK}")
     );
     assert_eq!(text.segments(), 2);
-    let named = SmsText::compose(&ComposeInput { other_scripts: OtherScripts::Named, ..arabic });
+    let named = SmsText::compose(&ComposeInput { other_scripts: OtherScripts::Named, ..arabic.clone() });
     assert_eq!(named.body(), format!("Acme Plumbing: New chat in Arabic {LINK}"));
     assert_eq!(named.segments(), 1);
     for (kind, minutes, start) in [
@@ -103,7 +103,8 @@ fn other_scripts_are_sent_as_written_or_named() {
         (Chat(UrgentChat), 10, "URGENT, waiting 10 min, in Arabic: Ada"),
         (NoticeKind::RecipientUnreachable, 0, "Can't text Ada: lm' ytsrb mn lsqf (grinning)"),
     ] {
-        let input = ComposeInput { kind, waiting_s: minutes * 60, customer_name: Some("Ada"), ..arabic };
+        let input =
+            ComposeInput { kind, waiting_s: minutes * 60, customer_name: Some("Ada"), ..arabic.clone() };
         let text = SmsText::compose(&ComposeInput { other_scripts: OtherScripts::Named, ..input });
         assert_eq!(text.body(), format!("Acme Plumbing: {start} {LINK}"));
     }
@@ -120,9 +121,9 @@ fn list_numbers_stay_next_to_rtl_names() {
     let text = SmsText::compose(&question).into_body();
     let names = "1 أحمد\u{200e}, 2 \"כמה?\"\u{200e}, 3 \"كم 5\"\u{200e}, 4 Ben";
     assert!(text.contains(names), "{text}");
-    let quoted = ComposeInput { preview: "1 \"שלום, כמה\", 2 Ben", ..question };
+    let quoted = ComposeInput { preview: "1 \"שלום, כמה\", 2 Ben".into(), ..question };
     for other_scripts in [OtherScripts::AsWritten, OtherScripts::Named] {
-        let text = SmsText::compose(&ComposeInput { other_scripts, ..quoted }).into_body();
+        let text = SmsText::compose(&ComposeInput { other_scripts, ..quoted.clone() }).into_body();
         assert!(text.contains("1 \"שלום, כמה\"\u{200e}, 2 Ben"), "{text}");
     }
     let hebrew = ComposeInput { business_name: "שרברב", ..input(Some("Ben"), "Hi") };
@@ -241,7 +242,7 @@ proptest! {
             waiting_s,
             bundle: None,
             customer_name: name.as_deref(),
-            preview: &preview,
+            preview: preview.into(),
             link: &link,
             max_length: MaxLength::ONE_SEGMENT,
             other_scripts,

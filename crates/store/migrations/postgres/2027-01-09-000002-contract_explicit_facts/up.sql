@@ -57,6 +57,12 @@ UPDATE deliveries SET facts = facts - 'on_duty' || jsonb_build_object('skip_caus
 WHERE facts ->> 'on_duty' IS NOT NULL;
 UPDATE api_tokens SET token_hash = substr(token_hash, 1, 32);
 
+-- Notices now list their quotes by sequence number. An earlier notice keeps its preview, which has all that it says.
+-- Its other copies of the customer's words go, because removing a message would no longer find them.
+ALTER TABLE attempts ADD COLUMN shown_quotes jsonb NOT NULL DEFAULT '[]';
+UPDATE deliveries SET facts = facts - 'recap' - 'urgent_preview'
+WHERE facts ?| ARRAY['recap', 'urgent_preview'];
+
 -- Nothing reads these.
 DROP TABLE sms_choices;
 ALTER TABLE sender_budgets DROP COLUMN hazard_segments;

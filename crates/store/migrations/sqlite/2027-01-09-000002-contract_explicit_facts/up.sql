@@ -43,11 +43,11 @@ ALTER TABLE chat_handling DROP COLUMN is_passed_by_several;
 
 -- How far polling for missed texts and calls has got was kept in rows with made-up IDs.
 CREATE TABLE inbound_polling (
-    id integer PRIMARY KEY CHECK (id = 1),
+    id integer NOT NULL PRIMARY KEY CHECK (id = 1),
     recorded_since integer,
     upgraded_at integer,
     complete_until integer
-) STRICT;
+) STRICT, WITHOUT ROWID;
 INSERT INTO inbound_polling VALUES (
     1,
     (SELECT received_at FROM inbound_sms WHERE sid = ''),
@@ -62,6 +62,12 @@ ALTER TABLE deliveries DROP COLUMN new_reason;
 UPDATE deliveries SET facts = json_set(json_remove(facts, '$.on_duty'), '$.skip_cause', json_object('on_call', facts ->> 'on_duty'))
 WHERE facts ->> 'on_duty' IS NOT NULL;
 UPDATE api_tokens SET token_hash = substr(token_hash, 1, 32);
+
+-- Notices now list their quotes by sequence number. An earlier notice keeps its preview, which has all that it says.
+-- Its other copies of the customer's words go, because removing a message would no longer find them.
+ALTER TABLE attempts ADD COLUMN shown_quotes text NOT NULL DEFAULT '[]';
+UPDATE deliveries SET facts = json_remove(facts, '$.recap', '$.urgent_preview')
+WHERE facts -> 'recap' IS NOT NULL OR facts -> 'urgent_preview' IS NOT NULL;
 
 -- Nothing reads these.
 DROP TABLE sms_choices;

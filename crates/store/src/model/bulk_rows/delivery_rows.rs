@@ -65,6 +65,7 @@ row! {
         segments: i32,
         started_at: Timestamp,
         chat_number: Option<&'a str>,
+        shown_quotes: SqlJson,
     }
 }
 
@@ -80,6 +81,7 @@ impl<'a> AttemptInsert<'a> {
             segments: i32::try_from(attempt.segments).unwrap_or(i32::MAX),
             started_at: now,
             chat_number: attempt.chat_number.as_deref(),
+            shown_quotes: SqlJson(serde_json::json!(attempt.shown_quotes)),
         }
     }
 }

@@ -87,13 +87,13 @@ pub(crate) async fn conversation_states(
     planned: &[Delivery],
     request: &LeaseRequest<'_>,
 ) -> QueryResult<RecheckContext> {
-    let sent_texts = sent_texts::recapped_by(conn, due).await?;
+    let shown = sent_texts::recapped_by(conn, due).await?;
     let filtered = filtered_texts::filtered_chats(conn, due, request.now).await?;
     let urgent_history = urgent_history(conn, due, request.now).await?;
 
     let late: Vec<_> = due.iter().filter(|delivery| !is_fresh(delivery, request.now)).collect();
     if late.is_empty() {
-        return Ok(RecheckContext { sent_texts, filtered, urgent_history, ..RecheckContext::default() });
+        return Ok(RecheckContext { shown, filtered, urgent_history, ..RecheckContext::default() });
     }
 
     let chats: HashSet<_> = late.iter().filter_map(|delivery| delivery.conversation_id).collect();
@@ -110,7 +110,7 @@ pub(crate) async fn conversation_states(
     let not_urgent_since = false_alarms(conn, &chats).await?;
 
     Ok(RecheckContext {
-        sent_texts,
+        shown,
         filtered,
         claimed_at: claims.into_iter().collect(),
         settled: settled_chats(conn, &chats).await?,

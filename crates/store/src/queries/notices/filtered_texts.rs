@@ -7,7 +7,6 @@ use deskbell_domain::conversations::emergency::EMERGENCY_LIFETIME;
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::dispatch::{FilteredChat, is_fresh};
 use deskbell_domain::notice_kinds::{NoticeKind, NoticeType};
-use deskbell_domain::text::line::SEPARATOR;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -80,15 +79,14 @@ async fn among(
 
     let chats = phones.into_iter().map(|(id, phone)| {
         let own = texts.iter().filter(|text| text.conversation_id == Some(id));
-        (id, FilteredChat { previews: own.map(|text| text.facts.preview.clone()).collect(), phone })
+        (id, FilteredChat { quotes: own.flat_map(|text| text.facts.fitted_quotes()).collect(), phone })
     });
     Ok(chats.collect())
 }
 
 fn may_repeat_words(text: &Delivery, now: Timestamp) -> bool {
     let facts = &text.facts;
-    let quotes_earlier_words =
-        facts.has_recap() || facts.opening().is_some() || facts.preview.contains(SEPARATOR);
+    let quotes_earlier_words = facts.opening().is_some() || facts.quotes().len() > 1;
     let quotes_topic = matches!(text.kind, NoticeKind::Assigned | NoticeKind::FollowUp);
     quotes_earlier_words || quotes_topic || !is_fresh(text, now)
 }

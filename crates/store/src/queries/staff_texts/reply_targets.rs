@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use deskbell_domain::conversations::opening::{OPENING_MESSAGES, is_nameless, without_markers};
 use deskbell_domain::conversations::owner::{OWNERSHIP, Owner};
 use deskbell_domain::conversations::{Author, ConversationStatus};
-use deskbell_domain::notices::excerpt::EXCERPT_CHARS;
+use deskbell_domain::notice_facts::excerpt::EXCERPT_CHARS;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::staff_texts::{NotifiedChat, WaitKind, possible_names};
 use deskbell_domain::team::recipient::Recipient;

@@ -13,7 +13,7 @@ use deskbell_domain::{ConversationId, UserId};
 use deskbell_store::model::conversation::{Assignee, Assignment, ConversationChange, FollowUp};
 use serde_json::json;
 
-use super::{Services, previews};
+use super::Services;
 use crate::fixtures::{create_chat, recipient, user};
 use crate::test_database::Db;
 
@@ -79,9 +79,10 @@ async fn offline_assignee_is_texted_once_per_assignment(db: Db) {
     let fixture = Fixture::new(db).await;
     let id = fixture.assign_new_chat_to_ana(false).await;
     fixture.assign(id, Assignee::User(fixture.ana), false).await;
+    let sent = fixture.services.lease_texts().await;
     assert_eq!(
-        previews(&fixture.services.lease_texts().await),
-        [(fixture.anas_phone.phone.as_e164(), "Ben assigned it to you. \"My tap drips\"")]
+        Vec::from_iter(sent.iter().map(|text| (&*text.delivery.phone, text.delivery.facts.words()))),
+        [(fixture.anas_phone.phone.as_e164(), "Ben assigned it to you. \"My tap drips\"".to_owned())]
     );
 
     let sam = recipient(&fixture.services.db, Manager, 2);

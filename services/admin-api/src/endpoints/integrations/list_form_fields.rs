@@ -6,9 +6,9 @@ use std::time::Duration;
 use actix_web::web::{Data, Json, block};
 use deskbell_domain::contact_forms::{ChosenRoles, FieldRole, Lead, Submission};
 use deskbell_domain::dispatch::CommandHints;
+use deskbell_domain::notice_facts::excerpt::Quote;
 use deskbell_domain::notice_facts::{Callback, ChatFacts, Customer, NoticeFacts};
 use deskbell_domain::notice_kinds::{NoticeKind, NoticeType};
-use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::templates::{ComposeInput, SmsText};
 use deskbell_domain::phone::{Country, extract_number};
 use deskbell_domain::settings::NotificationSettings;
@@ -124,7 +124,7 @@ impl Reader {
         };
         let facts = NoticeFacts {
             business_name: self.settings.business_name.clone(),
-            ..NoticeFacts::new(chat, Quotes::new(&[lead.body]).longest())
+            ..NoticeFacts::new(chat, Quote::new(None, &lead.body).words)
         };
 
         let link = facts.text_ending(&self.link, CommandHints::for_sample(kind.is_urgent()), self.country);

@@ -3,8 +3,8 @@
 use actix_web::web::{Data, Json};
 use deskbell_domain::dispatch::CommandHints;
 use deskbell_domain::notice_facts::NoticeFacts;
+use deskbell_domain::notice_facts::excerpt::Quote;
 use deskbell_domain::notice_kinds::{NoticeKind, NoticeType};
-use deskbell_domain::notices::excerpt::Quotes;
 use deskbell_domain::notices::templates::{ComposeInput, MaxLength, SmsText};
 use deskbell_domain::settings::OtherScripts;
 use deskbell_domain::sms::{Encoding, count};
@@ -66,7 +66,6 @@ pub(crate) async fn handle(
     let waiting_s = u64::from(settings.unassigned_after_s);
 
     let body = request.or_example(request.body.as_deref(), EXAMPLE_BODY, kind).unwrap_or_default();
-    let quotes = Quotes::new(&[body.to_owned()]);
     let path = if kind == NoticeKind::Test { "?test=" } else { "r/" };
     let link = format!("{}/{path}{EXAMPLE_TOKEN}", state.site.url);
 
@@ -78,7 +77,7 @@ pub(crate) async fn handle(
         waiting_s,
         bundle: None,
         customer_name: request.or_example(request.customer.as_deref(), EXAMPLE_CUSTOMER, kind),
-        preview: quotes.longest(),
+        preview: Quote::new(None, body).words.into(),
         link: &NoticeFacts::default().text_ending(
             &link,
             CommandHints::for_sample(kind.is_urgent()),

@@ -11,7 +11,7 @@ use deskbell_domain::urgency::detect::{PhoneMessage, Urgency, detect_urgency};
 use deskbell_domain::urgency::offer::says_it_cannot_wait;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, MessageId};
 use deskbell_events::NewEvent;
-use deskbell_events::v1::{ChatEvent, Event};
+use deskbell_events::v1::{ChatEvent, Event, Quote};
 use deskbell_store::model::conversation::{Assignee, Message, NewReply};
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::model::new_text::{NewText, NewTextOutcome};
@@ -116,6 +116,7 @@ impl System {
             seq: 1,
             customer_name: name.to_owned(),
             preview: body.to_owned(),
+            quotes: vec![Quote { seq: 1, excerpt: body.to_owned() }],
             ..ChatEvent::default()
         };
         let event = if urgent { Event::UrgentChat(chat) } else { Event::NewChat(chat) };
@@ -201,12 +202,14 @@ impl System {
     async fn urgent_event(&self, id: ConversationId, body: &str) -> NewEvent {
         let chat = self.store.conversation(id).await.unwrap().unwrap();
         let earlier = self.store.unanswered_messages(&chat, self.clock.now()).await.unwrap();
-        let bodies: Vec<_> = earlier.iter().map(|message| &*message.body).chain([body]).collect();
+        let messages =
+            earlier.iter().map(|message| (message.seq, &*message.body)).chain([(chat.last_seq + 1, body)]);
+        let quote = |(seq, body): (i64, &str)| Quote { seq: seq.unsigned_abs(), excerpt: body.to_owned() };
         let event = Event::UrgentChat(ChatEvent {
             conversation_id: id.to_string(),
             seq: chat.last_seq.unsigned_abs() + 1,
             customer_name: chat.name.unwrap(),
-            preview: bodies.join(" / "),
+            quotes: messages.map(quote).collect(),
             ..ChatEvent::default()
         });
         NewEvent::new(EventId::mint(&*self.clock), self.clock.now(), event)

@@ -89,12 +89,14 @@ impl World {
         conversation_id: ConversationId,
         message_id: MessageId,
     ) -> Vec<u8> {
+        let words = ["Water is leaking", "My door squeaks"][self.started.len() % 2];
         let chat = ChatEvent {
             conversation_id: conversation_id.to_string(),
             message_id: message_id.to_string(),
             seq: 1,
             customer_name: "Maria".to_owned(),
-            preview: ["Water is leaking", "My door squeaks"][self.started.len() % 2].to_owned(),
+            preview: words.to_owned(),
+            quotes: vec![v1::Quote { seq: 1, excerpt: words.to_owned() }],
             emergency_share: i32::try_from(self.started.len() % 3).unwrap(),
             ..ChatEvent::default()
         };
