@@ -71,7 +71,7 @@ impl Composer<'_> {
         let input = ComposeInput::new(delivery.kind, &delivery.facts, delay, &ending, settings.other_scripts);
         let (body, shown_quotes) = match summary {
             None => self.render_single(delivery, input, opens_chat),
-            Some(bundle) => (self.render_bundle(delivery, bundle, input, opens_chat), Vec::new()),
+            Some(bundle) => (self.render_bundle(delivery, bundle, &input, opens_chat), Vec::new()),
         };
 
         NewAttempt { shown_quotes, ..self.new_attempt(body, &token, opens_chat, self.link_ttl) }
@@ -148,7 +148,7 @@ impl Composer<'_> {
         &self,
         delivery: &Delivery,
         bundle: &BundleSummary,
-        input: ComposeInput<'_>,
+        input: &ComposeInput<'_>,
         opens_chat: bool,
     ) -> RenderedBody {
         let is_urgent = delivery.kind.is_urgent();
@@ -175,7 +175,7 @@ impl Composer<'_> {
             max_length,
             customer_name,
             preview: preview.into(),
-            ..input
+            ..*input
         };
         self.render(&input, opens_chat)
     }

@@ -35,10 +35,15 @@ pub(crate) fn plan_all_channels(
     planned.extend(base_deliveries(has_email).filter_map(|(text, person)| plan_email(text, person)));
 
     for (text, person) in base_deliveries(has_devices).filter(|(text, person)| is_pushed(text.kind, person)) {
+        let mut push = NewDelivery { provider: PUSH, ..text };
         for other in planned.iter_mut().filter(|other| is_to(other, person)) {
+            // The delivery log is in order of ID, and the push comes first.
+            if other.id < push.id {
+                std::mem::swap(&mut push.id, &mut other.id);
+            }
             delay_after_push(other, person);
         }
-        planned.push(NewDelivery { provider: PUSH, ..text });
+        planned.push(push);
     }
 
     planned
