@@ -3,7 +3,6 @@
 
 mod mms;
 mod signed_url;
-mod stored_json;
 #[cfg(test)]
 mod tests;
 mod text_label;
@@ -200,6 +199,19 @@ impl Attachments {
             }
         }
         Ok(Self(files))
+    }
+
+    /// The list as a database row stores it.
+    pub fn to_json(&self) -> Option<String> {
+        (!self.is_empty()).then(|| serde_json::to_string(&self.0).expect("attachments always serialize"))
+    }
+}
+
+impl TryFrom<Option<String>> for Attachments {
+    type Error = serde_json::Error;
+
+    fn try_from(json: Option<String>) -> Result<Self, Self::Error> {
+        json.map_or(Ok(Self::default()), |json| serde_json::from_str(&json).map(Self))
     }
 }
 

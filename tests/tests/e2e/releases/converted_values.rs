@@ -85,6 +85,11 @@ async fn assert_converted(deskbell: &Deployment, bytes: fn(&str) -> String, uuid
             "UPDATE deliveries SET reason = 'type_off', new_reason = 'away', facts = '{facts}' WHERE {notice}"
         ))
         .await;
+    let files = |kind| {
+        let video = format!(r#"{{"id":"{ANA}","kind":"{kind}","actual_kind":"video"}}"#);
+        format!(r#"[{video},{{"id":"{BEN}","kind":"document","name":"a, b.pdf"}}]"#)
+    };
+    database.execute(&format!("UPDATE messages SET files = '{}' WHERE seq = 2", files("document"))).await;
     let polled_until = text(&database, "received_at", "inbound_sms WHERE sid = 'complete-until'").await;
 
     deskbell.run(&["migrate"]).unwrap();
@@ -108,6 +113,7 @@ async fn assert_converted(deskbell: &Deployment, bytes: fn(&str) -> String, uuid
     assert_eq!(text(&database, "reason", &notice).await, "away");
     assert_eq!(text(&database, "facts -> 'skip_cause' ->> 'on_call'", &notice).await, "Mia");
     assert!(!text(&database, "facts", &notice).await.contains("Gas"));
+    assert_eq!(database.count(&format!("messages WHERE seq = 2 AND files <> '{}'", files("video"))).await, 0);
     assert_eq!(text(&database, "complete_until", "inbound_polling").await, polled_until);
     assert_eq!(database.count("inbound_sms WHERE length(sid) < 20").await, 0);
 }

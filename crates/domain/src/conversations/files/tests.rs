@@ -52,17 +52,6 @@ fn file_name_is_sanitized_and_ends_in_pdf() {
 }
 
 #[test]
-fn video_that_was_stored_as_a_document_is_read_as_video() {
-    let files = files(&[Video, Photo, Audio]);
-    let json = files.to_json().unwrap();
-    let legacy = json.replace(r#""kind":"video""#, r#""kind":"document","actual_kind":"video""#);
-    assert_ne!(json, legacy);
-    for stored in [json, legacy] {
-        assert_eq!(Attachments::try_from(Some(stored)).unwrap(), files);
-    }
-}
-
-#[test]
 fn signed_url_is_scoped_to_file_and_variant_and_expires() {
     let clock = Arc::new(ManualClock::new(Timestamp::from_micros(1_800_000_000_000_000)));
     let stored = StoredFile {

@@ -57,6 +57,20 @@ UPDATE deliveries SET facts = facts - 'on_duty' || jsonb_build_object('skip_caus
 WHERE facts ->> 'on_duty' IS NOT NULL;
 UPDATE api_tokens SET token_hash = substr(token_hash, 1, 32);
 
+-- Version 1.1 stored video and audio as documents, with their kind in a second field.
+UPDATE messages SET files = (
+    SELECT '[' || string_agg(replace(file::text, '"kind":"document"', '"kind":' || coalesce(file -> 'actual_kind', file -> 'kind')::text), ',' ORDER BY position) || ']'
+    FROM json_array_elements(files::json) WITH ORDINALITY AS listed (file, position)
+) WHERE files LIKE '%"actual_kind":%';
+UPDATE customer_texts SET files = (
+    SELECT '[' || string_agg(replace(file::text, '"kind":"document"', '"kind":' || coalesce(file -> 'actual_kind', file -> 'kind')::text), ',' ORDER BY position) || ']'
+    FROM json_array_elements(files::json) WITH ORDINALITY AS listed (file, position)
+) WHERE files LIKE '%"actual_kind":%';
+UPDATE sms_answers SET files = (
+    SELECT '[' || string_agg(replace(file::text, '"kind":"document"', '"kind":' || coalesce(file -> 'actual_kind', file -> 'kind')::text), ',' ORDER BY position) || ']'
+    FROM json_array_elements(files::json) WITH ORDINALITY AS listed (file, position)
+) WHERE files LIKE '%"actual_kind":%';
+
 -- Notices now list their quotes by sequence number. An earlier notice keeps its preview, which has all that it says.
 -- Its other copies of the customer's words go, because removing a message would no longer find them.
 ALTER TABLE attempts ADD COLUMN shown_quotes jsonb NOT NULL DEFAULT '[]';

@@ -63,6 +63,20 @@ UPDATE deliveries SET facts = json_set(json_remove(facts, '$.on_duty'), '$.skip_
 WHERE facts ->> 'on_duty' IS NOT NULL;
 UPDATE api_tokens SET token_hash = substr(token_hash, 1, 32);
 
+-- Version 1.1 stored video and audio as documents, with their kind in a second field.
+UPDATE messages SET files = (
+    SELECT json_group_array(json_set(value, '$.kind', coalesce(value ->> 'actual_kind', value ->> 'kind')) ORDER BY key)
+    FROM json_each(files)
+) WHERE files LIKE '%"actual_kind":%';
+UPDATE customer_texts SET files = (
+    SELECT json_group_array(json_set(value, '$.kind', coalesce(value ->> 'actual_kind', value ->> 'kind')) ORDER BY key)
+    FROM json_each(files)
+) WHERE files LIKE '%"actual_kind":%';
+UPDATE sms_answers SET files = (
+    SELECT json_group_array(json_set(value, '$.kind', coalesce(value ->> 'actual_kind', value ->> 'kind')) ORDER BY key)
+    FROM json_each(files)
+) WHERE files LIKE '%"actual_kind":%';
+
 -- Notices now list their quotes by sequence number. An earlier notice keeps its preview, which has all that it says.
 -- Its other copies of the customer's words go, because removing a message would no longer find them.
 ALTER TABLE attempts ADD COLUMN shown_quotes text NOT NULL DEFAULT '[]';
