@@ -1,9 +1,8 @@
 //! The table of notice kinds, with each kind's headline and rules.
 
-use std::collections::BTreeSet;
 use std::str::FromStr;
 
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 
 use crate::delivery_reason::DeliveryReason;
 use crate::enum_names::NameError;
@@ -44,12 +43,6 @@ crate::stable_names!(NoticeType {
     CustomerReply = "customer_reply",
     UnassignedChat = "unassigned_chat",
 });
-
-/// Skips unknown types, which another release may have stored.
-pub fn known_types<'de, D: Deserializer<'de>>(stored: D) -> Result<BTreeSet<NoticeType>, D::Error> {
-    let names = Vec::<String>::deserialize(stored)?;
-    Ok(names.iter().filter_map(|name| name.parse().ok()).collect())
-}
 
 /// How much a message may use of the last part of the daily cap, which ordinary notices leave alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -10,7 +10,7 @@ use crate::business::business_hours::{BusinessHours, QuietHours};
 use crate::business::local_time::{BusinessClock, LocalDay};
 use crate::business::sms_prices::{Amount, Currency};
 use crate::business::time_zone::NamedTimeZone;
-use crate::notice_kinds::{NoticeType, known_types};
+use crate::notice_kinds::NoticeType;
 use crate::phone::Country;
 use crate::routing::on_call::Rotation;
 use crate::routing::{Group, Routing};
@@ -43,7 +43,6 @@ pub struct NotificationSettings {
     /// For phone numbers without a country code; `None` uses the installation's default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub country: Option<Country>,
-    #[serde(deserialize_with = "known_types")]
     pub types: BTreeSet<NoticeType>,
     /// How long a customer's reply may stay unread before recipients are notified.
     #[serde(default = "customer_reply_after_s")]
@@ -288,13 +287,12 @@ mod tests {
     }
 
     #[test]
-    fn settings_from_older_and_newer_releases_deserialize() {
+    fn settings_from_earlier_releases_deserialize() {
         let mut stored = serde_json::to_value(NotificationSettings::default()).unwrap();
         let fields = stored.as_object_mut().unwrap();
         fields.remove("price_per_segment");
         fields.remove("currency");
-        fields.insert("new".to_owned(), true.into());
-        fields["types"].as_array_mut().unwrap().push("newer".into());
+        fields.insert("retired".to_owned(), true.into());
         let read: NotificationSettings = serde_json::from_value(stored.clone()).unwrap();
         assert_eq!(read, NotificationSettings::default());
         stored["price_per_segment"] = serde_json::Value::Null;

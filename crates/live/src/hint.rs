@@ -121,7 +121,7 @@ pub fn publish_work(bus: &Bus, work: Work) {
     send(bus, WORK, &work);
 }
 
-/// `None` if the hint has another topic or a format from a later release.
+/// `None` if the hint has another topic or is malformed.
 pub fn parse_conversation(hint: &Hint) -> Option<ConversationHint> {
     parse(hint, CONVERSATION)
 }

@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use deskbell_domain::notice_kinds::{NoticeType, known_types};
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{RecipientId, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -15,7 +15,6 @@ use super::settings_and_audit::{AuditEntry, SettingsChange};
 pub struct ConfiguredValues {
     pub owner: Option<String>,
     pub managers: Vec<String>,
-    #[serde(deserialize_with = "known_types")]
     pub types: BTreeSet<NoticeType>,
 }
 

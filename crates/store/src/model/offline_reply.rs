@@ -63,7 +63,7 @@ impl OfflineReplyRow {
         }
     }
 
-    /// Why a reply wasn't delivered. Version 1.1 stored `NoConsent` as `CustomerTextsOff`.
+    /// Why a reply wasn't delivered. Turning on customer texts wouldn't reach someone who declined them.
     pub(crate) fn undelivered_reason(&self) -> Option<DeliveryReason> {
         let is_declined = self.consent_record().is_declined();
         if is_declined && self.undelivered_reason == Some(DeliveryReason::CustomerTextsOff) {

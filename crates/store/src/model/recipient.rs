@@ -1,12 +1,11 @@
 use std::collections::BTreeSet;
 
 use deskbell_domain::business::business_hours::QuietHours;
-use deskbell_domain::notice_kinds::{NoticeType, known_types};
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::team::recipient::{DisabledReason, Recipient, RecipientRole};
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use diesel::prelude::*;
-use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use super::settings_and_audit::AuditEntry;
@@ -24,7 +23,7 @@ pub(crate) struct RecipientRow {
     email_when: String,
     role: RecipientRole,
     #[diesel(deserialize_as = SqlJson)]
-    types: Stored<Types>,
+    types: Stored<BTreeSet<NoticeType>>,
     #[diesel(deserialize_as = SqlJson)]
     quiet_hours: Stored<QuietHours>,
     position: i32,
@@ -50,10 +49,6 @@ fn has_absences() -> _ {
     diesel::dsl::exists(time_off::table.filter(time_off::recipient_id.eq(recipients::id)))
 }
 
-/// Skips notice types that this release does not know.
-#[derive(Clone, Debug, Deserialize)]
-struct Types(#[serde(deserialize_with = "known_types")] BTreeSet<NoticeType>);
-
 /// A JSON column; `None` if this release cannot parse it. One recipient's unreadable setting must not block
 /// notices to everybody else.
 #[derive(Clone, Debug)]
@@ -77,7 +72,7 @@ impl TryFrom<RecipientRow> for Recipient {
             email: row.email,
             email_when: row.email_when.parse().unwrap_or_default(),
             role: row.role,
-            types: row.types.0.map(|types| types.0),
+            types: row.types.0,
             quiet_hours: row.quiet_hours.0,
             position: row.position,
             verified_at: row.verified_at,

@@ -25,24 +25,6 @@ pub(crate) fn read_settings<T: Default + Serialize + DeserializeOwned>(document:
     settings
 }
 
-/// Merges `settings` into the stored document. Unchanged fields keep their stored JSON, which may hold more than
-/// this release can read.
-pub(crate) fn merge_settings<T: Default + Serialize + DeserializeOwned>(
-    stored: Value,
-    settings: &T,
-) -> Value {
-    let to_json = |settings: &T| serde_json::to_value(settings).expect("settings are plain JSON");
-    let known = to_json(&read_settings(stored.clone()));
-    let mut document = to_json(settings);
-    let Value::Object(fields) = stored else { return document };
-    for (name, value) in fields {
-        if document.get(&name) == known.get(&name) {
-            document[&name] = value;
-        }
-    }
-    document
-}
-
 /// Logs only once, because settings are read constantly.
 fn warn_once(name: &str, error: &serde_json::Error) {
     static WARNED: Once = Once::new();

@@ -6,7 +6,7 @@ use deskbell_domain::urgent_keywords::UrgentKeywords;
 use deskbell_domain::{AuditId, UserId};
 use deskbell_store::model::settings_and_audit::{AuditEntry, VersionedSettings};
 use futures_util::future::join_all;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::fixtures::event;
 use crate::test_database::Db;
@@ -14,7 +14,7 @@ use crate::test_database::Db;
 on_both_databases![
     settings_use_defaults_until_saved,
     concurrent_settings_saves_have_one_winner,
-    unknown_settings_are_ignored_and_preserved,
+    unreadable_settings_get_their_defaults,
     migration_updates_only_unedited_urgent_keywords,
     audit_log_is_paginated,
 ];
@@ -51,10 +51,10 @@ async fn concurrent_settings_saves_have_one_winner(db: Db) {
     }
 }
 
-async fn unknown_settings_are_ignored_and_preserved(db: Db) {
+async fn unreadable_settings_get_their_defaults(db: Db) {
     let mut document = serde_json::to_value(NotificationSettings::default()).unwrap();
     document["business_name"] = json!("Acme");
-    document["types"] = json!(["new_chat", "fax"]);
+    document["types"] = json!(["new_chat"]);
     document["other_scripts"] = json!("by_fax");
     document["quiet_hours"] = json!({ "unless": "full moon" });
     document["fax"] = json!("555");
@@ -68,14 +68,6 @@ async fn unknown_settings_are_ignored_and_preserved(db: Db) {
         ..NotificationSettings::default()
     };
     assert_eq!(read, expected);
-
-    // Unknown values survive a save, for when all services run the newer release.
-    let renamed = NotificationSettings { business_name: "Acme & Sons".to_owned(), ..read };
-    assert_eq!(db.save_settings(&renamed, 1).await, Some(2));
-    document["business_name"] = json!("Acme & Sons");
-    let text = if db.is_postgres() { "value::text" } else { "value" };
-    let select = format!("SELECT {text} AS value FROM settings WHERE section = 'notifications'");
-    assert_eq!(serde_json::from_str::<Value>(&db.query_strings(&select).await[0]).unwrap(), document);
 }
 
 /// Reruns the `urgent_words` migration on data stored by an earlier release.

@@ -5,7 +5,6 @@ use actix_web::web::Query;
 use serde::Deserialize;
 use utoipa::IntoParams;
 
-/// It's in the URL, because an older server would reject an unknown field in the message.
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct RolloverQuery {

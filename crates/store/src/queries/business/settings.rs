@@ -4,11 +4,10 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde_json::Value;
 
 use super::{Conn, PipelinedConn, audit};
 use crate::model::settings_and_audit::{AuditEntry, VersionedSettings};
-use crate::model::settings_json::{merge_settings, read_settings};
+use crate::model::settings_json::read_settings;
 use crate::run_query::RunQueryDsl;
 use crate::schema::settings as table;
 use crate::sql::SqlJson;
@@ -94,29 +93,16 @@ pub(crate) async fn save_section<T: Default + Serialize + DeserializeOwned>(
     now: Timestamp,
 ) -> QueryResult<Option<i64>> {
     let new_version = version.saturating_add(1);
-    let updated_at = now;
-    let at_version = table::table.filter(table::section.eq(section)).filter(table::version.eq(version));
-    let stored: Option<SqlJson> = at_version.select(table::value).first(conn).await.optional()?;
+    let document = serde_json::to_value(settings).expect("settings are plain JSON");
+    let saved =
+        (table::value.eq(SqlJson(document)), table::version.eq(new_version), table::updated_at.eq(now));
 
-    let written = match stored {
-        Some(SqlJson(stored)) => {
-            let value = table::value.eq(SqlJson(merge_settings(stored, settings)));
-            let set = (value, table::version.eq(new_version), table::updated_at.eq(updated_at));
-            diesel::update(at_version).set(set).execute(conn).await?
-        }
-        None if version == 0 => {
-            let value = table::value.eq(SqlJson(merge_settings(Value::Null, settings)));
-            let section = table::section.eq(section);
-            let row = (section, value, table::version.eq(new_version), table::updated_at.eq(updated_at));
-            diesel::insert_into(table::table)
-                .values(row)
-                .on_conflict(table::section)
-                .do_nothing()
-                .execute(conn)
-                .await?
-        }
-        None => 0,
-    };
+    let at_version = table::table.filter(table::section.eq(section)).filter(table::version.eq(version));
+    let mut written = diesel::update(at_version).set(saved.clone()).execute(conn).await?;
+    if written == 0 && version == 0 {
+        let first = diesel::insert_into(table::table).values((table::section.eq(section), saved));
+        written = first.on_conflict(table::section).do_nothing().execute(conn).await?;
+    }
 
     Ok((written > 0).then_some(new_version))
 }

@@ -47,7 +47,7 @@ async fn declined_customer_is_not_texted_until_they_agree(db: Db) {
                   UNION SELECT reason FROM deliveries WHERE kind = 'customer_answer'";
     assert_eq!(services.db.query_strings(stored).await, ["no_consent"]);
     services.db.execute("UPDATE customer_reach SET unreached_reason = 'customer_texts_off'").await;
-    assert_eq!(services.undelivered_reason(id).await, Some(DeliveryReason::NoConsent), "as 1.1 stored it");
+    assert_eq!(services.undelivered_reason(id).await, Some(DeliveryReason::NoConsent));
 
     services.submit_checkbox(id, true).await;
     // A retried first message must not undo the later choice.
