@@ -9,16 +9,15 @@ use reqwest::header::{AUTHORIZATION, CONTENT_ENCODING, CONTENT_TYPE, RETRY_AFTER
 use reqwest::{RequestBuilder, Response};
 
 use crate::encrypt::encrypt;
-use crate::vapid::{authorization, random_key};
+use crate::vapid::authorization;
 use crate::{ServiceAllowlist, service_name};
 
-/// Payloads are padded to this length so that their size reveals nothing.
-const PADDED_LENGTH: usize = 2_048;
 /// How much of a rejection's body is logged.
 const REJECTION_MAX_CHARS: usize = 200;
 
 #[derive(Clone, Copy, Debug)]
 pub struct Message<'a> {
+    /// JSON.
     pub content: &'a [u8],
     /// How long the push service holds the message for an offline device.
     pub time_to_live: Duration,
@@ -84,14 +83,7 @@ impl Client {
         let key = SecretKey::from_slice(key).ok()?;
         let token = authorization(&key, &url.origin().ascii_serialization(), &self.contact, now);
 
-        let body = encrypt(
-            message.content,
-            PADDED_LENGTH,
-            &device.p256dh,
-            &device.auth,
-            &random_key(),
-            rand::random(),
-        )?;
+        let body = encrypt(message.content, &device.p256dh, &device.auth)?;
 
         let request = self
             .http

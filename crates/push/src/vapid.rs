@@ -7,6 +7,7 @@ use deskbell_domain::Timestamp;
 use p256::SecretKey;
 use p256::ecdsa::signature::Signer as _;
 use p256::ecdsa::{Signature, SigningKey};
+use p256::elliptic_curve::Generate as _;
 use serde_json::json;
 
 use crate::BASE64;
@@ -16,17 +17,9 @@ use crate::encrypt::uncompressed;
 /// identical within one period.
 const PERIOD: Duration = Duration::from_secs(6 * 3_600);
 
-pub(crate) fn random_key() -> SecretKey {
-    loop {
-        if let Ok(key) = SecretKey::from_slice(&rand::random::<[u8; 32]>()) {
-            return key;
-        }
-    }
-}
-
 /// Returns a private key and the public key that browsers subscribe with.
 pub fn generate_key() -> (Vec<u8>, Vec<u8>) {
-    let key = random_key();
+    let key = SecretKey::generate();
     (key.to_bytes().to_vec(), uncompressed(&key.public_key()))
 }
 
@@ -66,7 +59,7 @@ mod tests {
 
     #[test]
     fn token_is_reused_for_six_hours_and_valid_for_six_more() {
-        let key = random_key();
+        let key = SecretKey::generate();
         let token =
             |hour: i64| authorization(&key, ORIGIN, CONTACT, Timestamp::from_micros(hour * 3_600_000_000));
         assert_eq!(token(6), token(11));

@@ -1,7 +1,7 @@
 //! Attachments on a chat's page.
 
 use deskbell_domain::conversations::files::{ChatFile, FileKind, FileState};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::icons::{CAMERA, MICROPHONE, icon};
 
@@ -10,7 +10,7 @@ const ACCEPT: &str = "image/jpeg,image/png,image/gif,image/webp,image/avif,image
      .mp3,.m4a,.aac,.wav,.ogg,.opus,.amr,application/pdf";
 
 /// `from` completes the accessible label, as in "from Maria, 14:02".
-pub(super) fn attachment(file: &ChatFile, from: &str, is_uploading: bool) -> Markup {
+pub(super) fn attachment(file: &ChatFile, from: &str, is_uploading: bool) -> Html {
     let (noun, title) = match file.kind {
         FileKind::Photo => ("photo", "Photo"),
         FileKind::Document => ("file", "File"),
@@ -59,19 +59,19 @@ fn format_size(bytes: i64) -> String {
 }
 
 /// Hidden until the script loads.
-pub(super) fn camera_button() -> Markup {
+pub(super) fn camera_button() -> Html {
     html! {
         input id="chooser" type="file" accept=(ACCEPT) multiple hidden;
         button.sign id="camera" type="button" aria-label="Send a photo" hidden { (icon(CAMERA)) }
     }
 }
 
-pub(super) fn microphone_button() -> Markup {
+pub(super) fn microphone_button() -> Html {
     html! { button.sign id="microphone" type="button" aria-label="Record a voice message" hidden { (icon(MICROPHONE)) } }
 }
 
 /// The file input for browsers without JavaScript.
-pub(super) fn fallback_input() -> Markup {
+pub(super) fn fallback_input() -> Html {
     html! {
         details id="upload" {
             summary { "Add a photo" }

@@ -18,7 +18,7 @@ use deskbell_store::model::chat_call::ChatCall;
 use deskbell_store::model::conversation::{Assignee, Conversation, Message, PassStatus};
 use deskbell_store::model::job::Job;
 use deskbell_store::model::note::Note;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::icons::{BACK, MORE, PHONE, SEND, icon};
 use super::layout::chat_page;
@@ -176,7 +176,7 @@ impl ChatPage<'_> {
     }
 
     /// The script replaces elements with `data-live` when they change.
-    fn render(&self, draft: Draft<'_>) -> Markup {
+    fn render(&self, draft: Draft<'_>) -> Html {
         html! {
             (self.header())
             (self.job_details())
@@ -217,7 +217,7 @@ impl ChatPage<'_> {
         }
     }
 
-    fn header(&self) -> Markup {
+    fn header(&self) -> Html {
         let chat = &self.conversation;
         html! {
             header id="head" data-live {
@@ -249,7 +249,7 @@ impl ChatPage<'_> {
         extract_number(self.conversation.phone.as_deref()?, self.clock.country())
     }
 
-    fn customer_details(&self) -> Markup {
+    fn customer_details(&self) -> Html {
         let chat = &self.conversation;
         html! {
             dl {
@@ -277,7 +277,7 @@ impl ChatPage<'_> {
     }
 
     /// Author and time are shown once per group of messages.
-    fn message(&self, message: &Message, next: Option<&Message>) -> Markup {
+    fn message(&self, message: &Message, next: Option<&Message>) -> Html {
         if message.auto.is_some() {
             return html! { li.told { span { "Auto-reply: " bdi { (message.body) } } } };
         }
@@ -321,7 +321,7 @@ impl ChatPage<'_> {
         }
     }
 
-    fn reply_form(&self, draft: Draft<'_>) -> Markup {
+    fn reply_form(&self, draft: Draft<'_>) -> Html {
         let name = self.conversation.name.as_deref();
         let chat = chat_path(self.holder.conversation_id);
         let has_files = self.files.has_storage();

@@ -3,7 +3,7 @@
 use actix_web::http::{StatusCode, header};
 use actix_web::{HttpResponse, ResponseError as _};
 use deskbell_http::Problem;
-use maud::{DOCTYPE, Markup, PreEscaped, html};
+use maud::{DOCTYPE, Html, html};
 
 use super::assets::{BASE_STYLE, CHAT_STYLE, InlineStyle};
 use crate::site_config::SiteConfig;
@@ -18,32 +18,27 @@ const POLICY: &str = "default-src 'none'; form-action 'self'; frame-ancestors 'n
 /// check. `same-origin` still hides the URL from other sites.
 const REFERRER_POLICY: &str = "same-origin";
 
-pub(super) fn page(status: StatusCode, title: &str, content: &Markup) -> HttpResponse {
+pub(super) fn page(status: StatusCode, title: &str, content: &Html) -> HttpResponse {
     respond(status, POLICY, &BASE_STYLE, title, &html! { main.door { (content) } })
 }
 
 /// A page that submits its form once it's visible.
-pub(super) fn self_submitting_page(title: &str, content: &Markup) -> HttpResponse {
+pub(super) fn self_submitting_page(title: &str, content: &Html) -> HttpResponse {
     let body = html! { main.door { (content) } script type="module" src="/assets/link-pages/open.js" {} };
     respond(StatusCode::OK, &format!("{POLICY}{LIVE_POLICY}"), &BASE_STYLE, title, &body)
 }
 
-pub(super) fn chat_page(
-    site: &SiteConfig,
-    status: StatusCode,
-    title: &str,
-    content: &Markup,
-) -> HttpResponse {
+pub(super) fn chat_page(site: &SiteConfig, status: StatusCode, title: &str, content: &Html) -> HttpResponse {
     let body = html! { main.chat { (content) } script src="/assets/page.js" defer {} };
     respond(status, &format!("{POLICY}{LIVE_POLICY}; {}", site.media_csp()), &CHAT_STYLE, title, &body)
 }
 
-pub(super) fn list_page(title: &str, content: &Markup) -> HttpResponse {
+pub(super) fn list_page(title: &str, content: &Html) -> HttpResponse {
     let body = html! { main { (content) } script src="/assets/chats.js" defer {} };
     respond(StatusCode::OK, &format!("{POLICY}{LIVE_POLICY}"), &CHAT_STYLE, title, &body)
 }
 
-fn document(style: &InlineStyle, title: &str, body: &Markup) -> Markup {
+fn document(style: &InlineStyle, title: &str, body: &Html) -> Html {
     html! {
         (DOCTYPE)
         html lang="en" {
@@ -53,20 +48,14 @@ fn document(style: &InlineStyle, title: &str, body: &Markup) -> Markup {
                 meta name="viewport" content="width=device-width, initial-scale=1, interactive-widget=resizes-content";
                 meta name="robots" content="noindex, nofollow, noarchive";
                 title { (title) }
-                style { (PreEscaped(style.css)) }
+                style { (Html::from_already_escaped_const(style.css)) }
             }
             body { (body) }
         }
     }
 }
 
-fn respond(
-    status: StatusCode,
-    policy: &str,
-    style: &InlineStyle,
-    title: &str,
-    body: &Markup,
-) -> HttpResponse {
+fn respond(status: StatusCode, policy: &str, style: &InlineStyle, title: &str, body: &Html) -> HttpResponse {
     HttpResponse::build(status)
         .insert_header((header::CONTENT_TYPE, "text/html; charset=utf-8"))
         .insert_header((header::CONTENT_SECURITY_POLICY, format!("{policy}; style-src '{}'", style.hash)))

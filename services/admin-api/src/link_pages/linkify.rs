@@ -2,7 +2,7 @@
 
 use deskbell_domain::conversations::message_input::mailto_uri;
 use deskbell_domain::phone::{Country, find_numbers, tel_uri};
-use maud::{Markup, html};
+use maud::{Html, html};
 use url::Url;
 
 use super::map_link::{match_job_address, match_street};
@@ -10,7 +10,7 @@ use super::map_link::{match_job_address, match_street};
 const LINKS_MAX: usize = 5;
 const EMAIL_MAX_CHARS: usize = 254;
 
-pub(super) fn linkify(text: &str, country: Country) -> Markup {
+pub(super) fn linkify(text: &str, country: Country) -> Html {
     let mut links = Vec::new();
     let mut consumed = 0;
     let mut before = ' ';
@@ -44,7 +44,7 @@ pub(super) fn linkify(text: &str, country: Country) -> Markup {
 }
 
 /// Job details start with the address, so their first line opens a map even if we don't recognize its street.
-pub(super) fn linkify_job_details(details: &str, country: Country) -> Markup {
+pub(super) fn linkify_job_details(details: &str, country: Country) -> Html {
     match match_job_address(details) {
         Some((address, map)) => {
             html! { a href=(map) { (address) } (linkify(&details[address.len()..], country)) }

@@ -10,7 +10,7 @@ use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use deskbell_http::Problem;
 use deskbell_store::model::conversation::{Conversation, Preview};
 use deskbell_store::model::link::OpenedChat;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::layout::{error_page, list_page, problem_page, see_other};
 use super::status_line::{is_waiting, status_line};
@@ -85,7 +85,7 @@ async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, P
 }
 
 /// A reply starts with its author, so that it isn't taken for the customer's words.
-fn last_message(preview: &Preview, viewer: RecipientId, names: &Names) -> Markup {
+fn last_message(preview: &Preview, viewer: RecipientId, names: &Names) -> Html {
     let is_own_account = preview.author_id.is_some() && preview.author_id == names.linked_user(viewer);
     let is_own = preview.recipient_id == Some(viewer) || is_own_account;
     let teammate = names.author(preview.author_id, preview.recipient_id);

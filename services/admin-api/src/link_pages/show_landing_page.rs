@@ -10,7 +10,7 @@ use deskbell_domain::{ConversationId, EventId};
 use deskbell_http::Problem;
 use deskbell_store::model::conversation::Conversation;
 use deskbell_store::model::link::Link;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::icons::{BELL, icon};
 use super::layout::{error_page, page, problem_page, see_other, self_submitting_page};
@@ -83,7 +83,7 @@ async fn is_recipients_browser(
 
 /// For example, "Urgent, since 14:02". Omits chat content, since anyone with the link can see it. `None` if
 /// no one is waiting.
-fn waiting_label(waiting: &[Conversation], clock: &BusinessClock) -> Option<Markup> {
+fn waiting_label(waiting: &[Conversation], clock: &BusinessClock) -> Option<Html> {
     let first = waiting.iter().filter_map(Conversation::needs_reply_since).min();
     let is_urgent = waiting.iter().any(|chat| chat.urgent_since.is_some());
     first.map(|at| {
@@ -136,9 +136,9 @@ fn title(waiting: usize, total: usize, has_blocked_hazard: bool) -> String {
 fn landing_content(
     business_name: &str,
     title: &str,
-    since: Option<Markup>,
+    since: Option<Html>,
     unopened: usize,
-) -> (&'static str, Markup) {
+) -> (&'static str, Html) {
     let (noun, button) = if unopened == 1 { ("the chat", "Open chat") } else { ("the chats", "Open chats") };
     let content = html! {
         p.business { (icon(BELL)) (business_name) }

@@ -6,7 +6,7 @@ use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_store::model::conversation::{Assignee, Conversation};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::view::delivery::{DeliveryStep, step};
 use crate::view::user::Names;
@@ -21,7 +21,7 @@ pub(super) fn status_line(
     viewer: RecipientId,
     names: &Names,
     clock: &BusinessClock,
-) -> Markup {
+) -> Html {
     let assignment = chat.assignee().map(|assignee| match assignee {
         Assignee::Recipient(id) if id == viewer => "assigned to you".to_owned(),
         Assignee::User(id) if names.linked_user(viewer) == Some(id) => "assigned to you".to_owned(),

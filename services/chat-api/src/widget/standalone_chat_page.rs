@@ -7,7 +7,7 @@ use actix_web::HttpResponse;
 use actix_web::http::header::{self, ContentType};
 use actix_web::web::Data;
 use deskbell_domain::phone::tel_uri;
-use maud::Render as _;
+use maud::ToHtml as _;
 
 use crate::state::AppState;
 use crate::widget::static_files::{FILES, PAGE_CSP};
@@ -34,7 +34,7 @@ pub(crate) async fn handle(state: Data<AppState>, base: Data<BasePath>) -> HttpR
     let template = FILES.find("/chat/index.html").expect("the build embeds the chat page").plain;
     let mut page = String::from_utf8_lossy(template).into_owned();
     for (placeholder, value) in values {
-        page = page.replace(placeholder, &value.render().into_string());
+        page = page.replace(placeholder, &value.to_html().into_string());
     }
 
     HttpResponse::Ok()

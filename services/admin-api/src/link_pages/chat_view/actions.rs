@@ -2,12 +2,12 @@
 
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_store::model::conversation::PassStatus;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{ChatPage, chat_path, is_waiting};
 
 impl ChatPage<'_> {
-    pub(super) fn action(&self, path: &str, label: &str) -> Markup {
+    pub(super) fn action(&self, path: &str, label: &str) -> Html {
         html! {
             form method="post" action=(format_args!("{}/{path}", chat_path(self.holder.conversation_id))) {
                 input type="hidden" name="seen" value=(self.conversation.last_seq);
@@ -16,7 +16,7 @@ impl ChatPage<'_> {
         }
     }
 
-    pub(super) fn actions(&self) -> Markup {
+    pub(super) fn actions(&self) -> Html {
         let chat = &self.conversation;
         let is_open = chat.status != ConversationStatus::Closed;
         let is_urgent = chat.is_urgent(self.files.addresses.clock.now())
@@ -64,7 +64,7 @@ impl ChatPage<'_> {
     }
 
     /// Until the first reply, it's below the messages, where someone woken by a sales pitch will see it.
-    pub(super) fn spam_prompt(&self) -> Markup {
+    pub(super) fn spam_prompt(&self) -> Html {
         html! {
             @if !self.conversation.is_blocked {
                 details id="spam" {

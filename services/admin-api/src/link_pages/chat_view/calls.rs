@@ -1,11 +1,11 @@
 use deskbell_domain::incoming_calls::CallOutcome;
 use deskbell_store::model::conversation::Message;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{ChatPage, chat_path, is_between};
 
 impl ChatPage<'_> {
-    pub(super) fn calls_between(&self, message: &Message, next: Option<&Message>) -> Markup {
+    pub(super) fn calls_between(&self, message: &Message, next: Option<&Message>) -> Html {
         let calls = self.calls.iter().filter(|call| is_between(call.called_at, message, next));
 
         html! {
@@ -26,7 +26,7 @@ impl ChatPage<'_> {
     }
 
     /// An emergency's claimant usually calls. Unless they say so, the check on their claim wakes the whole team.
-    pub(super) fn claimant_call_prompt(&self) -> Markup {
+    pub(super) fn claimant_call_prompt(&self) -> Html {
         html! {
             div id="spoke" data-live {
                 @if self.is_unreached_claim { (self.call_button(CallOutcome::Spoke)) }
@@ -36,7 +36,7 @@ impl ChatPage<'_> {
 
     /// The script opens this after a tap on a phone number. It's always there while someone should call, because
     /// the call may start from a text instead.
-    pub(super) fn call_prompt(&self) -> Markup {
+    pub(super) fn call_prompt(&self) -> Html {
         let should_call = self.conversation.needs_reply_since().is_some()
             && (self.number().is_some() || self.messages.iter().any(Message::is_call));
 
@@ -51,7 +51,7 @@ impl ChatPage<'_> {
         }
     }
 
-    fn call_button(&self, outcome: CallOutcome) -> Markup {
+    fn call_button(&self, outcome: CallOutcome) -> Html {
         let chat = &self.conversation;
         let spoke = outcome == CallOutcome::Spoke;
         html! {

@@ -1,13 +1,13 @@
 use deskbell_domain::conversations::Via;
 use deskbell_domain::conversations::message_input::mailto_uri;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::ChatPage;
 use crate::view::offline_reply::{CustomerReachability, OfflineReplyState};
 
 impl ChatPage<'_> {
     /// Renders the latest reply's delivery status, so an unread reply doesn't look delivered.
-    pub(super) fn delivery_status(&self) -> Markup {
+    pub(super) fn delivery_status(&self) -> Html {
         let CustomerReachability { state, at, why, next, shortened, .. } = self.reach;
         let send_time = at.map_or_default(|at| self.clock.format_past(at));
         let at = at.map_or_default(|at| self.clock.format_time(at));
@@ -56,7 +56,7 @@ impl ChatPage<'_> {
         if self.reach.by == Some(Via::Mail) { "email" } else { "text" }
     }
 
-    fn offline_status(&self) -> Markup {
+    fn offline_status(&self) -> Html {
         let next = self.reach.next;
         // A chat that began with a text, call, or form has no website to leave.
         let has_no_widget =

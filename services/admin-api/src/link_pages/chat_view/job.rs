@@ -3,13 +3,13 @@
 use deskbell_domain::ClientNoteId;
 use deskbell_domain::conversations::job::Outcome;
 use deskbell_store::model::conversation::Message;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{ChatPage, chat_path, is_between};
 use crate::link_pages::linkify::{linkify, linkify_job_details};
 
 impl ChatPage<'_> {
-    pub(super) fn job_details(&self) -> Markup {
+    pub(super) fn job_details(&self) -> Html {
         html! {
             div id="job" data-live {
                 @if let Some(details) = &self.job.details {
@@ -21,7 +21,7 @@ impl ChatPage<'_> {
         }
     }
 
-    pub(super) fn outcome_buttons(&self) -> Markup {
+    pub(super) fn outcome_buttons(&self) -> Html {
         let action = format!("{}/outcome", chat_path(self.conversation.id));
         html! {
             form.outcomes method="post" action=(action) aria-label="Outcome" {
@@ -36,7 +36,7 @@ impl ChatPage<'_> {
         }
     }
 
-    pub(super) fn notes_between(&self, message: &Message, next: Option<&Message>) -> Markup {
+    pub(super) fn notes_between(&self, message: &Message, next: Option<&Message>) -> Html {
         html! {
             @for note in self.notes.iter().filter(|note| is_between(note.created_at, message, next)) {
                 li.agent.note {
@@ -51,7 +51,7 @@ impl ChatPage<'_> {
     }
 
     /// It isn't updated live, because that would erase what's being typed.
-    pub(super) fn note_form(&self) -> Markup {
+    pub(super) fn note_form(&self) -> Html {
         html! {
             details id="note" {
                 summary { span { "Add a note" } span { "Cancel note" } }
