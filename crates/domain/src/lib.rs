@@ -1,6 +1,6 @@
 //! Deskbell's business rules: conversations, who is notified of them, and how each notice is delivered.
 //!
-//! Pure: no I/O, no async, no clock or randomness of its own. Decisions about money, messages or people belong
+//! It has no I/O and no async, and its rules are given the time. Decisions about money, messages or people belong
 //! here, where they are cheap to test.
 //!
 //! The modules are listed in layers, lowest first. A module may import from its own layer and those before it, but

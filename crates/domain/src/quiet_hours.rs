@@ -1,4 +1,4 @@
-//! Quiet hours and their exemptions. Urgent notices are always exempt.
+//! Quiet hours and their exemptions. Urgent notices are always exempt, and so is any kind without `can_wait`.
 //!
 //! | Case | Hours used | Also exempt |
 //! |---|---|---|

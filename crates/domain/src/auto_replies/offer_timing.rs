@@ -12,8 +12,8 @@ use crate::urgency::offer::is_away;
 /// The minimum time between offers by text in one chat.
 pub const TEXT_OFFER_COOLDOWN: Duration = Duration::from_hours(12);
 
-/// When the customer began to wait, given the times of their unanswered requests. A "That works" from days ago is
-/// among them, but they haven't been waiting since.
+/// When the customer began to wait, given the times of their unanswered requests. Requests from long before the
+/// latest don't count: a "That works" from days ago may be unanswered, though no one was waiting for a reply.
 pub fn waited_since(requested_at: &[Timestamp]) -> Option<Timestamp> {
     let latest = requested_at.last()?;
     requested_at.iter().copied().find(|at| latest.since(*at) < OWNERSHIP)

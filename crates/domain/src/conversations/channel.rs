@@ -38,7 +38,7 @@ pub enum ChatSource {
     Website,
     /// A text to your number.
     Text,
-    /// A missed call to your number.
+    /// A call to your number.
     Call,
     /// A contact form on your website.
     Form,

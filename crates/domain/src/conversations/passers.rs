@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ids::TeammateId;
 
-/// An emergency that more people pass than this is rare enough to take a claim from anyone.
+/// How many passers are remembered. More than this is rare, and the earliest are then recorded as unknown.
 const KNOWN_MAX: usize = 4;
 
 /// Stored as a list in the order that they passed, with a `null` first if some are unknown.

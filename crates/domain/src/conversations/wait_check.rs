@@ -11,8 +11,8 @@ use crate::time::Timestamp;
 pub enum Occasion {
     Message,
     Digest,
-    /// The first notice about a chat that started after hours, while those aren't notified. It's read back as a
-    /// message, because it's no repeat.
+    /// The first notice about a chat that started after hours, sent at opening time because after-hours notices are
+    /// off. It's decoded as `Message`, because no one has been told about the chat yet.
     Opening,
     HandlerReminder,
     /// A reminder that also rings the handler.

@@ -41,7 +41,7 @@ pub struct RecipientPlan<'a> {
     pub disposition: Disposition,
     /// Whether the recipient also gets a phone call.
     pub is_called: bool,
-    /// See [`RoutingFacts::goes_first`](super::template_facts::RoutingFacts::goes_first).
+    /// See [`RoutingFacts::goes_first`](crate::notice_facts::RoutingFacts::goes_first).
     pub goes_first: Option<bool>,
     /// Set if routing skips this recipient.
     pub skip_cause: Option<SkipCause>,

@@ -56,7 +56,11 @@ pub(crate) async fn broadcast(
         ConversationChange::NoReplyNeeded { .. } => {
             notify_teammates(state, id, by, Action::NoReplyNeeded).await;
         }
-        _ => notify_teammates(state, id, by, Action::Other).await,
+        ConversationChange::Claim(_)
+        | ConversationChange::ClaimByLink(_)
+        | ConversationChange::TakeOver(_)
+        | ConversationChange::Close { .. }
+        | ConversationChange::Block => notify_teammates(state, id, by, Action::Other).await,
     }
 
     let is_claim = matches!(
