@@ -22,10 +22,10 @@ jobs:
     # The full suite alone takes 90 minutes on two cores, and a cold cache adds the build.
     timeout-minutes: 240
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: ${{ env.NODE }}
       - run: rustup toolchain install "$RUST" --profile minimal --component clippy,rustfmt && rustup default "$RUST"
@@ -33,10 +33,10 @@ jobs:
         with:
           tool: cargo-nextest
       # Lets scripts/setup.sh install PostgreSQL and RabbitMQ without root.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: ${{ runner.temp }}/deskbell
           key: check-${{ env.RUST }}-${{ hashFiles('Cargo.lock', 'scripts/setup.sh') }}
@@ -56,7 +56,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: docker build --file deploy/Dockerfile --target deskbell --tag deskbell:local .
@@ -72,7 +72,7 @@ jobs:
     # Build on Debian 12, because the build host's glibc sets the minimum supported version.
     container: rust:1.100-bookworm
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
@@ -82,11 +82,11 @@ jobs:
         run: |
           grep -qxF "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml ||
             { echo "$GITHUB_REF_NAME is not the version in Cargo.toml: change that, commit and tag again"; exit 1; }
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: ${{ env.NODE }}
       - run: make package
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: package-${{ matrix.arch }}
           path: target/package/deskbell*
@@ -102,12 +102,12 @@ jobs:
       contents: read
       packages: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       # conda-forge has no SeaweedFS for arm64, so the off-site test is skipped there.
       - if: matrix.arch == 'amd64'
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - if: matrix.arch == 'amd64'
@@ -140,7 +140,7 @@ jobs:
           if [ "$IS_PRERELEASE" = false ]; then tags+=(--tag "$image:latest"); fi
           docker login "$REGISTRY" --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
           docker buildx imagetools create "${tags[@]}" "$image:$version-amd64" "$image:$version-arm64"
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           pattern: package-*
           merge-multiple: true
