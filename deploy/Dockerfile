@@ -24,21 +24,33 @@ COPY . .
 COPY --from=web /src/web/widget/dist web/widget/dist
 COPY --from=web /src/web/admin/dist web/admin/dist
 COPY --from=web /src/web/api-docs/dist web/api-docs/dist
-# List the packages explicitly so that test-only features stay disabled.
-RUN cargo build --release --locked --bins --package deskbell --package deskbell-twilio-sim
+# The cache mounts keep compiled dependencies for the next build. Cargo compares file times, and this release's files
+# may be older than the cache, so they're touched. Naming the package keeps test-only features disabled.
+RUN --mount=type=cache,target=/usr/local/cargo/registry,sharing=locked \
+    --mount=type=cache,target=/src/target,sharing=locked \
+    find . -path ./target -prune -o -type f -exec touch {} + \
+    && cargo build --release --locked --bins --package deskbell \
+    && cp target/release/deskbell /usr/local/bin/
 # Collect what the scratch image needs: shared libraries, name resolution settings, and the CA certificates for
 # verifying Twilio and the broker.
 RUN mkdir --parents /image/tmp /image/var/lib/deskbell \
     && chmod 1777 /image/tmp \
     && chown 65532:65532 /image/var/lib/deskbell \
     && chmod 0750 /image/var/lib/deskbell \
-    && cp --parents $(ldd target/release/deskbell | grep --only-matching '/[^ ]*') \
+    && cp --parents $(ldd /usr/local/bin/deskbell | grep --only-matching '/[^ ]*') \
       /etc/nsswitch.conf /etc/ssl/certs/ca-certificates.crt /image
+
+FROM builder AS twilio-sim-builder
+RUN --mount=type=cache,target=/usr/local/cargo/registry,sharing=locked \
+    --mount=type=cache,target=/src/target,sharing=locked \
+    find . -path ./target -prune -o -type f -exec touch {} + \
+    && cargo build --release --locked --bins --package deskbell-twilio-sim \
+    && cp target/release/twilio-sim /usr/local/bin/
 
 # pg_dump must be as new as the server, so this starts from the server's own image.
 FROM ${POSTGRES_IMAGE} AS backup
 COPY --from=builder /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
-COPY --from=builder /src/target/release/deskbell /usr/local/bin/
+COPY --from=builder /usr/local/bin/deskbell /usr/local/bin/
 RUN install --directory --owner=65532 --group=65532 --mode=0750 /var/lib/deskbell /var/lib/deskbell-backups
 WORKDIR /var/lib/deskbell
 USER 65532:65532
@@ -54,14 +66,14 @@ USER 65532:65532
 STOPSIGNAL SIGTERM
 
 FROM runtime AS twilio-sim
-COPY --from=builder /src/target/release/twilio-sim /usr/local/bin/
+COPY --from=twilio-sim-builder /usr/local/bin/twilio-sim /usr/local/bin/
 ENV TWILIO_SIM_BIND=0.0.0.0:8090 \
     TWILIO_SIM_ALLOW_NON_LOOPBACK=true
 EXPOSE 8090
 ENTRYPOINT ["twilio-sim"]
 
 FROM runtime AS deskbell
-COPY --from=builder /src/target/release/deskbell /usr/local/bin/
+COPY --from=builder /usr/local/bin/deskbell /usr/local/bin/
 ENV CHAT_API_BIND=[::]:8080 \
     ADMIN_API_BIND=[::]:8081 \
     SMS_NOTIFIER_BIND=[::]:8082
