@@ -11,6 +11,7 @@ mod lead;
 mod payload;
 mod senders;
 mod submission;
+mod text_budget;
 mod urgency;
 
 use std::collections::BTreeMap;

@@ -1,5 +1,7 @@
 //! Turns the bytes of a form into text, in the charset that its sender declared.
 
+use std::borrow::Cow;
+
 use encoding_rs::{Encoding, UTF_8};
 
 /// Browsers fill in a hidden field of this name with the form's charset (RFC 7578, section 4.6).
@@ -11,6 +13,8 @@ pub struct FormField {
     pub value: Vec<u8>,
     /// From a multipart field's own `Content-Type`.
     pub charset: Option<String>,
+    /// Whether we kept only the start of the name or value, which may then end in the middle of a character.
+    pub is_cut: bool,
 }
 
 /// Decodes one submission.
@@ -22,8 +26,10 @@ pub(super) struct Decoder {
 
 impl Decoder {
     /// JSON is always UTF-8.
-    pub(super) fn json(&mut self, body: &[u8]) -> String {
-        self.decode(body, UTF_8)
+    pub(super) fn json<'a>(&mut self, body: &'a [u8]) -> Cow<'a, str> {
+        let (text, _, has_errors) = UTF_8.decode(body);
+        self.has_errors |= has_errors;
+        text
     }
 
     /// Returns names and values. `charset` is from the request's `Content-Type`.
@@ -34,13 +40,20 @@ impl Decoder {
 
         let decode_field = |field: FormField| {
             let own = field.charset.and_then(encoding).unwrap_or(default);
-            (self.decode(&field.name, default), self.decode(&field.value, own))
+            (self.decode(&field.name, default, field.is_cut), self.decode(&field.value, own, field.is_cut))
         };
         answers.into_iter().map(decode_field).collect()
     }
 
-    fn decode(&mut self, bytes: &[u8], encoding: &'static Encoding) -> String {
-        let (text, _, has_errors) = encoding.decode(bytes);
+    fn decode(&mut self, bytes: &[u8], encoding: &'static Encoding, is_cut: bool) -> String {
+        let (mut text, _, mut has_errors) = encoding.decode(bytes);
+
+        // Half a character at the end is our doing, not the sender's.
+        if is_cut && let Some(whole) = text.strip_suffix(char::REPLACEMENT_CHARACTER) {
+            has_errors = whole.contains(char::REPLACEMENT_CHARACTER);
+            text = Cow::Owned(whole.to_owned());
+        }
+
         self.has_errors |= has_errors;
         text.into_owned()
     }

@@ -1,5 +1,6 @@
 //! Parses JSON and form data into one kind of tree, in linear time and bounded memory.
 
+use std::borrow::Cow;
 use std::fmt;
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
@@ -9,6 +10,7 @@ use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess,
 
 use super::charset::{Decoder, FormField};
 use super::field::is_among;
+use super::text_budget::{TextBudget, cut_json_strings};
 
 /// Values beyond these limits are skipped.
 const NODES_MAX: usize = 20_000;
@@ -38,14 +40,13 @@ impl FormBody {
         let body = body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body).trim_ascii();
         if matches!(body, [b'{' | b'[', ..]) {
             let mut decoder = Decoder::default();
-            let payload = Payload::from_json(&decoder.json(body))?;
+            let payload = Payload::from_json(&decoder.json(&cut_json_strings(body)))?;
             return Ok(Self { payload, has_encoding_errors: decoder.has_errors });
         }
 
-        let fields = body.split(|byte| *byte == b'&').take(NODES_MAX).map(|pair| {
-            let mut parts = pair.splitn(2, |byte| *byte == b'=');
-            FormField { name: url_decode(parts.next()), value: url_decode(parts.next()), charset: None }
-        });
+        let mut budget = TextBudget::default();
+        let fields =
+            body.split(|byte| *byte == b'&').take(NODES_MAX).map(|pair| url_field(pair, &mut budget));
         Ok(Self::from_fields(fields.collect(), charset))
     }
 
@@ -217,34 +218,47 @@ pub(super) fn short_key(key: &str) -> &str {
     &key[..key.floor_char_boundary(KEY_BYTES_MAX)]
 }
 
-fn url_decode(part: Option<&[u8]>) -> Vec<u8> {
-    let spaced: Vec<u8> =
-        part.unwrap_or_default().iter().map(|byte| if *byte == b'+' { b' ' } else { *byte }).collect();
-    percent_decode(&spaced).collect()
+fn url_field(pair: &[u8], budget: &mut TextBudget) -> FormField {
+    let mut parts = pair.splitn(2, |byte| *byte == b'=');
+    let mut name_bytes = url_decode(parts.next().unwrap_or_default());
+    let mut value_bytes = url_decode(parts.next().unwrap_or_default());
+
+    let value_length = budget.take(value_bytes.clone());
+    let name = name_bytes.by_ref().take(KEY_BYTES_MAX).collect();
+    let value = value_bytes.by_ref().take(value_length).collect();
+    let is_cut = name_bytes.next().is_some() || value_bytes.next().is_some();
+    FormField { name, value, charset: None, is_cut }
+}
+
+/// A plus sign stands for a space.
+fn url_decode(part: &[u8]) -> impl Iterator<Item = u8> + Clone {
+    let words = part.split(|byte| *byte == b'+').map(percent_decode);
+    words.flat_map(|word| std::iter::once(b' ').chain(word)).skip(1)
 }
 
 /// JavaScript cuts text in the middle of an emoji, and the remaining `\ud83d` isn't valid JSON.
-fn without_cut_emoji(mut json: &str) -> String {
+fn without_cut_emoji(mut json: &str) -> Cow<'_, str> {
     const ESCAPE_BYTES: usize = r"\ud83d".len();
     let code_unit = |text: &str| u16::from_str_radix(text.strip_prefix(r"\u")?.get(..4)?, 16).ok();
-    let mut repaired = String::with_capacity(json.len());
+    let mut repaired = String::new();
+    let mut checked = 0;
 
-    while let Some(start) = json.find('\\') {
+    while let Some(start) = json[checked..].find('\\').map(|offset| checked + offset) {
         let escape = &json[start..];
         let length = match (code_unit(escape), escape.get(ESCAPE_BYTES..).and_then(code_unit)) {
             (Some(0xD800..=0xDBFF), Some(0xDC00..=0xDFFF)) => 2 * ESCAPE_BYTES,
             (Some(0xD800..=0xDFFF), _) => {
                 repaired.push_str(&json[..start]);
                 json = &escape[ESCAPE_BYTES..];
+                checked = 0;
                 continue;
             }
             _ => escape.ceil_char_boundary(2),
         };
-
-        repaired.push_str(&json[..start + length]);
-        json = &escape[length..];
+        checked = start + length;
     }
-    repaired + json
+
+    if repaired.is_empty() { Cow::Borrowed(json) } else { Cow::Owned(repaired + json) }
 }
 
 struct JsonReader {

@@ -429,11 +429,39 @@ fn values_are_read_in_the_declared_charset() {
 
 #[test]
 fn multipart_names_are_not_decoded_twice() {
-    let field = FormField { name: b"Pi\xe8ce".to_vec(), value: b"Entr\xe9e".to_vec(), charset: None };
+    let field =
+        FormField { name: b"Pi\xe8ce".to_vec(), value: b"Entr\xe9e".to_vec(), charset: None, is_cut: false };
     assert_eq!(
         FormBody::from_fields(vec![field], Some("windows-1252")).payload.text("Pièce"),
         Some("Entrée")
     );
+}
+
+#[test]
+fn long_value_is_cut_without_an_encoding_error_or_a_loss_elsewhere() {
+    // The limit falls inside a three-byte character.
+    let long = "€".repeat(500_000);
+    let message = "It leaks. ".repeat(100);
+    let photo = format!("data:image/png;base64,{}", "AQID".repeat(300_000));
+    for body in [
+        format!("notes={long}&message={message}&photo={photo}"),
+        format!(r#"{{"notes":"{long}","message":"{message}","photo":"{photo}"}}"#),
+    ] {
+        let mut form = FormBody::parse(body.as_bytes(), None).unwrap();
+        assert!(!form.has_encoding_errors);
+        assert_eq!(form.payload.text("notes").map(str::len), Some(249_999));
+        assert_eq!(form.payload.text("message"), Some(&*message));
+        assert_eq!(form.payload.take_inline_files()[0].len(), 900_000);
+    }
+}
+
+#[test]
+fn json_inside_one_value_is_not_cut_because_of_its_photo() {
+    let nested = format!(r#"{{"photo":"data:image/png;base64,{}","name":"Renée"}}"#, "AQID".repeat(400_000));
+    for body in [format!("payload={nested}"), serde_json::json!({ "payload": nested }).to_string()] {
+        let form = FormBody::parse(body.as_bytes(), None).unwrap();
+        assert_eq!(form.payload.text("payload").map(str::len), Some(nested.len()));
+    }
 }
 
 proptest! {

@@ -195,18 +195,20 @@ async fn read_file(part: Field, files: &mut FormFiles<'_>) -> bool {
 }
 
 async fn read_text(part: &mut Field, name: &[u8], memory: &mut Memory) -> Result<FormField, Problem> {
+    let mut is_cut = name.len() > PART_NAME_BYTES_MAX;
     let name = name[..name.len().min(PART_NAME_BYTES_MAX)].to_vec();
     memory.grow(name.len()).await?;
     let bytes_max = TEXT_BYTES_MAX.saturating_sub(memory.bytes()).max(PART_BYTES_MIN);
     let mut text = Vec::new();
     while let Some(chunk) = part.try_next().await.map_err(broken)? {
         let kept = &chunk[..chunk.len().min(bytes_max - text.len())];
+        is_cut |= kept.len() < chunk.len();
         memory.grow(kept.len()).await?;
         text.extend_from_slice(kept);
     }
 
     let charset = part.content_type().and_then(declared_charset);
-    Ok(FormField { name, value: text, charset })
+    Ok(FormField { name, value: text, charset, is_cut })
 }
 
 fn declared_charset(content_type: &Mime) -> Option<String> {
