@@ -28,13 +28,13 @@ impl<'a> Statement<'a> {
         self
     }
 
-    /// `INSERT INTO table (a, b) SELECT * FROM unnest($1, $2) AS given (a, b)`
+    /// `INSERT INTO table (a, b) SELECT * FROM (SELECT unnest($1), unnest($2)) AS given (a, b)`
     pub(crate) fn insert<R: BulkRow>(self, rows: &'a [R]) -> Self {
         let columns = format!(" ({}) SELECT *", R::COLUMNS.join(", "));
         self.sql("INSERT INTO ").bind(R::table()).sql(&columns).with_rows(R::COLUMNS, R::arrays(rows))
     }
 
-    /// `UPDATE table AS stored SET a = given.a FROM unnest($1, $2) AS given (id, a) WHERE stored.id = given.id`
+    /// `UPDATE table AS stored SET a = given.a FROM (…) AS given (id, a) WHERE stored.id = given.id`
     pub(crate) fn update<R: BulkRow>(self, rows: &'a [R]) -> Self {
         let changed = R::COLUMNS.iter().filter(|name| **name != "id");
         let set: Vec<_> = changed.map(|name| format!("{name} = given.{name}")).collect();
@@ -42,9 +42,11 @@ impl<'a> Statement<'a> {
         update.with_rows(R::COLUMNS, R::arrays(rows)).sql(" WHERE stored.id = given.id")
     }
 
+    /// `FROM unnest($1, $2)` would first copy each array to a temporary store, which costs more than writing a row.
     fn with_rows(mut self, columns: &[&str], arrays: Vec<Parameter<'a>>) -> Self {
         for (index, array) in arrays.into_iter().enumerate() {
-            self = self.sql(if index == 0 { " FROM unnest(" } else { ", " }).bind(array);
+            self =
+                self.sql(if index == 0 { " FROM (SELECT unnest(" } else { ", unnest(" }).bind(array).sql(")");
         }
         self.sql(") AS given (").sql(&columns.join(", ")).sql(")")
     }
