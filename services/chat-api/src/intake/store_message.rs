@@ -263,17 +263,20 @@ async fn build_urgent_event(
         let networks = state.emergency_limiter.shares_for(source, &state.settings.current(), now).await?;
         state.emergency_limiter.count(urgency, message_id, networks, now).await
     };
-    let (usage, quotes, owner) = tokio::join!(
+    let blocked_network = async {
+        if urgency.is_hazard() || matches!(source, Source::Phone(_)) {
+            return Ok(None);
+        }
+        run_query(state.store.blocked_network_of(&conversation, now)).await
+    };
+    let (usage, blocked_network, quotes, owner) = tokio::join!(
         count_against_quota,
+        blocked_network,
         urgent_quotes(state, &conversation, message),
         run_query(state.store.owner(&conversation, now)),
     );
 
-    let blocked_network = if urgency.is_hazard() || matches!(source, Source::Phone(_)) {
-        None
-    } else {
-        run_query(state.store.blocked_network_of(&conversation, now)).await?
-    };
+    let blocked_network = blocked_network?;
     let event = MessageEvent {
         chat: conversation.details(),
         message_id,
