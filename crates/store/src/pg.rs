@@ -115,6 +115,11 @@ pub(crate) async fn lock_name(conn: &mut Conn, name: &str) -> QueryResult<()> {
     lock.bind::<Text, _>(name).execute(conn).await.map(drop)
 }
 
+/// No-op: no statement blocks the calling thread.
+pub(crate) const fn run_slow<F: Future>(transaction: F) -> F {
+    transaction
+}
+
 /// Briefly uses disk space, with a sort that exceeds `work_mem`. Rewriting a row alone may need none.
 pub(crate) const DISK_PROBE_SQL: &[&str] = &[
     "SET LOCAL work_mem = '64kB'",

@@ -12,6 +12,7 @@ pub(crate) use ingest::{
 pub(crate) use lease::Access;
 use lease::Changes;
 use statement_thread::StatementThread;
+pub(crate) use statement_thread::run_slow;
 
 use std::fs::OpenOptions;
 use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _, fchown};

@@ -11,7 +11,7 @@ use super::{
     ASCII_COLLATION_SQL, Conn, DISK_PROBE_SQL, Db, FIND_SQL, MATCHES_SQL, NOW_SQL, PAGE_SQL,
     PAYLOAD_CONTAINS_SQL, STARTS_ARE_ONE_STATEMENT, WORD_INDEX_SQL, WORDS_TYPE_SQL, append_optimistically,
     commit_without_flush, contains_pattern, insert_starts, instant_sql, lock_conversations, lock_name,
-    seconds_sql, uuid_sql, wait_sql, word_query, write_appends,
+    run_slow, seconds_sql, uuid_sql, wait_sql, word_query, write_appends,
 };
 
 pub(crate) use super::mark_published;

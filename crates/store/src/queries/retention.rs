@@ -4,10 +4,10 @@ use diesel::QueryResult;
 use diesel::dsl::{exists, not, sql};
 use diesel::prelude::*;
 
-use super::Conn;
 use super::conversations::erase::erase_traces;
 use super::conversations::erase_older_receipts::OlderReceipts;
 use super::search_index::BATCH_BYTES_MAX;
+use super::{Conn, run_slow};
 use crate::run_query::RunQueryDsl;
 use crate::schema::{
     audit, conversations, dead_letters, deliveries, follow_ups, links, opened_chats, outbox, receipt_chats,
@@ -25,7 +25,7 @@ pub(crate) async fn purge_conversations(
     before: Timestamp,
     now: Timestamp,
 ) -> QueryResult<usize> {
-    in_transaction!(conn, async |conn| {
+    let purge = in_transaction!(conn, async |conn| {
         let with_reminder =
             follow_ups::table.filter(follow_ups::due_at.ge(before)).select(follow_ups::conversation_id);
         let candidates: Vec<(ConversationId, i64)> = conversations::table
@@ -61,8 +61,8 @@ pub(crate) async fn purge_conversations(
                 .await?;
         erase_traces(conn, &old, older_receipts, now).await?;
         Ok(old.len())
-    })
-    .await
+    });
+    run_slow(purge).await
 }
 
 pub(crate) async fn purge_deliveries(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {

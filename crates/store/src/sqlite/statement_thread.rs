@@ -13,7 +13,7 @@ use tokio::task::coop::consume_budget;
 type Job = Box<dyn FnOnce() + Send>;
 
 tokio::task_local! {
-    static ON_CALLING_THREAD: ();
+    static ON_CALLING_THREAD: bool;
 }
 
 /// Runs the statements of `work` without a thread switch, which takes longer than most of them.
@@ -21,7 +21,13 @@ tokio::task_local! {
 /// This blocks an async thread, so it's only for statements that wait for neither a lock nor a disk flush. Only the
 /// single writer uses it, so at most one thread is blocked at a time.
 pub(super) fn on_calling_thread<F: Future>(work: F) -> impl Future<Output = F::Output> {
-    ON_CALLING_THREAD.scope((), work)
+    let is_slow = ON_CALLING_THREAD.try_get() == Ok(false);
+    ON_CALLING_THREAD.scope(!is_slow, work)
+}
+
+/// Keeps a transaction that may take long on the connection's own thread, so that it blocks no other task.
+pub(crate) fn run_slow<F: Future>(transaction: F) -> impl Future<Output = F::Output> {
+    ON_CALLING_THREAD.scope(false, transaction)
 }
 
 pub(crate) enum StatementThread {
@@ -44,7 +50,7 @@ impl SpawnBlocking for StatementThread {
         R: Send + 'static,
     {
         match self {
-            Self::Dedicated(_) if ON_CALLING_THREAD.try_get().is_ok() => {
+            Self::Dedicated(_) if ON_CALLING_THREAD.try_get() == Ok(true) => {
                 let result = task();
                 // Lets other tasks run during a long transaction.
                 consume_budget().map(|()| Ok(result)).boxed()

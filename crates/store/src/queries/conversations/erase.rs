@@ -11,7 +11,7 @@ use diesel::sql_types::{Binary, Bool};
 use super::erase_older_receipts::OlderReceipts;
 use super::notices::lock_due::lock_deliveries;
 use super::notices::reply_topics;
-use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, erase_staff_texts, events};
+use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, erase_staff_texts, events, run_slow};
 use crate::model::delivery_lease::NOTIFIER;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
@@ -40,7 +40,7 @@ pub(crate) async fn erase_once(
     now: Timestamp,
     entry: &AuditEntry,
 ) -> QueryResult<usize> {
-    in_transaction!(conn, async |conn| {
+    let erase = in_transaction!(conn, async |conn| {
         let older_receipts = OlderReceipts::find(conn, ids).await?;
         let contacts: Vec<Contact> =
             diesel::delete(conversations::table.filter(conversations::id.eq_any(ids.to_vec())))
@@ -66,8 +66,10 @@ pub(crate) async fn erase_once(
         erase_traces(conn, ids, older_receipts, now).await?;
         audit::write_audit(conn, entry).await?;
         Ok(erased)
-    })
-    .await
+    });
+
+    // Removing a long chat's words from the search index can take a second.
+    run_slow(erase).await
 }
 
 /// Removes what other rows say about chats that were just deleted, whether by a person or by retention.
