@@ -28,7 +28,7 @@ pub use backoff::{Backoff, Jitter};
 pub use channel::{CALL, Channel, DRY_RUN, EMAIL, NON_SMS_PROVIDERS, PUSH, TWILIO};
 pub use lease_transitions::{begin_attempt, cancel_obsolete, fail_if_expired, hold_back, postpone, suppress};
 pub use reconcile::{Lookup, after_crash, after_lookup, next_poll_at};
-pub use record::{Delivery, DeliveryRecipient, NewAttempt, NewDelivery, URGENT_PRIORITY_LIMIT};
+pub use record::{Delivery, DeliveryRecipient, NewAttempt, NewDelivery, priorities};
 pub use send_outcome::{AttemptOutcome, Rejection, SendOutcome, after_send, fall_back_to_main_number};
 pub use state::{DeliveryState, Resend};
 pub use status_report::{ProviderStatus, StatusReport, after_status};

@@ -13,9 +13,15 @@ use crate::team::recipient::{Recipient, RecipientRole};
 use crate::time::{Clock, Timestamp};
 
 /// Priorities below this are urgent.
-pub const URGENT_PRIORITY_LIMIT: i32 = 2;
+const URGENT_PRIORITY_LIMIT: i32 = 2;
 /// Texts to customers are sent last.
 const CUSTOMER_PRIORITY: i32 = 4;
+
+/// Every value of [`Delivery::priority`], or only the urgent ones.
+pub fn priorities(urgent_only: bool) -> Vec<i32> {
+    let all = -URGENT_PRIORITY_LIMIT..=CUSTOMER_PRIORITY;
+    all.filter(|priority| !urgent_only || *priority < URGENT_PRIORITY_LIMIT).collect()
+}
 
 /// The delivery of one notice to one recipient or customer. Field order must match the store's column order.
 #[derive(Clone, Debug, PartialEq, Eq)]

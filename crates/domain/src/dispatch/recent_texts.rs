@@ -100,6 +100,16 @@ impl RecentTexts {
         settings.reminder_waits_until(last_notified_at, is_urgent, now)
     }
 
+    /// The recipients who have a bundle among the `due` notices that flood control would let through now.
+    pub fn may_get_bundle(&self, due: &[Delivery], now: Timestamp) -> Vec<RecipientId> {
+        let bundleable = || due.iter().filter(|delivery| can_be_bundled(delivery));
+        let own: HashSet<DeliveryId> = bundleable().map(|delivery| delivery.id).collect();
+
+        let sendable = bundleable().filter(|delivery| self.waits_until(delivery, &own, now).is_none());
+        let people: HashSet<RecipientId> = sendable.filter_map(|delivery| delivery.recipient_id).collect();
+        Vec::from_iter(people)
+    }
+
     /// When a held-back text can be sent; `None` unless all its notices must wait. Also counts the text
     /// toward the flood limit.
     pub(super) fn held_until(&mut self, text: &Bundle, now: Timestamp) -> Option<Timestamp> {

@@ -128,11 +128,17 @@ async fn load<'a>(
     let unfinished = dispatch_context::unfinished_texts(conn, &due, request).await?;
 
     let (to_customers, mut to_staff): (Vec<_>, Vec<_>) = due.into_iter().partition(Delivery::is_to_customer);
-    dispatch_context::add_bundle_members(conn, &mut to_staff, request).await?;
+    dispatch_context::add_due_members(conn, &mut to_staff, request).await?;
+
+    // In a flood, nearly every notice is held. Loading the backlog only to hold it again would slow each chat.
+    let mut recent_texts = dispatch_context::recent_texts(conn, &to_staff, request).await?;
+    let people = recent_texts.may_get_bundle(&to_staff, request.now);
+    dispatch_context::add_deferred_members(conn, &mut to_staff, people, request).await?;
+    dispatch_context::record_notified_chats(conn, &to_staff, &mut recent_texts).await?;
 
     Ok(DueBatch {
         chats: dispatch_context::conversation_states(conn, &to_staff, planned, request).await?,
-        recent_texts: dispatch_context::recent_texts(conn, &to_staff, request).await?,
+        recent_texts,
         to_staff,
         to_customers: load_customer_texts(conn, request, business, to_customers).await?,
         unfinished,

@@ -43,6 +43,7 @@ on_both_databases![
     failed_bundle_is_retried_despite_rate_limit,
     urgent_notice_is_not_bundled,
     flood_is_limited_to_one_text_every_two_minutes,
+    late_notice_in_a_flood_leaves_the_backlog_alone,
     duplicate_messages_do_not_use_flood_quota,
     burst_over_flood_limit_is_bundled,
     throttled_notices_respect_quiet_hours,
@@ -344,6 +345,26 @@ async fn flood_is_limited_to_one_text_every_two_minutes(db: Db) {
     assert_eq!(bodies(&db).await, [""; 0]);
     db.advance_s(1);
     assert_eq!(bodies(&db).await, ["To Person 1 of 2"]);
+}
+
+async fn late_notice_in_a_flood_leaves_the_backlog_alone(db: Db) {
+    let owner = recipient(&db, Owner, 1);
+    let request = LeaseOptions { texts_max: 3, ..LeaseOptions::default() };
+    plan_notices(&db, &owner, NEW_CHAT, 5).await;
+    bodies(&db).await;
+    db.advance_s(1);
+    assert_eq!(bodies(&db).await, ["To Person 1 of 2"]);
+    plan_notices(&db, &owner, NEW_CHAT, 4).await;
+    assert_eq!(request.lease(&db, &db.store).await.deferred, 4);
+
+    let late =
+        NewDelivery { due_at: db.in_s(1), ..delivery(&db, EventId::mint(&db.clock), &owner, NEW_CHAT) };
+    plan_deliveries(&db, vec![late]).await;
+    db.advance_s(1);
+    assert_eq!(request.lease(&db, &db.store).await.deferred, 1, "the other four aren't held again");
+
+    db.advance_s(119);
+    assert_eq!(bodies(&db).await, ["To Person 1 of 5"]);
 }
 
 async fn duplicate_messages_do_not_use_flood_quota(db: Db) {

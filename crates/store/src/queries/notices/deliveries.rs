@@ -2,14 +2,13 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use deskbell_domain::delivery::{
-    CALL, DRY_RUN, Delivery, DeliveryReason, DeliveryState, EMAIL, NON_SMS_PROVIDERS, PUSH,
-    URGENT_PRIORITY_LIMIT,
+    CALL, DRY_RUN, Delivery, DeliveryReason, DeliveryState, EMAIL, NON_SMS_PROVIDERS, PUSH, priorities,
 };
 use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use diesel::QueryResult;
-use diesel::dsl::sql;
+use diesel::dsl::{min, sql};
 use diesel::expression::SqlLiteral;
 use diesel::prelude::*;
 
@@ -21,6 +20,7 @@ use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, dead_letters, deliveries, outbox};
 use crate::sql::Bool;
+use crate::statement_cache::Prepared;
 
 pub(crate) async fn lost_attempts(
     conn: &mut Conn,
@@ -40,15 +40,15 @@ pub(crate) async fn lost_attempts(
 }
 
 pub(crate) async fn next_due_at(conn: &mut Conn, urgent_only: bool) -> QueryResult<Option<Timestamp>> {
-    let priority_limit = if urgent_only { URGENT_PRIORITY_LIMIT } else { i32::MAX };
-    deliveries::table
-        .filter(deliveries::state.eq(DeliveryState::Ready).and(deliveries::next_at.is_not_null()))
-        .filter(deliveries::priority.lt(priority_limit))
-        .order(deliveries::next_at)
-        .select(deliveries::next_at.assume_not_null())
-        .first(conn)
-        .await
-        .optional()
+    let ready =
+        deliveries::table.filter(deliveries::state.eq(DeliveryState::Ready)).select(min(deliveries::next_at));
+    if !urgent_only {
+        return ready.get_result(conn).await;
+    }
+
+    // The index by priority skips the ordinary notices, which a flood leaves many of.
+    let is_urgent = is_unsettled().and(deliveries::priority.eq_any(priorities(urgent_only)));
+    Prepared(ready.filter(is_urgent)).get_result(conn).await
 }
 
 pub(crate) async fn attempt(conn: &mut Conn, id: AttemptId) -> QueryResult<Option<(Attempt, Delivery)>> {
@@ -151,19 +151,18 @@ pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResul
 
     let (oldest_due_at, unsettled): (Option<Timestamp>, i64) = due()
         .filter(is_text())
-        .select((diesel::dsl::min(deliveries::due_at), diesel::dsl::count_star()))
+        .select((min(deliveries::due_at), diesel::dsl::count_star()))
         .first(conn)
         .await?;
     let started = due()
         .filter(is_text().and(deliveries::state.ne(DeliveryState::Ready)))
-        .select(diesel::dsl::min(deliveries::due_at));
+        .select(min(deliveries::due_at));
     let oldest_started: Option<Timestamp> = started.first(conn).await?;
 
     let unsent = due().filter(is_text().and(deliveries::reason.eq(DeliveryReason::NotSent)));
     let cannot_connect = diesel::select(diesel::dsl::exists(unsent)).get_result(conn).await?;
 
-    let oldest_email =
-        due().filter(deliveries::provider.eq(EMAIL)).select(diesel::dsl::min(deliveries::due_at));
+    let oldest_email = due().filter(deliveries::provider.eq(EMAIL)).select(min(deliveries::due_at));
     let oldest_email_due_at: Option<Timestamp> = oldest_email.first(conn).await?;
 
     let over_cap = deliveries::table

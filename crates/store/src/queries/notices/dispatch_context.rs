@@ -1,6 +1,5 @@
 //! Loads the state that `deskbell_domain::dispatch` needs to decide on due notices.
 
-use crate::sql::unindexed;
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use deskbell_domain::conversations::ConversationStatus;
@@ -17,12 +16,13 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::lock_due::lock_deliveries;
-use super::{Conn, PipelinedConn, calls, email_deliveries, filtered_texts, sent_texts};
+use super::{Conn, Db, PipelinedConn, calls, email_deliveries, filtered_texts, sent_texts};
 use crate::model::delivery::delivery_columns;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, chat_handling, conversations, deliveries, follow_ups};
+use crate::sql::{Id, unindexed};
 
-/// Maximum notices added to the due ones.
+/// Maximum due notices added to the candidates, and likewise deferred ones.
 const BUNDLED_MAX: i64 = 1_000;
 
 /// Reasons a notice is deferred for bundling.
@@ -40,9 +40,8 @@ const ACTIVE_STATES: [DeliveryState; 7] = [
     DeliveryState::Simulated,
 ];
 
-/// Adds the notices to bundle with the candidates: others held back for the same recipients, and those of a
-/// bundle that is being resent.
-pub(crate) async fn add_bundle_members(
+/// Adds the other due notices that can be bundled with the candidates, and those of a bundle that is being resent.
+pub(crate) async fn add_due_members(
     conn: &mut Conn,
     candidates: &mut Vec<Delivery>,
     request: &LeaseRequest<'_>,
@@ -52,32 +51,76 @@ pub(crate) async fn add_bundle_members(
         return Ok(());
     }
 
-    let candidate_ids: Vec<DeliveryId> = candidates.iter().map(|delivery| delivery.id).collect();
     let people: Vec<RecipientId> = bundleable.iter().filter_map(|delivery| delivery.recipient_id).collect();
-    let is_due = deliveries::next_at.le(request.now).or(deliveries::reason.eq_any(DEFERRED_REASONS));
-    let due: Vec<DeliveryId> = deliveries::table
-        .filter(deliveries::state.eq(DeliveryState::Ready).and(is_due))
-        .filter(unindexed(deliveries::recipient_id.eq_any(people)))
+    let candidate_ids: Vec<DeliveryId> = candidates.iter().map(|delivery| delivery.id).collect();
+    let due: Vec<DeliveryId> = waiting_for(people, request)
+        .filter(deliveries::next_at.le(request.now))
         .filter(deliveries::id.ne_all(candidate_ids.clone()))
-        .filter(deliveries::provider.eq_any(&request.providers))
         .limit(BUNDLED_MAX)
-        .select(deliveries::id)
         .load(conn)
         .await?;
 
-    let bundle_ids: Vec<DeliveryId> = candidate_ids.into_iter().chain(due.iter().copied()).collect();
+    candidates.extend(lock_members(conn, due, &candidate_ids).await?);
+    Ok(())
+}
+
+/// Adds the notices that are being held for a later bundle to `people`, who are about to get one.
+pub(crate) async fn add_deferred_members(
+    conn: &mut Conn,
+    candidates: &mut Vec<Delivery>,
+    people: Vec<RecipientId>,
+    request: &LeaseRequest<'_>,
+) -> QueryResult<()> {
+    if people.is_empty() {
+        return Ok(());
+    }
+
+    let mut deferred: Vec<DeliveryId> = waiting_for(people, request)
+        .filter(deliveries::next_at.gt(request.now))
+        .filter(deliveries::reason.eq_any(DEFERRED_REASONS))
+        .limit(BUNDLED_MAX)
+        .load(conn)
+        .await?;
+
+    // Another transaction may have deferred a due member just before we locked it.
+    let known: HashSet<DeliveryId> = candidates.iter().map(|delivery| delivery.id).collect();
+    deferred.retain(|id| !known.contains(id));
+
+    candidates.extend(lock_members(conn, deferred, &[]).await?);
+    Ok(())
+}
+
+/// The IDs of the notices that this sender has yet to send to `people`.
+fn waiting_for<'a>(
+    people: Vec<RecipientId>,
+    request: &'a LeaseRequest<'_>,
+) -> deliveries::BoxedQuery<'a, Db, Id> {
+    deliveries::table
+        .filter(deliveries::state.eq(DeliveryState::Ready))
+        .filter(unindexed(deliveries::recipient_id.eq_any(people)))
+        .filter(deliveries::provider.eq_any(&request.providers))
+        .select(deliveries::id)
+        .into_boxed()
+}
+
+/// Locks `members`, and the notices that were bundled with them or with `candidates` in an attempt that failed.
+async fn lock_members(
+    conn: &mut Conn,
+    members: Vec<DeliveryId>,
+    candidates: &[DeliveryId],
+) -> QueryResult<Vec<Delivery>> {
     let bundled: Vec<DeliveryId> = deliveries::table
-        .filter(deliveries::bundled_with.eq_any(bundle_ids))
+        .filter(deliveries::bundled_with.eq_any([&members, candidates].concat()))
         .select(deliveries::id)
         .load(conn)
         .await?;
 
-    let members = lock_deliveries(conn, due.into_iter().chain(bundled).collect()).await?;
-    candidates.extend(members.into_iter().filter(can_be_bundled).map(|member| match member.state {
+    let locked = lock_deliveries(conn, [members, bundled].concat()).await?;
+    let reopen = |member: Delivery| match member.state {
         DeliveryState::Ready => member,
         _ => Delivery { state: DeliveryState::Ready, reason: None, bundled_with: None, ..member },
-    }));
-    Ok(())
+    };
+    Ok(locked.into_iter().filter(can_be_bundled).map(reopen).collect())
 }
 
 /// Reads nothing if all due notices are fresh first messages.
@@ -325,11 +368,7 @@ pub(crate) async fn recent_texts(
 
     let (recent_notices, texts) =
         run_all!(conn, recent_notices(conn, &people, providers, now), texts(conn, &people, providers, now))?;
-    let mut recent = RecentTexts::new(flood, &recent_notices, &texts);
-    if due.iter().any(|delivery| delivery.facts.is_overdue()) {
-        record_notified_chats(conn, &mut recent).await?;
-    }
-    Ok(recent)
+    Ok(RecentTexts::new(flood, &recent_notices, &texts))
 }
 
 /// The latest rate-limited notices to these recipients, except those still awaiting their first dispatch.
@@ -375,8 +414,17 @@ async fn texts(
         .await
 }
 
-async fn record_notified_chats(conn: &mut Conn, recent: &mut RecentTexts) -> QueryResult<()> {
+/// Reads nothing unless a reminder is due.
+pub(crate) async fn record_notified_chats(
+    conn: &mut Conn,
+    due: &[Delivery],
+    recent: &mut RecentTexts,
+) -> QueryResult<()> {
     let texts = recent.arrived();
+    if texts.is_empty() || !due.iter().any(|delivery| delivery.facts.is_overdue()) {
+        return Ok(());
+    }
+
     type NoticeRow = (DeliveryId, Option<DeliveryId>, Option<RecipientId>, Option<ConversationId>);
     let notices: Vec<NoticeRow> = deliveries::table
         .filter(deliveries::id.eq_any(texts.clone()).or(deliveries::bundled_with.eq_any(texts)))

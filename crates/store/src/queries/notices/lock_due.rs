@@ -1,6 +1,6 @@
 //! Locks due work without blocking on other workers, by skipping locked rows.
 
-use deskbell_domain::delivery::{Delivery, DeliveryState, URGENT_PRIORITY_LIMIT};
+use deskbell_domain::delivery::{Delivery, DeliveryState, priorities};
 use deskbell_domain::dispatch::LeaseRequest;
 use deskbell_domain::notices::policy::BATCHING_MAX;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
@@ -9,11 +9,13 @@ use diesel::QueryResult;
 use diesel::dsl::{auto_type, exists};
 use diesel::prelude::*;
 
+use super::deliveries::is_unsettled;
 use super::{Conn, PipelinedConn};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{chat_handling, conversations, deliveries};
+use crate::statement_cache::Prepared;
 
 /// Locks in id order.
 pub(crate) async fn lock_deliveries(conn: &mut Conn, ids: Vec<DeliveryId>) -> QueryResult<Vec<Delivery>> {
@@ -27,16 +29,16 @@ pub(crate) async fn notices(
     conn: &mut impl PipelinedConn,
     request: &LeaseRequest<'_>,
 ) -> QueryResult<Vec<Delivery>> {
-    let priority_limit = if request.urgent_only { URGENT_PRIORITY_LIMIT } else { i32::MAX };
+    // With each priority listed, the index skips the notices that aren't due, which a flood leaves many of.
     let due = deliveries::table
-        .filter(deliveries::state.eq(DeliveryState::Ready))
+        .filter(is_unsettled().and(deliveries::state.eq(DeliveryState::Ready)))
+        .filter(deliveries::priority.eq_any(priorities(request.urgent_only)))
         .filter(deliveries::next_at.le(request.now))
-        .filter(deliveries::priority.lt(priority_limit))
         .filter(deliveries::provider.eq_any(&request.providers))
         .order((deliveries::priority, deliveries::next_at))
         .limit(i64::try_from(request.limit).unwrap_or(i64::MAX))
         .select(delivery_columns());
-    skip_locked!(due).load(conn).await
+    Prepared(skip_locked!(due)).load(conn).await
 }
 
 /// The chats whose timers are due, or were set by a clock that ran ahead. Also returns whether each has messages
