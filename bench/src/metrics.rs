@@ -122,6 +122,8 @@ pub static SQLITE_INGEST: Metric =
     metric("One process: new chats stored, 16 connections", "1/s", Target::None);
 pub static SQLITE_INGEST_TEXTS: Metric = metric("One process: texts sent meanwhile", "1/s", Target::None);
 pub static SQLITE_INGEST_CPU: Metric = metric("One process: CPU per chat", "µs", Target::None);
+pub static FLOOD_START: Metric = metric("Flood: new chats stored in the first period", "1/s", Target::None);
+pub static FLOOD_END: Metric = metric("Flood: new chats stored in the sixth period", "1/s", Target::None);
 
 pub static ONE_NOTIFIER: Metric = metric("Backlog at 200 ms per text, 1 notifier", "1/s", Target::None);
 pub static TWO_NOTIFIERS: Metric = metric("Backlog at 200 ms per text, 2 notifiers", "1/s", Target::None);

@@ -8,6 +8,7 @@ mod incoming_texts;
 mod ingest;
 mod message_latency;
 mod one_process;
+mod one_process_flood;
 mod one_process_ingest;
 mod page_loads;
 mod pagination;
@@ -69,6 +70,8 @@ pub enum Scenario {
     Sqlite,
     /// Maximum throughput of one process on SQLite, texts included.
     SqliteIngest,
+    /// Throughput of one process on SQLite as a flood fills the backlog, with the default text limits.
+    SqliteFlood,
     /// Backlog throughput with one, two, and four notifiers.
     Notifiers,
     /// Page latency in a small and a large database.
@@ -91,13 +94,14 @@ impl Scenario {
 
     pub const fn applies_to(self, stack: &Stack) -> bool {
         use Scenario::{
-            Browser, Notifiers, Pages, Photos, Polling, Reports, Soak, Sockets, Sqlite, SqliteIngest, Texts,
+            Browser, Notifiers, Pages, Photos, Polling, Reports, Soak, Sockets, Sqlite, SqliteFlood,
+            SqliteIngest, Texts,
         };
         match self {
             // This one runs its own echo server.
             Sockets => !stack.is_baseline(),
-            Browser | Texts | Polling | Photos | Sqlite | SqliteIngest | Notifiers | Pages | Reports
-            | Soak => stack.is_deskbell(),
+            Browser | Texts | Polling | Photos | Sqlite | SqliteIngest | SqliteFlood | Notifiers | Pages
+            | Reports | Soak => stack.is_deskbell(),
             _ => true,
         }
     }
@@ -120,6 +124,7 @@ impl Scenario {
             Self::Photos => uploads::run(bench, stack).await,
             Self::Sqlite => one_process::run(bench, stack).await,
             Self::SqliteIngest => one_process_ingest::run(bench, stack).await,
+            Self::SqliteFlood => one_process_flood::run(bench, stack).await,
             Self::Notifiers => queue_drain::run_scaled_out(bench, stack).await,
             Self::Pages => pagination::run(bench, stack).await,
             Self::Reports => reports::run(bench, stack).await,

@@ -12,7 +12,7 @@ use crate::procfs::cpu_time;
 use crate::stack::{Deployment, Installation, Stack};
 
 /// A small site's burst. More connections would only make each commit's batch larger.
-const CONNECTIONS: usize = 16;
+pub(super) const CONNECTIONS: usize = 16;
 
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let installation = Installation::create(&bench.servers, stack, Deployment::Sqlite).await?;

@@ -64,6 +64,7 @@ impl Deskbell {
     pub(super) fn notifier(&self, sandbox: &Sandbox, twilio: SocketAddr) -> ServiceSpec {
         let mut launch = self.launch(sandbox, "sms-notifier", "SMS_NOTIFIER_BIND");
         use_twilio_stub(&mut launch.command, twilio);
+        lift_text_limits(&mut launch.command);
         launch
     }
 
@@ -101,7 +102,11 @@ pub(super) fn use_twilio_stub(command: &mut Command, twilio: SocketAddr) {
         .env("TWILIO_ACCOUNT_SID", "AC00000000000000000000000000000000")
         .env("TWILIO_AUTH_TOKEN", TWILIO_AUTH_TOKEN)
         .env("TWILIO_PHONE_NUMBER", TWILIO_NUMBER)
-        .env("TWILIO_API_BASE_URL", format!("http://{twilio}"))
+        .env("TWILIO_API_BASE_URL", format!("http://{twilio}"));
+}
+
+pub(super) fn lift_text_limits(command: &mut Command) {
+    command
         .env("DESKBELL__NOTIFIER__SEGMENTS_PER_SECOND", SEGMENTS_PER_SECOND)
         .env("DESKBELL__NOTIFIER__CHAT_TEXTS_PER_10_MIN", "0");
 }

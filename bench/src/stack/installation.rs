@@ -10,7 +10,7 @@ use diesel::{Connection as _, SqliteConnection};
 use tempfile::TempDir;
 
 use super::Stack;
-use super::deskbell::{ADMIN_EMAIL, ADMIN_PASSWORD, Deskbell, prepare, use_twilio_stub};
+use super::deskbell::{ADMIN_EMAIL, ADMIN_PASSWORD, Deskbell, lift_text_limits, prepare, use_twilio_stub};
 use super::service::{Service, free_address};
 use crate::servers::{Sandbox, Servers};
 use crate::twilio_stub::SmsSink;
@@ -33,6 +33,8 @@ pub struct Installation {
     pub admin_proxy: Option<SocketAddr>,
     /// Whether the notifier has a public URL, which it needs to accept Twilio's webhooks.
     pub receives_webhooks: bool,
+    /// Whether the notifier paces and combines texts as it does by default, instead of sending each at once.
+    pub limits_texts: bool,
     build: Deskbell,
     sandbox: Sandbox,
     folder: TempDir,
@@ -58,6 +60,7 @@ impl Installation {
             deployment,
             admin_proxy: None,
             receives_webhooks: false,
+            limits_texts: false,
             build: build.clone(),
             sandbox,
             folder,
@@ -131,6 +134,9 @@ impl Installation {
                 .env("DESKBELL__BACKUP__DAYS", "0");
             if self.deployment == Deployment::Sqlite {
                 launch.command.env("AMQP_URL", "memory:");
+            }
+            if !self.limits_texts {
+                lift_text_limits(&mut launch.command);
             }
             if self.receives_webhooks {
                 launch.command.env("PUBLIC_NOTIFIER_URL", format!("http://{notifier}"));
