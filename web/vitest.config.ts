@@ -11,6 +11,7 @@ export default defineConfig({
         test: {
           name: "units",
           include: ["{widget,react,core,admin}/test/*.test.{ts,tsx}"],
+          setupFiles: ["vitest.setup.ts"],
           // Isolates each file without starting a process for it.
           pool: "vmThreads",
           restoreMocks: true,
