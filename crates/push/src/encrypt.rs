@@ -1,5 +1,7 @@
 //! A browser's keys, and the encryption of payloads for it (RFC 8291).
 
+use std::ops::Range;
+
 use base64::Engine as _;
 use p256::PublicKey;
 use p256::elliptic_curve::sec1::ToSec1Point as _;
@@ -8,6 +10,10 @@ use crate::BASE64;
 
 /// Payloads are padded to this length so that their size reveals nothing.
 const PADDED_LENGTH: usize = 2_048;
+/// The largest message that every push service must accept.
+const RECORD_SIZE: u32 = 4_096;
+/// Where the header has the record size, after the salt (RFC 8188, section 2.1).
+const RECORD_SIZE_FIELD: Range<usize> = 16..20;
 
 /// Decodes a browser subscription's `p256dh` and `auth`; `None` if either is invalid.
 pub fn parse_device_keys(p256dh: &str, auth: &str) -> Option<(Vec<u8>, Vec<u8>)> {
@@ -28,7 +34,12 @@ pub(crate) fn encrypt(json: &[u8], p256dh: &[u8], auth: &[u8]) -> Option<Vec<u8>
     let mut padded = json.to_vec();
     padded.resize(json.len().max(PADDED_LENGTH), b' ');
 
-    web_push_native::encrypt(padded, &device_key, auth.try_into().ok()?).ok()
+    let mut message = web_push_native::encrypt(padded, &device_key, auth.try_into().ok()?).ok()?;
+
+    // The library declares the record's exact size, but RFC 8291 (section 4) requires a greater one, and some
+    // receivers check. The field isn't an input to the encryption.
+    message[RECORD_SIZE_FIELD].copy_from_slice(&RECORD_SIZE.to_be_bytes());
+    Some(message)
 }
 
 #[cfg(test)]

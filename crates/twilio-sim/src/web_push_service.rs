@@ -112,8 +112,13 @@ impl Device {
 
     fn decrypt(&self, body: &[u8]) -> Option<Value> {
         let salt = body.get(..16)?;
+        let record_size = u32::from_be_bytes(body.get(16..20)?.try_into().ok()?);
         let sender = body.get(21..86)?;
         let sealed = body.get(86..)?;
+        // RFC 8291 (section 4) requires a size greater than that of the only record.
+        if usize::try_from(record_size).ok()? <= sealed.len() {
+            return None;
+        }
 
         let shared = self.key.diffie_hellman(&PublicKey::from_sec1_bytes(sender).ok()?);
         let own = self.key.public_key().to_sec1_point(false);
