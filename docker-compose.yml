@@ -1,4 +1,4 @@
-# Runs Deskbell as three services with PostgreSQL and RabbitMQ, behind Caddy. See docs/scaling.md.
+# Runs Deskbell as three services with PostgreSQL and RabbitMQ, behind Caddy. See docs/docker-compose.md.
 #
 #   deploy/make-env.sh example.com
 #   deploy/up.sh

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests docker-compose.yml in a temporary Compose project, with the Twilio simulator. See docs/scaling.md.
+# Tests docker-compose.yml in a temporary Compose project, with the Twilio simulator. See docs/docker-compose.md.
 #
 #   deploy/try.sh                uses existing images
 #   deploy/try.sh --build        builds the images first

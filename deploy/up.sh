@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Starts or upgrades the Docker Compose stack, or applies a change to .env. A mistake in .env stops this script before
-# it touches a container, and an upgrade starts with a backup. It returns once the services are running. See docs/scaling.md.
+# it touches a container, and an upgrade starts with a backup. It returns once the services are running. See docs/docker-compose.md.
 #
 #   deploy/up.sh [--env-file FILE] [options of `docker compose up`, such as --no-build]
 set -euo pipefail

@@ -30,8 +30,7 @@ install -D -t "$deb/DEBIAN" deploy/debian/{postinst,prerm,postrm}
 install -D -m 644 -t "$deb/usr/lib/systemd/system" deploy/debian/deskbell.service
 install -D -m 644 -t "$deb/usr/share/deskbell" deploy/debian/deskbell.env
 install -D -m 644 .env.example "$deb/usr/share/doc/deskbell/env.example"
-install -m 644 -t "$deb/usr/share/doc/deskbell" docs/*.md
-install -D -m 644 -t "$deb/usr/share/doc/deskbell/reference" docs/reference/*.md
+install -m 644 -t "$deb/usr/share/doc/deskbell" docs/*.md CHANGELOG.md
 install -D -m 644 LICENSE "$deb/usr/share/doc/deskbell/copyright"
 # dpkg-shlibdeps requires debian/control, even if it's empty.
 install -D /dev/null "$work/debian/control"

@@ -38,10 +38,8 @@ report '.config/nextest.toml refers to a missing test or module. Update the name
   grep -oP '\btest\(\K[^ ]+' .config/nextest.toml | grep -oP '\b[a-z]\w*[a-z]\b' |
     while read -r name; do git grep --untracked -qP "(fn|mod|\\\$test,) $name\b|^ +$name: [\"A-Z]" -- '*.rs' || echo "$name"; done
 )"
-report 'Regenerate it: scripts/configuration-docs.sh > docs/configuration.md' \
-  "$(scripts/configuration-docs.sh | diff --brief - docs/configuration.md)"
-report 'Regenerate it: scripts/configuration-docs.sh reference > docs/reference/settings.md' \
-  "$(scripts/configuration-docs.sh reference | diff --brief - docs/reference/settings.md)"
+report 'Regenerate it: scripts/configuration-docs.sh > docs/settings.md' \
+  "$(scripts/configuration-docs.sh | diff --brief - docs/settings.md)"
 report 'Describe this error code in the OpenAPI document, such as in services/admin-api/src/error_codes.md.' "$(
   grep -rhozP '(Problem|Self)::((conflict|bad_request)\(|new\(\s*StatusCode::\w+,)\s*"\K\w+' crates/http/src/problem.rs services/*-api/src |
     sort -zu | while read -rd '' name; do grep -qF "\`$name\`" web/api-client/openapi/*.json || echo "$name"; done

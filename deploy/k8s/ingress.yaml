@@ -1,4 +1,4 @@
-# Uses the cluster's default ingress controller, such as Traefik, and cert-manager. docs/scaling.md lists the controller
+# Uses the cluster's default ingress controller, such as Traefik, and cert-manager. README.md lists the controller
 # settings that Deskbell needs.
 #
 # Each controller ignores the other's annotations. Without its own, Traefik also serves these hosts over plain HTTP. The

@@ -1,4 +1,4 @@
-# Alerting rules, documented in docs/metrics.md and tested in alerts.test.yml.
+# Alerting rules, documented in README.md and tested in alerts.test.yml.
 #
 # Notification gauges come from the database and are the same on every replica, so the rules use max().
 groups:

@@ -14,7 +14,7 @@ const MICROSOFT_HOSTS: [&str; 3] =
     ["smtp.office365.com", "smtp-legacy.office365.com", "outlook.office365.com"];
 const MICROSOFT_REMEDY: &str = "Microsoft 365 turns off password login for SMTP by default from the end of 2026. \
     Your Microsoft 365 administrator can turn it back on for now, but plan to switch to another email \
-    service. See docs/email-setup.md.";
+    service. See docs/twilio-and-email.md.";
 
 fn uses_microsoft_password(server: &Server) -> bool {
     server

@@ -84,7 +84,7 @@ impl Doctor {
         if let Err(error) = probed.unwrap_or_else(|elapsed| Err(elapsed.into())) {
             return Check::failed(Subject::Files, "new attachments can't be saved").with_remedy(format!(
                 "Couldn't write to {storage}: {error}. Check its free space, permissions, and settings \
-                 (see docs/attachments.md)."
+                 (see docs/installation.md)."
             ));
         }
 

@@ -96,7 +96,7 @@ pub(crate) fn check_proxies(warnings: &[SettingsWarning]) -> Check {
         let title = format!("multiple customers connect through {proxy} and share one rate limit");
         return Check::warning(Subject::Proxies, title).with_remedy(
             "If this address belongs to your CDN, add its IP ranges as trusted proxies. See \"Behind a \
-             CDN\" in docs/scaling.md.",
+             CDN\" in docs/installation.md.",
         );
     }
 

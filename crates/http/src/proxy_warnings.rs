@@ -97,7 +97,7 @@ pub(crate) fn detect_cdn(client: IpAddr, headers: &HeaderMap) {
         tracing::warn!(
             proxy = %client,
             "multiple customers are connecting through {client} and share one rate limit; if it belongs to \
-             your CDN, trust the CDN's networks (see docs/scaling.md)"
+             your CDN, trust the CDN's networks (see docs/installation.md)"
         );
     }
 }

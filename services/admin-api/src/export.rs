@@ -1,4 +1,4 @@
-//! Data export and import. The formats are described in docs/reference/export-formats.md and import-format.md.
+//! Data export and import. The formats are described in docs/formats.md.
 
 pub(crate) mod all_data;
 pub(crate) mod csv_and_json;

@@ -194,8 +194,8 @@ async fn docs_match_number_of_texts_saved_by_app() {
     };
     let claim = format!("{} texts instead of {}", texts(&runner.finish().await), texts(without));
     assert!(
-        include_str!("../../../docs/mobile-app.md").contains(&claim),
-        "docs/mobile-app.md should say: {claim}"
+        include_str!("../../../docs/benchmarks.md").contains(&claim),
+        "docs/benchmarks.md should say: {claim}"
     );
 }
 

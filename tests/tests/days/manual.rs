@@ -10,7 +10,7 @@ const TABLE_HEADER: &str = "| Time | What happens |\n|---|---|\n";
 fn manual_transcripts_match_scripts() {
     let scripts: Vec<_> = read_all("tests/days", "txt").iter().map(|script| as_table_rows(script)).collect();
 
-    let pages = [read_all("../docs", "md"), read_all("../docs/reference", "md")].concat();
+    let pages = read_all("../docs", "md");
     let tables: Vec<_> = pages.iter().flat_map(|page| page.split(TABLE_HEADER).skip(1)).collect();
     assert!(!tables.is_empty(), "the manual has no transcripts");
 

@@ -7,29 +7,25 @@ import type { Plugin } from "vite";
 const DOCS = new URL("../../../docs/", import.meta.url);
 const STYLES = ["../../tokens/tokens.css", "manual.css"].map((path) => new URL(path, import.meta.url));
 
-/** Links are relative to the page, which may be in a subfolder. */
-function createRenderer(page: URL): Marked {
-  const isRelative = (href: string) => !/^([a-z]+:|#|\/)/.test(href);
-
-  return new Marked(gfmHeadingId(), {
-    walkTokens(token) {
-      if (token.type === "link" && isRelative(token.href)) {
-        // An example page is served as text, so that it's shown instead of run.
-        token.href = token.href.replace(/\.html$/, ".html.txt").replace(/\.md(?=#|$)/, ".html");
-      }
-    },
-    renderer: {
-      // The rest of the repository isn't served. `false` selects the default rendering.
-      link({ href, tokens }) {
-        const leavesManual = isRelative(href) && !new URL(href, page).href.startsWith(DOCS.href);
-        return leavesManual && this.parser.parseInline(tokens);
-      },
-    },
-  });
+/** Only `docs/` is served, so a page names any other file of the repository instead of linking to it. */
+function manualLink(href: string): string {
+  if (href.startsWith("../")) {
+    throw new Error(`The link to ${href} leaves the manual.`);
+  }
+  // An example page is served as text, so that it's shown instead of run.
+  return href.replace(/\.html$/, ".html.txt").replace(/\.md(?=#|$)/, ".html");
 }
 
+const markdown = new Marked(gfmHeadingId(), {
+  walkTokens(token) {
+    if (token.type === "link" && !/^([a-z]+:|#|\/)/.test(token.href)) {
+      token.href = manualLink(token.href);
+    }
+  },
+});
+
 async function renderPage(file: URL): Promise<string> {
-  const body = createRenderer(file).parse(await readFile(file, "utf8"), { async: false });
+  const body = markdown.parse(await readFile(file, "utf8"), { async: false });
   const title = /<h1[^>]*>(.*?)</.exec(body)?.[1] ?? "Manual";
   return `<!doctype html>
 <html lang="en">

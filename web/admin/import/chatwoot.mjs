@@ -1,5 +1,5 @@
 // @ts-check
-// Writes a Chatwoot account to standard output, in the format of docs/reference/import-format.md. It needs only Node.
+// Writes a Chatwoot account to standard output, in the format of docs/formats.md. It needs only Node.
 import { createHash } from "node:crypto";
 import { pipeline } from "node:stream/promises";
 import { setTimeout as pause } from "node:timers/promises";

@@ -9,7 +9,7 @@ test("wizard's paragraphs match the manual's", async () => {
     email: "office@miller.example",
     privacyUrl: "https://miller.example/privacy",
   };
-  const manual = await readFile(new URL("../../../docs/twilio-setup.md", import.meta.url), "utf8");
+  const manual = await readFile(new URL("../../../docs/carrier-registration.md", import.meta.url), "utf8");
   const plainManual = manual.replaceAll("\n> ", " ").replace(/[*`]/g, "");
 
   expect(plainManual).toContain(termsParagraph(business));

@@ -9,7 +9,7 @@ use crate::{Check, Subject};
 
 const TOLL_FREE_PREFIXES: [&str; 7] = ["+1800", "+1833", "+1844", "+1855", "+1866", "+1877", "+1888"];
 const MEANWHILE: &str = "Approval can take three weeks. Use push notifications and email until then.";
-const GUIDE: &str = "The answers for Twilio's form are in docs/twilio-setup.md.";
+const GUIDE: &str = "The answers for Twilio's form are in docs/carrier-registration.md.";
 
 /// Reports the number that's furthest from approval. `None` if no number needs registration.
 pub(super) async fn check(client: &Client, inventory: &Inventory) -> Option<Check> {

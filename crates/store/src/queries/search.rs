@@ -15,7 +15,8 @@ use crate::run_query::RunQueryDsl;
 use crate::schema::{conversation_extras, conversations, deliveries, messages, notes};
 use crate::sql::Id;
 
-/// The whole text of these chats is scanned, hence the limit.
+/// The whole text of these chats is scanned, hence the limit. Only the scan finds the middle of a word, or Chinese
+/// and Japanese text, which has no spaces.
 const IS_RECENT: &str = "conversations.last_message_at >= (SELECT min(last_message_at) \
     FROM (SELECT last_message_at FROM conversations ORDER BY 1 DESC LIMIT 2000) AS latest) AND";
 /// With more matches than this, it's faster to check the latest chats until a page is full.

@@ -44,7 +44,8 @@ pub struct Twilio {
     chat_numbers: Vec<String>,
     call_number: Option<String>,
     callback_base: Option<Url>,
-    /// Earlier numbers, which only receive, each with the time from which its texts are ours.
+    /// Earlier numbers, which only receive, each with the time from which its texts are ours. Their missed calls
+    /// aren't recovered. Pictures sent to one in another Twilio account can't be downloaded.
     former: Vec<(Self, Option<Timestamp>)>,
     clock: Arc<dyn Clock>,
 }

@@ -1,4 +1,4 @@
-/** Formats advice that the server also prints in a terminal: `commands`, and guides such as docs/scaling.md. */
+/** Formats advice that the server also prints in a terminal: `commands`, and guides such as docs/docker-compose.md. */
 import { Fragment, type ReactNode } from "react";
 
 const MARKUP = /(`[^`]+`|\bdocs\/[a-z-]+\.md)/;

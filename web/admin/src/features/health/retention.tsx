@@ -6,7 +6,7 @@ export function Retention({ days }: { days: number }) {
     <Section title="Data retention" anchor="retention">
       <p>
         {describeRetention(days)} Your server administrator can{" "}
-        <a href="/manual/installation.html#data-retention" target="_blank" rel="noreferrer">
+        <a href="/manual/inbox.html#deleting-customer-data" target="_blank" rel="noreferrer">
           {days === 0 ? "set a retention period" : "change this period"}
         </a>
         .

@@ -68,11 +68,7 @@ export function ContactFormsSection({ forms }: { forms: ContactForms }) {
           <p>
             The last submission was saved, but some characters were lost, so an urgent keyword can be missed.
             Your form doesn't send UTF-8, and doesn't say what it sends instead. Switch it to UTF-8, or{" "}
-            <a
-              href="/manual/reference/contact-form-fields.html#character-encoding"
-              target="_blank"
-              rel="noreferrer"
-            >
+            <a href="/manual/integrations.html#character-encoding" target="_blank" rel="noreferrer">
               declare its encoding
             </a>
             .

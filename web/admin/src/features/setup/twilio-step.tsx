@@ -44,7 +44,7 @@ function CarrierApproval() {
     <p>
       US carriers must approve your number before it can text anyone, which can take three weeks. They check
       your terms and privacy policy, so add those first. The manual has{" "}
-      <a href="/manual/twilio-setup.html#form-answers" target="_blank" rel="noreferrer">
+      <a href="/manual/carrier-registration.html#form-answers" target="_blank" rel="noreferrer">
         sample answers for Twilio's form
       </a>
       .

@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { settingsQuery } from "../queries.ts";
 
-/** The carrier registration in docs/twilio-setup.md quotes this wording. */
+/** The carrier registration in docs/carrier-registration.md quotes this wording. */
 export function TeammateConsentScript() {
   const business = useQuery(settingsQuery).data?.business_name ?? "we";
   return (
