@@ -94,6 +94,7 @@ GRANT SELECT, UPDATE (failing_since, ticket, ticket_at), DELETE ON push_devices 
 GRANT SELECT (token_hash, expires_at) ON sessions TO sms_notifier;
 GRANT SELECT ON absences TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (reached_at) ON reached_limits TO sms_notifier;
+GRANT SELECT (id), INSERT, UPDATE (value) ON twilio_report TO sms_notifier;
 GRANT SELECT (
     id, status, waiting_since, seen_by_visitor, seen_by_agent, told_seq, unreached_seq, hand_over_id, closed_at, last_message_at, is_blocked,
     urgent_since, phone, known_phone
@@ -161,7 +162,7 @@ GRANT SELECT, INSERT, UPDATE (recipient_id, until_at, is_office_first) ON duties
 GRANT SELECT, INSERT, UPDATE (is_open), DELETE ON offers TO admin_api;
 GRANT SELECT (group_id), UPDATE (group_id) ON conversations TO admin_api;
 GRANT SELECT, UPDATE (body) ON attempts TO admin_api;
-GRANT SELECT ON sender_budgets, reached_limits TO admin_api;
+GRANT SELECT ON sender_budgets, reached_limits, twilio_report TO admin_api;
 GRANT SELECT, UPDATE (sample) ON form_submissions TO admin_api;
 GRANT SELECT, INSERT, UPDATE ON customer_reach TO admin_api;
 GRANT SELECT (conversation_id, phone, created_at, link_expires_at), DELETE ON visitor_keys TO admin_api;

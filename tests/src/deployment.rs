@@ -130,6 +130,12 @@ impl Deployment {
         if self.mode == Mode::Services {
             command.env("DATABASE_URL", url_as(&program.replace('-', "_"), self.backends.database_url()));
         }
+        // As with Compose and Kubernetes, only the notifier gets the Twilio account.
+        if self.mode == Mode::Services && service != Service::SmsNotifier {
+            for (name, _) in self.setup.settings().filter(|(name, _)| name.starts_with("TWILIO_")) {
+                command.env_remove(name);
+            }
+        }
         let process = Process::spawn(program, command.args(arguments));
         self.processes.insert(program, process);
     }
@@ -215,6 +221,10 @@ impl Deployment {
             .env("AMQP_URL", self.backends.amqp_url())
             .envs(self.setup.settings());
         command
+    }
+
+    pub const fn mode(&self) -> Mode {
+        self.mode
     }
 
     pub fn url(&self, service: Service) -> String {

@@ -1,8 +1,10 @@
 //! The result of one diagnostic check.
 
+use serde::{Deserialize, Serialize};
+
 use crate::conditions::servers::SERVICES;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Check {
     pub subject: Subject,
     pub status: Status,
@@ -13,7 +15,7 @@ pub struct Check {
     pub needs_server_access: bool,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Status {
     Ok,
     /// Working, but needs attention.
@@ -63,7 +65,7 @@ impl Check {
 macro_rules! subjects {
     ($($variant:ident = $id:literal, $label:literal, $name:literal;)+) => {
         /// What a check is about.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum Subject { $($variant),+ }
 
         impl Subject {

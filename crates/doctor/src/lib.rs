@@ -1,6 +1,6 @@
 //! Installation checks and their remedies, for `deskbell doctor` and the admin panel.
 //!
-//! The only database write is a heartbeat, since only a write reveals a full disk. Nothing changes at Twilio
+//! A check's only database write is a heartbeat, since only a write reveals a full disk. Nothing changes at Twilio
 //! except through [`Doctor::fix_webhooks`] and [`TwilioConnector`].
 //! Titles and remedies are for display; code should use [`Check::status`].
 
@@ -21,6 +21,7 @@ mod public_urls;
 mod push;
 mod sms_provider;
 mod twilio;
+mod twilio_monitor;
 mod upload_limit;
 
 pub use backups::nightly_status;
@@ -35,6 +36,7 @@ pub use email::email_form_remedy;
 pub use integrations::check_integrations;
 pub use offline_replies::check_text_consent;
 pub use twilio::{ConnectError, NumberChoice, Takeover, TwilioConnector, awaits_registration, is_us_local};
+pub use twilio_monitor::TwilioMonitor;
 
 use std::path::PathBuf;
 use std::time::Duration;

@@ -1,9 +1,8 @@
 //! Selects the checks for the configured SMS provider.
 
-use deskbell_domain::Timestamp;
 use deskbell_runtime::settings::WarningTopic;
 use deskbell_runtime::settings::sms_provider::{DryRunReason, SmsProviderSettings};
-use deskbell_store::{Store, StoreResult};
+use deskbell_store::Store;
 
 use crate::twilio::TwilioReport;
 use crate::{Check, Doctor, Status, Subject, calls, twilio};
@@ -22,13 +21,7 @@ impl Doctor {
         }
         match &self.sms {
             Err(error) => vec![Check::failed(Subject::Sms, error)],
-            Ok(SmsProviderSettings::DryRun { .. }) if !self.has_sms_settings => vec![
-                Check::warning(
-                    Subject::TwilioAccount,
-                    "can't be checked here because only sms-notifier has the credentials",
-                )
-                .with_remedy("Run `deskbell doctor` with the sms-notifier settings."),
-            ],
+            Ok(SmsProviderSettings::DryRun { .. }) if !self.has_sms_settings => self.checks_from_notifier(),
             Ok(SmsProviderSettings::DryRun { reason }) if self.needs_broker => vec![
                 Check::warning(
                     Subject::Sms,
@@ -74,21 +67,23 @@ impl Doctor {
         )
     }
 
-    /// The part of [`Self::check_sms`] that covers numbers, webhooks, and registration. Empty if this process has
-    /// no Twilio credentials.
+    /// The part of [`Self::check_sms`] that covers numbers, webhooks, and registration. A process without the Twilio
+    /// credentials gets sms-notifier's latest results, if there are any.
     pub async fn check_numbers(&self) -> Vec<Check> {
-        let Ok(SmsProviderSettings::Twilio(account)) = &self.sms else { return Vec::new() };
-        let mut report = twilio::read_report(account, self.public.notifier_url.as_ref()).await;
-        let checks = report.checks.clone();
-
-        // No answer from Twilio doesn't mean that a problem is fixed.
-        let known = self.last_twilio_report();
-        report.sender = report.sender.or(known.sender.filter(|check| check.status == Status::Failed));
-        if report.is_incomplete() {
-            report.lost_texts = report.lost_texts.or(known.lost_texts);
+        if let Ok(SmsProviderSettings::Twilio(account)) = &self.sms {
+            let latest = twilio::read_report(account, self.public.notifier_url.as_ref()).await;
+            self.twilio_report.send_modify(|report| report.update(latest));
         }
+        self.last_number_checks()
+    }
 
-        self.twilio_report.send_replace(report);
+    /// For a service that relies on sms-notifier to check the account.
+    fn checks_from_notifier(&self) -> Vec<Check> {
+        let checks = self.last_number_checks();
+        if checks.is_empty() {
+            let check = Check::warning(Subject::TwilioAccount, "sms-notifier hasn't checked an account yet");
+            return vec![check.with_remedy("Run `deskbell doctor` with the sms-notifier settings.")];
+        }
         checks
     }
 
@@ -99,17 +94,6 @@ impl Doctor {
     /// The latest result of [`Self::check_numbers`], without contacting Twilio.
     pub fn last_number_checks(&self) -> Vec<Check> {
         self.last_twilio_report().checks
-    }
-
-    pub fn did_twilio_check_fail(&self) -> bool {
-        let TwilioReport { checks, sender, is_refused, .. } = self.last_twilio_report();
-        is_refused || checks.iter().chain(&sender).any(|check| check.status == Status::Failed)
-    }
-
-    /// Stores what the latest check found, so that a repair is noticed even after a restart.
-    pub async fn record_sender_status(&self, store: &Store, now: Timestamp) -> StoreResult<()> {
-        let Some(is_usable) = self.last_twilio_report().is_sender_usable() else { return Ok(()) };
-        store.record_sender_status(is_usable, now).await
     }
 
     /// Warns about a simulator on a real server, where it's easy to forget.
@@ -174,7 +158,7 @@ impl Doctor {
     pub async fn check_calls(&self, store: &Store) -> Option<Check> {
         store.settings().await.ok()?.settings.routing.urgent.call_after_min?;
         match self.sms.as_ref().ok()? {
-            // With separate services, only sms-notifier has the credentials. `check_sms` says so.
+            // With separate services, only sms-notifier has the credentials.
             SmsProviderSettings::DryRun { .. } if self.needs_broker => None,
             SmsProviderSettings::DryRun { reason } => Some(
                 Check::warning(Subject::Calls, format!("calls can't be placed because {reason}"))

@@ -12,6 +12,7 @@ use deskbell_runtime::settings::Reachability;
 use deskbell_runtime::settings::sms_provider::TwilioAccount;
 use deskbell_twilio::{Auth, BuildError, Client, ClientSettings, Credentials, http_client};
 use futures_util::future::join_all;
+use serde::{Deserialize, Serialize};
 use url::Url;
 
 pub use self::connect::{ConnectError, NumberChoice, Takeover, TwilioConnector};
@@ -19,13 +20,14 @@ pub(crate) use self::credentials::{account_refused, check_credentials};
 use self::inventory::Inventory;
 pub use self::registration::{awaits_registration, is_us_local};
 use self::webhooks::Target;
+pub(crate) use self::webhooks::{RUN_FIX, RUN_FIX_IN_NOTIFIER};
 use crate::{Check, Status, Subject};
 
 /// For all requests about numbers and services together.
 const INVENTORY_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// What Twilio last said about the account and its numbers.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct TwilioReport {
     pub checks: Vec<Check>,
     pub is_refused: bool,
@@ -45,6 +47,30 @@ impl TwilioReport {
         self.checks
             .iter()
             .any(|check| matches!(check.subject, Subject::TwilioAccount | Subject::TwilioWebhooks))
+    }
+
+    /// Replaces this report. No answer from Twilio doesn't mean that a problem is fixed, so those are kept.
+    pub fn update(&mut self, mut latest: Self) {
+        if latest.is_incomplete() {
+            let broken_sender = self.sender.take().filter(|check| check.status == Status::Failed);
+            latest.sender = latest.sender.or(broken_sender);
+            latest.lost_texts = latest.lost_texts.or(self.lost_texts.take());
+        }
+        *self = latest;
+    }
+
+    /// Adapts the remedies for a service that can't change the webhooks itself.
+    pub fn with_fixes_in_notifier(mut self) -> Self {
+        for check in self.checks.iter_mut().chain(&mut self.lost_texts) {
+            if check.remedy.as_deref() == Some(RUN_FIX) {
+                *check = check.clone().with_server_remedy(RUN_FIX_IN_NOTIFIER);
+            }
+        }
+        self
+    }
+
+    pub fn has_failure(&self) -> bool {
+        self.is_refused || self.checks.iter().chain(&self.sender).any(|check| check.status == Status::Failed)
     }
 
     /// Whether incoming texts reach Deskbell, even if they're late.

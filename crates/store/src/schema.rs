@@ -309,6 +309,15 @@ diesel::table! {
     }
 }
 
+diesel::table! {
+    use crate::sql::{Json, Text};
+    /// What sms-notifier last learned about the Twilio account. There's one row.
+    twilio_report (id) {
+        id -> Text,
+        value -> Json,
+    }
+}
+
 diesel::joinable!(messages -> conversations (conversation_id));
 diesel::joinable!(attempts -> deliveries (delivery_id));
 diesel::joinable!(sessions -> users (user_id));

@@ -4,6 +4,7 @@ use std::time::Duration;
 use actix_web::web::Data;
 use anyhow::Context as _;
 use deskbell_bus::Bus;
+use deskbell_doctor::{Doctor, TwilioMonitor};
 use deskbell_domain::Clock;
 use deskbell_domain::delivery::Channel;
 use deskbell_files::Files;
@@ -35,8 +36,10 @@ pub struct Application {
     inbound_sms: Arc<InboundSmsReceiver>,
     mms: Option<MmsFetcher>,
     native_push: Option<Arc<NativePush>>,
+    twilio_monitor: Option<TwilioMonitor>,
     bus: Bus,
     clock: Arc<dyn Clock>,
+    self_check_interval: Duration,
     poll_interval: Duration,
     oldest_due_alarm: Duration,
     drain: Duration,
@@ -62,6 +65,7 @@ impl Application {
         let options = EngineOptions::from(settings);
         let email_timeout = options.clone().for_channel(Channel::Email).policy.request_timeout;
         let native_push = native_push(settings, &store, &clock)?;
+        let twilio_monitor = twilio_monitor(settings, &store, &clock);
         let engine = Engine::new(store, Arc::clone(&clock), provider, options, faults, rand::random())
             .with_hints(bus.clone());
 
@@ -117,8 +121,10 @@ impl Application {
             inbound_sms,
             mms,
             native_push,
+            twilio_monitor,
             bus,
             clock,
+            self_check_interval: Duration::from_millis(settings.admin_api.self_check_interval_ms),
             poll_interval: settings.notifier.poll_interval(),
             oldest_due_alarm,
             drain,
@@ -144,6 +150,10 @@ impl Application {
             self.start_engine(&mut tasks, engine, &wake, &work);
         }
         background::start_provider_jobs(&mut tasks, &work, self.mms, self.native_push);
+        if let Some(monitor) = self.twilio_monitor {
+            background::start_twilio_monitor(&mut tasks, monitor, self.self_check_interval);
+        }
+
         let served = self.bound.run_until_stopped().await;
         self.shutdown.cancel();
         let mut finished = Ok(());
@@ -202,6 +212,13 @@ fn native_push(
     let timeout = settings.sms.twilio.request_timeout();
     let expo = deskbell_push::ExpoClient::new(&push.expo_url, push.expo_access_token.clone(), timeout)?;
     Ok(Some(Arc::new(NativePush { expo, store: store.clone(), clock: Arc::clone(clock) })))
+}
+
+/// Without a broker, admin-api shares this process and its credentials, and checks the account itself.
+fn twilio_monitor(settings: &Settings, store: &Store, clock: &Arc<dyn Clock>) -> Option<TwilioMonitor> {
+    let doctor = Doctor::new(settings);
+    let is_needed = doctor.has_provider() && !settings.bus.is_memory();
+    is_needed.then(|| TwilioMonitor::new(doctor, store.clone(), Arc::clone(clock)))
 }
 
 /// Only the database makes the service unready, because that's all it needs to answer calls and store incoming texts.

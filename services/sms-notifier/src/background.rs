@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use deskbell_doctor::TwilioMonitor;
 use deskbell_domain::delivery::Channel;
 use deskbell_live::WorkHints;
 use deskbell_live::hint::Work;
@@ -62,6 +63,11 @@ pub(crate) fn start_provider_jobs(
         let schedule = Schedule::every(Duration::from_secs(5)).retry_after(Duration::from_secs(60));
         tasks.every("push receipts", schedule.interruptible(), &push, NativePush::check_receipts);
     }
+}
+
+pub(crate) fn start_twilio_monitor(tasks: &mut Tasks, monitor: TwilioMonitor, interval: Duration) {
+    let schedule = Schedule::every(interval).starting_now().interruptible();
+    tasks.every("Twilio report", schedule, &Arc::new(monitor), TwilioMonitor::check_and_save);
 }
 
 struct QueueMonitor {

@@ -2,7 +2,7 @@
 
 mod situations;
 
-use deskbell_e2e::{Admin, Deployment, EVENTUALLY, eventually};
+use deskbell_e2e::{Admin, Deployment, EVENTUALLY, Mode, eventually};
 use deskbell_testkit::wait_until;
 use serde_json::Value;
 
@@ -31,20 +31,29 @@ struct Expected {
 }
 
 macro_rules! conditions {
-    ($($test:ident: $situation:expr => $level:ident, $part:literal, $id:literal, $words:literal;)+) => {$(
+    (in $mode:ident: $($test:ident: $situation:expr => $level:ident, $part:literal, $id:literal, $words:literal;)+) => {$(
         #[tokio::test(flavor = "multi_thread")]
         async fn $test() {
             use Situation::*;
-            Box::pin(starts_and_ends($situation, Expected { level: Level::$level, part: $part, id: $id, words: $words })).await;
+            Box::pin(starts_and_ends(Mode::$mode, $situation, Expected { level: Level::$level, part: $part, id: $id, words: $words })).await;
         }
     )+};
 }
 
 conditions! {
+    in Services:
     writes_rejected: WritesRejected => Outage, "database", "database", "rejecting writes";
     broker_down: BrokerDown => Outage, "broker", "broker", "message queue is down";
     queue_unbound: QueueUnbound => Outage, "broker", "broker", "queue is missing";
     chat_api_down: ChatApiDown => Outage, "services", "services", "texts and missed calls are waiting";
+    notifier_finds_number_released: NumberReleased => Outage, "twilio_numbers", "twilio_sender", "isn't in your Twilio account";
+    notifier_finds_number_unregistered: NumberUnregistered => Outage, "sms", "sms", "no approved A2P 10DLC";
+    notifier_finds_texts_discarded: TextsDiscarded => Outage, "twilio_numbers", "incoming_texts", "discards every incoming text";
+    notifier_finds_calls_diverted: CallsDiverted => Change, "twilio_numbers", "incoming_calls", "no longer reach Deskbell";
+}
+
+conditions! {
+    in Embedded:
     twilio_settings_lost: TwilioSettingsLost => Outage, "sms", "sms", "Twilio settings are missing";
     token_replaced: WrongToken => Outage, "sms", "sms", "rejected your credentials";
     no_balance_20003: NoBalance { status: 401, code: 20_003 } => Outage, "sms", "sms", "balance ran out";
@@ -67,8 +76,8 @@ conditions! {
     no_notification_types: NoNotificationTypes => Warning, "sms", "recipients", "no one is notified";
 }
 
-async fn starts_and_ends(situation: Situation, expected: Expected) {
-    let mut site = Site::new(situation).await;
+async fn starts_and_ends(mode: Mode, situation: Situation, expected: Expected) {
+    let mut site = Site::new(mode, situation).await;
     assert_eq!(expected.on_health(&site.admin).await, None);
     site.start(situation).await;
     expected.assert_started(&site).await;
@@ -84,6 +93,13 @@ impl Expected {
         let check = self.on_diagnostics(admin).await.expect("Diagnostics shows it");
         assert_eq!(check["status"], if is_down { "failed" } else { "warning" });
         assert!(item["remedy"].is_string() && item["remedy"] == check["remedy"], "{item} {check}");
+        if deskbell.mode() == Mode::Services {
+            assert!(
+                !item["remedy"].to_string().contains("Fix webhooks"),
+                "the button needs credentials: {item}"
+            );
+        }
+
         deskbell.wait_for_self_checks(RUNS).await;
         wait_for_status(deskbell, if is_down { 503 } else { 200 }).await;
         assert_eq!(self.emails(deskbell, "needs attention"), usize::from(self.level == Level::Outage));

@@ -212,7 +212,7 @@ test("Twilio step shows what's missing and offers other channels", async ({ page
       label: "Incoming texts",
       status: "failed",
       title: "texts are discarded",
-      remedy: "Run `deskbell doctor --fix`.",
+      remedy: "Select Fix webhooks in Settings > Twilio and email, or run `deskbell doctor --fix`.",
     }),
     check({
       id: "carrier_registration",

@@ -5,6 +5,7 @@ use deskbell_domain::self_check::setting_key;
 
 use super::texting::are_credentials_missing;
 use super::{Cause, Condition, Snapshot};
+use crate::twilio::{RUN_FIX, RUN_FIX_IN_NOTIFIER};
 use crate::{Check, Subject, offline_replies};
 
 const TEXTS_ARRIVED: &str = "texts_arrived";
@@ -52,9 +53,9 @@ pub(crate) fn calls_diverted(snapshot: &Snapshot) -> Option<Condition> {
     let used_to_arrive = |number: &&String| snapshot.has_worked.contains(&calls_key(number));
     let number = snapshot.twilio.calls_elsewhere.iter().find(used_to_arrive)?;
     let check = Check::warning(Subject::IncomingCalls, format!("calls to {number} no longer reach Deskbell"));
+    let fix = if snapshot.doctor.may_lack_credentials() { RUN_FIX_IN_NOTIFIER } else { RUN_FIX };
     let remedy = format!(
-        "In the Twilio Console, clear the number's \"A call comes in\" setting. Then select Fix webhooks in \
-         Settings > Twilio and email. {IF_DELIBERATE}"
+        "First, clear the number's \"A call comes in\" setting in the Twilio Console. {fix} {IF_DELIBERATE}"
     );
     Some(check.with_remedy(remedy).into())
 }

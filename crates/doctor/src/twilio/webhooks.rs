@@ -10,7 +10,10 @@ use url::Url;
 use super::inventory::{Inventory, Number, Service};
 use crate::{Check, Subject};
 
-const RUN_FIX: &str = "Select Fix webhooks in Settings > Twilio and email, or run `deskbell doctor --fix`.";
+pub(crate) const RUN_FIX: &str =
+    "Select Fix webhooks in Settings > Twilio and email, or run `deskbell doctor --fix`.";
+/// The admin panel's button doesn't work where only sms-notifier has the credentials.
+pub(crate) const RUN_FIX_IN_NOTIFIER: &str = "Run `deskbell doctor --fix` in sms-notifier. With Compose, put `docker compose exec sms-notifier` before it.";
 const SET_URL_AND_FIX: &str = "Set PUBLIC_NOTIFIER_URL, then run `deskbell doctor --fix`.";
 
 pub(super) struct Finding {

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::incoming_calls::CallLimit;
+use serde_json::Value;
 use tokio::time::Instant;
 
 use crate::backend::{Backend, Store, methods};
@@ -27,6 +28,9 @@ methods! {
     pub read heartbeats() -> Vec<(String, Timestamp)>;
     pub read marker(marker: Marker) -> Option<Timestamp>;
     pub heartbeat set_marker(marker: Marker, at: Option<Timestamp>) -> ();
+    /// `None` if no notifier has saved one, or texting has been turned off.
+    pub read twilio_report() -> Option<Value>;
+    pub heartbeat save_twilio_report(report: Value) -> ();
     pub change record_call_limit(limit: CallLimit, now: Timestamp) -> ();
     /// The limits that affected a call in the last 24 hours.
     pub read reached_call_limits(now: Timestamp) -> Vec<CallLimit>;

@@ -3,13 +3,14 @@ use deskbell_domain::incoming_calls::CallLimit;
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
+use serde_json::Value;
 
 use super::{Conn, DISK_PROBE_SQL, NOW_SQL};
 use crate::model::marker::{CLEARED, Marker};
 use crate::run_query::RunQueryDsl;
 use crate::schema::heartbeats::{self, dsl};
-use crate::schema::reached_limits;
-use crate::sql::Instant;
+use crate::schema::{reached_limits, twilio_report};
+use crate::sql::{Instant, SqlJson};
 
 /// The main tables each service writes to. Its heartbeat fails if it can't write to them.
 const MAIN_TABLES: [(&str, &str); 4] = [
@@ -62,6 +63,26 @@ pub(crate) async fn set_marker(conn: &mut Conn, marker: Marker, at: Option<Times
         return Ok(());
     }
     write_heartbeat(conn, marker.key(), at.unwrap_or(CLEARED)).await
+}
+
+pub(crate) async fn twilio_report(conn: &mut Conn) -> QueryResult<Option<Value>> {
+    if marker(conn, Marker::TwilioInUse).await?.is_none() {
+        return Ok(None);
+    }
+    let report = twilio_report::table.select(twilio_report::value).first::<SqlJson>(conn).await.optional()?;
+    Ok(report.map(|SqlJson(report)| report))
+}
+
+pub(crate) async fn save_twilio_report(conn: &mut Conn, report: Value) -> QueryResult<()> {
+    let value = twilio_report::value.eq(SqlJson(report));
+    diesel::insert_into(twilio_report::table)
+        .values((twilio_report::id.eq("latest"), value.clone()))
+        .on_conflict(twilio_report::id)
+        .do_update()
+        .set(value)
+        .execute(conn)
+        .await
+        .map(drop)
 }
 
 pub(crate) async fn record_call_limit(conn: &mut Conn, limit: CallLimit, now: Timestamp) -> QueryResult<()> {

@@ -49,7 +49,8 @@ async fn roles_access_only_expected_tables() {
             "sms_notifier",
             "__diesel_schema_migrations absences attempts blocked_numbers chat_handling chat_numbers conversations customer_reach customer_texts \
              dead_letters deliveries files follow_ups heartbeats hooks inbound_polling inbound_sms inbox link_chats links \
-             outbox outgoing push_devices push_keys reached_limits recipients reply_topics sender_budgets sessions settings silenced sms_answers visitor_keys",
+             outbox outgoing push_devices push_keys reached_limits recipients reply_topics sender_budgets sessions settings silenced sms_answers \
+             twilio_report visitor_keys",
         ),
         (
             "admin_api",
@@ -57,7 +58,7 @@ async fn roles_access_only_expected_tables() {
              customer_texts daily_secrets dead_letters deliveries duties emergencies files follow_ups form_submissions heartbeats hooks inbound_sms inbox \
              installations invitations link_chats links messages notes offers opened_chats outbox outgoing passkey_challenges passkeys password_resets \
              push_devices push_keys reached_limits receipt_chats recipients recovery_codes reply_topics search_documents search_queue sender_budgets sessions settings setup_codes silenced sms_answers \
-             sms_threads totp users visitor_keys visitor_presence",
+             sms_threads totp twilio_report users visitor_keys visitor_presence",
         ),
     ];
     for (role, tables) in expected {

@@ -24,7 +24,7 @@ pub const EXCLUDED: [(&str, &str); 8] = [
     (
         "Usage counters, status information, and the search index, which Deskbell rebuilds.",
         "sender_budgets daily_secrets emergencies duties heartbeats installations visitor_presence \
-         search_documents search_queue reached_limits form_submissions configured_values",
+         search_documents search_queue reached_limits form_submissions configured_values twilio_report",
     ),
 ];
 

@@ -44,15 +44,7 @@ pub struct Site {
 }
 
 impl Site {
-    pub async fn new(situation: Situation) -> Self {
-        let needs_servers = matches!(
-            situation,
-            Situation::WritesRejected
-                | Situation::BrokerDown
-                | Situation::QueueUnbound
-                | Situation::ChatApiDown
-        );
-        let mode = if needs_servers { Mode::Services } else { Mode::Embedded };
+    pub async fn new(mode: Mode, situation: Situation) -> Self {
         let mut deskbell = Deployment::start(mode, Setup::standard().with_email()).await;
         let mut broker = None;
         if matches!(situation, Situation::BrokerDown) {

@@ -7,8 +7,8 @@ import styles from "./page.module.css";
 
 type DiagnosticCheck = Schemas["DiagnosticCheck"];
 
-/** **Fix webhooks** does the same as this command. */
-export const isFixable = ({ remedy }: DiagnosticCheck) => remedy?.includes("deskbell doctor --fix") ?? false;
+/** The remedy names the button only if this service has the credentials to make the change. */
+export const isFixable = ({ remedy }: DiagnosticCheck) => remedy?.includes("Fix webhooks") ?? false;
 
 export function TwilioIssues({ issues }: { issues: readonly DiagnosticCheck[] }) {
   const fixable = issues.filter(isFixable);
