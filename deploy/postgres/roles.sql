@@ -94,7 +94,7 @@ GRANT SELECT, UPDATE (failing_since, ticket, ticket_at), DELETE ON push_devices 
 GRANT SELECT (token_hash, expires_at) ON sessions TO sms_notifier;
 GRANT SELECT ON absences TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (reached_at) ON reached_limits TO sms_notifier;
-GRANT SELECT (id), INSERT, UPDATE (value) ON twilio_report TO sms_notifier;
+GRANT SELECT, INSERT, UPDATE (value) ON twilio_report TO sms_notifier;
 GRANT SELECT (
     id, status, waiting_since, seen_by_visitor, seen_by_agent, told_seq, unreached_seq, hand_over_id, closed_at, last_message_at, is_blocked,
     urgent_since, phone, known_phone

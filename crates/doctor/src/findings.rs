@@ -36,6 +36,7 @@ impl Doctor {
             state.widget.record(latest.last_seen_at);
         }
 
+        self.load_twilio_report(store).await?;
         let mut checks = self.check_numbers().await;
         let is_twilio_unknown = self.last_twilio_report().is_incomplete();
 

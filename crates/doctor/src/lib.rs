@@ -143,6 +143,7 @@ impl Doctor {
         checks.extend(self.probe_public_urls().await);
         checks.extend(self.probe_upload_limit().await);
 
+        let _shown_by_check_database = self.load_twilio_report(store).await;
         checks.extend(self.check_sms().await);
         checks.extend(self.check_calls(store).await);
         checks.extend(self.check_email_server().await);

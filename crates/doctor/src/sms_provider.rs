@@ -25,7 +25,7 @@ impl Doctor {
             Ok(SmsProviderSettings::DryRun { reason }) if self.needs_broker => vec![
                 Check::warning(
                     Subject::Sms,
-                    format!("with these settings, texts are logged but not sent because {reason}"),
+                    format!("with these settings, no texts are sent because {reason}"),
                 )
                 .with_remedy("Only sms-notifier sends texts and places calls. If these are its settings, add your Twilio account to them."),
             ],
@@ -79,12 +79,14 @@ impl Doctor {
 
     /// For a service that relies on sms-notifier to check the account.
     fn checks_from_notifier(&self) -> Vec<Check> {
-        let checks = self.last_number_checks();
-        if checks.is_empty() {
+        let report = self.last_twilio_report();
+        if report.checks.is_empty() {
             let check = Check::warning(Subject::TwilioAccount, "sms-notifier hasn't checked an account yet");
-            return vec![check.with_remedy("Run `deskbell doctor` with the sms-notifier settings.")];
+            return vec![check.with_server_remedy("Run `deskbell doctor` in sms-notifier to see why.")];
         }
-        checks
+
+        let source = Check::ok(Subject::TwilioAccount, "sms-notifier checks your account every 10 minutes");
+        (!report.is_refused).then_some(source).into_iter().chain(report.checks).collect()
     }
 
     pub(crate) fn last_twilio_report(&self) -> TwilioReport {

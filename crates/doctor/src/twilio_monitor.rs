@@ -11,6 +11,7 @@ use deskbell_domain::Clock;
 use deskbell_store::{Store, StoreResult};
 
 use crate::Doctor;
+use crate::twilio::TwilioReport;
 
 /// A failure is rechecked on every run, whoever found it.
 const RUNS_PER_CHECK: u32 = 10;
@@ -33,19 +34,20 @@ impl TwilioMonitor {
 
     /// The job of sms-notifier.
     pub async fn check_and_save(&self) -> StoreResult<()> {
-        if !self.is_check_due().await? {
-            return Ok(());
+        // It may come from another replica, or from `deskbell doctor`.
+        let has_saved_failure = saved_report(&self.store).await?.has_failure();
+
+        if self.is_check_due().await? || has_saved_failure {
+            self.doctor.check_numbers().await;
+            self.doctor.save_twilio_report(&self.store).await?;
         }
-        self.doctor.check_numbers().await;
-        let report = self.doctor.last_twilio_report().with_fixes_in_notifier();
-        self.store.save_twilio_report(serde_json::to_value(report).expect("a report is plain JSON")).await
+        Ok(())
     }
 
     /// The job of admin-api, which asks Twilio itself if it has the credentials.
     pub async fn refresh(&self) -> StoreResult<()> {
-        if self.doctor.may_lack_credentials() {
-            self.load_saved_report().await?;
-        } else if self.is_check_due().await? {
+        self.doctor.load_twilio_report(&self.store).await?;
+        if self.is_check_due().await? {
             self.doctor.check_numbers().await;
         }
 
@@ -56,13 +58,6 @@ impl TwilioMonitor {
         }
     }
 
-    async fn load_saved_report(&self) -> StoreResult<()> {
-        // Another release's report may be unreadable. The notifier replaces it when it starts.
-        let saved = self.store.twilio_report().await?.and_then(|saved| serde_json::from_value(saved).ok());
-        self.doctor.twilio_report.send_modify(|report| report.update(saved.unwrap_or_default()));
-        Ok(())
-    }
-
     async fn is_check_due(&self) -> StoreResult<bool> {
         let now = self.clock.now();
         let failure = self.store.notice_health(now).await?.failure;
@@ -71,4 +66,30 @@ impl TwilioMonitor {
         let is_scheduled = self.runs.fetch_add(1, Ordering::Relaxed).is_multiple_of(RUNS_PER_CHECK);
         Ok(is_scheduled || did_text_fail || self.doctor.last_twilio_report().has_failure())
     }
+}
+
+impl Doctor {
+    /// Shares the latest report with admin-api, if that runs separately.
+    pub async fn save_twilio_report(&self, store: &Store) -> StoreResult<()> {
+        let report = self.last_twilio_report().with_fixes_in_notifier();
+        if !self.needs_broker || report.checks.is_empty() {
+            return Ok(());
+        }
+        store.save_twilio_report(serde_json::to_value(report).expect("a report is plain JSON")).await
+    }
+
+    /// Adopts sms-notifier's report, unless this process can ask Twilio itself.
+    pub async fn load_twilio_report(&self, store: &Store) -> StoreResult<()> {
+        if self.may_lack_credentials() {
+            let saved = saved_report(store).await?;
+            self.twilio_report.send_modify(|report| report.update(saved));
+        }
+        Ok(())
+    }
+}
+
+/// Empty if there's none, or if another release saved it in another format. The notifier replaces it when it starts.
+async fn saved_report(store: &Store) -> StoreResult<TwilioReport> {
+    let saved = store.twilio_report().await?;
+    Ok(saved.and_then(|saved| serde_json::from_value(saved).ok()).unwrap_or_default())
 }

@@ -1,6 +1,7 @@
 //! From a new Twilio account to two-way texts and calls.
 
 use deskbell_e2e::{Deployment, FirstMessage, Mode, OWNER, SENDER, SOON, Setup, e2e_tests, eventually};
+use deskbell_testkit::wait_until;
 use deskbell_twilio_sim::{Account, ManagementApi, NewIncomingCall, NumberWebhooks, Registration};
 use serde_json::json;
 
@@ -47,6 +48,30 @@ async fn fix_connects_a_new_account_once(deskbell: &mut Deployment) {
         .place_call(NewIncomingCall { from: BORIS.to_owned(), to: SENDER.to_owned(), forwarded_from: None })
         .await;
     assert_eq!(twilio.calls()[1].to, OWNER);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn separate_admin_api_shows_the_commands_results_at_once() {
+    let deskbell = Deployment::start(Mode::Services, Setup::standard()).await;
+    let admin = deskbell.admin().await;
+    let pages_with_problem = async || {
+        let mut count = 0;
+        for path in ["/api/v1/health", "/api/v1/doctor/texting"] {
+            count += usize::from(admin.get(path).await.to_string().contains("demo reply"));
+        }
+        count
+    };
+    wait_until("the notifier's first report", SOON, async || {
+        deskbell.database().count("twilio_report").await == 1
+    })
+    .await;
+
+    deskbell.twilio.update_account(|account| *account = Account::unconfigured());
+    doctor(&deskbell, &[], &[]);
+    assert_eq!(pages_with_problem().await, 2);
+
+    doctor(&deskbell, &["--fix"], &[]);
+    assert_eq!(pages_with_problem().await, 0);
 }
 
 #[tokio::test(flavor = "multi_thread")]

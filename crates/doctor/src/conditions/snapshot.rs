@@ -61,6 +61,8 @@ impl Doctor {
         broker: deskbell_bus::Health,
         now: Timestamp,
     ) -> StoreResult<Snapshot> {
+        self.load_twilio_report(store).await?;
+
         let mut notices = store.notice_health(now).await?;
         let is_dry_run_here = self.is_dry_run() && !self.needs_broker;
         // The latest text may have been logged before an account was connected.

@@ -70,6 +70,8 @@ pub(super) async fn execute(
 
     checks.extend(doctor.check_sms().await);
     if let Ok(store) = &store {
+        // Brings the Health page up to date. If this database user may not, sms-notifier soon does.
+        let _optional = doctor.save_twilio_report(store).await;
         checks.extend(doctor.check_calls(store).await);
     }
     checks.extend(doctor.check_email_server().await);

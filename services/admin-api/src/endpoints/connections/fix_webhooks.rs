@@ -33,6 +33,10 @@ pub(crate) async fn handle(
     let edit =
         connections.is_editable(Provider::Twilio).then(|| connections.edit(Provider::Twilio)).transpose()?;
     let doctor = &state.site.doctor;
+    if doctor.may_lack_credentials() {
+        return Err(failure("only sms-notifier has the credentials, so run `deskbell doctor --fix` there"));
+    }
+
     let latest = connections.settings.clone().with_connections(connections.saved());
     let changes = Doctor::new(&latest).fix_webhooks().await.map_err(|reason| failure(&reason))?;
     if changes.iter().any(|change| change.status == Status::Ok) {

@@ -35,6 +35,8 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<TextingSetup>, 
         && (state.store.sender_kind().await? > Some(SenderKind::Simulated)
             || state.store.call_capability().await?.is_some());
     let connected = doctor.has_provider() || is_connected_elsewhere;
+
+    doctor.load_twilio_report(&state.store).await?;
     let checks = if connected { doctor.check_sms().await } else { Vec::new() };
     Ok(Json(TextingSetup {
         connected,
