@@ -12,6 +12,7 @@ use deskbell_store::model::user::User;
 use deskbell_store::{Store, StoreResult};
 use futures_util::future::join_all;
 
+use crate::connections::Provider;
 use crate::outbound_clients::{record_email_results, send_email};
 use crate::state::AppState;
 
@@ -69,8 +70,14 @@ pub(crate) async fn check_alert_channels(app: &AppState) -> StoreResult<Option<C
     let mut contacts = Contacts::default();
     contacts.refresh(&app.store).await?;
     let has_push = contacts.recipients.iter().any(|person| person.has_device);
+    let connect_email = if app.connections.is_editable(Provider::Email) {
+        "Connect email in Settings > Twilio and email"
+    } else {
+        "Set MAIL_URL and MAIL_FROM on the server"
+    };
+
     Ok((contacts.has_twilio && !has_push).then(|| {
         Check::warning(Subject::Alerts, "if texts stop working, Deskbell has no other way to alert you")
-            .with_remedy("Connect email in Settings > Twilio and email, or add a heartbeat URL on this page.")
+            .with_remedy(format!("{connect_email}, or add a heartbeat URL on this page."))
     }))
 }
