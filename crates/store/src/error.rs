@@ -4,7 +4,7 @@ pub enum StoreError {
     UnknownScheme(String),
     #[error("DATABASE_URL: {0}")]
     BadUrl(String),
-    #[error("the database is unreachable: {0}")]
+    #[error("the database is unavailable: {0}")]
     Unavailable(String),
     /// The database is reachable but rejects writes.
     #[error("the database is rejecting writes: {0}")]
