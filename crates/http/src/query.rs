@@ -1,5 +1,6 @@
 //! Strict query strings and path parameters.
 
+use std::error::Error as _;
 use std::future::{Ready, ready};
 
 use actix_web::dev::Payload;
@@ -25,8 +26,11 @@ impl<T: DeserializeOwned + Validate> FromRequest for QueryParams<T> {
 }
 
 fn parse<T: DeserializeOwned + Validate>(query: &str) -> Result<QueryParams<T>, Problem> {
-    let Query(params) = Query::<T>::from_query(query)
-        .map_err(|error| Problem::bad_request("invalid_query", format!("invalid query string: {error}")))?;
+    let Query(params) = Query::<T>::from_query(query).map_err(|error| {
+        // The outer error only adds "Query deserialize error".
+        let cause = error.source().map_or_else(|| error.to_string(), ToString::to_string);
+        Problem::bad_request("invalid_query", format!("invalid query string: {cause}"))
+    })?;
     check(&params).map_err(|errors| {
         let problem = Problem::bad_request("invalid_query", "one or more parameters are invalid");
         errors.into_iter().fold(problem, |problem, field| {

@@ -62,6 +62,7 @@ async fn invalid_query_returns_400_with_parameter_name() {
     for query in ["", "?limit=x", "?limit=5&more=1", "?limit=-1"] {
         let (status, problem) = problem(server.get(&format!("/page{query}")).await).await;
         assert_eq!((status, problem["code"].as_str()), (400, Some("invalid_query")), "{problem}");
+        assert!(!problem.to_string().contains("deserialize"), "{problem}");
     }
     let (_, problem) = problem(server.get("/page?limit=101").await).await;
     assert_eq!(problem["errors"], json!([{"pointer": "limit", "message": "must be between 1 and 100"}]));
