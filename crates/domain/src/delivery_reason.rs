@@ -233,9 +233,10 @@ impl DeliveryReason {
                 "If they opted out, ask them to text START. Otherwise, update the number and turn the recipient back on.",
             ),
             Self::SwitchedOff => ("Notifications are turned off.", "Turn them on in Mobile Notifications."),
-            Self::Unverified => {
-                ("The recipient's number hasn't been confirmed.", "Confirm that the number is theirs.")
-            }
+            Self::Unverified => (
+                "The recipient's number hasn't been confirmed.",
+                "Confirm that the number is theirs in Mobile Notifications > Recipients. In the API, set `verified`.",
+            ),
             Self::TypeOff => (
                 "This notification type is turned off.",
                 "Turn it on in Mobile Notifications > Rules or in the recipient's preferences.",
