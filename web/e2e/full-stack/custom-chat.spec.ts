@@ -137,11 +137,13 @@ test("guide's page neither loses nor repeats a message", async ({ page, site, ha
   await expect(lines(page)).toHaveText([`You: ${first}`, "Us: second"]);
 
   await harness.controlService("kill", "chat-api");
+  await expect(page.getByText("Reconnecting")).toBeVisible();
   await send(page, "third");
   await send(page, "fourth");
   await harness.controlService("start", "chat-api");
   const all = [`You: ${first}`, "Us: second", "You: third", "You: fourth"];
   await expect(lines(page)).toHaveText(all, { timeout: RECONNECT_TIMEOUT_MS });
+  await expect(page.getByText("Reconnecting")).toBeHidden();
   await page.reload();
   await expect(lines(page)).toHaveText(all);
   expect((await harness.textMessages()).filter((text) => text.includes(first))).toHaveLength(1);
