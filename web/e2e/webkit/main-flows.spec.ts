@@ -43,7 +43,7 @@ test("owner replies to a customer from the SMS link and the admin panel", async 
   await test.step("link page", async () => {
     await owner.goto(await waitForSmsLink(harness, "Maria: The faucet drips"));
     await owner.click("button", "Open chat");
-    await owner.type("textarea", "Does noon work?");
+    await owner.type("#body", "Does noon work?");
     await owner.click("button.send");
     await customer.waitFor(".bubble", "Does noon work?");
     await customer.type(".box textarea", "Noon is fine");
