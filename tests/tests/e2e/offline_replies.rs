@@ -194,6 +194,8 @@ async fn linked_page_loses_access_with_the_last_link(deskbell: &mut Deployment) 
     let newer_page = open_new_link(3).await;
     assert!(!can_read(&page).await, "a new link doesn't let the old page back in");
 
+    // An unread reply to the old number would leave a notice to the team queued for 15 minutes.
+    newer_page.read().await;
     newer_page.set_phone("415 555 0102").await;
     assert!(can_read(&newer_page).await, "whoever corrects the number stays in the chat");
     let old_link = deskbell.texts_to(BORIS).remove(2).body;
