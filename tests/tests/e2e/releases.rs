@@ -62,7 +62,8 @@ releases! {
     v1_3_0: "1.3.0" and export_imports,
     v1_4_0: "1.4.0" and export_imports,
     v1_5_0: "1.5.0" and export_imports,
-    newest: "2.0.0" and export_imports,
+    v2_0_0: "2.0.0" and export_imports,
+    newest: "3.0.0" and export_imports,
 }
 
 fn releases_folder() -> PathBuf {
