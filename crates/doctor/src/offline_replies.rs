@@ -43,6 +43,10 @@ fn evaluate(texting: &OfflineReplyPolicy<'_>) -> Check {
     let settings = texting.settings;
     let by_email = texting.emails_enabled();
 
+    if let Some(check) = check_terms(texting) {
+        return check;
+    }
+
     if texting.texts_enabled() {
         let mut countries = settings.customer_texts.countries.iter().copied().chain([texting.country()]);
         if let Some(country) = countries.find(|country| TEMPLATES_ONLY.contains(&country.code())) {
@@ -64,25 +68,24 @@ fn evaluate(texting: &OfflineReplyPolicy<'_>) -> Check {
     if !is_turned_on(settings) {
         return Check::ok(Subject::OfflineReplies, format!("{title}, based on your settings"));
     }
-    match check_terms(texting) {
-        Some(check) => check,
-        None if by_email => Check::ok(Subject::OfflineReplies, title),
-        None => Check::warning(Subject::OfflineReplies, title).with_remedy(
-            "Connect an account in Settings > Twilio and email, and make sure PUBLIC_CHAT_URL is set.",
-        ),
+    if by_email {
+        return Check::ok(Subject::OfflineReplies, title);
     }
+    Check::warning(Subject::OfflineReplies, title).with_remedy(
+        "Connect an account in Settings > Twilio and email, and make sure PUBLIC_CHAT_URL is set.",
+    )
 }
 
 const fn is_turned_on(settings: &NotificationSettings) -> bool {
     settings.enabled && settings.customer_texts.enabled && settings.customer_texts.daily_cap_segments > 0
 }
 
-/// Warns if only the missing links keep customers from being texted.
+/// Warns if only the missing links keep customers from being asked for consent.
 pub(crate) fn check_terms(texting: &OfflineReplyPolicy<'_>) -> Option<Check> {
-    let title = "customers can't be texted until you link to your terms and privacy policy";
+    let title = "customers who chat or call can't be texted until you link to your terms and privacy policy";
     let remedy = "Carriers require a link to your terms and one to your privacy policy. Add both under Offline \
         replies in Settings > Replies, or turn off texts to customers there.";
-    let is_blocked = texting.sender.is_some() && is_turned_on(texting.settings) && !texting.texts_enabled();
+    let is_blocked = texting.texts_enabled() && texting.lacks_terms();
     is_blocked.then(|| Check::warning(Subject::OfflineReplies, title).with_remedy(remedy))
 }
 

@@ -87,6 +87,9 @@ pub enum DeliveryReason {
     Silenced,
     /// Suppressed: the customer didn't agree to texts.
     NoConsent,
+    /// Suppressed: the customer wasn't asked to agree to texts, because the URL of the terms or the privacy policy is
+    /// missing.
+    TermsMissing,
     /// Suppressed: the number doesn't belong to the customer.
     WrongNumber,
     /// Suppressed: the per-number text limit was reached.
@@ -95,7 +98,7 @@ pub enum DeliveryReason {
     NewNumbersLimit,
     /// Suppressed: the daily limit on customer texts was reached.
     CustomerCap,
-    /// Suppressed: customer texts are turned off, or the terms or privacy policy is missing.
+    /// Suppressed: customer texts are turned off or aren't set up.
     CustomerTextsOff,
     /// Suppressed: the text was delivered, so the fallback email wasn't needed.
     TextArrived,
@@ -175,6 +178,7 @@ crate::stable_names!(DeliveryReason {
     OwnNumber = "own_number",
     Silenced = "silenced",
     NoConsent = "no_consent",
+    TermsMissing = "terms_missing",
     WrongNumber = "wrong_number",
     NumberLimit = "number_limit",
     NewNumbersLimit = "new_numbers_limit",
@@ -203,6 +207,11 @@ crate::stable_names!(DeliveryReason {
 impl DeliveryReason {
     /// The remedy for outcomes that are part of normal operation.
     pub const NO_ACTION: &str = "No action needed.";
+
+    /// Whether the customer's consent would let the text through.
+    pub const fn is_lack_of_consent(self) -> bool {
+        matches!(self, Self::NoConsent | Self::TermsMissing)
+    }
 
     /// Whether the notice is waiting to be bundled with others.
     pub const fn is_held_back(self) -> bool {
@@ -321,6 +330,10 @@ impl DeliveryReason {
             }
             Self::NoConsent => (
                 "The customer hasn't agreed to texts.",
+                "Call them instead. You can text them once they agree or text you.",
+            ),
+            Self::TermsMissing => (
+                "The customer wasn't asked to agree to texts, because your terms and privacy policy URLs are missing. Add them in Settings > Replies.",
                 "Call them instead. You can text them once they agree or text you.",
             ),
             Self::WrongNumber => ("This wasn't the customer's number.", "Update the number and reply again."),

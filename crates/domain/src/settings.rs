@@ -146,8 +146,8 @@ pub enum OtherScripts {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct CustomerTexts {
-    /// Whether customers can be texted. In the US and Canada, they aren't until `terms_url` and `privacy_url` are
-    /// both set.
+    /// Whether customers can be texted. In the US and Canada, the widget and calls don't ask for consent until
+    /// `terms_url` and `privacy_url` are both set.
     pub enabled: bool,
     /// Countries that can be texted in addition to the business's own, as up to 50 ISO 3166 codes.
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]

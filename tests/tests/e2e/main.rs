@@ -36,6 +36,7 @@ mod multiple_processes;
 mod native_push;
 mod new_text;
 mod notification_settings;
+mod missing_terms;
 mod offline_replies;
 mod offsite_backups;
 mod opt_outs;

@@ -238,7 +238,7 @@ test("business texting number has its own QR code", async ({ page, server, db })
   await page.getByRole("button", { name: "Download QR code for texts" }).click();
   expect((await download).suggestedFilename()).toBe("text-us-qr-code.png");
   await expect(page.getByText("can't text customers back")).toBeHidden();
-  Object.assign(orgOf(db).settings, { needs_text_terms: true });
+  Object.assign(orgOf(db).settings.customer_texts ?? {}, { enabled: false });
   await page.reload();
   await expect(page.getByText("can't text customers back")).toBeVisible();
 });

@@ -3,6 +3,7 @@
 use super::OfflineReplyPolicy;
 use super::consent_rules::ConsentRecord;
 use crate::delivery::DeliveryReason;
+use crate::phone::extract_number;
 use crate::settings::CustomerTexts;
 
 /// What a customer was shown or told, and how they responded. The names are stored as proof, so new wording
@@ -88,7 +89,7 @@ impl OfflineReplyPolicy<'_> {
 
     /// The notice that a client without a checkbox shows under the phone number field.
     pub fn consent_notice(&self) -> Option<TextConsent> {
-        if !self.texts_enabled() {
+        if !self.asks_for_consent() {
             return None;
         }
 
@@ -96,18 +97,31 @@ impl OfflineReplyPolicy<'_> {
         Some(if has_terms { TextConsent::CarrierNotice } else { TextConsent::ShortNotice })
     }
 
-    /// The suppression that applies in one chat if its consent record forbids texts.
+    /// Why a chat's consent record forbids texts to its number, `phone`.
+    pub fn consent_refusal(&self, phone: Option<&str>, consent: ConsentRecord<'_>) -> Option<DeliveryReason> {
+        if consent.unasked_phone.is_some() {
+            return Some(DeliveryReason::NoConsent);
+        }
+        if !self.lacks_terms() {
+            return consent.is_declined().then_some(DeliveryReason::NoConsent);
+        }
+
+        // No one was shown a notice, so entering a number isn't consent.
+        let number = |typed: Option<&str>| extract_number(typed?, self.country());
+        let has_agreed = consent.choice.is_some() && number(consent.phone) == number(phone);
+        let may_text = !consent.is_declined() && (consent.is_confirmed || has_agreed);
+        (!may_text).then_some(DeliveryReason::TermsMissing)
+    }
+
+    /// [`Self::consent_refusal`], as a suppression that applies in that chat.
     pub fn consent_suppression(
         &self,
         phone: Option<&str>,
         consent: ConsentRecord<'_>,
     ) -> Option<(String, DeliveryReason)> {
-        if !consent.forbids_texts() {
-            return None;
-        }
-
+        let reason = self.consent_refusal(phone, consent)?;
         let number = self.textable_number(phone).ok()?;
-        Some((number.as_e164().to_owned(), DeliveryReason::NoConsent))
+        Some((number.as_e164().to_owned(), reason))
     }
 }
 

@@ -70,7 +70,7 @@ impl ConsentRecord<'_> {
     }
 
     /// A customer's refusal covers the whole chat, but their consent covers only one number.
-    pub fn forbids_texts(self) -> bool {
+    fn forbids_texts(self) -> bool {
         self.is_declined() || self.unasked_phone.is_some()
     }
 

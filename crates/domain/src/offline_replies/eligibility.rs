@@ -53,12 +53,17 @@ impl OfflineReplyPolicy<'_> {
 
     pub fn texts_enabled(&self) -> bool {
         let texts = &self.settings.customer_texts;
-        let lacks_terms = CustomerTexts::requires_terms_in(self.country()) && texts.terms().is_none();
-        self.sender.is_some()
-            && self.settings.enabled
-            && texts.enabled
-            && texts.daily_cap_segments > 0
-            && !lacks_terms
+        self.sender.is_some() && self.settings.enabled && texts.enabled && texts.daily_cap_segments > 0
+    }
+
+    /// Whether carriers require the URLs of terms and a privacy policy, and the business hasn't entered them.
+    pub fn lacks_terms(&self) -> bool {
+        CustomerTexts::requires_terms_in(self.country()) && self.settings.customer_texts.terms().is_none()
+    }
+
+    /// Whether the widget and calls may offer texts.
+    pub fn asks_for_consent(&self) -> bool {
+        self.texts_enabled() && !self.lacks_terms()
     }
 
     /// The URLs of terms and privacy policy, if they must be shown under the phone number field.

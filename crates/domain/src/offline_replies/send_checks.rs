@@ -23,8 +23,8 @@ pub struct CustomerChecks<'a> {
     /// Each customer's current number, or email address when leasing emails.
     pub addresses: HashMap<ConversationId, Option<String>>,
     pub suppressed: Suppressions,
-    /// Conversations whose customer has declined texts.
-    pub declined: HashSet<ConversationId>,
+    /// The chats whose consent record forbids texts, and why.
+    pub consent_refusals: HashMap<ConversationId, DeliveryReason>,
     /// Whether a restore may have lost opt-outs that have yet to be replayed.
     pub awaits_opt_outs: bool,
     pub sent: Vec<SentText>,
@@ -62,8 +62,8 @@ impl CustomerChecks<'_> {
             return check_email_limits(&candidate, &self.sent, self.texting.settings);
         }
 
-        if self.declined.contains(&chat) {
-            return Err(DeliveryReason::NoConsent);
+        if let Some(reason) = self.consent_refusals.get(&chat) {
+            return Err(*reason);
         }
 
         if let Some(purpose) = text.facts.purpose() {

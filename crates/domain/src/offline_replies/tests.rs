@@ -59,13 +59,11 @@ fn only_domestic_mobile_numbers_are_texted() {
 }
 
 #[test]
-fn texting_follows_settings_and_requires_terms_in_north_america() {
+fn texting_follows_settings() {
     let mut settings = business_in("CA");
     settings.customer_texts.countries = vec!["GB".parse().unwrap()];
     assert!(number(&settings, "+44 7400 123456").is_ok());
     settings.customer_texts.privacy_url = None;
-    assert_eq!(number(&settings, "+44 7400 123456"), Err(CustomerTextsOff));
-    settings.country = "GB".parse().ok();
     assert!(number(&settings, "+44 7400 123456").is_ok());
     settings.customer_texts.enabled = false;
     assert_eq!(number(&settings, "+44 7400 123456"), Err(CustomerTextsOff));

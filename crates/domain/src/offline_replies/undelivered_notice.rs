@@ -145,6 +145,9 @@ const fn short_reason(reason: Option<DeliveryReason>) -> &'static str {
         Some(Reason::NoNumber | Reason::MailOff) => "no number on file",
         Some(Reason::Silenced | Reason::OptedOut) => "they opted out of texts",
         Some(Reason::NoConsent) => "they haven't agreed to texts",
+        Some(Reason::TermsMissing) => {
+            "they weren't asked to agree to texts. Add your terms and privacy URLs in Settings > Replies"
+        }
         Some(Reason::Unsubscribed) => "they opted out of emails",
         Some(Reason::NotTextable) => "not a mobile number",
         Some(Reason::BadNumber) => "landline or disconnected number",

@@ -1,6 +1,7 @@
 //! Texting or emailing replies to customers, and adding their texts to chats.
 
 use deskbell_domain::delivery::Delivery;
+use deskbell_domain::offline_replies::OfflineReplyPolicy;
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{Clock, ConversationId, Timestamp};
@@ -40,7 +41,9 @@ methods! {
     pub read customer_reachability(chats: &[Conversation], default_country: Country, now: Timestamp) -> Vec<OfflineReplyStatus> => reachability;
     /// Returns the channels that have failed for this chat. Other chats don't count, so visitors can't probe
     /// for opt-outs.
-    pub read visitor_reachability(id: ConversationId) -> VisitorChannels => reachability;
+    /// `phone` is the chat's number.
+    pub read visitor_reachability(id: ConversationId, phone: Option<&str>, texting: &OfflineReplyPolicy<'_>)
+        -> VisitorChannels => reachability;
     /// Replies that are hidden from this visitor don't count as seen. Returns the new position, if it advanced.
     pub change mark_seen_by_visitor(id: ConversationId, seq: i64, verified_after: Option<i64>) -> Option<i64> => reply_visibility;
 

@@ -72,6 +72,10 @@ impl OfflineReplyRow {
         self.undelivered_reason
     }
 
+    pub(crate) fn has_reply_without_consent(&self) -> bool {
+        self.undelivered_reason().is_some_and(DeliveryReason::is_lack_of_consent)
+    }
+
     /// Whether a reply failed because the number, which has never texted, can't receive texts.
     pub(crate) fn is_landline(&self) -> bool {
         self.phone.is_some()

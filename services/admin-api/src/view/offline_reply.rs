@@ -129,6 +129,7 @@ impl NextReply {
             Some(
                 DeliveryReason::Silenced
                     | DeliveryReason::NoConsent
+                    | DeliveryReason::TermsMissing
                     | DeliveryReason::NotTextable
                     | DeliveryReason::BadNumber
             )

@@ -97,7 +97,7 @@ pub(crate) async fn handle(
         let notice = if agrees_by_notice { texting.consent_notice() } else { None };
         body.sms_consent.map(TextConsent::from_checkbox).or(notice)
     } else {
-        let is_unasked_number = change.phone.is_some() && texting.requires_checkbox();
+        let is_unasked_number = change.phone.is_some() && texting.requires_opt_in();
         let has_declined = body.sms_consent == Some(false);
         (is_unasked_number || has_declined).then_some(TextConsent::CheckboxDeclined)
     };

@@ -69,15 +69,15 @@ impl Contact {
             run_query(state.store.correction_offer(&chat, MessageChannel::Widget, &settings, now)).await?;
 
         let Conversation { id, name, phone, email, .. } = chat;
+        let texting = state.texting(&settings);
         let VisitorChannels { ruled_out, lacks_consent, is_text_only } =
-            run_query(state.store.visitor_reachability(id)).await?;
+            run_query(state.store.visitor_reachability(id, phone.as_deref(), &texting)).await?;
 
         // Staff chose this name, or it's from an earlier chat. The number may have a new owner.
         let is_name_private = run_query(state.store.chat_source(id)).await?.is_phone();
         let name = if is_name_private { phone.as_deref().map(sms_sender_name) } else { name };
         let (name, email) = if is_text_only { (None, None) } else { (name, email) };
 
-        let texting = state.texting(&settings);
         let number = texting.textable_number(phone.as_deref()).ok();
         let answers_to = if ruled_out.contains(&Via::Text) {
             None
@@ -86,7 +86,8 @@ impl Contact {
         };
         let address = texting.email_address(email.as_deref()).ok();
         let emails_to = if ruled_out.contains(&Via::Mail) { None } else { address };
-        let sms_declined = lacks_consent && texting.textable_number(phone.as_deref()).is_ok();
+        let sms_declined =
+            lacks_consent && texting.asks_for_consent() && texting.textable_number(phone.as_deref()).is_ok();
 
         Ok(Self {
             name,

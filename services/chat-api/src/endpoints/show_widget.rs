@@ -123,7 +123,7 @@ pub(crate) async fn handle(
     let median = run_query(state.reply_time.median(&state.store, state.clock.now())).await?;
 
     let mut answers_by = Vec::new();
-    if texting.texts_enabled() {
+    if texting.asks_for_consent() {
         answers_by.push(Via::Text);
     }
     if texting.emails_enabled() {

@@ -162,13 +162,8 @@ fn consent(
         return Some(TextConsent::from_checkbox(is_checked && !is_phone_verified));
     }
 
-    let settings = state.settings.current();
-    let texting = state.texting(&settings);
-    let needs_consent = if is_phone_verified {
-        texting.requires_checkbox()
-    } else {
-        request.phone.is_some() && texting.requires_opt_in()
-    };
+    let has_phone = is_phone_verified || request.phone.is_some();
+    let needs_consent = has_phone && state.texting(&state.settings.current()).requires_opt_in();
     needs_consent.then_some(TextConsent::CheckboxDeclined)
 }
 

@@ -173,9 +173,10 @@ async fn add_to_chat(
     let texted_at = chat.texted_at.filter(|at| !at.is_ahead_of(text.received_at));
     let since_last_text = texted_at.map_or(Duration::MAX, |at| text.received_at.since(at));
 
+    let texting = state.texting(&settings);
     let was_textable = text.is_call()
-        && state.texting(&settings).textable_number(text.number()).is_ok()
-        && run_query(state.store.visitor_reachability(chat.id)).await?.can_text();
+        && texting.textable_number(text.number()).is_ok()
+        && run_query(state.store.visitor_reachability(chat.id, text.number(), &texting)).await?.can_text();
 
     let urgency = urgency(state, text, Some(chat));
     let callback = callback(text, was_textable);

@@ -23,10 +23,10 @@ test("warns about required terms until both URLs are saved", async ({ db }) => {
   await fill(/^Privacy policy URL/, "https://harbor.example/privacy");
   await press("Save");
   await expectFieldError(/^Terms of service URL/, "Must be a URL starting with https://.");
-  await expectText("Customers won't get texts until", card);
+  await expectText("aren't asked to agree to texts until", card);
   await fill(/^Terms of service URL/, "https://harbor.example/terms");
   await press("Save");
-  await expectNoText("Customers won't get texts until", card);
+  await expectNoText("aren't asked to agree to texts until", card);
 });
 
 test("saves countries, the daily limit, and switches", async ({ db }) => {

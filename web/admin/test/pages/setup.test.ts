@@ -4,7 +4,7 @@ import { orgOf } from "../../../e2e/fake/admin/organization-state.ts";
 import { open, test } from "./harness.tsx";
 import { expectNoText, expectText, fill, press } from "./user-actions.ts";
 
-const WARNING = /If you skip this, customers won't be texted/;
+const WARNING = /If you skip this, customers who chat or call aren't/;
 
 test("wizard says what skipping the links costs, and saves them", async ({ db }) => {
   const links = { terms_url: "https://harbor.example/terms", privacy_url: "https://harbor.example/privacy" };

@@ -1,6 +1,6 @@
 /** Warnings to show before a reply is written. */
 import type { Conversation } from "../api/types.ts";
-import { nextReplyChannel, undeliveredLabel } from "./strings.ts";
+import { lacksConsent, nextReplyChannel, undeliveredLabel } from "./strings.ts";
 
 export type ReplyWarning =
   | { text: string; isUnreachable?: false }
@@ -47,7 +47,8 @@ export function replyWarning(conversation: Conversation, draft: string): ReplyWa
   return {
     text: `${state}${ending}${why ? ` ${why}` : ""}`,
     isUnreachable: true,
-    mustCall: ["silenced", "no_consent", "not_textable", "bad_number"].includes(next?.reason ?? ""),
+    mustCall:
+      lacksConsent(conversation) || ["silenced", "not_textable", "bad_number"].includes(next?.reason ?? ""),
   };
 }
 

@@ -124,9 +124,14 @@ export function describeFile(detail: unknown): string {
   return `a ${FILE_NOUNS[(detail as ChatFile | null)?.kind as ChatFile["kind"]] ?? "file"}`;
 }
 
+/** Whether replies aren't texted because the customer declined, or was never asked. */
+export function lacksConsent({ reach: { next } }: Conversation): boolean {
+  return next?.reason === "no_consent" || next?.reason === "terms_missing";
+}
+
 /** Whether recording the customer's consent could let replies go by text. */
 export function mayRecordConsent({ phone_uri, reach: { next } }: Conversation): boolean {
-  const reasons = ["no_consent", "number_limit", "new_numbers_limit"];
+  const reasons = ["no_consent", "terms_missing", "number_limit", "new_numbers_limit"];
   return !!phone_uri && (next?.by === "mail" || reasons.includes(next?.reason ?? ""));
 }
 

@@ -44,7 +44,8 @@ pub(crate) async fn preview_new_text(
 
     let mut history = send_checks::history(conn, vec![phone.to_owned()], now).await?;
     let has_consent = row.is_some_and(|row| {
-        history.confirmed.iter().any(|confirmed| confirmed == phone) && !row.consent_record().forbids_texts()
+        let is_refused = setup.rules().consent_refusal(Some(phone), row.consent_record()).is_some();
+        history.confirmed.iter().any(|confirmed| confirmed == phone) && !is_refused
     });
     history.confirmed.push(phone.to_owned());
 

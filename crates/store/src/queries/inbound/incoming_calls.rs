@@ -43,8 +43,8 @@ pub(crate) async fn call_context(
     let is_textable = reachability::destination(conn, &setup, from, None, None).await?.is_ok();
     let asks_for_consent = match from {
         // The question promises that STOP works.
-        Some(phone) if is_textable && PhoneNumber::can_reply(phone) => {
-            !is_texted_without_key(conn, phone, default_country, now).await?
+        Some(phone) if is_textable && setup.rules().asks_for_consent() && PhoneNumber::can_reply(phone) => {
+            !is_texted_without_key(conn, phone, &setup.rules(), now).await?
         }
         _ => false,
     };

@@ -91,7 +91,8 @@ pub(crate) async fn record_by_staff(
 
     let id = row.conversation_id;
     // An earlier reply is still undelivered, but its reason no longer holds.
-    let generic_reason = (row.undelivered_reason() == Some(DeliveryReason::NoConsent))
+    let generic_reason = row
+        .has_reply_without_consent()
         .then_some(customer_contacts::undelivered_reason.eq(DeliveryReason::CarrierRefused));
     diesel::update(reachability::row(id))
         .set((customer_contacts::consent_by.eq(&entry.actor), generic_reason))

@@ -8,7 +8,6 @@ use deskbell_domain::conversations::expiry::{LastActivity, THREAD_TIMEOUT};
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::lifecycle::Event;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
-use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::incoming_calls::CALL_TIME_LIMIT;
 use deskbell_domain::offline_replies::chat_matching::{Candidate, chat_for_text};
 use deskbell_domain::offline_replies::consent_rules::{
@@ -154,11 +153,11 @@ async fn texted_chat(
 pub(crate) async fn is_texted_without_key(
     conn: &mut Conn,
     phone: &str,
-    default_country: Country,
+    texting: &OfflineReplyPolicy<'_>,
     now: Timestamp,
 ) -> QueryResult<bool> {
     let is_call_without_consent = true;
-    let joined = chat_for_number(conn, phone, is_call_without_consent, default_country, now).await?;
+    let joined = chat_for_number(conn, phone, is_call_without_consent, texting.default_country, now).await?;
     let Some(id) = joined else { return Ok(false) };
 
     let activity = (conversations::last_message_at, conversations::closed_at, conversations::is_blocked);
@@ -171,7 +170,8 @@ pub(crate) async fn is_texted_without_key(
     }
 
     let row = reachability::rows(conn, vec![id]).await?.pop();
-    Ok(row.is_none_or(|row| !row.consent_record().forbids_texts()))
+    let consent = row.as_ref().map_or_default(OfflineReplyRow::consent_record);
+    Ok(texting.consent_refusal(Some(phone), consent).is_none())
 }
 
 /// The chat that a text or call from this number joins.
@@ -334,7 +334,8 @@ pub(crate) async fn settle_text(
                 ConsentEvent::Texted
             };
             let change = consent::apply(conn, &row, event, &text.phone, text.received_at).await?;
-            if change != ConsentChange::Keep && row.undelivered_reason() == Some(DeliveryReason::NoConsent) {
+            let is_first_text = !text.is_call() && row.confirmed_at.is_none();
+            if (change != ConsentChange::Keep || is_first_text) && row.has_reply_without_consent() {
                 lifecycle::apply(conn, &chat, Event::TextsAllowed, now).await?;
             }
 

@@ -198,7 +198,7 @@ pub(crate) async fn customer_reachability(
         let last_text = texts.iter().find(|text| text.conversation_id == Some(chat.id) && text.is_text());
         let row = rows.iter().find(|row| row.conversation_id == chat.id);
 
-        let declined = row.and_then(|row| rules.consent_suppression(phone, row.consent_record()));
+        let declined = rules.consent_suppression(phone, row.map_or_default(OfflineReplyRow::consent_record));
         let suppressed: Vec<_> = suppressions.in_chat(Some(chat.id)).into_iter().chain(declined).collect();
         let next_email = if is_text_only { None } else { email };
 
@@ -216,9 +216,14 @@ pub(crate) async fn customer_reachability(
 pub(crate) async fn visitor_reachability(
     conn: &mut Conn,
     id: ConversationId,
+    phone: Option<&str>,
+    texting: &OfflineReplyPolicy<'_>,
 ) -> QueryResult<VisitorChannels> {
     let rows = rows(conn, vec![id]).await?;
-    let [row] = &rows[..] else { return Ok(VisitorChannels::default()) };
+    let [row] = &rows[..] else {
+        let ruled_out = Vec::from_iter(texting.lacks_terms().then_some(Via::Text));
+        return Ok(VisitorChannels { ruled_out, ..VisitorChannels::default() });
+    };
 
     let suppressions =
         suppressions::find_suppressed(conn, row.phone.iter().chain(&row.email).cloned().collect())
@@ -231,7 +236,7 @@ pub(crate) async fn visitor_reachability(
     };
 
     let is_untextable = is_opted_out(&row.phone) || row.is_landline();
-    let lacks_consent = !is_untextable && row.consent_record().forbids_texts();
+    let lacks_consent = !is_untextable && texting.consent_refusal(phone, row.consent_record()).is_some();
     let rules_out_text = is_untextable || lacks_consent;
 
     let is_text_only = !reply_visibility::text_only_chats(conn, &rows).await?.is_empty();
@@ -260,7 +265,7 @@ pub(crate) async fn callback(
     let Some(phone) = extract_number(typed, texting.country()) else { return Ok(None) };
     let can_text = texting.textable_number(Some(typed)).is_ok()
         && !chat.has_undelivered_reply()
-        && visitor_reachability(conn, chat.id).await?.can_text()
+        && visitor_reachability(conn, chat.id, Some(typed), &texting).await?.can_text()
         && !suppressions::is_suppressed(conn, &phone, Some(chat.id)).await?;
     Ok(Some(Callback { phone, can_text }))
 }

@@ -6,14 +6,14 @@ use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, EMAIL,
 use deskbell_domain::dispatch::LeaseRequest;
 use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::offline_replies::{
-    ContactHistory, CustomerChecks, LIMITS_WINDOW, OfflineReplyPolicy, SentText, TextConsent,
+    ContactHistory, CustomerChecks, LIMITS_WINDOW, OfflineReplyPolicy, SentText,
 };
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
 use super::notices::{dispatch_context, last_restore};
-use super::{Conn, suppressions};
+use super::{Conn, reachability, suppressions};
 use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::OfflineReplyRow;
 use crate::run_query::RunQueryDsl;
@@ -38,31 +38,23 @@ pub(crate) async fn load<'a>(
         .await?;
     let settled = dispatch_context::settled_chats(conn, &chats).await?;
 
-    let bound: Vec<(ConversationId, Option<String>, Option<String>)> = customer_contacts::table
-        .filter(customer_contacts::conversation_id.eq_any(chats.clone()))
-        .select((customer_contacts::conversation_id, customer_contacts::phone, customer_contacts::email))
-        .load(conn)
-        .await?;
-    let has_declined = customer_contacts::consent_sentence.eq_any(TextConsent::DECLINED);
-    let declined: Vec<ConversationId> = customer_contacts::table
-        .filter(customer_contacts::conversation_id.eq_any(chats))
-        .filter(has_declined.or(customer_contacts::unasked_phone.is_not_null()))
-        .select(customer_contacts::conversation_id)
-        .load(conn)
-        .await?;
+    let contacts = reachability::rows(conn, chats).await?;
+    let consent_refusal = |row: &OfflineReplyRow| {
+        Some((row.conversation_id, texting.consent_refusal(row.phone.as_deref(), row.consent_record())?))
+    };
 
     let awaits_opt_outs = texts.iter().any(|text| text.provider == TWILIO)
         && last_restore::restore_awaiting_opt_outs(conn, request.now).await?.is_some();
 
     Ok(CustomerChecks {
         awaits_opt_outs,
-        declined: declined.into_iter().collect(),
+        consent_refusals: contacts.iter().filter_map(consent_refusal).collect(),
         texting,
         seen: seen.into_iter().collect(),
         settled,
-        addresses: bound
+        addresses: contacts
             .into_iter()
-            .map(|(id, phone, email)| (id, if request.is_email() { email } else { phone }))
+            .map(|row| (row.conversation_id, if request.is_email() { row.email } else { row.phone }))
             .collect(),
         suppressed: suppressions::find_suppressed(conn, numbers.clone()).await?,
         sent: recently_sent(conn, numbers, request).await?,

@@ -246,7 +246,11 @@ async fn replies_stay_in_the_widget_once_the_caller_is_a_known_landline(db: Db) 
     let services = Services::new(db).await;
     let chat = services.chat_joined_by_call().await;
     let id = chat.conversation_id;
-    let is_text_only = async || services.chat.visitor_reachability(id).await.unwrap().is_text_only;
+    let is_text_only = async || {
+        let chat = services.admin.conversation(id).await.unwrap().unwrap();
+        services.admin.customer_reachability(&[chat], Country::US, services.db.now()).await.unwrap()[0]
+            .is_text_only
+    };
     services.send_reply(&chat, "At ten").await;
     let text = services.lease_texts().await.remove(0);
     let rejection = rejected(&services.db, text.attempt_id, 21_614, Rejection::Recipient);

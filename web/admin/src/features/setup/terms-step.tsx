@@ -46,7 +46,8 @@ export function TermsStep({ me, onDone }: { me: Me; onDone: () => void }) {
       </Disclosure>
       {!hasBothLinks && (
         <Notice kind="warning">
-          If you skip this, customers won't be texted. You can add the links later in Settings &gt; Replies.
+          If you skip this, customers who chat or call aren't asked to agree to texts. You can add the links
+          later in Settings &gt; Replies.
         </Notice>
       )}
       <div className={styles.actions}>

@@ -62,8 +62,7 @@ function OfflineRepliesWarning() {
     return null;
   }
 
-  const lacksTerms = settings.needs_text_terms && !(texts.terms_url && texts.privacy_url);
-  const canTextCustomers = settings.enabled && texts.enabled && texts.daily_cap_segments > 0 && !lacksTerms;
+  const canTextCustomers = settings.enabled && texts.enabled && texts.daily_cap_segments > 0;
   if (canTextCustomers) {
     return null;
   }

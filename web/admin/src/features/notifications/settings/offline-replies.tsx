@@ -104,7 +104,9 @@ function TermsAndCountries({
   return (
     <Disclosure title="Terms, privacy, and other countries" forceOpen={lacksTerms || hasError}>
       {lacksTerms && (
-        <Notice kind="warning">Customers won't get texts until you save both URLs below.</Notice>
+        <Notice kind="warning">
+          Customers who chat or call aren't asked to agree to texts until you save both URLs below.
+        </Notice>
       )}
       {needsTerms && (
         <div>

@@ -1,7 +1,7 @@
 /** Banners at the end of a chat for undelivered replies, scheduled texts, reminders, and the outcome. */
 
 import type { Conversation } from "@deskbell/core/api/types.ts";
-import { undeliveredLabel } from "@deskbell/core/conversations/strings.ts";
+import { lacksConsent, undeliveredLabel } from "@deskbell/core/conversations/strings.ts";
 import { formatTime, formatUpcoming } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useIsWide } from "../../../../app/breakpoints.ts";
@@ -83,7 +83,7 @@ export function StatusBanners({
           </OnlineOnlyButton>
         </div>
       )}
-      {deliveryError && reach.next?.reason === "no_consent" && (
+      {deliveryError && lacksConsent(conversation) && (
         <div className={styles.line}>
           <OnlineOnlyButton small onClick={onConsent}>
             Customer agreed to texts…

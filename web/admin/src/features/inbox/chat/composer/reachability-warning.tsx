@@ -2,6 +2,7 @@
 import type { Conversation } from "@deskbell/core/api/types.ts";
 import { customerName } from "@deskbell/core/conversations/customer-name.ts";
 import { replyWarning } from "@deskbell/core/conversations/reachability.ts";
+import { lacksConsent } from "@deskbell/core/conversations/strings.ts";
 import { OnlineOnlyButton } from "../online-only-button.tsx";
 import styles from "./composer.module.css";
 
@@ -13,7 +14,7 @@ interface Props {
 }
 
 export function ReachabilityWarning({ conversation, text, onConsent }: Props) {
-  const { reach, phone_uri: phoneUri, email_uri: emailUri } = conversation;
+  const { phone_uri: phoneUri, email_uri: emailUri } = conversation;
   const warning = replyWarning(conversation, text);
   if (!warning?.isUnreachable) {
     return warning && <p className={styles.hint}>{warning.text}</p>;
@@ -27,7 +28,7 @@ export function ReachabilityWarning({ conversation, text, onConsent }: Props) {
         <bdi>{customerName(conversation)}</bdi> {warning.text}
       </span>
       {phoneUri && mustCall && <a href={phoneUri}>Call them</a>}
-      {reach.next?.reason === "no_consent" && (
+      {lacksConsent(conversation) && (
         <OnlineOnlyButton small onClick={onConsent}>
           Customer agreed to texts…
         </OnlineOnlyButton>
