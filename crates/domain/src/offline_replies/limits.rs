@@ -12,8 +12,8 @@ use crate::time::Timestamp;
 /// The window of the monthly limit per number.
 pub const LIMITS_WINDOW: Duration = Duration::from_secs(30 * 86_400);
 /// An unconfirmed number may be a stranger's.
-const UNCONFIRMED_PER_DAY: usize = 3;
-const UNCONFIRMED_PER_MONTH: usize = 10;
+const UNCONFIRMED_PER_DAY: usize = 10;
+const UNCONFIRMED_PER_MONTH: usize = 30;
 const UNCONFIRMED_NUMBERS_PER_DAY: usize = 40;
 const CONFIRMED_PER_DAY: usize = 30;
 

@@ -141,8 +141,8 @@ fn text_limits_apply_at_exact_thresholds() {
         let texts: Vec<SentText> = (0..50).map(nth).collect();
         (0..50).find_map(|sent| Some((sent, check_limits(&texts[sent], &texts[..sent], &settings).err()?)))
     };
-    assert_eq!(first_rejected(&|_| text(0, false, 1, 1)), Some((3, NumberLimit)));
-    assert_eq!(first_rejected(&|n| text(0, false, 1, 1 + n / 2)), Some((10, NumberLimit)));
+    assert_eq!(first_rejected(&|_| text(0, false, 1, 1)), Some((10, NumberLimit)));
+    assert_eq!(first_rejected(&|n| text(0, false, 1, 1 + n / 2)), Some((30, NumberLimit)));
     assert_eq!(first_rejected(&|_| text(0, true, 1, 1)), Some((30, NumberLimit)));
     assert_eq!(first_rejected(&|n| text(n, false, 1, 1)), Some((40, NewNumbersLimit)));
     assert_eq!(first_rejected(&|n| text(n, true, 3, 1)), Some((33, CustomerCap)));
