@@ -55,7 +55,7 @@ async fn plain_language_opt_out_is_honored_and_notifies_staff(deskbell: &mut Dep
             .wait_for_texts(OWNER, 3)
             .await
             .iter()
-            .any(|text| text.body.contains("they opted out of texts"))
+            .any(|text| text.body.contains("they opted out, and can text START"))
     );
 }
 

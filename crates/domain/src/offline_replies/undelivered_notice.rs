@@ -143,7 +143,7 @@ const fn short_reason(reason: Option<DeliveryReason>) -> &'static str {
     use DeliveryReason as Reason;
     match reason {
         Some(Reason::NoNumber | Reason::MailOff) => "no number on file",
-        Some(Reason::Silenced | Reason::OptedOut) => "they opted out of texts",
+        Some(Reason::Silenced | Reason::OptedOut) => "they opted out, and can text START to get texts again",
         Some(Reason::NoConsent) => "they haven't agreed to texts",
         Some(Reason::TermsMissing) => {
             "they weren't asked to agree to texts. Add your terms and privacy URLs in Settings > Replies"
@@ -169,7 +169,9 @@ const fn short_reason(reason: Option<DeliveryReason>) -> &'static str {
 /// Explains to the reply's author why the customer didn't get it.
 pub const fn explain_undelivered(reason: DeliveryReason) -> &'static str {
     match reason {
-        DeliveryReason::OptedOut => DeliveryReason::Silenced.title(),
+        DeliveryReason::OptedOut | DeliveryReason::Silenced => {
+            "The customer opted out of texts. They can text START to opt back in."
+        }
         DeliveryReason::WrongNumber => {
             "The phone number was missing or wrong. Reply again once it's correct."
         }
