@@ -87,6 +87,8 @@ pub enum Resolution<'a> {
     Replied {
         by: &'a str,
         reply: &'a str,
+        /// False if the customer has left, and can't be texted or emailed.
+        can_be_sent: bool,
     },
     Done {
         by: &'a str,
@@ -128,6 +130,7 @@ pub fn chat_taken(
         not_urgent: matches!(resolution, Resolution::NotUrgent { .. }),
         done: matches!(resolution, Resolution::Done { .. }),
         reply: truncate_for_storage(reply),
+        reply_not_sent: matches!(resolution, Resolution::Replied { can_be_sent: false, .. }),
     });
     NewEvent::new(EventId::from_uuid(delivery.as_uuid()), clock.now(), event)
 }
@@ -142,6 +145,8 @@ pub(crate) fn decode_chat_taken(event: &ChatTaken) -> Result<Notification, Inval
         format!("{name} closed it")
     } else if event.done {
         format!("{name} marked it done")
+    } else if event.reply_not_sent {
+        format!("{name} claimed it, but their reply couldn't be sent")
     } else if event.reply.is_empty() {
         format!("{name} claimed it")
     } else {

@@ -161,7 +161,8 @@ async fn texting_one_claims_chat(deskbell: &mut Deployment) {
 }
 
 async fn removing_a_reply_takes_it_out_of_the_claim_notice(deskbell: &mut Deployment) {
-    let chat = deskbell.website.start_chat(FirstMessage::new("Burst pipe").with_name("Ada").urgent()).await;
+    let first = FirstMessage::new("Burst pipe").with_name("Ada").with_phone("+14155550101", true).urgent();
+    let chat = deskbell.website.start_chat(first).await;
     deskbell.wait_for_texts(OWNER, 1).await;
     deskbell.wait_for_texts(MANAGER, 1).await;
 

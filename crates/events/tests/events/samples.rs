@@ -66,6 +66,7 @@ fn event(name: EventName) -> Event {
             closed: false,
             done: false,
             reply: String::new(),
+            reply_not_sent: false,
         }),
         EventName::AnswerReceipt => Event::AnswerReceipt(AnswerReceipt {
             conversation_id: CONVERSATION_ID.into(),

@@ -52,6 +52,8 @@ methods! {
     /// Falls back to email, or marks the reply undelivered and plans staff notices. Idempotent.
     pub change follow_up_undelivered(text: &Delivery, clock: &dyn Clock, default_country: Country) -> () => undelivered;
 
+    /// Whether a reply would reach the customer now, in the widget or by text or email.
+    pub read can_reply_reach(chat: &Conversation, default_country: Country, now: Timestamp) -> bool => unseen_replies;
     pub read unseen_replies_due(now: Timestamp, limit: i64) -> Vec<ConversationId> => unseen_replies;
     /// Sends a chat's unseen replies if they're due or `send_now` is set. Otherwise returns the next check
     /// time.

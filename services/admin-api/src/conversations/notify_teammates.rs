@@ -70,7 +70,11 @@ async fn try_notify(
 
     let by = name_of(claimer, &names);
     let resolution = match action {
-        Action::Reply(reply) => Resolution::Replied { by, reply },
+        Action::Reply(reply) => {
+            let can_be_sent =
+                state.store.can_reply_reach(&conversation, state.site.default_country, state.now()).await?;
+            Resolution::Replied { by, reply, can_be_sent }
+        }
         Action::NoReplyNeeded | Action::Other if is_closed => Resolution::Closed { by },
         Action::NoReplyNeeded => Resolution::Done { by },
         Action::Other => Resolution::Claimed { by },

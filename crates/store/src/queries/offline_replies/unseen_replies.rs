@@ -111,6 +111,19 @@ pub(crate) async fn outlook(
     Ok((outlook, next == Ok(Via::Text)))
 }
 
+pub(crate) async fn can_reply_reach(
+    conn: &mut Conn,
+    chat: &Conversation,
+    default_country: Country,
+    now: Timestamp,
+) -> QueryResult<bool> {
+    let status =
+        reachability::customer_reachability(conn, std::slice::from_ref(chat), default_country, now).await?[0];
+    let is_on_website = visitor_location(conn, chat.id, now).await?.presence == CustomerPresence::OnWebsite;
+
+    Ok(status.next.is_ok() || (is_on_website && !status.is_text_only))
+}
+
 /// Replies that were neither seen nor sent yet.
 struct PendingReplies {
     row: OfflineReplyRow,
