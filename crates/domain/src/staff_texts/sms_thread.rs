@@ -132,9 +132,15 @@ impl SmsThread<'_> {
         starts_a_name && is_part_of(words, &self.signatures.join(" "))
     }
 
+    /// Whether a word of the signature is also a customer's name.
+    pub(super) fn may_name_customer(&self, signature: &str) -> bool {
+        let mut words = signature.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+        words.any(|word| !self.named(word).is_empty() || !self.mentioning(word).is_empty())
+    }
+
     /// "1" for "1 - Rosa". A text that has no signature, or is nothing else, stays whole.
     pub(super) fn without_signature<'t>(&self, text: &'t str) -> &'t str {
-        // Only a command matters, and no command is longer than this.
+        // Only a command or an answer matters, and none is longer than this.
         const GAPS_MAX: usize = 20;
         let is_gap = |c: char| c.is_whitespace() || c.is_ascii_punctuation() || "–—".contains(c);
 

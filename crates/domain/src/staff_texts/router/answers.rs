@@ -17,6 +17,7 @@ pub(super) fn respond(situation: &Situation<'_>, answer: Answer<'_>) -> Decision
         (Answer::No, _) => Decision::new(ReplyAction::Decline(Reason::Discarded), ThreadState::Idle),
         (Answer::Yes | Answer::Name { .. }, [chat]) if thread.is_dedicated => situation.select(chat.id),
         (Answer::Yes | Answer::Digit, _) => situation.repeat_question(Doubt::NamelessAnswer),
+        (Answer::TwoNames, _) => situation.repeat_question(Doubt::UncertainAnswer),
         (Answer::UnknownName(name), _) => situation.repeat_question(Doubt::NoMatch(TypedName::new(name))),
         (Answer::Name { name, is_for_all }, _) => by_name(situation, question, name, is_for_all),
     }

@@ -10,8 +10,10 @@ use super::situation::Situation;
 use crate::phone_auto_replies::is_likely_unintended;
 use crate::phone_auto_replies::reactions::QUOTES;
 use crate::staff_texts::command::first_line;
-use crate::staff_texts::name_matching::{ends_with_mark, opens_with};
+use crate::staff_texts::name_matching::{COLONS, ends_with_mark, opens_with};
 use crate::staff_texts::{Command, NotifiedChat, SmsThread};
+
+const SIGNATURE_MARKS: [char; 4] = ['-', '–', '—', '~'];
 
 pub(super) enum Input<'a, 't> {
     /// A held text, sent again.
@@ -38,7 +40,7 @@ impl<'a, 't> Input<'a, 't> {
             return address.map_or(Self::Plain, Self::Addressed);
         }
 
-        let for_us = Self::for_us(situation, text);
+        let for_us = Self::for_us(situation, text).or_else(|| Self::signed(situation, text));
         if is_repeat(situation, text, for_us.is_some()) {
             return Self::Repeat;
         }
@@ -75,6 +77,37 @@ impl<'a, 't> Input<'a, 't> {
         }
 
         command::parse(situation, text).or_else(|| Answer::parse(situation, text).map(Self::Answer))
+    }
+
+    /// A claim or an answer that's followed by the sender's signature: `1 - Leo`. Asking wouldn't help, because the
+    /// phone signs the next text too.
+    fn signed(situation: &Situation<'a>, text: &'t str) -> Option<Self> {
+        let thread = situation.thread;
+        let (words, signature) = text.split_at(thread.without_signature(text).len());
+
+        // `Dana: Leo` may tell Dana who's coming.
+        if signature.is_empty() || signature.trim_start().starts_with(COLONS) {
+            return None;
+        }
+
+        // "Eve, it's Leo" is a message, unlike a misspelled name.
+        let is_addressed = Address::parse(thread, words, false).is_some();
+        let unlisted = Answer::parse_unlisted_name(situation, words).filter(|_| !is_addressed);
+        let input = Self::for_us(situation, words).or(unlisted.map(Self::Answer))?;
+
+        // So is "Gus, Leo", unless the phone also signed the held text that way.
+        let is_sure_signature = signature.trim_start().starts_with(SIGNATURE_MARKS)
+            || thread.held.iter().any(|held| held.ends_with(signature));
+        let may_name_customer = thread.may_name_customer(signature);
+        match input {
+            Self::Answer(_) if !is_sure_signature => None,
+            Self::Answer(_) if may_name_customer => Some(Self::Answer(Answer::TwoNames)),
+            Self::Answer(_) => Some(input),
+            Self::Command(Command::Claim) | Self::NamedCommand(Command::Claim, _) if !may_name_customer => {
+                Some(input)
+            }
+            _ => None,
+        }
     }
 }
 

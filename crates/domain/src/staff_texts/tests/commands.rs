@@ -55,14 +55,56 @@ fn command_above_a_signature_is_not_sent() {
 }
 
 #[test]
-fn command_with_a_signature_on_its_line_gets_a_question() {
+fn signed_claim_claims() {
+    for text in ["1 - Sam", "1-sam", "Dana 1 ~Sam", "1 Dana - Sam, Bright Homes", "“Dana 1” - Sam"] {
+        alerted().expect(&[(text, "Claim Dana")]);
+    }
+}
+
+#[test]
+fn signed_answer_is_an_answer() {
+    for (text, expected) in [
+        ("Ben - Sam", "Ben < At ten - Sam"),
+        ("ben ~ Sam, Bright Homes", "Ben < At ten - Sam"),
+        ("No - Sam", "Discarded, drop At ten - Sam"),
+        ("Bne - Sam", "ask Ben, Ada"),
+        ("Ben: Sam", "Ben < Sam, ask again"),
+    ] {
+        let mut phone = Phone::notified_of(&["Ada", "Ben"]);
+        phone.expect(&[("At ten - Sam", "ask Ben, Ada"), (text, expected)]);
+        assert!(phone.held.len() <= 1, "{text} isn't held for a customer");
+    }
+}
+
+#[test]
+fn signed_answer_needs_no_dash_if_the_held_text_had_none() {
+    Phone::notified_of(&["Ada", "Ben"])
+        .expect(&[("At ten. Sam", "ask Ben, Ada"), ("Ben. Sam", "Ben < At ten. Sam")]);
+}
+
+#[test]
+fn message_that_ends_in_the_senders_name_is_no_answer() {
+    for text in ["Ben, Sam", "Ben, it's Sam", "Ben, it's me - Sam"] {
+        let mut phone = Phone::notified_of(&["Ada", "Ben"]);
+        phone.expect(&[("The total is 500", "ask Ben, Ada"), (text, &format!("Ben < {text}, ask again"))]);
+    }
+}
+
+#[test]
+fn answer_gets_the_question_again_if_its_signature_may_be_a_customer() {
+    let mut phone = Phone::notified_of(&["Sam Ortiz", "Ben"]);
+    phone.expect(&[("At ten", "ask Ben, Sam Ortiz")]);
+
+    assert!(phone.send("Ben - Sam").starts_with("ask "));
+    assert_eq!(phone.held, ["At ten"]);
+}
+
+#[test]
+fn other_command_with_a_signature_on_its_line_gets_a_question() {
     for text in [
-        "1 - Sam",
-        "1-sam",
         "Not urgent -Sam",
         "It's not urgent. Sam",
         "One, Sam",
-        "Dana 1 ~Sam",
         "Dana is not urgent -Sam",
         "0100 done - Sam, Bright Homes",
         "spam Bright Homes",
@@ -97,11 +139,14 @@ fn command_before_a_name_that_may_be_a_signature_is_never_sent() {
 }
 
 #[test]
-fn signed_claim_is_most_likely_for_the_emergency() {
-    let mut phone = alerted();
-    phone.new_chat("Ben");
+fn signed_claim_means_what_an_unsigned_one_does() {
+    let outcome = |text| {
+        let mut phone = alerted();
+        phone.new_chat("Ben");
+        phone.send(text)
+    };
 
-    phone.expect(&[("1 - Sam", "ask Dana, Ben")]);
+    assert_eq!(outcome("1 - Sam"), outcome("1"));
 }
 
 #[test]

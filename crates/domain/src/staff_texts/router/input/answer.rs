@@ -15,6 +15,8 @@ pub(in crate::staff_texts::router) enum Answer<'t> {
     },
     /// It may be a name, but no customer has it.
     UnknownName(&'t str),
+    /// `Cal - Leo`, where the sender's signature is also a customer's name.
+    TwoNames,
     No,
     Yes,
     /// `2` or `2 Ben`, as if the question had numbers.
