@@ -15,6 +15,7 @@ const UNANSWERED_KEYS: &str = "question title label field_label fieldLabel field
 const ID_KEYS: &str = "column_id name field_name fieldName id field_id fieldId key";
 /// What the customer typed after choosing "Other".
 const WRITE_IN_KEYS: &str = "other_text otherText other_value otherValue";
+const OPTION_KEYS: &str = "options choices checked selected";
 /// Groups that describe the form.
 const DEFINITIONS: &str = "definition schema headers _context";
 /// Groups that the website fills in.
@@ -65,8 +66,14 @@ impl Answers {
 
     pub(super) fn add_entries(&mut self, place: Place<'_>, group: &Payload) {
         let is_list = group.is_list();
+        // Among `{"name": …, "values": […]}` entries, one with only a name is a question that wasn't answered.
+        let lists_questions = is_list && group.entries().any(|(_, node)| has_only_values(node));
+
         for (key, node) in group.entries() {
-            self.add(place, if is_list { "" } else { key }, node);
+            let is_unanswered = lists_questions && node.has("name") && node.has_only(UNANSWERED_KEYS);
+            if !is_unanswered {
+                self.add(place, if is_list { "" } else { key }, node);
+            }
         }
     }
 
@@ -76,7 +83,11 @@ impl Answers {
         }
 
         let name = key.to_ascii_lowercase();
-        if let Some(mut answer) = question_and_answer(key, node).or_else(|| named_value(key, node)) {
+        let question = question_and_answer(key, node);
+        let has_other_fields =
+            question.as_ref().is_some_and(|answer| !answer.id.is_empty() || answer.label.is_some());
+
+        if let Some(mut answer) = question.or_else(|| named_value(key, node)) {
             if answer.label.is_none() && is_among(place.group, OTHER_SUBJECTS) {
                 answer.id = format!("{}_{}", place.group, answer.id);
             }
@@ -85,9 +96,26 @@ impl Answers {
                 kind: place.kind.unwrap_or(answer.kind),
                 ..answer
             });
+            if has_other_fields {
+                self.add_other_fields(place, node);
+            }
         } else if !is_among(&name, DEFINITIONS) {
             let kind = place.kind.or(is_among(&name, HIDDEN_GROUPS).then_some(InputKind::Hidden));
             self.add_entries(Place { group: if key.is_empty() { place.group } else { &name }, kind }, node);
+        }
+    }
+
+    /// An object that looks like one answer may hold more: `{"name": "Ann", "value": "500", "problem": "Gas leak"}`.
+    fn add_other_fields(&mut self, place: Place<'_>, node: &Payload) {
+        let read_keys = [ANSWER_KEYS, UNANSWERED_KEYS, WRITE_IN_KEYS, OPTION_KEYS];
+        let was_read = |key| read_keys.iter().any(|keys| is_among(key, keys));
+        let answer = ANSWER_KEYS.split(' ').find_map(|key| node.get(key)).map(Payload::texts);
+
+        for (key, field) in node.entries() {
+            let repeats_answer = Some(field.texts()) == answer;
+            if !was_read(key) && !repeats_answer {
+                self.add(place, key, field);
+            }
         }
     }
 }
@@ -105,8 +133,7 @@ fn question_and_answer(key: &str, node: &Payload) -> Option<Answer> {
             node.has("question label field_label fieldLabel id") || !node.has("description answers")
         }
         (Some(_), None) => {
-            node.has("options choices checked selected")
-                || (node.has_only(UNANSWERED_KEYS) && (key.is_empty() || node.has("id")))
+            node.has(OPTION_KEYS) || (node.has_only(UNANSWERED_KEYS) && (key.is_empty() || node.has("id")))
         }
         (None, _) => {
             let has_answer = node.has("answer string_value value field_value fieldValue") || has_values;

@@ -488,3 +488,29 @@ fn form_with_too_many_fields_says_so() {
         }
     }
 }
+
+#[test]
+fn object_with_a_name_and_a_value_keeps_its_other_fields() {
+    for body in [
+        r#"{"data":{"name":"Ann","value":"500","problem":"I smell gas"}}"#,
+        r#"{"leads":[{"name":"Ann","value":500,"details":{"problem":"I smell gas"}}]}"#,
+        r#"{"fields":[{"label":"Service","value":"Other","comment":"I smell gas"}]}"#,
+    ] {
+        let lead = parse(body);
+        assert!(lead.body.contains("I smell gas"), "{body}: {}", lead.body);
+        assert_eq!(lead.urgency, Some(Urgency::Hazard), "{body}");
+    }
+
+    let with_secrets =
+        r#"{"data":{"name":"Ann","value":"500","password":"hunter2","csrf_token":"x9","type":"text"}}"#;
+    assert_eq!(parse(with_secrets).body, "(Form) Ann: 500");
+}
+
+#[test]
+fn entry_with_no_values_is_an_unanswered_question() {
+    let lead = parse(r#"{"field_data":[{"name":"notes"},{"name":"problem","values":["Dripping tap"]}]}"#);
+    assert_eq!((lead.name, &*lead.body), (None, "(Form) Dripping tap"));
+
+    let contacts = parse(r#"{"contacts":[{"name":"Ann Lee"}],"message":"Dripping tap"}"#);
+    assert_eq!(contacts.name.as_deref(), Some("Ann Lee"));
+}
