@@ -32,7 +32,7 @@ async fn api_guide_examples_work() {
     assert_eq!(site["allowed_origins"], json!(["https://www.example.com"]));
     assert_eq!((&recipient["name"], &recipient["role"]), (&json!("Sam"), &json!("manager")));
     assert!(deliveries.is_array(), "{deliveries}");
-    assert_eq!(types.as_array().expect("types is an array").len(), 3);
+    assert_eq!(types.as_array().expect("types is an array").len(), 5, "the example silences nothing");
     assert!(test["done"].is_boolean(), "{test}");
     assert!(deskbell.first_text("+14155550123").await.body.to_lowercase().contains("test"));
     let texts = deskbell.wait_for_texts("+14155550123", 2).await;
