@@ -44,7 +44,7 @@ use crate::conversations::ConversationStatus;
 use crate::conversations::emergency::stays_urgent;
 use crate::conversations::owner::{ACTIVE_CHAT_WINDOW, Handling, OWNERSHIP, Owner};
 use crate::conversations::wait_check::{Audience, Occasion, WaitCheck, WaitNotice};
-use crate::ids::RecipientId;
+use crate::ids::{GroupId, RecipientId};
 use crate::notice_kinds::NoticeType;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
@@ -90,6 +90,8 @@ pub struct PhoneReply {
 #[derive(Clone, Debug)]
 pub struct Wait {
     pub status: ConversationStatus,
+    /// The chat's routing group.
+    pub group: Option<GroupId>,
     /// `None` if the customer needs no reply.
     pub since: Option<Timestamp>,
     pub urgent_since: Option<Timestamp>,
@@ -114,6 +116,7 @@ impl Wait {
     pub fn new_chat(at: Timestamp, is_urgent: bool) -> Self {
         Self {
             status: ConversationStatus::Waiting,
+            group: None,
             since: Some(at),
             urgent_since: is_urgent.then_some(at),
             has_undelivered_reply: false,
@@ -221,7 +224,7 @@ impl Wait {
             } else {
                 self.reminders(settings)
             };
-            repeats.extend(self.digests(settings));
+            repeats.extend(self.digests(settings, &repeats));
             repeats.retain(|repeat| repeat.is_urgent || settings.types.contains(&NoticeType::UnassignedChat));
         }
 

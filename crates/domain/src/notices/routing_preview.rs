@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use crate::conversations::wait_check::Audience;
 use crate::delivery::{BATCH_DELAY, DeliveryReason};
+use crate::ids::GroupId;
 use crate::notice_facts::NoticeFacts;
 use crate::notice_kinds::{NoticeKind, NoticeType};
 use crate::notices::call_limits::{RecentCalls, UrgentCall};
@@ -59,13 +60,14 @@ pub fn preview_routing<'a>(
     let urgency = detect_urgency(input.message, input.is_marked, settings);
     let first = notice_for_first_message(urgency, settings, input.at);
     let group = settings.routing.group_for(input.page_url, input.message);
+    let group_id = group.map(|group| group.id);
 
     let round = |(at, notice): (Timestamp, Notice)| {
-        let notice = Notice { group: group.map(|group| group.id), ..notice };
+        let notice = Notice { group: group_id, ..notice };
         let planned = plan(&notice, settings, recipients, at).into_iter();
         Round { at, notice, people: planned.filter_map(|planned| outcome(planned, &notice, at)).collect() }
     };
-    let mut rounds: Vec<_> = notices(first, settings, input.at).into_iter().map(round).collect();
+    let mut rounds: Vec<_> = notices(first, group_id, settings, input.at).into_iter().map(round).collect();
 
     for index in 0..recipients.len() {
         let mut outcomes: Vec<_> = rounds.iter_mut().map(|round| &mut round.people[index]).collect();
@@ -77,6 +79,7 @@ pub fn preview_routing<'a>(
 
 fn notices(
     first: MessageNotice,
+    group: Option<GroupId>,
     settings: &NotificationSettings,
     since: Timestamp,
 ) -> Vec<(Timestamp, Notice)> {
@@ -91,7 +94,7 @@ fn notices(
     let mut raised =
         vec![(since, notice(is_urgent, if is_urgent { NoticeType::NewChat } else { first.kind }))];
 
-    let mut wait = Wait::new_chat(since, is_urgent);
+    let mut wait = Wait { group, ..Wait::new_chat(since, is_urgent) };
     let mut due = settings.new_chat_reminder_at(is_urgent, since);
     while let Some(now) = due {
         let check = wait.check(settings, now);

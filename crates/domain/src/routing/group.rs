@@ -101,6 +101,13 @@ impl Group {
         working
     }
 
+    /// Whether someone else is notified first after an opening or closing at `at` than at `before`. Time off isn't
+    /// taken into account.
+    pub(crate) fn changes_hands(&self, before: Timestamp, at: Timestamp, zone: &TimeZone) -> bool {
+        let shift = |at| Some(self.turns?.at(at, zone)?.0);
+        !self.office().is_empty() || (self.members.len() > 1 && shift(before) != shift(at))
+    }
+
     /// Moves the rotation's start so the member on call under the old list, `before`, stays on call. If they
     /// were removed, the shift goes to the next member.
     pub(super) fn keep_current_shift(&mut self, before: &[RecipientId], zone: &TimeZone, now: Timestamp) {

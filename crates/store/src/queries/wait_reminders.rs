@@ -131,6 +131,7 @@ impl<'a> LoadedWait<'a> {
         let blocked_network = blocked_networks::blocked_network_of(conn, chat, now).await?;
         let wait = Wait {
             status: chat.status,
+            group: chat.group_id,
             since,
             urgent_since: chat.urgent_since,
             has_undelivered_reply: failed.is_some(),

@@ -31,7 +31,10 @@ impl NotificationSettings {
             return Some(after_gap(now, self.first_urgent_gap()));
         }
         if self.types.contains(&NoticeType::UnassignedChat) {
-            return Some(self.first_reminder_at(now));
+            // The digest at closing or opening may come before the first reminder.
+            let reminder_at = self.first_reminder_at(now);
+            let change_at = self.opening_hours.as_ref().and_then(|hours| hours.next_change(now));
+            return Some(change_at.map_or(reminder_at, |at| at.min(reminder_at)));
         }
         self.new_chat_held_until(now)
     }

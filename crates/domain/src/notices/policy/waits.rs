@@ -9,6 +9,7 @@ use crate::conversations::emergency::EMERGENCY_LIFETIME;
 use crate::conversations::owner::OWNERSHIP;
 use crate::conversations::wait_check::{Audience, Occasion, WaitNotice};
 use crate::settings::NotificationSettings;
+use crate::time::Timestamp;
 
 /// Before the second team reminder, and after a claim, an assignment, or a failed reply.
 const TEAM_GAP: Duration = Duration::from_mins(30);
@@ -79,7 +80,7 @@ impl Wait {
         }
     }
 
-    pub(super) fn digests(&self, settings: &NotificationSettings) -> Vec<WaitNotice> {
+    pub(super) fn digests(&self, settings: &NotificationSettings, reminders: &[WaitNotice]) -> Vec<WaitNotice> {
         let Some(last) = self.worded_requests().last() else { return Vec::new() };
         let emergency_ends_at = self.urgent_since.map(|since| since.plus(EMERGENCY_LIFETIME));
         let from =
@@ -93,12 +94,27 @@ impl Wait {
             None => (earliest.max(self.handling.handled_at.plus(ACTIVITY_GAP)), 1),
         };
 
+        // A recent text went to someone else if the chat changes hands, so only a reminder that follows can stand in.
+        let is_handover = |at: Timestamp| {
+            let has_reminder = reminders.iter().any(|reminder| (at..at.plus(ACTIVITY_GAP)).contains(&reminder.at));
+            !has_reminder && self.changes_hands(settings, at)
+        };
+
         settings
-            .digest_times(earliest)
+            .digest_times(from)
+            .filter(|at| *at > earliest || is_handover(*at))
             .take(count)
-            .filter(|at| at.since(active_at) >= ACTIVITY_GAP)
+            .filter(|at| at.since(active_at) >= ACTIVITY_GAP || is_handover(*at))
             .map(|at| WaitNotice::new(at, Occasion::Digest, Audience::Handler))
             .collect()
+    }
+
+    /// Whether the chat becomes someone else's to answer at this opening or closing.
+    fn changes_hands(&self, settings: &NotificationSettings, at: Timestamp) -> bool {
+        let Some(group) = settings.routing.group(self.group) else { return false };
+
+        let follows_routing = settings.opening_hours.is_some() && self.owner(at).handler().is_none();
+        follows_routing && group.changes_hands(at.minus(ACTIVITY_GAP), at, &settings.local_time_zone().into())
     }
 
     /// A block covers its network until midnight. A real customer who shared that address may still be waiting.
