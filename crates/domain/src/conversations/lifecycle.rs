@@ -102,6 +102,7 @@ pub fn apply(chat: Chat, handling: Handling, event: Event, now: Timestamp) -> Re
         Event::Unblock if chat.has_blocked_hazard(now) => change.reopen(),
         Event::Unblock => change.chat.is_blocked = false,
 
+        Event::StillHeld => change.set_handling(Handling { held_at: Some(now), ..handling }),
         Event::Checked(check) => change.record_check(check),
     }
     Ok(change)

@@ -68,6 +68,9 @@ pub struct Handling {
     pub passed_at: Option<Timestamp>,
     /// Who has passed it, until the emergency is over. That outlasts a teammate's claim.
     pub passers: Passers,
+    /// When the settings last changed while the first message was held for opening. The new settings can't tell that
+    /// it was.
+    pub held_at: Option<Timestamp>,
 }
 
 impl Handling {
@@ -149,6 +152,7 @@ impl Handling {
             restarted_at: self.restarted_at.map(|at| at.min(now)),
             marked_urgent_at: self.marked_urgent_at.map(|at| at.min(now)),
             passed_at: self.passed_at.map(|at| at.min(now)),
+            held_at: self.held_at.map(|at| at.min(now)),
             repeated_at: self.repeated_at.filter(|at| !at.is_ahead_of(now)),
             ..if is_pass_current { self } else { self.unpassed() }
         }

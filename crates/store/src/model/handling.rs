@@ -24,6 +24,7 @@ pub(crate) struct HandlingRow {
     marked_not_urgent_at: Option<Timestamp>,
     passed_at: Option<Timestamp>,
     passers: Option<SqlJson>,
+    held_at: Option<Timestamp>,
 }
 
 impl From<HandlingRow> for Handling {
@@ -40,6 +41,7 @@ impl From<HandlingRow> for Handling {
             marked_urgent_at: row.marked_urgent_at,
             marked_not_urgent_at: row.marked_not_urgent_at,
             passed_at: row.passed_at,
+            held_at: row.held_at,
             passers: row
                 .passers
                 .map_or_default(|json| serde_json::from_value(json.0).unwrap_or(Passers::UNKNOWN)),
@@ -61,6 +63,7 @@ impl From<Handling> for HandlingRow {
             marked_urgent_at: handling.marked_urgent_at,
             marked_not_urgent_at: handling.marked_not_urgent_at,
             passed_at: handling.passed_at,
+            held_at: handling.held_at,
             passers: Some(SqlJson(json!(handling.passers))),
         }
     }

@@ -78,6 +78,7 @@ diesel::table! {
         replier_id -> Nullable<Id>,
         claiming_reply_seq -> Nullable<BigInt>,
         is_done -> Bool,
+        held_at -> Nullable<Instant>,
     }
 }
 

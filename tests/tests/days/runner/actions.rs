@@ -9,7 +9,7 @@ use reqwest::Method;
 use serde_json::json;
 use uuid::Uuid;
 
-use super::{ScriptRunner, phone};
+use super::{ScriptRunner, every_day, phone};
 
 /// Time between chats in a flood.
 const FLOOD_INTERVAL: Duration = Duration::from_secs(10);
@@ -48,6 +48,7 @@ impl ScriptRunner {
             ["Desk", "closes"] => self.close_flood_chats().await,
             ["Desk", "turns", "on"] => self.call_immediately().await,
             ["Desk", "notifies", "about"] => self.set_notification_types(body).await,
+            ["Desk", "is", "open"] => self.set_business_hours(body).await,
             ["Desk", "sets", "turns"] => self.set_rotation(body).await,
             ["Desk", "sets", "the", "office"] => self.set_office(body).await,
             ["Desk", "adds", "a", "holiday"] => self.close_for_holiday().await,
@@ -162,6 +163,12 @@ impl ScriptRunner {
     async fn set_notification_types(&self, types: &str) {
         let types: Vec<&str> = types.split(", ").collect();
         self.desk().await.change_settings(|settings| settings["types"] = json!(types)).await;
+    }
+
+    /// `hours` is like "08:00 to 18:00", or "always".
+    async fn set_business_hours(&self, hours: &str) {
+        let hours = hours.split_once(" to ").map(|(from, to)| every_day(from, to));
+        self.desk().await.change_settings(|settings| settings["opening_hours"] = json!(hours)).await;
     }
 
     async fn post_action(&self, customer: &str, action: &str) {

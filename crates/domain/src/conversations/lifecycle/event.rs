@@ -117,6 +117,8 @@ pub enum Event {
     /// The chat's number was unblocked. The chat stays closed.
     Unblock,
 
+    /// The settings changed while the first message was held for opening.
+    StillHeld,
     /// The notification policy ran.
     Checked(WaitCheck),
 }

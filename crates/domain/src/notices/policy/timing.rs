@@ -40,7 +40,7 @@ impl NotificationSettings {
     }
 
     /// The next opening, if the business is notified about new chats, but not about one that starts at this time.
-    pub(super) fn new_chat_held_until(&self, started_at: Timestamp) -> Option<Timestamp> {
+    pub fn new_chat_held_until(&self, started_at: Timestamp) -> Option<Timestamp> {
         let is_held = self.types.contains(&NoticeType::NewChat)
             && !self.types.contains(&NoticeType::OfflineHours)
             && !is_open(self.opening_hours.as_ref(), started_at);

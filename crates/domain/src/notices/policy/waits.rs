@@ -80,7 +80,11 @@ impl Wait {
         }
     }
 
-    pub(super) fn digests(&self, settings: &NotificationSettings, reminders: &[WaitNotice]) -> Vec<WaitNotice> {
+    pub(super) fn digests(
+        &self,
+        settings: &NotificationSettings,
+        reminders: &[WaitNotice],
+    ) -> Vec<WaitNotice> {
         let Some(last) = self.worded_requests().last() else { return Vec::new() };
         let emergency_ends_at = self.urgent_since.map(|since| since.plus(EMERGENCY_LIFETIME));
         let from =
@@ -96,7 +100,8 @@ impl Wait {
 
         // A recent text went to someone else if the chat changes hands, so only a reminder that follows can stand in.
         let is_handover = |at: Timestamp| {
-            let has_reminder = reminders.iter().any(|reminder| (at..at.plus(ACTIVITY_GAP)).contains(&reminder.at));
+            let has_reminder =
+                reminders.iter().any(|reminder| (at..at.plus(ACTIVITY_GAP)).contains(&reminder.at));
             !has_reminder && self.changes_hands(settings, at)
         };
 
@@ -114,7 +119,7 @@ impl Wait {
         let Some(group) = settings.routing.group(self.group) else { return false };
 
         let follows_routing = settings.opening_hours.is_some() && self.owner(at).handler().is_none();
-        follows_routing && group.changes_hands(at.minus(ACTIVITY_GAP), at, &settings.local_time_zone().into())
+        follows_routing && group.changes_hands(at.minus(ACTIVITY_GAP), at, &settings.local_time_zone())
     }
 
     /// A block covers its network until midnight. A real customer who shared that address may still be waiting.
@@ -133,7 +138,10 @@ impl Wait {
         }
 
         let first = self.requests.first().filter(|request| request.seq == 1)?;
-        let at = settings.new_chat_held_until(first.at)?;
+
+        // After a change of settings, it's treated like a chat that started then.
+        let held_at = self.handling.held_at;
+        let at = settings.new_chat_held_until(held_at.unwrap_or(first.at)).or(held_at)?;
         Some(WaitNotice::new(at, Occasion::Opening, Audience::Handler))
     }
 

@@ -21,13 +21,14 @@ pub(crate) async fn update_settings_once(
 /// Runs in the caller's transaction.
 pub(super) async fn write_settings(conn: &mut Conn, change: &SettingsChange<'_>) -> QueryResult<Option<i64>> {
     let was_notifying = is_anyone_notified(conn).await?;
-    let country = settings::settings(conn).await?.settings.country;
+    let before = settings::settings(conn).await?.settings;
 
     let saved = settings::save_settings(conn, change.settings, change.version, change.now).await?;
     if saved.is_some() {
-        wait_timers::recheck_all(conn, change.now).await?;
+        let waiting = wait_timers::recheck_all(conn, change.now).await?;
+        wait_timers::remember_held(conn, &waiting, &before, change.now).await?;
         notify_waiting_if_newly_enabled(conn, was_notifying, change.now).await?;
-        if change.settings.country != country {
+        if change.settings.country != before.country {
             customer_matching::reset_national_numbers(conn).await?;
         }
         audit::write_audit(conn, change.entry).await?;

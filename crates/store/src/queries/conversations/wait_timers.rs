@@ -3,13 +3,17 @@
 use std::time::Duration;
 
 use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::lifecycle::Event;
+use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::notices::policy::THIRD_REPEAT;
 use deskbell_domain::routing::Routing;
+use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{ConversationId, GroupId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 
-use super::{Conn, list, reports};
+use super::{Conn, handling, lifecycle, list, reports};
+use crate::model::conversation::Conversation;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{chat_handling, conversations};
 use crate::sql::Bool;
@@ -36,6 +40,27 @@ pub(crate) async fn recheck_all(conn: &mut Conn, now: Timestamp) -> QueryResult<
     let waiting: Vec<ConversationId> = locked!(waiting).load(conn).await?;
     recheck(conn, &waiting, now).await?;
     Ok(waiting)
+}
+
+/// Records which of these locked chats the settings from `before` a change were holding for opening.
+pub(crate) async fn remember_held(
+    conn: &mut Conn,
+    ids: &[ConversationId],
+    before: &NotificationSettings,
+    now: Timestamp,
+) -> QueryResult<()> {
+    if before.types.contains(&NoticeType::OfflineHours) {
+        return Ok(());
+    }
+
+    let waiting = conversations::table.filter(conversations::id.eq_any(ids.to_vec()));
+    for chat in waiting.select(Conversation::as_select()).load::<Conversation>(conn).await? {
+        let since = handling::load(conn, &chat, now).await?.held_at.unwrap_or(chat.created_at);
+        if before.new_chat_held_until(since).is_some_and(|opening| opening > now) {
+            lifecycle::apply(conn, &chat, Event::StillHeld, now).await?;
+        }
+    }
+    Ok(())
 }
 
 /// Repeats a group's unclaimed emergencies, for whoever has just become the first to be notified.
