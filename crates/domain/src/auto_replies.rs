@@ -10,6 +10,7 @@ mod templates;
 use std::time::Duration;
 
 pub use default_texts::language_tags;
+pub use safety::SAFETY_ADVICE_COOLDOWN;
 pub use settings::{AutoReplySettings, AutoReplyTemplate, InvalidAutoReply};
 
 use crate::business::business_hours::is_open;

@@ -147,6 +147,19 @@ pub fn is_hazard(text: &str) -> bool {
     DEFAULT.matcher().find(text, default_keywords::is_hazard).is_some()
 }
 
+/// Whether the `later` messages report gas, carbon monoxide, or fire, and the `earlier` ones didn't report that one.
+pub fn reports_another_hazard(later: &[String], earlier: &[String]) -> bool {
+    default_keywords::HAZARDS.into_iter().any(|hazard| {
+        let reports_it = |text: &String| {
+            DEFAULT
+                .matcher()
+                .find(text, |phrase| default_keywords::hazard_of(phrase) == Some(hazard))
+                .is_some()
+        };
+        later.iter().any(reports_it) && !earlier.iter().any(reports_it)
+    })
+}
+
 /// Detects the language of a hazard report, since an SMS has no locale. Tries `preferred` first, then
 /// English.
 pub fn hazard_language(text: &str, preferred: &str) -> Option<&'static str> {

@@ -7,7 +7,7 @@ use crate::phone::Country;
 use crate::time::Timestamp;
 use crate::urgent_keywords::is_hazard;
 
-const COOLDOWN: Duration = Duration::from_secs(12 * 3_600);
+pub const SAFETY_ADVICE_COOLDOWN: Duration = Duration::from_secs(12 * 3_600);
 
 /// Fire emergency numbers and the countries that use them.
 const EMERGENCY_NUMBERS: [(&str, &str); 10] = [
@@ -42,7 +42,8 @@ impl AutoReplyRules {
         advised_at: Option<Timestamp>,
         now: Timestamp,
     ) -> Option<AutoReply> {
-        let is_due = self.replies.safety.on && advised_at.is_none_or(|at| now.since(at) >= COOLDOWN);
+        let is_due =
+            self.replies.safety.on && advised_at.is_none_or(|at| now.since(at) >= SAFETY_ADVICE_COOLDOWN);
         if !is_due || !messages.iter().any(|message| is_hazard(message)) {
             return None;
         }

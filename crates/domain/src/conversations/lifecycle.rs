@@ -24,6 +24,7 @@ mod urgency;
 
 pub use change::{Change, Effects, Refusal, Timer, Timers};
 pub use chat::{Assignee, Chat};
+pub(crate) use urgency::BLOCKED_ALERT_GAP;
 pub use event::{Claimant, Event, MessageKind, NewMessage, Teammate};
 
 use std::time::Duration;
@@ -470,6 +471,11 @@ impl Change {
         self.effects.saves_handling = true;
 
         let Some(notice) = check.notice else { return };
+        // A held alert starts the next hour.
+        if self.chat.is_blocked {
+            self.chat.urgent_since = Some(self.now);
+        }
+
         let is_announcement = notice.occasion == Occasion::Message;
         self.chat.reminders_sent += i32::from(notice.occasion.is_reminder());
         if !is_announcement {

@@ -42,6 +42,7 @@ use std::time::Duration;
 
 use crate::conversations::ConversationStatus;
 use crate::conversations::emergency::stays_urgent;
+use crate::conversations::lifecycle::BLOCKED_ALERT_GAP;
 use crate::conversations::owner::{ACTIVE_CHAT_WINDOW, Handling, OWNERSHIP, Owner};
 use crate::conversations::wait_check::{Audience, Occasion, WaitCheck, WaitNotice};
 use crate::ids::{GroupId, RecipientId};
@@ -96,6 +97,8 @@ pub struct Wait {
     pub since: Option<Timestamp>,
     pub urgent_since: Option<Timestamp>,
     pub has_undelivered_reply: bool,
+    /// A blocked chat doesn't wait, and announces only safety hazards.
+    pub is_blocked: bool,
     /// Whether it's probably spam, so that its only repeat is in the next day's first digest.
     pub is_from_blocked_network: bool,
     pub handling: Handling,
@@ -120,6 +123,7 @@ impl Wait {
             since: Some(at),
             urgent_since: is_urgent.then_some(at),
             has_undelivered_reply: false,
+            is_blocked: false,
             is_from_blocked_network: false,
             handling: Handling::default(),
             phone_reply: None,
@@ -178,6 +182,11 @@ impl Wait {
 
     fn announcement(&self, settings: &NotificationSettings, now: Timestamp) -> Option<WaitNotice> {
         let message = self.unannounced?;
+        if self.is_blocked {
+            let at = self.urgent_since?.plus(BLOCKED_ALERT_GAP);
+            return Some(WaitNotice { is_urgent: true, ..WaitNotice::new(at, Occasion::Message, Audience::Team) });
+        }
+
         let is_urgent = self.is_emergency(settings, now);
         if !is_urgent && !settings.types.contains(&NoticeType::CustomerReply) {
             return None;

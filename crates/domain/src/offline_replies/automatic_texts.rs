@@ -37,6 +37,8 @@ pub struct Situation<'a> {
     pub expects_text: bool,
     /// Their recent texts, which may report a hazard.
     pub messages: Vec<String>,
+    /// Whether they've reported a different hazard since the last safety advice.
+    pub has_new_hazard: bool,
     /// When the chat was marked not urgent, if that was recent. A hazard that's reported after that is a new one.
     pub lowered_at: Option<Timestamp>,
     pub opt_out: Option<OptOut<'a>>,
@@ -120,7 +122,7 @@ impl Situation<'_> {
     fn safety_advice(&self) -> Option<AutomaticText> {
         let advised_at = self.times_sent(TextPurpose::is_safety_advice);
         let was_advised = advised_at.into_iter().any(|at| Some(at) >= self.lowered_at);
-        if was_advised {
+        if was_advised && !self.has_new_hazard {
             return None;
         }
 

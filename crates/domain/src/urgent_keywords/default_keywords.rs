@@ -217,11 +217,21 @@ pub(super) fn by_language() -> BTreeMap<String, Vec<String>> {
     ["ar", "de", "en", "es", "fr", "pt"].map(|language| (language.to_owned(), phrases(language))).into()
 }
 
-/// Normalized substrings that identify the gas, carbon monoxide, and fire phrases.
-const HAZARDS: &str = "gas gaz propane sulfur monox alarm detect melder egg huevo oeuf eier ovo fire flame smok burn incendi fuego humo quema \
-    feu fum brule crame rauch qualm brenn brand fogo arder queima غاز الكربون حريق دخان نار شياط محروق بيض";
+/// Normalized substrings that identify the phrases about gas, fire, carbon monoxide, and an alarm of any kind. The first
+/// match decides.
+pub(super) const HAZARDS: [&str; 4] = [
+    "gas gaz propane sulfur egg huevo oeuf eier ovo غاز بيض",
+    "fire flame smok burn incendi fuego humo quema feu fum brule crame rauch qualm brenn brand fogo arder queima حريق دخان نار شياط محروق",
+    "monox الكربون",
+    "alarm detect melder",
+];
 
 pub(super) fn is_hazard(phrase: &str) -> bool {
+    hazard_of(phrase).is_some()
+}
+
+/// The phrase's entry in [`HAZARDS`].
+pub(super) fn hazard_of(phrase: &str) -> Option<&'static str> {
     let phrase = crate::text::simplify::simplify(phrase);
-    HAZARDS.split(' ').any(|part| phrase.contains(part))
+    HAZARDS.into_iter().find(|hazard| hazard.split(' ').any(|part| phrase.contains(part)))
 }

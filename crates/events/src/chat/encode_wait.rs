@@ -39,6 +39,7 @@ pub struct DueNotice<'a> {
     pub urgent_message: Option<MessageDetails<'a>>,
     /// Set if a quoted message is a missed call.
     pub callback: Option<Callback>,
+    pub is_chat_blocked: bool,
     /// Set if a block covers the chat's network.
     pub blocked_network: Option<NetworkHash>,
     pub settings: &'a NotificationSettings,
@@ -78,6 +79,7 @@ fn wait_payload(due: &DueNotice<'_>) -> ChatEvent {
         occasion: encode_occasion(due.notice.occasion),
         passed_by_id: or_empty(due.passed_by),
         network: due.blocked_network.map_or(0, NetworkHash::as_number),
+        blocked: due.is_chat_blocked,
         from_blocked_network: due.blocked_network.is_some(),
         ..payload(due.chat, due.trigger.id, &quotes)
     };

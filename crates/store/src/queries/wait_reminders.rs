@@ -135,6 +135,7 @@ impl<'a> LoadedWait<'a> {
             since,
             urgent_since: chat.urgent_since,
             has_undelivered_reply: failed.is_some(),
+            is_blocked: chat.is_blocked,
             is_from_blocked_network: blocked_network.is_some(),
             handling,
             phone_reply: reply
@@ -150,9 +151,13 @@ impl<'a> LoadedWait<'a> {
     /// Only ingest knows whether a message was automatic, so it sets `has_new_messages` for those that weren't.
     async fn find_unannounced(&mut self, conn: &mut Conn, has_new_messages: bool) -> QueryResult<()> {
         let chat = self.chat;
+        if chat.is_blocked {
+            return self.find_held_hazards(conn).await;
+        }
+
         // The first message is announced when the chat starts.
         let seen = chat.seen_by_agent.max(1);
-        if chat.is_blocked || seen >= chat.last_seq {
+        if seen >= chat.last_seq {
             return Ok(());
         }
 
@@ -178,6 +183,19 @@ impl<'a> LoadedWait<'a> {
             });
 
         self.count_ignored(conn, seen, announced).await
+    }
+
+    /// The hazards that a blocked chat has reported since its last alert.
+    async fn find_held_hazards(&mut self, conn: &mut Conn) -> QueryResult<()> {
+        let Some(alerted_at) = self.chat.state().blocked_alert_at(self.now) else { return Ok(()) };
+
+        self.unread = unanswered::hazards_after(conn, self.chat.id, alerted_at).await?;
+        self.wait.unannounced = self.unread.as_slice().first().map(|message| CustomerMessage {
+            seq: message.seq,
+            at: message.created_at,
+            intent: Intent::Statement,
+        });
+        Ok(())
     }
 
     /// Counts the messages that were announced but are still unread. The more there are, the longer the next one waits.
@@ -280,6 +298,7 @@ impl<'a> LoadedWait<'a> {
             opening: choose_opening(&introduction),
             urgent_message: urgent_message.as_ref().map(Message::details),
             callback,
+            is_chat_blocked: chat.is_blocked,
             blocked_network: self.blocked_network,
             settings,
             now,

@@ -252,7 +252,7 @@ async fn build_urgent_event(
 
     let count_against_quota = async {
         let notifies_staff = if is_blocked {
-            !conversation.state().has_blocked_hazard(now)
+            conversation.state().blocked_alert_held_until(now).is_none()
         } else {
             is_closed || raises_priority || should_raise_urgent(conversation.urgent_since, now)
         };

@@ -206,11 +206,9 @@ fn closed_chat_has_a_closing_time_and_blocked_chat_never_repeats() {
         assert_eq!(chat.status == Closed, chat.closed_at.is_some(), "{event:?}");
         if chat.is_blocked {
             assert_eq!(chat.status, Closed, "{event:?}");
-            for timer in [timers.repeat, timers.announce] {
-                assert!(!matches!(timer, Timer::At(_)), "{event:?}");
-            }
+            assert!(!matches!(timers.repeat, Timer::At(_)), "{event:?}");
 
-            let is_heard = effects.raises_urgent_notice || matches!(timers.auto_reply, Timer::At(_));
+            let is_heard = effects.raises_urgent_notice || matches!(timers.announce, Timer::At(_));
             assert_eq!(
                 is_heard,
                 matches!(event, Event::Message(NewMessage { kind: NewHazard, .. })),
@@ -221,7 +219,7 @@ fn closed_chat_has_a_closing_time_and_blocked_chat_never_repeats() {
 }
 
 #[test]
-fn hazard_in_a_blocked_chat_alerts_once_a_day() {
+fn hazard_in_a_blocked_chat_alerts_once_an_hour() {
     let hazard = message(NewHazard);
     let alerts_after = |events: &[Event]| after(events).effects.raises_urgent_notice;
 
@@ -230,6 +228,9 @@ fn hazard_in_a_blocked_chat_alerts_once_a_day() {
     assert!(!alerts_after(&[Event::Block, hazard, Event::Block, Event::Close { seen: None }, hazard]));
 
     let alerted = after(&[reply(), Event::Block, hazard]);
+    let in_an_hour = alerted.now.plus(Duration::from_hours(1));
+    assert_eq!(after(&[reply(), Event::Block, hazard, hazard]).timers.announce, Timer::At(in_an_hour));
+    assert_eq!(alerted.chat.blocked_alert_held_until(in_an_hour), None);
     assert!(alerted.chat.has_blocked_hazard(alerted.now.plus(Duration::from_hours(23))));
     assert!(!alerted.chat.has_blocked_hazard(alerted.now.plus(Duration::from_hours(24))));
 }

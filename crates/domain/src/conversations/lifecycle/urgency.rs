@@ -8,14 +8,25 @@ use crate::conversations::owner::Handling;
 use crate::ids::TeammateId;
 use crate::time::Timestamp;
 
-const BLOCKED_ALERT_GAP: Duration = Duration::from_hours(24);
+/// The least time between a blocked chat's alerts.
+pub(crate) const BLOCKED_ALERT_GAP: Duration = Duration::from_hours(1);
+/// For this long, unblocking a chat that reported a hazard makes it an emergency.
+const BLOCKED_HAZARD_LIFETIME: Duration = Duration::from_hours(24);
 
 impl Chat {
-    /// Whether the chat has alerted the team to a hazard in the last day while it was blocked. An alert from before the
-    /// block doesn't count.
+    /// When the chat last alerted the team to a hazard while it was blocked. An alert from before the block doesn't
+    /// count.
+    pub fn blocked_alert_at(&self, now: Timestamp) -> Option<Timestamp> {
+        self.urgent_since.filter(|at| self.is_blocked && Some(*at) >= self.closed_at && !at.is_ahead_of(now))
+    }
+
     pub fn has_blocked_hazard(&self, now: Timestamp) -> bool {
-        let alerted_at = self.urgent_since.filter(|at| self.is_blocked && Some(*at) >= self.closed_at);
-        alerted_at.is_some_and(|at| now.since(at) < BLOCKED_ALERT_GAP && !at.is_ahead_of(now))
+        self.blocked_alert_at(now).is_some_and(|at| now.since(at) < BLOCKED_HAZARD_LIFETIME)
+    }
+
+    /// When the alert about another hazard in a blocked chat may be sent, unless that's now.
+    pub fn blocked_alert_held_until(&self, now: Timestamp) -> Option<Timestamp> {
+        self.blocked_alert_at(now).map(|at| at.plus(BLOCKED_ALERT_GAP)).filter(|until| *until > now)
     }
 }
 
@@ -37,7 +48,9 @@ impl Change {
         if let Some(at) = auto_reply_at {
             self.timers.auto_reply = Timer::At(at);
         }
-        if !self.chat.has_blocked_hazard(self.now) {
+        if let Some(until) = self.chat.blocked_alert_held_until(self.now) {
+            self.timers.announce = Timer::At(until);
+        } else {
             self.chat.waiting_since = Some(self.now);
             self.chat.urgent_since = Some(self.now);
             self.effects.raises_urgent_notice = true;

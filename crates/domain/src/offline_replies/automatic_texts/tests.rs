@@ -25,6 +25,7 @@ fn first_text(rules: &AutoReplyRules) -> Situation<'_> {
         is_waiting: true,
         expects_text: true,
         messages: Vec::new(),
+        has_new_hazard: false,
         lowered_at: None,
         opt_out: None,
         file_refused_at: None,

@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 use proptest::sample::select;
 
-use crate::urgent_keywords::{UrgentKeywords, hazard_language, is_hazard};
+use crate::urgent_keywords::{UrgentKeywords, hazard_language, is_hazard, reports_another_hazard};
 
 const HAZARDS: &[&str] = &[
     "The carbon monoxide detector is going off",
@@ -186,4 +186,14 @@ fn saved_list_gets_the_rewordings_of_its_own_phrases() {
 
     assert_eq!(saved.matches("Fire!"), Some("house fire"));
     assert_eq!(saved.matches("We are without power"), None);
+}
+
+#[test]
+fn each_kind_of_alarm_is_another_hazard() {
+    let smoke = ["My smoke alarm is going off".to_owned()];
+    let carbon_monoxide = ["The carbon monoxide alarm is going off".to_owned()];
+    let smoke_again = ["The smoke alarm goes off again".to_owned()];
+
+    assert!(reports_another_hazard(&carbon_monoxide, &smoke));
+    assert!(!reports_another_hazard(&smoke_again, &smoke));
 }

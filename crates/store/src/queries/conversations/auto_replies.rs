@@ -4,12 +4,14 @@ use std::time::Duration;
 
 use deskbell_domain::auto_replies::{
     AutoReply, AutoReplyContext, AutoReplyDecision, AutoReplyKind, AutoReplyRules, MAX_PER_DAY,
+    SAFETY_ADVICE_COOLDOWN,
 };
 use deskbell_domain::conversations::channel::MessageChannel;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::delivery::{DRY_RUN, DeliveryState, EMAIL};
 use deskbell_domain::notice_kinds::NoticeType;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
+use deskbell_domain::urgent_keywords::reports_another_hazard;
 use deskbell_domain::{ClientMessageId, Clock, ConversationId, DeliveryId, MessageId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -25,6 +27,7 @@ const ACCEPTED_STATES: [DeliveryState; 3] =
     [DeliveryState::Accepted, DeliveryState::Sent, DeliveryState::Delivered];
 const NOTICES_MAX: i64 = 500;
 const RECENT_MESSAGES_MAX: i64 = 5;
+const COMPARED_MESSAGES_MAX: i64 = 20;
 const SAFETY_ADVICE_WINDOW: Duration = Duration::from_secs(15 * 60);
 
 pub(crate) async fn auto_replies_due(
@@ -88,7 +91,12 @@ async fn send_safety_advice(
         .await
         .optional()?;
     // Advice from before a false alarm was called off doesn't cover a new report.
-    let advised_at = advised_at.filter(|at| Some(*at) >= lowered_at);
+    let advised_at = match advised_at.filter(|at| Some(*at) >= lowered_at) {
+        Some(at) if !has_new_hazard(conn, chat.id, MessageChannel::Widget, at, clock.now()).await? => {
+            Some(at)
+        }
+        _ => None,
+    };
 
     let Some(advice) = rules.safety_advice(&recent, chat.locale.as_deref(), advised_at, clock.now()) else {
         return Ok(None);
@@ -101,6 +109,34 @@ async fn send_safety_advice(
         .execute(conn)
         .await?;
     Ok(Some(message))
+}
+
+/// Whether the customer has reported a different hazard since the advice, such as carbon monoxide after gas.
+pub(crate) async fn has_new_hazard(
+    conn: &mut Conn,
+    id: ConversationId,
+    channel: MessageChannel,
+    advised_at: Timestamp,
+    now: Timestamp,
+) -> QueryResult<bool> {
+    let written: Vec<(String, Timestamp)> = messages::table
+        .filter(messages::conversation_id.eq(id).and(messages::author.eq(Author::Visitor)))
+        .filter(is_by_phone().eq(channel.is_phone()))
+        .filter(messages::created_at.ge(advised_at.minus(SAFETY_ADVICE_COOLDOWN)))
+        .order(messages::seq.desc())
+        .limit(COMPARED_MESSAGES_MAX)
+        .select((messages::body, messages::created_at))
+        .load(conn)
+        .await?;
+
+    let mut later = Vec::new();
+    let mut earlier = Vec::new();
+    for (body, at) in written {
+        // A message that's dated in the future would stay new, however much advice followed it.
+        let list = if at > advised_at && at <= now { &mut later } else { &mut earlier };
+        list.push(body);
+    }
+    Ok(reports_another_hazard(&later, &earlier))
 }
 
 /// The customer's latest unanswered messages, by phone or from the website. Calls count as texts. Leaves out

@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::{Author, MessageUrgency};
 use deskbell_domain::notices::policy::Intent;
+use deskbell_domain::urgent_keywords::is_hazard;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -16,6 +17,7 @@ use crate::schema::{conversations, messages};
 
 /// A long run of messages is represented by this many from each end.
 pub(crate) const EACH_END: u8 = 10;
+const URGENT_MESSAGES_MAX: i64 = 50;
 /// A text doesn't quote messages that are this much older than its latest.
 pub(crate) const QUOTED_WITHIN: Duration = Duration::from_hours(20);
 
@@ -66,6 +68,23 @@ pub(crate) async fn customer_messages(
         found.extend(latest.into_iter().rev());
     }
     Ok(found)
+}
+
+/// The customer's latest reports of a safety hazard that were written after `at`, oldest first.
+pub(crate) async fn hazards_after(
+    conn: &mut Conn,
+    id: ConversationId,
+    at: Timestamp,
+) -> QueryResult<Vec<Message>> {
+    let urgent: Vec<Message> = messages::table
+        .filter(messages::conversation_id.eq(id).and(messages::created_at.gt(at)))
+        .filter(messages::urgency.eq_any(MessageUrgency::URGENT))
+        .order(messages::seq.desc())
+        .limit(URGENT_MESSAGES_MAX)
+        .select(Message::as_select())
+        .load(conn)
+        .await?;
+    Ok(urgent.into_iter().rev().filter(|message| is_hazard(&message.body)).collect())
 }
 
 /// Answers several [`customer_messages`] queries with one read, unless the chat is long.

@@ -6,7 +6,7 @@ use deskbell_domain::conversations::files::UploadState;
 use deskbell_domain::conversations::markers::OPTED_OUT_PREFIX;
 use deskbell_domain::conversations::recovery::Staleness;
 use deskbell_domain::delivery::{DeliveryReason, SEND_DEADLINE};
-use deskbell_domain::notice_facts::{Content, NoticeFacts};
+use deskbell_domain::notice_facts::{Content, NoticeFacts, TextPurpose};
 use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::offline_replies::automatic_texts::{
     AutomaticText, COOLDOWN, EarlierText, NewEmergency, OptOut, Situation,
@@ -71,10 +71,18 @@ pub(crate) async fn plan(
     let may_mention_staff = due_offer.is_some() || emergency.is_some();
     let lowered_at = not_urgent::recently_lowered_at(conn, chat.id, now).await?;
 
+    let earlier = earlier_texts(conn, chat.id, now).await?;
+    let advice = earlier.iter().filter(|text| text.purpose.is_some_and(TextPurpose::is_safety_advice));
+    let has_new_hazard = match advice.map(|text| text.at).max() {
+        Some(at) => auto_replies::has_new_hazard(conn, chat.id, MessageChannel::Sms, at, now).await?,
+        None => false,
+    };
+
     let situation = Situation {
         rules: &rules,
         locale: chat.locale.as_deref().unwrap_or("en"),
-        earlier: earlier_texts(conn, chat.id, now).await?,
+        earlier,
+        has_new_hazard,
         is_waiting,
         expects_text: expects_text(conn, chat.id, row).await?,
         messages: auto_replies::recent_visitor_messages(conn, chat, MessageChannel::Sms, lowered_at, now)
