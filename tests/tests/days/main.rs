@@ -142,6 +142,26 @@ async fn after_hours_chats_are_texted_at_opening() {
     assert_script(include_str!("after_hours_off.txt"), Setup::standard()).await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn held_chat_is_announced_when_the_settings_change() {
+    assert_script(include_str!("changed_hours.txt"), Setup::standard()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn whoever_takes_over_at_closing_or_opening_hears_of_a_waiting_chat() {
+    assert_script(include_str!("handovers.txt"), Setup::standard()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn handled_emergency_wakes_the_team_only_when_the_customer_needs_them() {
+    assert_script(include_str!("needless_alarms.txt"), Setup::standard()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn everyone_hears_that_a_reply_was_not_sent() {
+    assert_script(include_str!("unsent_replies.txt"), Setup::standard()).await;
+}
+
 /// Lets customers have different addresses.
 fn behind_a_proxy() -> Setup {
     Setup::standard().with("DESKBELL__HTTP__TRUSTED_PROXIES", "127.0.0.1")

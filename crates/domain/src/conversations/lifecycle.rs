@@ -12,7 +12,7 @@
 //! messages ([`Chat::is_answered_by_new_text`]). The store adds it without an event.
 //!
 //! An answered chat needs a reply again if the reply isn't delivered, whoever removes it says so, the chat is transferred or marked
-//! urgent, or it's an emergency that is assigned, released, or passed.
+//! urgent, or it's an emergency that is released, passed, or assigned before it's done.
 //!
 //! An urgent message, an assignment, a transfer, and a failed reply each have a notice of their own. Otherwise, events
 //! only make a chat due, and `notices/policy.rs` decides who is notified, and when.
@@ -24,8 +24,8 @@ mod urgency;
 
 pub use change::{Change, Effects, Refusal, Timer, Timers};
 pub use chat::{Assignee, Chat};
-pub(crate) use urgency::BLOCKED_ALERT_GAP;
 pub use event::{Claimant, Event, MessageKind, NewMessage, Teammate};
+pub(crate) use urgency::BLOCKED_ALERT_GAP;
 
 use std::time::Duration;
 
@@ -401,9 +401,18 @@ impl Change {
     }
 
     fn assign(&mut self, to: Teammate, customer_wrote_at: Option<Timestamp>) {
-        self.hand_off(Some(to.id));
+        let is_emergency = self.chat.is_open_emergency(self.now);
+        let is_over = self.handling.is_done && self.chat.needs_reply_since().is_none();
+
+        if is_emergency && is_over {
+            // It stays done, so that the next assignment restarts nothing either.
+            self.set_handling(Handling { handler_id: Some(to.id), handled_at: self.now, ..self.handling });
+        } else {
+            self.hand_off(Some(to.id));
+        }
+
         // An emergency waits again until its new assignee takes responsibility.
-        if self.chat.is_open_emergency(self.now) {
+        if is_emergency && !is_over {
             self.chat.waiting_since = self.chat.waiting_since.or(customer_wrote_at);
         }
         self.give_to(to.acting_as);

@@ -21,9 +21,10 @@
 //! | An emergency that a teammate passed | Everyone else at once, and for each new message. Then as for an unclaimed one |
 //! | A claimed emergency | The claimant after 30 and 33 minutes, everyone after 40 and 60, then the claimant and the business owner hourly. Ignoring a new message escalates sooner |
 //! | A statement in an answered emergency | The handler after 3 minutes, with a call if it came over 15 minutes after the reply |
-//! | A statement after that call, a third late statement, a statement after `done`, or any question, missed call, or teammate's mark | The handler after 3 minutes, then everyone after 10 |
+//! | One statement after `done` | The handler after 3 minutes, then everyone after 10, once and with no calls |
+//! | A statement after that call, a third late statement, a second one after `done` or after an urgent answer, or any question, missed call, or teammate's mark | The handler after 3 minutes, then everyone after 10 |
 //!
-//! In those last two rows, photos alone aren't statements, and a call about a photo or a thank-you may be ignored. A
+//! In those last three rows, photos alone aren't statements, and a call about a photo or a thank-you may be ignored. A
 //! customer who keeps asking alerts everyone again, at most every 30 minutes.
 //!
 //! Without routing groups, everyone is on call. If a group has an office, its ordinary reminders to everyone go only to
@@ -49,6 +50,7 @@ use crate::ids::{GroupId, RecipientId};
 use crate::notice_kinds::NoticeType;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
+use crate::urgent_keywords::is_hazard;
 
 pub use emergencies::THIRD_REPEAT;
 
@@ -70,8 +72,19 @@ pub enum Intent {
     Remark,
     /// A statement that may be a request, such as "Please move us to Friday".
     Statement,
+    /// A statement with an urgent keyword that answers an emergency's claimant. See [`Handling::expects_answer`].
+    UrgentAnswer,
     /// It has a question mark, or is a call or another urgent message in a claimed emergency.
     Question,
+}
+
+pub fn is_question(text: &str) -> bool {
+    text.contains(['?', '؟', '？'])
+}
+
+/// Whether the text neither asks something nor reports a safety hazard.
+pub fn is_mere_statement(text: &str) -> bool {
+    !is_question(text) && !is_hazard(text)
 }
 
 /// A customer's message, other than a bare thanks.
@@ -184,7 +197,10 @@ impl Wait {
         let message = self.unannounced?;
         if self.is_blocked {
             let at = self.urgent_since?.plus(BLOCKED_ALERT_GAP);
-            return Some(WaitNotice { is_urgent: true, ..WaitNotice::new(at, Occasion::Message, Audience::Team) });
+            return Some(WaitNotice {
+                is_urgent: true,
+                ..WaitNotice::new(at, Occasion::Message, Audience::Team)
+            });
         }
 
         let is_urgent = self.is_emergency(settings, now);

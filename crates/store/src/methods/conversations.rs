@@ -120,6 +120,8 @@ methods! {
     pub change index_customers(contacts: &[Contact]) -> () => customer_matching;
 
     pub read owner(chat: &Conversation, now: Timestamp) -> Owner => handling;
+    /// Whether an emergency's claimant has just replied, and the customer hasn't written since.
+    pub read expects_answer(chat: &Conversation, now: Timestamp) -> bool => handling;
     /// Whether the chat is an emergency that anyone may claim, whoever it's assigned to.
     pub read is_escalating(chat: &Conversation, now: Timestamp) -> bool => handling;
     /// Whether the emergency was passed, and no one has had it since.

@@ -7,7 +7,7 @@ use deskbell_domain::conversations::no_reply_needed::{
 };
 use deskbell_domain::conversations::opening::without_markers;
 use deskbell_domain::conversations::{Author, MessageUrgency, TextPrivacy, Via};
-use deskbell_domain::notices::policy::Intent;
+use deskbell_domain::notices::policy::{Intent, is_mere_statement, is_question};
 use deskbell_domain::phone_auto_replies::{is_definite_auto_reply, should_ignore};
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId, Timestamp, UserId};
 use deskbell_events::chat::MessageDetails;
@@ -109,7 +109,7 @@ impl Message {
             (!is_definite_auto_reply(body)).then_some(Intent::Acknowledgment)
         } else if self.is_call() && is_wordless_call(body) {
             Some(Intent::WordlessCall)
-        } else if body.contains(['?', '؟', '？']) {
+        } else if is_question(body) {
             Some(Intent::Question)
         } else if self.is_only_photos() {
             Some(Intent::Photo)
@@ -129,6 +129,11 @@ impl Message {
 
     pub fn is_urgent(&self) -> bool {
         self.urgency.is_some_and(|urgency| MessageUrgency::URGENT.contains(&urgency))
+    }
+
+    /// Whether only a keyword makes it urgent, and it's neither a question, a call, nor a safety hazard.
+    pub(crate) fn is_urgent_statement(&self) -> bool {
+        self.urgency == Some(MessageUrgency::Guessed) && !self.is_call() && is_mere_statement(&self.body)
     }
 
     pub(crate) fn is_request(&self) -> bool {

@@ -120,10 +120,22 @@ impl<'a> LoadedWait<'a> {
             None => Vec::new(),
         };
 
+        let is_urgent_answer = |message: &Message| {
+            let is_first = requests.as_slice().first().is_some_and(|first| first.seq == message.seq);
+            let answers = |reply: &Message| {
+                reply.seq < message.seq
+                    && handling.expects_answer(chat.urgent_since, reply.created_at, message.created_at)
+            };
+            is_first && reply.as_ref().is_some_and(answers) && message.is_urgent_statement()
+        };
         let summarize = |message: &Message| {
             let is_claimed_emergency = handling.claimed_seq.is_some() && chat.is_urgent(now);
             let is_pressing = is_claimed_emergency && (message.is_urgent() || message.is_call());
-            let intent = if is_pressing { Intent::Question } else { message.intent()? };
+            let intent = match is_pressing {
+                true if is_urgent_answer(message) => Intent::UrgentAnswer,
+                true => Intent::Question,
+                false => message.intent()?,
+            };
             let at = if message.created_at.is_ahead_of(now) { since? } else { message.created_at };
             Some(CustomerMessage { seq: message.seq, at, intent })
         };
@@ -139,6 +151,7 @@ impl<'a> LoadedWait<'a> {
             is_from_blocked_network: blocked_network.is_some(),
             handling,
             phone_reply: reply
+                .as_ref()
                 .and_then(|reply| Some(PhoneReply { by: reply.recipient_id?, at: reply.created_at })),
             requests: requests.iter().filter_map(summarize).collect(),
             unannounced: None,

@@ -11,6 +11,7 @@ use deskbell_domain::conversations::{ConversationStatus, MessageUrgency, TextPri
 use deskbell_domain::network_hash::UrgentQuotaUsage;
 use deskbell_domain::notice_facts::Callback;
 use deskbell_domain::notice_facts::excerpt::Quote;
+use deskbell_domain::notices::policy::is_mere_statement;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::urgency::can_wait::says_it_can_wait;
 use deskbell_domain::urgency::detect::{Urgency, detect_urgency};
@@ -224,7 +225,7 @@ async fn write(state: &AppState, command: AppendMessage) -> Result<IngestedMessa
 
 #[derive(Default)]
 struct UrgentOutcome {
-    /// `None` if the message isn't urgent or is in a blocked chat and reports no hazard.
+    /// `None` if the message isn't urgent, only answers a reply, or is in a blocked chat and reports no hazard.
     urgent_event: Option<NewEvent>,
     /// Whether the message reports a hazard in a chat that's blocked, or was urgent for a lesser reason.
     raises_priority: bool,
@@ -243,6 +244,14 @@ async fn build_urgent_event(
     let conversation = conversation.ok_or_else(conversation_not_found)?;
     let is_blocked = conversation.is_blocked;
     if is_blocked && !urgency.is_hazard() {
+        return Ok(UrgentOutcome::default());
+    }
+
+    // An answer such as "24 Elm St, please hurry" belongs to the emergency that's being handled.
+    let may_be_answer = urgency == Urgency::Keyword
+        && message.channel != MessageChannel::Call
+        && is_mere_statement(message.body.as_str());
+    if may_be_answer && run_query(state.store.expects_answer(&conversation, now)).await? {
         return Ok(UrgentOutcome::default());
     }
 

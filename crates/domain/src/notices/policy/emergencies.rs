@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::timing::after_gap;
 use super::{CustomerMessage, Intent, Wait};
 use crate::conversations::emergency::EMERGENCY_LIFETIME;
-use crate::conversations::owner::CLAIM_CHECK;
+use crate::conversations::owner::{CLAIM_CHECK, Handling};
 use crate::conversations::wait_check::{Audience, Occasion, WaitNotice};
 use crate::ids::TeammateId;
 use crate::settings::NotificationSettings;
@@ -16,10 +16,30 @@ const SECOND_REPEAT: Duration = Duration::from_mins(10);
 pub const THIRD_REPEAT: Duration = Duration::from_mins(30);
 /// This soon after a reply or claim, a statement is probably an address, and its reader is driving there.
 const JUST_HANDLED: Duration = Duration::from_mins(15);
+/// Later in an emergency, replies are about things such as the bill, and an urgent keyword is news.
+const DISPATCH_TIME: Duration = Duration::from_hours(1);
 /// The least time between the team's alerts about a customer who keeps asking.
 const ASKING_GAP: Duration = Duration::from_mins(30);
 /// A customer who writes more often than this is asking for someone, even if they give up before the call.
 const LATE_STATEMENTS_MAX: usize = 2;
+
+impl Handling {
+    /// Whether an urgent keyword at this time may only be part of an answer to the claimant's reply, as in "24 Elm St,
+    /// please hurry". That holds for the customer's first message since the reply.
+    pub fn expects_answer(
+        &self,
+        urgent_since: Option<Timestamp>,
+        replied_at: Timestamp,
+        at: Timestamp,
+    ) -> bool {
+        let has_reached_customer = self.claimed_seq.is_some() && self.is_confirmed;
+        let is_dispatching =
+            urgent_since.is_some_and(|since| at.since(since) <= DISPATCH_TIME) && !self.is_done;
+        let has_just_replied = replied_at <= at && at.since(replied_at) <= JUST_HANDLED;
+
+        has_reached_customer && is_dispatching && has_just_replied
+    }
+}
 
 impl Wait {
     /// Whether an emergency's repeats concern only its handler.
@@ -88,6 +108,7 @@ impl Wait {
         let check_at = (!self.handling.is_confirmed).then(|| after_gap(claimed_at, CLAIM_CHECK).max(since));
         let marked_at = self.handling.marked_urgent_at.filter(|at| *at > claimed_at && *at >= since);
         let early = self.requests_after_claim().find(|message| !self.is_late(message));
+        let after_done = self.first_statement_after_done();
 
         let repeat_at =
             |message: &CustomerMessage| after_gap(message.at.max(claimed_at), settings.first_urgent_gap());
@@ -110,9 +131,14 @@ impl Wait {
             (marked_at, Occasion::MarkedUrgent),
             (early.map(repeat_at), Occasion::HandlerReminder),
         ];
+        // The team's text follows a statement after `done`, so it needs no call.
+        let is_about_done = |at| after_done.is_some_and(|message| repeat_at(message) == at);
+        let late_step = |at| {
+            (Some(at), if is_about_done(at) { Occasion::HandlerReminder } else { Occasion::HandlerCall })
+        };
         let mut steps: Vec<_> = handler_steps
             .into_iter()
-            .chain(calls.into_iter().map(|at| (Some(at), Occasion::HandlerCall)))
+            .chain(calls.into_iter().map(late_step))
             .filter_map(|(at, occasion)| Some(urgent(at?, occasion, Audience::Handler)))
             .collect();
 
@@ -120,10 +146,16 @@ impl Wait {
         let mut asked_at: Vec<_> = pressing.chain(marked_at).collect();
         asked_at.sort();
 
+        // It may be "All dry now" or "Nobody came", so the team gets one text, with no calls or repeats.
+        steps.extend(after_done.map(|message| WaitNotice {
+            escalates_from: Some(message.at),
+            ..urgent(after_gap(message.at, SECOND_REPEAT), Occasion::TeamReminder, Audience::Team)
+        }));
+
         // The earliest cause starts a full escalation, which replaces the handler's later steps.
         let Some(cause_at) = asked_at.iter().copied().chain(check_at).min() else { return steps };
         let from = cause_at.max(self.handling.restarted_at.unwrap_or(cause_at));
-        steps.retain(|step| step.at <= from);
+        steps.retain(|step| step.at <= from || step.audience == Audience::Team);
         steps.extend(steps_from(from, Audience::Handler, settings));
 
         // After the team's two alerts, a claim is believed unless the customer or a teammate says otherwise.
@@ -150,16 +182,26 @@ impl Wait {
         let has_words = |message: &&CustomerMessage| message.intent != Intent::Photo;
         let one_too_many = self.late_requests().filter(has_words).nth(LATE_STATEMENTS_MAX);
 
+        // These get the benefit of the doubt once.
+        let urgent_answer =
+            self.requests_after_claim().find(|message| message.intent == Intent::UrgentAnswer);
+        let excused = urgent_answer.or(self.first_statement_after_done());
+
         self.requests_after_claim().filter(move |message| {
             let asks_for_someone = matches!(message.intent, Intent::Question | Intent::WordlessCall);
             let follows_ignored_call = has_words(message) && call_at.is_some_and(|at| message.at >= at);
             let keeps_asking =
                 follows_ignored_call || one_too_many.is_some_and(|other| other.seq == message.seq);
-            // "Nobody came"
-            let may_deny_done = self.handling.is_done && !is_photo_or_thanks(message);
+            let follows_excused =
+                excused.is_some_and(|first| message.seq > first.seq) && !is_photo_or_thanks(message);
 
-            asks_for_someone || keeps_asking || may_deny_done || (self.is_late(message) && !was_reached)
+            asks_for_someone || keeps_asking || follows_excused || (self.is_late(message) && !was_reached)
         })
+    }
+
+    fn first_statement_after_done(&self) -> Option<&CustomerMessage> {
+        let first = self.requests_after_claim().find(|message| !is_photo_or_thanks(message))?;
+        (self.handling.is_done && matches!(first.intent, Intent::Statement | Intent::Remark)).then_some(first)
     }
 
     fn requests_after_claim(&self) -> impl Iterator<Item = &CustomerMessage> {

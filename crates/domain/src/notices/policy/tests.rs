@@ -298,7 +298,8 @@ fn message_after_done_reaches_the_team_unless_it_is_a_photo_or_says_thanks() {
     for (intent, reaches_team) in
         [(Intent::Remark, true), (Intent::Statement, true), (Intent::Thanks, false), (Intent::Photo, false)]
     {
-        for (time, team_alert) in [("10:05", "10:15 Escalation Team"), ("10:40", "10:50 Escalation Team")] {
+        for (time, team_alert) in [("10:05", "10:15 TeamReminder Team"), ("10:40", "10:50 TeamReminder Team")]
+        {
             let mut wait = Wait { urgent_since: Some(at("09:59")), ..after_reply(&[(time, intent)]) };
             wait.handling.is_done = true;
 

@@ -46,6 +46,20 @@ pub(crate) async fn owner(conn: &mut Conn, chat: &Conversation, now: Timestamp) 
     Ok(load(conn, chat, now).await?.owner(chat.status, now))
 }
 
+pub(crate) async fn expects_answer(
+    conn: &mut Conn,
+    chat: &Conversation,
+    now: Timestamp,
+) -> QueryResult<bool> {
+    let is_answered_emergency = chat.state().is_open_emergency(now) && chat.needs_reply_since().is_none();
+    if !is_answered_emergency {
+        return Ok(false);
+    }
+
+    let Some(reply) = unanswered::last_reply(conn, chat.id).await? else { return Ok(false) };
+    Ok(load(conn, chat, now).await?.expects_answer(chat.urgent_since, reply.created_at, now))
+}
+
 pub(crate) async fn is_with_team(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> QueryResult<bool> {
     Ok(load(conn, chat, now).await?.is_with_team(chat.status, now))
 }

@@ -66,6 +66,10 @@ pub struct Oracle {
     /// When the handler's repeat about a late statement is due.
     statement_repeat_at: Option<Timestamp>,
     late_statements: u32,
+    /// Whether the customer has yet to answer the last reply.
+    awaits_answer: bool,
+    /// Whether their answer had an urgent keyword. It counts as a statement, but their next message doesn't.
+    had_urgent_answer: bool,
     /// Whether the last reply crossed a message that no one had seen, which may be escalating by itself.
     has_crossed_message: bool,
     lowered_at: Option<Timestamp>,
@@ -160,8 +164,14 @@ impl Oracle {
     }
 
     pub fn customer_wrote(&mut self, words: Words, text: &str, channel: Channel) {
-        let words = if words == Words::CannotWait { Words::Emergency } else { words };
+        let is_urgent_answer = words == Words::Emergency && channel != Channel::Call && self.expects_answer();
+        let words = match words {
+            Words::Emergency if is_urgent_answer => Words::Statement,
+            Words::CannotWait => Words::Emergency,
+            other => other,
+        };
         let is_request = !matches!(words, Words::Okay | Words::Thanks);
+        self.awaits_answer &= !is_request;
         self.is_waiting |= is_request;
         self.claimed_at = None;
         if is_request && std::mem::take(&mut self.is_closed) {
@@ -182,6 +192,7 @@ impl Oracle {
         let is_late = self.owned_at.is_none_or(|at| self.now.since(at) > Duration::from_mins(15));
         let was_ignored = self.statement_repeat_at.is_some_and(|at| at <= self.now);
         let keeps_asking = was_ignored
+            || self.had_urgent_answer
             || self.late_statements >= 2
             || channel == Channel::Call
             || (is_late && !self.was_reached);
@@ -194,6 +205,7 @@ impl Oracle {
         if is_pressing && self.escalates_from.is_none_or(|from| from > self.now) {
             self.escalate_from(self.now);
         }
+        self.had_urgent_answer |= is_urgent_answer;
         // Batches get longer while no one reads the chat.
         let batched = self.now.plus(Duration::from_secs(30 << self.unread));
         let by =
@@ -202,6 +214,13 @@ impl Oracle {
             self.expect(Promise::Announce, text, None, by);
         }
         self.unread += 1;
+    }
+
+    fn expects_answer(&self) -> bool {
+        let was_just_replied =
+            self.replied_at.is_some_and(|at| self.now.since(at) <= Duration::from_mins(15));
+        let is_new = self.emergency_at.is_some_and(|at| self.now.since(at) <= Duration::from_hours(1));
+        self.awaits_answer && was_just_replied && self.was_reached && is_new && !self.is_closed
     }
 
     pub fn marked_urgent(&mut self) {
@@ -278,6 +297,7 @@ impl Oracle {
         self.replied_at = Some(self.now);
         self.has_crossed_message = self.expected.iter().any(|text| text.promise == Promise::Announce);
         self.claimed_at = None;
+        self.awaits_answer = true;
         self.reached_customer(staff);
     }
 
@@ -354,6 +374,7 @@ impl Oracle {
         self.escalates_from = None;
         self.statement_repeat_at = None;
         self.late_statements = 0;
+        self.had_urgent_answer = false;
         self.woken.clear();
         self.expected.retain(|text| text.promise == Promise::Announce);
     }
