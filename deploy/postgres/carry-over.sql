@@ -7,7 +7,7 @@
 
 CREATE TEMP VIEW access_changes AS
 SELECT * FROM audit
-WHERE action IN ('user.create', 'user.update', 'user.password', 'user.totp', 'user.recovery_code')
+WHERE action IN ('user.create', 'user.update', 'user.password', 'user.reset', 'user.totp', 'user.recovery_code')
   OR action ~ '^(passkey|recipient|hook)\.';
 
 SELECT

@@ -9,7 +9,7 @@ CREATE TEMP TABLE changes AS
 SELECT unhex(substr(target, instr(target, ':') + 1), '-') AS subject, id, at, is_in_backup
 FROM (SELECT *, true AS is_in_backup FROM main.audit UNION ALL SELECT *, false FROM replaced.audit)
 WHERE at >= (SELECT min(at) FROM replaced.audit) AND (
-  action IN ('user.create', 'user.update', 'user.password', 'user.totp', 'user.recovery_code')
+  action IN ('user.create', 'user.update', 'user.password', 'user.reset', 'user.totp', 'user.recovery_code')
   OR action GLOB 'passkey.*' OR action GLOB 'recipient.*' OR action GLOB 'hook.*'
 );
 

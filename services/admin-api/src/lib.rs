@@ -45,7 +45,7 @@ pub use audit::Actor;
 pub use bootstrap::{check_first_start, create_admin, generate_password, setup_link};
 pub use export::excluded_data::EXCLUDED;
 pub use export::import::{ImportOptions, ImportSummary, import};
-pub use login::password_reset::reset_link;
+pub use login::password_reset::{PasswordReset, reset_link};
 #[cfg(not(test))]
 pub use openapi::document as openapi_document;
 #[cfg(not(test))]

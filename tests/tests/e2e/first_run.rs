@@ -61,7 +61,10 @@ async fn admin_reset_prints_single_use_link(deskbell: &mut Deployment) {
         deskbell.run(&["admin", "reset", "olga@example.com"]).expect_err("unknown user is rejected");
     assert!(unknown.contains(&format!("Existing admins: {ADMIN_EMAIL}")), "{unknown}");
 
+    deskbell.run(&["admin", "token", "create", "Nightly export"]).expect("the token is created");
+
     let output = deskbell.run(&["admin", "reset", &ADMIN_EMAIL.to_uppercase()]).expect("user exists");
+    assert!(output.contains("Nightly export"), "the revoked tokens are listed: {output}");
     let link = output.lines().next().expect("the link comes first");
     assert_eq!(before.send(Method::GET, "/api/v1/me", None).await.status, 401);
     let password = "a password that is remembered";

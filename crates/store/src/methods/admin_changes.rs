@@ -33,7 +33,7 @@ methods! {
     /// Also revokes their links. Returns false if there is no such recipient.
     pub change remove_recipient(id: RecipientId, entry: &AuditEntry) -> bool => recipient_changes;
     change edit_team_member(id: UserId, user: &EditUser<'_>, recipient: Option<&EditRecipient<'_>>) -> UserEditOutcome => user_changes;
-    pub change begin_password_reset(id: UserId, reset: &Invitation, token: TokenHash, entry: &AuditEntry) -> () => password_reset;
+    pub change begin_password_reset(id: UserId, reset: &Invitation, token: TokenHash, entry: &AuditEntry) -> Vec<String> => password_reset;
     pub change accept_invitation(accept: &AcceptInvitation<'_>, describe: &DescribeAccepted<'_>) -> AcceptInvitationOutcome => accept_invitation;
 }
 

@@ -4,6 +4,10 @@ use diesel::prelude::*;
 
 use crate::schema::users;
 
+/// Matches no password, but costs as much to check as a real hash, so the timing of a login reveals nothing.
+pub const NO_PASSWORD_HASH: &str =
+    "$argon2id$v=19$m=19456,t=2,p=1$bm9ib2R5IGhhcyB0aGlzIQ$AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
+
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = users)]
 pub struct User {

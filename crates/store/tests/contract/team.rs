@@ -15,7 +15,7 @@ use deskbell_store::model::credential::{
 use deskbell_store::model::invitation::{
     AcceptInvitation, AcceptInvitationOutcome, INVITATIONS_MAX, Invitation, InviteOutcome,
 };
-use deskbell_store::model::user::{Session, User};
+use deskbell_store::model::user::{NO_PASSWORD_HASH, Session, User};
 use deskbell_store::{SettingsChange, StartConversation};
 use futures_util::future::join_all;
 use serde_json::json;
@@ -231,7 +231,7 @@ async fn new_invitation_replaces_older_ones(db: Db) {
         .unwrap();
     db.advance_s(3_600);
     assert_eq!(accept_invitation(&db, reset).await, AcceptInvitationOutcome::Gone, "expired");
-    assert_eq!(store.user(ann.id).await.unwrap().unwrap().password_hash, "$argon2id$new");
+    assert_eq!(store.user(ann.id).await.unwrap().unwrap().password_hash, NO_PASSWORD_HASH);
     assert_eq!(store.purge_invitations(db.in_s(1)).await.unwrap(), 2);
     assert_eq!(store.peek_invitation(reset).await.unwrap(), None);
 }

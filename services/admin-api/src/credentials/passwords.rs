@@ -13,6 +13,7 @@ use argon2::password_hash::PasswordHasher as _;
 use argon2::password_hash::phc::{Output, PasswordHash};
 use argon2::{Algorithm, Argon2, Block, Params, Version};
 use deskbell_http::Problem;
+use deskbell_store::model::user::NO_PASSWORD_HASH;
 use secrecy::{ExposeSecret as _, SecretString};
 use serde::Deserialize;
 use tokio::sync::Semaphore;
@@ -31,9 +32,6 @@ const PASSWORD_MAX_BYTES: usize = 256;
 const ANONYMOUS_CONCURRENCY: usize = 2;
 const KNOWN_CONCURRENCY: usize = 1;
 const QUEUE_TIMEOUT: Duration = Duration::from_secs(5);
-/// Used for unknown users: costs as much as a real hash and matches no password.
-const DUMMY_HASH: &str =
-    "$argon2id$v=19$m=19456,t=2,p=1$bm9ib2R5IGhhcyB0aGlzIQ$AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
 
 #[derive(Clone, Debug, Deserialize)]
 #[serde(try_from = "SecretString")]
@@ -130,7 +128,7 @@ impl Passwords {
         caller: Caller,
     ) -> Result<bool, Problem> {
         let has_hash = hash.is_some();
-        let hash = hash.unwrap_or(DUMMY_HASH).to_owned();
+        let hash = hash.unwrap_or(NO_PASSWORD_HASH).to_owned();
 
         let memory = Arc::clone(&self.memory);
         let check = move || {
@@ -221,7 +219,7 @@ mod tests {
         let cost = "$argon2id$v=19$m=19456,t=2,p=1$";
         assert!(hash.starts_with(cost), "{hash}");
         assert!(
-            DUMMY_HASH.starts_with(cost) && DUMMY_HASH.len() == hash.len(),
+            NO_PASSWORD_HASH.starts_with(cost) && NO_PASSWORD_HASH.len() == hash.len(),
             "the dummy hash must cost the same as a real one"
         );
         assert!(passwords.verify(password("correct horse"), Some(&hash), Caller::Anonymous).await.unwrap());

@@ -1,5 +1,5 @@
-//! Reset links from an admin or the command line. Creating one logs the user out, and using it also removes their other
-//! credentials. The emailed links in `endpoints/password_resets` change only the password.
+//! Reset links from an admin or the command line. Creating one ends the user's access until it's used. The emailed links
+//! in `endpoints/password_resets` end nothing, and change only the password.
 
 use std::time::Duration;
 
@@ -22,13 +22,20 @@ use crate::view::invitation::invitation_url;
 const LINK_TTL: Duration = Duration::from_secs(86_400);
 const USER_SCAN_LIMIT: i64 = 1_000;
 
-/// Returns the link's token, and when it expires.
+pub struct PasswordReset {
+    pub url: String,
+    pub expires_at: Timestamp,
+    /// The names of the user's API tokens, which no longer work.
+    pub revoked_tokens: Vec<String>,
+}
+
 pub(crate) async fn begin(
     store: &Store,
     clock: &dyn Clock,
+    site: &SiteConfig,
     user: User,
     by: &Actor,
-) -> StoreResult<(InvitationToken, Timestamp)> {
+) -> StoreResult<PasswordReset> {
     let now = clock.now();
     let reset = Invitation {
         id: InvitationId::mint(clock),
@@ -45,8 +52,8 @@ pub(crate) async fn begin(
 
     let token = InvitationToken::generate(&mut rand::rng());
     let entry = audit::entry(clock, by, "user.reset", audit::user_target(user.id), json!({}));
-    store.begin_password_reset(user.id, &reset, token.hash(), &entry).await?;
-    Ok((token, reset.expires_at))
+    let revoked_tokens = store.begin_password_reset(user.id, &reset, token.hash(), &entry).await?;
+    Ok(PasswordReset { url: invitation_url(site, &token), expires_at: reset.expires_at, revoked_tokens })
 }
 
 /// Creates a reset link from the command line, for a locked-out user with server access.
@@ -55,7 +62,7 @@ pub async fn reset_link(
     store: &Store,
     clock: &dyn Clock,
     email: &str,
-) -> anyhow::Result<String> {
+) -> anyhow::Result<PasswordReset> {
     let address =
         EmailAddress::parse(email).with_context(|| format!("{email:?} is not a valid email address"))?;
 
@@ -74,6 +81,5 @@ pub async fn reset_link(
          with another email address"
     );
 
-    let (token, _) = begin(store, clock, user, &Actor::system("command line")).await?;
-    Ok(invitation_url(&SiteConfig::new(settings), &token))
+    Ok(begin(store, clock, &SiteConfig::new(settings), user, &Actor::system("command line")).await?)
 }

@@ -60,14 +60,8 @@ impl InvitationLink {
 pub(crate) struct ResetLink {
     /// The link URL. Returned only once.
     #[schema(example = "https://panel.example/invite#…")]
-    url: String,
-    expires_at: Timestamp,
-}
-
-impl ResetLink {
-    pub(crate) fn new(site: &SiteConfig, token: &InvitationToken, expires_at: Timestamp) -> Self {
-        Self { url: invitation_url(site, token), expires_at }
-    }
+    pub(crate) url: String,
+    pub(crate) expires_at: Timestamp,
 }
 
 /// The token is in the fragment, which browsers never send, so it appears in no log or Referer.

@@ -16,7 +16,7 @@ pub(crate) async fn token_client<'a>(app: &'a TestApp, role: &str) -> Client<'a>
     token_client_for(app, &app.admin().await, role).await
 }
 
-async fn token_client_for<'a>(app: &'a TestApp, creator: &Client<'_>, role: &str) -> Client<'a> {
+pub(crate) async fn token_client_for<'a>(app: &'a TestApp, creator: &Client<'_>, role: &str) -> Client<'a> {
     let created = creator.post(TOKENS, json!({ "name": "Website", "role": role, "days": 30 })).await.ok(201);
     app.anonymous().with_header("authorization", &format!("Bearer {}", created["token"].as_str().unwrap()))
 }

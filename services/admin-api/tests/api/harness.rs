@@ -123,7 +123,7 @@ impl TestApp {
         self.logged_in(stored.id).await
     }
 
-    async fn logged_in(&self, user: UserId) -> Client<'_> {
+    pub(crate) async fn logged_in(&self, user: UserId) -> Client<'_> {
         let token = SessionToken::generate(&mut rand::rng());
         let session = Session {
             user_id: user,

@@ -6,8 +6,9 @@ use std::time::Duration;
 use deskbell_domain::team::bearer_token::InvitationToken;
 use serde_json::{Value, json};
 
+use crate::api_tokens::token_client_for;
 use crate::client::Client;
-use crate::harness::{ADMIN_EMAIL, ADMIN_PASSWORD, TestApp};
+use crate::harness::{ADMIN_EMAIL, TestApp};
 use crate::team::audit_entries;
 
 const PATH: &str = "/api/v1/invitations";
@@ -181,32 +182,31 @@ async fn reset_expires_after_one_day_or_when_user_is_disabled(app: TestApp) {
     admin.post(nobody, json!({})).await.assert_problem(404, "user_not_found");
 }
 
-async fn password_change_invalidates_reset(app: TestApp) {
+async fn reset_ends_access_before_it_is_used(app: TestApp) {
     let admin = app.admin().await;
-    let agent = app.agent("Ada").await;
-    let reset = async |client: &Client<'_>| {
-        let id = client.get("/api/v1/me").await.ok(200)["id"].as_str().unwrap().to_owned();
-        admin.post(&format!("/api/v1/users/{id}/reset"), json!({})).await
-    };
-    let log_in_again = async |email: &str| {
-        let mut client = app.anonymous();
-        let credentials = json!({ "email": email, "password": ADMIN_PASSWORD });
-        client.store_cookies(&client.post("/api/v1/session", credentials).await);
-        client
-    };
-    let token = token_from_link(&reset(&agent).await.ok(200));
-    let agent = log_in_again("ada@example.com").await;
-    let body = json!({ "current": ADMIN_PASSWORD, "new": "another password" });
-    agent.put("/api/v1/me/password", body).await.ok(204);
-    app.anonymous().post(ACCEPT, accept_body(&token)).await.assert_problem(404, "invitation_not_found");
+    let eve =
+        json!({ "email": "eve@example.com", "name": "Eve", "role": "admin", "password": "long enough" });
+    let id = admin.post("/api/v1/users", eve).await.ok(201)["id"].as_str().unwrap().to_owned();
+    let script = token_client_for(&app, &app.logged_in(id.parse().unwrap()).await, "agent").await;
+    let other_script = token_client_for(&app, &admin, "agent").await;
 
-    // Logging out everywhere also invalidates it.
-    let bob = app.agent("Bob").await;
-    let token = token_from_link(&reset(&bob).await.ok(200));
-    log_in_again("bob@example.com").await.delete("/api/v1/me/sessions").await.ok(204);
-    app.anonymous().post(ACCEPT, accept_body(&token)).await.assert_problem(404, "invitation_not_found");
+    admin.post(&format!("/api/v1/users/{id}/reset"), json!({})).await.ok(200);
 
-    reset(&admin).await.assert_problem(409, "own_account");
+    assert_eq!(login_status(&app, "eve@example.com", "long enough").await, 401);
+    script.get("/api/v1/conversations").await.ok(401);
+    other_script.get("/api/v1/conversations").await.ok(200);
+
+    app.clock.advance(DAY);
+    assert_eq!(login_status(&app, "eve@example.com", "long enough").await, 401, "even once the link expires");
+}
+
+#[tokio::test]
+async fn admin_cannot_reset_their_own_password() {
+    let app = TestApp::on_sqlite().await;
+    let admin = app.admin().await;
+    let id = admin.get("/api/v1/me").await.ok(200)["id"].as_str().unwrap().to_owned();
+
+    admin.post(&format!("/api/v1/users/{id}/reset"), json!({})).await.assert_problem(409, "own_account");
 }
 
 async fn demoting_admin_revokes_their_invitations(app: TestApp) {
@@ -235,7 +235,7 @@ on_each_database! {
     concurrent_accepts_create_one_user,
     reset_sets_password_and_clears_sessions_and_second_factors,
     reset_expires_after_one_day_or_when_user_is_disabled,
-    password_change_invalidates_reset,
+    reset_ends_access_before_it_is_used,
     demoting_admin_revokes_their_invitations,
 }
 

@@ -206,6 +206,7 @@ async fn deactivation_or_reset_invalidates_passkey(app: TestApp) {
     log_in(&app, &mut device).await.assert_problem(401, "wrong_passkey");
     admin.patch(&format!("/api/v1/users/{id}"), json!({ "active": true })).await.ok(200);
     let reset = admin.post(&format!("/api/v1/users/{id}/reset"), json!({})).await.ok(200);
+    log_in(&app, &mut device).await.assert_problem(401, "wrong_passkey");
     let body = json!({ "token": crate::invitations::token_from_link(&reset), "password": "a long password" });
     app.anonymous().post("/api/v1/invitations/accept", body).await.ok(204);
     log_in(&app, &mut device).await.assert_problem(401, "wrong_passkey");

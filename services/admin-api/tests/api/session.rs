@@ -348,6 +348,6 @@ async fn reset_command_finds_account_stored_in_punycode() {
     let settings = Settings::from_sources(None, []).unwrap();
     for typed in ["info@müller.example", &user.email] {
         let link = deskbell_admin_api::reset_link(&settings, &app.store, &*app.clock, typed).await;
-        assert!(link.unwrap().contains("/invite#"), "{typed}");
+        assert!(link.unwrap().url.contains("/invite#"), "{typed}");
     }
 }

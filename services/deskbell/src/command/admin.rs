@@ -1,5 +1,5 @@
 use clap::Subcommand;
-use deskbell_admin_api::{create_admin, generate_password, reset_link};
+use deskbell_admin_api::{PasswordReset, create_admin, generate_password, reset_link};
 use deskbell_domain::SystemClock;
 use deskbell_runtime::Settings;
 use deskbell_store::Store;
@@ -17,7 +17,7 @@ pub(super) enum AdminCommand {
         /// The new admin's email address.
         email: String,
     },
-    /// Print a password reset link for a locked-out user.
+    /// Print a password reset link, and disable the user's password, passkeys, and API tokens.
     Reset {
         /// The user's email address.
         email: String,
@@ -36,15 +36,22 @@ pub(super) async fn execute(
     match command {
         AdminCommand::Create { email } => create(settings, &store, &email).await,
         AdminCommand::Token(command) => api_token::execute(command, &store).await,
-        AdminCommand::Reset { email } => {
-            let link = reset_link(settings, &store, &SystemClock, &email).await?;
-            print_line(format_args!(
-                "{link}\n\n{email} is now logged out everywhere, and the chat links that were sent to them are \
-                 revoked. Using this link sets a new password, turns off two-factor authentication, and removes \
-                 their passkeys and API tokens. It works once and expires in 24 hours."
-            ))
-        }
+        AdminCommand::Reset { email } => reset(settings, &store, &email).await,
     }
+}
+
+async fn reset(settings: &Settings, store: &Store, email: &str) -> anyhow::Result<()> {
+    let PasswordReset { url, revoked_tokens, .. } = reset_link(settings, store, &SystemClock, email).await?;
+    print_line(format_args!(
+        "{url}\n\n{email} is now logged out everywhere. Their password, passkeys, and chat links no longer \
+         work. This link sets a new password and turns off two-factor authentication. It works once and \
+         expires in 24 hours."
+    ))?;
+
+    if revoked_tokens.is_empty() {
+        return Ok(());
+    }
+    print_line(format_args!("\nThese API tokens were revoked:\n  {}", revoked_tokens.join("\n  ")))
 }
 
 async fn create(settings: &Settings, store: &Store, email: &str) -> anyhow::Result<()> {

@@ -8,31 +8,28 @@ use super::team::{api_tokens, credentials, invitations, recipients, users};
 use super::{Conn, audit, links};
 use crate::model::invitation::{AcceptInvitation, AcceptInvitationOutcome, Invitation};
 use crate::model::settings_and_audit::AuditEntry;
-use crate::model::user::User;
+use crate::model::user::{NO_PASSWORD_HASH, User};
 
-/// Replaces the user's older resets, and ends their sessions, push notifications, and texted links. That can't wait
-/// until the reset is used, which may be tomorrow.
+/// Replaces the user's older resets, and closes every way in that a lost phone could have. That can't wait until the
+/// reset is used, which may be never. Returns the names of the API tokens that it revoked.
 pub(crate) async fn begin_password_reset(
     conn: &mut Conn,
     id: UserId,
     reset: &Invitation,
     token: TokenHash,
     entry: &AuditEntry,
-) -> QueryResult<()> {
+) -> QueryResult<Vec<String>> {
     in_transaction!(conn, async |conn| {
-        invitations::delete_resets(conn, id).await?;
+        let revoked_tokens = end_access(conn, id, NO_PASSWORD_HASH, reset.created_at).await?;
         invitations::insert(conn, reset, token).await?;
 
-        users::end_sessions(conn, id).await?;
-        revoke_texted_links(conn, id, reset.created_at).await?;
-
-        audit::write_audit(conn, entry).await
+        audit::write_audit(conn, entry).await?;
+        Ok(revoked_tokens)
     })
     .await
 }
 
-/// Sets the password, and removes every other way in that a lost phone could have: sessions, TOTP, recovery codes,
-/// passkeys, API tokens, and texted links.
+/// Sets the password, and turns off TOTP. Until now, TOTP has guarded the emailed "Forgot password?" link.
 pub(super) async fn reset_credentials(
     conn: &mut Conn,
     id: UserId,
@@ -41,14 +38,26 @@ pub(super) async fn reset_credentials(
     let user = users::lock_user(conn, id).await?.filter(|user| user.disabled_at.is_none());
     let Some(user) = user else { return Ok(AcceptInvitationOutcome::Gone) };
 
-    users::set_password(conn, id, accept.password_hash).await?;
-    invitations::delete_resets(conn, id).await?;
-    credentials::delete_all(conn, id).await?;
-    api_tokens::delete_created_by(conn, id).await?;
-    revoke_texted_links(conn, id, accept.now).await?;
+    end_access(conn, id, accept.password_hash, accept.now).await?;
+    credentials::delete_totp(conn, id).await?;
 
     let password_hash = accept.password_hash.to_owned();
     Ok(AcceptInvitationOutcome::Done(Box::new(User { password_hash, ..user })))
+}
+
+/// Replaces the password, and removes the user's sessions, resets, passkeys, texted links, and API tokens. Returns the
+/// tokens' names.
+async fn end_access(
+    conn: &mut Conn,
+    id: UserId,
+    password_hash: &str,
+    now: Timestamp,
+) -> QueryResult<Vec<String>> {
+    users::set_password(conn, id, password_hash).await?;
+    invitations::delete_resets(conn, id).await?;
+    credentials::delete_passkeys(conn, id).await?;
+    revoke_texted_links(conn, id, now).await?;
+    api_tokens::delete_created_by(conn, id).await
 }
 
 async fn revoke_texted_links(conn: &mut Conn, id: UserId, now: Timestamp) -> QueryResult<()> {

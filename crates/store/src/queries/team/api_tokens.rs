@@ -64,6 +64,10 @@ pub(crate) async fn remove_api_token(conn: &mut Conn, id: ApiTokenId, entry: &Au
     .await
 }
 
-pub(crate) async fn delete_created_by(conn: &mut Conn, user: UserId) -> QueryResult<usize> {
-    diesel::delete(table::table.filter(table::user_id.eq(user))).execute(conn).await
+/// Returns the names of the deleted tokens.
+pub(crate) async fn delete_created_by(conn: &mut Conn, user: UserId) -> QueryResult<Vec<String>> {
+    diesel::delete(table::table.filter(table::user_id.eq(user)))
+        .returning(table::name)
+        .get_results(conn)
+        .await
 }

@@ -124,14 +124,13 @@ pub(crate) async fn disable_totp(conn: &mut Conn, user: UserId, entry: &AuditEnt
     .await
 }
 
-async fn delete_totp(conn: &mut Conn, user: UserId) -> QueryResult<usize> {
+pub(crate) async fn delete_totp(conn: &mut Conn, user: UserId) -> QueryResult<usize> {
     diesel::delete(recovery_codes::table.filter(recovery_codes::user_id.eq(user))).execute(conn).await?;
     diesel::delete(totp::table.filter(totp::user_id.eq(user))).execute(conn).await
 }
 
-/// Deletes all of a user's credentials except the password.
-pub(crate) async fn delete_all(conn: &mut Conn, user: UserId) -> QueryResult<()> {
-    delete_totp(conn, user).await?;
+/// Also cancels any that are being registered.
+pub(crate) async fn delete_passkeys(conn: &mut Conn, user: UserId) -> QueryResult<()> {
     diesel::delete(passkeys::table.filter(passkeys::user_id.eq(user))).execute(conn).await?;
     diesel::delete(passkey_challenges::table.filter(passkey_challenges::user_id.eq(user)))
         .execute(conn)

@@ -11,7 +11,8 @@ use crate::view::invitation::ResetLink;
 
 /// Create a password reset link
 ///
-/// Logs the user out everywhere, stops their push notifications, and revokes the chat links that were sent to them.
+/// Ends the user's access at once: their password, passkeys, API tokens, sessions, push notifications, and the chat
+/// links that were sent to them. Using the link sets a new password, and turns off two-factor authentication.
 #[utoipa::path(post, path = "/api/v1/users/{id}/reset", operation_id = "create_password_reset_link",
     params(("id" = Uuid, Path)),
     responses((status = 200, description = "The reset link. Returned only once.", body = ResetLink))
@@ -35,8 +36,7 @@ pub(crate) async fn handle(
         return Err(Problem::conflict("user_disabled", "This teammate is disabled. Enable them first."));
     }
 
-    let (token, expires_at) =
-        password_reset::begin(&state.store, &*state.clock, user, &admin.actor()).await?;
+    let reset = password_reset::begin(&state.store, &*state.clock, &state.site, user, &admin.actor()).await?;
     hint::publish_team_changed(&state.bus);
-    Ok(Json(ResetLink::new(&state.site, &token, expires_at)))
+    Ok(Json(ResetLink { url: reset.url, expires_at: reset.expires_at }))
 }

@@ -39,11 +39,11 @@ export function ResetPasswordDialog({ member: { id, name }, open, onClose }: Pro
         />
       ) : (
         <>
-          <p>
-            Creating a reset link logs {name} out everywhere, stops their push notifications, and revokes the
-            chat links that were sent to them. Using it sets a new password, turns off two-factor
-            authentication, and removes their passkeys and API tokens.
-          </p>
+          <Notice kind="warning">
+            {name} can't log in again until they use the link. Their password, passkeys, and API tokens stop
+            working now, and so do their push notifications and the chat links that were sent to them.
+          </Notice>
+          <p>The link lets them set a new password, and turns off their two-factor authentication.</p>
           {createLink.error && <Notice kind="bad">{createLink.error.message}</Notice>}
           <DialogActions>
             <Button onClick={close}>Cancel</Button>
