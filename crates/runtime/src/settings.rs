@@ -198,6 +198,8 @@ impl Settings {
         };
 
         settings.notifications.are_types_set = !layers.is_unset("notifications.types");
+        settings.notifications.are_managers_assigned =
+            layers.is_assigned("notifications.manager_phone_numbers");
         settings.public.default_to_bind_addresses(layers, &settings.chat_api, &settings.admin_api);
         settings.connections = ConnectionSettings::new(layers, settings.notifications.enabled);
         sms_provider::check(&settings, layers);

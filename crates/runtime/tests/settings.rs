@@ -590,3 +590,17 @@ fn empty_dotenv_assignment_keeps_earlier_value() {
         assert_eq!(settings.admin.email.as_deref(), Some("olga@example.com"), "{empty}");
     }
 }
+
+#[test]
+fn emptied_manager_list_differs_from_an_absent_one() {
+    for (dotenv, is_emptied) in [
+        ("MANAGER_PHONE_NUMBERS=\n", true),
+        ("MANAGER_PHONE_NUMBERS = \"\"\r\n", true),
+        ("export MANAGER_PHONE_NUMBERS= # no one\n", true),
+        ("# MANAGER_PHONE_NUMBERS=\n", false),
+        ("MANAGER_PHONE_NUMBERS=+14155550123\nMANAGER_PHONE_NUMBERS=\n", false),
+    ] {
+        let settings = load_with_dotenv(dotenv, &[]).unwrap();
+        assert_eq!(settings.notifications.is_manager_list_emptied(), is_emptied, "{dotenv}");
+    }
+}

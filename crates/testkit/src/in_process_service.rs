@@ -250,6 +250,5 @@ fn settings_for(url: &str, settings: &[(&str, &str)]) -> Settings {
     let common = [("DATABASE_URL", url), ("DESKBELL__OUTBOX__REPUBLISH_AFTER_MS", "1000000000")];
     let all = common.iter().chain(settings).map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
     let by_name: BTreeMap<String, String> = all.collect();
-    Settings::from_sources(None, by_name.into_iter().filter(|(_, value)| !value.is_empty()))
-        .expect("invalid test settings")
+    Settings::from_sources(None, by_name).expect("invalid test settings")
 }

@@ -14,14 +14,16 @@ pub(super) struct Variable {
     pub(super) origin: Origin,
 }
 
-/// All variables in order, including other programs'. Errors omit values, which may be passwords.
+/// All variables, including other programs'. Errors omit values, which may be passwords.
 pub(super) fn read(file: &SettingsFile) -> Result<Vec<Variable>, Vec<SettingProblem>> {
     let entries = entries(file).map_err(|error| vec![parse_problem(file, &error)])?;
     let is_ours = |entry: &Entry| env_names::key_for(&entry.key).is_some();
     let (ambiguous, plain): (Vec<Entry>, Vec<Entry>) =
         entries.into_iter().partition(|entry| is_ours(entry) && is_ambiguous(entry, &file.text));
     if ambiguous.is_empty() {
-        return Ok(plain.into_iter().map(|entry| Variable::new(file, entry)).collect());
+        let empty = lines(file).filter_map(emptied_name).map(|name| Variable::new(file, name, ""));
+        let filled = plain.iter().map(|entry| Variable::new(file, &entry.key, &entry.value));
+        return Ok(empty.chain(filled).collect());
     }
     let problem = |entry: Entry| SettingProblem {
         detail: "the value contains $ or #, which are special characters in Docker Compose and shells; \
@@ -39,25 +41,29 @@ pub(super) fn value_of(file: &SettingsFile, name: &str) -> Option<String> {
 }
 
 fn entries(file: &SettingsFile) -> Result<Vec<Entry>, Error> {
-    // Windows Notepad writes a byte order mark.
-    let lines = file.text.trim_start_matches('\u{feff}').split_inclusive(['\n', '\r']);
-    // An empty assignment left over from `.env.example` must not override an earlier line.
-    let text: String = lines
-        .map(|line| if is_empty_assignment(line) { format!("#{line}") } else { line.to_owned() })
+    // The parser keeps a name's last value, but an empty one left over from `.env.example` must not override anything.
+    let text: String = lines(file)
+        .map(|line| if emptied_name(line).is_some() { format!("#{line}") } else { line.to_owned() })
         .collect();
     dotenvor::parse_str(&text)
 }
 
-fn is_empty_assignment(line: &str) -> bool {
-    line.split_once('=').is_some_and(|(name, value)| {
-        env_names::key_for(name.trim()).is_some() && ["", "\"\"", "''"].contains(&value.trim())
-    })
+fn lines(file: &SettingsFile) -> impl Iterator<Item = &str> {
+    // Windows Notepad writes a byte order mark.
+    file.text.trim_start_matches('\u{feff}').split_inclusive(['\n', '\r'])
+}
+
+/// The setting that this line assigns an empty value, if any.
+fn emptied_name(line: &str) -> Option<&str> {
+    let (name, value) = line.split_once('=')?;
+    let is_empty = ["", "\"\"", "''"].contains(&value.trim());
+    Some(name.trim()).filter(|name| is_empty && env_names::key_for(name).is_some())
 }
 
 impl Variable {
-    fn new(file: &SettingsFile, entry: Entry) -> Self {
-        let origin = Origin::Variable { name: entry.key.clone(), source: file.name.clone() };
-        Self { name: entry.key, value: strip_smart_quotes(&entry.value).to_owned(), origin }
+    fn new(file: &SettingsFile, name: &str, value: &str) -> Self {
+        let origin = Origin::Variable { name: name.to_owned(), source: file.name.clone() };
+        Self { name: name.to_owned(), value: strip_smart_quotes(value).to_owned(), origin }
     }
 }
 

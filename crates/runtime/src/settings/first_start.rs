@@ -29,6 +29,9 @@ pub struct FirstStartSettings {
     /// The managers' mobile numbers. Count as verified.
     #[serde(deserialize_with = "deserializers::list")]
     pub manager_phone_numbers: Vec<String>,
+    /// True even if the value is empty, unlike for other settings.
+    #[serde(skip)]
+    pub(super) are_managers_assigned: bool,
     /// Any of `new_chat`, `urgent_chat`, `offline_hours`, `customer_reply`, `unassigned_chat`.
     #[serde(deserialize_with = "deserializers::parsed_list")]
     pub types: Vec<NoticeType>,
@@ -96,6 +99,11 @@ impl FirstStartSettings {
     pub fn seed_recipients(&self) -> Result<SeedRecipients, SettingsError> {
         let (recipients, problems) = self.parse_numbers();
         if problems.is_empty() { Ok(recipients) } else { Err(SettingsError::invalid(problems)) }
+    }
+
+    /// Whether the list of managers is set and empty, rather than absent.
+    pub const fn is_manager_list_emptied(&self) -> bool {
+        self.are_managers_assigned && self.manager_phone_numbers.is_empty()
     }
 
     /// `NewChat` implies `CustomerReply`.

@@ -2,7 +2,7 @@
 //!
 //! Only key names are validated here; values are validated when the sections are read.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use config::{Config, ConfigError, File, FileFormat, Map, Source, Value, ValueKind};
 use serde::de::DeserializeOwned;
@@ -37,6 +37,8 @@ pub fn keys() -> Vec<String> {
 /// All values by `section.key`, and the problems found so far.
 pub(super) struct Layers {
     values: BTreeMap<String, (Origin, Value)>,
+    /// Keys that a file or the environment assigns, even if only an empty value.
+    assigned: BTreeSet<String>,
     known: Vec<String>,
     files: Vec<String>,
     /// Misspelled variables, each with its likely intended key.
@@ -79,6 +81,7 @@ impl Layers {
         let known = leaves.iter().map(|(key, _)| key.clone()).collect();
         let mut layers = Self {
             values: BTreeMap::new(),
+            assigned: BTreeSet::new(),
             known,
             files: Vec::new(),
             typos: Vec::new(),
@@ -158,6 +161,10 @@ impl Layers {
         self.values.get(key).is_none_or(|(origin, _)| *origin == Origin::Default)
     }
 
+    pub(super) fn is_assigned(&self, key: &str) -> bool {
+        self.assigned.contains(key)
+    }
+
     /// "MAIL_URL (environment)", or `None` if the key is unset.
     pub(super) fn describe_source(&self, key: &str) -> Option<String> {
         let (origin, _) = self.values.get(key).filter(|_| !self.is_unset(key))?;
@@ -180,7 +187,14 @@ impl Layers {
                 origin: origin.to_string(),
                 detail: self.describe_unknown_key(&key, &origin),
             });
-        } else if !matches!(&value.kind, ValueKind::String(text) if text.is_empty()) {
+            return;
+        }
+
+        if origin != Origin::Default {
+            self.assigned.insert(key.clone());
+        }
+        let is_empty = matches!(&value.kind, ValueKind::String(text) if text.is_empty());
+        if !is_empty {
             self.values.insert(key, (origin, value));
         }
     }

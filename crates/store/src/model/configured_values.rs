@@ -15,6 +15,9 @@ use super::settings_and_audit::{AuditEntry, SettingsChange};
 pub struct ConfiguredValues {
     pub owner: Option<String>,
     pub managers: Vec<String>,
+    /// Whether an empty variable removes `managers`. False for a list that only Deskbell 3.0 saw: it ignored an empty
+    /// value, so the variable may have been emptied long ago by someone who still expects those texts.
+    pub are_managers_removable: bool,
     pub types: BTreeSet<NoticeType>,
 }
 

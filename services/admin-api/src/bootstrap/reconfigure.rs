@@ -37,7 +37,11 @@ pub(super) async fn run(settings: &Settings, store: &Store, clock: &dyn Clock) -
             return Ok(());
         }
         if apply(&previous, &current, store, clock).await? {
-            tracing::info!("applied the changed phone numbers or notification types; see the audit log");
+            let has_new_values = current
+                != ConfiguredValues { are_managers_removable: current.are_managers_removable, ..previous };
+            if has_new_values {
+                tracing::info!("applied the changed phone numbers or notification types; see the audit log");
+            }
             return Ok(());
         }
     }
@@ -46,7 +50,7 @@ pub(super) async fn run(settings: &Settings, store: &Store, clock: &dyn Clock) -
     )
 }
 
-/// A variable counts as empty if it has an invalid number, or the business's own, whose texts no one would read.
+/// A variable counts as absent if it has an invalid number, or the business's own, whose texts no one would read.
 async fn usable_numbers(settings: &Settings, store: &Store) -> anyhow::Result<SeedRecipients> {
     for problem in settings.notifications.seed_recipients().err().iter().flat_map(SettingsError::problems) {
         tracing::warn!("ignoring {}: {}", problem.name, problem.detail);
@@ -72,7 +76,7 @@ async fn usable_numbers(settings: &Settings, store: &Store) -> anyhow::Result<Se
     Ok(usable)
 }
 
-/// An empty variable keeps its last value.
+/// An absent or invalid variable keeps its last value. So does an empty owner or list of types, which would silence texts.
 fn updated(
     mut values: ConfiguredValues,
     numbers: SeedRecipients,
@@ -84,6 +88,9 @@ fn updated(
     }
     if !managers.is_empty() {
         values.managers = managers.iter().map(|phone| phone.as_e164().to_owned()).collect();
+        values.are_managers_removable = true;
+    } else if config.is_manager_list_emptied() && values.are_managers_removable {
+        values.managers.clear();
     }
     if config.are_types_set && !config.types.is_empty() {
         values.types = config.notice_types();

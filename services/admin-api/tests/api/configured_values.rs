@@ -3,6 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use deskbell_domain::Clock as _;
+use deskbell_store::model::configured_values::{ConfigurationChange, ConfiguredValues};
 use deskbell_testkit::in_process_service::Database;
 use deskbell_testkit::wait_until;
 use serde_json::{Value, json};
@@ -53,7 +55,7 @@ async fn only_the_difference_is_applied() {
         (("1", "2"), ("3", "2"), "owner 3, manager 2, manager 9"),
         (("1", "23"), ("1", "34"), "owner 1, manager 3, manager 9, manager 4"),
         (("", ""), ("1", "2"), "owner 1, manager 9, manager 2"),
-        (("1", "2"), ("", ""), "owner 1, manager 2, manager 9"),
+        (("1", "2"), ("", ""), "owner 1, manager 9"),
         (("1", "2"), ("2", "1"), "owner 2, manager 1, manager 9"),
         (("1", "2"), ("2", "2"), "owner 2, manager 9"),
         (("1", "2"), ("3", "12"), "owner 3, manager 1, manager 2, manager 9"),
@@ -152,7 +154,7 @@ async fn demoted_owner_does_not_get_the_new_owners_number() {
 }
 
 #[tokio::test]
-async fn invalid_or_empty_value_changes_nothing_and_is_not_remembered() {
+async fn invalid_or_absent_value_changes_nothing_and_is_not_remembered() {
     let database = Database::sqlite();
     drop(start(&database, "1", "23").await);
 
@@ -161,9 +163,38 @@ async fn invalid_or_empty_value_changes_nothing_and_is_not_remembered() {
     assert_eq!(texted(&app).await, "owner 1, manager 2, manager 3");
     assert!(diagnostics(&app).await.contains(MANAGERS));
     drop(app);
-    drop(start(&database, "", "").await);
+    let app = TestApp::with(database.clone(), &[(OWNER, "")]).await;
+    assert_eq!(texted(&app).await, "owner 1, manager 2, manager 3");
+    drop(app);
 
     assert_eq!(texted(&start(&database, "4", "2").await).await, "owner 4, manager 2");
+}
+
+/// Under 3.0, an empty value changed nothing, so someone may have emptied it and kept their managers.
+#[tokio::test]
+async fn managers_that_only_an_earlier_release_saw_listed_stay() {
+    let database = Database::sqlite();
+    let app = TestApp::with(database.clone(), &[(OWNER, &numbers("1"))]).await;
+    let manager = json!({ "name": "Sam", "phone": numbers("2"), "role": "manager", "verified": true });
+    app.admin().await.post(RECIPIENTS, manager).await.ok(201);
+    let previous = &app.store.record_first_values(&ConfiguredValues::default()).await.unwrap();
+    let from_3_0 = json!({ "owner": numbers("1"), "managers": [numbers("2")], "types": [] });
+    let change = ConfigurationChange {
+        previous,
+        current: &serde_json::from_value(from_3_0).unwrap(),
+        settings: None,
+        edited: Vec::new(),
+        added: Vec::new(),
+        removed: Vec::new(),
+        now: app.clock.now(),
+    };
+    assert!(app.store.apply_configuration(&change).await.unwrap());
+    drop(app);
+
+    assert_eq!(texted(&start(&database, "1", "").await).await, "owner 1, manager 2");
+
+    drop(start(&database, "1", "2").await);
+    assert_eq!(texted(&start(&database, "1", "").await).await, "owner 1");
 }
 
 #[tokio::test]
