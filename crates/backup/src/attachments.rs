@@ -1,11 +1,11 @@
 //! A backup's attachments live in a sibling folder, `NAME.files`.
 //!
-//! Attachments are immutable, so backups hard-link them where possible and use no extra space.
+//! Attachments are immutable, so Deskbell's own backups hard-link them where possible and use no extra space.
 
 use std::collections::HashSet;
 use std::fs::{self, DirBuilder, File};
 use std::io;
-use std::os::unix::fs::DirBuilderExt as _;
+use std::os::unix::fs::{DirBuilderExt as _, MetadataExt as _};
 use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
@@ -30,6 +30,15 @@ const INCOMPLETE_MARKER: &str = "incomplete";
 pub struct FileCounts {
     pub found: usize,
     pub missing: usize,
+}
+
+/// How attachments get from one folder to another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Transfer {
+    /// Between Deskbell's own folders. Falls back to a copy across disks.
+    Link,
+    /// To or from someone's own folder. If they changed a hard link's owner or mode, the live file's would change too.
+    Copy,
 }
 
 impl SqliteFile {
@@ -72,6 +81,7 @@ pub(crate) fn sync_files(
     names: &HashSet<String>,
     from: &[&Path],
     to: &Path,
+    transfer: Transfer,
     on_created: impl Fn(&File),
 ) -> anyhow::Result<FileCounts> {
     let sync = || -> io::Result<FileCounts> {
@@ -90,7 +100,7 @@ pub(crate) fn sync_files(
         File::create(to.join(INCOMPLETE_MARKER))?;
 
         for name in names {
-            let is_present = to.join(name).exists() || link_or_copy(name, from, to, &on_created)?;
+            let is_present = to.join(name).exists() || add_file(name, from, to, transfer, &on_created)?;
             if name.ends_with(FileVariant::Full.as_str()) {
                 let count = if is_present { &mut counts.found } else { &mut counts.missing };
                 *count += 1;
@@ -106,10 +116,18 @@ pub(crate) fn sync_files(
 }
 
 /// Returns false if no source folder has the file, which may have just been deleted.
-fn link_or_copy(name: &str, from: &[&Path], to: &Path, on_created: impl Fn(&File)) -> io::Result<bool> {
+fn add_file(
+    name: &str,
+    from: &[&Path],
+    to: &Path,
+    transfer: Transfer,
+    on_created: impl Fn(&File),
+) -> io::Result<bool> {
     let mut sources = from.iter().map(|folder| folder.join(name));
     let target = to.join(name);
-    if !sources.clone().any(|source| fs::hard_link(source, &target).is_ok()) {
+    let is_linked =
+        transfer == Transfer::Link && sources.clone().any(|source| fs::hard_link(source, &target).is_ok());
+    if !is_linked {
         let Some(source) = sources.find(|source| source.exists()) else { return Ok(false) };
         DiskSpace::at(to)?.require(source.metadata()?.len())?;
         // Named like an attachment, so the next run cleans it up if this one is killed.
@@ -120,6 +138,19 @@ fn link_or_copy(name: &str, from: &[&Path], to: &Path, on_created: impl Fn(&File
     }
     on_created(&File::open(target)?);
     Ok(true)
+}
+
+/// Removes the hard links that a backup shares with the live folder, so that [`sync_files`] copies those files.
+pub(crate) fn unlink_shared(backup: &Path, live: &Path) -> io::Result<()> {
+    let inode = |path: PathBuf| fs::metadata(path).ok().map(|file| (file.dev(), file.ino()));
+    for name in list_files(backup) {
+        let is_shared = inode(backup.join(&name)) == inode(live.join(&name));
+        // If the two paths lead to one folder, this is the only copy.
+        if is_shared && inode(backup.to_owned()) != inode(live.to_owned()) {
+            fs::remove_file(backup.join(name))?;
+        }
+    }
+    Ok(())
 }
 
 /// Lists attachment files, ignoring anything else in the folder.

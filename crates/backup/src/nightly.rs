@@ -13,7 +13,7 @@ use deskbell_runtime::disk_space::DiskSpace;
 use jiff::civil::Date;
 use jiff::{SignedDuration, ZonedDateTime};
 
-use crate::attachments::{files_dir, is_incomplete};
+use crate::attachments::{Transfer, files_dir, is_incomplete};
 use crate::{FileCounts, PostgresDatabase, SqliteFile};
 
 /// How long after midnight the day's backup is due.
@@ -44,7 +44,7 @@ impl Database {
 
     fn back_up(&self, to: &Path, files: &[&Path]) -> anyhow::Result<(u64, anyhow::Result<FileCounts>)> {
         match self {
-            Self::Sqlite(file) => file.back_up(to, files),
+            Self::Sqlite(file) => file.back_up_by(Transfer::Link, to, files),
             Self::Postgres(server) => server.back_up(to, files),
         }
     }

@@ -13,7 +13,7 @@ use percent_encoding::percent_decode_str;
 use secrecy::{ExposeSecret as _, SecretString};
 use url::Url;
 
-use crate::attachments::{FileCounts, REFERENCED_FILES, files_dir, object_names, sync_files};
+use crate::attachments::{FileCounts, REFERENCED_FILES, Transfer, files_dir, object_names, sync_files};
 use crate::create_private;
 
 /// One name for every night, so that a killed backup leaves nothing behind for long.
@@ -72,7 +72,7 @@ impl PostgresDatabase {
         // The dump goes first, so that every attachment it lists already exists.
         let counts = match files {
             [] => Ok(FileCounts::default()),
-            _ => self.file_names().and_then(|names| sync_files(&names, files, &files_dir(to), |_| {})),
+            _ => self.file_names().and_then(|names| sync_files(&names, files, &files_dir(to), Transfer::Link, |_| {})),
         };
 
         fs::rename(&unfinished, to)?;

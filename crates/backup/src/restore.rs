@@ -5,7 +5,7 @@ use anyhow::{Context as _, ensure};
 use diesel::connection::SimpleConnection as _;
 use jiff::Timestamp;
 
-use crate::attachments::{FileCounts, list_files, sync_files};
+use crate::attachments::{FileCounts, Transfer, list_files, sync_files};
 use crate::preserve_on_restore::{Migrate, run_steps, tables};
 use crate::snapshot::Snapshot;
 use crate::{Lock, SqliteFile};
@@ -72,16 +72,19 @@ impl Lock {
         let names = snapshot.copy.file_names()?;
         if let Some(files) = files {
             let present = list_files(files);
-            sync_files(&(&present | &names), &[&backup.files_dir()], files, |file| {
+            // Nightly and downloaded backups are in Deskbell's own folder.
+            let is_ours = backup.path.starts_with(database.folder());
+            let transfer = if is_ours { Transfer::Link } else { Transfer::Copy };
+            sync_files(&(&present | &names), &[&backup.files_dir()], files, transfer, |file| {
                 database.chown_to_folder_owner(file);
             })
             .with_context(|| format!("couldn't restore {display_path} (the database wasn't changed)"))?;
-            sync_files(&present, &[files], &archived.files_dir(), |_| {})?;
+            sync_files(&present, &[files], &archived.files_dir(), Transfer::Link, |_| {})?;
         }
 
         let existed = database.archive(&archived)?;
         snapshot.persist(database)?;
-        let counts = files.map(|files| sync_files(&names, &[], files, |_| {}));
+        let counts = files.map(|files| sync_files(&names, &[], files, Transfer::Link, |_| {}));
 
         Ok(RestoreOutcome {
             replaced: existed.then_some(archived.path),

@@ -10,7 +10,7 @@ use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Text;
 use diesel::{RunQueryDsl as _, SqliteConnection, sql_query};
 
-use crate::attachments::{FileCounts, sync_files};
+use crate::attachments::{FileCounts, Transfer, sync_files, unlink_shared};
 use crate::integrity::{quick_check, with_remedy};
 use crate::{SqliteFile, create_private};
 
@@ -25,10 +25,19 @@ pub struct Snapshot {
 }
 
 impl SqliteFile {
-    /// Writes a backup, taking each attachment from the first folder in `files` that has it. Returns its size
-    /// and the attachment result; chats are saved even if attachments fail. Replaces an existing backup
-    /// atomically.
+    /// Writes a backup that shares no file with the site. Returns its size and the attachment result; chats are saved
+    /// even if attachments fail. Replaces an existing backup atomically.
     pub fn back_up(&self, to: &Path, files: &[&Path]) -> anyhow::Result<(u64, anyhow::Result<FileCounts>)> {
+        self.back_up_by(Transfer::Copy, to, files)
+    }
+
+    /// Takes each attachment from the first folder in `files` that has it.
+    pub(crate) fn back_up_by(
+        &self,
+        transfer: Transfer,
+        to: &Path,
+        files: &[&Path],
+    ) -> anyhow::Result<(u64, anyhow::Result<FileCounts>)> {
         let to = Self::new(to);
         let display_path = to.path.display();
 
@@ -47,13 +56,14 @@ impl SqliteFile {
 
         let snapshot = self.snapshot_next_to(&to)?;
         let bytes = snapshot.file.metadata()?.len();
-        let counts = match files {
-            [] => Ok(FileCounts::default()),
-            _ => snapshot
-                .copy
-                .file_names()
-                .and_then(|names| sync_files(&names, files, &to.files_dir(), |_| {})),
+        let save_files = || {
+            let Some(live) = files.first() else { return Ok(FileCounts::default()) };
+            if transfer == Transfer::Copy {
+                unlink_shared(&to.files_dir(), live)?;
+            }
+            sync_files(&snapshot.copy.file_names()?, files, &to.files_dir(), transfer, |_| {})
         };
+        let counts = save_files();
 
         snapshot.persist(&to)?;
         Ok((bytes, counts))

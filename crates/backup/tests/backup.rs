@@ -218,16 +218,42 @@ fn corruption_errors_suggest_restore() {
     assert!(errors.iter().all(|error| error.to_string().contains("`deskbell restore FILE`")), "{errors:?}");
 }
 
+const ATTACHMENT: &str = "00000000-0000-0000-0000-000000000007.full";
+
+/// Returns the folder of live attachments.
+fn add_attachment(fixture: &Fixture, connection: &mut SqliteConnection) -> PathBuf {
+    let files = fixture.file("files");
+    fs::create_dir(&files).expect("folder should be created");
+    fs::write(files.join(ATTACHMENT), "a PDF").expect("file should be writable");
+    let table = "CREATE TABLE files AS SELECT x'00000000000000000000000000000007' AS key, 0 AS small_bytes, \
+        'application/pdf' AS media_type, 1 AS conversation_id, NULL AS keep_until";
+    connection.batch_execute(table).expect("schema should be valid");
+    files
+}
+
+/// Changing the owner of a hard link would change the live file's too.
+#[test]
+fn manual_backup_shares_no_file_with_the_site() {
+    let (fixture, mut connection) = Fixture::running();
+    let files = add_attachment(&fixture, &mut connection);
+    let backup = fixture.file("copy");
+    let copy = SqliteFile::new(&backup).files_dir().join(ATTACHMENT);
+    let links = || fs::metadata(files.join(ATTACHMENT)).unwrap().nlink();
+
+    fixture.database.back_up(&backup, &[&files]).unwrap().1.unwrap();
+    assert_eq!((links(), &*fs::read_to_string(&copy).unwrap()), (1, "a PDF"));
+
+    fs::remove_file(&copy).unwrap();
+    fs::hard_link(files.join(ATTACHMENT), &copy).unwrap();
+    fixture.database.back_up(&backup, &[&files]).unwrap().1.unwrap();
+    assert_eq!(links(), 1, "a link that an earlier release made is replaced");
+}
+
 #[test]
 fn nightly_backups_hard_link_attachments_and_age_out_deleted_ones() {
     let (fixture, mut connection) = Fixture::running();
-    let files = fixture.file("files");
-    let name = "00000000-0000-0000-0000-000000000007.full";
-    fs::create_dir(&files).unwrap();
-    fs::write(files.join(name), "a PDF").unwrap();
-    let table = "CREATE TABLE files AS SELECT x'00000000000000000000000000000007' AS key, 0 AS small_bytes, \
-        'application/pdf' AS media_type, 1 AS conversation_id, NULL AS keep_until";
-    connection.batch_execute(table).unwrap();
+    let files = add_attachment(&fixture, &mut connection);
+    let name = ATTACHMENT;
     let nightly = NightlyBackups::new(&fixture.database, None, 2).unwrap();
     let run_on_day = |day: u8| {
         nightly
