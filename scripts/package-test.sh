@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Boots a minimal Debian system, and takes the `make package` output from installation to a delivered text over HTTPS.
-# Then reinstalls and purges it. Needs root. Uses the host's Debian release and mirror unless SUITE and MIRROR are set.
+# Then upgrades, reinstalls, and purges it. Needs root. Uses the host's Debian release and mirror unless SUITE and MIRROR are set.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -60,6 +60,8 @@ api() { # api METHOD PATH [JSON]
   get --cookie $cookies --cookie-jar $cookies --request "$1" ${3:+--json "$3"} --output $output "$desk/api/v1$2"
 }
 api_returns() { api GET "$1" && printed "$2"; }
+upgrade() { on_server env "$@" dpkg --install /deskbell.deb &>$output; }
+main_pid() { on_server systemctl show --value --property MainPID deskbell; }
 checksums() { on_server sha256sum "$@" /var/lib/deskbell/deskbell.sqlite; }
 
 settings=/etc/deskbell/deskbell.env
@@ -135,6 +137,23 @@ check 'the service stops in time' not on_server systemctl --quiet is-failed desk
 check 'root can create a backup' on_server deskbell backup /tmp/copy.sqlite
 check 'root can restore the backup' on_server deskbell restore /tmp/copy.sqlite
 check "the service still owns the database" test "$(on_server stat --format %U /var/lib/deskbell/deskbell.sqlite)" = deskbell
+
+# Without its schema version, the installed package looks like an earlier release. Its backups are on a full disk.
+on_server sh -c 'rm /usr/share/deskbell/schema-version && systemctl start deskbell
+  install -d /var/lib/deskbell/backups && mount -t tmpfs -o size=4k,uid=deskbell tmpfs /var/lib/deskbell/backups'
+running=$(main_pid)
+check 'an upgrade with no room for its backup is refused' not upgrade
+check 'the refusal names a way to go on' printed 'DESKBELL__BACKUP__DAYS=0 apt install'
+check 'the installed release keeps running' test "$(main_pid)" = "$running"
+check 'that way works' upgrade DESKBELL__BACKUP__DAYS=0
+check 'the new release runs' eventually responds_with 127.0.0.1:8081/readyz ok
+on_server rm /usr/share/deskbell/schema-version
+echo 'DESKBELL__BACKUP__DAYS="0" # I use snapshots' >>$root$settings
+check "someone who turned backups off isn't stopped" upgrade
+sed --in-place '$d' $root$settings
+on_server sh -c 'rm /usr/share/deskbell/schema-version && systemctl stop deskbell && umount /var/lib/deskbell/backups'
+on_server chown deskbell: /var/lib/deskbell/backups
+check 'an upgrade with room goes ahead' upgrade
 
 before=$(checksums $settings $connections)
 on_server systemctl --quiet disable deskbell

@@ -27,6 +27,9 @@ deb=$work/deb
 install -D -t "$deb/usr/lib/deskbell" "$program" "$bin_dir/twilio-sim"
 install -D -t "$deb/usr/bin" deploy/debian/deskbell
 install -D -t "$deb/DEBIAN" deploy/debian/{postinst,prerm,postrm}
+schema_version=$(basename "$(printf '%s\n' crates/store/migrations/sqlite/2* | tail -n 1)" | sed 's/_.*//; s/-//g')
+sed "s/@SCHEMA_VERSION@/$schema_version/" deploy/debian/preinst | install /dev/stdin "$deb/DEBIAN/preinst"
+install -D -m 644 /dev/stdin "$deb/usr/share/deskbell/schema-version" <<<"$schema_version"
 install -D -m 644 -t "$deb/usr/lib/systemd/system" deploy/debian/deskbell.service
 install -D -m 644 -t "$deb/usr/share/deskbell" deploy/debian/deskbell.env
 install -D -m 644 .env.example "$deb/usr/share/doc/deskbell/env.example"

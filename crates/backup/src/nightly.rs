@@ -117,12 +117,7 @@ impl NightlyBackups {
         }
         older.retain(|backup| backup.day != today);
 
-        let folder = self.folder.display();
-        DirBuilder::new()
-            .recursive(true)
-            .mode(0o700)
-            .create(&self.folder)
-            .with_context(|| format!("couldn't create {folder}"))?;
+        self.create_folder()?;
 
         // Prune future-dated backups (from a bad clock) first.
         older.sort_by_key(|backup| Reverse((backup.day < today, backup.day)));
@@ -139,7 +134,7 @@ impl NightlyBackups {
         let (bytes, counts) = self
             .database
             .back_up(&path, &sources)
-            .with_context(|| format!("couldn't back up to {folder}"))?;
+            .with_context(|| format!("couldn't back up to {}", self.folder.display()))?;
 
         let keep_count = count_that_fit(&sizes, bytes, free).min(self.days - 1);
         for old in older.iter().skip(keep_count) {
@@ -153,17 +148,21 @@ impl NightlyBackups {
 
     /// Saves the database as it is before migrating to `version`. Attachments don't change, so they're left out.
     pub fn create_before_upgrade(&self, version: &str) -> anyhow::Result<PathBuf> {
-        let path = self.folder.join(self.name_for(format_args!("{BEFORE_UPGRADE}{version}")));
+        let Database::Sqlite(file) = &self.database else { bail!("only SQLite is backed up before an upgrade") };
         if !self.folder.exists() {
-            DirBuilder::new().recursive(true).mode(0o700).create(&self.folder)?;
-            if let Database::Sqlite(file) = &self.database {
-                file.chown_to_folder_owner(&File::open(&self.folder)?);
-            }
+            self.create_folder()?;
+            file.chown_to_folder_owner(&File::open(&self.folder)?);
         }
 
         // One from an earlier try is replaced, because it lacks the chats since the owner went back.
-        self.database.back_up(&path, &[]).map(drop)?;
+        let path = self.folder.join(self.name_for(format_args!("{BEFORE_UPGRADE}{version}")));
+        file.back_up_before_upgrade(&SqliteFile::new(&path))?;
         Ok(path)
+    }
+
+    fn create_folder(&self) -> anyhow::Result<()> {
+        let created = DirBuilder::new().recursive(true).mode(0o700).create(&self.folder);
+        created.with_context(|| format!("couldn't create {}", self.folder.display()))
     }
 
     /// They expire with the nightly backups, so that deleted chats don't stay in them.

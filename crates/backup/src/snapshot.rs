@@ -69,6 +69,16 @@ impl SqliteFile {
         Ok((bytes, counts))
     }
 
+    /// Unlike other copies, this one may use the disk's reserve, because the upgrade can't go on without it. It leaves half
+    /// of the database's size free for the migration. `deploy/debian/preinst` makes the same check.
+    pub(crate) fn back_up_before_upgrade(&self, to: &Self) -> anyhow::Result<()> {
+        remove_abandoned(to.folder());
+        let bytes = self.total_bytes()?;
+        DiskSpace { reserve_bytes: bytes / 2, ..DiskSpace::at(to.folder())? }.require(bytes)?;
+
+        self.snapshot(to)?.persist(to)
+    }
+
     /// Creates a temporary copy in the folder of `destination`, if the disk has room for it.
     pub fn snapshot_next_to(&self, destination: &Self) -> anyhow::Result<Snapshot> {
         remove_abandoned(destination.folder());
@@ -76,6 +86,10 @@ impl SqliteFile {
         if let Ok(disk) = DiskSpace::at(destination.folder()) {
             disk.require(self.total_bytes()?)?;
         }
+        self.snapshot(destination)
+    }
+
+    fn snapshot(&self, destination: &Self) -> anyhow::Result<Snapshot> {
         self.connect("mode=rw")
             .and_then(|mut source| Snapshot::take(&mut source, destination))
             .map_err(with_remedy)

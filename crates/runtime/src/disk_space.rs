@@ -37,7 +37,7 @@ impl DiskSpace {
             return Ok(());
         }
         let needed = bytes.div_ceil(MB);
-        let reserve = self.reserve_bytes / MB;
+        let reserve = self.reserve_bytes.div_ceil(MB);
         let free = self.free_bytes / MB;
         let message = format!(
             "not enough disk space: this needs {needed} MB plus a reserve of {reserve} MB, and {free} MB is free"

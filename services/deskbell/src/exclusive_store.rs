@@ -73,8 +73,8 @@ pub async fn open_exclusive_store(
     Ok(ExclusiveStore { store, lock: Some(Arc::new(lock)), backups, last_scrubbed: 0.into() })
 }
 
-/// Returns the applied migrations. A failed backup doesn't stop them, because each is a transaction, and refusing to
-/// start would turn customers away.
+/// Returns the applied migrations. Applies none if the backup fails, because it's the only way back to the previous
+/// release. With nightly backups turned off, there is no backup to wait for.
 pub async fn back_up_and_migrate(settings: &Settings, store: &Store) -> anyhow::Result<Vec<String>> {
     let backups = store.file().and_then(|file| {
         NightlyBackups::new(
@@ -87,10 +87,13 @@ pub async fn back_up_and_migrate(settings: &Settings, store: &Store) -> anyhow::
         && let MigrationStatus { is_empty: false, pending, .. } = store.migrations().await?
         && let Some(version) = pending.iter().max()
     {
-        match backups.create_before_upgrade(version) {
-            Ok(path) => tracing::info!("backed up the database to {} before upgrading it", path.display()),
-            Err(error) => tracing::error!("upgrading the database without a backup: {error:#}"),
-        }
+        let path = backups.create_before_upgrade(version).map_err(|error| {
+            anyhow!(
+                "the database wasn't upgraded, because it couldn't be backed up first: {error:#}. Fix that and try again, or \
+                 upgrade without a backup by running `DESKBELL__BACKUP__DAYS=0 deskbell migrate` once"
+            )
+        })?;
+        tracing::info!("backed up the database to {} before upgrading it", path.display());
     }
 
     Ok(store.migrate().await?)

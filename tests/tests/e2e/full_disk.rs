@@ -115,3 +115,50 @@ async fn old_backups_expire_while_no_new_one_fits() {
     })
     .await;
 }
+
+/// An earlier release's database of about 24 MB, on a disk with this much free space.
+async fn before_an_upgrade(free_mb: usize) -> Deployment {
+    let deskbell = Deployment::prepare(Mode::Embedded, Setup::standard()).await;
+    let database = deskbell.folder().join("deskbell.sqlite");
+    fs::copy(concat!(env!("CARGO_MANIFEST_DIR"), "/releases/2.0.0/deskbell.sqlite"), &database)
+        .expect("the release is recorded");
+    let padding = 24 * MB as u64 - fs::metadata(database).expect("it was copied").len();
+    deskbell.database().execute(&format!("CREATE TABLE padding AS SELECT zeroblob({padding})")).await;
+
+    let free = DiskSpace::at(deskbell.folder()).expect("the disk has a size").free_bytes;
+    let other_data = vec![0; usize::try_from(free).expect("the disk is small") - free_mb * MB];
+    fs::write(deskbell.folder().join("other data"), other_data).expect("the data fits");
+    deskbell
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn backup_before_an_upgrade_may_use_the_reserve() {
+    on_small_disk(DISK_MB, async || {
+        let deskbell = before_an_upgrade(47).await;
+
+        deskbell.run(&["migrate"]).unwrap();
+
+        assert_eq!(fs::read_dir(deskbell.folder().join("backups")).unwrap().count(), 1);
+    })
+    .await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn upgrade_waits_for_its_backup_unless_backups_are_off() {
+    on_small_disk(DISK_MB, async || {
+        // The copy would fit, but would leave the migration too little.
+        let mut deskbell = before_an_upgrade(30).await;
+        let migrations = deskbell.database().count("__diesel_schema_migrations").await;
+
+        let error = deskbell.run(&["migrate"]).unwrap_err();
+        assert!(
+            error.contains("not enough disk space") && error.contains("DESKBELL__BACKUP__DAYS=0"),
+            "{error}"
+        );
+        assert_eq!(deskbell.database().count("__diesel_schema_migrations").await, migrations);
+
+        deskbell.set_env("DESKBELL__BACKUP__DAYS", "0");
+        deskbell.run(&["migrate"]).unwrap();
+    })
+    .await;
+}
