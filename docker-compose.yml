@@ -102,7 +102,7 @@ services:
       AMQP_URL: amqp://sms-notifier:${RABBITMQ_SMS_NOTIFIER_PASSWORD}@rabbitmq/deskbell
 
   # Backs up every night, and runs the off-site steps of deploy/backup.sh and deploy/restore.sh. It accepts no
-  # connections, and no other service has the backups or the bucket's keys.
+  # connections, and no other running service has the backups or the bucket's keys.
   backup:
     <<: *hardened
     extends: { file: deploy/compose-settings.yml, service: backup }
@@ -139,7 +139,8 @@ services:
       <<: *settings
     volumes: ["./deploy/deskbell.toml:/etc/deskbell.toml:ro"]
 
-  # Runs migrations as the database owner, then exits.
+  # Runs migrations as the database owner, then exits. It won't set up an empty database beside nightly backups, because
+  # that means the data was lost.
   migrate:
     <<: *deskbell
     # Only this service builds the shared image, because parallel builds would conflict over the tag.
@@ -152,7 +153,8 @@ services:
     mem_limit: 128m
     environment:
       DATABASE_URL: postgres://deskbell:${POSTGRES_PASSWORD}@postgres/deskbell
-    volumes: ["files:/var/lib/deskbell"]
+      DESKBELL__BACKUP__FOLDER: /var/lib/deskbell-backups
+    volumes: ["files:/var/lib/deskbell", "backups:/var/lib/deskbell-backups:ro,nocopy"]
     depends_on:
       postgres: { condition: service_healthy }
 

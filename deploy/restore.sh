@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Restores a Docker Compose installation from a nightly backup, a folder written by backup.sh, a SQLite backup, or an S3
-# bucket. The live database is replaced only after the backup has loaded. See docs/backup-and-restore.md.
+# Restores a Docker Compose installation from a nightly backup or its dump, a folder written by backup.sh, a SQLite backup,
+# or an S3 bucket. The live database is replaced only after the backup has loaded. See docs/backup-and-restore.md.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 # shellcheck source=deploy/compose-functions.sh
@@ -11,7 +11,10 @@ nightly=/var/lib/deskbell-backups
 staging=deskbell_restoring
 replaced=deskbell_replaced_$(date -u +%Y%m%d_%H%M%S)
 
-deskbell() { DATABASE_URL=$1 quietly docker compose run --rm -T --env DATABASE_URL migrate "${@:2}"; }
+# Without the backup folder, an empty staging database doesn't look like a lost one.
+deskbell() {
+  DATABASE_URL=$1 quietly docker compose run --rm -T --env DATABASE_URL --env DESKBELL__BACKUP__FOLDER= migrate "${@:2}"
+}
 
 # Attachments never change, so this only adds to the live ones, and only complete files.
 extract_files() {
@@ -30,9 +33,38 @@ load_folder() {
   extract_files <"$backup/files.tar"
 }
 
-# Oldest first.
-nightly_dates() {
-  in_files "ls $nightly" | sed -n 's/^deskbell-\([0-9-]*\)\.dump$/\1/p'
+# Prints each nightly backup's name, oldest first: DATE, or SUBFOLDER/DATE for an earlier installation's.
+nightly_names() {
+  in_files "cd $nightly && ls -d deskbell-*.dump earlier-*/deskbell-*.dump 2>/dev/null || true" |
+    sed -n 's/deskbell-\([0-9-]*\)\.dump$/\1/p'
+}
+
+nightly_dump() { echo "$nightly/${1%"${1##*/}"}deskbell-${1##*/}.dump"; }
+
+# latest_nightly NAMES: the one that this installation made last. Deskbell 3.0 didn't record that, so its latest is the
+# newest that isn't dated in the future.
+latest_nightly() {
+  local recorded
+  recorded=$(in_files "cat $nightly/latest 2>/dev/null || true" | sed 's/^deskbell-//; s/\.dump$//')
+  grep --line-regexp --fixed-strings -- "${recorded:-none}" <<<"$1" ||
+    awk -v tomorrow="$(date -u --date=tomorrow +%F)" '!/\// && ($0 <= tomorrow || !name) { name = $0 } END { print name }' <<<"$1"
+}
+
+# list_nightly NAMES LATEST: adds each backup's number of chats.
+list_nightly() {
+  local name lines chats
+  for name in $1; do
+    # The table's rows are between a COPY line and an end marker.
+    lines=$(in_files "pg_restore --data-only --table=conversations --file=- $(nightly_dump "$name") 2>/dev/null |
+      sed -n '/^COPY /,/^\\\\\.\$/p' | wc -l")
+    case $lines in
+      0 | 1) chats=unreadable ;;
+      3) chats="1 chat" ;;
+      *) chats="$((lines - 2)) chats" ;;
+    esac
+    [ "$name" != "$2" ] || chats+=" (latest)"
+    echo "$name  $chats"
+  done
 }
 
 load_nightly() {
@@ -45,12 +77,24 @@ load_nightly() {
 load_sqlite() {
   in_files 'mkdir restoring && cat >restoring/deskbell.sqlite' <"$backup"
   deskbell sqlite://restoring/deskbell.sqlite move --to "$staging_url"
+  load_files_beside_backup
+}
+
+load_dump_file() {
+  load_dump <"$backup"
+  load_files_beside_backup
+}
+
+load_files_beside_backup() {
   if [ -d "$backup.files" ]; then
-    tar --create --file=- --directory="$backup.files" . | extract_files
+    tar --create --file=- --exclude=incomplete --directory="$backup.files" . | extract_files
   else
     echo "There is no $backup.files folder, so no attachments were copied."
   fi
 }
+
+starts_with() { [ -f "$1" ] && cmp --silent --bytes=${#2} "$1" <(echo "$2"); }
+files_kb() { if [ -d "$backup.files" ]; then du -sk "$backup.files" | cut -f 1; else echo 0; fi; }
 
 # Attachments go straight to the live folder, and the database stays in `download` until a restore succeeds.
 load_bucket() {
@@ -83,12 +127,12 @@ clean_up() {
   in_files 'rm -rf restoring'
 }
 
-if [[ ${1:-} == s3://* || $* == --downloaded || $* =~ ^--nightly(\ --list|\ --backup\ [0-9-]+)?$ ]]; then
+if [[ ${1:-} == s3://* || $* == --downloaded || $* =~ ^--nightly(\ --list|\ --backup\ [a-z0-9/-]+)?$ ]]; then
   backup=$1
 else
-  [[ $# -eq 1 && $1 == [!-]* ]] || fail "Usage: deploy/restore.sh --nightly [--list | --backup DATE]
+  [[ $# -eq 1 && $1 == [!-]* ]] || fail "Usage: deploy/restore.sh --nightly [--list | --backup NAME]
        deploy/restore.sh s3://BUCKET [--list | --backup ID]
-       deploy/restore.sh BACKUP_FOLDER | BACKUP.sqlite | --downloaded"
+       deploy/restore.sh BACKUP_FOLDER | BACKUP.dump | BACKUP.sqlite | --downloaded"
   [ -r "$1" ] || fail "Couldn't read $1. Check the path, or use sudo."
   backup=$(realpath "$1")
 fi
@@ -97,16 +141,19 @@ exec </dev/null
 
 description=$1
 if [ "$backup" = --nightly ]; then
-  dates=$(nightly_dates)
-  [ -n "$dates" ] || fail "This server has no nightly backups. To see why, run: docker compose logs backup"
+  names=$(nightly_names)
+  [ -n "$names" ] || fail "This server has no nightly backups. To see why, run: docker compose logs backup"
+  latest=$(latest_nightly "$names")
   if [ "${2:-}" = --list ]; then
-    echo "$dates"
+    list_nightly "$names" "$latest"
     exit
   fi
-  date=${3:-$(tail -n 1 <<<"$dates")}
-  grep --quiet --line-regexp -- "$date" <<<"$dates" || fail "There is no backup of $date. Choose one of:"$'\n'"$dates"
-  dump=$nightly/deskbell-$date.dump
-  description="the nightly backup of $date"
+
+  name=${3:-$latest}
+  [ -n "$name" ] || fail "Only an earlier installation has backups. Choose one with --backup:"$'\n'"$names"
+  grep --quiet --line-regexp -- "$name" <<<"$names" || fail "There is no backup of $name. Choose one of:"$'\n'"$names"
+  dump=$(nightly_dump "$name")
+  description="the nightly backup of $name"
   load=load_nightly
   needed_kb=$(($(in_files "wc -c <$dump") * 10 / 1024 + $(in_files "du -sk $dump.files 2>/dev/null || echo 0" | cut -f 1)))
 elif [[ $backup == s3://* ]]; then
@@ -121,13 +168,15 @@ elif [ -f "$backup/SHA256SUMS" ]; then
   load=load_folder
   # A dump is compressed and has no indexes.
   needed_kb=$((($(wc -c <"$backup/deskbell.dump") * 10 + $(wc -c <"$backup/files.tar")) / 1024))
-elif [ -f "$backup" ] && cmp --silent --bytes=15 "$backup" <(echo "SQLite format 3"); then
+elif starts_with "$backup" PGDMP; then
+  load=load_dump_file
+  needed_kb=$(($(wc -c <"$backup") * 10 / 1024 + $(files_kb)))
+elif starts_with "$backup" "SQLite format 3"; then
   [ ! -s "$backup-wal" ] || fail "$1 is a live database. Create a copy with \`deskbell backup\`, and restore that."
   load=load_sqlite
-  needed_kb=$(($(wc -c <"$backup") * 5 / 1024))
-  if [ -d "$backup.files" ]; then needed_kb=$((needed_kb + $(du -sk "$backup.files" | cut -f 1))); fi
+  needed_kb=$(($(wc -c <"$backup") * 5 / 1024 + $(files_kb)))
 else
-  fail "$1 isn't a backup. Use a folder from deploy/backup.sh or a file from \`deskbell backup\`."
+  fail "$1 isn't a backup. Use a nightly dump, a folder from deploy/backup.sh, or a file from \`deskbell backup\`."
 fi
 
 docker compose config --quiet || fail "Create .env first, with deploy/make-env.sh."

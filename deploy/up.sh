@@ -2,7 +2,9 @@
 # Starts or upgrades the Docker Compose stack, or applies a change to .env. A mistake in .env stops this script before
 # it touches a container, and an upgrade starts with a backup. It returns once the services are running. See docs/docker-compose.md.
 #
-#   deploy/up.sh [--env-file FILE] [options of `docker compose up`, such as --no-build]
+#   deploy/up.sh [--env-file FILE] [--start-over] [options of `docker compose up`, such as --no-build]
+#
+# If the database was lost, --start-over sets up an empty one instead of restoring it. The backups move to a subfolder.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 # shellcheck source=deploy/compose-functions.sh
@@ -26,7 +28,7 @@ has_data_to_migrate() {
 }
 
 if has_option --help || has_option -h; then
-  sed -n '2,5s/^# \?//p' deploy/up.sh
+  sed -n '2,7s/^# \?//p' deploy/up.sh
   exit
 fi
 
@@ -62,4 +64,18 @@ if has_data_to_migrate </dev/null; then
 fi
 
 start_postgres
-docker compose up --detach --wait --wait-timeout 600 "$@"
+
+# `up` would run this too, but wouldn't show why it failed. Without the backup folder, it doesn't look for lost data.
+migrate=(docker compose --progress quiet run --rm -T)
+if has_option --start-over; then
+  migrate+=(--env DESKBELL__BACKUP__FOLDER=)
+  # They set up the new database and the backup folder as they start.
+  docker compose stop chat-api admin-api sms-notifier backup
+fi
+quietly "${migrate[@]}" migrate </dev/null
+
+up=(docker compose up --detach --wait --wait-timeout 600)
+for option in "$@"; do
+  [ "$option" = --start-over ] || up+=("$option")
+done
+"${up[@]}"

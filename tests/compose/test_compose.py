@@ -301,16 +301,18 @@ class Recovery(unittest.TestCase):
         client.wait_for_health("docker compose logs backup")
         compose("start", "backup")
         client.wait_for_health("The last backup is less than an hour old")
-        dates = run("deploy/restore.sh", "--nightly", "--list").split()
+        dates = list(self.nightly_backups())
         self.assertEqual((len(dates), dates[0]), (7, "2020-01-02"))
 
         # The next backup shares its attachments with this one.
         compose("stop", "backup")
         self.in_backups(f"for end in dump dump.files; do mv deskbell-{dates[-1]}.$end deskbell-2020-01-08.$end; done")
         compose("start", "backup")
-        wait_until("today's backup exists", lambda: dates[-1] in run("deploy/restore.sh", "--nightly", "--list"))
+        wait_until("today's backup exists", lambda: self.in_backups(f"ls deskbell-{dates[-1]}.dump"))
         self.assertEqual(set(self.in_backups("stat --format=%h *.files/*").split()), {"2"})
 
+        # A clock that ran ahead doesn't make a backup the latest.
+        self.in_backups(": >deskbell-2099-01-01.dump")
         client.start_chat("Lost")
         compose("run", "--rm", "-T", "files-shell", "rm files/*")
         with self.assertRaisesRegex(OSError, "data is unchanged"):
@@ -321,6 +323,53 @@ class Recovery(unittest.TestCase):
         self.assertTrue(client.download_files(chat.path) == [video])
         self.assertEqual(len(containers("backup")), 1)
         self.assert_working(client)
+
+    def test_lost_database_keeps_its_backups(self) -> None:
+        client, video = Client(), samples.video(1)
+        chat = client.start_chat_with_file("Survivor", "video", video)
+        date = self.back_up_again()
+        chats = sql("SELECT id FROM conversations")
+        self.assertRegex(self.nightly_backups()[date], rf"^{len(chats)} chats? \(latest\)$")
+        compose("cp", "backup:/var/lib/deskbell-backups/.", str(self.folder))
+
+        self.lose_database()
+        with self.assertRaisesRegex(OSError, "migrate"):
+            compose("up", "--detach", "--wait")
+        with self.assertRaisesRegex(OSError, "deploy/restore.sh --nightly"):
+            stack.up()
+        run("deploy/restore.sh", "--nightly")
+        self.assertCountEqual(sql("SELECT id FROM conversations"), chats)
+
+        self.lose_database()
+        stack.up("--start-over")
+        self.assert_working(Client())
+        wait_until("the new database is backed up", lambda: date in self.nightly_backups())
+        [earlier] = [name for name in self.nightly_backups() if "/" in name]
+        run("deploy/restore.sh", "--nightly", "--backup", earlier)
+        self.assertCountEqual(sql("SELECT id FROM conversations"), chats)
+
+        compose("run", "--rm", "-T", "files-shell", "rm files/*")
+        run("deploy/restore.sh", str(self.folder / f"deskbell-{date}.dump"))
+        self.assertTrue(Client().download_files(chat.path) == [video])
+        self.in_backups("rm -r earlier-*")
+
+    def back_up_again(self) -> str:
+        """Replaces every nightly backup with a new one, and returns its date."""
+        compose("stop", "backup")
+        self.in_backups("rm -rf deskbell-*")
+        compose("start", "backup")
+        wait_until("there is a backup", self.nightly_backups)
+        [date] = self.nightly_backups()
+        return date
+
+    def lose_database(self) -> None:
+        compose("rm", "--stop", "--force", "postgres")
+        run("docker", "volume", "rm", f"{stack.ENVIRONMENT['COMPOSE_PROJECT_NAME']}_postgres")
+
+    def nightly_backups(self) -> dict[str, str]:
+        """What --list says about each backup, by name."""
+        lines = run("deploy/restore.sh", "--nightly", "--list").splitlines()
+        return dict(line.split(maxsplit=1) for line in lines)
 
     def in_backups(self, script: str) -> str:
         shell = ("--workdir=/var/lib/deskbell-backups", "--entrypoint=sh", "backup", "-euc", script)

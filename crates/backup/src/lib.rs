@@ -3,6 +3,7 @@
 
 mod attachments;
 mod checkpoint;
+mod installation;
 mod integrity;
 mod lock;
 mod nightly;
@@ -95,4 +96,12 @@ impl SqliteFile {
 
 fn create_private(path: &Path) -> io::Result<File> {
     OpenOptions::new().read(true).write(true).create_new(true).mode(0o600).open(path)
+}
+
+/// A crash leaves either the old line or the new one.
+fn write_atomically(path: &Path, line: &str) -> io::Result<()> {
+    let unfinished = path.with_added_extension("unfinished");
+    fs::write(&unfinished, format!("{line}\n"))?;
+    File::open(&unfinished)?.sync_all()?;
+    fs::rename(unfinished, path)
 }

@@ -14,7 +14,7 @@ use jiff::civil::Date;
 use jiff::{SignedDuration, ZonedDateTime};
 
 use crate::attachments::{Transfer, files_dir, is_incomplete};
-use crate::{FileCounts, PostgresDatabase, SqliteFile};
+use crate::{FileCounts, PostgresDatabase, SqliteFile, installation};
 
 /// How long after midnight the day's backup is due.
 const DUE_AFTER: SignedDuration = SignedDuration::from_hours(3);
@@ -82,7 +82,11 @@ impl NightlyBackups {
 
     /// `None` if `days` is 0.
     pub fn for_postgres(database: PostgresDatabase, folder: &Path, days: usize) -> Option<Self> {
-        (days > 0).then(|| Self { database: Database::Postgres(database), folder: folder.to_owned(), days })
+        (days > 0).then(|| Self::of_dumps(database, folder, days))
+    }
+
+    pub(crate) fn of_dumps(database: PostgresDatabase, folder: &Path, days: usize) -> Self {
+        Self { database: Database::Postgres(database), folder: folder.to_owned(), days }
     }
 
     fn in_folder(database: &SqliteFile, folder: Option<&Path>, days: usize) -> Self {
@@ -104,6 +108,16 @@ impl NightlyBackups {
         self.list().into_iter().max_by_key(|backup| backup.created_at)
     }
 
+    /// Creates the folder, and sets aside any dumps in it that belong to another installation.
+    pub fn claim_folder(&self) -> anyhow::Result<()> {
+        self.create_folder()?;
+        match &self.database {
+            // An empty SQLite database is never created beside backups. See `SqliteFile::check_not_lost`.
+            Database::Sqlite(_) => Ok(()),
+            Database::Postgres(database) => installation::claim(self, database),
+        }
+    }
+
     /// Creates today's backup if it's missing and prunes old ones. Returns its path and attachment counts.
     pub fn create_if_due(
         &self,
@@ -111,13 +125,13 @@ impl NightlyBackups {
         files: Option<&Path>,
     ) -> anyhow::Result<Option<(PathBuf, FileCounts)>> {
         let today = Self::day_of(now);
-        let mut older = self.list();
-        if older.iter().any(|backup| backup.day == today && !backup.is_incomplete()) {
+        if self.list().iter().any(|backup| backup.day == today && !backup.is_incomplete()) {
             return Ok(None);
         }
-        older.retain(|backup| backup.day != today);
 
-        self.create_folder()?;
+        self.claim_folder()?;
+        let mut older = self.list();
+        older.retain(|backup| backup.day != today);
 
         // Prune future-dated backups (from a bad clock) first.
         older.sort_by_key(|backup| Reverse((backup.day < today, backup.day)));
@@ -148,7 +162,9 @@ impl NightlyBackups {
 
     /// Saves the database as it is before migrating to `version`. Attachments don't change, so they're left out.
     pub fn create_before_upgrade(&self, version: &str) -> anyhow::Result<PathBuf> {
-        let Database::Sqlite(file) = &self.database else { bail!("only SQLite is backed up before an upgrade") };
+        let Database::Sqlite(file) = &self.database else {
+            bail!("only SQLite is backed up before an upgrade")
+        };
         if !self.folder.exists() {
             self.create_folder()?;
             file.chown_to_folder_owner(&File::open(&self.folder)?);
@@ -205,7 +221,7 @@ impl NightlyBackups {
         Ok(())
     }
 
-    fn list(&self) -> Vec<Backup> {
+    pub(crate) fn list(&self) -> Vec<Backup> {
         let backup = |entry: fs::DirEntry| {
             let day = self.parse_day(entry.file_name().to_str()?)?;
             let file = entry.metadata().ok()?;

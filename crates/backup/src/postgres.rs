@@ -14,10 +14,12 @@ use secrecy::{ExposeSecret as _, SecretString};
 use url::Url;
 
 use crate::attachments::{FileCounts, REFERENCED_FILES, Transfer, files_dir, object_names, sync_files};
-use crate::create_private;
+use crate::{create_private, write_atomically};
 
 /// One name for every night, so that a killed backup leaves nothing behind for long.
 const UNFINISHED: &str = "unfinished.dump";
+/// Names the dump that was made last, for `deploy/restore.sh`. Dates can't tell, because the clock may have been wrong.
+const LATEST: &str = "latest";
 
 #[derive(Clone, Debug)]
 pub struct PostgresDatabase {
@@ -76,6 +78,7 @@ impl PostgresDatabase {
         };
 
         fs::rename(&unfinished, to)?;
+        write_atomically(&to.with_file_name(LATEST), &to.file_name().unwrap_or_default().to_string_lossy())?;
         File::open(to.parent().unwrap_or(to))?.sync_all()?;
         Ok((file.metadata()?.len(), counts))
     }
@@ -94,7 +97,7 @@ impl PostgresDatabase {
         Ok(object_names(&rows.context("couldn't read the list of attachments")?))
     }
 
-    fn query(&self, sql: &str) -> anyhow::Result<String> {
+    pub(crate) fn query(&self, sql: &str) -> anyhow::Result<String> {
         run(self.client("psql").args(["--no-psqlrc", "--no-align", "--tuples-only", "--command", sql]))
     }
 

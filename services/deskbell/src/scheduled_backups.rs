@@ -58,6 +58,13 @@ pub async fn run_postgres_backups(settings: &Settings, shutdown: CancellationTok
 
     let store = deskbell_relay::open_store(settings, &shutdown).await?;
     let nightly = NightlyBackups::for_postgres(server.clone(), &folder, settings.backup.days.into());
+    // Otherwise, another installation's dump from today would pass for this one's. Each backup tries again.
+    if let Some(backups) = nightly.clone()
+        && let Err(error) = spawn_blocking(move || backups.claim_folder()).await?
+    {
+        tracing::error!("couldn't check which installation the backups belong to: {error:#}");
+    }
+
     let mut tasks = Tasks::new(shutdown.clone());
     start(&mut tasks, &store, settings, nightly, SourceDatabase::Postgres { server, temp_folder: folder })?;
 
