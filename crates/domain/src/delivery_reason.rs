@@ -231,8 +231,9 @@ impl DeliveryReason {
     const fn title_and_remedy(self) -> (&'static str, &'static str) {
         const NOTHING: &str = DeliveryReason::NO_ACTION;
         const CALL: &str = "Call the customer.";
-        const WILL_RETRY: &str = "No action needed. We'll retry automatically.";
-        const WILL_CHECK: &str = "No action needed. We'll check the message's status before resending it.";
+        const WILL_RETRY: &str = "We'll retry automatically. Watch Live Chat until it's sent.";
+        const WILL_CHECK: &str =
+            "We'll check the message's status before resending it. Watch Live Chat until it's sent.";
         const ASK: &str = "Ask the recipient if it arrived, and check that the customer got a reply.";
         match self {
             Self::NoRecipients => ("There are no recipients to notify.", "Add a recipient."),
@@ -302,7 +303,7 @@ impl DeliveryReason {
             Self::LookingUp => ("The message isn't in the provider's logs yet.", WILL_CHECK),
             Self::NotFound => (
                 "The provider has no record of the message.",
-                "No action needed. We'll resend it once, so it may arrive twice.",
+                "We'll resend it once, so it may arrive twice.",
             ),
             Self::NeverFound => ("The provider has no record of the message.", ASK),
             Self::ProviderSilent => ("The provider never confirmed the message.", ASK),

@@ -151,7 +151,7 @@ fn unknown_at_create(status: u16) -> Explanation {
         ),
         429 => (
             "Twilio's rate limit was reached.",
-            "No action needed. We'll retry shortly.",
+            "We'll retry shortly. For outages, see status.twilio.com.",
             ErrorClass::Backoff,
         ),
         400..=499 if status != 408 => {
@@ -159,7 +159,7 @@ fn unknown_at_create(status: u16) -> Explanation {
         }
         _ => (
             "Twilio didn't confirm whether it accepted the message.",
-            "No action needed. We'll check the message's status before resending it.",
+            table::WILL_CHECK_STATUS,
             ErrorClass::Ambiguous,
         ),
     };

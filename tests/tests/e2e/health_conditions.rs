@@ -4,6 +4,7 @@ mod situations;
 
 use deskbell_e2e::{Admin, Deployment, EVENTUALLY, Mode, eventually};
 use deskbell_testkit::wait_until;
+use deskbell_twilio_sim::FaultKind;
 use serde_json::Value;
 
 use self::situations::{Site, Situation};
@@ -63,6 +64,10 @@ conditions! {
     number_unregistered: NumberUnregistered => Outage, "sms", "sms", "no approved A2P 10DLC";
     one_unknown_rejection: UnknownRejection { texts: 1 } => Warning, "sms", "sms", "with error 29999: ";
     only_unknown_rejections: UnknownRejection { texts: 3 } => Outage, "sms", "sms", "with error 29999: ";
+    twilio_error: TwilioFailing(FaultKind::Error500) => Warning, "sms", "sms", "Twilio is failing (HTTP 500)";
+    twilio_keeps_failing: TwilioKeepsFailing => Outage, "sms", "sms", "Twilio is failing (HTTP 500)";
+    twilio_rate_limit: TwilioFailing(FaultKind::RateLimited) => Warning, "sms", "sms", "Twilio is failing (HTTP 429)";
+    twilio_hangs: TwilioFailing(FaultKind::Hang) => Warning, "sms", "sms", "Twilio is failing (no response)";
     texts_discarded: TextsDiscarded => Outage, "twilio_numbers", "incoming_texts", "discards every incoming text";
     everyone_opted_out: EveryoneOptedOut => Outage, "sms", "recipients", "of your recipients can receive";
     text_overdue: TextOverdue => Outage, "notices", "notices", "hasn't been sent yet";

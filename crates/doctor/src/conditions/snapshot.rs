@@ -32,6 +32,8 @@ pub struct Snapshot {
     pub email_queue: Option<Check>,
     /// Twilio's own words, if it rejected the latest text with a code that Deskbell doesn't know.
     pub(crate) twilio_message: Option<String>,
+    /// How Twilio answered the latest text, such as "HTTP 503", if it was too busy or broken to confirm it.
+    pub(crate) twilio_failure: Option<String>,
     pub(crate) failed_email: Option<FailedEmail>,
     /// The email server's reason, if it rejected the latest email to a customer.
     pub(crate) customer_email_rejection: Option<String>,
@@ -78,6 +80,7 @@ impl Doctor {
 
         Ok(Snapshot {
             twilio_message: twilio_message(store, &notices).await?,
+            twilio_failure: twilio_failure(store, &notices).await?,
             customer_email_rejection,
             email_queue: check_email_queue(store, &notices, now).await?,
             failed_email: store.failed_email().await?,
@@ -106,6 +109,11 @@ async fn twilio_message(store: &Store, notices: &NoticeHealth) -> StoreResult<Op
     };
     let Some((attempt, _)) = store.attempt(failure.attempt_id).await? else { return Ok(None) };
     Ok(attempt.status.filter(|_| attempt.outcome == Some(AttemptOutcome::Rejected)))
+}
+
+async fn twilio_failure(store: &Store, notices: &NoticeHealth) -> StoreResult<Option<String>> {
+    let Some(failure) = notices.provider_failure else { return Ok(None) };
+    Ok(store.attempt(failure.attempt_id).await?.and_then(|(attempt, _)| attempt.status))
 }
 
 impl Snapshot {

@@ -14,6 +14,8 @@ use crate::{Check, Status, Subject};
 
 const SEE_RECIPIENTS: &str = "Go to Mobile Notifications > Recipients to see why and how to fix it.";
 const CHECK_NETWORK: &str = "Check the server's network connection and Twilio's status page.";
+const CHECK_TWILIO: &str =
+    "Check status.twilio.com, and watch Live Chat until texts resume. To see if they have, send a test.";
 
 /// Only the first reason why texts fail, since it explains the others.
 pub(super) fn sending(snapshot: &Snapshot) -> Option<Condition> {
@@ -21,7 +23,8 @@ pub(super) fn sending(snapshot: &Snapshot) -> Option<Condition> {
         .or_else(|| snapshot.twilio.sender.clone().filter(|check| check.status == Status::Failed))
         .or_else(|| unknown_rejection(snapshot))
         .or_else(|| rejection(snapshot))
-        .or_else(|| no_connection(snapshot))?;
+        .or_else(|| no_connection(snapshot))
+        .or_else(|| twilio_failure(snapshot))?;
     Some(outage_if_texting(snapshot, Cause::Texts, check))
 }
 
@@ -123,6 +126,23 @@ fn no_connection(snapshot: &Snapshot) -> Option<Check> {
     snapshot.notices.cannot_connect.then(|| check.with_remedy(CHECK_NETWORK))
 }
 
+/// A text that Twilio doesn't confirm is given up after one resend, so it may never be overdue. The outage lapses once
+/// nothing is being tried. The self-check then repeats the failed texts, which shows whether Twilio is back.
+fn twilio_failure(snapshot: &Snapshot) -> Option<Check> {
+    let answer = snapshot.twilio_failure.as_ref()?;
+    let failure = snapshot.notices.provider_failure?;
+    let has_lasted = snapshot.now.since(failure.since) >= OVERDUE_MAX;
+    let is_current = snapshot.now.since(failure.latest_at) < OVERDUE_MAX;
+
+    let title = format!("texts are delayed because Twilio is failing ({answer})");
+    let check = if has_lasted && is_current {
+        Check::failed(Subject::Sms, title)
+    } else {
+        Check::warning(Subject::Sms, title)
+    };
+    Some(check.with_remedy(CHECK_TWILIO))
+}
+
 pub(super) fn recipients(snapshot: &Snapshot) -> Option<Condition> {
     // When every phone fails in the same way, the phones aren't to blame.
     if unknown_rejection(snapshot).is_some_and(|check| check.status == Status::Failed) {
@@ -178,6 +198,8 @@ pub(super) fn late_texts(snapshot: &Snapshot) -> Option<Condition> {
         )
     } else if snapshot.notices.cannot_connect {
         check.with_remedy(CHECK_NETWORK)
+    } else if snapshot.twilio_failure.is_some() {
+        check.with_remedy(CHECK_TWILIO)
     } else if sending(snapshot).is_some_and(|cause| cause.check.status == Status::Failed) {
         check.with_remedy("Queued texts will be sent once the texting issue is resolved.")
     } else if snapshot.notices.is_oldest_started {

@@ -109,12 +109,22 @@ pub struct NoticeHealth {
     pub circuit_code: Option<i32>,
     /// Set if the latest text to a recipient failed.
     pub failure: Option<TextFailure>,
+    pub provider_failure: Option<ProviderFailure>,
     /// Recipients who opted out or whose texts keep failing.
     pub unreachable: i64,
     /// Whether SMS is enabled but no recipient can be texted.
     pub is_nobody_reachable: bool,
     /// Whether the latest notice was only logged, because no provider is configured.
     pub is_dry_run: bool,
+}
+
+/// The provider was too busy or broken to confirm the latest text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ProviderFailure {
+    pub attempt_id: AttemptId,
+    pub latest_at: Timestamp,
+    /// The first such failure since it last accepted a text.
+    pub since: Timestamp,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -44,7 +44,11 @@ pub enum SendError {
     },
     /// The message may have been accepted: look it up before retrying.
     #[error("Twilio request outcome unknown: {reason}")]
-    Ambiguous { reason: String },
+    Ambiguous {
+        /// `None` if there was no response.
+        status: Option<u16>,
+        reason: String,
+    },
 }
 
 impl SendError {
@@ -103,7 +107,7 @@ pub(super) async fn parse_create_response<T: DeserializeOwned>(
         if error.is_connect() || error.is_builder() {
             SendError::NotSent { reason }
         } else {
-            SendError::Ambiguous { reason }
+            SendError::Ambiguous { status: None, reason }
         }
     })?;
 
@@ -114,7 +118,7 @@ pub(super) async fn parse_create_response<T: DeserializeOwned>(
         200..=299 => parse_accepted(status, body),
         429 => Err(rate_limited(retry_after, &api_error(body))),
         400..=499 if status != StatusCode::REQUEST_TIMEOUT => Err(rejected(status, api_error(body))),
-        _ => Err(SendError::Ambiguous { reason: format!("HTTP {}", status.as_u16()) }),
+        status => Err(SendError::Ambiguous { status: Some(status), reason: format!("HTTP {status}") }),
     }
 }
 
@@ -122,8 +126,11 @@ fn parse_accepted<T: DeserializeOwned>(
     status: StatusCode,
     body: Result<Vec<u8>, String>,
 ) -> Result<T, SendError> {
-    let ambiguous =
-        |why: String| SendError::Ambiguous { reason: format!("HTTP {}, but {why}", status.as_u16()) };
+    let status = status.as_u16();
+    let ambiguous = |why: String| SendError::Ambiguous {
+        status: Some(status),
+        reason: format!("HTTP {status}, but {why}"),
+    };
     let body = body.map_err(ambiguous)?;
     serde_json::from_slice(&body)
         .map_err(|error| ambiguous(format!("the body is not a valid message or call: {error}")))

@@ -27,7 +27,8 @@ const fn row(code: u32, class: ErrorClass, title: &'static str, remedy: &'static
 }
 
 const REPORT: &str = "This message can't be sent as is. Report the problem and include the error code.";
-const WILL_CHECK_STATUS: &str = "No action needed. We'll check the message's status before resending it.";
+pub(super) const WILL_CHECK_STATUS: &str =
+    "We'll check the message's status before resending it. For outages, see status.twilio.com.";
 const WILL_RETRY_ONCE: &str = "No action needed. We'll retry once later or notify the next person.";
 
 const UPGRADE: &str = "Upgrade your account in the Twilio Console. We'll then send any queued texts.";
@@ -53,7 +54,7 @@ pub(super) static TABLE: &[Row] = &[
     row(20500, Ambiguous, "Twilio had an internal error but may have accepted the message.",
         WILL_CHECK_STATUS),
     row(20503, Ambiguous, "Twilio was unavailable but may have accepted the message.",
-        "No action needed. We'll check the message's status before resending it. For outages, see status.twilio.com."),
+        WILL_CHECK_STATUS),
     row(21210, Config, "Your Twilio account can't place calls from this number.",
         "Set TWILIO_CALL_NUMBER to a voice-capable number on your account."),
     row(21211, PermanentRecipient, "The recipient's number isn't valid.",

@@ -128,7 +128,7 @@ pub(crate) struct DeliveryAttempt {
     outcome: Option<AttemptOutcome>,
     /// The provider's ID for the message.
     sid: Option<String>,
-    /// The latest status reported by the provider.
+    /// The latest status reported by the provider, or how the request failed, such as `HTTP 503`.
     status: Option<String>,
     code: Option<i32>,
 }

@@ -220,8 +220,11 @@ fn to_send_result(result: Result<Message, SendError>, now: Timestamp) -> SendRes
     let code = error.code();
     tracing::warn!(error = %error, code, "SMS not accepted by provider");
 
-    // Deskbell has no explanation of its own for an unknown code.
     let status = match &error {
+        SendError::Ambiguous { status: None, .. } => Some("no response".to_owned()),
+        SendError::Ambiguous { status: Some(status), .. } => Some(format!("HTTP {status}")),
+        SendError::RateLimited { class: ErrorClass::Backoff, .. } => Some("HTTP 429".to_owned()),
+        // Deskbell has no explanation of its own for an unknown code.
         SendError::Rejected { message, .. }
             if code.and_then(lookup_code).is_none() && !message.is_empty() =>
         {

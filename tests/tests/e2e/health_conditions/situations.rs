@@ -2,9 +2,10 @@
 
 use deskbell_bus::topology::{EVENTS_EXCHANGE, EVENTS_QUEUE};
 use deskbell_e2e::{
-    ACCOUNT_SID, AUTH_TOKEN, Admin, Chat, Deployment, FirstMessage, Mode, OWNER, SENDER, Service, Setup,
+    ACCOUNT_SID, AUTH_TOKEN, Admin, Chat, Deployment, EVENTUALLY, FirstMessage, Mode, OWNER, SENDER, Service,
+    Setup,
 };
-use deskbell_testkit::{SmtpFault, TcpProxy};
+use deskbell_testkit::{SmtpFault, TcpProxy, wait_until};
 use deskbell_twilio_sim::{FaultKind, FaultSpec, Operation, Outcome, RecipientRule, Registration};
 use serde_json::json;
 
@@ -24,6 +25,8 @@ pub enum Situation {
     NumberReleased,
     NumberUnregistered,
     UnknownRejection { texts: usize },
+    TwilioFailing(FaultKind),
+    TwilioKeepsFailing,
     TextsDiscarded,
     EveryoneOptedOut,
     TextOverdue,
@@ -109,6 +112,21 @@ impl Site {
                     self.close_after_failure("refused").await;
                 }
             }
+            Situation::TwilioFailing(kind) => {
+                twilio.inject_fault(FaultSpec { delay_ms: Some(1), ..FaultSpec::new(kind) });
+                self.chat().await;
+            }
+            Situation::TwilioKeepsFailing => {
+                twilio.inject_fault(FaultSpec::new(FaultKind::Error500));
+                self.chat().await;
+                let database = self.deskbell.database();
+                let has_failed = async || database.count("attempts WHERE outcome = 'ambiguous'").await > 0;
+                wait_until("a text fails", EVENTUALLY, has_failed).await;
+                database
+                    .execute(&format!("UPDATE attempts SET started_at = {}", database.seconds_ago(301)))
+                    .await;
+                self.chat().await;
+            }
             Situation::TextsDiscarded => twilio.update_account(|account| account.discards_texts = true),
             Situation::EveryoneOptedOut => self.owner_texts("STOP").await,
             Situation::TextOverdue => {
@@ -160,7 +178,9 @@ impl Site {
             Situation::NumberUnregistered => {
                 twilio.update_account(|account| account.registration = Registration::Approved);
             }
-            Situation::UnknownRejection { .. } => {
+            Situation::UnknownRejection { .. }
+            | Situation::TwilioFailing(_)
+            | Situation::TwilioKeepsFailing => {
                 twilio.clear_faults();
                 self.chat().await;
             }

@@ -2,20 +2,23 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use deskbell_domain::delivery::{
-    CALL, DRY_RUN, Delivery, DeliveryReason, DeliveryState, EMAIL, NON_SMS_PROVIDERS, PUSH, priorities,
+    AttemptOutcome, CALL, DRY_RUN, Delivery, DeliveryReason, DeliveryState, EMAIL, NON_SMS_PROVIDERS, PUSH,
+    priorities,
 };
 use deskbell_domain::notice_kinds::NoticeKind;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use diesel::QueryResult;
-use diesel::dsl::{min, sql};
+use diesel::dsl::{max, min, sql};
 use diesel::expression::SqlLiteral;
 use diesel::prelude::*;
 
 use super::business::settings;
 use super::team::recipients;
 use super::{Conn, audit, budgets, search};
-use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth, TextFailure, delivery_columns};
+use crate::model::delivery::{
+    Attempt, DeliveryFilter, NoticeHealth, ProviderFailure, TextFailure, delivery_columns,
+};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, dead_letters, deliveries, outbox};
@@ -204,6 +207,7 @@ pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResul
         circuit_until: circuit.map(|(until, _)| until),
         circuit_code: circuit.and_then(|(_, code)| code),
         failure: latest_failure(conn).await?,
+        provider_failure: provider_failure(conn, now).await?,
         unreachable: count(&people, Recipient::is_sms_unreachable),
         is_nobody_reachable,
         is_dry_run: was_dry_run(conn).await?,
@@ -226,6 +230,40 @@ async fn latest_failure(conn: &mut Conn) -> QueryResult<Option<TextFailure>> {
     Ok(latest.and_then(|(attempt_id, code, at, state)| {
         Some(TextFailure { attempt_id, code: code?.try_into().ok()?, at, is_queued: state.is_unsettled() })
     }))
+}
+
+/// Only a later text can show that the provider works again. Failing that, someone marks this one as resolved, or a day
+/// passes.
+async fn provider_failure(conn: &mut Conn, now: Timestamp) -> QueryResult<Option<ProviderFailure>> {
+    const UNCONFIRMED: [AttemptOutcome; 2] = [AttemptOutcome::Ambiguous, AttemptOutcome::RateLimited];
+    let a_day_ago = now.minus(Duration::from_hours(24));
+    let texts_after = |at: Timestamp| {
+        attempts::table
+            .inner_join(deliveries::table)
+            .filter(attempts::started_at.gt(at).and(attempts::ended_at.is_not_null()))
+            .filter(deliveries::provider.ne_all(NON_SMS_PROVIDERS))
+    };
+
+    let latest: Option<(Attempt, Option<Timestamp>)> = texts_after(a_day_ago)
+        .order(attempts::started_at.desc())
+        .select((Attempt::as_select(), deliveries::acknowledged_at))
+        .first(conn)
+        .await
+        .optional()?;
+    let Some((attempt, acknowledged_at)) = latest else { return Ok(None) };
+    let has_failed = attempt.outcome.is_some_and(|outcome| UNCONFIRMED.contains(&outcome));
+    let is_resolved = attempt.sid.is_some() || acknowledged_at.is_some();
+    if !has_failed || is_resolved {
+        return Ok(None);
+    }
+
+    let accepted = texts_after(a_day_ago).filter(attempts::sid.is_not_null());
+    let accepted_at: Option<Timestamp> = accepted.select(max(attempts::started_at)).first(conn).await?;
+    let failed = texts_after(accepted_at.unwrap_or(a_day_ago)).filter(attempts::outcome.eq_any(UNCONFIRMED));
+    let since: Option<Timestamp> = failed.select(min(attempts::started_at)).first(conn).await?;
+
+    let latest_at = attempt.started_at;
+    Ok(Some(ProviderFailure { attempt_id: attempt.id, latest_at, since: since.unwrap_or(latest_at) }))
 }
 
 pub(crate) async fn has_overdue_notice(conn: &mut Conn, due_before: Timestamp) -> QueryResult<bool> {

@@ -32,7 +32,7 @@ fn error_classes_map_to_rejections() {
 
 #[test]
 fn only_possibly_accepted_requests_are_ambiguous() {
-    let ambiguous = SendError::Ambiguous { reason: String::new() };
+    let ambiguous = SendError::Ambiguous { status: None, reason: String::new() };
     assert_eq!(to_send_result(Err(ambiguous), NOW).outcome, SendOutcome::Ambiguous);
     assert_eq!(rejected(503, 20_503, ErrorClass::Ambiguous), SendOutcome::Ambiguous);
     assert_eq!(
