@@ -68,6 +68,7 @@ impl Application {
         let twilio_monitor = twilio_monitor(settings, &store, &clock);
         let engine = Engine::new(store, Arc::clone(&clock), provider, options, faults, rand::random())
             .with_hints(bus.clone());
+        engine.note_last_heartbeat().await?;
 
         let mut engines =
             vec![engine.clone(), engine.for_pushes(push_service(settings)?, native_push.clone())];
@@ -185,6 +186,9 @@ impl Application {
             tasks.spawn("inbound SMS poller", Arc::clone(&self.inbound_sms).run_poller(sms(), stop()));
             start_heartbeat(tasks, engine.store(), &self.clock, "sms-notifier");
             watch_queue(tasks, engine.store(), &self.bus, &self.clock);
+            if engine.has_credentials() {
+                background::start_outage_watch(tasks, engine, self.self_check_interval);
+            }
         }
 
         tasks.spawn(&format!("{channel} sender"), lane.run(wake(), queued(), stop()));

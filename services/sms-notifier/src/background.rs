@@ -8,8 +8,9 @@ use deskbell_domain::delivery::Channel;
 use deskbell_live::WorkHints;
 use deskbell_live::hint::Work;
 use deskbell_runtime::{Schedule, Tasks};
+use tokio::sync::Mutex;
 
-use crate::engine::{Engine, StepError};
+use crate::engine::{Engine, OutageWatch, StepError};
 use crate::mms::MmsFetcher;
 use crate::providers::NativePush;
 
@@ -68,6 +69,19 @@ pub(crate) fn start_provider_jobs(
 pub(crate) fn start_twilio_monitor(tasks: &mut Tasks, monitor: TwilioMonitor, interval: Duration) {
     let schedule = Schedule::every(interval).starting_now().interruptible();
     tasks.every("Twilio report", schedule, &Arc::new(monitor), TwilioMonitor::check_and_save);
+}
+
+pub(crate) fn start_outage_watch(tasks: &mut Tasks, engine: &Engine, interval: Duration) {
+    let schedule = Schedule::every(interval).starting_now().interruptible();
+    let watch = Arc::new((engine.clone(), Mutex::default()));
+    tasks.every("database outage check", schedule, &watch, check_for_outage);
+
+    // Another replica may store the owner's answer, so the log can't wait for the next check.
+    tasks.every("outage text log", RESCHEDULING, &Arc::new(engine.clone()), Engine::record_outage_texts);
+}
+
+async fn check_for_outage((engine, watch): &(Engine, Mutex<OutageWatch>)) -> Result<(), StepError> {
+    engine.check_for_outage(&mut *watch.lock().await).await
 }
 
 struct QueueMonitor {

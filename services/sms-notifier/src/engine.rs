@@ -3,6 +3,7 @@
 
 mod channel_limits;
 mod consume;
+mod database_outage;
 mod expire_leases;
 mod hints;
 mod inbound;
@@ -22,6 +23,7 @@ use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use database_outage::OutageTexts;
 use deskbell_bus::Bus;
 use deskbell_domain::delivery::{Backoff, DeliveryPolicy, Jitter};
 use deskbell_domain::notices::bundling::FloodRules;
@@ -40,7 +42,7 @@ use crate::fault_injection::{Crash, Faults};
 use crate::providers::{Provider, SMS_PROVIDER_NAMES, SmsProvider};
 
 pub use consume::{ConsumedBatch, RawEvent};
-
+pub(crate) use database_outage::OutageWatch;
 pub use send::CompletedAttempt;
 pub use status_report::AttemptReport;
 
@@ -160,6 +162,7 @@ pub struct Engine {
     hints: Option<Arc<HintSender>>,
     /// Whether this notifier or another has a mail server.
     is_email_enabled: Arc<AtomicBool>,
+    outage_texts: Arc<tokio::sync::Mutex<OutageTexts>>,
     /// Wakes the push and call lanes.
     pub(crate) push_or_call_planned: Arc<Notify>,
 }
@@ -197,6 +200,7 @@ impl Engine {
             rng,
             hints: None,
             is_email_enabled,
+            outage_texts: Arc::default(),
             push_or_call_planned: Arc::default(),
         }
     }

@@ -104,6 +104,14 @@ pub enum ListError {
     Unavailable,
 }
 
+/// A text in the provider's record of what was sent.
+#[derive(Clone, Debug)]
+pub struct SentSms {
+    pub sid: String,
+    pub body: String,
+    pub sent_at: Timestamp,
+}
+
 /// A call to the business that has ended.
 #[derive(Clone, Debug)]
 pub struct ReceivedCall {
@@ -159,6 +167,11 @@ pub trait SmsProvider: Provider {
     /// Lists inbound SMS, oldest first.
     async fn received_since(&self, _since: Timestamp) -> Result<Vec<ReceivedSms>, ListError> {
         Ok(Vec::new())
+    }
+
+    /// Lists the latest texts to one number; `None` if the provider doesn't respond.
+    async fn sent_to(&self, _to: &str) -> Option<Vec<SentSms>> {
+        Some(Vec::new())
     }
 
     /// Lists the calls that weren't forwarded to anyone who picked up; `None` if the provider doesn't respond.

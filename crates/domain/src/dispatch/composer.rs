@@ -45,7 +45,7 @@ pub struct Composer<'a> {
 impl Composer<'_> {
     /// Composes the text of a delivery, or of the bundle that it carries. Each attempt has its own link, which
     /// identifies its text at the provider.
-    pub(super) fn compose(
+    pub fn compose(
         &self,
         delivery: &Delivery,
         summary: Option<&BundleSummary>,

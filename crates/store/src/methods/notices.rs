@@ -72,6 +72,9 @@ methods! {
     pub read delivery_attempts(deliveries: &[Delivery]) -> Vec<Attempt> => deliveries;
     pub read event_deliveries(event: EventId, limit: i64) -> Vec<Delivery> => deliveries;
 
+    /// Logs a text that was sent without the queue. Idempotent.
+    pub change record_direct_text(delivery: &Delivery, attempt: &Attempt) -> () => direct_texts;
+
     /// When a backup was last restored.
     pub read restored_at(now: Timestamp) -> Option<Timestamp> => last_restore;
     pub read restore_awaiting_opt_outs(now: Timestamp) -> Option<Timestamp> => last_restore;
@@ -110,7 +113,7 @@ methods! {
 
     pub change plan_unreachable_notices(options: PlannerOptions<'_>) -> usize => staff_reachability;
 
-    /// For tests. Other deliveries are stored by the query that makes their change.
+    /// For deliveries that go with no other change. The rest are stored by the query that makes theirs.
     pub change enqueue_planned(planned: &[NewDelivery], now: Timestamp) -> () => enqueue;
 }
 

@@ -6,6 +6,7 @@ pub(crate) mod budgets;
 pub(crate) mod calls;
 pub(crate) mod chat_numbers;
 pub(crate) mod deliveries;
+pub(crate) mod direct_texts;
 pub(crate) mod dispatch_context;
 pub(crate) mod email_deliveries;
 pub(crate) mod enqueue;

@@ -34,6 +34,7 @@ impl Engine {
             return Ok(InboundSmsOutcome::Ignored);
         }
 
+        self.record_outage_texts_first().await?;
         let inspected = self.inspect(sms.clone()).await?;
         let inbound = self.to_inbound(&inspected);
         let outcome = match sms.keyword {

@@ -33,6 +33,7 @@ impl Engine {
             return Ok(true);
         }
 
+        self.find_forgotten_outage_texts().await?;
         let mut history = self.store.poll_history().await?;
         history.recorded_since = history.recorded_since.max(self.options.connected_at);
         let listed = self.sms.received_since(history.texts_since(now)).await;
@@ -45,6 +46,7 @@ impl Engine {
         }
 
         let Ok(listed) = listed else { return Ok(false) };
+        self.record_outage_texts_first().await?;
         let missed = self.unrecorded(listed, |sms| &sms.sid).await?;
         let texts: Vec<_> = stream::iter(missed)
             .map(|sms| self.inspect(sms))

@@ -49,7 +49,7 @@ impl Engine {
         }
     }
 
-    fn composer(&self) -> Composer<'_> {
+    pub(super) fn composer(&self) -> Composer<'_> {
         Composer {
             channel: self.channel(),
             sender_kind: self.sms.kind(),

@@ -28,7 +28,7 @@ impl Engine {
         Ok(self.store.announce_sender(self.sms.sender(), kind, self.sms.defers_to().is_none()).await?)
     }
 
-    pub(super) fn has_credentials(&self) -> bool {
+    pub(crate) fn has_credentials(&self) -> bool {
         self.sms.kind() != SenderKind::Simulated
     }
 

@@ -18,7 +18,7 @@ use url::Url;
 
 use super::{
     CallProvider, ListError, LookupQuery, LookupResult, MmsMedia, Provider, ReceivedCall, ReceivedSms,
-    SendRequest, SendResult, SmsProvider,
+    SendRequest, SendResult, SentSms, SmsProvider,
 };
 
 pub(crate) use inbound::sms_from_webhook;
@@ -184,6 +184,18 @@ impl SmsProvider for Twilio {
 
     async fn received_since(&self, since: Timestamp) -> Result<Vec<ReceivedSms>, ListError> {
         self.list_received_on_all_numbers(since).await
+    }
+
+    async fn sent_to(&self, to: &str) -> Option<Vec<SentSms>> {
+        let filter =
+            ListFilter { to: Some(to.to_owned()), from: self.sole_number(), ..ListFilter::default() };
+        let messages = self.client.list_messages(&filter, 1).await.ok()?;
+
+        let sent = messages.into_iter().filter_map(|message| {
+            let sent_at = Timestamp::from_micros(message.date_created?.as_microsecond());
+            Some(SentSms { sid: message.sid, body: message.body?, sent_at })
+        });
+        Some(sent.collect())
     }
 
     async fn ended_calls_since(&self, since: Timestamp) -> Option<Vec<ReceivedCall>> {

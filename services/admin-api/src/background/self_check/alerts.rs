@@ -28,7 +28,10 @@ impl Channels<'_> {
             self.enqueue(PUSH, situation, &mut state.pushed).await?;
         }
         let are_texts_down = matches!(self.outage, Some(Cause::Notifier | Cause::Texts | Cause::DailyLimit));
-        if self.contacts.has_twilio && !self.app.site.doctor.is_dry_run() && !are_texts_down {
+        // The notifier texts about a database that can't save, without needing the queue.
+        let is_left_to_notifier = self.outage == Some(Cause::Database) && !self.app.store.is_damaged();
+        let can_text = self.contacts.has_twilio && !self.app.site.doctor.is_dry_run() && !are_texts_down;
+        if can_text && !is_left_to_notifier {
             self.enqueue(TWILIO, situation, &mut state.texted).await?;
         }
         state.update_unsent(situation.is_daily_hour);
