@@ -65,6 +65,12 @@ export class Visitor {
     await expect(this.composer).toBeVisible();
   }
 
+  /** On a computer, a reply counts as seen only after input that follows it. */
+  async read(reply: string): Promise<void> {
+    await expect(this.log).toContainText(reply);
+    await this.page.keyboard.press("Shift");
+  }
+
   /** Completes the "How can we reach you?" form. */
   async submitPhone(phone = "(415) 555-2671", name = "Maria"): Promise<void> {
     await this.contactForm.locator("#name").fill(name);

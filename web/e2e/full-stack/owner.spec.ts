@@ -284,7 +284,7 @@ test("two agents race to claim a chat, and a crash loses no messages", async ({ 
   await replyBox(first).pressSequentially("On my");
   await expect(visitor.page.locator("[class*=typing]").first()).toBeVisible();
   await sendReply(first, "On my way");
-  await expect(visitor.log).toContainText("On my way");
+  await visitor.read("On my way");
   await expect(first.getByRole("log")).toContainText("Seen");
   await visitor.composer.pressSequentially("Than");
   await expect(first.getByText("Maria is typing…")).toBeVisible();

@@ -14,6 +14,7 @@ test("a removed message disappears from the open widget, also after it was offli
   await page.getByRole("link", { name: "My card is 4111" }).click();
   await replyBox(page).fill("The gate code is 7788");
   await replyBox(page).press("Enter");
+  await visitor.read("7788");
   await expect(page.getByRole("log")).toContainText("Seen");
 
   const dialog = page.getByRole("dialog", { name: "Remove this message?" });

@@ -96,7 +96,7 @@ test("typing indicators and read receipts work in both directions", async ({ pag
   connection.send({ type: "seen", seq: 1 });
   await expect(page.locator(".meta").last()).toContainText("Seen");
   await agent.reply(id, "On our way");
-  await expect(visitor.log).toContainText("On our way");
+  await visitor.read("On our way");
   await expect(page.locator(".typing")).toBeHidden();
   await expect
     .poll(() => connection.frames)

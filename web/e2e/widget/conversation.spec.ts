@@ -24,6 +24,7 @@ test("first message includes the visitor's details, and the reply appears", { ta
   await expect(page.locator(".typing")).toBeHidden();
   server.chat.markSeenByAgent();
   await expect(page.locator(".meta").first()).toContainText("Seen");
+  await page.keyboard.press("Shift");
   await expect.poll(() => server.chat.received).toContainEqual({ type: "seen", seq: 2 });
 });
 
@@ -166,6 +167,8 @@ test("new replies keep the scroll position and offer a jump button", async ({ se
     server.chat.addAgentReply(`Line ${i}`);
   }
   await expect(page.locator(".bubble")).toHaveCount(21);
+  await page.keyboard.press("Shift");
+  await expect.poll(() => server.chat.received).toContainEqual({ type: "seen", seq: 21 });
   const scroller = page.locator(".stage .scroll");
   await scroller.evaluate((element) => element.scrollTo(0, 0));
   await expect(page.locator(".latest")).toHaveText("Jump to latest");

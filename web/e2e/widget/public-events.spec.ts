@@ -27,6 +27,8 @@ test("each event fires once despite a throwing listener and reloads", { tag: "@q
   await expect.poll(() => server.chat.log.length).toBe(2);
   server.chat.addAgentReply("Yes");
   await expect.poll(() => receivedEvents(page)).toEqual(["opened", "started", "answered"]);
+  await visitor.read("Yes");
+  await expect.poll(() => server.chat.received).toContainEqual({ type: "seen", seq: 3 });
 
   await visitor.reload();
   await expect(page.locator(".bubble")).toHaveCount(3);
@@ -59,6 +61,7 @@ test("answered fires for a missed reply, but not for a read one", async ({ page,
   await visitor.startChat();
   await expect.poll(() => server.chat.connections).toBe(1);
   server.chat.addAgentReply("Yes");
+  await visitor.read("Yes");
   await expect.poll(() => server.chat.received).toContainEqual({ type: "seen", seq: 2 });
   await page.evaluate("deskbell.close(); localStorage.removeItem('deskbell:told')");
   await page.goto("about:blank");

@@ -1,13 +1,26 @@
 /** A reply that's seen isn't texted, so it counts as seen only if someone is there. */
 import type { Page } from "@playwright/test";
 import type { FakeServer } from "../fake/server.ts";
-import { expect, test } from "../widget-fixtures.ts";
+import { expect, test, type Visitor } from "../widget-fixtures.ts";
 
 const hasSeenReply = ({ chat }: FakeServer) => chat.received.some(({ type }) => type === "seen");
 
 async function reply(page: Page, server: FakeServer): Promise<void> {
   server.chat.addAgentReply("On my way");
   await expect(page.getByText("On my way")).toBeVisible();
+}
+
+async function expectSeenOnlyAfterInput(page: Page, server: FakeServer, visitor: Visitor): Promise<void> {
+  // Frames arrive in order, so a read receipt would come before this one. A scripted edit isn't activity.
+  await visitor.composer.evaluate((field: HTMLTextAreaElement) => {
+    field.value = "x";
+    field.dispatchEvent(new InputEvent("input"));
+  });
+  await expect.poll(() => server.chat.received.at(-1)?.type).toBe("typing");
+  expect(hasSeenReply(server)).toBe(false);
+
+  await page.keyboard.press("Shift");
+  await expect.poll(() => hasSeenReply(server)).toBe(true);
 }
 
 test.beforeEach(async ({ page, server }) => {
@@ -20,16 +33,7 @@ test("reply on a computer is seen only after input that follows it", async ({ pa
   await expect(visitor.replyChannelHint).toContainText("we'll text you");
   await reply(page, server);
 
-  // Frames arrive in order, so a read receipt would come before this one. A scripted edit isn't activity.
-  await visitor.composer.evaluate((field: HTMLTextAreaElement) => {
-    field.value = "x";
-    field.dispatchEvent(new InputEvent("input"));
-  });
-  await expect.poll(() => server.chat.received.at(-1)?.type).toBe("typing");
-  expect(hasSeenReply(server)).toBe(false);
-
-  await page.keyboard.press("Shift");
-  await expect.poll(() => hasSeenReply(server)).toBe(true);
+  await expectSeenOnlyAfterInput(page, server, visitor);
 });
 
 test("opening the chat on the next page shows the reply, so it's seen", async ({ page, server, visitor }) => {
@@ -43,7 +47,7 @@ test("opening the chat on the next page shows the reply, so it's seen", async ({
   await expect.poll(() => hasSeenReply(server)).toBe(true);
 });
 
-test("reply is seen right away if there's no other way to reach the customer", async ({
+test("that holds with no number on record, because the team may have added one since", async ({
   page,
   server,
   visitor,
@@ -54,7 +58,7 @@ test("reply is seen right away if there's no other way to reach the customer", a
   await expect(visitor.replyChannelHint).toHaveText("We'll reply here.");
 
   await reply(page, server);
-  await expect.poll(() => hasSeenReply(server)).toBe(true);
+  await expectSeenOnlyAfterInput(page, server, visitor);
 });
 
 test.describe("on a touch screen", () => {

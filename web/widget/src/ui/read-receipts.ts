@@ -16,11 +16,10 @@ export function createReadReceipts(engine: Engine, redraw: () => void): () => vo
   });
 
   return () => {
-    const { contact, timeline, historyUpTo } = engine.state;
-    const isOnlyChannel = contact && !contact.answers_to && !contact.mails_to;
+    const { timeline, historyUpTo } = engine.state;
     const hasInputSince =
       timeline === timelineAtInput || (wasLoadedByInput && timeline.upTo <= (historyUpTo ?? 0));
-    if (!document.hidden && (isOnlyChannel || hasInputSince || isTouchScreen())) {
+    if (!document.hidden && (hasInputSince || isTouchScreen())) {
       engine.dispatch({ type: "looked" });
     }
   };
