@@ -181,3 +181,20 @@ test.describe("on a phone", () => {
     await expect(visitor.button).toHaveAttribute("aria-expanded", "false");
   });
 });
+
+test("This is urgent stays checked until its message is sent", async ({ page, server, visitor }) => {
+  server.chat.info.contact_first = false;
+  await page.goto(`${server.url}/demo`);
+  await visitor.open();
+  const checkbox = page.getByRole("checkbox", { name: "This is urgent" });
+  await checkbox.check();
+
+  await page.getByLabel("Minimize chat").click();
+  await visitor.open();
+  await expect(checkbox).toBeChecked();
+  await visitor.reload();
+  await expect(checkbox).toBeChecked();
+
+  await visitor.sendFirstMessage();
+  await expect(page.getByRole("checkbox", { name: "This is urgent", checked: true })).toBeHidden();
+});

@@ -5,12 +5,15 @@ import { IDENTITY_KEY, STORAGE_PREFIX, VISITOR_KEY } from "../contract.ts";
 
 const PENDING_PREFIX = "deskbell:pending:";
 const DRAFT_KEY = "deskbell:draft";
+const URGENT_DRAFT_KEY = "deskbell:urgent-draft";
 const CONTACT_DRAFT_KEY = "deskbell:contact-draft";
 const SOUND_KEY = "deskbell:sound";
 
 export interface BrowserStorage extends ChatStorage {
   draft(): string;
   saveDraft(text: string): void;
+  isDraftUrgent(): boolean;
+  saveDraftUrgency(isUrgent: boolean): void;
   contactDraft(): Visitor;
   saveContactDraft(contact: Visitor | null): void;
   sound(): boolean;
@@ -48,6 +51,8 @@ export function createBrowserStorage(onOtherTabChange: () => void): BrowserStora
     notifyTabs: () => tryOrNull(() => channel?.postMessage(0)),
     draft: () => tryOrNull(() => localStorage.getItem(DRAFT_KEY)) ?? "",
     saveDraft: (text) => writeStorage(DRAFT_KEY, text || null),
+    isDraftUrgent: () => readStorage(URGENT_DRAFT_KEY) === true,
+    saveDraftUrgency: (isUrgent) => writeStorage(URGENT_DRAFT_KEY, isUrgent ? "true" : null),
     contactDraft: () => (readStorage(CONTACT_DRAFT_KEY) as Visitor | null) ?? {},
     saveContactDraft: (contact) => writeStorage(CONTACT_DRAFT_KEY, contact && JSON.stringify(contact)),
     sound: () => readStorage(SOUND_KEY) === true,

@@ -6,10 +6,9 @@ import { autoResize, MessageBox, onEnter } from "./message-box.tsx";
 import { charsOverLimit, type ViewProps } from "./view-props.ts";
 
 export function Composer(view: ViewProps & { field: RefObject<HTMLTextAreaElement | null> }) {
-  const { strings, draft, act, field, files } = view;
+  const { strings, draft, urgent, act, field, files } = view;
   const hint = files?.part?.hint();
   const [text, setText] = useState(draft);
-  const [urgent, setUrgent] = useState(false);
   const excessChars = charsOverLimit(text);
   const idle = !(text.trim() || hint) || excessChars > 0;
 
@@ -31,14 +30,13 @@ export function Composer(view: ViewProps & { field: RefObject<HTMLTextAreaElemen
     }
     act.send(text.trim(), urgent);
     setText("");
-    setUrgent(false);
   };
   return (
     <form class="composer" onSubmit={send}>
       <span class="problem" id="over" role="status">
         {excessChars > 0 && interpolate(strings.tooLong, `${excessChars}`)}
       </span>
-      <MessageBox {...{ ...view, urgent, setUrgent, idle }}>
+      <MessageBox {...view} idle={idle}>
         <textarea
           ref={field}
           rows={1}

@@ -79,6 +79,10 @@ export function start(launcher: Launcher): ChatWidget {
     readContact,
     retry: (clientId) => engine.dispatch({ type: "retried", clientId }),
     typed: (text) => session.typeMessage(text),
+    markUrgent(isUrgent) {
+      session.markUrgent(isUrgent);
+      renderer.now();
+    },
     typedContact: (change) => session.typeContact(change),
     markSeen: createReadReceipts(engine, renderer.soon),
     end: () => session.clear(),

@@ -28,15 +28,13 @@ export const onEnter = (send: (event: Event) => void) => (event: KeyboardEvent) 
 const ignoreSecondTap = (event: MouseEvent) => event.detail > 1 && event.preventDefault();
 
 interface Props extends ViewProps {
-  urgent: boolean;
-  setUrgent: (urgent: boolean) => void;
   /** Disables Send when there's nothing to send. */
   idle?: boolean;
   /** The message field. */
   children: ComponentChildren;
 }
 
-export function MessageBox({ state, strings, files, urgent, setUrgent, idle, children }: Props) {
+export function MessageBox({ state, strings, files, urgent, act, idle, children }: Props) {
   const { info } = state;
   const isAlreadyUrgent = isAwaitingHelp(state) && !state.presence?.claimed;
   // The emergency button takes the checkbox's place. A box that the customer has checked stays.
@@ -44,7 +42,7 @@ export function MessageBox({ state, strings, files, urgent, setUrgent, idle, chi
   const showsCheckbox = info?.urgent_allowed && (urgent || isCheckboxUseful);
 
   const toggleUrgent = ({ currentTarget }: TargetedEvent<HTMLInputElement>) => {
-    setUrgent(!urgent);
+    act.markUrgent(!urgent);
     // After a tap, refocus the field so the phone's keyboard stays open.
     if (!currentTarget.matches(":focus-visible")) {
       currentTarget.form?.querySelector("textarea")?.focus();

@@ -1,5 +1,5 @@
 /** Collects the first message and an optional name, or full contact details if the business requires them. */
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { Greeting } from "./greeting.tsx";
 import { autoResize, MessageBox, onEnter } from "./message-box.tsx";
 import { StatusNotices } from "./status-notices.tsx";
@@ -8,9 +8,8 @@ import type { ViewProps } from "./view-props.ts";
 import { pickContactFields } from "./visitor-change.ts";
 
 export function PreChatForm(view: ViewProps) {
-  const { state, strings, draft, typed, act, files } = view;
+  const { state, strings, draft, urgent, typed, act, files } = view;
   const { info } = state;
-  const [urgent, setUrgent] = useState(false);
   // Without a connection, the prompt that follows the first message wouldn't appear.
   const asksFirst = info ? info.contact_first : state.unreachable;
   // A number or address that was typed while offline goes with the message, so it stays on screen.
@@ -41,7 +40,7 @@ export function PreChatForm(view: ViewProps) {
         {contactFirst && switchChannel}
       </div>
       {problem("body")}
-      <MessageBox {...{ ...view, urgent, setUrgent }}>
+      <MessageBox {...view}>
         <textarea
           {...field("body")}
           rows={1}

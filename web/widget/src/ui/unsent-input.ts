@@ -5,6 +5,7 @@ import type { Contact } from "./view-props.ts";
 
 export class UnsentInput {
   draft = "";
+  isUrgent = false;
   contact: Contact = {};
   /** The fields are uncontrolled, so they show outside changes only when a new key remounts them. */
   formKey = {};
@@ -21,6 +22,11 @@ export class UnsentInput {
   saveDraft(text: string): void {
     this.draft = text;
     this.#storage.saveDraft(text);
+  }
+
+  saveUrgency(isUrgent: boolean): void {
+    this.isUrgent = isUrgent;
+    this.#storage.saveDraftUrgency(isUrgent);
   }
 
   /** Changes the object in place, since the form reads it between renders. */
@@ -54,6 +60,7 @@ export class UnsentInput {
   /** Picks up what the visitor typed on other pages. */
   reload(): void {
     this.draft = this.#storage.draft();
+    this.isUrgent = this.#storage.isDraftUrgent();
     this.contact = this.#storage.contactDraft();
     this.formKey = {};
   }
@@ -61,6 +68,7 @@ export class UnsentInput {
   /** Leaves storage alone, since it may already belong to the next visitor. */
   forget(): void {
     this.draft = "";
+    this.isUrgent = false;
     this.contact = {};
     this.formKey = {};
   }

@@ -11,6 +11,8 @@ export interface ViewProps {
   options: Options;
   strings: Strings;
   draft: string;
+  /** Whether the draft is marked as urgent. */
+  urgent: boolean;
   /** Unsubmitted form input, kept until it's saved or canceled. */
   typed: Contact;
   sound: boolean;
@@ -44,6 +46,7 @@ export interface Actions {
   readContact(): void;
   retry(clientId: string): void;
   typed(text: string): void;
+  markUrgent(isUrgent: boolean): void;
   typedContact(change: Contact): void;
   markSeen(): void;
   /** Clears the chat from this device. */

@@ -17,13 +17,14 @@ type Page = Pick<Launcher, "options" | "key">;
 
 interface HeldInput {
   draft: string;
+  urgent: boolean;
   typed: Contact;
   sent?: Parameters<Actions["send"]>;
   /** Whoever the host page had identified while this was typed. */
   owner: PageVisitor;
 }
 
-const emptyInput = (): HeldInput => ({ draft: "", typed: {}, owner: {} });
+const emptyInput = (): HeldInput => ({ draft: "", urgent: false, typed: {}, owner: {} });
 
 export class VisitorSession {
   /** Set if the chat's owner may have logged out, or a new visitor arrived while its messages are still sending. */
@@ -46,7 +47,7 @@ export class VisitorSession {
   }
 
   /** What the person at the screen may see. */
-  view(): Pick<ViewProps, "state" | "draft" | "typed" | "files"> {
+  view(): Pick<ViewProps, "state" | "draft" | "urgent" | "typed" | "files"> {
     const { state } = this.#engine;
     if (this.isChatHidden) {
       const { info, unreachable } = state;
@@ -55,7 +56,8 @@ export class VisitorSession {
         ...this.#held,
       };
     }
-    return { state, draft: this.#input.draft, typed: this.#input.contact, files: this.#files };
+    const { draft, isUrgent, contact } = this.#input;
+    return { state, draft, urgent: isUrgent, typed: contact, files: this.#files };
   }
 
   /** Returns false if the visitor has typed a message of their own. */
@@ -80,6 +82,15 @@ export class VisitorSession {
     }
   }
 
+  markUrgent(isUrgent: boolean): void {
+    if (this.isChatHidden) {
+      this.#held.urgent = isUrgent;
+      return;
+    }
+    this.#input.saveUrgency(isUrgent);
+    this.saveOwner();
+  }
+
   typeContact(change: Contact): void {
     if (this.isChatHidden) {
       Object.assign(this.#held.typed, change);
@@ -98,6 +109,7 @@ export class VisitorSession {
     }
 
     this.#input.saveDraft("");
+    this.#input.saveUrgency(false);
     if (contact) {
       this.#input.clearContact();
     }
@@ -187,13 +199,14 @@ export class VisitorSession {
   }
 
   #handOver(): void {
-    const { draft, typed, sent } = this.#held;
+    const { draft, urgent, typed, sent } = this.#held;
     this.clear();
 
     if (hasUnsavedContact(typed)) {
       this.typeContact(typed);
     }
     this.typeMessage(draft);
+    this.markUrgent(urgent);
     if (sent) {
       this.send(...sent);
     }
