@@ -12,7 +12,7 @@ test("ending the chat clears all local data", { tag: "@quick" }, async ({ page, 
   await visitor.startChat("My code is 4711");
   await visitor.composer.fill("and the key is");
   const end = page.getByRole("button", { name: "End chat" });
-  const confirmButton = page.getByRole("button", { name: "Remove this chat from this device?" });
+  const confirmButton = page.getByRole("button", { name: "Remove", exact: true });
   await end.dblclick();
   await expect(confirmButton, "an accidental tap doesn't end the chat").toBeHidden();
   await expect(visitor.composer).toBeVisible();

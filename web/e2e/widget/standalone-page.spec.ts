@@ -60,7 +60,7 @@ test("link ignores trailing punctuation and makes no API calls before the tap", 
   await page.reload();
   await expect(page.locator(".bubble")).toHaveText(MESSAGES);
   await clickButton(page, "Chat beenden");
-  await clickButton(page, "Diesen Chat von diesem Gerät entfernen?");
+  await clickButton(page, "Entfernen");
   await expect(page.locator("#body")).toBeVisible();
   expect(await page.evaluate(() => localStorage.length)).toBe(0);
 });

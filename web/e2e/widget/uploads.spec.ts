@@ -263,3 +263,32 @@ test("attachment buttons are hidden when files are disabled", async ({ page, ser
   await expect(page.locator("[name=urgent]")).toBeVisible();
   await expect(page.locator(".box > .icon")).toHaveCount(0);
 });
+
+test("End chat waits for an upload", async ({ page, server }) => {
+  const { promise, resolve: release } = Promise.withResolvers<void>();
+  server.files.gate = promise;
+  await chooseFiles(page, await makeJpeg(page));
+  await clickButton(page, "Send");
+  await expect.poll(() => server.chat.log.length).toBe(1);
+  await expect(page.getByText("Sending photo…")).toBeVisible();
+
+  await clickButton(page, "End chat");
+  await expect(page.getByText("Still sending…")).toBeVisible();
+  await expect(page.getByRole("button", { name: "Remove", exact: true })).toBeHidden();
+
+  release();
+  await page.getByRole("button", { name: "Remove", exact: true }).click();
+  expect(server.chat.log).toMatchObject([{ files: [{ state: "here" }] }]);
+});
+
+test("reset() during an upload tells the team that the file won't come", async ({ page, server }) => {
+  server.files.gate = new Promise(() => {});
+  await chooseFiles(page, Buffer.from("\0\0\0\x10ftypmp42"));
+  await clickButton(page, "Send");
+  await expect(page.getByRole("progressbar")).toHaveAttribute("value", "100");
+  server.files.gate = Promise.resolve();
+
+  await page.evaluate("deskbell.reset()");
+
+  await expect.poll(() => server.chat.log[0]?.files).toMatchObject([{ refused: true }]);
+});

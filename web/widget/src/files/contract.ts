@@ -50,6 +50,8 @@ export interface FilesPart {
   hand(): Attachment[] | undefined;
   /** Renders a message's attachments. `from` is false for the visitor's own. */
   show(files: Attachment[], at: Date, from: string | false): VNode;
+  /** Whether a file from a sent message is still on its way. */
+  isUploading(): boolean;
   /** Clears the visitor's files. */
   clear(): void;
 }

@@ -77,6 +77,7 @@ export const start: FilesModule["start"] = (host) => {
     },
     hand: () => outgoing.takeDrafts(),
     show: (...message) => renderAttachments(services, ...message),
+    isUploading: () => outgoing.isUploading,
     clear() {
       deferred = false;
       recorder.cancel();

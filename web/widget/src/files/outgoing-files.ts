@@ -43,6 +43,12 @@ export class OutgoingFiles {
     return this.drafts.length >= FILES_MAX;
   }
 
+  get isUploading(): boolean {
+    return [...this.uploads.all.values()].some(
+      ({ chat, state }) => chat && (state === "waiting" || state === "sending"),
+    );
+  }
+
   /** Starts uploads whose message is stored, and drops those from other conversations. */
   sync(): void {
     const { messages, identity } = this.context.snapshot;
@@ -123,7 +129,7 @@ export class OutgoingFiles {
     this.error = undefined;
     this.#abandoned = {};
     for (const id of this.uploads.all.keys()) {
-      this.uploads.remove(id);
+      this.uploads.cancel(id);
     }
   }
 

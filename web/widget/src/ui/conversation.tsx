@@ -7,6 +7,7 @@ import { unreadCount } from "../chat/state-machine.ts";
 import { Composer } from "./composer.tsx";
 import { ContactPrompt, ContactStatus, shouldAskForContact } from "./contact-prompt.tsx";
 import { EmergencyBanner } from "./emergency-banner.tsx";
+import { EndChat } from "./end-chat.tsx";
 import { formatDay, interpolate } from "./format.ts";
 import { Greeting } from "./greeting.tsx";
 import { Icon } from "./icons.tsx";
@@ -35,7 +36,6 @@ export function Conversation(view: ViewProps) {
   const agent = presence?.agent ?? state.info?.business_name ?? strings.team;
   const unreadTotal = unreadCount(state);
 
-  const [confirmingEnd, setConfirmingEnd] = useState(false);
   const [editingContact, setEditingContact] = useState(false);
   const hasAgentReply = timeline.messages.some(({ author }) => author === "agent");
   const hasPostChatForm = hasAgentReply && postChat.part?.hasField(state);
@@ -130,21 +130,7 @@ export function Conversation(view: ViewProps) {
           role="group"
           aria-label={strings.history}
         >
-          <button
-            type="button"
-            class="link leave"
-            aria-disabled={state.outbox.length > 0}
-            aria-expanded={confirmingEnd}
-            onClick={() => setConfirmingEnd(!confirmingEnd && state.outbox.length === 0)}
-          >
-            {strings.end}
-          </button>
-          {/* Placed away from "End chat" so a double tap can't confirm. */}
-          {confirmingEnd && (
-            <button type="button" class="link sure" onClick={act.end}>
-              {strings.endSure}
-            </button>
-          )}
+          <EndChat {...view} />
           <Greeting {...view} />
           <div
             role="log"

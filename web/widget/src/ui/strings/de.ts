@@ -62,6 +62,7 @@ export const words: Strings = {
   textOnly: "Aus Datenschutzgründen geht diese Antwort nur an Ihr Handy.",
   end: "Chat beenden",
   endSure: "Diesen Chat von diesem Gerät entfernen?",
+  remove: "Entfernen",
   gone: "Ihr letzter Chat ist nicht mehr verfügbar. Sie können einen neuen starten.",
   linkGone: "Dieser Link ist abgelaufen oder wurde deaktiviert. Sie können einen neuen Chat starten.",
   down: "Der Chat ist gerade nicht verfügbar.",

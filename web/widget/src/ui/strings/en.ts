@@ -61,6 +61,7 @@ export const words = {
   textOnly: "For your privacy, this reply goes only to your phone.",
   end: "End chat",
   endSure: "Remove this chat from this device?",
+  remove: "Remove",
   gone: "Your previous chat is no longer available. You can start a new one.",
   linkGone: "This link has expired or was revoked. You can start a new chat.",
   down: "Chat is unavailable right now.",

@@ -62,6 +62,7 @@ export const words: Strings = {
   textOnly: "Por tu privacidad, esta respuesta solo se envía a tu teléfono.",
   end: "Finalizar chat",
   endSure: "¿Borrar este chat de este dispositivo?",
+  remove: "Borrar",
   gone: "El chat anterior ya no está disponible. Puedes iniciar otro.",
   linkGone: "Este enlace ha caducado o se ha desactivado. Puedes iniciar otro chat.",
   down: "El chat no está disponible en este momento.",

@@ -62,6 +62,7 @@ export const words: Strings = {
   textOnly: "Par souci de confidentialité, cette réponse n'est envoyée que sur votre téléphone.",
   end: "Terminer le chat",
   endSure: "Effacer ce chat de cet appareil ?",
+  remove: "Effacer",
   gone: "Votre chat précédent n'est plus disponible. Vous pouvez en démarrer un autre.",
   linkGone: "Ce lien a expiré ou a été désactivé. Vous pouvez démarrer un autre chat.",
   down: "Le chat est indisponible pour le moment.",

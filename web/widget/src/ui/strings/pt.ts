@@ -62,6 +62,7 @@ export const words: Strings = {
   textOnly: "Para sua privacidade, esta resposta é enviada apenas ao seu celular.",
   end: "Encerrar chat",
   endSure: "Remover este chat deste aparelho?",
+  remove: "Remover",
   gone: "O chat anterior não está mais disponível. Você pode iniciar outro.",
   linkGone: "Este link expirou ou foi desativado. Você pode iniciar outro chat.",
   down: "O chat está indisponível no momento.",
