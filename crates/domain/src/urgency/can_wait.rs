@@ -1,4 +1,4 @@
-//! A customer may call off an emergency that Deskbell only guessed from their own words.
+//! A customer may call off an emergency that Deskbell only guessed from their own words, or that they tapped by mistake.
 
 use crate::conversations::MessageUrgency;
 use crate::conversations::channel::MessageChannel;
@@ -44,7 +44,8 @@ pub fn says_it_can_wait(text: &str) -> bool {
 /// widget, so the widget and the phone may be different people.
 pub fn may_take_back(urgency: MessageUrgency, sent_from: MessageChannel, from: MessageChannel) -> bool {
     let is_same_sender = sent_from == from || (sent_from.is_phone() && from.is_phone());
-    urgency == MessageUrgency::Guessed && is_same_sender
+    let may_be_a_mistake = urgency == MessageUrgency::Guessed || sent_from == MessageChannel::Widget;
+    may_be_a_mistake && is_same_sender
 }
 
 #[cfg(test)]

@@ -85,13 +85,22 @@ pub(crate) async fn may_customer_correct(
         .await
         .optional()?;
 
-    let is_own_guess = |message: &Message| {
+    let is_own_mistake = |message: &Message| {
         let is_since_number_change = number_replaced_after.is_none_or(|seq| message.seq > seq);
         message.urgency.is_some_and(|urgency| may_take_back(urgency, message.channel, from))
             && (!from.is_phone() || is_since_number_change)
     };
     let began_in_this_wait = urgent.iter().any(|message| Some(message.created_at) == chat.urgent_since);
-    Ok(began_in_this_wait && urgent.len() < usize::from(GUESSES_MAX) && urgent.iter().all(is_own_guess))
+    let may_be_mistaken =
+        began_in_this_wait && urgent.len() < usize::from(GUESSES_MAX) && urgent.iter().all(is_own_mistake);
+    if !may_be_mistaken {
+        return Ok(false);
+    }
+
+    // Someone who reports a hazard and also marks it as an emergency wasn't misunderstood.
+    let was_marked_by_customer =
+        urgent.iter().any(|message| message.urgency == Some(MessageUrgency::Certain));
+    Ok(!was_marked_by_customer || offer(conn, chat, now).await? == CorrectionOffer::IfItCanWait)
 }
 
 /// `None` if the customer can't correct the chat's urgency.
@@ -105,9 +114,12 @@ pub(crate) async fn correction_offer(
     if !may_customer_correct(conn, chat, from, settings, now).await? {
         return Ok(None);
     }
+    offer(conn, chat, now).await.map(Some)
+}
 
+async fn offer(conn: &mut Conn, chat: &Conversation, now: Timestamp) -> QueryResult<CorrectionOffer> {
     let recent = unanswered::customer_messages(conn, chat.id, 0, now.minus(HAZARD_MEMORY)).await?;
-    Ok(Some(CorrectionOffer::after(recent.iter().map(|message| message.body.as_str()))))
+    Ok(CorrectionOffer::after(recent.iter().map(|message| message.body.as_str())))
 }
 
 pub(crate) async fn correct_by_customer(

@@ -16,7 +16,7 @@ on_both_databases![
     not_urgent_cancels_calls_and_leaves_an_ordinary_text,
     not_urgent_is_refused_only_over_an_unseen_urgent_message,
     marked_chat_escalates_and_later_messages_are_announced,
-    customer_corrects_only_their_own_guess,
+    customer_corrects_only_their_own_mistake,
     claim_is_released_when_its_phone_opts_out,
     failed_automatic_reply_changes_nothing,
 ];
@@ -100,11 +100,11 @@ async fn marked_chat_escalates_and_later_messages_are_announced(db: Db) {
     assert_eq!(services.notices_after_s(10).await, ["Message: 12 Elm St"]);
 }
 
-async fn customer_corrects_only_their_own_guess(db: Db) {
+async fn customer_corrects_only_their_own_mistake(db: Db) {
     let services = Services::new(db).await;
     let hazard = services.emergency(Certain).await;
     services.db.advance_s(3_600);
-    services.chat.append_message(urgent_append(&services.db, &hazard, "Hurry")).await.unwrap();
+    services.chat.append_message(urgent_append(&services.db, &hazard, "I smell gas")).await.unwrap();
     assert!(!services.say_later(&hazard, None).await);
 
     let marked = services.emergency(Guessed).await;
@@ -118,6 +118,9 @@ async fn customer_corrects_only_their_own_guess(db: Db) {
     let entry = services.db.audit_entry("conversation.not_urgent");
     services.admin.settle_all_clear(guess.conversation_id, &entry).await.unwrap();
     assert_eq!(services.admin.all_clears_due(10).await.unwrap(), []);
+
+    let tapped = services.emergency(Certain).await;
+    assert!(services.say_later(&tapped, None).await);
 }
 
 async fn claim_is_released_when_its_phone_opts_out(db: Db) {
