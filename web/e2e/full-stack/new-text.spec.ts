@@ -29,6 +29,8 @@ test("New text explains what's missing, and a retry after a lost response is sav
   await dialog.getByLabel("Mobile number").fill("+44 7400 123456");
   await expect(dialog).toContainText("country");
   await dialog.getByLabel("Mobile number").fill("415 555 0134");
+  await page.mouse.click(2, 2);
+  await expect(dialog.getByLabel("Mobile number"), "a tap outside keeps the input").toHaveValue(/0134/);
   await dialog.getByRole("button", { name: "On my way" }).click();
   await send.click();
   await expect(dialog).toContainText("Confirm that the customer agreed");

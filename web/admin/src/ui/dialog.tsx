@@ -1,6 +1,6 @@
 /** A modal dialog, shown as a bottom sheet on phones. */
 import { Dialog as Base } from "@base-ui/react/dialog";
-import { type ComponentProps, type ReactNode, use, useRef } from "react";
+import { type ComponentProps, type ReactNode, use, useEffect, useRef } from "react";
 import { Button, IconButton } from "./button.tsx";
 import styles from "./dialog.module.css";
 import { NestedDialogContext } from "./nested-dialog-context.ts";
@@ -10,7 +10,7 @@ interface Props {
   onClose: () => void;
   title: string;
   description?: ReactNode;
-  /** Ignores outside clicks and Escape, for content that can't be shown again. */
+  /** Ignores outside clicks and Escape, for content that can't be shown again. Any dialog ignores those clicks once edited. */
   sticky?: boolean;
   children: ReactNode;
 }
@@ -22,11 +22,20 @@ export function Dialog({ open, onClose, title, description, sticky = false, chil
   const popup = useRef<HTMLDivElement>(null);
   const nestedDialog = use(NestedDialogContext);
 
+  const isEdited = useRef(false);
+  useEffect(() => {
+    if (open) {
+      isEdited.current = false;
+    }
+  }, [open]);
+
   return (
     <Base.Root
       open={open}
       onOpenChange={(next, { reason }) => {
-        if (!next && (!sticky || reason === "close-press")) {
+        const wouldLoseInput = isEdited.current && reason === "outside-press";
+        const wouldLoseContent = sticky && reason !== "close-press";
+        if (!(next || wouldLoseInput || wouldLoseContent)) {
           onClose();
         }
       }}
@@ -36,6 +45,9 @@ export function Dialog({ open, onClose, title, description, sticky = false, chil
         <Base.Popup
           ref={popup}
           className={styles.popup}
+          onInput={() => {
+            isEdited.current = true;
+          }}
           initialFocus={(interaction) =>
             interaction === "touch" ||
             (popup.current?.querySelector<HTMLElement>(INITIAL_FOCUS_SELECTOR) ?? true)

@@ -89,7 +89,7 @@ export function AssignDialog({ conversation, actions, onClose }: ChatDialogProps
   };
 
   return (
-    <Dialog open onClose={onClose} title="Assign chat" sticky={isEdited}>
+    <Dialog open onClose={onClose} title="Assign chat">
       <JobDetailsField draft={draft} audience="These are texted to the assignee." />
       <div>
         {!isEdited && <TransferOptions conversation={conversation} onClose={onClose} />}

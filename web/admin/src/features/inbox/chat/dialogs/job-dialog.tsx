@@ -28,7 +28,7 @@ export function JobDialog({ conversation, actions, onClose }: ChatDialogProps) {
   const names = new Intl.ListFormat("en-US").format(others.map(({ name }) => name));
   const audience = names ? `Changes are texted to ${names}.` : "No one is texted until you assign the chat.";
   return (
-    <Dialog open onClose={onClose} title="Edit job details" sticky={draft.edited !== undefined}>
+    <Dialog open onClose={onClose} title="Edit job details">
       <form className={styles.form} {...form}>
         {formError && <Notice kind="bad">{formError}</Notice>}
         <JobDetailsField draft={draft} audience={audience} />
