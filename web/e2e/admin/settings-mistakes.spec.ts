@@ -29,6 +29,19 @@ test("phone number can be corrected during setup", async ({ page, server, db }) 
     .toEqual(["+14155552671", "+14155550135"]);
 });
 
+test("going back in setup edits the number instead of adding another", async ({ page, server, db }) => {
+  await page.goto(`${server.url}/setup?step=phone`);
+  await page.getByLabel("Your mobile number").fill("415 555 2617");
+  await page.getByRole("button", { name: "Continue" }).click();
+  await expect(page.getByRole("heading", { name: "When are you open?" })).toBeVisible();
+
+  await page.goBack();
+  await page.getByLabel("Mobile number for").fill("415 555 2671");
+  await page.getByRole("button", { name: "Continue" }).click();
+
+  await expect.poll(() => noticesOf(db).recipients.map(({ phone }) => phone)).toEqual(["+14155552671"]);
+});
+
 test("business hours reject AM/PM mistakes but allow overnight ranges", async ({ page, server, db }) => {
   const { version } = orgOf(db).settings;
   await page.goto(`${server.url}/business`);

@@ -96,10 +96,10 @@ export function SetupPage() {
         <PageHeader {...STEP_HEADERS[step]} />
         <NestedDialogContext value={<ReauthPrompt />}>
           {step === "account" && <AccountStep onDone={() => goToStep("phone")} />}
-          {step === "phone" && me && (
+          {step === "phone" && me && recipients && (
             <PhoneStep
               me={me}
-              recipients={recipients ?? []}
+              recipients={recipients}
               isChanging={isChanging}
               onDone={isChanging ? () => goToStep("test") : next}
             />

@@ -20,14 +20,16 @@ import styles from "./page.module.css";
 interface Props {
   me: Me;
   recipients: readonly Recipient[];
-  /** Whether the user came back to correct their number. */
+  /** Whether the user came back from the test to correct their number. */
   isChanging: boolean;
   onDone: () => void;
 }
 
 export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
   const own = recipients.find(({ user_id }) => user_id === me.id) ?? recipients[0];
-  const [editing, setEditing] = useState(isChanging ? own : undefined);
+  // Someone who returns to this step is most likely correcting a typo, and the wrong number must not stay.
+  const isCorrectingOwn = isChanging || own?.user_id === me.id;
+  const [editing, setEditing] = useState(isCorrectingOwn ? own : undefined);
   const [phone, setPhone] = useState(editing ? formatPhone(editing.phone) : "");
   const [submitted, setSubmitted] = useState(false);
   const add = useAddRecipient();
