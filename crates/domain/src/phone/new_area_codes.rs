@@ -21,7 +21,9 @@ pub(super) fn may_be_in_new_area_code(number: &PhoneNumber) -> bool {
 
     // The plan keeps codes such as 800, 822, 900, and 911 for services, and 88X for toll-free numbers.
     let is_service_code = second == third || digits.starts_with("88");
-    !is_service_code && !belongs_to_another_country(&digits)
+    // These are held back for the day when the plan runs out of numbers.
+    let is_reserved = second == b'9' || digits.starts_with("37") || digits.starts_with("96");
+    !is_service_code && !is_reserved && !belongs_to_another_country(&digits)
 }
 
 fn belongs_to_another_country(digits: &str) -> bool {

@@ -119,6 +119,10 @@ fn unknown_number_is_refused_if_malformed_foreign_or_a_service() {
         "+1 880 555 0100",
         "+1 911 555 0100",
         "+1 555 555 5555",
+        // Reserved for expansion.
+        "+1 495 555 0145",
+        "+1 371 555 0145",
+        "+1 962 555 0145",
     ] {
         assert_eq!(parse_us(typed), Err(PhoneError::Invalid), "{typed}");
     }
