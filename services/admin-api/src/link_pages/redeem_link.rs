@@ -85,6 +85,7 @@ async fn reopen_used_link(
     let Some(link) = link else { return Ok(not_found_page()) };
     let chats = chats_of(state, token, &link).await?;
     match count_open(state, browser, &link, &chats).await? {
+        0 if link.expires_at <= state.now() => Ok(expired_page(state, token)),
         0 => Ok(used_page(state, token)),
         _ => open_chats(state, request, &chats, &link, browser).await,
     }

@@ -38,10 +38,10 @@ async fn respond(state: &AppState, request: &HttpRequest, token: &str) -> Result
 
     let rejection = if link.revoked_at.is_some() {
         Some(revoked_page())
-    } else if link.spent_at.is_some() {
-        Some(used_page(state, &token))
     } else if link.expires_at <= state.now() {
         Some(expired_page(state, &token))
+    } else if link.spent_at.is_some() {
+        Some(used_page(state, &token))
     } else {
         None
     };

@@ -189,9 +189,12 @@ async fn link_expires_after_two_days(app: TestApp) {
     assert_eq!(app.anonymous().get(&second.path()).await.status, 200);
     app.clock.advance(HOUR);
     assert_eq!(client.get(&chat.page("")).await.status, 401);
-    for response in
-        [app.anonymous().get(&second.path()).await, app.anonymous().submit(&second.path(), &[]).await]
-    {
+    for response in [
+        app.anonymous().get(&second.path()).await,
+        app.anonymous().submit(&second.path(), &[]).await,
+        client.get(&first.path()).await,
+        client.submit(&first.path(), &[]).await,
+    ] {
         assert_eq!(response.status, 410);
         assert!(response.text.contains("has expired"), "{response:?}");
     }
