@@ -15,7 +15,7 @@ pub struct ResponseStats {
     /// The median time to the first reply, in seconds. Null if no chat has a reply.
     #[cfg_attr(feature = "openapi", schema(required = true))]
     pub median_s: Option<u32>,
-    /// The 90th percentile of the same times.
+    /// The time within which at least 90% of those replies were sent.
     #[cfg_attr(feature = "openapi", schema(required = true))]
     pub p90_s: Option<u32>,
 }
@@ -30,21 +30,20 @@ impl ResponseStats {
             waits.extend(chat.wait_s);
         }
         waits.sort_unstable();
-        Self {
-            replied: waits.len(),
-            median_s: percentile(&waits, 50),
-            p90_s: percentile(&waits, 90),
-            ..stats
-        }
+        Self { replied: waits.len(), median_s: median(&waits), p90_s: nine_in_ten(&waits), ..stats }
     }
 }
 
-/// Interpolates like a spreadsheet's `PERCENTILE`, so that an export gives the same figure.
-fn percentile(sorted: &[u32], percent: usize) -> Option<u32> {
-    let rank = sorted.len().checked_sub(1)? * percent;
-    let below = sorted[rank / 100];
-    let above = sorted[rank.div_ceil(100)];
-    Some(below + ((u64::from(above - below) * (rank % 100) as u64 + 50) / 100) as u32)
+fn median(sorted: &[u32]) -> Option<u32> {
+    let below = sorted[sorted.len().checked_sub(1)? / 2];
+    let above = sorted[sorted.len() / 2];
+    Some(below + (above - below).div_ceil(2))
+}
+
+/// Always a real wait. With an interpolated one, fewer than nine in ten replies could be that fast.
+fn nine_in_ten(sorted: &[u32]) -> Option<u32> {
+    let rank = (sorted.len() * 9).div_ceil(10);
+    Some(sorted[rank.checked_sub(1)?])
 }
 
 #[cfg(test)]
@@ -52,15 +51,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn percentile_interpolates_between_ranks() {
+    fn median_is_a_midpoint_and_nine_in_ten_is_a_real_wait() {
         for (waits, expected) in [
             (&[][..], [None, None]),
             (&[7], [Some(7), Some(7)]),
-            (&[10, 21], [Some(16), Some(20)]),
-            (&[10, 20, 30, 40, 1_000], [Some(30), Some(616)]),
-            (&[0, u32::MAX], [Some(2_147_483_648), Some(3_865_470_566)]),
+            (&[10, 21], [Some(16), Some(21)]),
+            (&[10, 20, 30, 40, 1_000], [Some(30), Some(1_000)]),
+            (&[0, u32::MAX], [Some(2_147_483_648), Some(u32::MAX)]),
+            (&[1, 2, 3, 4, 5, 6, 7, 8, 9, 1_000], [Some(6), Some(9)]),
         ] {
-            assert_eq!([50, 90].map(|percent| percentile(waits, percent)), expected, "{waits:?}");
+            assert_eq!([median(waits), nine_in_ten(waits)], expected, "{waits:?}");
         }
     }
 }

@@ -115,8 +115,8 @@ impl Export<'_> {
             "chats": rows.len(),
             "replied": waits.len(),
             "slow": slow.len(),
-            "median_s": percentile(&waits, 0.5),
-            "p90_s": percentile(&waits, 0.9),
+            "median_s": median(&waits),
+            "p90_s": nine_in_ten(&waits),
         });
         let query = format!("from={from}&to={to}&{filter}");
         assert_eq!(stats, &expected, "{query}");
@@ -138,11 +138,14 @@ fn is_slow(row: &Value) -> bool {
         > 900
 }
 
-fn percentile(sorted: &[f64], share: f64) -> Option<u64> {
-    let rank = sorted.len().checked_sub(1)? as f64 * share;
-    let below = sorted[rank.floor() as usize];
-    let above = sorted[rank.ceil() as usize];
-    Some((below + (above - below) * rank.fract() + 1e-6).round() as u64)
+fn median(sorted: &[f64]) -> Option<u64> {
+    let below = sorted[sorted.len().checked_sub(1)? / 2];
+    Some(below.midpoint(sorted[sorted.len() / 2]).round() as u64)
+}
+
+fn nine_in_ten(sorted: &[f64]) -> Option<u64> {
+    let replies_within = |limit: f64| sorted.iter().filter(|wait| **wait <= limit).count();
+    sorted.iter().find(|wait| replies_within(**wait) * 10 >= sorted.len() * 9).map(|wait| *wait as u64)
 }
 
 async fn breakdowns_match_the_export_across_a_dst_change(app: TestApp) {
