@@ -74,7 +74,9 @@ impl PostgresDatabase {
         // The dump goes first, so that every attachment it lists already exists.
         let counts = match files {
             [] => Ok(FileCounts::default()),
-            _ => self.file_names().and_then(|names| sync_files(&names, files, &files_dir(to), Transfer::Link, |_| {})),
+            _ => self
+                .file_names()
+                .and_then(|names| sync_files(&names, files, &files_dir(to), Transfer::Link, |_| {})),
         };
 
         fs::rename(&unfinished, to)?;
@@ -118,6 +120,20 @@ fn run(command: &mut Command) -> anyhow::Result<String> {
 }
 
 fn check(program: &str, output: &Output) -> anyhow::Result<()> {
-    ensure!(output.status.success(), "{program} failed: {}", String::from_utf8_lossy(&output.stderr).trim());
+    // A program that's killed prints nothing, so its status is the only clue.
+    let errors = String::from_utf8_lossy(&output.stderr);
+    let reason = if errors.trim().is_empty() { output.status.to_string() } else { errors.trim().to_owned() };
+    ensure!(output.status.success(), "{program} failed: {reason}");
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn killed_program_has_a_reason() {
+        let error = run(Command::new("sh").args(["-c", "kill -KILL $$"])).unwrap_err();
+        assert_eq!(error.to_string(), "sh failed: signal: 9 (SIGKILL)");
+    }
 }

@@ -28,8 +28,8 @@ async fn beat(Heartbeat { store, clock, service }: &Heartbeat) -> anyhow::Result
     match store.heartbeat(service, clock.now()).await {
         Err(error) if error.is_transaction_pooling() => Err(error.into()),
         result => result.context(
-            "couldn't write to the database, so chats can't be saved; check that it's running and has free disk \
-             space, and that DATABASE_URL points to a writable server",
+            "couldn't write to the database; check that it's running and has free disk space, and that \
+             DATABASE_URL points to a writable server",
         ),
     }
 }

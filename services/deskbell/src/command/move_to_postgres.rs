@@ -91,7 +91,7 @@ fn next_steps(settings: &Settings) -> Vec<String> {
     let always = [
         "Set DATABASE_URL to the --to URL and start Deskbell.",
         "Run `deskbell doctor`.",
-        "Set up backups with pg_dump. The built-in nightly backups only cover SQLite.",
+        "Set up backups as in deploy/postgres/README.md. With PostgreSQL, the server doesn't make them by itself.",
         "After each upgrade, run `deskbell migrate` before starting Deskbell.",
     ];
     steps.extend(always.map(str::to_owned));
