@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use deskbell_domain::team::bearer_token::ApiSecret;
 use deskbell_domain::team::user::UserRole;
+use deskbell_domain::text::clean_input::clean_pasted;
 use deskbell_domain::text::line::single_line;
 use deskbell_domain::{ApiTokenId, Clock, Timestamp, UserId};
 use deskbell_http::Problem;
@@ -71,7 +72,7 @@ pub async fn create(
     user_id: UserId,
     request: NewApiToken,
 ) -> Result<CreatedApiToken, Problem> {
-    let name = single_line(&request.name).collect::<String>().trim().to_owned();
+    let name = clean_pasted(&single_line(&request.name).collect::<String>());
     if !NAME_CHARS.contains(&name.chars().count()) {
         let expected = "must name the app that will use this token, in up to 60 characters";
         return Err(Problem::invalid_field("/name", expected));

@@ -44,6 +44,15 @@ async fn token_lasts_a_year_by_default() {
     assert_eq!(created["expires_at"], json!(app.clock.now().plus(Duration::from_hours(365 * 24))));
 }
 
+#[tokio::test]
+async fn token_needs_a_visible_name() {
+    let app = TestApp::on_sqlite().await;
+    let admin = app.admin().await;
+    for name in ["\u{200b}", " \u{feff}\u{200d}"] {
+        admin.post(TOKENS, json!({ "name": name, "role": "agent" })).await.ok(422);
+    }
+}
+
 async fn only_an_automatic_tokens_reply_leaves_the_customer_waiting(app: TestApp) {
     let new = json!({ "name": "Help desk", "role": "agent", "days": 30, "automatic_replies": false });
     let token = app.admin().await.post(TOKENS, new).await.ok(201)["token"].take();
