@@ -8,7 +8,6 @@ use actix_web::web::Bytes;
 use actix_web::{FromRequest, HttpRequest};
 use futures_util::future::LocalBoxFuture;
 use serde::de::{DeserializeOwned, IgnoredAny};
-use serde_json::error::Category;
 use utoipa::ToSchema;
 use validator::Validate;
 
@@ -106,18 +105,18 @@ pub(crate) fn parse<T: DeserializeOwned + ToSchema + Validate>(body: &[u8]) -> R
 
 /// Parses the body again with path tracking, which is slower, to find the invalid field.
 fn parse_error_problem<T: DeserializeOwned + ToSchema>(text: &str, error: &serde_json::Error) -> Problem {
-    match error.classify() {
-        Category::Data => {
-            let deserializer = &mut serde_json::Deserializer::from_str(text);
-            match serde_path_to_error::deserialize::<_, T>(deserializer) {
-                Err(error) => fields_problem(text, &error, &BodySchema::of::<T>()),
-                Ok(_) => Problem::invalid(error.to_string()),
-            }
-        }
-        Category::Eof if text.trim().is_empty() => Problem::bad_request("invalid_json", "the body is empty"),
-        Category::Eof | Category::Syntax | Category::Io => {
-            Problem::bad_request("invalid_json", format!("the body is not valid JSON: {error}"))
-        }
+    if text.trim().is_empty() {
+        return Problem::bad_request("invalid_json", "the body is empty");
+    }
+    // serde_json reports a syntax error where an enum gets a number, so its category isn't enough.
+    if !error.is_data() && serde_json::from_str::<serde_json::Value>(text).is_err() {
+        return Problem::bad_request("invalid_json", format!("the body is not valid JSON: {error}"));
+    }
+
+    let deserializer = &mut serde_json::Deserializer::from_str(text);
+    match serde_path_to_error::deserialize::<_, T>(deserializer) {
+        Err(error) => fields_problem(text, &error, &BodySchema::of::<T>()),
+        Ok(_) => Problem::invalid(error.to_string()),
     }
 }
 
@@ -130,7 +129,11 @@ fn fields_problem(
     let mut missing = serde_json::from_str(text).map_or_default(|body| schema.missing_fields(&body));
     missing.truncate(MISSING_FIELDS_MAX);
 
-    let message = without_position(&error.inner().to_string()).to_owned();
+    let message = if error.inner().is_data() {
+        without_position(&error.inner().to_string()).to_owned()
+    } else {
+        "must be a string".to_owned()
+    };
     let is_listed = message.starts_with("missing field") && !missing.is_empty();
     let problem = if is_listed {
         Problem::invalid(format!("required fields are missing: {}", missing.join(", ")))

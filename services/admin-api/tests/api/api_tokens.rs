@@ -53,6 +53,13 @@ async fn token_needs_a_visible_name() {
     }
 }
 
+#[tokio::test]
+async fn number_for_an_enum_is_a_field_error() {
+    let app = TestApp::on_sqlite().await;
+    let problem = app.admin().await.post(TOKENS, json!({ "name": "Website", "role": 1 })).await.ok(422);
+    assert!(problem.to_string().contains("/role"), "{problem}");
+}
+
 async fn only_an_automatic_tokens_reply_leaves_the_customer_waiting(app: TestApp) {
     let new = json!({ "name": "Help desk", "role": "agent", "days": 30, "automatic_replies": false });
     let token = app.admin().await.post(TOKENS, new).await.ok(201)["token"].take();
