@@ -138,11 +138,12 @@ impl Group {
         require(has_valid_name, format!("{path}/name"), "be 1 to 40 characters on one line")?;
 
         let known: HashSet<_> = self.members_among(recipients).iter().map(|person| person.id).collect();
-        let has_valid_members = known.len() == self.members.len() && (1..=LIST_MAX).contains(&known.len());
+        // Removing its last recipient leaves a group empty, which mustn't keep other routing changes from being saved.
+        let has_valid_members = known.len() == self.members.len() && known.len() <= LIST_MAX;
         require(
             has_valid_members,
             format!("{path}/members"),
-            "include 1 to 50 existing recipients, with no duplicates",
+            "include up to 50 existing recipients, with no duplicates",
         )?;
 
         if self.turns.is_none() || self.office().is_empty() {

@@ -47,7 +47,7 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
   const draft = useVersionedSettings(model, stored);
   const { changed, error, set } = draft;
 
-  const clientErrors = validateRouting(draft.value);
+  const clientErrors = validateRouting(draft.value, stored.routing);
   const serverErrors = serverFieldErrors(error);
   const errors = { ...serverErrors, ...clientErrors };
   const [firstError] = Object.entries(errors);

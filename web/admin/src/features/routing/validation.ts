@@ -6,7 +6,7 @@ export type RoutingErrors = Readonly<Record<string, string>>;
 
 const LIST_MAX = 50;
 
-export function validateRouting({ groups, share }: Routing): RoutingErrors {
+export function validateRouting({ groups, share }: Routing, stored: Routing): RoutingErrors {
   const errors: Record<string, string> = {};
   const names = groups.map(({ name }) => name.trim().toLowerCase());
 
@@ -17,7 +17,8 @@ export function validateRouting({ groups, share }: Routing): RoutingErrors {
     } else if (names.indexOf(names[index] ?? "") < index) {
       errors[`${path}/name`] = "A group with this name already exists. Choose a different name.";
     }
-    if (group.members.length === 0) {
+    const wasAlreadyEmpty = stored.groups.some(({ id, members }) => id === group.id && members.length === 0);
+    if (group.members.length === 0 && !wasAlreadyEmpty) {
       errors[`${path}/members`] = "Add at least one person.";
     }
     if (group.turns?.at === "") {
