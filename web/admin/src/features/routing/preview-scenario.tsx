@@ -1,7 +1,7 @@
 /** Preset and custom scenarios for the routing preview. */
 
 import { nextDate, WEEKDAYS } from "@deskbell/core/time/calendar.ts";
-import { formatTimeOfDay } from "@deskbell/core/time/format.ts";
+import { formatLongDay, formatTimeOfDay } from "@deskbell/core/time/format.ts";
 import { zoneLabel } from "../../time/zones.ts";
 import { SelectField, TextField } from "../../ui/field.tsx";
 import styles from "./page.module.css";
@@ -48,6 +48,7 @@ export function ScenarioFields({ scenario, onChange, today, zone, hasGroups }: P
     <>
       <SelectField
         label="Scenario"
+        hint={scenario.preset && formatLongDay(scenario.date, "UTC")}
         value={scenario.preset ?? ""}
         onChange={({ target }) => {
           const chosen = PRESETS.find(({ about }) => about === target.value);
