@@ -1,4 +1,5 @@
 import type { Page } from "@playwright/test";
+import { noticesOf } from "../fake/admin/notice-state.ts";
 import { orgOf } from "../fake/admin/organization-state.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -126,4 +127,16 @@ test("a half-typed end date isn't taken for a blank one", async ({ page, server 
 
   await expect(page.getByLabel("End date")).toBeFocused();
   await expect(page.getByText("April 30, 2030")).toBeHidden();
+});
+
+test("a new time zone names the recipients whose quiet hours stay behind", async ({ page, server, db }) => {
+  const quiet_hours = { time_zone: "America/Denver", weekly: {} };
+  noticesOf(db).addRecipient("Luis", "+14155550134", { quiet_hours });
+  await page.goto(`${server.url}/business`);
+  const notice = page.getByText("in another time zone: Luis");
+
+  await page.getByLabel("Time zone").selectOption("America/Denver");
+  await expect(notice).toBeHidden();
+  await page.getByLabel("Time zone").selectOption("America/Chicago");
+  await expect(notice).toBeVisible();
 });

@@ -16,6 +16,7 @@ import { EMERGENCY_PHONE, useEmergencyPhone } from "./emergency-phone.ts";
 import { HolidaysSection } from "./holidays-section.tsx";
 import { type Day, dayName, fromWire, validateHours } from "./hours.ts";
 import { OpenStatusLabel } from "./open-status-label.tsx";
+import { OtherTimeZones } from "./other-time-zones.tsx";
 import styles from "./page.module.css";
 import { TimeZoneField } from "./time-zone-field.tsx";
 import { WeekEditor } from "./week-editor.tsx";
@@ -134,6 +135,7 @@ function BusinessDetails({ draft, phone, errors, onChange }: BusinessDetailsProp
           zone={draft.hours.timeZone}
           onChange={(timeZone) => onChange({ ...draft, hours: { ...draft.hours, timeZone } })}
         />
+        <OtherTimeZones zone={draft.hours.timeZone} />
         <TextField
           label={EMERGENCY_PHONE}
           hint="Shown to customers while they wait for a reply, when you're away, or if chat is unavailable."
