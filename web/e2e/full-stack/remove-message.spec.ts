@@ -64,3 +64,24 @@ test("an internal note can be removed", async ({ page, browser, freshHarness: ha
   await expect(page.locator("body")).not.toContainText("4111");
   await visitorContext.close();
 });
+
+test("a removed message leaves the screen reader's announcements", async ({
+  page,
+  browser,
+  freshHarness: harness,
+}) => {
+  await logIn(page, harness);
+  const [visitorContext, visitor] = await startChat(browser, harness, "Can I pay by card?");
+  await page.getByRole("link", { name: "Can I pay by card?" }).click();
+  await expect(bubbles(page)).toHaveCount(1);
+  await visitor.composer.fill("It's 4111");
+  await visitor.composer.press("Enter");
+  await expect(page.locator("[aria-live=polite]", { hasText: "4111" })).toHaveCount(1);
+
+  await page.getByRole("button", { name: "Message options" }).last().click();
+  await page.getByRole("menuitem", { name: "Remove message…" }).click();
+  await page.getByRole("button", { name: "Remove permanently" }).click();
+
+  await expect(page.locator("body")).not.toContainText("4111");
+  await visitorContext.close();
+});

@@ -211,23 +211,26 @@ function useScrollOnSend(last: string | undefined, scrollToEnd: () => void): voi
 function Announcer({ messages, name }: { messages: readonly Message[]; name: string }) {
   const last = messages.at(-1);
   const announcedSeq = useRef(last?.seq ?? 0);
-  const [announced, setAnnounced] = useState<readonly Message[]>([]);
+  // Only IDs are kept, so that a removed message's words leave this region too.
+  const [announcedIds, setAnnouncedIds] = useState<readonly string[]>([]);
 
   useEffect(() => {
     const fresh = messages.filter(({ seq, author }) => seq > announcedSeq.current && author === "visitor");
     announcedSeq.current = Math.max(announcedSeq.current, last?.seq ?? 0);
     if (fresh.length > 0) {
-      setAnnounced((before) => [...before.slice(-4), ...fresh]);
+      setAnnouncedIds((before) => [...before.slice(-4), ...fresh.map(({ id }) => id)]);
     }
   }, [messages, last]);
 
   return (
     <div className="unseen" aria-live="polite" aria-relevant="additions">
-      {announced.map((message) => (
-        <p key={message.id}>
-          {name}: {screenReaderText(message)}
-        </p>
-      ))}
+      {messages
+        .filter(({ id }) => announcedIds.includes(id))
+        .map((message) => (
+          <p key={message.id}>
+            {name}: {screenReaderText(message)}
+          </p>
+        ))}
     </div>
   );
 }
