@@ -77,7 +77,7 @@ async fn take_from_postgres(database: &Database) -> PageReads {
 /// These can't scan, but their count depends on which pooled connection ran them: a connection's first insert into a
 /// table reads 50 to 500 catalog pages.
 fn is_plain_insert(query: &str) -> bool {
-    let reads_a_table = query.replace("SELECT * FROM unnest", "").contains("SELECT");
+    let reads_a_table = query.replace("SELECT * FROM (SELECT unnest", "").contains("SELECT");
     query.starts_with("INSERT") && !reads_a_table
 }
 
