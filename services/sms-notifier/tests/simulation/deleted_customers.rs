@@ -27,9 +27,10 @@ async fn delete(system: &System, customer: usize) {
     system.store.erase_conversations(&[system.chat_of(customer).unwrap()], entry.at, &entry).await.unwrap();
 }
 
-/// Every notification and receipt in the delivery log.
+/// What every notification and receipt in the delivery log says. Random IDs are left out, since they may contain "4471".
 async fn log(system: &System) -> String {
-    format!("{:?}", system.store.deliveries(&DeliveryFilter::default(), 200).await.unwrap())
+    let deliveries = system.store.deliveries(&DeliveryFilter::default(), 200).await.unwrap();
+    deliveries.iter().map(|delivery| format!("{:?}\n", delivery.facts)).collect::<Vec<_>>().concat()
 }
 
 #[tokio::test]
